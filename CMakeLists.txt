@@ -20,6 +20,7 @@ include(PravoAntlr)
 include(PravoTargets)
 include(PravoPlugins)
 include(PravoBuiltin)
+include(PravoLayout)
 
 # The folders are the layers; a source that is dropped into one is built at the next run of ninja. The
 # dependencies named here are what design calls "who may know whom": tools/checks/layering.py guards the includes.
@@ -43,6 +44,7 @@ endforeach()
 
 pravo_tool(pravoc
   LIBRARIES pravo_frontend pravo_passes pravo_runtime pravo::cli11 pravo::json pravo::readline)
+pravo_compact_layout(pravoc)
 pravo_tool(pravoc-provider
   LIBRARIES pravo_runtime)
 

@@ -4,7 +4,7 @@
 
 namespace pravo {
 
-[[noreturn]] void check_failed(const char* condition, const char* file, int line);
+[[noreturn, gnu::cold]] void check_failed(const char* condition, const char* file, int line);
 
 }  // namespace pravo
 

@@ -439,7 +439,7 @@ Result<Type> converted_type(const Type& from, const Type& to) {
 }
 
 bool conforms(const Type& given, const Type& wanted) {
-  if (wanted.is_dynamic()) return true;
+  if (wanted.is_dynamic() || given.node() == wanted.node()) return true;
   if (given.kind() != wanted.kind()) return false;
   if (given.is_collection()) return conforms(given.element(), wanted.element());
   if (!given.is_structural()) return true;

@@ -17,6 +17,7 @@ namespace {
 // further steps are not reported, as in Terraform.
 Result<int> condition_holds(const Value& condition, MarkSet& marks, bool unknown, bool any_type) {
   marks |= condition.marks();
+  if (condition.kind() == ValueKind::Bool) return condition.as_bool() ? 1 : 0;
   if (condition.is_unknown() && any_type) return -1;
   if (unknown && (condition.is_null() || !convert(condition.without_marks(), Type::boolean()).ok())) return -1;
   if (auto error = ForList::wrong_condition(condition)) return error;
@@ -180,6 +181,7 @@ Result<bool> ForObject::accept(const Value& condition) {
 }
 
 bool ForObject::is_key(const Value& key) {
+  if (key.kind() == ValueKind::String) return true;
   return !key.is_unknown() && !key.is_null() && convert(key.without_marks(), Type::string()).ok();
 }
 
@@ -200,7 +202,7 @@ Result<bool> ForObject::add(const Value& key, Value value) {
 
 Result<Value> ForObject::finish(bool lenient) {
   auto less = [](const auto& a, const auto& b) { return a.first.view() < b.first.view(); };
-  std::stable_sort(entries_.begin(), entries_.end(), less);
+  if (!std::is_sorted(entries_.begin(), entries_.end(), less)) std::stable_sort(entries_.begin(), entries_.end(), less);
   std::vector<Str> keys;
   std::vector<Value> values;
   keys.reserve(entries_.size());

@@ -186,7 +186,7 @@ class Decoder {
   }
 
   Result<Value> typed_document(const Type& type) {
-    PRAVO_TRY(value, typed(type));
+    PRAVO_TRY(value, typed(type, 0));
     if (reader_.peek() != JsonReader::Token::End) return malformed("text after the end of the value");
     return value;
   }
@@ -196,8 +196,11 @@ class Decoder {
     reader_.fail(std::string(message));
     return fail(EvalErrorKind::Value, reader_.error());
   }
-  std::unique_ptr<EvalError> misfit(std::string message) {
-    return fail(EvalErrorKind::Type, std::move(message), -1, path_to_string(path_));
+  std::unique_ptr<EvalError> misfit(std::string message) { return fail(EvalErrorKind::Type, std::move(message)); }
+  // The way to a misfit is put together on the way out.
+  static std::unique_ptr<EvalError> inside(const PathStep& step, std::unique_ptr<EvalError> error) {
+    if (error->kind == EvalErrorKind::Type) error->path.insert(0, path_to_string({&step, 1}));
+    return error;
   }
 
   Result<Value> number() {
@@ -209,9 +212,9 @@ class Decoder {
   }
 
   Result<Value> string() {
-    StrBuilder text;
+    JsonString text;
     if (!reader_.read_string(text)) return malformed("malformed string");
-    return Value::string(normalized(std::move(text).finish()));
+    return Value::string(text.view());
   }
 
   Result<Value> plain(unsigned depth) {
@@ -243,9 +246,9 @@ class Decoder {
       }
       case JsonReader::Token::Object: {
         std::vector<std::pair<Str, Value>> entries;
-        StrBuilder key;
+        JsonString key;
         for (bool more = reader_.begin_object(key); more; more = reader_.next_in_object(key)) {
-          Str name = normalized(std::move(key).finish());
+          Str name = normalized(key.view());
           PRAVO_TRY(value, plain(depth + 1));
           if (!made_.add(1, name.size() + (value.is_compound() ? kEmptySize : size_of(value))))
             return too_large_value();
@@ -281,9 +284,10 @@ class Decoder {
     return Value::object(recent, std::move(values));
   }
 
-  Result<Value> typed(const Type& type) {
-    if (path_.size() >= kMaxDepth) return too_deep();
+  Result<Value> typed(const Type& type, unsigned depth) {
+    if (depth >= kMaxDepth) return too_deep();
     JsonReader::Token token = reader_.peek();
+    if (token == JsonReader::Token::String && type.kind() == TypeKind::String) return string();
     if (token == JsonReader::Token::End) return malformed("unexpected end");
     if (token == JsonReader::Token::Invalid) return malformed("");
     if (token == JsonReader::Token::Null) {
@@ -292,7 +296,7 @@ class Decoder {
     }
     switch (type.kind()) {
       case TypeKind::Dynamic:
-        return typed_dynamic();
+        return typed_dynamic(depth);
       case TypeKind::Bool:
       case TypeKind::Number:
       case TypeKind::String:
@@ -300,10 +304,11 @@ class Decoder {
       case TypeKind::List:
       case TypeKind::Set:
       case TypeKind::Tuple:
-        return typed_sequence(type);
+        return typed_sequence(type, depth);
       case TypeKind::Map:
+        return typed_map(type, depth);
       case TypeKind::Object:
-        return typed_mapping(type);
+        return typed_object(type, depth);
     }
     PRAVOC_UNREACHABLE();
   }
@@ -322,20 +327,24 @@ class Decoder {
   // Older states hold numbers and bools as strings, and the other way round.
   static Result<Value> convert_scalar(const Value& v, const Type& type);
 
-  Result<Value> typed_dynamic() {
+  Result<Value> typed_dynamic(unsigned depth) {
     if (reader_.peek() != JsonReader::Token::Object) return misfit("an object with `value` and `type` is required");
+    // What was just read, once more: `output` of a terraform_data repeats `input`.
+    if (!last_dynamic_text_.empty() && depth + last_dynamic_.depth() <= kMaxDepth &&
+        reader_.skip_text(last_dynamic_text_))
+      return last_dynamic_;
+    const size_t begin = reader_.offset();
     // The type may come after the value.
     size_t value_at = SIZE_MAX;
     std::optional<Type> type;
-    StrBuilder key;
+    JsonString key;
     for (bool more = reader_.begin_object(key); more; more = reader_.next_in_object(key)) {
-      Str name = normalized(std::move(key).finish());
-      if (name.view() == "type") {
+      if (key.view() == "type") {
         PRAVO_TRY(read, type_here());
         type = std::move(read);
         continue;
       }
-      if (name.view() != "value") return misfit("an object with `value` and `type` only is required");
+      if (key.view() != "value") return misfit("an object with `value` and `type` only is required");
       reader_.peek();
       value_at = reader_.offset();
       if (!reader_.skip_value()) return malformed("");
@@ -344,8 +353,11 @@ class Decoder {
     if (value_at == SIZE_MAX || !type) return misfit("an object with `value` and `type` is required");
     size_t end = reader_.offset();
     reader_.seek(value_at);
-    PRAVO_TRY(value, typed(*type));
+    // Wrappers in wrappers nest, too, although the value does not.
+    PRAVO_TRY(value, typed(*type, type->is_dynamic() ? depth + 1 : depth));
     reader_.seek(end);
+    last_dynamic_text_ = reader_.text().substr(begin, end - begin);
+    last_dynamic_ = value;
     return value;
   }
 
@@ -364,19 +376,19 @@ class Decoder {
     return type;
   }
 
-  Result<Value> typed_sequence(const Type& type) {
+  Result<Value> typed_sequence(const Type& type, unsigned depth) {
     if (reader_.peek() != JsonReader::Token::Array)
       return misfit(fmt::format("a {} is required", type.friendly_name()));
     std::vector<Value> elements;
-    path_.emplace_back();
     for (bool more = reader_.begin_array(); more; more = reader_.next_in_array()) {
-      path_.back() = PathStep::at(elements.size());
+      const size_t at = elements.size();
       bool tuple = type.kind() == TypeKind::Tuple;
-      if (tuple && elements.size() == type.elements().size()) return misfit("this tuple has too many elements");
-      PRAVO_TRY(element, typed(tuple ? type.elements()[elements.size()] : type.element()));
-      elements.push_back(std::move(element));
+      if (tuple && at == type.elements().size())
+        return inside(PathStep::at(at), misfit("this tuple has too many elements"));
+      Result<Value> element = typed(tuple ? type.elements()[at] : type.element(), depth + 1);
+      if (!element) return inside(PathStep::at(at), element.take_error());
+      elements.push_back(*std::move(element));
     }
-    path_.pop_back();
     if (reader_.failed()) return malformed("");
     if (type.kind() == TypeKind::Tuple) {
       if (elements.size() != type.elements().size()) return misfit("this tuple has too few elements");
@@ -387,37 +399,40 @@ class Decoder {
     return Value::set(std::move(element_type), std::move(elements));
   }
 
-  Result<Value> typed_mapping(const Type& type) {
-    if (reader_.peek() != JsonReader::Token::Object)
-      return misfit(fmt::format("{} is required", type.kind() == TypeKind::Map ? "a map" : "an object"));
-    std::vector<std::pair<Str, Value>> entries;
-    StrBuilder key;
-    path_.emplace_back();
-    for (bool more = reader_.begin_object(key); more; more = reader_.next_in_object(key)) {
-      Str name = normalized(std::move(key).finish());
-      if (type.kind() == TypeKind::Map) {
-        path_.back() = PathStep::key(name);
-        PRAVO_TRY(value, typed(type.element()));
-        entries.emplace_back(std::move(name), std::move(value));
-        continue;
-      }
-      path_.back() = PathStep::attribute(name);
-      size_t at = type.find(name);
-      if (at == Type::npos) return misfit("this attribute is not part of the type");
-      PRAVO_TRY(value, typed(type.elements()[at]));
-      entries.emplace_back(std::move(name), std::move(value));
+  Result<Value> typed_object(const Type& type, unsigned depth) {
+    if (reader_.peek() != JsonReader::Token::Object) return misfit("an object is required");
+    const KeySet& keys = type.keys();
+    std::vector<Value> values(keys.size());
+    JsonString key;
+    size_t at = 0;
+    for (bool more = reader_.begin_object(key); more; more = reader_.next_in_object(key), ++at) {
+      // Attributes are mostly written in their order.
+      if (at == keys.size() || keys[at] != key.view()) at = keys.find(normalized(key.view()));
+      if (at == KeySet::npos)
+        return inside(PathStep::attribute(normalized(key.view())), misfit("this attribute is not part of the type"));
+      Result<Value> value = typed(type.elements()[at], depth + 1);
+      if (!value) return inside(PathStep::attribute(keys.str(at)), value.take_error());
+      values[at] = *std::move(value);
     }
-    path_.pop_back();
     if (reader_.failed()) return malformed("");
-    if (type.kind() == TypeKind::Object) {
-      std::vector<Value> values;
-      Value given = Value::object(std::move(entries));
-      for (size_t i = 0; i < type.keys().size(); ++i) {
-        const Value* have = given.find(type.keys()[i]);
-        values.push_back(have != nullptr ? *have : Value::null(type.elements()[i]));
-      }
-      return Value::object(type.keys(), std::move(values));
+    for (size_t i = 0; i < values.size(); ++i)
+      if (values[i].is_null() && values[i].has_type(TypeKind::Dynamic)) values[i] = Value::null(type.elements()[i]);
+    Value object = Value::object(keys, std::move(values));
+    if (!type.has_dynamic() && !type.has_optional()) ValueAccess::share_type(object, type);
+    return object;
+  }
+
+  Result<Value> typed_map(const Type& type, unsigned depth) {
+    if (reader_.peek() != JsonReader::Token::Object) return misfit("a map is required");
+    std::vector<std::pair<Str, Value>> entries;
+    JsonString key;
+    for (bool more = reader_.begin_object(key); more; more = reader_.next_in_object(key)) {
+      Str name = normalized(key.view());
+      Result<Value> value = typed(type.element(), depth + 1);
+      if (!value) return inside(PathStep::key(std::move(name)), value.take_error());
+      entries.emplace_back(std::move(name), *std::move(value));
     }
+    if (reader_.failed()) return malformed("");
     std::vector<Value> values;
     for (auto& entry : entries) values.push_back(entry.second);
     PRAVO_TRY(element_type, common_element(type.element(), values));
@@ -439,7 +454,8 @@ class Decoder {
   }
 
   JsonReader reader_;
-  Path path_;
+  std::string_view last_dynamic_text_;
+  Value last_dynamic_;
   SizeCount made_;              // by plain()
   std::vector<KeySet> recent_;  // by depth: the keys of the object before
 };

@@ -1,8 +1,10 @@
 #include "ir/json_reader.h"
 
-#include <cstring>
+#include <bit>
 
 #include <fmt/format.h>
+#include <llvm/ADT/SmallVector.h>
+#include <llvm/Support/Endian.h>
 
 #include "ir/unicode.h"
 
@@ -38,15 +40,31 @@ struct Nowhere {
 };
 void append_utf8(Nowhere& /*out*/, uint32_t /*code_point*/) {}
 
-// Whether eight bytes are all plain ASCII that needs no escape: most of a state is.
-bool is_plain(const char* bytes) {
-  constexpr uint64_t kOnes = 0x0101010101010101;
-  constexpr uint64_t kHigh = 0x80 * kOnes;
-  uint64_t word = 0;
-  std::memcpy(&word, bytes, sizeof word);
-  const uint64_t quote = word ^ ('"' * kOnes);
-  const uint64_t escape = word ^ ('\\' * kOnes);
-  return ((word | (word - 0x20 * kOnes) | (quote - kOnes) | (escape - kOnes)) & kHigh) == 0;
+constexpr uint64_t kEachByte = 0x0101010101010101;
+
+// Where ASCII that needs no escape ends, eight bytes at a time: most of a state is that. A borrow only reaches bytes
+// behind the first that is found.
+[[gnu::always_inline]] inline size_t end_of_plain(std::string_view text, size_t at) {
+  for (; at + 8 <= text.size(); at += 8) {
+    const uint64_t word = llvm::support::endian::read64le(text.data() + at);
+    const uint64_t quote = word ^ ('"' * kEachByte);
+    const uint64_t escape = word ^ ('\\' * kEachByte);
+    const uint64_t found =
+        (word | (word - 0x20 * kEachByte) | (quote - kEachByte) | (escape - kEachByte)) & (0x80 * kEachByte);
+    if (found != 0) return at + static_cast<size_t>(std::countr_zero(found)) / 8;
+  }
+  for (; at < text.size(); ++at) {
+    auto c = static_cast<unsigned char>(text[at]);
+    if (c < 0x20 || c == '"' || c == '\\' || c >= 0x80) break;
+  }
+  return at;
+}
+
+// Behind the string that begins at `at`, if it is all plain; else 0.
+[[gnu::always_inline]] inline size_t after_plain_string(std::string_view text, size_t at) {
+  if (at == text.size() || text[at] != '"') return 0;
+  const size_t end = end_of_plain(text, at + 1);
+  return end < text.size() && text[end] == '"' ? end + 1 : 0;
 }
 
 // Reads the string that begins at `at`. Null, or what is wrong with it.
@@ -57,12 +75,7 @@ const char* scan_string(std::string_view text, size_t& at, Out& out) {
   while (true) {
     // A run of plain ASCII.
     size_t run = at;
-    while (at + 8 <= text.size() && is_plain(text.data() + at)) at += 8;
-    while (at < text.size()) {
-      auto c = static_cast<unsigned char>(text[at]);
-      if (c < 0x20 || c == '"' || c == '\\' || c >= 0x80) break;
-      ++at;
-    }
+    at = end_of_plain(text, at);
     out.append(text.substr(run, at - run));
     if (at == text.size()) return "string without end";
     auto c = static_cast<unsigned char>(text[at]);
@@ -131,16 +144,16 @@ bool JsonReader::fail(std::string message) {
   return false;
 }
 
-void JsonReader::skip_space() {
-  constexpr uint64_t kSpaces = 0x2020202020202020;
+void JsonReader::skip_some_space() {
   const char* at = text_.data() + at_;
   const char* end = text_.data() + text_.size();
   while (at != end && (*at == ' ' || *at == '\n' || *at == '\r' || *at == '\t')) {
-    ++at;
     // States are indented far.
-    for (uint64_t word = 0; end - at >= 8; at += 8) {
-      std::memcpy(&word, at, sizeof word);
-      if (word != kSpaces) break;
+    for (++at; end - at >= 8; at += 8) {
+      const uint64_t other = llvm::support::endian::read64le(at) ^ (' ' * kEachByte);
+      if (other == 0) continue;
+      at += std::countr_zero(other) / 8;
+      break;
     }
   }
   at_ = static_cast<size_t>(at - text_.data());
@@ -227,10 +240,19 @@ bool JsonReader::read_number(std::string_view& digits) {
   return true;
 }
 
-bool JsonReader::read_string(StrBuilder& out) {
+bool JsonReader::read_string(JsonString& out) {
   skip_space();
-  const char* fault = scan_string(text_, at_, out);
-  return fault == nullptr || fail(fault);
+  if (const size_t after = after_plain_string(text_, at_)) {
+    out.view_ = {text_.data() + at_ + 1, after - at_ - 2};
+    at_ = after;
+    return true;
+  }
+  StrBuilder text;
+  if (const char* fault = scan_string(text_, at_, text)) return fail(fault);
+  out.unescaped_ = std::move(text).finish();
+  out.unescaped_.wipe_on_free();
+  out.view_ = out.unescaped_.view();
+  return true;
 }
 
 bool JsonReader::begin_array() {
@@ -254,7 +276,7 @@ bool JsonReader::next_in_array() {
   return c == ',';
 }
 
-bool JsonReader::read_key(StrBuilder& key) {
+bool JsonReader::read_key(JsonString& key) {
   if (!read_string(key)) return false;
   skip_space();
   if (at_ == text_.size() || text_[at_] != ':') return fail("expected a colon");
@@ -262,7 +284,7 @@ bool JsonReader::read_key(StrBuilder& key) {
   return true;
 }
 
-bool JsonReader::begin_object(StrBuilder& key) {
+bool JsonReader::begin_object(JsonString& key) {
   skip_space();
   if (!expect("{")) return false;
   skip_space();
@@ -273,7 +295,7 @@ bool JsonReader::begin_object(StrBuilder& key) {
   return read_key(key);
 }
 
-bool JsonReader::next_in_object(StrBuilder& key) {
+bool JsonReader::next_in_object(JsonString& key) {
   if (failed()) return false;
   skip_space();
   if (at_ == text_.size()) return fail("object without end");
@@ -283,77 +305,71 @@ bool JsonReader::next_in_object(StrBuilder& key) {
   return c == ',' && read_key(key);
 }
 
-bool JsonReader::skip_value() {
-  std::string open;  // the brackets that are open
-  Nowhere nowhere;
-  auto skip_string = [&] {
-    skip_space();
-    const char* fault = scan_string(text_, at_, nowhere);
+// Calls keep(text) for each stretch of the value that has no white space between tokens.
+template <class Keep>
+bool JsonReader::pass_value(Keep keep) {
+  if (failed()) return false;
+  const std::string_view text = text_;
+  size_t kept = at_;
+  // The next character that is no white space; 0 at the end.
+  auto next = [&]() __attribute__((always_inline)) {
+    if (at_ < text.size() && text[at_] > ' ') return text[at_];
+    keep(text.substr(kept, at_ - kept));
+    skip_some_space();
+    kept = at_;
+    return at_ < text.size() ? text[at_] : '\0';
+  };
+  auto string = [&]() __attribute__((always_inline)) {
+    if (const size_t after = after_plain_string(text, at_)) {
+      at_ = after;
+      return true;
+    }
+    Nowhere nowhere;
+    const char* fault = scan_string(text, at_, nowhere);
     return fault == nullptr || fail(fault);
   };
-  auto skip_key = [&] {
-    if (!skip_string()) return false;
-    skip_space();
-    if (at_ == text_.size() || text_[at_] != ':') return fail("expected a colon");
-    ++at_;
-    return true;
-  };
+  llvm::SmallVector<char, 32> closing;  // of the brackets that are open
   do {
-    switch (peek()) {
-      case Token::Null:
-      case Token::True:
-      case Token::False:
-        if (!read_literal()) return false;
-        break;
-      case Token::Number: {
-        std::string_view digits;
-        if (!read_number(digits)) return false;
-        break;
-      }
-      case Token::String:
-        if (!skip_string()) return false;
-        break;
-      case Token::Array:
-        if (begin_array()) {
-          open += '[';
-          continue;
-        }
-        break;
-      case Token::Object:
-        ++at_;
-        skip_space();
-        if (at_ < text_.size() && text_[at_] == '}') {
-          ++at_;
-          break;
-        }
-        if (!skip_key()) return false;
-        open += '{';
-        continue;
-      case Token::End:
-        return fail("unexpected end");
-      case Token::Invalid:
-        return false;
+    if (!closing.empty() && closing.back() == '}') {
+      next();
+      if (!string()) return false;
+      if (next() != ':') return fail("expected a colon");
+      ++at_;
     }
-    if (failed()) return false;
+    const char first = next();
+    if (first == '"') {
+      if (!string()) return false;
+    } else if (first == '{' || first == '[') {
+      ++at_;
+      closing.push_back(first == '{' ? '}' : ']');
+      if (next() != closing.back()) continue;
+    } else {
+      const Token token = peek();
+      if (token == Token::End) return fail("unexpected end");
+      std::string_view digits;
+      if (!(token == Token::Number ? read_number(digits) : read_literal())) return false;
+    }
     // On to the next element of the innermost bracket that has one.
-    while (!open.empty()) {
-      bool more = false;
-      if (open.back() == '[') {
-        more = next_in_array();
-      } else {
-        skip_space();
-        if (at_ == text_.size()) return fail("object without end");
-        more = text_[at_] == ',';
-        if (!more && text_[at_] != '}') return fail("expected a comma or the end of the object");
-        ++at_;
-        if (more && !skip_key()) return false;
+    for (; !closing.empty(); closing.pop_back()) {
+      const char c = next();
+      if (c != ',' && c != closing.back()) {
+        const std::string what = closing.back() == '}' ? "object" : "array";
+        return fail(at_ == text.size() ? what + " without end" : "expected a comma or the end of the " + what);
       }
-      if (failed()) return false;
-      if (more) break;
-      open.pop_back();
+      ++at_;
+      if (c == ',') break;
     }
-  } while (!open.empty());
+  } while (!closing.empty());
+  keep(text.substr(kept, at_ - kept));
   return true;
+}
+
+bool JsonReader::skip_value() {
+  return pass_value([](std::string_view) {});
+}
+
+bool JsonReader::copy_value(std::string& out) {
+  return pass_value([&](std::string_view part) { out += part; });
 }
 
 }  // namespace pravo

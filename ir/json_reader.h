@@ -10,6 +10,17 @@
 
 namespace pravo {
 
+// A string of a JSON text: mostly a part of that text, and valid as long as it is.
+class JsonString {
+ public:
+  std::string_view view() const { return view_; }
+
+ private:
+  friend class JsonReader;
+  std::string_view view_;
+  Str unescaped_;  // where the text has escapes; overwritten when it goes
+};
+
 class JsonReader {
  public:
   enum class Token : uint8_t { Null, True, False, Number, String, Array, Object, End, Invalid };
@@ -21,15 +32,17 @@ class JsonReader {
   // Each reads what peek() announced; false: malformed, see error().
   bool read_literal();  // null, true, false
   bool read_number(std::string_view& digits);
-  bool read_string(StrBuilder& out);
+  bool read_string(JsonString& out);
   // `for (bool more = r.begin_array(); more; more = r.next_in_array())` then check failed().
   bool begin_array();
   bool next_in_array();
   // The same for objects; each step reads the key and the colon.
-  bool begin_object(StrBuilder& key);
-  bool next_in_object(StrBuilder& key);
+  bool begin_object(JsonString& key);
+  bool next_in_object(JsonString& key);
   // Skips one value, whatever it is. Does not recurse.
   bool skip_value();
+  // The same, and appends its text without the white space between tokens.
+  bool copy_value(std::string& out);
 
   bool failed() const { return !error_.empty(); }
   // Why, in words of ours; never quotes the text.
@@ -46,8 +59,13 @@ class JsonReader {
   bool fail(std::string message);
 
  private:
-  void skip_space();
-  bool read_key(StrBuilder& key);
+  void skip_space() {
+    if (at_ < text_.size() && text_[at_] <= ' ') skip_some_space();
+  }
+  void skip_some_space();
+  template <class Keep>
+  bool pass_value(Keep keep);
+  bool read_key(JsonString& key);
   bool expect(std::string_view word);
 
   std::string_view text_;

@@ -45,11 +45,6 @@ uint64_t Str::hash() const {
   return hash;
 }
 
-struct KeySet::Data {
-  mutable std::atomic<uint32_t> refs{1};
-  std::vector<Str> keys;
-};
-
 KeySet::KeySet(std::vector<Str> sorted) {
   if (sorted.empty()) return;
   auto* data = new Data;
@@ -57,37 +52,17 @@ KeySet::KeySet(std::vector<Str> sorted) {
   data_ = data;
 }
 
-KeySet::KeySet(const KeySet& other) noexcept : data_(other.data_) {
-  if (data_ != nullptr) data_->refs.fetch_add(1, std::memory_order_relaxed);
-}
+void KeySet::free(const Data* data) noexcept { delete data; }
 
-KeySet::~KeySet() {
-  if (data_ != nullptr && data_->refs.fetch_sub(1, std::memory_order_acq_rel) == 1) delete data_;
-}
-
-KeySet KeySet::share(const Data* data) noexcept {
-  if (data != nullptr) data->refs.fetch_add(1, std::memory_order_relaxed);
-  return adopt(data);
-}
-
-std::span<const Str> KeySet::view(const Data* data) noexcept {
-  return data == nullptr ? std::span<const Str>() : std::span<const Str>(data->keys);
-}
-
-size_t KeySet::size() const { return data_ == nullptr ? 0 : data_->keys.size(); }
-
-const Str& KeySet::str(size_t i) const {
-  PRAVOC_CHECK(i < size());
-  return data_->keys[i];
-}
-
-std::span<const Str> KeySet::all() const {
-  return data_ == nullptr ? std::span<const Str>() : std::span<const Str>(data_->keys);
-}
-
-size_t KeySet::find(std::string_view key) const {
-  if (data_ == nullptr) return npos;
-  const auto& keys = data_->keys;
+size_t KeySet::find(const Data* data, std::string_view key) {
+  const std::span<const Str> keys = view(data);
+  // Few names are mostly told apart by their lengths.
+  constexpr size_t kFew = 8;
+  if (keys.size() <= kFew) {
+    for (size_t i = 0; i < keys.size(); ++i)
+      if (keys[i].view() == key) return i;
+    return npos;
+  }
   auto it = std::lower_bound(keys.begin(), keys.end(), key,
                              [](const Str& have, std::string_view want) { return have.view() < want; });
   return it != keys.end() && it->view() == key ? static_cast<size_t>(it - keys.begin()) : npos;
@@ -108,8 +83,6 @@ bool KeySet::equal(const KeySet& a, const KeySet& b) {
 }
 
 // --- building a string
-
-StrBuilder::~StrBuilder() { discard(); }
 
 void StrBuilder::discard() noexcept {
   if (data_ == nullptr) return;
@@ -137,7 +110,7 @@ void StrBuilder::reserve(size_t capacity) {
 
 void StrBuilder::append(std::string_view text) {
   if (text.empty()) return;
-  reserve(size_ + text.size());
+  if (size_ + text.size() > capacity_) reserve(size_ + text.size());
   std::memcpy(data_->data() + size_, text.data(), text.size());
   size_ += static_cast<uint32_t>(text.size());
 }

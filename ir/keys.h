@@ -10,6 +10,8 @@
 #include <utility>
 #include <vector>
 
+#include "ir/check.h"
+
 namespace pravo {
 
 // Header of a string's buffer; the bytes and a NUL follow it.
@@ -88,16 +90,21 @@ class KeySet {
   bool empty() const { return size() == 0; }
   std::string_view operator[](size_t i) const { return str(i).view(); }
   const Str& str(size_t i) const;
-  std::span<const Str> all() const;
+  std::span<const Str> all() const { return view(data_); }
   static constexpr size_t npos = SIZE_MAX;
-  size_t find(std::string_view key) const;
+  size_t find(std::string_view key) const { return find(data_, key); }
+  struct Data;
+  static size_t find(const Data* data, std::string_view key);
   uint64_t hash() const;
   // Overwrite the names when they go: they came from an ephemeral value.
   void wipe_on_free() const;
 
   bool operator==(const KeySet& other) const { return data_ == other.data_ || equal(*this, other); }
 
-  struct Data;
+  struct Data {
+    mutable std::atomic<uint32_t> refs{1};
+    std::vector<Str> keys;
+  };
   const Data* data() const { return data_; }
   const Data* detach() && { return std::exchange(data_, nullptr); }
   static KeySet share(const Data* data) noexcept;
@@ -110,6 +117,7 @@ class KeySet {
   }
 
  private:
+  static void free(const Data* data) noexcept;
   static bool equal(const KeySet& a, const KeySet& b);
   const Data* data_ = nullptr;
 };
@@ -121,7 +129,9 @@ class StrBuilder {
   StrBuilder() = default;
   StrBuilder(const StrBuilder&) = delete;
   StrBuilder& operator=(const StrBuilder&) = delete;
-  ~StrBuilder();
+  ~StrBuilder() {
+    if (data_ != nullptr) discard();
+  }
 
   void reserve(size_t capacity);
   void append(std::string_view text);
@@ -152,5 +162,31 @@ class StrBuilder {
   uint32_t size_ = 0;
   uint32_t capacity_ = 0;
 };
+
+// --- here, since a call would cost more than they do
+
+inline KeySet::KeySet(const KeySet& other) noexcept : data_(other.data_) {
+  if (data_ != nullptr) data_->refs.fetch_add(1, std::memory_order_relaxed);
+}
+
+inline KeySet::~KeySet() {
+  if (data_ != nullptr && data_->refs.fetch_sub(1, std::memory_order_acq_rel) == 1) free(data_);
+}
+
+inline KeySet KeySet::share(const Data* data) noexcept {
+  if (data != nullptr) data->refs.fetch_add(1, std::memory_order_relaxed);
+  return adopt(data);
+}
+
+inline std::span<const Str> KeySet::view(const Data* data) noexcept {
+  return data == nullptr ? std::span<const Str>() : std::span<const Str>(data->keys);
+}
+
+inline size_t KeySet::size() const { return data_ == nullptr ? 0 : data_->keys.size(); }
+
+inline const Str& KeySet::str(size_t i) const {
+  PRAVOC_CHECK(i < size());
+  return data_->keys[i];
+}
 
 }  // namespace pravo

@@ -8,34 +8,6 @@
 
 namespace pravo {
 
-uint32_t weight_of(const Value& v) {
-  constexpr uint32_t kScalar = sizeof(Value) / kWeightUnit;
-  constexpr uint32_t kNode = 2;  // header of a node on the heap, and what the allocator adds
-  switch (v.kind()) {
-    case ValueKind::Null:
-    case ValueKind::Unknown: {
-      const TypeNode* type = v.type().node();
-      uint64_t weight = uint64_t{kScalar} + (type == nullptr || type->immortal ? 0 : type->weight);
-      return static_cast<uint32_t>(std::min<uint64_t>(weight, UINT32_MAX));
-    }
-    case ValueKind::Bool:
-      return kScalar;
-    case ValueKind::Number:
-      return v.as_number().is_small() ? kScalar : kScalar + kNode + 4;
-    case ValueKind::String: {
-      size_t bytes = v.as_string().size();
-      return bytes == 0 ? kScalar : kScalar + kNode + static_cast<uint32_t>(bytes / kWeightUnit);
-    }
-    case ValueKind::List:
-    case ValueKind::Set:
-    case ValueKind::Map:
-    case ValueKind::Tuple:
-    case ValueKind::Object:
-      return ValueAccess::compound(v)->weight;
-  }
-  PRAVOC_UNREACHABLE();
-}
-
 uint64_t size_of(const Value& value) {
   uint32_t weight = weight_of(value);
   return weight == UINT32_MAX ? UINT64_MAX : uint64_t{weight} * kWeightUnit;

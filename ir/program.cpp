@@ -7,11 +7,6 @@ namespace pravo {
 
 namespace {
 
-constexpr OpInfo kOps[] = {
-#define PRAVO_OP(Name, text, group, effect, payload, min, max, regions, marks) \
-  {text, OpGroup::group, OpEffect::effect, PayloadKind::payload, min, max, regions, MarkRule::marks},
-#include "ir/ops.def"
-};
 static_assert(std::size(kOps) == kOpCount);
 
 constexpr std::array<OpKind, kOpCount> ops_by_text() {
@@ -25,8 +20,6 @@ constexpr std::array<OpKind, kOpCount> ops_by_text() {
 constexpr std::array<OpKind, kOpCount> kOpsByText = ops_by_text();
 
 }  // namespace
-
-const OpInfo& op_info(OpKind kind) { return kOps[static_cast<size_t>(kind)]; }
 
 std::optional<OpKind> find_op(std::string_view text) {
   auto it = std::lower_bound(kOpsByText.begin(), kOpsByText.end(), text,

@@ -76,7 +76,12 @@ struct OpInfo {
   int regions;
   MarkRule marks;
 };
-const OpInfo& op_info(OpKind kind);
+inline constexpr OpInfo kOps[] = {
+#define PRAVO_OP(Name, text, group, effect, payload, min, max, regions, marks) \
+  {text, OpGroup::group, OpEffect::effect, PayloadKind::payload, min, max, regions, MarkRule::marks},
+#include "ir/ops.def"
+};
+constexpr const OpInfo& op_info(OpKind kind) { return kOps[static_cast<size_t>(kind)]; }
 // The op with this text, or nothing.
 std::optional<OpKind> find_op(std::string_view text);
 
@@ -264,7 +269,7 @@ class ModuleBody {
   std::vector<SourceRange> unsupported;  // constructs that check accepts and plan refuses for now
   std::vector<std::string> unsupported_what;
 
-  const Inst& inst(InstId id) const { return insts[id]; }
+  [[gnu::always_inline]] const Inst& inst(InstId id) const { return insts[id]; }
   Inst& inst(InstId id) { return insts[id]; }
   SourceRange range(InstId id) const { return ranges[id.index]; }
 
@@ -272,7 +277,7 @@ class ModuleBody {
     const Inst& i = insts[id];
     return {operand_pool.data() + i.operand_begin, i.operand_count};
   }
-  InstId operand(InstId id, uint32_t n) const {
+  [[gnu::always_inline]] InstId operand(InstId id, uint32_t n) const {
     const Inst& i = insts[id];
     PRAVOC_CHECK(n < i.operand_count);
     return InstId(operand_pool[i.operand_begin + n]);

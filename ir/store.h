@@ -34,11 +34,11 @@ class ChunkedStore {
     return IdT(static_cast<uint32_t>(size_++));
   }
 
-  T& operator[](IdT id) {
+  [[gnu::always_inline]] T& operator[](IdT id) {
     PRAVOC_CHECK(id.index < size_);
     return chunks_[id.index >> ChunkBits][id.index & kMask];
   }
-  const T& operator[](IdT id) const {
+  [[gnu::always_inline]] const T& operator[](IdT id) const {
     PRAVOC_CHECK(id.index < size_);
     return chunks_[id.index >> ChunkBits][id.index & kMask];
   }

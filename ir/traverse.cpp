@@ -44,6 +44,14 @@ Result<Value> index_object(const Value& object, const Value& key, bool quotable)
 
 Result<Value> index(const Value& given_collection, const Value& given_key) {
   MarkSet marks = given_collection.marks() | given_key.marks();
+  // The common cases, without making a type.
+  const ValueKind kind = given_collection.kind();
+  if ((kind == ValueKind::List || kind == ValueKind::Tuple) && given_key.kind() == ValueKind::Number) {
+    if (Result<size_t> at = sequence_index(given_key.as_number(), given_collection.length(), false))
+      return given_collection.element(*at).with_marks(marks);
+  } else if ((kind == ValueKind::Map || kind == ValueKind::Object) && given_key.kind() == ValueKind::String) {
+    if (const Value* found = given_collection.find(given_key.as_string())) return found->with_marks(marks);
+  }
   // As in Terraform, the key marks only what is found with it, not what is unknown.
   MarkSet unknown_marks = given_collection.marks();
   // A marked key must not be quoted; nor may the length of a marked collection be told.

@@ -3,7 +3,6 @@
 #include <algorithm>
 
 #include "ir/check.h"
-#include "ir/type_node.h"
 #include "ir/unicode.h"
 
 namespace pravo {
@@ -41,13 +40,7 @@ Type collection(TypeKind kind, Type element) {
 
 }  // namespace
 
-void Type::retain() const noexcept {
-  if (node_ != nullptr && !node_->immortal) node_->refs.fetch_add(1, std::memory_order_relaxed);
-}
-
-void Type::release() const noexcept {
-  if (node_ != nullptr && !node_->immortal && node_->refs.fetch_sub(1, std::memory_order_acq_rel) == 1) delete node_;
-}
+void Type::destroy() const noexcept { delete node_; }
 
 Type Type::boolean() {
   static const TypeNode* node = primitive_node(TypeKind::Bool);
@@ -110,38 +103,6 @@ Type Type::object(std::vector<Attribute> attributes) {
   return object(KeySet(std::move(keys)), std::move(types), std::move(optional));
 }
 
-TypeKind Type::kind() const { return node_ == nullptr ? TypeKind::Dynamic : node_->kind; }
-
-bool Type::is_primitive() const {
-  TypeKind k = kind();
-  return k == TypeKind::Bool || k == TypeKind::Number || k == TypeKind::String;
-}
-
-bool Type::is_collection() const {
-  TypeKind k = kind();
-  return k == TypeKind::List || k == TypeKind::Set || k == TypeKind::Map;
-}
-
-bool Type::is_structural() const {
-  TypeKind k = kind();
-  return k == TypeKind::Tuple || k == TypeKind::Object;
-}
-
-const Type& Type::element() const {
-  PRAVOC_CHECK(is_collection());
-  return node_->elements[0];
-}
-
-std::span<const Type> Type::elements() const {
-  PRAVOC_CHECK(is_structural());
-  return node_->elements;
-}
-
-const KeySet& Type::keys() const {
-  PRAVOC_CHECK(kind() == TypeKind::Object);
-  return node_->keys;
-}
-
 bool Type::is_optional(size_t i) const {
   PRAVOC_CHECK(kind() == TypeKind::Object);
   return !node_->optional.empty() && node_->optional[i];
@@ -151,10 +112,6 @@ size_t Type::find(std::string_view attribute) const {
   PRAVOC_CHECK(kind() == TypeKind::Object);
   return node_->keys.find(attribute);
 }
-
-bool Type::has_dynamic() const { return node_ == nullptr || node_->has_dynamic; }
-bool Type::has_optional() const { return node_ != nullptr && node_->has_optional; }
-unsigned Type::depth() const { return node_ == nullptr ? 1 : node_->depth; }
 
 Type Type::without_optional() const {
   if (!has_optional()) return *this;

@@ -118,6 +118,7 @@ class Type {
   explicit Type(const TypeNode* node) noexcept : node_(node) {}
   void retain() const noexcept;
   void release() const noexcept;
+  void destroy() const noexcept;
   static bool equal(const Type& a, const Type& b);
 
   const TypeNode* node_ = nullptr;  // null: the dynamic type
@@ -130,6 +131,71 @@ struct Type::Attribute {
   Attribute(Str n, Type t, bool o = false) : name(std::move(n)), type(std::move(t)), optional(o) {}
   Attribute(std::string_view n, Type t, bool o = false) : name(n), type(std::move(t)), optional(o) {}
 };
+
+// The node behind a Type; only type*.cpp and value*.cpp look in here.
+struct TypeNode {
+  mutable std::atomic<uint32_t> refs{1};
+  TypeKind kind = TypeKind::Dynamic;
+  bool immortal = false;  // the primitive types
+  bool has_dynamic = false;
+  bool has_optional = false;
+  uint16_t depth = 1;
+  uint32_t weight = 1;  // with all parts, as if none was shared; see CompoundData
+  mutable std::atomic<uint64_t> hash{0};
+  std::vector<Type> elements;  // list, set, map: one
+  KeySet keys;                 // object
+  std::vector<bool> optional;  // object; empty: none is
+};
+
+inline constexpr uint64_t kWeightUnit = 16;
+
+// --- here, since a call would cost more than they do
+
+inline void Type::retain() const noexcept {
+  if (node_ != nullptr && !node_->immortal) node_->refs.fetch_add(1, std::memory_order_relaxed);
+}
+
+inline void Type::release() const noexcept {
+  if (node_ != nullptr && !node_->immortal && node_->refs.fetch_sub(1, std::memory_order_acq_rel) == 1) destroy();
+}
+
+inline TypeKind Type::kind() const { return node_ == nullptr ? TypeKind::Dynamic : node_->kind; }
+
+inline bool Type::is_primitive() const {
+  TypeKind k = kind();
+  return k == TypeKind::Bool || k == TypeKind::Number || k == TypeKind::String;
+}
+
+inline bool Type::is_collection() const {
+  TypeKind k = kind();
+  return k == TypeKind::List || k == TypeKind::Set || k == TypeKind::Map;
+}
+
+inline bool Type::is_structural() const {
+  TypeKind k = kind();
+  return k == TypeKind::Tuple || k == TypeKind::Object;
+}
+
+inline const Type& Type::element() const {
+  PRAVOC_CHECK(is_collection());
+  return node_->elements[0];
+}
+
+inline std::span<const Type> Type::elements() const {
+  PRAVOC_CHECK(is_structural());
+  return node_->elements;
+}
+
+inline const KeySet& Type::keys() const {
+  PRAVOC_CHECK(kind() == TypeKind::Object);
+  return node_->keys;
+}
+
+inline bool Type::has_dynamic() const { return node_ == nullptr || node_->has_dynamic; }
+
+inline bool Type::has_optional() const { return node_ != nullptr && node_->has_optional; }
+
+inline unsigned Type::depth() const { return node_ == nullptr ? 1 : node_->depth; }
 
 }  // namespace pravo
 

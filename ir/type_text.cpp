@@ -185,10 +185,10 @@ class ConstraintParser {
       if (at_ < text_.size() && text_[at_] == '"') {
         JsonReader reader(text_);
         reader.seek(at_);
-        StrBuilder quoted;
+        JsonString quoted;
         if (!reader.read_string(quoted)) return malformed();
         at_ = reader.offset();
-        name = std::move(quoted).finish();
+        name = Str(quoted.view());
       } else {
         name = Str(take_word());
         if (name.empty()) return malformed();
@@ -271,7 +271,7 @@ std::unique_ptr<EvalError> json_type_error(const JsonReader& reader) {
 // Reads one type and leaves the reader after it (shared with json_codec.cpp).
 Result<Type> read_json_type(JsonReader& reader, unsigned depth) {
   if (depth >= kMaxDepth) return too_deep();
-  StrBuilder name;
+  JsonString name;
   if (reader.peek() == JsonReader::Token::String) {
     if (!reader.read_string(name)) return json_type_error(reader);
     if (name.view() == "dynamic") return Type();
@@ -303,9 +303,9 @@ Result<Type> read_json_type(JsonReader& reader, unsigned depth) {
   } else if (name.view() == "object") {
     if (reader.peek() != JsonReader::Token::Object) return json_type_error(reader);
     std::vector<Type::Attribute> attributes;
-    StrBuilder key;
+    JsonString key;
     for (bool next = reader.begin_object(key); next; next = reader.next_in_object(key)) {
-      Str attribute = std::move(key).finish();
+      Str attribute(key.view());
       PRAVO_TRY(type, read_json_type(reader, depth + 1));
       attributes.emplace_back(std::move(attribute), std::move(type));
     }
@@ -314,7 +314,7 @@ Result<Type> read_json_type(JsonReader& reader, unsigned depth) {
       if (reader.peek() != JsonReader::Token::Array) return json_type_error(reader);
       std::vector<std::string> optional;
       for (bool next = reader.begin_array(); next; next = reader.next_in_array()) {
-        StrBuilder text;
+        JsonString text;
         if (!reader.read_string(text)) return json_type_error(reader);
         optional.emplace_back(text.view());
       }

@@ -31,6 +31,7 @@ bool is_ascii(std::string_view text) {
 }
 
 bool is_surely_normal(std::string_view text) {
+  if (is_ascii(text)) return true;
   // Nothing below U+0300 combines backwards or changes by itself; its first byte is below 0xCC.
   for (char c : text)
     if (static_cast<unsigned char>(c) >= 0xCC) return false;

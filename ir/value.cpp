@@ -152,24 +152,11 @@ Value Value::unknown(Type type) {
   return v;
 }
 
-Value Value::boolean(bool value) {
-  Value v(ValueKind::Bool);
-  v.payload_.boolean = value;
-  return v;
-}
-
 Value Value::number(Number value) {
   Value v(ValueKind::Number);
   v.precision_ = value.precision();
   v.big_ = v.heap_ = !value.is_small();
   v.payload_.number = std::move(value).detach();
-  return v;
-}
-
-Value Value::string(Str normal) {
-  Value v(ValueKind::String);
-  v.heap_ = normal.data() != nullptr;
-  v.payload_.string = std::move(normal).detach();
   return v;
 }
 
@@ -194,7 +181,9 @@ Value ValueAccess::make(ValueKind kind, const TypeNode* adopted_type, KeySet key
     const Value& v = elements[i];
     element_marks |= v.deep_marks();
     wholly_known &= v.is_wholly_known();
-    depth = std::max(depth, v.depth());
+    depth = std::max(depth, v.is_compound()              ? unsigned{compound(v)->depth}
+                            : v.kind() < ValueKind::Bool ? v.depth()
+                                                         : 1);
     weight += weight_of(v);
     new (data->elements() + i) Value(std::move(elements[i]));
   }
@@ -273,11 +262,6 @@ Value Value::empty_object() {
 }
 
 // --- what it is
-
-bool Value::is_wholly_known() const {
-  if (is_unknown()) return false;
-  return !is_compound() || payload_.compound->wholly_known;
-}
 
 Type Value::type() const {
   switch (kind_) {
@@ -360,25 +344,9 @@ bool Value::is_definitely_not_null() const {
 
 // --- parts
 
-std::string_view Value::str_view() const {
-  PRAVOC_CHECK(kind_ == ValueKind::String);
-  return payload_.string == nullptr ? std::string_view("", 0)
-                                    : std::string_view(payload_.string->data(), payload_.string->size);
-}
-
 Str Value::as_str() const {
   PRAVOC_CHECK(kind_ == ValueKind::String);
   return Str::share(payload_.string);
-}
-
-size_t Value::length() const {
-  PRAVOC_CHECK(is_compound());
-  return payload_.compound->count;
-}
-
-std::span<const Value> Value::elements() const {
-  PRAVOC_CHECK(is_compound());
-  return payload_.compound->all();
 }
 
 KeySet Value::keys() const {
@@ -386,19 +354,13 @@ KeySet Value::keys() const {
   return KeySet::share(payload_.compound->keys);
 }
 
-const Str& Value::key(size_t i) const {
-  PRAVOC_CHECK(kind_ == ValueKind::Map || kind_ == ValueKind::Object);
-  return KeySet::view(payload_.compound->keys)[i];
-}
-
 const Value* Value::find(std::string_view key) const {
-  size_t i = keys().find(key);
+  PRAVOC_CHECK(kind_ == ValueKind::Map || kind_ == ValueKind::Object);
+  size_t i = KeySet::find(payload_.compound->keys, key);
   return i == KeySet::npos ? nullptr : payload_.compound->elements() + i;
 }
 
 // --- marks of this value; the rest is in value_marks.cpp
-
-MarkSet Value::deep_marks() const { return is_compound() ? marks_ | payload_.compound->element_marks : marks_; }
 
 Value Value::with_marks(MarkSet add) const& {
   Value copy(*this);
@@ -411,12 +373,6 @@ Value Value::with_marks(MarkSet add) && {
     if (contains(add, MarkSet::Ephemeral)) ValueAccess::wipe(*this);
   }
   return std::move(*this);
-}
-
-Value Value::without_marks() const {
-  Value copy(*this);
-  copy.marks_ = MarkSet::None;
-  return copy;
 }
 
 Value Value::without_marks(MarkSet drop) const {

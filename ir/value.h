@@ -92,7 +92,7 @@ class Value {
     swap(other);
     return *this;
   }
-  ~Value() {
+  [[gnu::always_inline]] ~Value() {
     if (heap_) release();
   }
   void swap(Value& other) noexcept {
@@ -252,6 +252,26 @@ class Value {
 };
 static_assert(sizeof(Value) == 16);
 
+// A list, set, map, tuple or object. The elements follow the header. Only value*.cpp look in here.
+struct CompoundData {
+  mutable std::atomic<uint32_t> refs{1};
+  uint32_t count = 0;
+  // Of a list, set or map always there; of a tuple or object made on demand.
+  mutable std::atomic<const TypeNode*> type{nullptr};
+  const KeySet::Data* keys = nullptr;         // map, object
+  uint32_t weight = 0;                        // see weight_of()
+  uint16_t depth : 13 = 1;                    // at most kMaxDepth and some
+  MarkSet element_marks : 2 = MarkSet::None;  // deep marks of all elements
+  bool wholly_known : 1 = true;
+  mutable std::atomic<bool> wipe{false};  // it is, or was, part of an ephemeral value
+
+  Value* elements() { return reinterpret_cast<Value*>(this + 1); }
+  const Value* elements() const { return reinterpret_cast<const Value*>(this + 1); }
+  std::span<const Value> all() const { return {elements(), count}; }
+};
+
+static_assert(sizeof(CompoundData) == 32);
+
 // The error for a value or type that would nest deeper than kMaxDepth.
 std::unique_ptr<EvalError> too_deep();
 
@@ -262,5 +282,54 @@ std::string format_value(const Value& value);
 std::string format_value(const Value& value, unsigned indent);
 // On one line, for IR dumps and debugging: marked parts are never printed either.
 std::string debug_string(const Value& value);
+
+// --- here, since a call would cost more than they do
+
+inline Value Value::boolean(bool value) {
+  Value v(ValueKind::Bool);
+  v.payload_.boolean = value;
+  return v;
+}
+
+inline Value Value::string(Str normal) {
+  Value v(ValueKind::String);
+  v.heap_ = normal.data() != nullptr;
+  v.payload_.string = std::move(normal).detach();
+  return v;
+}
+
+inline bool Value::is_wholly_known() const {
+  if (is_unknown()) return false;
+  return !is_compound() || payload_.compound->wholly_known;
+}
+
+inline std::string_view Value::str_view() const {
+  PRAVOC_CHECK(kind_ == ValueKind::String);
+  return payload_.string == nullptr ? std::string_view("", 0)
+                                    : std::string_view(payload_.string->data(), payload_.string->size);
+}
+
+inline size_t Value::length() const {
+  PRAVOC_CHECK(is_compound());
+  return payload_.compound->count;
+}
+
+inline std::span<const Value> Value::elements() const {
+  PRAVOC_CHECK(is_compound());
+  return payload_.compound->all();
+}
+
+inline const Str& Value::key(size_t i) const {
+  PRAVOC_CHECK(kind_ == ValueKind::Map || kind_ == ValueKind::Object);
+  return KeySet::view(payload_.compound->keys)[i];
+}
+
+inline MarkSet Value::deep_marks() const { return is_compound() ? marks_ | payload_.compound->element_marks : marks_; }
+
+inline Value Value::without_marks() const {
+  Value copy(*this);
+  copy.marks_ = MarkSet::None;
+  return copy;
+}
 
 }  // namespace pravo

@@ -1,35 +1,15 @@
 // The nodes behind a Value; only value*.cpp look in here.
 #pragma once
 
+#include <algorithm>
 #include <atomic>
 #include <cstdint>
 #include <span>
 #include <vector>
 
-#include "ir/type_node.h"
 #include "ir/value.h"
 
 namespace pravo {
-
-// A list, set, map, tuple or object. The elements follow the header.
-struct CompoundData {
-  mutable std::atomic<uint32_t> refs{1};
-  uint32_t count = 0;
-  // Of a list, set or map always there; of a tuple or object made on demand.
-  mutable std::atomic<const TypeNode*> type{nullptr};
-  const KeySet::Data* keys = nullptr;         // map, object
-  uint32_t weight = 0;                        // see weight_of()
-  uint16_t depth : 13 = 1;                    // at most kMaxDepth and some
-  MarkSet element_marks : 2 = MarkSet::None;  // deep marks of all elements
-  bool wholly_known : 1 = true;
-  mutable std::atomic<bool> wipe{false};  // it is, or was, part of an ephemeral value
-
-  Value* elements() { return reinterpret_cast<Value*>(this + 1); }
-  const Value* elements() const { return reinterpret_cast<const Value*>(this + 1); }
-  std::span<const Value> all() const { return {elements(), count}; }
-};
-
-static_assert(sizeof(CompoundData) == 32);
 
 struct UnknownData {
   mutable std::atomic<uint32_t> refs{1};
@@ -39,6 +19,7 @@ struct UnknownData {
 
 struct ValueAccess {
   static const CompoundData* compound(const Value& v) { return v.payload_.compound; }
+  static bool is_big(const Value& number) { return number.big_; }
   // Makes a compound value and the header's facts from its elements.
   static Value make(ValueKind kind, const TypeNode* adopted_type, KeySet keys, std::vector<Value> elements);
   // The value must be a scalar or compound on the heap: its bytes are overwritten when they are freed.
@@ -49,7 +30,33 @@ struct ValueAccess {
 };
 
 // size_of() in units of kWeightUnit; UINT32_MAX for more than that.
-uint32_t weight_of(const Value& v);
+[[gnu::always_inline]] inline uint32_t weight_of(const Value& v) {
+  constexpr uint32_t kScalar = sizeof(Value) / kWeightUnit;
+  constexpr uint32_t kNode = 2;  // header of a node on the heap, and what the allocator adds
+  switch (v.kind()) {
+    case ValueKind::Null:
+    case ValueKind::Unknown: {
+      const TypeNode* type = v.type().node();
+      uint64_t weight = uint64_t{kScalar} + (type == nullptr || type->immortal ? 0 : type->weight);
+      return static_cast<uint32_t>(std::min<uint64_t>(weight, UINT32_MAX));
+    }
+    case ValueKind::Bool:
+      return kScalar;
+    case ValueKind::Number:
+      return !ValueAccess::is_big(v) ? kScalar : kScalar + kNode + 4;
+    case ValueKind::String: {
+      size_t bytes = v.as_string().size();
+      return bytes == 0 ? kScalar : kScalar + kNode + static_cast<uint32_t>(bytes / kWeightUnit);
+    }
+    case ValueKind::List:
+    case ValueKind::Set:
+    case ValueKind::Map:
+    case ValueKind::Tuple:
+    case ValueKind::Object:
+      return ValueAccess::compound(v)->weight;
+  }
+  PRAVOC_UNREACHABLE();
+}
 
 // The longest list of known length that an unknown list becomes.
 inline constexpr uint64_t kMaxKnownLength = 100000;

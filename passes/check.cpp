@@ -15,14 +15,17 @@ namespace pravo::passes {
 
 namespace {
 
+// A run computes every loop and every condition itself; only what is found at once is worth finding before.
+constexpr uint64_t kStepsBeforeRun = 2000;
+
 // What needs no marks: values that certainly cannot be computed, or are refused, and names that nothing uses. `found`
 // starts with what was reported before, since one fault is reported once.
 void check_values(const Program& program, bool sound, const CheckOptions& options, Diagnostics& found) {
-  const uint64_t loop_steps = options.runs_next ? kLoopSteps / 10 : kLoopSteps;
+  const uint64_t loop_steps = options.runs_next ? kStepsBeforeRun : kLoopSteps;
   const ModuleIndex modules = index_modules(program);
   report_missing_attributes(program, found);
   report_certain_failures(program, modules, found, options.files, loop_steps);
-  report_failed_conditions(program, modules, found);
+  report_failed_conditions(program, modules, found, options.runs_next ? std::optional(kStepsBeforeRun) : std::nullopt);
   if (sound) report_unused(program, found);
 }
 

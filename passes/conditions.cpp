@@ -60,7 +60,8 @@ class ConditionCheck {
     for (ModuleId module : modules.bottom_up) worth_[module.index] = has_conditions(module) || has_arguments(module);
   }
 
-  void run() {
+  void run(std::optional<uint64_t> steps = {}) {
+    if (steps) budget_.steps = *steps;
     for (uint32_t m = 0; m < program_.bodies.size(); ++m)
       if (program_.bodies[m]->root && worth_[m])
         visit(std::make_shared<ModuleConstants>(program_, ModuleId(m), budget_, &values_));
@@ -116,7 +117,7 @@ class ConditionCheck {
 
   void visit(std::shared_ptr<ModuleConstants> root) {
     std::vector<std::shared_ptr<ModuleConstants>> stack{std::move(root)};
-    for (size_t instances = 0; !stack.empty() && instances < kMaxInstances; ++instances) {
+    for (size_t instances = 0; !stack.empty() && instances < kMaxInstances && budget_.steps > 0; ++instances) {
       std::shared_ptr<ModuleConstants> instance = std::move(stack.back());
       stack.pop_back();
       for (const VariableInfo& variable : instance->body().variables)
@@ -201,8 +202,9 @@ class ConditionCheck {
 
 }  // namespace
 
-void report_failed_conditions(const Program& program, const ModuleIndex& modules, Diagnostics& diags) {
-  ConditionCheck(program, modules, diags).run();
+void report_failed_conditions(const Program& program, const ModuleIndex& modules, Diagnostics& diags,
+                              std::optional<uint64_t> steps) {
+  ConditionCheck(program, modules, diags).run(steps);
 }
 
 void report_refused_values(const Program& program, std::span<const GivenValue> given, Diagnostics& diags) {

@@ -6,6 +6,7 @@
 // Conditions of resources and assertions are not judged here: Terraform, too, leaves those to plan.
 #pragma once
 
+#include <optional>
 #include <span>
 
 #include "ir/diagnostics.h"
@@ -16,7 +17,9 @@
 namespace pravo::passes {
 
 // Faults at places where `diags` holds an error already are not repeated.
-void report_failed_conditions(const Program& program, const ModuleIndex& modules, Diagnostics& diags);
+// `steps` bounds how many instructions are evaluated; what is beyond is unknown.
+void report_failed_conditions(const Program& program, const ModuleIndex& modules, Diagnostics& diags,
+                              std::optional<uint64_t> steps = {});
 
 // A value that a variable of the root module gets in this run, with its marks, and where it is written (invalid: in the
 // environment or on the command line).

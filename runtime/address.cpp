@@ -165,7 +165,7 @@ std::string InstanceKey::to_string() const {
     case Kind::None:
       return {};
     case Kind::Number:
-      return fmt::format("[{}]", number);
+      return std::string("[").append(fmt::format_int(number).c_str()).append("]");
     case Kind::String: {
       std::string out = "[";
       append_quoted(out, text.view());

@@ -1,5 +1,8 @@
 // Hashes, passwords and keys: base64sha* bcrypt md5 rsadecrypt sha* uuid uuidv5, and the hashes of files.
-#include <openssl/evp.h>
+#include <openssl/md5.h>
+#include <openssl/sha.h>
+
+#include <cstring>
 
 #include <fmt/format.h>
 
@@ -14,38 +17,43 @@ namespace pravo::functions {
 namespace {
 
 struct Digest {
-  unsigned char bytes[EVP_MAX_MD_SIZE];
+  unsigned char bytes[SHA512_DIGEST_LENGTH];
   unsigned size = 0;
   std::string_view view() const { return {reinterpret_cast<const char*>(bytes), size}; }
 };
 
-// Looking an algorithm up costs more than hashing a short text, so it is done once.
-const EVP_MD* algorithm(const char* name) {
-  EVP_MD* found = EVP_MD_fetch(nullptr, name, nullptr);
-  PRAVOC_CHECK(found != nullptr);
-  return found;
-}
-const EVP_MD* md5() {
-  static const EVP_MD* found = algorithm("MD5");
-  return found;
-}
-const EVP_MD* sha1() {
-  static const EVP_MD* found = algorithm("SHA1");
-  return found;
-}
-const EVP_MD* sha256() {
-  static const EVP_MD* found = algorithm("SHA256");
-  return found;
-}
-const EVP_MD* sha512() {
-  static const EVP_MD* found = algorithm("SHA512");
-  return found;
-}
+#pragma GCC diagnostic push
+#pragma GCC diagnostic ignored "-Wdeprecated-declarations"
+// A digest of what comes in parts. Its context holds the last of them, which may be secret.
+template <class Context, auto Begin, auto Add, auto End, unsigned Size>
+class Hash {
+ public:
+  Hash() { Begin(&context_); }
+  ~Hash() { explicit_bzero(&context_, sizeof context_); }
+  void add(std::string_view part) { Add(&context_, part.data(), part.size()); }
+  Digest finish() {
+    Digest d;
+    d.size = Size;
+    End(d.bytes, &context_);
+    return d;
+  }
 
-Digest digest(const EVP_MD* algorithm, std::string_view text) {
-  Digest d;
-  PRAVOC_CHECK(EVP_Digest(text.data(), text.size(), d.bytes, &d.size, algorithm, nullptr) == 1);
-  return d;
+ private:
+  Context context_;
+};
+
+// The EVP interface, which OpenSSL prefers, makes every algorithm ready first: 2 MB of memory for one digest.
+using Md5 = Hash<MD5_CTX, MD5_Init, MD5_Update, MD5_Final, MD5_DIGEST_LENGTH>;
+using Sha1 = Hash<SHA_CTX, SHA1_Init, SHA1_Update, SHA1_Final, SHA_DIGEST_LENGTH>;
+using Sha256 = Hash<SHA256_CTX, SHA256_Init, SHA256_Update, SHA256_Final, SHA256_DIGEST_LENGTH>;
+using Sha512 = Hash<SHA512_CTX, SHA512_Init, SHA512_Update, SHA512_Final, SHA512_DIGEST_LENGTH>;
+#pragma GCC diagnostic pop
+
+template <class Algorithm>
+Digest digest(std::string_view text) {
+  Algorithm hash;
+  hash.add(text);
+  return hash.finish();
 }
 
 Value hex(const Digest& d) {
@@ -62,21 +70,20 @@ Value base64(const Digest& d) {
 
 using Encode = Value (*)(const Digest&);
 
-Result<Value> hash_text(const Call& call, const EVP_MD* algorithm, Encode encode) {
-  return encode(digest(algorithm, call.text(0)));
+template <class Algorithm>
+Result<Value> hash_text(const Call& call, Encode encode) {
+  return encode(digest<Algorithm>(call.text(0)));
 }
 
-Result<Value> hash_file(const Call& call, const EVP_MD* algorithm, Encode encode) {
-  std::unique_ptr<EVP_MD_CTX, decltype(&EVP_MD_CTX_free)> context(EVP_MD_CTX_new(), &EVP_MD_CTX_free);
-  PRAVOC_CHECK(context != nullptr && EVP_DigestInit_ex2(context.get(), algorithm, nullptr) == 1);
+template <class Algorithm>
+Result<Value> hash_file(const Call& call, Encode encode) {
+  Algorithm hash;
   PRAVO_TRY(read, read_file(call, 0, [&](std::string_view part) {
-              PRAVOC_CHECK(EVP_DigestUpdate(context.get(), part.data(), part.size()) == 1);
+              hash.add(part);
               return true;
             }));
   static_cast<void>(read);
-  Digest d;
-  PRAVOC_CHECK(EVP_DigestFinal_ex(context.get(), d.bytes, &d.size) == 1);
-  return encode(d);
+  return encode(hash.finish());
 }
 
 std::string uuid_text(const unsigned char* b) {
@@ -121,19 +128,19 @@ std::optional<std::string> parse_uuid(std::string_view text) {
 
 }  // namespace
 
-Result<Value> run_Md5(const Call& call, const Type&) { return hash_text(call, md5(), hex); }
-Result<Value> run_Sha1(const Call& call, const Type&) { return hash_text(call, sha1(), hex); }
-Result<Value> run_Sha256(const Call& call, const Type&) { return hash_text(call, sha256(), hex); }
-Result<Value> run_Sha512(const Call& call, const Type&) { return hash_text(call, sha512(), hex); }
-Result<Value> run_Base64sha256(const Call& call, const Type&) { return hash_text(call, sha256(), base64); }
-Result<Value> run_Base64sha512(const Call& call, const Type&) { return hash_text(call, sha512(), base64); }
+Result<Value> run_Md5(const Call& call, const Type&) { return hash_text<Md5>(call, hex); }
+Result<Value> run_Sha1(const Call& call, const Type&) { return hash_text<Sha1>(call, hex); }
+Result<Value> run_Sha256(const Call& call, const Type&) { return hash_text<Sha256>(call, hex); }
+Result<Value> run_Sha512(const Call& call, const Type&) { return hash_text<Sha512>(call, hex); }
+Result<Value> run_Base64sha256(const Call& call, const Type&) { return hash_text<Sha256>(call, base64); }
+Result<Value> run_Base64sha512(const Call& call, const Type&) { return hash_text<Sha512>(call, base64); }
 
-Result<Value> run_Filemd5(const Call& call, const Type&) { return hash_file(call, md5(), hex); }
-Result<Value> run_Filesha1(const Call& call, const Type&) { return hash_file(call, sha1(), hex); }
-Result<Value> run_Filesha256(const Call& call, const Type&) { return hash_file(call, sha256(), hex); }
-Result<Value> run_Filesha512(const Call& call, const Type&) { return hash_file(call, sha512(), hex); }
-Result<Value> run_Filebase64sha256(const Call& call, const Type&) { return hash_file(call, sha256(), base64); }
-Result<Value> run_Filebase64sha512(const Call& call, const Type&) { return hash_file(call, sha512(), base64); }
+Result<Value> run_Filemd5(const Call& call, const Type&) { return hash_file<Md5>(call, hex); }
+Result<Value> run_Filesha1(const Call& call, const Type&) { return hash_file<Sha1>(call, hex); }
+Result<Value> run_Filesha256(const Call& call, const Type&) { return hash_file<Sha256>(call, hex); }
+Result<Value> run_Filesha512(const Call& call, const Type&) { return hash_file<Sha512>(call, hex); }
+Result<Value> run_Filebase64sha256(const Call& call, const Type&) { return hash_file<Sha256>(call, base64); }
+Result<Value> run_Filebase64sha512(const Call& call, const Type&) { return hash_file<Sha512>(call, base64); }
 
 Result<Value> run_Uuid(const Call& call, const Type&) {
   unsigned char bytes[16];
@@ -154,7 +161,7 @@ Result<Value> run_Uuidv5(const Call& call, const Type&) {
   std::optional<std::string> bytes = parse_uuid(known);
   if (!bytes) return call.fault(0, "the namespace must be `dns`, `url`, `oid`, `x500` or a UUID", quoted(space));
   bytes->append(call.text(1));
-  Digest d = digest(sha1(), *bytes);
+  Digest d = digest<Sha1>(*bytes);
   d.bytes[6] = static_cast<unsigned char>((d.bytes[6] & 0x0F) | 0x50);  // version 5
   d.bytes[8] = static_cast<unsigned char>((d.bytes[8] & 0x3F) | 0x80);
   return Value::string_normal(uuid_text(d.bytes));

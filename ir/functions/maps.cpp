@@ -2,6 +2,7 @@
 #include <algorithm>
 
 #include <fmt/format.h>
+#include <llvm/ADT/SmallVector.h>
 
 #include "ir/convert.h"
 #include "ir/functions/call.h"
@@ -127,6 +128,10 @@ Result<Value> run_Lookup(const Call& call, const Type& result) {
 
 Result<Type> type_Merge(const Call& call) {
   if (call.size() == 0) return Type::object(KeySet(), {});
+  // With an object among known arguments the result is an object, and has its type by itself.
+  auto is_object = [](const Value& v) { return v.kind() == ValueKind::Object; };
+  auto is_keyed = [&](const Value& v) { return is_object(v) || v.kind() == ValueKind::Map; };
+  if (std::ranges::all_of(call.arguments, is_keyed) && std::ranges::any_of(call.arguments, is_object)) return Type();
   std::optional<Type> first;
   bool alike = true;
   bool known = true;
@@ -163,40 +168,25 @@ struct Entries {
   std::vector<Value> values;
 };
 
-// Two sorted sets of entries as one; of equal keys that of `b` stays.
-Entries merge_sorted(const Entries& a, const Entries& b) {
+// The entries of maps and objects in order; of equal keys the last stays.
+Entries merge_range(std::span<const Value> maps) {
+  llvm::SmallVector<std::pair<const Str*, const Value*>, 32> all;
+  for (const Value& map : maps)
+    for (size_t i = 0; !map.is_null() && i < map.length(); ++i) all.emplace_back(&map.key(i), &map.element(i));
+  auto less = [](const auto& a, const auto& b) { return a.first->view() < b.first->view(); };
+  // Mostly a few are added to many.
+  auto* rest = std::is_sorted_until(all.begin(), all.end(), less);
+  std::stable_sort(rest, all.end(), less);
+  std::inplace_merge(all.begin(), rest, all.end(), less);
   Entries out;
-  out.keys.reserve(a.keys.size() + b.keys.size());
-  out.values.reserve(a.keys.size() + b.keys.size());
-  size_t i = 0;
-  size_t j = 0;
-  while (i < a.keys.size() || j < b.keys.size()) {
-    bool from_b = i == a.keys.size() || (j < b.keys.size() && b.keys[j].view() <= a.keys[i].view());
-    if (from_b) {
-      if (i < a.keys.size() && a.keys[i] == b.keys[j]) ++i;
-      out.keys.push_back(b.keys[j]);
-      out.values.push_back(b.values[j++]);
-    } else {
-      out.keys.push_back(a.keys[i]);
-      out.values.push_back(a.values[i++]);
-    }
+  out.keys.reserve(all.size());
+  out.values.reserve(all.size());
+  for (size_t i = 0; i < all.size(); ++i) {
+    if (i + 1 < all.size() && *all[i].first == *all[i + 1].first) continue;
+    out.keys.push_back(*all[i].first);
+    out.values.push_back(*all[i].second);
   }
   return out;
-}
-
-// Pairwise, so that many small maps cost n log n, not n squared.
-Entries merge_range(std::span<const Value> maps) {
-  if (maps.empty()) return {};
-  if (maps.size() == 1) {
-    if (maps[0].is_null()) return {};
-    Entries out;
-    KeySet keys = maps[0].keys();
-    out.keys.assign(keys.all().begin(), keys.all().end());
-    out.values.assign(maps[0].elements().begin(), maps[0].elements().end());
-    return out;
-  }
-  size_t half = maps.size() / 2;
-  return merge_sorted(merge_range(maps.first(half)), merge_range(maps.subspan(half)));
 }
 
 }  // namespace

@@ -4,6 +4,8 @@
 #include <map>
 #include <unordered_set>
 
+#include <llvm/ADT/SmallVector.h>
+
 #include "ir/walk.h"
 
 namespace pravo::runtime {
@@ -59,9 +61,11 @@ class DependencyGraph::Builder {
     Kind kind;
     uint32_t index;
   };
+  using Refs = llvm::SmallVector<Ref, 6>;
   struct Work {
+    explicit Work(const Ref& of) : ref(of) {}
     Ref ref;
-    std::vector<Ref> parts;
+    Refs parts;
     std::vector<NodeIndex> found;
     size_t cursor = 0;
   };
@@ -82,13 +86,13 @@ class DependencyGraph::Builder {
 
   NodeIndex get(const Ref& root) {
     if (slot(root) == kUnseen) {
-      stack_.push_back({root, {}, {}, 0});
+      stack_.emplace_back(root);
       open(stack_.back());
     }
     while (!stack_.empty()) {
       Work& work = stack_.back();
       if (work.cursor == work.parts.size()) {
-        NodeIndex result = join(work.found);
+        NodeIndex result = work.found.empty() ? kNoNode : join(std::move(work.found));
         slot(work.ref) = result;
         stack_.pop_back();
         continue;
@@ -96,7 +100,7 @@ class DependencyGraph::Builder {
       Ref part = work.parts[work.cursor];
       NodeIndex known = slot(part);
       if (known == kUnseen) {
-        stack_.push_back({part, {}, {}, 0});
+        stack_.emplace_back(part);
         open(stack_.back());
         continue;
       }
@@ -157,7 +161,7 @@ class DependencyGraph::Builder {
     for_each_dependency(body, id, [&](InstId part, DependencyKind kind) {
       if (kind == DependencyKind::After) {
         if (!values_only_) add_after(work.parts, m, part);
-      } else {
+      } else if (body.inst(part).kind != OpKind::Const && g_.values_[m][part.index] != kNoNode) {
         work.parts.push_back({m, Kind::Value, part.index});
       }
     });
@@ -194,7 +198,7 @@ class DependencyGraph::Builder {
   }
 
   // What a depends_on names: a module stands for everything in it.
-  void add_after(std::vector<Ref>& parts, uint32_t m, InstId after) {
+  void add_after(Refs& parts, uint32_t m, InstId after) {
     const ModuleBody& body = g_.modules_.body(m);
     for (uint32_t call = 0; call < body.calls.size(); ++call) {
       if (body.calls[call].inst != after && body.calls[call].object != after) continue;
@@ -207,7 +211,7 @@ class DependencyGraph::Builder {
   void add_resource(uint32_t m, uint32_t r) {
     const ModuleBody& body = g_.modules_.body(m);
     const ResourceInfo& info = body.resources[r];
-    std::vector<Ref> named{{m, Kind::Explicit, 0}};
+    Refs named{{m, Kind::Explicit, 0}};
     for (InstId after : info.after) add_after(named, m, after);
     if (info.mode == ResourceMode::Data) add_direct(m, info, named);
     std::vector<NodeIndex> explicit_nodes;
@@ -268,7 +272,7 @@ class DependencyGraph::Builder {
 
   // Managed resources that a data source's block names itself, not by way of locals, modules or other resources. They
   // count as if depends_on named them: what is read may be what their changes make.
-  void add_direct(uint32_t m, const ResourceInfo& info, std::vector<Ref>& named) {
+  void add_direct(uint32_t m, const ResourceInfo& info, Refs& named) {
     const ModuleBody& body = g_.modules_.body(m);
     std::vector<InstId> todo{body.operand(info.inst, 0)};
     if (info.expand.valid()) todo.push_back(info.expand);

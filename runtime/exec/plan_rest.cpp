@@ -59,12 +59,21 @@ void PlanWalk::report_protected(const ResourceInfo& info, const InstanceChange& 
 void PlanWalk::find_orphans() {
   bool destroy = options_.mode == PlanMode::Destroy;
   if (destroy && selection_.active()) selection_.follow_state(plan_.prior);
-  for (const StateResource* resource : plan_.prior.address_order()) {
-    if (resource->address.mode != ResourceMode::Managed) continue;
+  std::vector<const StateResource*> resources;
+  plan_.prior.for_each([&](const StateResource& resource) {
+    auto is_matched = [&](const StateInstance& instance) { return matched_.contains(&instance); };
+    if (resource.address.mode == ResourceMode::Managed && !std::ranges::all_of(resource.instances, is_matched))
+      resources.push_back(&resource);
+  });
+  std::sort(resources.begin(), resources.end(), [](const auto* a, const auto* b) { return a->address < b->address; });
+  std::unordered_set<std::string_view> modules;
+  for (uint32_t m = 0; m < interpreter_.module_count(); ++m) modules.insert(interpreter_.module(m).path->text());
+  for (const StateResource* resource : resources) {
+    const bool has_module = modules.contains(resource->address.module->text());
     for (const StateInstance& instance : resource->instances) {
       if (matched_.find(&instance) != matched_.end()) continue;
       if (!is_selected({resource->address, instance.key})) continue;
-      ActionReason reason = destroy ? ActionReason::None : orphan_reason(resource->address, instance.key);
+      ActionReason reason = destroy ? ActionReason::None : orphan_reason(resource->address, instance.key, has_module);
       add_orphans(*resource, instance, reason);
     }
   }
@@ -92,18 +101,14 @@ void PlanWalk::add_orphan(Orphan orphan) {
   add_task(TaskKind::Other, nullptr, static_cast<uint32_t>(orphans_.size() - 1), 0, UINT32_MAX);
 }
 
-ActionReason PlanWalk::orphan_reason(const ResourceAddress& where, const InstanceKey& key) {
+ActionReason PlanWalk::orphan_reason(const ResourceAddress& where, const InstanceKey& key, bool has_module) {
   NodeIndex n = graph_.find(where.static_text());
   if (n == kNoNode)
     return previous_address({where, key}).empty() ? ActionReason::DeleteBecauseNoResourceConfig
                                                   : ActionReason::DeleteBecauseNoMoveTarget;
-  ModuleInstance* module = nullptr;
-  for (size_t m = 0; m < interpreter_.module_count() && module == nullptr; ++m)
-    if (*interpreter_.module(static_cast<uint32_t>(m)).path == *where.module)
-      module = &interpreter_.module(static_cast<uint32_t>(m));
-  if (module == nullptr) return ActionReason::DeleteBecauseNoModule;
+  if (!has_module) return ActionReason::DeleteBecauseNoModule;
   const ResourceInfo& info = graph_.info(n);
-  bool count = info.expand.valid() && module->body().inst(info.expand).kind == OpKind::ExpandCount;
+  bool count = info.expand.valid() && modules_.body(graph_[n].module).inst(info.expand).kind == OpKind::ExpandCount;
   InstanceKey::Kind wanted = !info.expand.valid() ? InstanceKey::Kind::None
                              : count              ? InstanceKey::Kind::Number
                                                   : InstanceKey::Kind::String;
@@ -312,10 +317,11 @@ void PlanWalk::removed_outputs() {
 void PlanWalk::finish_prior() {
   // Data sources are read anew each time: what the configuration no longer reads is forgotten.
   std::vector<InstanceAddress> data;
-  for (const StateResource* resource : plan_.prior.address_order())
-    if (resource->address.mode == ResourceMode::Data)
-      for (const StateInstance& instance : resource->instances)
-        if (InstanceAddress where{resource->address, instance.key}; is_selected(where)) data.push_back(where);
+  plan_.prior.for_each([&](const StateResource& resource) {
+    if (resource.address.mode != ResourceMode::Data) return;
+    for (const StateInstance& instance : resource.instances)
+      if (InstanceAddress where{resource.address, instance.key}; is_selected(where)) data.push_back(where);
+  });
   for (const InstanceAddress& where : data) {
     plan_.prior.find(where.resource)->find(where.key)->current.reset();
     plan_.prior.prune(where);

@@ -35,7 +35,12 @@ bool PlanWalk::make() {
   declare_checks();
   // Which objects go is known at the end, and their providers should not have to start twice.
   std::unordered_set<std::string_view> names;
-  plan_.prior.for_each([&](const StateResource& resource) { names.insert(resource.provider); });
+  size_t instances = 0;
+  plan_.prior.for_each([&](const StateResource& resource) {
+    names.insert(resource.provider);
+    instances += resource.instances.size();
+  });
+  plan_.changes.reserve(std::max(instances, graph_.size()));
   std::vector<ConfigIndex> of_state;
   for (std::string_view name : names) of_state.push_back(configs_.find(name));
   for (ConfigIndex config : of_state) hold_provider({config, false});
@@ -56,10 +61,12 @@ bool PlanWalk::make() {
   end_ephemerals();
   if (!selection_.active()) removed_outputs();
   finish_prior();
-  std::sort(plan_.changes.begin(), plan_.changes.end(), [](const InstanceChange& a, const InstanceChange& b) {
+  auto by_address = [](const InstanceChange& a, const InstanceChange& b) {
     if (auto c = a.address <=> b.address; c != 0) return c < 0;
     return a.deposed < b.deposed;
-  });
+  };
+  if (!std::ranges::is_sorted(plan_.changes, by_address))
+    std::sort(plan_.changes.begin(), plan_.changes.end(), by_address);
   std::sort(plan_.drift.begin(), plan_.drift.end(),
             [](const InstanceChange& a, const InstanceChange& b) { return a.address < b.address; });
   std::sort(plan_.outputs.begin(), plan_.outputs.end(),
@@ -203,15 +210,15 @@ void PlanWalk::planned(TaskId id, const InstanceAddress& where, const StateInsta
     event_ended(where, {}, Observer::Operation::Import, output.import_id, since,
                 !output.refreshed.failed && !before.is_null());
   Value secrets[] = {output.messages.empty() ? config : with_private_marks(block, config), before};
-  bool errors = report(output.messages, module.body(), module.body().operand(info.inst, 0), info.range,
-                       where.to_string(), secrets);
+  bool errors = !output.messages.empty() && report(output.messages, module.body(), module.body().operand(info.inst, 0),
+                                                   info.range, where.to_string(), secrets);
   if (errors || output.failed) return fail_row(module, task.item, task.row);
 
   const bool drifted = object != nullptr && !output.refreshed.recorded.equals_raw(output.refreshed.current);
   if (drifted || (object != nullptr && is_drift(where)))
     add_drift(where, *plan_.prior.find(where.resource), as_recorded(output.refreshed.recorded), before, type.version);
   plan_.is_ahead |= imported;
-  const bool retyped = object != nullptr && moved_.retyped.contains(where.to_string());
+  const bool retyped = object != nullptr && !moved_.retyped.empty() && moved_.retyped.contains(where.to_string());
   if (retyped) plan_.prior.find(where.resource)->provider = config_name(node(module, task.item));
   if (drifted || imported || retyped) {
     std::optional<InstanceObject> now;
@@ -248,6 +255,7 @@ void PlanWalk::planned(TaskId id, const InstanceAddress& where, const StateInsta
   change.schema_version = type.version;
   // What is sensitive now and was not (or the other way round) is recorded, though nothing else happens.
   if (change.action == Action::NoOp && !change.before.equals_raw(change.after)) change.action = Action::Update;
+  if (change.action == Action::NoOp) change.before = change.after;  // one copy is enough
   if (info.prevent_destroy && is_replace(change.action)) {
     report_protected(info, change);
     return fail_row(module, task.item, task.row);

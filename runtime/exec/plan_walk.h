@@ -93,7 +93,7 @@ class PlanWalk : public Walk {
   // --- plan_rest.cpp
   void find_orphans();
   bool is_selected(const InstanceAddress& recorded);
-  ActionReason orphan_reason(const ResourceAddress& address, const InstanceKey& key);
+  ActionReason orphan_reason(const ResourceAddress& address, const InstanceKey& key, bool has_module);
   void add_orphans(const StateResource& resource, const StateInstance& instance, ActionReason reason);
   void add_orphan(Orphan orphan);
   static constexpr uint32_t kGenerates = 1;  // the row of a task of kind Other that is no deletion

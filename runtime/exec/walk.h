@@ -16,6 +16,7 @@
 #include "runtime/exec/secret_filter.h"
 #include "runtime/exec/selection.h"
 #include "runtime/exec/state_effects.h"
+#include "runtime/exec/verdicts.h"
 #include "runtime/interp/interpreter.h"
 #include "runtime/interp/world_host.h"
 #include "runtime/moves/statement.h"
@@ -194,7 +195,7 @@ class Walk : public EffectSource, public TaskRunner, public ValidationSink {
   // A record for everything that has conditions, also what is never evaluated.
   void declare_checks();
   void record_check(const Checked& checked, CheckStatus status, std::string message);
-  std::vector<CheckRecord> take_checks();
+  std::vector<CheckRecord> take_checks() { return verdicts_.take(); }
 
   // --- what providers say
   // Reports a provider's messages; text in them that is marked in `secrets` is not shown. True: errors among them.
@@ -291,7 +292,7 @@ class Walk : public EffectSource, public TaskRunner, public ValidationSink {
   };
   std::map<std::pair<uint32_t, uint32_t>, Gate> gates_;  // by module instance and output
 
-  std::map<std::pair<CheckKind, std::string>, std::map<std::string, CheckObject>> checks_;
+  Verdicts verdicts_;
 
   // What becomes of an ephemeral resource that the running task asks for. Values that are only passed on open nothing;
   // a check can wait until nobody else will.

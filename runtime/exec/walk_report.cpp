@@ -90,14 +90,23 @@ void Walk::event_ended(const InstanceAddress& address, std::string_view deposed,
 
 // --- configuration of an instance
 
+namespace {
+
+bool has_infinity(const Value& value) {
+  if (value.is_compound()) return std::ranges::any_of(value.elements(), has_infinity);
+  return value.kind() == ValueKind::Number && value.as_number().is_infinite();
+}
+
+}  // namespace
+
 bool Walk::is_recordable(const Value& value, SourceRange range, const std::string& address) {
+  if (!has_infinity(value)) return true;
   std::optional<std::string> infinite;
   value.walk([&](std::span<const PathStep> path, const Value& part) {
     if (!infinite && part.kind() == ValueKind::Number && part.as_number().is_infinite())
       infinite = path_to_string(Path(path.begin(), path.end()));
     return !infinite;
   });
-  if (!infinite) return true;
   std::string place = infinite->empty() ? "the value" : fmt::format("`{}`", infinite->substr(infinite->front() == '.'));
   diags_.emit(range, diag::InfiniteNumber, place).address(address);
   return false;
@@ -369,50 +378,20 @@ void Walk::declare_checks() {
     std::string prefix = modules_[m].address.empty() ? "" : modules_[m].address + ".";
     auto text = [&](NameId name) { return context_.program.text(name); };
     for (const VariableInfo& v : body.variables)
-      if (!v.validations.empty()) checks_[{CheckKind::Variable, fmt::format("{}var.{}", prefix, text(v.name))}];
+      if (!v.validations.empty()) verdicts_.declare(CheckKind::Variable, fmt::format("{}var.{}", prefix, text(v.name)));
     for (const OutputInfo& o : body.outputs)
-      if (!o.preconditions.empty()) checks_[{CheckKind::Output, fmt::format("{}output.{}", prefix, text(o.name))}];
-    for (const CheckInfo& c : body.checks) checks_[{CheckKind::Check, fmt::format("{}check.{}", prefix, text(c.name))}];
+      if (!o.preconditions.empty())
+        verdicts_.declare(CheckKind::Output, fmt::format("{}output.{}", prefix, text(o.name)));
+    for (const CheckInfo& c : body.checks)
+      verdicts_.declare(CheckKind::Check, fmt::format("{}check.{}", prefix, text(c.name)));
     for (uint32_t r = 0; r < body.resources.size(); ++r)
-      if (!body.resources[r].conditions.empty()) checks_[{CheckKind::Resource, graph_.address(graph_.resource(m, r))}];
+      if (!body.resources[r].conditions.empty())
+        verdicts_.declare(CheckKind::Resource, graph_.address(graph_.resource(m, r)));
   }
 }
 
 void Walk::record_check(const Checked& checked, CheckStatus status, std::string message) {
-  CheckObject& object = checks_[{checked.kind, checked.config_address}][checked.object_address];
-  if (object.address.empty()) {
-    object.address = checked.object_address;
-    object.status = status;
-  } else {
-    // The worst of all conditions: error, fail, unknown, pass.
-    auto weight = [](CheckStatus s) {
-      return s == CheckStatus::Error ? 3 : s == CheckStatus::Fail ? 2 : s == CheckStatus::Unknown ? 1 : 0;
-    };
-    if (weight(status) > weight(object.status)) object.status = status;
-  }
-  if (!message.empty() && std::find(object.messages.begin(), object.messages.end(), message) == object.messages.end())
-    object.messages.push_back(std::move(message));
-}
-
-std::vector<CheckRecord> Walk::take_checks() {
-  std::vector<CheckRecord> out;
-  for (auto& [key, objects] : checks_) {
-    CheckRecord record;
-    record.kind = key.first;
-    record.address = key.second;
-    record.status = objects.empty() ? CheckStatus::Unknown : CheckStatus::Pass;
-    for (auto& [address, object] : objects) {
-      if (object.status == CheckStatus::Error || record.status == CheckStatus::Error)
-        record.status = CheckStatus::Error;
-      else if (object.status == CheckStatus::Fail || record.status == CheckStatus::Fail)
-        record.status = CheckStatus::Fail;
-      else if (object.status == CheckStatus::Unknown)
-        record.status = CheckStatus::Unknown;
-      record.objects.push_back(std::move(object));
-    }
-    out.push_back(std::move(record));
-  }
-  return out;
+  verdicts_.add(checked.kind, checked.config_address, checked.object_address, status, std::move(message));
 }
 
 }  // namespace pravo::runtime

@@ -8,8 +8,6 @@ const Value& Interpreter::Machine::Operands::in_slot(uint32_t n) const {
   return machine.value(module, module.body().operand(inst, n), row);
 }
 
-uint32_t Interpreter::Machine::Operands::count() const { return module.body().inst(inst).operand_count; }
-
 namespace {
 
 BinaryOp binary_op(uint32_t payload) {
@@ -88,8 +86,7 @@ Result<Value> Interpreter::Machine::compute(const Operands& operands) {
     case OpKind::Unary:
       return unary(unary_op(inst.payload), operands[0]);
     case OpKind::Template: {
-      std::vector<Value> parts;
-      parts.reserve(operands.count());
+      llvm::SmallVector<Value, 8> parts;
       for (uint32_t i = 0; i < operands.count(); ++i) parts.push_back(operands[i]);
       // A template of one directive is a string all the same.
       if (parts.size() == 1 && (inst.flags & kFromSyntax) != 0) parts.push_back(Value::string(""));

@@ -75,18 +75,20 @@ ModuleInstance& Interpreter::add_module(ModuleInstance* parent, uint32_t call, u
 
 std::optional<FunctionId> Interpreter::function(const Inst& call) {
   NameId name(call.payload);
-  auto found = functions_.find(name);
+  auto found = functions_.find(name.index);
   if (found != functions_.end()) return found->second;
   std::optional<FunctionId> id = find_function(program_.text(name));
-  functions_.emplace(name, id);
+  functions_.try_emplace(name.index, id);
   return id;
 }
 
 const KeySetOrder& Interpreter::object_order(const ModuleBody& body, InstId object) {
-  auto [found, added] = orders_.try_emplace({&body, object.index});
-  KeySetOrder& order = found->second;
-  if (!added) return order;
   std::span<const NameId> fields = body.fields(object);
+  uint64_t hash = fields.size();
+  for (NameId field : fields) hash = (hash + field.index) * 0x9E3779B97F4A7C15;
+  KeySetOrder& order = orders_[hash >> 2];  // the largest numbers are the table's own
+  if (std::ranges::equal(order.fields, fields)) return order;
+  order = {{fields.begin(), fields.end()}, {}, {}};
   std::vector<std::pair<std::string_view, uint32_t>> named;
   for (uint32_t i = 0; i < fields.size(); ++i) named.emplace_back(program_.text(fields[i]), i);
   std::sort(named.begin(), named.end());

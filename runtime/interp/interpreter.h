@@ -11,12 +11,13 @@
 #include <atomic>
 #include <deque>
 #include <functional>
-#include <map>
 #include <memory>
 #include <optional>
 #include <string>
 #include <unordered_map>
 #include <vector>
+
+#include <llvm/ADT/DenseMap.h>
 
 #include "ir/diagnostics.h"
 #include "ir/functions.h"
@@ -105,6 +106,7 @@ class ValidationSink {
 
 // The operands of an `object` instruction in the order of its keys.
 struct KeySetOrder {
+  std::vector<NameId> fields;  // as they are written
   KeySet keys;
   std::vector<uint32_t> operands;
 };
@@ -199,6 +201,7 @@ class Interpreter {
     faults_.resize(keep);
     if (silent_ != kNoIndex && silent_ >= keep) silent_ = kNoIndex;
   }
+  // Objects that are written with the same fields share theirs. Valid until the next call.
   const KeySetOrder& object_order(const ModuleBody& body, InstId object);
 
   const Program& program_;
@@ -211,9 +214,9 @@ class Interpreter {
   std::vector<uint32_t> waiting_;
   uint32_t attempt_ = 0;
   std::unordered_map<NameId, const Value*> inputs_;
-  std::unordered_map<NameId, std::optional<FunctionId>> functions_;
-  std::map<std::pair<const ModuleBody*, uint32_t>, KeySetOrder> orders_;
-  FaultIndex silent_ = kNoIndex;  // the one for operations that failed
+  llvm::DenseMap<uint32_t, std::optional<FunctionId>> functions_;  // by NameId
+  llvm::DenseMap<uint64_t, KeySetOrder> orders_;                   // by a hash of the fields
+  FaultIndex silent_ = kNoIndex;                                   // the one for operations that failed
   std::unique_ptr<Machine> machine_;
 };
 

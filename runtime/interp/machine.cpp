@@ -467,7 +467,8 @@ void Interpreter::Machine::step_regions() {
   frame_.module = a.module;
   frame_.row = a.row;
   frame_.first = first;
-  frame_.registers.assign(last - first, Slot());
+  frame_.size = last - first;
+  frame_.registers.resize(frame_.size);
   frame_.loops.clear();
   frame_.spared.clear();
   for (InstId external : externals)

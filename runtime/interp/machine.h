@@ -31,6 +31,7 @@ struct Interpreter::Frame {
   ModuleInstance* module = nullptr;
   uint32_t row = 0;
   uint32_t first = 0;  // the window's first instruction
+  uint32_t size = 0;
   std::vector<Slot> registers;
   struct Loop {
     InstId owner;
@@ -43,8 +44,10 @@ struct Interpreter::Frame {
   std::vector<std::pair<InstId, Value>> spared;
   unsigned arms = 0;  // arms of conditionals around what is being computed: there a value that failed is asked for
 
-  bool holds(InstId id) const { return id.index >= first && id.index - first < registers.size(); }
+  bool holds(InstId id) const { return id.index - first < size; }
   Slot& at(InstId id) { return registers[id.index - first]; }
+  // The value of a register that has one, or null.
+  const Value* ready(InstId id) { return holds(id) && at(id).state == Slot::State::Ready ? &at(id).value : nullptr; }
 };
 
 class Interpreter::Machine {
@@ -110,9 +113,10 @@ class Interpreter::Machine {
     uint32_t row;
     InstId inst;
     const Value* const* values;  // of the operands, in a region; null: they are in slots
+    uint32_t size = module.body().inst(inst).operand_count;
     const Value& operator[](uint32_t n) const { return values != nullptr ? *values[n] : in_slot(n); }
     const Value& in_slot(uint32_t n) const;
-    uint32_t count() const;
+    uint32_t count() const { return size; }
   };
   Result<Value> compute(const Operands& operands);
   Result<Value> call(const Operands& operands);
@@ -151,7 +155,11 @@ class Interpreter::Machine {
   Value failed_splat(Frame& frame, InstId owner, const Value& source);
   // An operand of an instruction in a region: its state, the fault that it has, joined to `fault`, and its value.
   const Value& part(Frame& frame, InstId id, Slot::State& state, FaultIndex& fault);
-  Slot::State part_state(Frame& frame, InstId id, FaultIndex& fault);
+  Slot::State part_state(Frame& frame, InstId id, FaultIndex& fault) {
+    Slot::State state = Slot::State::Ready;
+    if (frame.ready(id) == nullptr) part(frame, id, state, fault);
+    return state;
+  }
   const Value& part_value(Frame& frame, InstId id);
 
   // --- faults

@@ -50,13 +50,8 @@ const Value& Interpreter::Machine::part(Frame& frame, InstId id, Slot::State& st
   return inside ? s.value : unknown;
 }
 
-Slot::State Interpreter::Machine::part_state(Frame& frame, InstId id, FaultIndex& fault) {
-  Slot::State state = Slot::State::Empty;
-  part(frame, id, state, fault);
-  return state;
-}
-
 const Value& Interpreter::Machine::part_value(Frame& frame, InstId id) {
+  if (const Value* ready = frame.ready(id)) return *ready;
   const ModuleBody& body = frame.module->body();
   if (body.inst(id).kind == OpKind::Const) return body.constant(id);
   if (frame.holds(id)) return frame.at(id).value;
@@ -81,7 +76,7 @@ void Interpreter::Machine::run_region(Frame& frame, RegionId region) {
   run_all(frame, order.rest);
 }
 
-Slot Interpreter::Machine::run_instruction(Frame& frame, InstId id) {
+[[gnu::always_inline]] inline Slot Interpreter::Machine::run_instruction(Frame& frame, InstId id) {
   const ModuleBody& body = frame.module->body();
   const Inst& inst = body.inst(id);
   bool element = inst.kind == OpKind::Key || inst.kind == OpKind::Each;
@@ -108,13 +103,14 @@ Slot Interpreter::Machine::run_instruction(Frame& frame, InstId id) {
   }
   if (inst.kind == OpKind::Call && in_.is_lazy(inst)) return run_lazy(frame, id);
   llvm::SmallVector<const Value*, 8> values;
-  Operands operands{*this, *frame.module, frame.row, id, nullptr};
+  Operands operands{*this, *frame.module, frame.row, id, nullptr, inst.operand_count};
   if (!element) {
     FaultIndex fault = kNoIndex;
     bool waits = false;
     for (uint32_t operand : body.operand_indexes(id)) {
-      Slot::State state = Slot::State::Empty;
-      values.push_back(&part(frame, InstId(operand), state, fault));
+      Slot::State state = Slot::State::Ready;
+      const Value* ready = frame.ready(InstId(operand));
+      values.push_back(ready != nullptr ? ready : &part(frame, InstId(operand), state, fault));
       waits |= state == Slot::State::Pending;
     }
     operands.values = values.data();

@@ -67,7 +67,7 @@ class PlanFaults : public FaultList {
     for (size_t i = 0; i < schema.members.size(); ++i) {
       if (schema.members[i] >= 0) {
         const SchemaAttribute& a = schema.attributes[static_cast<size_t>(schema.members[i])];
-        Step step(path_, name(a.name));
+        Step step(path_, PathStep::attribute(schema.keys.str(i)));
         attribute(a, has_prior ? prior.element(i) : Value::null(a.type), config.element(i), planned.element(i));
       } else {
         const SchemaNestedBlock& b = schema.blocks[static_cast<size_t>(-1 - schema.members[i])];
@@ -307,10 +307,17 @@ class CompatibilityFaults : public FaultList {
   }
 };
 
+// conforms() of a value's type, which is not made where any type will do.
+bool is_of_type(const Value& value, const Type& wanted) {
+  if (wanted.is_dynamic()) return true;
+  if (value.kind() != ValueKind::Object || wanted.kind() != TypeKind::Object) return conforms(value.type(), wanted);
+  return value.keys() == wanted.keys() && std::ranges::equal(value.elements(), wanted.elements(), is_of_type);
+}
+
 class ShapeFaults : public FaultList {
  public:
   void object(const SchemaBlock& schema, const Value& value) {
-    if (!conforms(value.type(), schema.type)) {
+    if (!is_of_type(value, schema.type)) {
       add("it is not of the type that the provider's schema says");
       return;
     }

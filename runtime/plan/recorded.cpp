@@ -48,9 +48,8 @@ class Stripping {
 
   void object(const Type& type) {
     write("{");
-    StrBuilder key;
-    for (bool more = in_.begin_object(key); more; more = in_.next_in_object(key)) {
-      const Str name = std::move(key).finish();
+    JsonString name;
+    for (bool more = in_.begin_object(name); more; more = in_.next_in_object(name)) {
       const Type* member = nullptr;
       if (type.kind() == TypeKind::Map)
         member = &type.element();

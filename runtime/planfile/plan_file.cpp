@@ -9,7 +9,7 @@
 #include "ir/diagnostics/runtime.h"
 #include "ir/json_codec.h"
 #include "runtime/planfile/value_text.h"
-#include "runtime/run.h"
+#include "runtime/state/digest.h"
 #include "runtime/state/file_io.h"
 #include "runtime/state/json_fields.h"
 
@@ -23,7 +23,7 @@ constexpr std::string_view kEnd = "{\"end\":";
 // A record on a line of its own: {"kind":{...}}
 class Record {
  public:
-  Record(std::string& out, std::string_view kind) : out_(out) { out_ += fmt::format("{{\"{}\":{{", kind); }
+  Record(std::string& out, std::string_view kind) : out_(out) { out_.append("{\"").append(kind).append("\":{"); }
   Record(const Record&) = delete;
   Record& operator=(const Record&) = delete;
   ~Record() { out_ += "}}\n"; }
@@ -31,9 +31,7 @@ class Record {
   std::string& raw(std::string_view name) {
     if (!first_) out_ += ',';
     first_ = false;
-    append_json_string(out_, name, false);
-    out_ += ':';
-    return out_;
+    return out_.append("\"").append(name).append("\":");
   }
   void text(std::string_view name, std::string_view value) {
     if (!value.empty()) append_json_string(raw(name), value, false);
@@ -102,9 +100,8 @@ std::vector<std::string> texts(const std::vector<TargetAddress>& targets) {
   return out;
 }
 
-}  // namespace
-
-std::string format_plan(const Plan& plan, StateSchemas& schemas) {
+// All but the last record.
+void stream_records(const Plan& plan, StateSchemas& schemas, TextSink sink) {
   std::string out = fmt::format("{}{}}}\n", kMagic, kPlanVersion);
   {
     Record record(out, "plan");
@@ -131,8 +128,14 @@ std::string format_plan(const Plan& plan, StateSchemas& schemas) {
     record.value("value", variable.value);
     if (!variable.shown.equals_raw(variable.value)) record.value("shown", variable.shown);
   }
-  for (const InstanceChange& change : plan.changes) append_change(out, "change", change);
-  for (const InstanceChange& change : plan.drift) append_change(out, "drift", change);
+  for (const InstanceChange& change : plan.changes) {
+    append_change(out, "change", change);
+    drain_if_full(out, sink);
+  }
+  for (const InstanceChange& change : plan.drift) {
+    append_change(out, "drift", change);
+    drain_if_full(out, sink);
+  }
   for (const OutputChange& change : plan.outputs) {
     Record record(out, "output");
     record.text("name", change.name);
@@ -142,6 +145,7 @@ std::string format_plan(const Plan& plan, StateSchemas& schemas) {
     record.flag("sensitive", change.sensitive);
   }
   for (const CheckRecord& check : plan.checks) {
+    drain_if_full(out, sink);
     Record record(out, "check");
     record.count("kind", static_cast<uint64_t>(check.kind));
     record.text("address", check.address);
@@ -172,12 +176,14 @@ std::string format_plan(const Plan& plan, StateSchemas& schemas) {
     record.text("text", generated.text);
   }
   out += "{\"state\":";
-  append_state(out, plan.prior, schemas);
-  out += "}\n";
-  std::string digest = digest_sources({{"", out}});
-  out += fmt::format("{}\"{}\"}}\n", kEnd, digest);
-  return out;
+  sink(out);
+  stream_state(plan.prior, schemas, StateLayout::OneLine, sink);
+  sink("}\n");
 }
+
+std::string last_record(std::string_view digest) { return fmt::format("{}\"{}\"}}\n", kEnd, digest); }
+
+}  // namespace
 
 bool looks_like_plan(std::string_view text) { return text.starts_with(kMagic); }
 
@@ -303,9 +309,9 @@ class PlanParser {
       if (key == "name") {
         variable.name = read_text(reader_);
       } else if (key == "value") {
-        variable.value = read_value(reader_, text_);
+        variable.value = read_value(reader_, shapes_);
       } else if (key == "shown") {
-        variable.shown = read_value(reader_, text_);
+        variable.shown = read_value(reader_, shapes_);
         shown = true;
       } else {
         reader_.skip_value();
@@ -334,9 +340,9 @@ class PlanParser {
       } else if (key == "reason") {
         change.reason = known(find_action_reason(read_text(reader_)), "reason");
       } else if (key == "before") {
-        change.before = read_value(reader_, text_);
+        change.before = read_value(reader_, shapes_);
       } else if (key == "after") {
-        change.after = read_value(reader_, text_);
+        change.after = read_value(reader_, shapes_);
         has_after = true;
       } else if (key == "replace") {
         read_elements(reader_, [&] { change.replace_paths.push_back(read_path(reader_)); });
@@ -367,9 +373,9 @@ class PlanParser {
       else if (key == "action")
         change.action = known(find_action(read_text(reader_)), "action");
       else if (key == "before")
-        change.before = read_value(reader_, text_);
+        change.before = read_value(reader_, shapes_);
       else if (key == "after")
-        change.after = read_value(reader_, text_);
+        change.after = read_value(reader_, shapes_);
       else if (key == "sensitive")
         change.sensitive = read_flag(reader_);
       else
@@ -449,6 +455,7 @@ class PlanParser {
   JsonReader reader_;
   std::string_view name_;
   Diagnostics& diags_;
+  KnownShapes shapes_;
   Plan plan_;
   bool has_state_ = false;
   bool ended_ = false;
@@ -470,8 +477,7 @@ std::optional<Plan> parse_plan(std::string_view text, std::string_view name, Dia
   bool this_version = text.starts_with(fmt::format("{}{}}}", kMagic, kPlanVersion));
   if (this_version) {
     size_t end = text.rfind(kEnd);
-    std::string digest = end == std::string_view::npos ? "" : digest_sources({{"", text.substr(0, end)}});
-    if (end == std::string_view::npos || text.substr(end) != fmt::format("{}\"{}\"}}\n", kEnd, digest)) {
+    if (end == std::string_view::npos || text.substr(end) != last_record(sha256_hex(text.substr(0, end)))) {
       diags.emit({}, diag::PlanDamaged, name, "its digest is not that of its contents");
       return std::nullopt;
     }
@@ -483,7 +489,15 @@ bool write_plan(const Plan& plan, StateSchemas& schemas, const std::string& path
   FileError error;
   WriteOptions options;
   options.durable = false;  // the digest tells a plan that was cut off, and another one is soon made
-  if (write_file_atomic(path, format_plan(plan, schemas), options, error)) return true;
+  auto text = [&](TextSink file) {
+    Sha256 hash;
+    stream_records(plan, schemas, [&](std::string_view part) {
+      hash.add(part);
+      file(part);
+    });
+    file(last_record(hash.finish_hex()));
+  };
+  if (stream_file_atomic(path, text, options, error)) return true;
   diags.emit({}, diag::PlanWriteFailed, error.what);
   return false;
 }

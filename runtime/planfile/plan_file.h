@@ -1,5 +1,5 @@
-// Saved plans (docs/decisions/plan-file.md): one JSON document a record, the last of which holds the digest of all
-// before it. Mode 0600: a plan holds what a state holds.
+// Saved plans (docs/decisions/configuration-of-plans.md): one JSON document a record, the last of which holds the
+// digest of all before it. Mode 0600: a plan holds what a state holds.
 #pragma once
 
 #include <optional>
@@ -12,9 +12,8 @@
 
 namespace pravo::runtime {
 
-inline constexpr uint64_t kPlanVersion = 1;
+inline constexpr uint64_t kPlanVersion = 2;
 
-std::string format_plan(const Plan& plan, StateSchemas& schemas);
 // Nothing, after a diagnostic, when the text is no plan, damaged or of another version.
 std::optional<Plan> parse_plan(std::string_view text, std::string_view name, Diagnostics& diags);
 

@@ -121,7 +121,7 @@ void append(std::string& out, const Value& value) {
 
 class ValueReader {
  public:
-  ValueReader(JsonReader& reader, std::string_view text) : reader_(reader), text_(text) {}
+  ValueReader(JsonReader& reader, KnownShapes& shapes) : reader_(reader), shapes_(shapes) {}
 
   Value read(unsigned depth) {
     if (depth > kMaxTextDepth) {
@@ -138,9 +138,9 @@ class ValueReader {
       case JsonReader::Token::Number:
         return Value::number(number());
       case JsonReader::Token::String: {
-        StrBuilder text;
+        JsonString text;
         if (!reader_.read_string(text)) return {};
-        return Value::string(std::move(text).finish());
+        return Value::string_normal(text.view());
       }
       case JsonReader::Token::Array:
         return Value::tuple(elements(depth));
@@ -166,8 +166,10 @@ class ValueReader {
     return std::move(*parsed);
   }
   Type type() {
-    Result<Type> parsed = Type::from_json(read_raw(reader_, text_));
-    if (parsed.ok()) return std::move(*parsed);
+    const std::string_view text = read_raw(reader_, reader_.text());
+    if (auto known = shapes_.types.find(text); known != shapes_.types.end()) return known->second;
+    Result<Type> parsed = Type::from_json(text);
+    if (parsed.ok()) return shapes_.types[text] = std::move(*parsed);
     reader_.fail("malformed type");
     return {};
   }
@@ -176,10 +178,25 @@ class ValueReader {
     read_elements(reader_, [&] { out.push_back(read(depth + 1)); });
     return out;
   }
-  std::vector<std::pair<Str, Value>> members(unsigned depth) {
-    std::vector<std::pair<Str, Value>> out;
-    read_members(reader_, [&](std::string_view key) { out.emplace_back(Str(key), read(depth + 1)); });
-    return out;
+  std::pair<KeySet, std::vector<Value>> members(unsigned depth) {
+    constexpr char kAfterName = '\xff';
+    std::string names;
+    std::vector<Value> values;
+    read_members(reader_, [&](std::string_view key) {
+      names.append(key).push_back(kAfterName);
+      values.push_back(read(depth + 1));
+    });
+    if (auto known = shapes_.keys.find(names); known != shapes_.keys.end()) return {known->second, std::move(values)};
+    std::vector<Str> keys;
+    for (std::string_view rest = names; !rest.empty(); rest.remove_prefix(keys.back().size() + 1)) {
+      const std::string_view key = rest.substr(0, rest.find(kAfterName));
+      if (!keys.empty() && key <= keys.back().view()) {
+        reader_.fail("keys are not in order");
+        return {};
+      }
+      keys.emplace_back(key);
+    }
+    return {shapes_.keys[names] = KeySet(std::move(keys)), std::move(values)};
   }
   bool all_of(const Type& element, const std::vector<Value>& values) {
     for (const Value& value : values)
@@ -196,7 +213,8 @@ class ValueReader {
     Type unknown_type;
     read_members(reader_, [&](std::string_view key) {
       if (key == "o") {
-        out = Value::object(members(depth));
+        auto [keys, values] = members(depth);
+        out = Value::object(std::move(keys), std::move(values));
       } else if (key == "sensitive") {
         out = read(depth + 1).with_marks(MarkSet::Sensitive);
       } else if (key == "null") {
@@ -207,10 +225,8 @@ class ValueReader {
         kind = key;
         element = type();
       } else if (key == "v" && kind == "map") {
-        std::vector<std::pair<Str, Value>> entries = members(depth);
-        std::vector<Value> values;
-        for (const auto& [name, value] : entries) values.push_back(value);
-        if (!reader_.failed() && all_of(element, values)) out = Value::map(element, std::move(entries));
+        auto [keys, values] = members(depth);
+        if (!reader_.failed() && all_of(element, values)) out = Value::map(element, std::move(keys), std::move(values));
       } else if (key == "v" && !kind.empty()) {
         std::vector<Value> values = elements(depth);
         if (!reader_.failed() && all_of(element, values))
@@ -251,15 +267,15 @@ class ValueReader {
   }
 
   JsonReader& reader_;
-  std::string_view text_;
+  KnownShapes& shapes_;
 };
 
 }  // namespace
 
 void append_value(std::string& out, const Value& value) { append(out, value); }
 
-Value read_value(JsonReader& reader, std::string_view text) {
-  Value value = ValueReader(reader, text).read(0);
+Value read_value(JsonReader& reader, KnownShapes& shapes) {
+  Value value = ValueReader(reader, shapes).read(0);
   return reader.failed() ? Value() : value;
 }
 

@@ -13,9 +13,6 @@
 #include <cerrno>
 #include <cstdlib>
 #include <cstring>
-#include <filesystem>
-#include <fstream>
-#include <iterator>
 #include <unordered_map>
 
 #include <fmt/format.h>
@@ -98,10 +95,7 @@ std::optional<Handshake> parse_handshake(std::string_view line, std::string& fau
   return out;
 }
 
-PluginProcess::PluginProcess(const LaunchOptions& options)
-    : options_(options),
-      mark_(
-          fmt::format("PRAVO_PLUGIN={}-{}", ::getpid(), std::chrono::steady_clock::now().time_since_epoch().count())) {}
+PluginProcess::PluginProcess(const LaunchOptions& options) : options_(options) {}
 
 std::unique_ptr<PluginProcess> PluginProcess::start(const LaunchOptions& options, std::string& fault) {
   std::unique_ptr<PluginProcess> out(new PluginProcess(options));
@@ -174,7 +168,7 @@ int PluginProcess::spawn(int out, int err) {
     own[name] = true;
     variables.push_back(fmt::format("{}={}", name, value));
   }
-  variables.push_back(mark_);
+  variables.push_back(descendants_.mark());
   std::vector<char*> environment;
   for (std::string& variable : variables) environment.push_back(variable.data());
   for (char** at = environ; *at != nullptr; ++at) {
@@ -221,27 +215,6 @@ int PluginProcess::spawn(int out, int err) {
     return -fault;
   }
   return child;
-}
-
-// What a plugin had started and could not end any more, since it broke down or was killed. These processes belong to
-// nobody by now, but still have its environment. A process group would find them as well; but then no program of a
-// provider could ask the user for a password on the terminal.
-void PluginProcess::kill_children() {
-  constexpr int kRounds = 10;  // while one is looked for, another may start one more
-  for (int round = 0; round < kRounds; ++round) {
-    bool found = false;
-    std::error_code fault;
-    for (std::filesystem::directory_iterator at("/proc", fault), end; !fault && at != end; at.increment(fault)) {
-      const std::string name = at->path().filename().string();
-      const pid_t pid = std::atoi(name.c_str());
-      if (pid <= 1 || pid == ::getpid()) continue;
-      std::ifstream file(at->path() / "environ", std::ios::binary);
-      const std::string environment(std::istreambuf_iterator<char>(file), {});
-      if (environment.find(mark_) != std::string::npos) found = ::kill(pid, SIGKILL) == 0 || found;
-    }
-    if (!found) return;
-    std::this_thread::sleep_for(std::chrono::milliseconds(10));
-  }
 }
 
 void PluginProcess::read_stdout(std::string_view text) {
@@ -313,7 +286,7 @@ void PluginProcess::supervise() {
     ::waitpid(pid, &status, 0);
     reaped = true;
   }
-  if (pid > 0 && status != 0) kill_children();
+  if (pid > 0 && status != 0) descendants_.kill();
   // What it wrote just before it ended.
   for (pollfd& pipe : pipes) {
     if (pipe.fd < 0) continue;

@@ -13,6 +13,7 @@
 #include <utility>
 #include <vector>
 
+#include "runtime/provider/descendants.h"
 #include "runtime/provider/plugin_log.h"
 
 namespace pravo::provider {
@@ -59,11 +60,10 @@ class PluginProcess {
   explicit PluginProcess(const LaunchOptions& options);
   void supervise();
   int spawn(int out, int err);
-  void kill_children();
   void read_stdout(std::string_view text);
 
   const LaunchOptions options_;
-  const std::string mark_;  // a variable that only this plugin has, and what it starts
+  Descendants descendants_;
   PluginLog log_;
   Handshake handshake_;
 

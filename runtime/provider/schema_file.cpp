@@ -160,10 +160,9 @@ class SchemaFile : public SchemaSource {
       fault = "an object is expected";
       return false;
     }
-    StrBuilder key;
+    JsonString key;
     for (bool more = reader.begin_object(key); more; more = reader.next_in_object(key)) {
-      const Str taken = std::move(key).finish();
-      std::string name(taken.view());
+      std::string name(key.view());
       reader.peek();
       const size_t begin = reader.offset();
       if (!reader.skip_value()) break;

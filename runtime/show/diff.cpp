@@ -122,6 +122,7 @@ void Diff::value(const Value& v, unsigned level, Mark mark) {
     out_.text("{");
     end_of_line();
     std::vector<NamedChange> parts;
+    parts.reserve(v.length());
     for (size_t i = 0; i < v.length(); ++i)
       parts.push_back({std::string(v.key(i).view()), mark == Mark::Create ? nullptr : &v.element(i),
                        mark == Mark::Delete ? nullptr : &v.element(i)});
@@ -228,6 +229,7 @@ void Diff::members(const std::vector<NamedChange>& parts, unsigned level, Mark w
     Mark mark;
   };
   std::vector<Shown> shown;
+  shown.reserve(parts.size());
   size_t hidden = 0;
   size_t width = 0;
   for (const NamedChange& part : parts) {

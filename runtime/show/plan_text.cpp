@@ -188,7 +188,7 @@ std::string plan_summary(const Plan& plan) {
                      counts.destroy);
 }
 
-std::string render_plan(const Plan& plan, const RenderOptions& options) {
+void render_plan(const Plan& plan, const RenderOptions& options, TextSink sink) {
   std::string out;
   auto bold = [&](std::string_view text) {
     return options.color ? fmt::format("\033[1m{}\033[0m", text) : std::string(text);
@@ -232,6 +232,7 @@ std::string render_plan(const Plan& plan, const RenderOptions& options) {
       if (!change.is_news()) continue;
       const bool again = change.action == Action::Create && gone.contains(change.address.to_string());
       out += render_change(change, options, again ? "the one in the state exists no longer" : "") + "\n";
+      drain_if_full(out, sink);
     }
     out += bold(plan_summary(plan)) + "\n";
   }
@@ -251,7 +252,7 @@ std::string render_plan(const Plan& plan, const RenderOptions& options) {
     else
       out += "Applying this records it, and changes no real objects.\n";
   }
-  return out;
+  sink(out);
 }
 
 }  // namespace pravo::runtime

@@ -9,6 +9,7 @@
 #include "runtime/plan/plan.h"
 #include "runtime/run.h"
 #include "runtime/state/state.h"
+#include "runtime/text_stream.h"
 
 namespace pravo::runtime {
 
@@ -30,7 +31,7 @@ struct RenderOptions {
 
 // The changes of a plan with their differences, what happens to outputs, and the summary. Without any: a sentence
 // that says so. Nothing sensitive is in it, only that it changes.
-std::string render_plan(const Plan& plan, const RenderOptions& options);
+void render_plan(const Plan& plan, const RenderOptions& options, TextSink sink);
 // "Plan: 1 to add, 0 to change, 0 to destroy."
 std::string plan_summary(const Plan& plan);
 std::string render_state(const State& state, RegistrySchemas& schemas, const RenderOptions& options);

@@ -1,5 +1,7 @@
 #include "runtime/show/visible.h"
 
+#include <algorithm>
+
 #include <fmt/format.h>
 
 #include "ir/unicode.h"
@@ -16,6 +18,7 @@ bool turns_text(int32_t c) {
 }  // namespace
 
 std::string visible(std::string_view text) {
+  if (std::ranges::all_of(text, [](char c) { return c >= 0x20 && c < 0x7F; })) return std::string(text);
   std::string out;
   out.reserve(text.size());
   for (size_t i = 0; i < text.size();) {

@@ -157,20 +157,25 @@ std::optional<std::string> read_file(const std::string& path, FileError& error) 
 
 bool write_file_atomic(const std::string& path, std::string_view contents, const WriteOptions& options,
                        FileError& error) {
+  return stream_file_atomic(
+      path, [&](TextSink sink) { sink(contents); }, options, error);
+}
+
+bool stream_file_atomic(const std::string& path, TextSource contents, const WriteOptions& options, FileError& error) {
   error = {};
   std::string target = follow_links(path);
   struct stat old {};
   bool exists = ::stat(target.c_str(), &old) == 0;
   mode_t mode = exists ? old.st_mode & 07777 : options.new_mode;
   // Whoever names a pipe or a device wants it written to, not replaced.
-  if (exists && !S_ISREG(old.st_mode)) return write_in_place(target, contents, mode, error);
+  if (exists && !S_ISREG(old.st_mode)) return write_in_place(target, whole_text(contents), mode, error);
 
   std::string name = fmt::format("{}/.{}.new-XXXXXX", directory_of(target), base_name_of(target));
   FileHandle fd(::mkostemp(name.data(), O_CLOEXEC));
   if (!fd.valid()) {
     // A file in a directory that takes no other can only be written over.
     if (exists && (errno == EACCES || errno == EPERM || errno == EROFS))
-      return write_in_place(target, contents, mode, error);
+      return write_in_place(target, whole_text(contents), mode, error);
     return fail(error, "write beside", target);
   }
   auto discard = [&](std::string_view verb) {
@@ -183,13 +188,19 @@ bool write_file_atomic(const std::string& path, std::string_view contents, const
       ::fchown(fd.get(), old.st_uid, old.st_gid) != 0)
     errno = 0;
   if (::fchmod(fd.get(), mode) != 0) return discard("set the mode of");
-  if (!write_all(fd.get(), contents)) return discard("write");
+  int refused = 0;
+  contents([&](std::string_view part) {
+    if (refused == 0 && !write_all(fd.get(), part)) refused = errno;
+  });
+  errno = refused;
+  if (refused != 0) return discard("write");
   if (options.durable && ::fsync(fd.get()) != 0) return discard("write");
   if (options.prepare != nullptr && !options.prepare(fd.get())) return discard("lock");
   if (::rename(name.c_str(), target.c_str()) != 0) {
     if (errno != EBUSY) return discard("replace");
     // The copy beside it is whole, should this be cut off half way.
-    bool written = write_in_place(target, contents, mode, error);
+    const std::optional<std::string> text = read_file(name, error);
+    const bool written = text && write_in_place(target, *text, mode, error);
     ::unlink(name.c_str());
     return written;
   }

@@ -7,6 +7,8 @@
 
 #include <sys/types.h>
 
+#include "runtime/text_stream.h"
+
 namespace pravo::runtime {
 
 // Closes a file descriptor.
@@ -55,6 +57,8 @@ struct WriteOptions {
 // place. True: the file is on the disk.
 bool write_file_atomic(const std::string& path, std::string_view contents, const WriteOptions& options,
                        FileError& error);
+// The same of a text that is made meanwhile, at most once. The old file is untouched until `contents` has returned.
+bool stream_file_atomic(const std::string& path, TextSource contents, const WriteOptions& options, FileError& error);
 
 // For files that are written bit by bit: all of the text, and the directory's entries. False: see errno.
 bool write_all(int fd, std::string_view contents);

@@ -12,7 +12,7 @@ std::string read_text(JsonReader& reader) {
     reader.fail("expected a string");
     return {};
   }
-  StrBuilder text;
+  JsonString text;
   if (!reader.read_string(text)) return {};
   return std::string(text.view());
 }
@@ -120,17 +120,6 @@ void append_indented(std::string& out, std::string_view json, unsigned level) {
         if (!space(c)) out += c;
     }
     ++i;
-  }
-}
-
-void append_compact(std::string& out, std::string_view json) {
-  bool in_string = false;
-  for (size_t i = 0; i < json.size(); ++i) {
-    char c = json[i];
-    if (!in_string && (c == ' ' || c == '\n' || c == '\r' || c == '\t')) continue;
-    out += c;
-    if (c == '"') in_string = !in_string;
-    if (in_string && c == '\\' && i + 1 < json.size()) out += json[++i];
   }
 }
 

@@ -16,20 +16,8 @@ namespace pravo::runtime {
 template <class F>
 bool read_members(JsonReader& reader, F&& visit) {
   if (reader.peek() != JsonReader::Token::Object) return reader.fail("expected an object");
-  std::string key;
-  bool more;
-  {
-    StrBuilder first;
-    more = reader.begin_object(first);
-    key = first.view();
-  }
-  while (more) {
-    visit(std::string_view(key));
-    if (reader.failed()) return false;
-    StrBuilder next;
-    more = reader.next_in_object(next);
-    key = next.view();
-  }
+  JsonString key;
+  for (bool more = reader.begin_object(key); more; more = reader.next_in_object(key)) visit(key.view());
   return !reader.failed();
 }
 
@@ -64,9 +52,6 @@ std::string_view read_raw(JsonReader& reader, std::string_view text);
 // Appends `json` with line breaks and two spaces a level, as Go's json.Indent: the first line goes where `out` ends,
 // the following ones are indented by `level` more levels. Space outside strings is dropped first.
 void append_indented(std::string& out, std::string_view json, unsigned level);
-
-// Appends `json` without space outside strings.
-void append_compact(std::string& out, std::string_view json);
 
 // Base64 with padding.
 std::string encode_base64(std::string_view bytes);

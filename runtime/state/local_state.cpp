@@ -189,8 +189,8 @@ std::optional<State> LocalState::read_file_as_it_is(Diagnostics& diags) {
   }
   std::optional<State> state = parse_state(text ? std::string_view(*text) : "", paths_.read, diags);
   if (!state) return std::nullopt;
-  original_ = text && !text->empty() ? std::make_shared<const std::string>(std::move(*text)) : nullptr;
-  on_disk_ = paths_.read == paths_.write ? original_ : nullptr;
+  original_ = text && !text->empty() ? std::move(text) : std::nullopt;
+  written_digest_.clear();
   backup_written_ = false;
   lineage_ = state->lineage;
   serial_ = state->serial;
@@ -229,6 +229,12 @@ bool LocalState::unchanged(const State& state, StateSchemas& schemas) const {
   return before && format_state(*before, schemas) == format_state(state, schemas);
 }
 
+// Whether a text is what the last read or write left in the file.
+bool LocalState::is_as_left(std::string_view text) const {
+  if (!written_digest_.empty()) return sha256_hex(text) == written_digest_;
+  return original_ ? text == *original_ : text.empty();
+}
+
 bool LocalState::write_backup(Diagnostics& diags) {
   if (backup_written_ || !original_ || paths_.backup == "-" || paths_.read != paths_.write) return true;
   WriteOptions options;
@@ -259,8 +265,7 @@ bool LocalState::write(State& state, StateSchemas& schemas, bool changed, Diagno
     diags.emit({}, diag::JournalPending, journal_path());
     return false;
   }
-  auto view = [](const auto& text) { return text ? std::string_view(*text) : std::string_view(); };
-  if (!special && paths_.read == paths_.write && view(now) != view(on_disk_)) {
+  if (!special && paths_.read == paths_.write && !is_as_left(now ? std::string_view(*now) : "")) {
     diags.emit({}, diag::StateReplaced, paths_.write);
     return false;
   }
@@ -269,29 +274,36 @@ bool LocalState::write(State& state, StateSchemas& schemas, bool changed, Diagno
   make_directory();
   ++state.serial;
   state.terraform_version = kTerraformVersion;
-  std::string text = format_state(state, schemas);
-  if (journal != nullptr) {
+  std::string digest;
+  auto text = [&](TextSink file) {
+    Sha256 hash;
+    stream_state(state, schemas, StateLayout::File, [&](std::string_view part) {
+      hash.add(part);
+      file(part);
+    });
+    digest = hash.finish_hex();
+    if (journal == nullptr) return;
     JournalRecord record;
     record.kind = JournalRecord::Kind::Checkpoint;
     record.serial = state.serial;
-    record.digest = sha256_hex(text);
+    record.digest = digest;
     // Without this record a recovery finds out all the same that the state has everything; it only takes longer.
     FileError ignored;
     journal->append(record, ignored);
-  }
+  };
   WriteOptions options;
   // The lock goes over to the file that takes the old one's place.
   if (locked()) {
     options.prepare = lock_descriptor;
     options.keep = &lock_;
   }
-  bool written = write_file_atomic(paths_.write, text, options, error);
+  bool written = stream_file_atomic(paths_.write, text, options, error);
   if (!written) {
     --state.serial;
     diags.emit({}, diag::StateWriteFailed, error.what);
     return false;
   }
-  on_disk_ = std::make_shared<const std::string>(std::move(text));
+  written_digest_ = std::move(digest);
   return true;
 }
 

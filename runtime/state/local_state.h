@@ -78,7 +78,7 @@ class LocalState {
   bool remember_unconfirmed(const std::string& address, const std::string& begun, Diagnostics& diags);
 
   // Whether the last read found a file with something in it.
-  bool found() const { return original_ != nullptr; }
+  bool found() const { return original_.has_value(); }
   // Whether a state has the same contents as what was read, whatever its lineage and serial.
   bool same_contents(const State& state, StateSchemas& schemas) const;
   const std::string& read_path() const { return paths_.read; }
@@ -91,6 +91,7 @@ class LocalState {
 
  private:
   bool try_lock(std::string_view operation, LockInfo& holder, FileError& error);
+  bool is_as_left(std::string_view text) const;
   bool write_backup(Diagnostics& diags);
   std::optional<State> read_file_as_it_is(Diagnostics& diags);
   bool recover(State& state, Recovery recovery, Diagnostics& diags);
@@ -103,13 +104,11 @@ class LocalState {
 
   StatePaths paths_;
   FileHandle lock_;
-  bool created_ = false;  // the lock made an empty file
-  // Texts of the file, mostly one and the same: a state can be the largest thing in memory.
-  using Text = std::shared_ptr<const std::string>;
-  Text original_;        // when it was read; null: there was nothing
-  std::string lineage_;  // of the state that was read, or is to be written
-  uint64_t serial_ = 0;  // of the state that was read
-  Text on_disk_;         // what the last read or write left there; null: nothing
+  bool created_ = false;                 // the lock made an empty file
+  std::optional<std::string> original_;  // the text when it was read; nothing: there was none
+  std::string lineage_;                  // of the state that was read, or is to be written
+  uint64_t serial_ = 0;                  // of the state that was read
+  std::string written_digest_;           // of what the last write left there; empty: there was none since the read
   bool backup_written_ = false;
 };
 

@@ -432,7 +432,7 @@ bool LocalState::record_recovery(State& state, const JournalContents& journal, b
     lineage_ = state.lineage;
     if (!write(state, schemas, true, diags, file.get())) return false;
     // What is written from here on has this state as its backup.
-    original_ = on_disk_;
+    original_ = format_state(state, schemas);
     serial_ = state.serial;
     backup_written_ = false;
   }

@@ -9,6 +9,7 @@
 #include <string>
 #include <string_view>
 #include <unordered_map>
+#include <utility>
 #include <vector>
 
 #include "ir/schema.h"
@@ -110,6 +111,10 @@ class State {
   template <class F>
   void for_each(F&& visit) {
     for (auto& [text, resource] : resources_) visit(*resource);
+  }
+  template <class F>
+  void for_each(F&& visit) const {
+    for (const auto& [text, resource] : resources_) visit(std::as_const(*resource));
   }
 
   // In the file's order: by module text, mode, type, name.

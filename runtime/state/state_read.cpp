@@ -133,6 +133,7 @@ class StateParser {
     }
     if (objects.empty()) return;
     StateResource& resource = state.get(address, provider);
+    if (resource.instances.empty()) resource.instances.reserve(objects.size());
     for (auto& [deposed, object] : objects) {
       StateInstance& instance = resource.get(object.first);
       bool twice = false;
@@ -164,7 +165,10 @@ class StateParser {
       } else if (key == "schema_version") {
         object.schema_version = read_count(reader_);
       } else if (key == "attributes") {
-        object.attributes_json = read_raw(reader_, text_);
+        // Two thirds of a state are indentation.
+        compact_.clear();
+        reader_.copy_value(compact_);
+        object.attributes_json = compact_;
         has_attributes = true;
       } else if (key == "sensitive_attributes") {
         read_list([&] { read_sensitive(object.sensitive); });
@@ -341,6 +345,7 @@ class StateParser {
   std::string_view text_;
   JsonReader reader_;
   uint64_t version_ = 0;
+  std::string compact_;
   std::unordered_map<std::string, ModulePathRef> modules_;
   std::unordered_map<std::string, Str> strings_;
   std::string_view last_raw_;

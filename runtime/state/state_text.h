@@ -6,6 +6,7 @@
 
 #include "ir/diagnostics.h"
 #include "runtime/state/state.h"
+#include "runtime/text_stream.h"
 
 namespace pravo::runtime {
 
@@ -23,8 +24,9 @@ class StateSchemas {
 
 // The file's text, byte for byte as Terraform writes the same state.
 std::string format_state(const State& state, StateSchemas& schemas);
-// The same document in one line, as a part of another text.
-void append_state(std::string& out, const State& state, StateSchemas& schemas);
+// The same in parts; in one line, and without a line break at its end, it can be a part of another text.
+enum class StateLayout : uint8_t { File, OneLine };
+void stream_state(const State& state, StateSchemas& schemas, StateLayout layout, TextSink sink);
 
 // A resource as the file's text has it, with this instance alone, in one line.
 std::string format_instance(const StateResource& resource, const StateInstance& instance, StateSchemas& schemas);

@@ -13,7 +13,9 @@ namespace {
 // The lines of an indented document, one member or element after the other; or all in one line.
 class Writer {
  public:
-  explicit Writer(std::string& out, bool one_line = false) : out_(out), one_line_(one_line) {}
+  // With a sink, `out` is only what that has not got yet.
+  Writer(std::string& out, StateLayout layout, TextSink sink = {})
+      : out_(out), sink_(sink), one_line_(layout == StateLayout::OneLine) {}
 
   void open(char bracket) {
     out_ += bracket;
@@ -25,6 +27,7 @@ class Writer {
     if (!first_) line();
     out_ += bracket;
     first_ = false;
+    if (sink_) drain_if_full(out_, sink_);
   }
   void next() {
     if (!first_) out_ += ',';
@@ -51,7 +54,7 @@ class Writer {
   }
   void json(std::string_view value) {
     if (one_line_)
-      append_compact(out_, value);
+      PRAVOC_CHECK(JsonReader(value).copy_value(out_));
     else
       append_indented(out_, value, level_);
   }
@@ -64,6 +67,7 @@ class Writer {
     out_.append(2 * static_cast<size_t>(level_), ' ');
   }
   std::string& out_;
+  TextSink sink_;
   bool one_line_;
   unsigned level_ = 0;
   bool first_ = true;
@@ -239,7 +243,7 @@ void write_check(Writer& w, const CheckRecord& record) {
 
 std::string format_instance(const StateResource& resource, const StateInstance& instance, StateSchemas& schemas) {
   std::string out;
-  Writer w(out, true);
+  Writer w(out, StateLayout::OneLine);
   write_resource(w, resource, schemas.find(resource), &instance);
   return out;
 }
@@ -289,16 +293,15 @@ void write_state(Writer& w, const State& state, StateSchemas& schemas) {
 }  // namespace
 
 std::string format_state(const State& state, StateSchemas& schemas) {
-  std::string out;
-  Writer w(out);
-  write_state(w, state, schemas);
-  out += '\n';
-  return out;
+  return whole_text([&](TextSink sink) { stream_state(state, schemas, StateLayout::File, sink); });
 }
 
-void append_state(std::string& out, const State& state, StateSchemas& schemas) {
-  Writer w(out, true);
+void stream_state(const State& state, StateSchemas& schemas, StateLayout layout, TextSink sink) {
+  std::string out;
+  Writer w(out, layout, sink);
   write_state(w, state, schemas);
+  if (layout == StateLayout::File) out += '\n';
+  sink(out);
 }
 
 }  // namespace pravo::runtime

@@ -149,15 +149,16 @@ def check_silent(base):
 
 
 def check_killed(base):
-    """The program is killed while its provider works: the provider goes, too."""
+    """The program is killed while its provider works: the provider goes, too, and what it had started."""
     place = Place(base, "killed")
-    process = place.start("apply", "-auto-approve", CLOUD_DELAY="60000")
+    helper = shutil.copy(shutil.which("sleep"), place.path / "helper")
+    process = place.start("apply", "-auto-approve", fault="hang:ApplyResourceChange", FAKE_CHILD=str(helper))
     for _ in range(600):
-        if place.plugins():
+        if (place.path / "terraform.tfstate.journal").exists():
             break
         time.sleep(0.05)
-    expect("killed: the provider runs", place.plugins(), "no process")
     time.sleep(0.5)
+    expect("killed: the provider runs, and its child", len(place.plugins()) >= 2, str(place.plugins()))
     process.send_signal(signal.SIGKILL)
     process.communicate(timeout=60)
     place.expect_no_plugin("killed")

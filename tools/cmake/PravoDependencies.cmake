@@ -39,7 +39,10 @@ pravo_dependency(llvm HEADER llvm/ADT/SmallVector.h PACKAGE llvm-14-dev LIBS LLV
   HINTS "${PRAVO_LLVM_ROOT}"
   LINK pravo::zlib pravo::tinfo Threads::Threads ${CMAKE_DL_LIBS})
 
-pravo_dependency(fmt HEADER fmt/format.h PACKAGE libfmt-dev LIBS fmt)
+# Debian has no archive of it, and its shared object would bring the shared C++ library along.
+add_library(pravo_fmt STATIC "${CMAKE_CURRENT_LIST_DIR}/fmt_library.cpp")
+pravo_dependency(fmt HEADER fmt/format.h PACKAGE libfmt-dev LINK pravo_fmt)
+target_include_directories(pravo_fmt SYSTEM PRIVATE "${PRAVO_fmt_INCLUDE}")
 pravo_dependency(boost HEADER boost/multiprecision/cpp_bin_float.hpp PACKAGE libboost-dev)
 pravo_dependency(json HEADER nlohmann/json.hpp PACKAGE nlohmann-json3-dev)
 pravo_dependency(re2 HEADER re2/re2.h PACKAGE libre2-dev LIBS re2 LINK Threads::Threads)

@@ -329,7 +329,7 @@ std::vector<RelevantAttribute> relevant_attributes(const runtime::Plan& plan, Co
   return references.take();
 }
 
-std::string plan_text(const runtime::Plan& plan, runtime::RenderOptions options) {
+void show_plan(const runtime::Plan& plan, runtime::RenderOptions options, const Terminal& out) {
   std::vector<RelevantAttribute> relevant;
   const bool drifted = std::any_of(plan.drift.begin(), plan.drift.end(),
                                    [](const auto& change) { return change.action == runtime::Action::Update; });
@@ -338,7 +338,7 @@ std::string plan_text(const runtime::Plan& plan, runtime::RenderOptions options)
       relevant = relevant_attributes(plan, *sources, *options.schemas);
       options.relevant = &relevant;
     }
-  return runtime::render_plan(plan, options);
+  runtime::render_plan(plan, options, [&](std::string_view part) { out.write(part); });
 }
 
 }  // namespace pravo::cli

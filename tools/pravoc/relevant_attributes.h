@@ -8,6 +8,7 @@
 #include "runtime/run.h"
 #include "runtime/show/show.h"
 #include "tools/pravoc/compile.h"
+#include "tools/pravoc/terminal.h"
 
 namespace pravo::cli {
 
@@ -16,6 +17,6 @@ std::vector<runtime::RelevantAttribute> relevant_attributes(const runtime::Plan&
                                                             runtime::RegistrySchemas& schemas);
 
 // A plan for people: of what changed outside, it tells what has to do with the plan.
-std::string plan_text(const runtime::Plan& plan, runtime::RenderOptions options);
+void show_plan(const runtime::Plan& plan, runtime::RenderOptions options, const Terminal& out);
 
 }  // namespace pravo::cli

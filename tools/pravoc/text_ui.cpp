@@ -110,10 +110,11 @@ void TextUi::end() {
 
 void TextUi::planning(const runtime::State& prior) {
   size_t objects = 0;
-  for (const runtime::StateResource* resource : prior.address_order())
-    if (resource->address.mode == ResourceMode::Managed)
-      for (const runtime::StateInstance& instance : resource->instances)
-        objects += (instance.current ? 1 : 0) + instance.deposed.size();
+  prior.for_each([&](const runtime::StateResource& resource) {
+    if (resource.address.mode != ResourceMode::Managed) return;
+    for (const runtime::StateInstance& instance : resource.instances)
+      objects += (instance.current ? 1 : 0) + instance.deposed.size();
+  });
   begin("Planning", objects);
 }
 
@@ -135,11 +136,11 @@ void TextUi::started(const Event& event) {
 }
 
 void TextUi::completed(const Event& event) {
-  std::string label = object_label(event.address, event.deposed);
   running_.remove(event);
   if (!is_on_the_way(event.operation)) ++done_;
   // That an object is still there is no news.
   if (event.operation == Operation::Refresh || event.operation == Operation::Import) return redraw(false);
+  std::string label = object_label(event.address, event.deposed);
   std::string id =
       event.id.empty() || event.operation == Operation::Delete ? "" : fmt::format(" [id={}]", printable(event.id));
   say(fmt::format("{}: {} after {}{}\n", session_.out().paint(Style::Bold, label), words(event.operation).done,
@@ -222,8 +223,7 @@ void TextUi::warning(std::string_view text) {
 
 void TextUi::planned(const runtime::Plan& plan) {
   end();
-  session_.out().write(
-      plan_text(plan, runtime::RenderOptions{session_.out().color(), session_.out().width(), schemas}));
+  show_plan(plan, runtime::RenderOptions{session_.out().color(), session_.out().width(), schemas}, session_.out());
 }
 
 void TextUi::lifetimes(std::string_view lines) {

@@ -102,9 +102,8 @@ class Copier {
     }
     out_ += '{';
     bool first = true;
-    StrBuilder key;
-    for (bool more = reader_.begin_object(key); more; more = reader_.next_in_object(key)) {
-      Str name = std::move(key).finish();
+    JsonString name;
+    for (bool more = reader_.begin_object(name); more; more = reader_.next_in_object(name)) {
       size_t at = type.kind() == TypeKind::Object ? type.find(name.view()) : 0;
       if (at == Type::npos) {
         if (!reader_.skip_value()) return false;

@@ -51,7 +51,7 @@ void run_show(const ShowOptions& options, Session& session) {
       if (options.json)
         session.out().write(runtime::plan_json(*plan, schemas.registry, text_of_sources(*plan, schemas, session)));
       else
-        session.out().write(plan_text(*plan, render));
+        show_plan(*plan, render, session.out());
       if (plan->errored && !options.json)
         session.err().write("\nwarning: this is as far as planning got before errors; it cannot be applied\n");
       return;
