@@ -19,7 +19,7 @@ namespace {
 // What mimalloc takes from the system at a time, aligned to its size.
 constexpr uintptr_t kSegment = uintptr_t{32} << 20;
 // It is filled from its beginning. Most runs need no more than this, and of a large page they would use a part.
-constexpr uintptr_t kSmallRun = uintptr_t{8} << 20;
+constexpr uintptr_t kSmallRun = uintptr_t{16} << 20;
 
 }  // namespace
 

@@ -7,6 +7,7 @@
 #include "ir/convert.h"
 #include "ir/limits.h"
 #include "ir/walk.h"
+#include "ir/withheld.h"
 #include "passes/module_index.h"
 
 namespace pravo::passes {
@@ -92,6 +93,8 @@ ModuleConstants::Outcome ModuleConstants::settle(InstId id, Result<Value> result
   }
   bool refused = result.error().kind == EvalErrorKind::Refused || result.error().kind == EvalErrorKind::Host;
   if (refused) return {Value::unknown(), nullptr, id};
+  if (std::ranges::any_of(loops_, [](const Loop& loop) { return any(loop.over->marks); }))
+    result = withheld(body_.inst(id).kind, result.error());
   return {Value::unknown(), std::shared_ptr<const EvalError>(result.take_error()), id};
 }
 

@@ -28,6 +28,7 @@ provider::Registry make_registry(const ProviderSurroundings& around) {
   Plugins plugins = find_plugins(".");
   for (provider::PluginOptions& plugin : plugins.found) {
     plugin.stop = around.stop;
+    plugin.log = around.log;
     std::string address = plugin.address;
     provider::Release release = std::move(plugin.release);
     auto make = [shared = std::make_shared<provider::Plugin>(std::move(plugin))] {

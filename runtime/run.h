@@ -17,6 +17,7 @@
 #include "runtime/interp/interpreter.h"
 #include "runtime/plan/plan.h"
 #include "runtime/provider/provider.h"
+#include "runtime/provider/run_log.h"
 #include "runtime/state/local_state.h"
 
 namespace pravo::runtime {
@@ -110,6 +111,7 @@ struct RunContext {
   // Whether the last time that came to this process alone, and not from a terminal to all that run on it; may be null.
   const std::atomic<bool>* stop_was_sent = nullptr;
   LeftBehind* left_behind = nullptr;  // where to note what would stay if the run ended at once; may be null
+  provider::RunLog* log = nullptr;    // of the providers; may be null
 };
 
 // What providers have to know of a run; all of it may be left out where they are only asked for their schemas.
@@ -117,11 +119,12 @@ struct ProviderSurroundings {
   std::string directory = ".";
   SourceCompiler* compiler = nullptr;
   const std::atomic<int>* stop = nullptr;  // as in RunContext
+  provider::RunLog* log = nullptr;
 };
 // The providers that this program has built in, and those that are installed.
 provider::Registry make_registry(const ProviderSurroundings& around);
 inline provider::Registry make_registry(const RunContext& context) {
-  return make_registry(ProviderSurroundings{context.directory, context.compiler, context.stop});
+  return make_registry(ProviderSurroundings{context.directory, context.compiler, context.stop, context.log});
 }
 
 using ProviderAddresses = std::set<std::string, std::less<>>;

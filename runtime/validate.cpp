@@ -111,8 +111,9 @@ class Validation {
     const bool finished = ask_all();
     for (const Question& question : questions_)
       if (!question.answer.empty())
-        report_messages({program_, *question.body, question.written, question.place, question.address}, question.answer,
-                        SecretFilter(question.secrets), false, diags_);
+        report_messages(
+            {program_, *question.body, question.written, question.place, question.address}, question.answer,
+            [&](std::string& text) { SecretFilter(question.secrets).hide(text); }, false, diags_);
     return finished;
   }
 
@@ -229,8 +230,9 @@ class Validation {
     question.secrets = secret_texts(told);
     if (!faults.empty()) {
       Diagnostics found;
-      report_messages({program_, body, written, question.place, question.address}, faults,
-                      SecretFilter(question.secrets), false, found);
+      report_messages(
+          {program_, body, written, question.place, question.address}, faults,
+          [&](std::string& text) { SecretFilter(question.secrets).hide(text); }, false, found);
       for (const Diagnostic& d : found.all()) add(d);
       return;
     }

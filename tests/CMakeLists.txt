@@ -10,7 +10,6 @@ set(test_environment
   "PRAVOC=$<$<TARGET_EXISTS:pravoc>:$<TARGET_FILE:pravoc>>"
   "PRAVOC_WITH_TEST_PROVIDER=$<$<TARGET_EXISTS:pravoc>:$<TARGET_FILE_DIR:pravoc>/pravoc_with_test_provider>"
   "FAKE_PLUGIN=$<$<TARGET_EXISTS:pravoc>:$<TARGET_FILE_DIR:pravoc>/terraform-provider-fake>"
-  "LEASE_PLUGIN=$<$<TARGET_EXISTS:pravoc>:$<TARGET_FILE_DIR:pravoc>/terraform-provider-lease>"
   "PRAVOC_PROVIDER=$<$<TARGET_EXISTS:pravoc-provider>:$<TARGET_FILE:pravoc-provider>>"
   "PRAVO_SOURCE_DIR=${PROJECT_SOURCE_DIR}"
   "PRAVO_BINARY_DIR=${PROJECT_BINARY_DIR}"
@@ -90,13 +89,6 @@ list(REMOVE_ITEM sources "${plugin}")
 add_executable(terraform-provider-fake "${plugin}")
 pravo_own_target(terraform-provider-fake)
 target_link_libraries(terraform-provider-fake PRIVATE pravo_runtime)
-
-# The other providers of tests as plugins: the name that a copy has says which it is.
-set(plugin "${CMAKE_CURRENT_SOURCE_DIR}/plugins/sdk_plugin.cpp")
-list(REMOVE_ITEM sources "${plugin}")
-add_executable(terraform-provider-lease "${plugin}")
-pravo_own_target(terraform-provider-lease)
-target_link_libraries(terraform-provider-lease PRIVATE pravo_runtime)
 
 set(cases ${sources})
 list(FILTER cases INCLUDE REGEX "_test\\.cpp$")

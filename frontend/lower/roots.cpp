@@ -137,6 +137,11 @@ BodyLowering::Resolved BodyLowering::resolve_module(NodeId root, const Steps& st
   const bool expanded = call.expand.valid();
   size_t used = 1;
   Ref key;
+  // Terraform takes two keys that are written out for a part of the address, which has no place for the second.
+  if (steps.size() > 2 && literal_key(steps[1]) && literal_key(steps[2])) {
+    report(reference_range(root, steps, 3), diag::OutputAsKey, wanted);
+    return fail(root, steps, 3);
+  }
   // A module's instances are attributes of an object, and its outputs may be asked for as `module.m["output"]`.
   const bool by_attribute = expanded && steps.size() > 1 && steps[1].attribute;
   const bool key_as_attribute =

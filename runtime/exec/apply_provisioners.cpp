@@ -46,7 +46,7 @@ void ApplyWalk::tell_output() {
   if (context_.observer == nullptr) return;
   if (lines.empty()) return;
   // A command may find what others were told: in a file, in a process list.
-  const SecretFilter& secrets = known_secrets();
+  const SecretFilter& secrets = secrets_.coarse();
   for (OutputLine& line : lines) {
     secrets.hide(line.text);
     context_.observer->provisioner_said({line.address, line.provisioner, line.text});
@@ -83,7 +83,7 @@ void ApplyWalk::provision(Provisioning& provisioning) {
       return end(false);
     }
     if (!connection) call->holds_secrets = any(config.deep_marks());
-    if (any(config.deep_marks())) told(config);
+    secrets_.add(config);
     (connection ? call->connection : call->config) = config.without_deep_marks();
   }
   if (context_.observer != nullptr) context_.observer->provisioning({provisioning.address, call->type, {}});

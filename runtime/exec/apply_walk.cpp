@@ -75,7 +75,7 @@ void ApplyWalk::apply() {
       if (change.action == Action::Delete && !diags_.has_errors()) result_.state.outputs.erase(change.name);
     result_.state.checks = take_checks();
   }
-  end_ephemerals();
+  end();
   if (stopping()) result_.interrupted = true;
   if (result_.interrupted) diags_.emit({}, diag::Interrupted);
   result_.state.compact();
@@ -476,6 +476,12 @@ std::function<void()> ApplyWalk::apply_call(provider::Provider& provider, StateW
 void ApplyWalk::after_operation(const InstanceAddress& where, std::string_view deposed, Action action) {
   if (!writer_.result(where, deposed, action, result_.state, diags_)) broken_ = true;
   if (!writer_.checkpoint(result_.state)) broken_ = true;
+}
+
+// What is done reaches the state also while the next operation takes long.
+void ApplyWalk::idle() {
+  tell_output();
+  if (!broken_ && !writer_.checkpoint(result_.state)) broken_ = true;
 }
 
 // The object that is replaced makes room under its address until it is destroyed.

@@ -129,7 +129,7 @@ class ApplyWalk : public Walk {
                       std::chrono::steady_clock::time_point since);
   void run_destroy(TaskId task);
   void destroyed(TaskId task, ApplyOutput output, std::chrono::steady_clock::time_point since);
-  void idle() override { tell_output(); }
+  void idle() override;
   void provision(Provisioning& provisioning);
   bool provision_created(TaskId task, Planned& planned, Value value, std::chrono::steady_clock::time_point since);
   bool provision_destroyed(TaskId task);

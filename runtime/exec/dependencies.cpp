@@ -39,8 +39,8 @@ class DependencyGraph::Builder {
       for (uint32_t r = 0; r < modules.body(m).resources.size(); ++r) add_resource(m, r);
       get({m, Kind::Explicit, 0});
       for (const OutputInfo& output : modules.body(m).outputs) get({m, Kind::Value, output.inst.index});
-      for (const CheckInfo& check : modules.body(m).checks)
-        if (values_only_) get({m, Kind::Value, check.inst.index});
+      if (values_only_)
+        for (InstId id : top_insts(modules.body(m))) get({m, Kind::Value, id.index});
       // Also a configuration that only objects of the state use.
       for (const ProviderInfo& provider : modules.body(m).providers) get({m, Kind::Value, provider.inst.index});
     }

@@ -43,8 +43,8 @@ class DependencyGraph {
     return modules_.body(nodes_[node].module).resources[nodes_[node].resource];
   }
 
-  // What a value of the top of a body depends on, or kNoNode (also of a value that no resource, output or provider
-  // needs).
+  // What a value of the top of a body depends on, or kNoNode (with Reach::All also of a value that no resource, output
+  // or provider needs).
   NodeIndex of_value(uint32_t module, InstId inst) const;
   // What `depends_on` of a resource, and of the module calls around it, names, and the managed resources that a data
   // source names itself; kNoNode where there is none.

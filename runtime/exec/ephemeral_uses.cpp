@@ -80,6 +80,44 @@ std::vector<NodeIndex> EphemeralUses::of_depends_on(NodeIndex named, uint32_t mo
   return out;
 }
 
+std::vector<NodeIndex> EphemeralUses::read_beside_resources() {
+  std::vector<NodeIndex> out;
+  auto add = [&](const std::vector<NodeIndex>& more) { out.insert(out.end(), more.begin(), more.end()); };
+  for (ConfigIndex c = 0; c < configs_.size(); ++c) add(of_config(c));
+  for (uint32_t m = 0; m < modules_.size(); ++m) {
+    const ModuleBody& body = modules_.body(m);
+    for (const CheckInfo& check : body.checks) add(of_value(m, check.inst));
+    for (const ModuleCallInfo& call : body.calls) add(of_value(m, call.expand));
+    for (const OutputInfo& output : body.outputs)
+      if (m == 0 || !output.preconditions.empty()) add(of_value(m, output.inst));
+    for (const VariableInfo& variable : body.variables)
+      for (InstId validation : variable.validations) add(of_value(m, validation));
+    for (uint32_t r = 0; r < body.resources.size(); ++r) {
+      const ResourceInfo& info = body.resources[r];
+      // What imports are made of is evaluated apart from all resources.
+      if (info.mode == ResourceMode::Ephemeral && !modules_.body(0).imports.empty())
+        out.push_back(graph_.resource(m, r));
+      if (info.mode == ResourceMode::Ephemeral && !info.conditions.empty()) add(of_resource(graph_.resource(m, r)));
+      add(of_value(m, info.expand));
+    }
+  }
+  return out;
+}
+
+bool EphemeralUses::is_read_late(NodeIndex ephemeral) {
+  if (eager_) return true;  // also those that nobody uses are opened, whenever they can be
+  if (!read_late_.empty()) return read_late_[ephemeral];
+  read_late_.resize(graph_.size());
+  for (std::vector<NodeIndex> todo = read_beside_resources(); !todo.empty();) {
+    const NodeIndex n = todo.back();
+    todo.pop_back();
+    if (read_late_[n]) continue;
+    read_late_[n] = true;
+    for (NodeIndex needed : of_resource(n)) todo.push_back(needed);
+  }
+  return read_late_[ephemeral];
+}
+
 // Whether a depends_on of something in `module` is about this one. A module that is named stands for everything in it,
 // but what it opens for its own use is its own business: only what nothing in it uses is there for others.
 bool EphemeralUses::is_for_others(NodeIndex ephemeral, uint32_t module) {

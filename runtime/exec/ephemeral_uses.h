@@ -26,8 +26,12 @@ class EphemeralUses {
   const std::vector<NodeIndex>& of_value(uint32_t module, InstId inst);
   // What a depends_on of something in `module` names.
   std::vector<NodeIndex> of_depends_on(NodeIndex named, uint32_t module);
+  // Whether its value may be asked for when all resources that use it are done: by a check, a condition, an output, or
+  // a provider that is started once more.
+  bool is_read_late(NodeIndex ephemeral);
 
  private:
+  std::vector<NodeIndex> read_beside_resources();
   std::vector<NodeIndex> below(const DependencyGraph& graph, NodeIndex needed) const;
   bool is_for_others(NodeIndex ephemeral, uint32_t module);
 
@@ -36,6 +40,7 @@ class EphemeralUses {
   const DependencyGraph& graph_;
   const bool eager_;
   std::optional<DependencyGraph> values_;
+  std::vector<bool> read_late_;                                      // by node, once somebody asked
   std::unordered_map<NodeIndex, std::vector<NodeIndex>> of_values_;  // by what is needed, in values_
   std::unordered_map<NodeIndex, std::vector<NodeIndex>> of_resources_;
   std::unordered_map<NodeIndex, bool> used_inside_;  // whether something in its own module uses it

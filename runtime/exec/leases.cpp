@@ -1,6 +1,7 @@
 #include "runtime/exec/leases.h"
 
 #include <algorithm>
+#include <cstring>
 #include <utility>
 
 #include "ir/check.h"
@@ -125,6 +126,13 @@ provider::Messages Leases::close(Id id) {
 std::string Leases::private_data(Id id) {
   std::lock_guard lock(mutex_);
   return leases_[id]->private_data;
+}
+
+void Leases::forget_private_data(Id id) {
+  std::lock_guard lock(mutex_);
+  std::string& notes = leases_[id]->private_data;
+  explicit_bzero(notes.data(), notes.size());
+  notes.clear();
 }
 
 std::vector<Leases::News> Leases::take_news() {

@@ -58,6 +58,8 @@ class Leases {
   provider::Messages close(Id lease);
   // What is secret in the provider's own notes on it: text that must not be shown.
   std::string private_data(Id lease);
+  // After it was closed.
+  void forget_private_data(Id lease);
 
   // In the order in which it happened.
   std::vector<News> take_news();

@@ -75,7 +75,8 @@ Value without_open_parts(const Value& object, const Value& config) {
     });
     if (open) elements[i] = Value::null(said->type());
   }
-  return Value::object(object.keys(), std::move(elements)).with_marks(object.marks());
+  // The names of attributes are the schema's.
+  return Value::tuple(std::move(elements)).with_marks(object.marks());
 }
 
 Value with_private_marks(const SchemaBlock& block, const Value& config) {

@@ -199,6 +199,7 @@ void PlanWalk::plan_deletion(TaskId id) {
           return with_schema_marks(type->block, std::move(marked));
         };
         Value before = as_recorded(output->refreshed.current);
+        secrets_.add(before);
         if (refresh)
           event_ended(o.address, o.deposed, Observer::Operation::Refresh, recorded_id(*o.object, type->block), since,
                       !output->refreshed.failed);

@@ -58,7 +58,7 @@ bool PlanWalk::make() {
     for (ConfigIndex config : of_state) release_provider({config, false});
     scheduler_.run();
   }
-  end_ephemerals();
+  end();
   if (!selection_.active()) removed_outputs();
   finish_prior();
   auto by_address = [](const InstanceChange& a, const InstanceChange& b) {
@@ -203,6 +203,7 @@ void PlanWalk::planned(TaskId id, const InstanceAddress& where, const StateInsta
     return with_schema_marks(block, std::move(marked));
   };
   Value before = as_recorded(output.refreshed.current);
+  secrets_.add(before);
   if (object != nullptr && options_.refresh)
     event_ended(where, {}, Observer::Operation::Refresh, id_of(before), since, !output.refreshed.failed);
   const bool imported = !output.import_id.empty();

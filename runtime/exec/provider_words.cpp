@@ -24,6 +24,14 @@ SourceRange range_of(const Program& program, const ModuleBody& body, InstId conf
       at = body.operand(at, operand);
       continue;
     }
+    // All blocks come from one `dynamic`: whichever it is, it is written there.
+    if (inst.kind == OpKind::Blocks && inst.operand_count == 1 &&
+        body.inst(body.operand(at, 0)).kind == OpKind::ForList) {
+      out = body.use_range(at, 0);
+      if (step.kind != PathStep::Kind::Index) break;
+      at = body.operand(body.regions[body.inst(body.operand(at, 0)).payload].yield, 0);
+      continue;
+    }
     bool sequence = inst.kind == OpKind::Blocks || inst.kind == OpKind::Tuple;
     if (!sequence || step.kind != PathStep::Kind::Index || step.index >= inst.operand_count) break;
     out = body.use_range(at, static_cast<uint32_t>(step.index));
@@ -32,21 +40,21 @@ SourceRange range_of(const Program& program, const ModuleBody& body, InstId conf
   return out.valid() ? out : fallback;
 }
 
-bool report_messages(const Asked& asked, const provider::Messages& messages, const SecretFilter& secrets,
-                     bool as_warnings, Diagnostics& diags) {
+bool report_messages(const Asked& asked, const provider::Messages& messages,
+                     llvm::function_ref<void(std::string&)> hide, bool as_warnings, Diagnostics& diags) {
   bool errors = false;
   for (const provider::Message& message : messages) {
     std::string summary = message.summary;
     std::string detail = message.detail;
-    secrets.hide(summary);
-    secrets.hide(detail);
+    if (!message.own_summary) hide(summary);
+    hide(detail);
     SourceRange range = asked.config.valid()
                             ? range_of(asked.program, asked.body, asked.config, message.attribute, asked.fallback)
                             : asked.fallback;
     std::string text = summary;
     std::string place = path_to_string(message.attribute);
     if (!place.empty()) {
-      secrets.hide(place);
+      hide(place);
       text = fmt::format("`{}`: {}", place.substr(place.front() == '.' ? 1 : 0), summary);
     }
     if (!asked.what.empty() && message.severity == Severity::Error) text = fmt::format("{}: {}", asked.what, text);

@@ -1,4 +1,5 @@
-// What providers say, as diagnostics: at the place in the source that they speak of, and without secrets.
+// What providers say, as diagnostics: at the place in the source that they speak of, and without secrets, which `hide`
+// takes out of a text.
 #pragma once
 
 #include <span>
@@ -27,7 +28,7 @@ struct Asked {
 };
 
 // Reports a provider's messages without secrets. True: errors among them.
-bool report_messages(const Asked& asked, const provider::Messages& messages, const SecretFilter& secrets,
-                     bool as_warnings, Diagnostics& diags);
+bool report_messages(const Asked& asked, const provider::Messages& messages,
+                     llvm::function_ref<void(std::string&)> hide, bool as_warnings, Diagnostics& diags);
 
 }  // namespace pravo::runtime

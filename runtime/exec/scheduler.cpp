@@ -19,11 +19,20 @@ Scheduler::~Scheduler() {
     for (std::thread& thread : lane->threads) thread.join();
 }
 
-void Scheduler::make_ready(TaskId task) { ready_.push({{tasks_[task].rank, sequence_++}, task}); }
+void Scheduler::make_ready(TaskId id) {
+  Task& task = tasks_[id];
+  if (task.turn == 0) task.turn = ++sequence_;
+  ready_.push({{task.rank, task.turn}, id});
+}
+
+void Scheduler::share_turn(TaskId task, TaskId with) {
+  tasks_[task].rank = tasks_[with].rank;
+  tasks_[task].turn = tasks_[with].turn;
+}
 
 TaskId Scheduler::add_task(uint32_t rank, uint32_t holds) {
   auto id = static_cast<TaskId>(tasks_.size());
-  tasks_.push_back({rank, holds, false});
+  tasks_.push_back({rank, holds});
   if (holds == 0) make_ready(id);
   return id;
 }

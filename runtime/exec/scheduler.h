@@ -37,6 +37,8 @@ class Scheduler {
   // A task is ready unless it is held: then release() must be called once for each hold.
   TaskId add_task(uint32_t rank, uint32_t holds = 0);
   void release(TaskId task);
+  // A task that is held takes the rank and the place in line of one that has run, and will wait for it.
+  void share_turn(TaskId task, TaskId with);
 
   EventId new_event();
   void signal(EventId event);
@@ -62,7 +64,8 @@ class Scheduler {
   struct Task {
     uint32_t rank = 0;
     uint32_t holds = 0;
-    bool ran = false;  // the last time it was ready
+    uint32_t turn = 0;  // when it was first ready; 0: not yet
+    bool ran = false;   // the last time it was ready
   };
   struct Event {
     bool signaled = false;
@@ -89,7 +92,7 @@ class Scheduler {
   unsigned parallelism_;
   std::vector<Task> tasks_;
   std::vector<Event> events_;
-  // By rank, then by the order of becoming ready.
+  // By rank, then by the order of first becoming ready: who had to wait goes on before others begin.
   using Ready = std::pair<std::pair<uint32_t, uint32_t>, TaskId>;
   std::priority_queue<Ready, std::vector<Ready>, std::greater<>> ready_;
   uint32_t sequence_ = 0;

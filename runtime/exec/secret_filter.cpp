@@ -57,6 +57,17 @@ void overwrite(std::vector<uint64_t>& table) {
   for (size_t i = 0; i < table.size(); ++i) piece[i] = 0;
 }
 
+void replace_hidden(std::string& text, const std::vector<bool>& hidden, std::string_view shown) {
+  std::string out;
+  for (size_t i = 0; i < text.size(); ++i) {
+    if (!hidden[i])
+      out += text[i];
+    else if (i == 0 || !hidden[i - 1])
+      out += shown;
+  }
+  text = std::move(out);
+}
+
 }  // namespace
 
 bool is_common_word(std::string_view word) {
@@ -110,7 +121,7 @@ void SecretFilter::add(std::span<const Str> secrets) {
 }
 
 void SecretFilter::insert(uint64_t piece) {
-  if (count_ * 4 >= table_.size()) grow();
+  if (count_ * 2 >= table_.size()) grow();
   size_t at = mixed(piece) & (table_.size() - 1);
   while (table_[at] != 0 && table_[at] != piece) at = (at + 1) & (table_.size() - 1);
   if (table_[at] == 0) ++count_;
@@ -124,7 +135,7 @@ bool SecretFilter::has(uint64_t piece) const {
 }
 
 void SecretFilter::grow() {
-  std::vector<uint64_t> old(std::max<size_t>(64, table_.size() * 4), 0);
+  std::vector<uint64_t> old(std::max<size_t>(64, table_.size() * 2), 0);
   old.swap(table_);
   count_ = 0;
   for (uint64_t piece : old)
@@ -159,8 +170,20 @@ void SecretFilter::show_common_words(std::string_view text, Flags& hidden) const
 }
 
 void SecretFilter::hide(std::string& text, std::string_view shown) const {
-  if (empty() || text.empty()) return;
   Flags hidden(text.size(), false);
+  find(text, hidden);
+  replace_hidden(text, hidden, shown);
+}
+
+void SecretFilter::hide_with(const SecretFilter& other, std::string& text) const {
+  Flags hidden(text.size(), false);
+  find(text, hidden);
+  other.find(text, hidden);
+  replace_hidden(text, hidden, kShown);
+}
+
+void SecretFilter::find(std::string_view text, Flags& hidden) const {
+  if (empty() || text.empty()) return;
   for_each_reading(text, static_cast<size_t>(std::countr_zero(lengths_)), [&](const Reading& reading) {
     const std::string_view read = reading.text;
     Flags found;
@@ -176,14 +199,6 @@ void SecretFilter::hide(std::string& text, std::string_view shown) const {
     for (size_t at = 0; at < read.size(); ++at)
       if (found[at]) std::fill(hidden.begin() + reading.from[at].begin, hidden.begin() + reading.from[at].end, true);
   });
-  std::string out;
-  for (size_t i = 0; i < text.size(); ++i) {
-    if (!hidden[i])
-      out += text[i];
-    else if (i == 0 || !hidden[i - 1])
-      out += shown;
-  }
-  text = std::move(out);
 }
 
 }  // namespace pravo::runtime

@@ -36,14 +36,18 @@ class SecretFilter {
 
   void add(std::span<const Str> secrets);
   bool empty() const { return count_ == 0; }
+  static constexpr std::string_view kShown = "(sensitive value)";
   // Puts `shown` in the place of each.
-  void hide(std::string& text, std::string_view shown = "(sensitive value)") const;
+  void hide(std::string& text, std::string_view shown = kShown) const;
+  // Those of another filter at the same time: one after the other, the first could cut up what the second looks for.
+  void hide_with(const SecretFilter& other, std::string& text) const;
 
  private:
   using Flags = std::vector<bool>;
   void insert(uint64_t piece);
   bool has(uint64_t piece) const;
   void grow();
+  void find(std::string_view text, Flags& hidden) const;
   void show_common_words(std::string_view text, Flags& hidden) const;
 
   Sizes sizes_;

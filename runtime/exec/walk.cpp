@@ -75,6 +75,15 @@ Walk::Walk(const RunContext& context, provider::Registry& providers, Diagnostics
                      (graph_[n].is_resource() && !applying_ ? 0 : static_cast<uint32_t>(graph_[n].needs.size()));
   calls_open_.assign(modules_.size(), 0);
   module_complete_.assign(modules_.size(), false);
+  const ModuleBody& root = modules_.body(0);
+  for (const VariableInfo& variable : root.variables) {
+    const MarkSet marks = root.inst(variable.inst).marks;
+    if (!any(marks)) continue;
+    for (const RootVariable& given : context.variables)
+      if (given.name == variable.name) secrets_.add(given.value.with_marks(marks));
+  }
+  // What providers of the plan logged as they ended may hold secrets that this walk does not know.
+  if (applying && context.log != nullptr) context.log->discard();
   ephemerals_ = std::make_unique<Ephemerals>(*this);
   // They come to be there when somebody needs them, so nobody waits for a whole that they are part of.
   for (NodeIndex n = 0; ephemerals_->any() && n < graph_.size(); ++n)
@@ -82,6 +91,7 @@ Walk::Walk(const RunContext& context, provider::Registry& providers, Diagnostics
   scheduler_.on_idle([this] {
     idle();
     ephemerals_->take_news();
+    ephemerals_->forget_closed();
     if (context_.observer != nullptr) context_.observer->tick();
     // Nothing is left to start, so nobody else notices the second interrupt.
     if (context_.stop != nullptr && context_.stop->load() > 1) pool_.stop_all();
@@ -184,6 +194,7 @@ void Walk::run() {
 
 void Walk::run_task(TaskId id) {
   ephemerals_->take_news();
+  ephemerals_->forget_closed();
   switch (const Task task = tasks_[id]; task.kind) {
     case TaskKind::ExpandResource:
       run_expand_resource(id);
@@ -366,7 +377,10 @@ void Walk::found_ephemeral(ModuleInstance& module, uint32_t resource, uint32_t r
   ephemerals_->found(module, resource, row);
 }
 
-void Walk::end_ephemerals() { ephemerals_->end(); }
+void Walk::end() {
+  ephemerals_->end();
+  tell_logs();
+}
 
 EffectResult Walk::instance(ModuleInstance& module, uint32_t resource, uint32_t row) {
   Group* g = &group(module, resource);
@@ -391,8 +405,8 @@ EffectResult Walk::instance(ModuleInstance& module, uint32_t resource, uint32_t 
       break;
   }
   const bool ephemeral = module.body().resources[resource].mode == ResourceMode::Ephemeral;
-  if (ephemeral) ephemerals_->asked(module, resource, row);
   if (r.event == kNoEvent) r.event = scheduler_.new_event();
+  if (ephemeral) ephemerals_->asked(module, resource, row, r.event);
   result.state = EffectResult::State::Pending;
   result.waits_for = r.event;
   return result;
@@ -412,8 +426,8 @@ EffectResult Walk::all_instances(ModuleInstance& module, uint32_t resource) {
     return result;
   }
   const bool ephemeral = module.body().resources[resource].mode == ResourceMode::Ephemeral;
-  for (uint32_t row = 0; ephemeral && row < g->rows.size(); ++row) ephemerals_->asked(module, resource, row);
   if (g->event == kNoEvent) g->event = scheduler_.new_event();
+  for (uint32_t row = 0; ephemeral && row < g->rows.size(); ++row) ephemerals_->asked(module, resource, row, g->event);
   result.state = EffectResult::State::Pending;
   result.waits_for = g->event;
   return result;
@@ -424,7 +438,7 @@ void Walk::finish_row(ModuleInstance& module, uint32_t resource, uint32_t row, V
   Row& r = g.rows[row];
   r.value = std::move(value);
   r.state = Row::State::Done;
-  if (applying_ && any(r.value.deep_marks()) && !is_ephemeral(node(module, resource))) told(r.value);
+  if (!is_ephemeral(node(module, resource))) secrets_.add(r.value);
   g.changed |= changed;
   --g.unfinished;
   if (r.event != kNoEvent) scheduler_.signal(r.event);
@@ -449,6 +463,7 @@ void Walk::fail_row(ModuleInstance& module, uint32_t resource, uint32_t row) {
 
 bool Walk::settle(TaskId id, const Evaluated& result, bool& failed, Interpreter& interpreter) {
   failed = false;
+  const std::vector<Ephemerals::Ask> asks = ephemerals_->take_asks();
   if (result.ready()) return true;
   Task& task = tasks_[id];
   if (result.failed()) {
@@ -467,7 +482,7 @@ bool Walk::settle(TaskId id, const Evaluated& result, bool& failed, Interpreter&
     }
   }
   if (!await_node(id, needs)) return false;
-  scheduler_.wait(id, interpreter.waiting());
+  scheduler_.wait(id, ephemerals_->open_if_last(id, asks, interpreter.waiting()));
   return false;
 }
 

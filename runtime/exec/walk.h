@@ -10,10 +10,10 @@
 #include <vector>
 
 #include "runtime/exec/dependencies.h"
+#include "runtime/exec/known_secrets.h"
 #include "runtime/exec/provider_configs.h"
 #include "runtime/exec/provider_pool.h"
 #include "runtime/exec/scheduler.h"
-#include "runtime/exec/secret_filter.h"
 #include "runtime/exec/selection.h"
 #include "runtime/exec/state_effects.h"
 #include "runtime/exec/verdicts.h"
@@ -203,12 +203,11 @@ class Walk : public EffectSource, public TaskRunner, public ValidationSink {
   bool report(const provider::Messages& messages, const ModuleBody& body, InstId config, SourceRange fallback,
               const std::string& address, std::span<const Value> secrets, bool as_warnings = false,
               std::string_view what = {});
-  // Everything so far that providers and commands were told in confidence, or gave. What others say of it may be long,
-  // so only longer pieces are taken out.
-  const SecretFilter& known_secrets();
-  void told(Value secret) { told_secrets_.push_back(std::move(secret)); }
-  // What a provider wrote as it broke down, without what any provider was told or gave in confidence.
-  const std::string& without_secrets(const std::string& last_words);
+  // Takes out of a text what any provider was told or gave in confidence, and the secrets of the state.
+  void hide_all_secrets(std::string& text);
+  // Hands on what providers have logged. A line may hold a secret before the answer that says so has come, so this is
+  // for the end of the walk.
+  void tell_logs();
   // The `id` of a recorded object where the observer asks for it; empty where there is none, or it is sensitive.
   std::string recorded_id(const InstanceObject& object, const SchemaBlock& block) const;
   void event_started(const InstanceAddress& address, std::string_view deposed, Observer::Operation operation,
@@ -217,8 +216,8 @@ class Walk : public EffectSource, public TaskRunner, public ValidationSink {
                    std::string_view id, std::chrono::steady_clock::time_point since, bool good);
 
   void poison(NodeIndex node);
-  // Closes what is still open, when nothing is left to do.
-  void end_ephemerals();
+  // When nothing is left to do: closes what is still open, and tells what was logged.
+  void end();
 
   // Runs `work` on a provider: at once where it is immediate, else on another thread; then `finish` on this one.
   void call(provider::Provider& provider, std::function<void()> work, std::function<void()> finish);
@@ -238,6 +237,7 @@ class Walk : public EffectSource, public TaskRunner, public ValidationSink {
   WorldHost host_;
   Interpreter interpreter_;
   Scheduler scheduler_;
+  KnownSecrets secrets_;
   std::vector<Task> tasks_;
   std::vector<std::vector<Group>> groups_;  // by module instance, by resource
   bool needs_no_secrets_ = false;           // ephemeral values that only write-only attributes take stay unknown
@@ -278,10 +278,7 @@ class Walk : public EffectSource, public TaskRunner, public ValidationSink {
   std::vector<bool> failed_;
   std::unique_ptr<Interpreter> of_state_;  // values as they were recorded
   std::vector<Str> provider_secrets_;      // marked texts that providers were configured with
-  std::vector<Value> told_secrets_;        // marked values that they were told later, or that they gave
-  SecretFilter known_secrets_{SecretFilter::Sizes{.whole = 6, .piece = 7}};
-  std::pair<size_t, size_t> known_{};              // how many of provider_secrets_ and told_secrets_ are in there
-  std::map<std::string, std::string> last_words_;  // of providers that broke down: what they wrote, and what is shown
+  bool knows_state_secrets_ = false;
   std::vector<uint32_t> calls_open_;   // by static module: instances of its parent that have not expanded the call
   std::vector<bool> module_complete_;  // by static module: all its instances are there
 

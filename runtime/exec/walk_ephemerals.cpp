@@ -92,7 +92,22 @@ void Walk::Ephemerals::want(uint32_t index) {
   if (row(e).state == Row::State::Waiting) walk_.scheduler_.release(e.task);
 }
 
-void Walk::Ephemerals::asked(ModuleInstance& module, uint32_t resource, uint32_t row) {
+// It is opened in the turn of its user, so that no more are open than can be used at a time.
+void Walk::Ephemerals::want_for(TaskId task, uint32_t index) {
+  if (!instances_[index].wanted) walk_.scheduler_.share_turn(instances_[index].task, task);
+  want(index);
+}
+
+std::vector<EventId> Walk::Ephemerals::open_if_last(TaskId task, std::span<const Ask> asks,
+                                                    std::vector<EventId> waiting) {
+  std::vector<EventId> others = waiting;
+  for (const Ask& ask : asks) std::erase(others, ask.event);
+  if (!others.empty()) return others;
+  for (const Ask& ask : asks) want_for(task, ask.instance);
+  return waiting;
+}
+
+void Walk::Ephemerals::asked(ModuleInstance& module, uint32_t resource, uint32_t row, EventId event) {
   auto found = index_.find({false, module.index, resource, row});
   if (found == index_.end() || walk_.opens_ == Opens::Never) return;
   Instance& e = instances_[found->second];
@@ -100,7 +115,7 @@ void Walk::Ephemerals::asked(ModuleInstance& module, uint32_t resource, uint32_t
     e.asked_last = true;
     return;
   }
-  want(found->second);
+  asks_.push_back({found->second, event});
 }
 
 EffectResult Walk::Ephemerals::recorded_instance(ModuleInstance& module, uint32_t resource, uint32_t row) {
@@ -191,7 +206,7 @@ bool Walk::Ephemerals::await(TaskId task, NodeIndex named) {
       return false;
     }
     for (uint32_t index : found) {
-      want(index);
+      want_for(task, index);
       Row& r = row(instances_[index]);
       if (r.state != Row::State::Waiting) continue;
       if (r.event == kNoEvent) r.event = walk_.scheduler_.new_event();
@@ -317,7 +332,8 @@ void Walk::Ephemerals::opened(uint32_t index, const Value& config, OpenOutput ou
     value = with_schema_marks(type.block, with_sensitive_of(output.result, config)).with_marks(MarkSet::Ephemeral);
   const Value told = with_private_marks(type.block, config);
   e.secret = without_open_parts(value, told);
-  if (!value.is_null()) walk_.told_secrets_.push_back(e.secret);
+  walk_.secrets_.add(e.secret);
+  walk_.secrets_.add_notes(output.private_data);
   const ModuleBody& body = e.module->body();
   Value secrets[] = {told, e.secret};
   const bool errors = walk_.report(output.messages, body, body.operand(r.inst, 0), r.range, where.to_string(), secrets);

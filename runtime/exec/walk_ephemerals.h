@@ -42,8 +42,17 @@ class Walk::Ephemerals {
 
   // --- opening
   void found(ModuleInstance& module, uint32_t resource, uint32_t row);
-  // Somebody needs the value of an instance that is not there yet.
-  void asked(ModuleInstance& module, uint32_t resource, uint32_t row);
+  // An evaluation needs the value of an instance that is not there yet, and waits for `event`.
+  void asked(ModuleInstance& module, uint32_t resource, uint32_t row, EventId event);
+  struct Ask {
+    uint32_t instance;
+    EventId event;
+  };
+  // Those since the last call.
+  std::vector<Ask> take_asks() { return std::exchange(asks_, {}); }
+  // What of `waiting` a task waits for now. What it asked for is opened when nothing else is missing: a lease should
+  // not run while a database is being made.
+  std::vector<EventId> open_if_last(TaskId task, std::span<const Ask> asks, std::vector<EventId> waiting);
   // The task of an instance.
   void run(TaskId task);
   // Opens what a depends_on names. False: the task waits for that.
@@ -52,8 +61,8 @@ class Walk::Ephemerals {
   // --- while they are open
   // Tells what happened to leases, and keeps from starting what depends on one that is lost.
   void take_news();
-  // Takes out of a provider's words what providers noted about any of them.
-  void hide_notes(std::string& words);
+  // Lets go the values of those that are closed, and what was made of them. Not while a value is being computed.
+  void forget_closed();
 
   // --- the end of the walk
   // Whether it is no fault that a task never ran: it waits for what nobody needed.
@@ -102,6 +111,7 @@ class Walk::Ephemerals {
   uint32_t add(ModuleInstance& module, uint32_t resource, uint32_t row, bool recorded);
   EffectResult recorded_instance(ModuleInstance& module, uint32_t resource, uint32_t row);
   void want(uint32_t index);
+  void want_for(TaskId task, uint32_t index);
   bool find_instances(TaskId task, NodeIndex ephemeral, std::vector<uint32_t>& out, bool& failed);
   bool find_modules(TaskId task, NodeIndex ephemeral, std::vector<ModuleInstance*>& out, bool& failed);
   bool is_needed_at_plan(NodeIndex ephemeral);
@@ -141,7 +151,9 @@ class Walk::Ephemerals {
   std::unordered_map<TaskId, uint32_t> of_task_;
   std::vector<uint32_t> of_lease_;  // the instance of each, in the order of opening
   std::map<Use, Holds> holds_;
+  std::vector<Ask> asks_;
   std::vector<Use> released_;
+  std::vector<NodeIndex> to_forget_;
   std::vector<ProviderUse> last_providers_;  // held for those that are looked at when all others are done
   bool resources_hold_ = false;
   std::unordered_map<uint32_t, std::shared_ptr<LeaseProvider>> providers_;  // by ProviderUse::index()

@@ -2,11 +2,9 @@
 #include <algorithm>
 
 #include <fmt/format.h>
-#include <nlohmann/json.hpp>
 
 #include "runtime/exec/secret_filter.h"
 #include "runtime/exec/walk_ephemerals.h"
-#include "runtime/state/json_fields.h"
 
 namespace pravo::runtime {
 
@@ -160,6 +158,7 @@ void Walk::Ephemerals::release(Use use, NodeIndex user) {
 
 void Walk::Ephemerals::let_go(Use use) {
   holds_[use].active = false;
+  if (resources_hold_ && !use.second && !uses_.is_read_late(use.first)) to_forget_.push_back(use.first);
   walk_.release_provider(provider_of(use));
   for (NodeIndex e : uses_.of_resource(use.first)) release({e, use.second}, use.first);
 }
@@ -198,9 +197,12 @@ void Walk::Ephemerals::close(uint32_t index) {
   auto messages = std::make_shared<provider::Messages>();
   auto work = [this, lease, messages] { *messages = leases_.close(lease); };
   auto finish = [this, index, where, messages, since] {
+    take_news();  // of a renewal that was under way
     Instance& closed = instances_[index];
     closed.closing = false;
     const bool errors = report(closed, std::move(*messages), "closed");
+    closed.secret = Value();
+    leases_.forget_private_data(*closed.lease);
     if (closed.noted != nullptr && !errors) closed.noted->closed = true;
     walk_.event_ended(where, {}, Observer::Operation::Close, {}, since, !errors);
     Holds& holds = holds_[closed.use];
@@ -216,6 +218,23 @@ void Walk::Ephemerals::close(uint32_t index) {
   } else {
     walk_.scheduler_.offload_end(std::move(work), std::move(finish));
   }
+}
+
+// Locals and outputs that are only looked at for their faults find it unknown from now on, like one that was not
+// opened.
+void Walk::Ephemerals::forget_closed() {
+  if (to_forget_.empty()) return;
+  for (NodeIndex n : std::exchange(to_forget_, {})) {
+    const Holds& holds = holds_[{n, false}];
+    if (holds.active) continue;
+    for (uint32_t index : holds.instances)
+      if (Instance& e = instances_[index]; e.lease)
+        row(e).value = Value::unknown(walk_.schema(info(e))->block.type).with_marks(MarkSet::Ephemeral);
+    walk_.interpreter_.forget_ephemeral([&](const ModuleInstance& module, InstId inst) {
+      return std::ranges::binary_search(uses_.of_value(module.static_module, inst), n);
+    });
+  }
+  walk_.secrets_.release_ephemeral();
 }
 
 std::shared_ptr<LeaseProvider> Walk::Ephemerals::lease_provider(ProviderUse use) {
@@ -242,47 +261,17 @@ std::shared_ptr<LeaseProvider> Walk::Ephemerals::take_lease_provider(ProviderUse
 
 // --- renewals
 
-namespace {
-
-// Takes the texts in a provider's notes on a lease out of its words. Those of the common framework are an object of
-// base64, each a JSON value; others are bytes of any form. Unlike a secret's, their short pieces mean nothing, and may
-// be common words.
-void hide_notes(std::string_view notes, int depth, std::string& words) {
-  constexpr int kDeepest = 8;
-  constexpr size_t kShortest = 4;
-  if (depth > kDeepest || notes.size() < kShortest) return;
-  auto json = nlohmann::json::parse(notes, nullptr, false);
-  if (json.is_object() || json.is_array()) {
-    for (const auto& part : json)
-      hide_notes(part.is_string() ? part.get<std::string>() : part.dump(), depth + 1, words);
-    return;
-  }
-  if (json.is_boolean() || json.is_null()) return;
-  if (json.is_string()) return hide_notes(json.get<std::string>(), depth + 1, words);
-  const Str own(notes);
-  own.wipe_on_free();
-  SecretFilter filter(SecretFilter::Sizes{.whole = kShortest, .piece = 7});
-  filter.add({&own, 1});
-  filter.hide(words, "(hidden)");
-  if (!json.is_discarded()) return;
-  if (std::optional<std::string> decoded = decode_base64(notes)) hide_notes(*decoded, depth + 1, words);
-}
-
-}  // namespace
-
-void Walk::Ephemerals::hide_notes(std::string& words) {
-  for (size_t lease = 0; lease < of_lease_.size(); ++lease)
-    runtime::hide_notes(leases_.private_data(static_cast<Leases::Id>(lease)), 0, words);
-}
-
 // What a provider says when it renews or closes. True: errors among it.
 bool Walk::Ephemerals::report(const Instance& e, provider::Messages messages, std::string_view what) {
   if (messages.empty()) return false;
   const std::string where = address(e).to_string();
-  const std::string notes = leases_.private_data(*e.lease);
+  SecretFilter notes(SecretFilter::Sizes{.whole = 4, .piece = 7});
+  notes.add(texts_of_notes(leases_.private_data(*e.lease)));
   for (provider::Message& message : messages) {
-    runtime::hide_notes(notes, 0, message.summary);
-    runtime::hide_notes(notes, 0, message.detail);
+    if (!message.own_summary) notes.hide(message.summary, "(hidden)");
+    notes.hide(message.detail, "(hidden)");
+    if (!e.open && message.severity == Severity::Error && message.detail.empty())
+      message.detail = "what was issued may still be valid: revoke it by hand";
   }
   const ResourceInfo& r = info(e);
   return walk_.report(messages, e.module->body(), InstId(), r.range, where, {&e.secret, 1}, false,
@@ -299,6 +288,7 @@ void Walk::Ephemerals::take_news() {
       continue;
     }
     const bool good = news.kind == Leases::News::Kind::Renewed;
+    walk_.secrets_.add_notes(leases_.private_data(news.lease));
     report(e, std::move(news.messages), "renewed");
     walk_.event_ended(where, {}, Observer::Operation::Renew, {}, std::chrono::steady_clock::now() - news.elapsed, good);
     if (!good) lose(e);

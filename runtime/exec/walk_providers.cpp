@@ -147,6 +147,7 @@ bool Walk::configure_provider(TaskId task, ProviderUse use, bool& failed) {
   }
   // What it is told in confidence may come back in any of its messages.
   const Value marked = with_private_marks(schema->provider, value);
+  secrets_.add(marked);
   for (Str& secret : secret_texts({&marked, 1})) provider_secrets_.push_back(std::move(secret));
 
   ProviderPool::Entry& entry = pool_[use];

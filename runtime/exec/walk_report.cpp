@@ -36,33 +36,21 @@ bool Walk::report(const provider::Messages& messages, const ModuleBody& body, In
   hidden.insert(hidden.end(), provider_secrets_.begin(), provider_secrets_.end());
   const SecretFilter filter(hidden);
   const Asked asked{context_.program, body, config, fallback, address, what};
-  if (std::none_of(messages.begin(), messages.end(), [](const provider::Message& m) { return m.last_words; }))
-    return report_messages(asked, messages, filter, as_warnings, diags_);
   provider::Messages shown = messages;
   for (provider::Message& message : shown)
-    if (message.last_words) message.detail = without_secrets(message.detail);
-  return report_messages(asked, shown, filter, as_warnings, diags_);
+    if (message.last_words) hide_all_secrets(message.detail);
+  auto hide = [&](std::string& text) { filter.hide_with(secrets_.coarse(), text); };
+  return report_messages(asked, shown, hide, as_warnings, diags_);
 }
 
-const SecretFilter& Walk::known_secrets() {
-  known_secrets_.add(std::span(provider_secrets_).subspan(known_.first));
-  known_secrets_.add(secret_texts(std::span(told_secrets_).subspan(known_.second)));
-  known_ = {provider_secrets_.size(), told_secrets_.size()};
-  return known_secrets_;
+void Walk::hide_all_secrets(std::string& text) {
+  if (!std::exchange(knows_state_secrets_, true))
+    for (const Value& secret : recorded_.secrets()) secrets_.add(secret);
+  secrets_.hide_thoroughly(text);
 }
 
-const std::string& Walk::without_secrets(const std::string& last_words) {
-  // Every call that comes after has the same to say.
-  auto [at, added] = last_words_.try_emplace(last_words, last_words);
-  if (!added) return at->second;
-  std::vector<Value> secrets = recorded_.secrets();
-  secrets.insert(secrets.end(), told_secrets_.begin(), told_secrets_.end());
-  for (const std::vector<Group>& groups : groups_)
-    for (const Group& group : groups)
-      for (const Row& row : group.rows) secrets.push_back(row.value);
-  ephemerals_->hide_notes(at->second);
-  SecretFilter(secret_texts(secrets)).hide(at->second);
-  return at->second;
+void Walk::tell_logs() {
+  if (context_.log != nullptr) context_.log->hand_on([this](std::string& line) { hide_all_secrets(line); });
 }
 
 std::string Walk::recorded_id(const InstanceObject& object, const SchemaBlock& block) const {
@@ -140,9 +128,7 @@ bool Walk::evaluate_config(TaskId id, const ResourceInfo& info, const Schema& sc
   provider::Messages messages;
   config = coerce_config(schema.block, result.value, messages);
   failed = report(messages, body, object, info.range, where, {&result.value, 1});
-  if (!failed)
-    if (Value marked = with_private_marks(schema.block, config); any(marked.deep_marks()))
-      told_secrets_.push_back(std::move(marked));
+  if (!failed) secrets_.add(with_private_marks(schema.block, config));
   return !failed;
 }
 

@@ -30,8 +30,17 @@ std::string base64(const std::string& bytes) {
 }  // namespace
 
 std::string file_sha256(const std::string& path, const std::atomic<int>* stop, std::string& fault) {
+  return file_digest(path, "sha256", stop, fault);
+}
+
+std::string file_digest(const std::string& path, const std::string& algorithm, const std::atomic<int>* stop,
+                        std::string& fault) {
+  std::unique_ptr<EVP_MD_CTX, decltype(&EVP_MD_CTX_free)> digest(EVP_MD_CTX_new(), &EVP_MD_CTX_free);
+  if (EVP_DigestInit(digest.get(), EVP_get_digestbyname(algorithm.c_str())) != 1) {
+    fault = fmt::format("this system does not compute {}", algorithm);
+    return {};
+  }
   runtime::FileHandle file(::open(path.c_str(), O_RDONLY | O_CLOEXEC));
-  runtime::Sha256 digest;
   std::vector<char> buffer(1 << 20);
   while (file.valid()) {
     if (stop != nullptr && *stop != 0) {
@@ -39,9 +48,14 @@ std::string file_sha256(const std::string& path, const std::atomic<int>* stop, s
       return {};
     }
     const ssize_t size = ::read(file.get(), buffer.data(), buffer.size());
-    if (size == 0) return digest.finish_hex();
+    if (size == 0) {
+      unsigned char bytes[EVP_MAX_MD_SIZE];
+      unsigned length = 0;
+      EVP_DigestFinal(digest.get(), bytes, &length);
+      return fmt::format("{:02x}", fmt::join(bytes, bytes + length, ""));
+    }
     if (size < 0 && errno != EINTR) break;
-    if (size > 0) digest.add({buffer.data(), static_cast<size_t>(size)});
+    if (size > 0) EVP_DigestUpdate(digest.get(), buffer.data(), static_cast<size_t>(size));
   }
   fault = fmt::format("`{}` cannot be read: {}", path, runtime::error_text(errno));
   return {};

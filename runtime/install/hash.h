@@ -10,6 +10,9 @@ namespace pravo::install {
 
 // SHA-256 of a file, as 64 hex digits. Empty, with `fault`, where it cannot be read, or `stop` was set.
 std::string file_sha256(const std::string& path, const std::atomic<int>* stop, std::string& fault);
+// The same by an algorithm that OpenSSL knows by this name.
+std::string file_digest(const std::string& path, const std::string& algorithm, const std::atomic<int>* stop,
+                        std::string& fault);
 
 // The files of a package, by their paths in it, sorted. Empty, with `fault`, where it cannot be read.
 std::vector<std::string> package_files(const std::string& directory, std::string& fault);

@@ -5,6 +5,7 @@
 #include <filesystem>
 
 #include <fmt/format.h>
+#include <llvm/ADT/StringRef.h>
 #include <openssl/evp.h>
 
 #include "runtime/install/archive.h"
@@ -189,13 +190,20 @@ class Fetcher {
     return tag.substr(content + 9, tag.find(quote, content + 9) - content - 9);
   }
 
-  // `sha256:HEX`, or the digits alone.
+  // `sha256:HEX`, or the digits alone, whose number says which algorithm made them.
   std::string check(const std::string& file, std::string wanted) {
     if (wanted.empty()) return "";
-    if (wanted.starts_with("sha256:")) wanted.erase(0, 7);
-    if (wanted.size() != 64) return "`checksum` has to be SHA-256: `sha256:` and 64 digits";
+    constexpr std::pair<std::string_view, size_t> kDigits[] = {
+        {"md5", 32}, {"sha1", 40}, {"sha256", 64}, {"sha512", 128}};
+    wanted = llvm::StringRef(wanted).lower();
+    const size_t colon = wanted.find(':');
+    const std::string named = colon == std::string::npos ? "" : wanted.substr(0, colon);
+    wanted.erase(0, colon + 1);
+    const auto* kind = std::ranges::find_if(kDigits, [&](const auto& known) { return known.second == wanted.size(); });
+    if (kind == std::end(kDigits) || (!named.empty() && named != kind->first))
+      return "`checksum` has to be `md5:`, `sha1:`, `sha256:` or `sha512:`, and all its hex digits";
     std::string fault;
-    const std::string found = file_sha256(file, stop_, fault);
+    const std::string found = file_digest(file, std::string(kind->first), stop_, fault);
     if (found.empty()) return fault;
     return found == wanted ? "" : "the archive has another checksum than its address says";
   }

@@ -6,6 +6,7 @@
 #include <optional>
 
 #include <fmt/format.h>
+#include <fnmatch.h>
 #include <nlohmann/json.hpp>
 
 #include "ir/diagnostics/install.h"
@@ -213,18 +214,19 @@ class ModuleInstaller {
     }
   }
 
-  // Whether the package has the module's directory. `*` at its end stands for the only one there is.
+  // Whether the package has the module's directory. A name with `*` stands for the only one that fits.
   static std::string find_directory(const std::string& package, std::string& directory) {
     std::error_code error;
-    if (directory == "*" || directory.ends_with("/*")) {
-      directory.resize(directory.size() - (directory == "*" ? 1 : 2));
+    const fs::path pattern = directory.find('*') == std::string::npos ? "" : std::exchange(directory, {});
+    for (const fs::path& name : pattern) {
       std::vector<std::string> found;
       for (fs::directory_iterator at(fs::path(package) / directory, error), end; !error && at != end;
            at.increment(error))
-        if (at->is_directory() && !at->path().filename().string().starts_with('.'))
+        if (at->is_directory() && ::fnmatch(name.c_str(), at->path().filename().c_str(), FNM_PERIOD) == 0)
           found.push_back(at->path().filename().string());
       if (found.size() != 1)
-        return fmt::format("`*` stands for the only directory of the package, and there are {}", found.size());
+        return fmt::format("`{}` stands for the only directory of the package with such a name, and there are {}",
+                           name.string(), found.size());
       directory = join(directory, found[0]);
     }
     return fs::is_directory(fs::path(package) / directory, error)

@@ -56,7 +56,8 @@ class RegistrySource : public ProviderSource {
     const std::string path = fmt::format("{}/download/{}/{}", version.to_string(), system, processor);
     const Json json = get(address, path, from, fault);
     if (json.is_null()) {
-      if (fault.kind == SourceFault::Kind::Unknown) explain_platform(address, version, fault);
+      if (fault.kind == SourceFault::Kind::Unknown)
+        explain_platform(address, version, fmt::format("{}_{}", system, processor), fault);
       return std::nullopt;
     }
     auto failed = [&](std::string text) {
@@ -110,12 +111,18 @@ class RegistrySource : public ProviderSource {
     return listed;
   }
 
-  void explain_platform(const ProviderAddress& address, const Version& version, SourceFault& fault) {
+  void explain_platform(const ProviderAddress& address, const Version& version, const std::string& wanted,
+                        SourceFault& fault) {
     SourceFault ignored;
     std::string from;
     const Json json = get(address, "versions", from, ignored);
     std::string platforms =
         json.is_null() ? "" : platforms_of(json.value("versions", Json::array()), version.to_string());
+    if ((platforms + ",").find(wanted + ",") != std::string::npos) {
+      fault = {SourceFault::Kind::Failed,
+               fmt::format("the registry lists a package for {}, and does not hand it out", wanted)};
+      return;
+    }
     fault = {SourceFault::Kind::Platform, platforms.empty() ? "the registry has no package for it"
                                                             : fmt::format("there are packages for {}", platforms)};
   }

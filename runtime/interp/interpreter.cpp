@@ -4,6 +4,7 @@
 #include <unordered_set>
 
 #include "ir/diagnostics/runtime.h"
+#include "ir/withheld.h"
 #include "runtime/interp/machine.h"
 
 namespace pravo::runtime {
@@ -147,6 +148,7 @@ void Interpreter::forget_root(InstId first) {
 ModuleInstance& Interpreter::detached_module(ModuleId target, ModulePathRef path) {
   PRAVOC_CHECK(modules_.size() <= 2);
   modules_.resize(1);
+  ephemeral_.clear();
   return add_module(nullptr, kNoIndex, 0, target, std::move(path));
 }
 
@@ -199,6 +201,16 @@ void Interpreter::release_row(ModuleInstance& module, InstId expand, uint32_t ro
   if (row < state.rows.size()) state.rows[row].reset();
 }
 
+void Interpreter::forget_ephemeral(llvm::function_ref<bool(const ModuleInstance&, InstId)> goes) {
+  std::erase_if(ephemeral_, [&](const Place& place) {
+    if (!goes(*place.module, place.inst)) return false;
+    machine_->slot(*place.module, place.inst, place.row) = {Value(), Slot::State::Empty, Slot::kGivenUp};
+    if (const DomainIndex domain = place.module->layout->domain(place.inst); domain != kNoIndex)
+      place.module->domains[domain].complete.clear();
+    return true;
+  });
+}
+
 void Interpreter::report(FaultIndex index, Diagnostics& diags) {
   // Faults join other faults, so this is a walk over a graph.
   std::vector<FaultIndex> todo{index};
@@ -244,7 +256,10 @@ FaultIndex Interpreter::Machine::add_fault(const ModuleInstance& module, InstId 
       if (use.valid()) range = use;
     }
   }
-  return add_fault(make_diagnostic(range, module.path->text(), diag::EvaluationFailed, error.text()));
+  const bool secret =
+      std::ranges::any_of(frame_.loops, [](const auto& loop) { return loop.over != nullptr && any(loop.over->marks); });
+  const std::string text = secret ? withheld(body.inst(inst).kind, error).text() : error.text();
+  return add_fault(make_diagnostic(range, module.path->text(), diag::EvaluationFailed, text));
 }
 
 FaultIndex Interpreter::Machine::add_fault(Diagnostic diagnostic) {

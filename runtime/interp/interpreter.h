@@ -173,6 +173,10 @@ class Interpreter {
   // Forgets the values of one row, when nothing will ask for them again (they would be computed anew).
   void release_row(ModuleInstance& module, InstId expand, uint32_t row);
 
+  // Forgets those values with an ephemeral part for which `goes` holds (they would be computed anew). Not while a value
+  // is being computed.
+  void forget_ephemeral(llvm::function_ref<bool(const ModuleInstance&, InstId)> goes);
+
   // Adds a fault's diagnostic, the first time it is asked for.
   void report(FaultIndex fault, Diagnostics& diags);
   const Fault& fault(FaultIndex fault) const { return faults_[fault]; }
@@ -210,6 +214,12 @@ class Interpreter {
   InterpreterOptions options_;
   std::vector<std::unique_ptr<BodyLayout>> layouts_;  // by ModuleId, made when first needed
   std::vector<std::unique_ptr<ModuleInstance>> modules_;
+  struct Place {
+    ModuleInstance* module;
+    InstId inst;
+    uint32_t row;
+  };
+  std::vector<Place> ephemeral_;  // of values with an ephemeral part, where the program has ephemeral resources
   std::deque<Fault> faults_;
   std::vector<uint32_t> waiting_;
   uint32_t attempt_ = 0;

@@ -126,6 +126,7 @@ void Interpreter::Machine::finish_ready(Value value) {
   const Activation a = stack_.back();
   stack_.pop_back();
   check_marks(*a.module, a.inst, value);
+  if (opens_ && any(value.deep_marks() & MarkSet::Ephemeral)) in_.ephemeral_.push_back({a.module, a.inst, a.row});
   Slot& s = slot(*a.module, a.inst, a.row);
   s.value = std::move(value);
   s.state = Slot::State::Ready;

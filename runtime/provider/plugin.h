@@ -11,6 +11,7 @@
 #include <vector>
 
 #include "runtime/provider/provider.h"
+#include "runtime/provider/run_log.h"
 #include "runtime/provider/schema_store.h"
 
 namespace pravo::provider {
@@ -29,6 +30,7 @@ struct PluginOptions {
   std::function<std::string(const std::atomic<int>* stop)> check;
   bool has_objects = true;                 // as Provider::has_objects()
   const std::atomic<int>* stop = nullptr;  // how often the user asked to stop; may be null
+  RunLog* log = nullptr;                   // null: nobody wants to read it
 };
 
 // What all configurations of one provider share: its schemas, and a process that was started to ask for them.

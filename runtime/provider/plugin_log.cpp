@@ -33,6 +33,7 @@ void PluginLog::write(std::string_view text) {
 
 void PluginLog::line(std::string_view text) {
   if (text.ends_with('\r')) text.remove_suffix(1);
+  if (on_line_) on_line_(text);
   auto keep = [](std::deque<std::string>& lines, std::string line) {
     lines.push_back(std::move(line));
     if (lines.size() > kLastLines) lines.pop_front();

@@ -3,6 +3,7 @@
 #pragma once
 
 #include <deque>
+#include <functional>
 #include <mutex>
 #include <string>
 #include <string_view>
@@ -12,6 +13,10 @@ namespace pravo::provider {
 
 class PluginLog {
  public:
+  using OnLine = std::function<void(std::string_view)>;
+  // `on_line` gets every line; it may be empty.
+  explicit PluginLog(OnLine on_line = {}) : on_line_(std::move(on_line)) {}
+
   // Pieces as they arrive, of any length; from any thread.
   void write(std::string_view text);
   // The beginning of a panic; else the last errors, or the last plain lines. Not more than a screen, without final line
@@ -25,6 +30,7 @@ class PluginLog {
   static constexpr size_t kPanicLines = 12;
   static constexpr size_t kLastLines = 8;
 
+  const OnLine on_line_;
   std::mutex mutex_;
   std::string rest_;  // a line that has not ended
   bool too_long_ = false;

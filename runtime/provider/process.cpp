@@ -95,9 +95,10 @@ std::optional<Handshake> parse_handshake(std::string_view line, std::string& fau
   return out;
 }
 
-PluginProcess::PluginProcess(const LaunchOptions& options) : options_(options) {}
+PluginProcess::PluginProcess(const LaunchOptions& options) : options_(options), log_(options.on_log_line) {}
 
 std::unique_ptr<PluginProcess> PluginProcess::start(const LaunchOptions& options, std::string& fault) {
+  const int stops = options.stop == nullptr ? 0 : options.stop->load();
   std::unique_ptr<PluginProcess> out(new PluginProcess(options));
   out->supervisor_ = std::thread([process = out.get()] { process->supervise(); });
   auto deadline = std::chrono::steady_clock::now() + options.start_timeout;
@@ -105,7 +106,7 @@ std::unique_ptr<PluginProcess> PluginProcess::start(const LaunchOptions& options
   while (!out->has_first_line_ && !out->ended_) {
     out->changed_.wait_for(lock, std::chrono::milliseconds(100));
     if (out->has_first_line_ || out->ended_) break;
-    if (options.stop != nullptr && options.stop->load() > 0)
+    if (options.stop != nullptr && options.stop->load() > stops)
       fault = "it was interrupted while it started";
     else if (std::chrono::steady_clock::now() >= deadline)
       fault = fmt::format("it did not answer within {} seconds",

@@ -23,8 +23,10 @@ struct LaunchOptions {
   // Beside those of this program, and before them.
   std::vector<std::pair<std::string, std::string>> environment;
   std::chrono::milliseconds start_timeout = std::chrono::minutes(1);
-  // More than zero: the user wants to stop, and a plugin that has not started yet is given up. May be null.
+  // How often the user asked to stop; may be null. Once more while a plugin starts, and it is given up. One that is
+  // started later is needed to close what is open.
   const std::atomic<int>* stop = nullptr;
+  PluginLog::OnLine on_log_line;
 };
 
 // The line with which a plugin says where it listens.

@@ -30,6 +30,7 @@ struct Message {
   Path attribute;
   // The detail is what the provider wrote as it broke down. Its calls run side by side: it may speak of any of them.
   bool last_words = false;
+  bool own_summary = false;  // the summary is about the provider, in words of ours: nothing in it is secret
 };
 using Messages = std::vector<Message>;
 

@@ -12,6 +12,7 @@
 #include <cstring>
 
 #include <fmt/format.h>
+#include <llvm/Support/xxhash.h>
 
 #include "ir/check.h"
 
@@ -21,7 +22,7 @@ namespace {
 
 // The file: Header, the key, `count` entries sorted by kind and name, then names and messages. Numbers are the
 // machine's own, since the file never leaves it. Another layout needs another magic.
-constexpr char kMagic[8] = {'p', 'r', 'a', 'v', 'o', 's', 'c', '1'};
+constexpr char kMagic[8] = {'p', 'r', 'a', 'v', 'o', 's', 'c', '2'};
 
 struct Header {
   char magic[8];
@@ -31,7 +32,8 @@ struct Header {
   uint8_t plan_destroy;
   uint8_t move_resource_state;
   uint8_t schema_optional;
-  uint32_t total;  // bytes of the file
+  uint32_t total;     // bytes of the file
+  uint64_t checksum;  // of all behind the header; of a file only
 };
 
 struct Entry {
@@ -51,6 +53,8 @@ T read_at(std::string_view bytes, size_t offset) {
 }
 
 size_t entries_at(const Header& header) { return sizeof(Header) + header.key_size; }
+
+uint64_t checksum_of(std::string_view bytes) { return llvm::xxHash64(llvm::StringRef(bytes.substr(sizeof(Header)))); }
 
 bool within(std::string_view bytes, uint32_t offset, uint32_t size) {
   return offset <= bytes.size() && size <= bytes.size() - offset;
@@ -154,7 +158,8 @@ std::shared_ptr<const SchemaStore> SchemaStore::read(const std::string& path, st
   ::close(file);
   if (out->mapped_ == nullptr || !out->open({static_cast<const char*>(out->mapped_), out->mapped_size_}, key))
     return nullptr;
-  return out;
+  // It is written without waiting for the disk, so a power failure may leave holes in it.
+  return read_at<Header>(out->bytes_, 0).checksum == checksum_of(out->bytes_) ? out : nullptr;
 }
 
 bool SchemaStore::write(const std::string& path, std::string_view key) const {
@@ -164,7 +169,6 @@ bool SchemaStore::write(const std::string& path, std::string_view key) const {
   std::string out(bytes_.substr(0, sizeof(Header)));
   header.key_size += moved;
   header.total += moved;
-  std::memcpy(out.data(), &header, sizeof(header));
   out.append(key);
   for (uint32_t i = 0; i < count_; ++i) {
     Entry entry = entry_at(bytes_, i);
@@ -173,7 +177,8 @@ bool SchemaStore::write(const std::string& path, std::string_view key) const {
     out.append(reinterpret_cast<const char*>(&entry), sizeof(entry));
   }
   out.append(bytes_.substr(entries_at(read_at<Header>(bytes_, 0)) + size_t{count_} * sizeof(Entry)));
-
+  header.checksum = checksum_of(out);
+  std::memcpy(out.data(), &header, sizeof(header));
   return replace_file(path, out);
 }
 

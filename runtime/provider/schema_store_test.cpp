@@ -63,6 +63,8 @@ TEST_CASE("a damaged file is as good as none") {
     std::ofstream(path, std::ios::binary) << whole.substr(0, size);
     CHECK(SchemaStore::read(path, "key") == nullptr);
   }
+  std::ofstream(path, std::ios::binary) << whole.substr(0, whole.size() - 2) << std::string(2, '\0');
+  CHECK(SchemaStore::read(path, "key") == nullptr);
   // Offsets that lead out of it.
   for (size_t at = 0; at < whole.size(); ++at) {
     std::string other = whole;

@@ -54,6 +54,7 @@ class JournalWriter : public StateWriter {
 
   bool result(const InstanceAddress& address, std::string_view deposed, Action action, const State& state,
               Diagnostics& diags) override {
+    behind_ = true;
     if (journal_ == nullptr) return true;
     JournalRecord record = record_of(JournalRecord::Kind::Result, address, deposed, action);
     begun_.erase(record.address);
@@ -73,7 +74,8 @@ class JournalWriter : public StateWriter {
 
   bool checkpoint(State& state) override {
     auto now = std::chrono::steady_clock::now();
-    if (now - last_ < interval_) return true;
+    if (!behind_ || now - last_ < interval_) return true;
+    behind_ = false;
     state.compact();
     // The end will tell whether it matters: until then the journal has everything.
     if (!file_.write(state, schemas_, true, checkpoint_failures_, journal_.get())) return false;
@@ -153,6 +155,7 @@ class JournalWriter : public StateWriter {
   StateSchemas& schemas_;
   std::unique_ptr<Journal> journal_;
   std::map<std::string, std::string> begun_;  // creations under way: address and time
+  bool behind_ = false;                       // the file lacks a result
   bool failed_ = false;
   std::atomic<bool> lost_ = false;  // an intent did not reach the disk
   Diagnostics checkpoint_failures_;

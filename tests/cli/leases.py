@@ -10,7 +10,7 @@ import time
 from processes import processes_below
 
 SYSTEM = "linux_" + {"x86_64": "amd64", "aarch64": "arm64"}.get(platform.machine(), platform.machine())
-PLUGIN = os.environ.get("LEASE_PLUGIN")
+PLUGIN = os.environ.get("PRAVOC_PROVIDER")
 HEADER = """
 terraform {
   required_providers {

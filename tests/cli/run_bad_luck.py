@@ -97,6 +97,22 @@ def states_that_cannot_be_read(directory):
            str(sorted(path.iterdir())))
 
 
+def a_long_operation(directory):
+    """What is done is in the state itself while the next one takes long: Terraform reads no journal."""
+    path = fresh(directory, "long", MANY + """
+resource "terraform_data" "slow" {
+  depends_on = [fake_object.a]
+  provisioner "local-exec" {
+    command = "until [ -e end ]; do sleep 0.05; done"
+  }
+}
+""")
+    process = start(path, *APPLY, "-var=n=2")
+    written = wait_until(lambda: len(existing(path) & recorded(path)) == 2)
+    (path / "end").touch()
+    expect("the state is written meanwhile", written, end(process))
+
+
 def a_link_to_nothing(directory):
     """The state may be a link to a file that the first apply makes."""
     for options in ((), ("-lock=false",)):
@@ -443,6 +459,7 @@ def body(directory):
     two_at_once(directory)
     a_dead_lock(directory)
     what_was_taken_out(directory)
+    a_long_operation(directory)
     a_replaced_state(directory)
     interrupts(directory)
     a_limited_file(directory)

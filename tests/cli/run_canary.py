@@ -313,6 +313,6 @@ def everything(name):
 
 if __name__ == "__main__":
     if PRAVOC and not PLUGIN:
-        print("skipped: terraform-provider-lease is not built (LEASE_PLUGIN is not set)")
+        print("skipped: pravoc-provider is not built (PRAVOC_PROVIDER is not set)")
         raise SystemExit(77)
     sys.exit(main(everything))

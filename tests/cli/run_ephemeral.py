@@ -3,6 +3,7 @@
 # ctest-timeout: 900
 """Ephemeral resources with leases that run out: each is renewed in time, and revoked in the end however the run ends."""
 import contextlib
+import itertools
 import os
 import signal
 import time
@@ -41,6 +42,31 @@ provider "lease" {
 resource "lease_object" "first" {
   name     = "first"
   takes_ms = 1500
+}
+"""
+EACH_ITS_OWN = """
+ephemeral "lease_token" "each" {
+  count  = 4
+  ttl_ms = 60000
+}
+resource "lease_object" "each" {
+  count    = 4
+  name     = "n${count.index}"
+  token_wo = ephemeral.lease_token.each[count.index].token
+}
+"""
+AFTER_A_SLOW_ONE = """
+ephemeral "lease_token" "main" {
+  ttl_ms = 60000
+}
+resource "terraform_data" "slow" {
+  provisioner "local-exec" {
+    command = "sleep 1; echo 0 slow >> $LEASE_DIR/log"
+  }
+}
+resource "lease_object" "user" {
+  name     = terraform_data.slow.id
+  token_wo = ephemeral.lease_token.main.token
 }
 """
 
@@ -92,6 +118,7 @@ def check_lost_lease(base):
     answer = place.wait(apply)
     expect("a token that cannot be renewed", answer.returncode == 1, answer)
     expect("lost: says so", "`ephemeral.lease_token.main` could not be renewed" in answer.stderr, answer)
+    expect("lost: the provider's words are whole", "refuses to renew" in " ".join(answer.stderr.split()), answer)
     expect("lost: what depends on it does not start", "second: Creating" not in answer.stdout, answer)
     expect_closed("lost", place, answer)
 
@@ -152,6 +179,40 @@ def check_crash(base):
     expect_closed("crash", place, answer)
 
 
+def check_cancelled(base):
+    """CI ends a job by a signal to all its processes: another provider has to start although the run is interrupted."""
+    place, apply = start_applying(base, "cancelled", TWO)
+    # A real one takes its time to start.
+    for program in place.work.glob(".terraform/providers/*/*/*/*/*/terraform-provider-*"):
+        real = program.resolve().rename(place.path / "terraform-provider-lease")
+        program.write_text(f"#!/bin/sh\nsleep 0.5\nexec {real}\n")
+        program.chmod(0o755)
+    for process in (apply.pid, *place.plugins()):
+        os.kill(process, signal.SIGTERM)
+    answer = place.wait(apply)
+    expect("cancelled: the provider is named", answer.returncode == 1 and "pravo/lease` broke down" in answer.stderr, answer)
+    expect_closed("cancelled", place, answer)
+
+
+def apply_log(base, name, configuration, *options):
+    """The words of the service's log for the apply of a saved plan."""
+    place = Place(base, name, configuration, PRAVOC)
+    place.run("plan", "-out=saved")
+    place.forget_log()
+    answer = place.run("apply", *options, "saved")
+    expect(f"{name}: apply", answer.returncode == 0, answer)
+    expect_closed(name, place, answer)
+    return place.words()
+
+
+def check_opened_late(base):
+    words = apply_log(base, "in-turn", EACH_ITS_OWN, "-parallelism=1")
+    turns = [word for word, _ in itertools.groupby(word for word in words if word in ("open", "use"))]
+    expect("each is opened when its user's turn has come", turns == ["open", "use"] * 4, str(words))
+    words = apply_log(base, "after-others", AFTER_A_SLOW_ONE)
+    expect("it is opened when nothing else is missing", words.index("slow") < words.index("open"), str(words))
+
+
 def check_not_closed(base):
     place = Place(base, "not-closed", ONE, PRAVOC)
     place.refuse("revoke")
@@ -168,11 +229,13 @@ def body(directory):
     check_interrupts(directory)
     check_third_interrupt(directory)
     check_crash(directory)
+    check_cancelled(directory)
+    check_opened_late(directory)
     check_not_closed(directory)
 
 
 if __name__ == "__main__":
     if PRAVOC and not PLUGIN:
-        print("skipped: terraform-provider-lease is not built (LEASE_PLUGIN is not set)")
+        print("skipped: pravoc-provider is not built (PRAVOC_PROVIDER is not set)")
         raise SystemExit(77)
     raise SystemExit(main(body))

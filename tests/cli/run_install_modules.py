@@ -1,6 +1,7 @@
 #!/usr/bin/env python3
 """`init` and `get` fetch modules from registries, git, archives and directories, and leave what Terraform leaves."""
 # ctest-timeout: 1800
+import hashlib
 import json
 import pathlib
 import shutil
@@ -57,6 +58,9 @@ def every_source(root, site):
             "gitsub": f"git::file://{repository}//sub?ref=v1", "branch": f"git::file://{repository}?ref=feature&depth=1",
             "zip": f"{site.url}/archives/m.zip", "tgz": f"{site.url}/archives/m.tar.gz",
             "zipsub": f"{site.url}/archives/m.zip//m", "glob": f"{site.url}/archives/top.tgz//*",
+            "globsub": f"{site.url}/archives/top.tgz//t*/m",
+            **{name: f"{site.url}/archives/m.zip?checksum={name}:{hashlib.new(name, site.pages['/archives/m.zip'][2]).hexdigest()}"
+               for name in ("md5", "sha1", "sha256", "sha512")},
             "forced": f"{site.url}/archives/plain?archive=tar.gz", "get": f"{site.url}/get", "meta": f"{site.url}/meta",
             "abs": str(repository), "reg": ("reg.example.com/acme/net/aws", "~> 1.0"),
             "regsub": ("reg.example.com/acme/net/aws//m", "1.0.0"), "old": ("reg.example.com/acme/net/aws", "0.9.0"),

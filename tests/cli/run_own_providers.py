@@ -24,7 +24,6 @@ from beside_terraform import Pair, TERRAFORM, run, skip_without_terraform
 from expectations import PRAVOC, expect, main
 
 PROVIDER = os.environ.get("PRAVOC_PROVIDER")
-LEASE_PLUGIN = os.environ.get("LEASE_PLUGIN")
 TEST_PROGRAM = os.environ.get("PRAVOC_WITH_TEST_PROVIDER")
 SYSTEM = "linux_" + {"x86_64": "amd64", "aarch64": "arm64"}.get(platform.machine(), platform.machine())
 
@@ -146,7 +145,7 @@ def make_mirror(root):
     answer = subprocess.run([PROVIDER, "mirror", mirror], capture_output=True, text=True)
     expect("mirror", answer.returncode == 0 and len(answer.stdout.splitlines()) == 4, answer)
     for name in ("echo", "lease"):
-        package(mirror, LEASE_PLUGIN, name)
+        package(mirror, PROVIDER, name)
     settings = root / "settings.tfrc"
     settings.write_text(f'provider_installation {{\n  filesystem_mirror {{\n    path = "{mirror}"\n  }}\n}}\n')
     return str(settings)
@@ -430,6 +429,7 @@ resource "random_pet" "a" {{}}
     do("and cannot be installed", 1, "provider-not-found", "init")
     write("~> 3.0")
     do("no init is needed", 0, "1 to add", "plan")
+    do("a lock file that is insisted on", 1, "lock-file-changes", "init", "-lockfile=readonly")
     do("init finds nothing", 0, "random 3.9.0: the one that is part of pravoc", "init")
     expect("choice: nothing is locked", not lock.exists(), "there is a lock file")
     do("init installs", 0, "random 3.9.0: ", "init", TF_CLI_CONFIG_FILE=settings)

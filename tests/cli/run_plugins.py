@@ -148,6 +148,11 @@ def check_silent(base):
     check_fault(base, "silent", "could not be started", "did not answer within 60 seconds", objects=[], recorded=[])
 
 
+def check_frozen(base):
+    """One that stands still in the middle of a call is given up after a minute."""
+    check_fault(base, "freeze:ApplyResourceChange", "no sign of life for a minute", objects=[], recorded=[], lost=True)
+
+
 def check_killed(base):
     """The program is killed while its provider works: the provider goes, too, and what it had started."""
     place = Place(base, "killed")
@@ -191,9 +196,10 @@ def body(base):
     if not PLUGIN or not os.path.exists(PLUGIN):
         expect("terraform-provider-fake is built", False, str(PLUGIN))
         return
-    # It takes its minute beside the others.
-    silent = threading.Thread(target=check_silent, args=(base,))
-    silent.start()
+    # They take their minute beside the others.
+    slow = [threading.Thread(target=check, args=(base,)) for check in (check_silent, check_frozen)]
+    for thread in slow:
+        thread.start()
     check_good(base)
     check_without_configuration(base)
     check_fault(base, "no-handshake", "could not be started", "exit code 3", "no license for this machine", objects=[])
@@ -217,7 +223,8 @@ def body(base):
     check_provider_killed(base)
     check_killed(base)
     check_interrupted(base)
-    silent.join()
+    for thread in slow:
+        thread.join()
 
 
 if __name__ == "__main__":

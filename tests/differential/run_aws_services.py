@@ -72,6 +72,15 @@ def without_ephemerals(holder, name):
         holder[name] = kept
 
 
+def without_secret_literals(configuration):
+    """Takes out the constants that only Terraform shows: credentials of providers, and write-only arguments."""
+    blocks = [*configuration.get("provider_config", {}).values(), *configuration.get("root_module", {}).get("resources", [])]
+    for block in blocks:
+        for name, expression in block.get("expressions", {}).items():
+            if name in ("access_key", "secret_key") or name.endswith("_wo"):
+                expression.pop("constant_value", None)
+
+
 def by_address(resources):
     """The objects of a state file, each with the address that plans have for it."""
     found = []
@@ -116,7 +125,10 @@ class Run:
         self.documents[what] = self.names.rename(document)
 
     def show(self, what, *shown):
-        self.note(what, without_differences(json.loads(self.call("show", "-json", *shown))))
+        document = json.loads(self.call("show", "-json", *shown))
+        if self.name == "terraform":
+            without_secret_literals(document.get("configuration", {}))
+        self.note(what, without_differences(document))
 
     def plan(self, what):
         self.call("plan", "-out=saved", "-input=false")

@@ -175,7 +175,7 @@ def body(directory):
 
 
 if __name__ == "__main__":
-    for missing, why in ((not PLUGIN, "terraform-provider-lease is not built (LEASE_PLUGIN is not set)"),
+    for missing, why in ((not PLUGIN, "pravoc-provider is not built (PRAVOC_PROVIDER is not set)"),
                          (shutil.which("terraform") is None, "terraform is not on the PATH")):
         if PRAVOC and missing:
             print(f"skipped: {why}")

@@ -13,7 +13,7 @@ import terraform
 from configurations import configuration
 
 PRAVOC = os.environ.get("PRAVOC_WITH_TEST_PROVIDER")
-PLUGIN = os.environ.get("LEASE_PLUGIN")
+PLUGIN = os.environ.get("PRAVOC_PROVIDER")
 ROUND = 200
 SHARE = 0.15  # of configurations that have a leak at least, and of those that have none
 SHOWN = 10

@@ -6,6 +6,7 @@
 //   silent               starts, and never says anything
 //   crash:METHOD         breaks down, with a last word
 //   hang:METHOD          never answers
+//   freeze:METHOD        stands still altogether
 //   garbage:METHOD       answers with bytes that are no message
 //   wrong-type:METHOD    answers with a state that is a string
 //   other-plan           plans another name than the configuration has
@@ -128,6 +129,7 @@ int main() {
           say(STDERR_FILENO, "panic: the fake cloud fell down\n\ngoroutine 1 [running]:\nmain.main()\n");
           std::raise(SIGKILL);
         }
+        if (kind == "freeze") std::raise(SIGSTOP);
         while (kind == "hang") ::pause();
         // A message whose first field is a value of one string, in msgpack.
         response = kind == "garbage" ? "\xff\xff\xff\xff" : std::string("\x0a\x04\x0a\x02\xa1x", 6);

@@ -53,6 +53,6 @@ def body(directory):
 
 if __name__ == "__main__":
     if PRAVOC and not PLUGIN:
-        print("skipped: terraform-provider-lease is not built (LEASE_PLUGIN is not set)")
+        print("skipped: pravoc-provider is not built (PRAVOC_PROVIDER is not set)")
         raise SystemExit(77)
     raise SystemExit(main(body))

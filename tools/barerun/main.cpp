@@ -2,6 +2,7 @@
 // of new objects needs, ten at a time, and nothing else: the floor that `tools/dev bench --aws` holds pravoc against.
 //
 //   barerun plan|apply FILE     {"address", "executable", "config": {...}, "resources": [{"type", "config": {...}}]}
+//   barerun schemas FILE        gets the schemas, and no more
 //   barerun calls FILE          what one call costs with and without the client of pravoc, in microseconds
 //
 // Schemas come from the same cache as pravoc's (PRAVO_CACHE_DIR).
@@ -126,7 +127,7 @@ void compare_calls(provider::Provider& provider, const std::shared_ptr<provider:
 }  // namespace
 
 int main(int count, char** arguments) {
-  if (count != 3) end_with("usage: barerun plan|apply|calls FILE");
+  if (count != 3) end_with("usage: barerun plan|apply|calls|schemas FILE");
   const std::string_view command = arguments[1];
   std::ifstream file(arguments[2]);
   Result<Value> read = decode_json(std::string(std::istreambuf_iterator<char>(file), {}));
@@ -138,6 +139,7 @@ int main(int count, char** arguments) {
   options.cache_directory = provider::cache_directory();
   auto plugin = std::make_shared<provider::Plugin>(options);
   require(plugin->load());
+  if (command == "schemas") return 0;
   std::unique_ptr<provider::Provider> provider = provider::make_plugin_client(plugin);
   const Value config = coerced(plugin->schema().provider, part(*read, "config"));
   require(provider->validate_provider(config));

@@ -3,6 +3,8 @@
 of the provider and does nothing else: the floor.
 
   five       five resources of different services: `plan -out`, and `apply` of that plan
+  check      the same five: `check` against `terraform validate`; and, with no schema in the cache, `validate`, which has to
+             ask for it, against starting the provider and asking
   thousand   `plan -out` of 1,000 parameters
 
 All run turn by turn, and medians are compared. Times are elapsed seconds and, behind the slash, user and system time with
@@ -76,8 +78,12 @@ class Case:
     def run(self, who, command):
         """One measured run."""
         place = self.folder / who
+        if command == "cold":
+            shutil.rmtree(pathlib.Path(self.environment["PRAVO_CACHE_DIR"], "schemas"), ignore_errors=True)
         if who == "bare":
-            words = [self.options.barerun, command, str(self.calls)]
+            words = [self.options.barerun, "schemas" if command == "cold" else command, str(self.calls)]
+        elif command in ("cold", "warm"):
+            words = [getattr(self.options, who), "check" if (who, command) == ("pravoc", "warm") else "validate"]
         elif command == "plan":
             words = [getattr(self.options, who), "plan", "-input=false", "-out=saved"]
         else:
@@ -101,6 +107,13 @@ def measure(options, name, case, command):
     return cells
 
 
+def measure_warm_check(options, case):
+    runs = [(case.run("pravoc", "warm"), case.run("terraform", "warm")) for _ in range(options.repeats)]
+    ours, theirs = (medians(list(of_one)) for of_one in zip(*runs))
+    print(f"check: {ours['wall'] * 1000:.1f} ms, terraform validate: {seconds(theirs['wall'])} s, "
+          f"{ratio(theirs, ours, 'wall'):.0f} times as long\n")
+
+
 def main():
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("--pravoc", required=True, help="the program")
@@ -108,7 +121,7 @@ def main():
     parser.add_argument("--terraform", default=shutil.which("terraform"), help="the program, or `none`")
     parser.add_argument("--repeats", type=int, default=5, help="runs of each command (default 5)")
     parser.add_argument("--timeout", type=float, default=300, help="seconds for one run (default 300)")
-    parser.add_argument("--only", choices=["five", "thousand", "calls"], help="leave the others out")
+    parser.add_argument("--only", choices=["five", "check", "thousand", "calls"], help="leave the others out")
     options = parser.parse_args()
     if options.terraform == "none":
         options.terraform = None
@@ -119,7 +132,12 @@ def main():
     with Server() as server, tempfile.TemporaryDirectory(prefix="pravo-bench-") as work:
         try:
             five = Case(options, server, pathlib.Path(work, "five"), FIVE)
-            five.run("bare", "plan")  # fills caches, not counted
+            if options.only in (None, "check"):
+                rows.append(measure(options, "five", five, "cold"))
+            for who in ("bare", "pravoc"):
+                five.run(who, "plan")  # fills caches, not counted
+            if options.only in (None, "check") and options.terraform:
+                measure_warm_check(options, five)
             if options.only in (None, "five"):
                 rows += [measure(options, "five", five, command) for command in ("plan", "apply")]
             if options.only in (None, "thousand"):

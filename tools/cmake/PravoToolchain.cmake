@@ -26,7 +26,7 @@ if(PRAVO_SANITIZE)
   add_compile_options(-fsanitize=address,undefined -fno-sanitize-recover=all)
   add_link_options(-fsanitize=address,undefined)
   # The assertions of libstdc++ find what AddressSanitizer cannot: an index past size() but within the capacity.
-  add_compile_definitions(_GLIBCXX_ASSERTIONS)
+  add_compile_definitions(_GLIBCXX_ASSERTIONS PRAVO_SANITIZE)
   # GCC reports variables as maybe uninitialised and null as dereferenced on paths that only its own instrumentation adds.
   if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
     add_compile_options(-Wno-maybe-uninitialized -Wno-null-dereference)

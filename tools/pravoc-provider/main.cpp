@@ -11,6 +11,7 @@
 #include "runtime/builtin/sdk/reference.h"
 #include "runtime/install/package.h"
 #include "runtime/provider/serve.h"
+#include "runtime/testing/providers/providers.h"
 
 namespace {
 
@@ -22,6 +23,11 @@ int fail(std::string_view why) {
   return 1;
 }
 
+// For tests of configurations and of other providers. They are in no mirror: they stand for nobody's provider.
+constexpr builtin::OwnProvider kForTests[] = {{"echo", "1.0.0", testing::define_echo},
+                                              {"lease", "1.0.0", testing::define_lease},
+                                              {"safe", "1.0.0", testing::define_safe}};
+
 int usage() {
   std::string names;
   for (const builtin::OwnProvider& provider : builtin::own_providers())
@@ -32,13 +38,15 @@ int usage() {
       "       pravoc-provider page NAME    prints the reference page of a provider\n"
       "\n"
       "NAME is one of {}. A program that is a copy of this one, or a link to it, and is called\n"
-      "terraform-provider-NAME needs no argument.\n",
+      "terraform-provider-NAME needs no argument. For tests it also serves echo, lease and safe.\n",
       names);
   return 0;
 }
 
 int serve(std::string_view name) {
   const builtin::OwnProvider* provider = builtin::find_own_provider(name);
+  for (const builtin::OwnProvider& other : kForTests)
+    if (other.name == name) provider = &other;
   if (provider == nullptr) return fail(fmt::format("there is no provider `{}`; see `pravoc-provider help`", name));
   std::string fault;
   const int result = provider::serve([&] { return provider->make(); }, nullptr, fault);

@@ -15,6 +15,7 @@
 #include "passes/conditions.h"
 #include "runtime/moves/statement.h"
 #include "tools/pravoc/follow_ups.h"
+#include "tools/pravoc/freed_memory.h"
 #include "tools/pravoc/secrecy.h"
 #include "tools/pravoc/source_files.h"
 
@@ -158,6 +159,12 @@ std::unique_ptr<Compilation> compile(const CompileOptions& options) {
     result->diags.sort(result->sources);
     return result;
   }
+  // Providers may be started from here on.
+  std::optional<EphemeralEnvironment> hidden;
+  if (options.planning) {
+    hidden.emplace(result->configuration.root(), result->names);
+    if (has_ephemeral_values(result->configuration)) overwrite_freed_memory();
+  }
   if (options.examine && !result->diags.has_errors()) {
     options.examine(*result);
     if (result->diags.has_errors()) return result;
@@ -181,8 +188,9 @@ std::unique_ptr<Compilation> compile(const CompileOptions& options) {
   }
   check_moves(*result->program, result->refactorings, result->diags);
   judge(result->diags, options);
+  if (hidden) hidden->put_back();
   read_variables();
-  if (options.planning) forget_ephemeral_environment(*result->program);
+  hidden.reset();
   if (options.run_passes && options.judge_values) judge_values(*result);
   if (!result->configuration.test_modules.empty()) {
     check_test_modules(*result, options);
@@ -191,6 +199,14 @@ std::unique_ptr<Compilation> compile(const CompileOptions& options) {
   drop_follow_ups(result->diags, result->sources);
   result->diags.sort(result->sources);
   return result;
+}
+
+void release_declarations(Compilation& compilation) {
+  for (load::Module& module : compilation.configuration.modules) {
+    module.resources = decltype(module.resources)();
+    module.locals = decltype(module.locals)();
+    module.calls = decltype(module.calls)();
+  }
 }
 
 namespace {

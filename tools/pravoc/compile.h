@@ -68,6 +68,9 @@ struct Compilation {
 
 std::unique_ptr<Compilation> compile(const CompileOptions& options);
 
+// Gives up the resources, local values and module calls as they were decoded: a run has them in the program.
+void release_declarations(Compilation& compilation);
+
 // The header of the top-level block that holds a place (`resource "a" "b"`), or empty.
 std::string enclosing_block(const Compilation& compilation, SourceRange range);
 

@@ -159,7 +159,10 @@ class Writer {
     if (!provider.version_constraint.empty()) w.member("version_constraint", provider.version_constraint);
     if (!provider.module_address.empty()) w.member("module_address", provider.module_address);
     const ProviderSchema* schema = providers_.schema(provider.full_name);
-    if (provider.config != nullptr && schema != nullptr) bodies_.write_member(w, *provider.config, schema->provider);
+    // Unlike those of resources, these secrets are nowhere else in a plan.
+    if (provider.config != nullptr && schema != nullptr)
+      BodyExpressions(sources_, names_, BodyExpressions::Sensitive::LeftOut)
+          .write_member(w, *provider.config, schema->provider);
     w.close('}');
   }
 
@@ -268,6 +271,7 @@ class Writer {
         SchemaAttribute& attribute = arguments.attributes.emplace_back();
         attribute.name = text(variable.name);
         attribute.optional = true;
+        attribute.write_only = variable.ephemeral;
       }
       arguments.finish();
       bodies_.write_member(w, call.arguments, arguments);

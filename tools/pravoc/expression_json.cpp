@@ -7,6 +7,7 @@
 #include "frontend/load/literal.h"
 #include "frontend/load/static_expr.h"
 #include "ir/json_codec.h"
+#include "runtime/secret_literals.h"
 
 namespace pravo::cli {
 
@@ -244,8 +245,13 @@ void BodyExpressions::write(JsonWriter& w, const load::Body& body, const SchemaB
       Nested& nested = blocks[name];
       nested.schema = block;
       json_blocks(attribute.value, nested);
-    } else if (schema.attribute(name) != nullptr) {
+    } else if (const SchemaAttribute* known = schema.attribute(name)) {
       attributes[name] = describe_expression(sources_, attribute.value);
+      const bool write_only = known->write_only || (known->nested != nullptr && known->nested->block.any_write_only);
+      std::optional<Value>& constant = attributes[name].constant;
+      const bool secret = known->sensitive || (constant && constant->kind() == ValueKind::String &&
+                                               runtime::looks_secret(name, constant->as_string()));
+      if (write_only || (secret && sensitive_ == Sensitive::LeftOut)) constant.reset();
     }
   }
   for (const load::Block& block : body.blocks) {

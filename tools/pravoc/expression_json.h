@@ -30,7 +30,11 @@ std::string describe_dependency(const SourceManager& sources, load::Expr expr);
 // `dynamic` blocks, as in Terraform's.
 class BodyExpressions {
  public:
-  BodyExpressions(const SourceManager& sources, Names& names) : sources_(sources), names_(names) {}
+  // What becomes of constants in sensitive arguments, and of those that look like secrets. Those in write-only ones are
+  // always left out.
+  enum class Sensitive : uint8_t { Written, LeftOut };
+  BodyExpressions(const SourceManager& sources, Names& names, Sensitive sensitive = Sensitive::Written)
+      : sources_(sources), names_(names), sensitive_(sensitive) {}
   // Writes `expressions` unless there are none.
   void write_member(runtime::JsonWriter& w, const load::Body& body, const SchemaBlock& schema);
 
@@ -45,6 +49,7 @@ class BodyExpressions {
 
   const SourceManager& sources_;
   Names& names_;
+  const Sensitive sensitive_;
 };
 
 }  // namespace pravo::cli

@@ -145,6 +145,11 @@ void InstallSession::install_providers(Compilation& compilation, const runtime::
   for (const auto& locked : before.providers)
     if (used.contains(locked.first.to_string()) && !result.own.contains(locked.first))
       result.lock.providers.insert(locked);
+  // Who insists on the lock file wants nothing in the place of what it lacks.
+  if (options.read_only_lock && !result.own.empty()) {
+    diags.emit({}, diag::LockFileChanges, fmt::format("it has no version of `{}`", result.own.begin()->short_text()));
+    return;
+  }
   for (const install::ProviderAddress& address : chosen)
     if (!before.providers.contains(address)) result.own.insert(address);
   if (!result.ok) return;

@@ -15,6 +15,8 @@ class RunUi : public runtime::Observer {
 
   // Faults and warnings; what is only about the text of the configuration is for `check` to say.
   virtual void report(const Compilation& compilation, const Diagnostics& diags) = 0;
+  // Somebody else is about to write to the terminal, at the end of a plan or an apply.
+  virtual void make_room() {}
   // What is wrong with the call of the command: one sentence without its period.
   virtual void fault(std::string_view text) = 0;
   virtual void warning(std::string_view text) = 0;

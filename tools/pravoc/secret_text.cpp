@@ -42,12 +42,12 @@ class Finder {
     if (type == "variable")
       variable(body);
     else
-      walk(body, type == "ephemeral" ? Secret::IfItLooksSo : Secret::No);
+      walk(body, secret_in(type));
   }
 
   // `"variable": {"a": {...}}`, or a list of such objects.
   void of_json(const std::string& type, NodeId value) {
-    if (type != "variable") return walk(value, type == "ephemeral" ? Secret::IfItLooksSo : Secret::No);
+    if (type != "variable") return walk(value, secret_in(type));
     for (uint32_t i = 0; i < tree_.child_count(value); ++i) {
       NodeId item = tree_.child(value, i);
       if (tree_.kind(item) == NodeKind::Object) of_json(type, item);
@@ -74,6 +74,9 @@ class Finder {
   }
 
   enum class Secret : uint8_t { No, IfItLooksSo, Yes };
+  static Secret secret_in(const std::string& block) {
+    return block == "ephemeral" || block == "provider" ? Secret::IfItLooksSo : Secret::No;
+  }
 
   // `argument` has what is walked over. Trees are of bounded height.
   void walk(NodeId node, Secret secret, const std::string& argument = "") {
@@ -133,6 +136,11 @@ void SecretText::hide(FileId file, std::string& message) {
     for (size_t at = message.find(text); at != std::string::npos; at = message.find(text, at + 3))
       message.replace(at, text.size(), "...");
   }
+}
+
+std::string SecretText::shown(std::string text) {
+  for (uint32_t file = 0; file < sources_.size(); ++file) hide(FileId(file), text);
+  return text;
 }
 
 Diagnostic SecretText::shown(Diagnostic d) {

@@ -12,9 +12,9 @@
 
 namespace pravo::cli {
 
-// Literals in `ephemeral` blocks that look like secrets, in write-only arguments (by their names), in defaults of
-// sensitive and ephemeral variables, and in calls of `sensitive`. A file is looked at when something of it is shown for
-// the first time.
+// Literals in `ephemeral` and `provider` blocks that look like secrets, in write-only arguments (by their names), in
+// defaults of sensitive and ephemeral variables, and in calls of `sensitive`. A file is looked at when something of it
+// is shown for the first time.
 class SecretText {
  public:
   explicit SecretText(const SourceManager& sources) : sources_(sources) {}
@@ -23,6 +23,8 @@ class SecretText {
   std::string shown(FileId file, uint32_t begin, uint32_t end);
   // The diagnostic without the secrets of its file that its messages quote.
   Diagnostic shown(Diagnostic diagnostic);
+  // A text about the whole configuration without the secrets of any file.
+  std::string shown(std::string text);
 
  private:
   const std::vector<SourceRange>& secrets(FileId file);

@@ -29,6 +29,7 @@ class TextUi : public RunUi {
   void tick() override;
 
   void report(const Compilation& compilation, const Diagnostics& diags) override;
+  void make_room() override { end(); }
   void fault(std::string_view text) override;
   void warning(std::string_view text) override;
   void planning(const runtime::State& prior) override;

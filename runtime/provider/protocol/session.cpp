@@ -17,6 +17,8 @@ constexpr auto kStopAnswer = std::chrono::seconds(2);  // for a plugin to say th
 constexpr auto kStopGrace = std::chrono::seconds(10);  // for its calls to end after that
 constexpr auto kReady = std::chrono::seconds(30);      // for its first answer
 constexpr auto kLease = std::chrono::seconds(60);      // to renew or close what is open: others wait for it at the end
+constexpr auto kProbe = std::chrono::seconds(5);       // between two health checks, and for the answer to one
+constexpr int kMissedProbes = 6;                       // in a row, of a plugin that has frozen
 constexpr size_t kLongestSocketDirectory = 80;         // the path of a socket has room for 107 bytes
 
 // What is asked of every plugin of this kind; others end with a hint that they are no programs for users.
@@ -44,6 +46,9 @@ LaunchOptions launch_options(const PluginOptions& options, const Certificate& ce
   LaunchOptions out;
   out.executable = options.executable;
   out.stop = options.stop;
+  if (options.log != nullptr)
+    out.on_log_line = [log = options.log, name = options.address.substr(options.address.rfind('/') + 1)](
+                          std::string_view line) { log->add(name, line); };
   out.environment = {{kCookieName, kCookie},
                      {"PLUGIN_PROTOCOL_VERSIONS", "5,6"},
                      {"PLUGIN_MIN_PORT", "10000"},
@@ -52,6 +57,8 @@ LaunchOptions launch_options(const PluginOptions& options, const Certificate& ce
   std::error_code fault;
   if (std::filesystem::temp_directory_path(fault).string().size() > kLongestSocketDirectory)
     out.environment.emplace_back("PLUGIN_UNIX_SOCKET_DIR", "/tmp");
+  // A provider that wrote there itself would do so with its secrets.
+  if (is_set("TF_LOG_PATH")) out.environment.emplace_back("TF_LOG_PATH", "");
   // Without a level the framework of most providers writes thousands of lines that nobody reads.
   bool any_level = false;
   for (const char* name : {"TF_LOG", "TF_LOG_PROVIDER", "TF_LOG_SDK"}) any_level |= is_set(name);
@@ -103,11 +110,11 @@ std::unique_ptr<PluginSession> PluginSession::open(const PluginOptions& options,
                                        session->process_->log().write(data.data());
                                    });
     });
+    // Not one that somebody else has started: it may stand in a debugger.
+    out->health_ = std::thread([session = out.get()] { session->watch_health(); });
   }
-  plugin::HealthCheck::Request request;
-  request.set_service("plugin");
   std::string answer;
-  CallStatus status = out->connection_->call(kHealthMethod, request.SerializeAsString(), answer, kReady);
+  CallStatus status = out->ask_health(answer, kReady);
   plugin::HealthCheck::Response health;
   if (status.ok() && health.ParseFromString(answer) && health.status() != plugin::HealthCheck::Response::SERVING)
     messages.push_back(error(fmt::format("the provider `{}` says that it is not ready", options.address)));
@@ -118,8 +125,30 @@ std::unique_ptr<PluginSession> PluginSession::open(const PluginOptions& options,
   return nullptr;
 }
 
+CallStatus PluginSession::ask_health(std::string& answer, std::chrono::milliseconds timeout) {
+  plugin::HealthCheck::Request request;
+  request.set_service("plugin");
+  return connection_->call(kHealthMethod, request.SerializeAsString(), answer, timeout);
+}
+
+// A call may take hours, but a plugin that lives answers this beside it. Misses are counted, not seconds: the whole run
+// may have been suspended.
+void PluginSession::watch_health() {
+  for (int missed = 0; missed < kMissedProbes;) {
+    if (std::unique_lock lock(stop_mutex_); closes_.wait_for(lock, kProbe, [this] { return closing_.load(); })) return;
+    std::string answer;
+    missed = under_way_ > 0 && ask_health(answer, kProbe).code == CallCode::DeadlineExceeded ? missed + 1 : 0;
+  }
+  frozen_ = true;
+  process_->kill();
+}
+
 PluginSession::~PluginSession() {
-  closing_ = true;
+  {
+    std::lock_guard lock(stop_mutex_);
+    closing_ = true;
+  }
+  closes_.notify_all();
   if (process_ != nullptr && connection_ != nullptr && under_way_ == 0) {
     // Most plugins end before they have answered.
     std::string answer;
@@ -129,6 +158,7 @@ PluginSession::~PluginSession() {
   if (process_ != nullptr) process_->kill();
   if (connection_ != nullptr) connection_->cancel();
   if (stdio_.joinable()) stdio_.join();
+  if (health_.joinable()) health_.join();
   std::lock_guard lock(stop_mutex_);
   if (stopper_.joinable()) stopper_.join();
 }
@@ -140,7 +170,7 @@ Message PluginSession::explain(Method method, const CallStatus& status) {
   if (process_ != nullptr && (status.code == CallCode::Unavailable || status.code == CallCode::Cancelled)) {
     // The connection breaks a moment before the process is known to have ended.
     process_->wait(std::chrono::seconds(1));
-    std::string ending = process_->ending();
+    std::string ending = frozen_ ? "it gave no sign of life for a minute, and was ended" : process_->ending();
     if (!ending.empty()) {
       Message message = error(fmt::format("{} broke down {}: {}", provider, asked, ending), process_->last_words());
       message.last_words = true;
@@ -165,7 +195,7 @@ bool PluginSession::call(Method method, const std::string& request, std::string&
   if (status.code == CallCode::Unimplemented && unknown_method != nullptr)
     *unknown_method = true;
   else
-    messages.push_back(explain(method, status));
+    messages.emplace_back(explain(method, status)).own_summary = true;
   return false;
 }
 

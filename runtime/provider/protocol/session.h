@@ -3,6 +3,7 @@
 
 #include <atomic>
 #include <chrono>
+#include <condition_variable>
 #include <memory>
 #include <mutex>
 #include <string>
@@ -34,6 +35,8 @@ class PluginSession {
 
  private:
   PluginSession() = default;
+  CallStatus ask_health(std::string& answer, std::chrono::milliseconds timeout);
+  void watch_health();
   Message explain(Method method, const CallStatus& status);
 
   std::string address_;
@@ -46,6 +49,9 @@ class PluginSession {
   std::atomic<bool> closing_ = false;
   std::mutex stop_mutex_;
   std::thread stopper_;
+  std::atomic<bool> frozen_ = false;  // it was killed for that
+  std::condition_variable closes_;    // with stop_mutex_
+  std::thread health_;
 };
 
 }  // namespace pravo::provider

@@ -10,6 +10,7 @@
 #include "tools/pravoc/compile.h"
 #include "tools/pravoc/print_after.h"
 #include "tools/pravoc/report.h"
+#include "tools/pravoc/secret_text.h"
 #include "tools/pravoc/session.h"
 
 namespace pravo::cli {
@@ -38,7 +39,8 @@ void run_print_after(const IrOptions& options, Session& session) {
     if (std::find(options.print_after.begin(), options.print_after.end(), pass) == options.print_after.end()) continue;
     if (pass != "parse" && !compilation->program) continue;
     session.out().write(fmt::format("; after {}\n", pass));
-    session.out().write(print_after(pass, *compilation, options.only, session.out()));
+    session.out().write(
+        SecretText(compilation->sources).shown(print_after(pass, *compilation, options.only, session.out())));
   }
 }
 
@@ -80,7 +82,7 @@ void run_ir(IrOptions options, Session& session) {
       return passes::describe_marks(*compilation->program, *compilation->facts, module, inst);
     };
   std::string text = print_program(*compilation->program, print);
-  session.out().write(text);
+  session.out().write(SecretText(compilation->sources).shown(text));
   for (const std::string& name : missing_names(options.only, text)) {
     session.err().write(fmt::format("error: the program has no value `{}`\n", printable(name)));
     session.exit_code = kError;

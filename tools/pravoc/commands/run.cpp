@@ -18,6 +18,7 @@
 #include "tools/pravoc/follow_ups.h"
 #include "tools/pravoc/json_ui.h"
 #include "tools/pravoc/predictions.h"
+#include "tools/pravoc/provider_log.h"
 #include "tools/pravoc/run_flags.h"
 #include "tools/pravoc/run_support.h"
 #include "tools/pravoc/template_compiler.h"
@@ -34,6 +35,7 @@ using runtime::Plan;
 // What one run works with. Members are in the order in which they depend on each other.
 struct Run {
   std::optional<InterruptWatch> interrupts;  // from where there is something to stop
+  std::unique_ptr<provider::RunLog> log;
   TemplateCompiler templates;
   std::optional<provider::Registry> providers;
   std::unique_ptr<SchemaSource> known;  // what the configuration is held to
@@ -100,7 +102,15 @@ bool prepare(Session& session, Run& run, const RunOptions& options, std::string_
     run.ui = std::make_unique<JsonUi>(session);
   else
     run.ui = std::make_unique<TextUi>(session, options.compact_warnings);
-  run.providers.emplace(runtime::make_registry({options.directory, &run.templates, &interrupt_count()}));
+  std::string fault;
+  run.log = open_provider_log(
+      [&](std::string_view line) {
+        run.ui->make_room();
+        session.err().write(line);
+      },
+      fault);
+  if (!fault.empty()) return refuse(session, run, fault);
+  run.providers.emplace(runtime::make_registry({options.directory, &run.templates, &interrupt_count(), run.log.get()}));
   if (session.add_providers) session.add_providers(*run.providers);
   run.known = runtime::live_schemas(*run.providers);
   CompileOptions compile_options;
@@ -127,6 +137,7 @@ bool prepare(Session& session, Run& run, const RunOptions& options, std::string_
     return refuse(
         session, run,
         "there is no configuration here; change into its directory, or use -chdir (`pravoc destroy` needs none)");
+  release_declarations(*run.compilation);
   run.workspace = current_workspace();
   std::optional<std::chrono::milliseconds> timeout = parse_duration(options.lock_timeout);
   if (!timeout)
@@ -140,6 +151,7 @@ bool prepare(Session& session, Run& run, const RunOptions& options, std::string_
   run.context.emplace(make_context(*run.compilation, run.workspace, options));
   run.context->directory = options.directory;
   run.context->observer = run.ui.get();
+  run.context->log = run.log.get();
   run.context->compiler = &run.templates;
   if (any(session.judged_marks) && run.compilation->facts) {
     run.predictions.emplace(*run.compilation->program, run.compilation->facts->marks, session.judged_marks);

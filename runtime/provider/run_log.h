@@ -1,0 +1,42 @@
+// What the providers of a run log, for a user who asked for it (TF_LOG). Lines are kept until somebody who knows the
+// run's secrets has taken these out.
+#pragma once
+
+#include <deque>
+#include <functional>
+#include <mutex>
+#include <optional>
+#include <string>
+#include <string_view>
+
+namespace pravo::provider {
+
+enum class LogLevel : uint8_t { Trace, Debug, Info, Warn, Error, Off };
+// In any case of letters; nothing for another word.
+std::optional<LogLevel> find_log_level(std::string_view name);
+
+class RunLog {
+ public:
+  // `write` gets each line of `level` and above, with its line break.
+  RunLog(LogLevel level, std::function<void(std::string_view)> write) : level_(level), write_(std::move(write)) {}
+
+  // A line of a plugin's standard error, hclog's JSON or plain text; from any thread. Beyond 64 MiB the oldest go.
+  void add(std::string_view provider, std::string_view line);
+  // Writes what was kept, each line after `hide` has had the provider's words in it.
+  void hand_on(const std::function<void(std::string&)>& hide);
+  void discard();
+
+ private:
+  struct Line {
+    std::string head;  // time, level and provider
+    std::string words;
+  };
+  const LogLevel level_;
+  const std::function<void(std::string_view)> write_;
+  std::mutex mutex_;
+  std::deque<Line> lines_;
+  size_t bytes_ = 0;
+  size_t dropped_ = 0;
+};
+
+}  // namespace pravo::provider

@@ -1,0 +1,37 @@
+#include "tools/pravoc/freed_memory.h"
+
+#include <atomic>
+#include <cstdlib>
+#include <cstring>
+#include <new>
+
+#include <malloc.h>
+
+namespace {
+std::atomic<bool> overwriting{false};
+}  // namespace
+
+void pravo::cli::overwrite_freed_memory() { overwriting = true; }
+
+#ifndef PRAVO_SANITIZE
+
+extern "C" {
+// Weak, since a program may run without mimalloc.
+[[gnu::weak]] void mi_free(void* memory) noexcept;
+void __libc_free(void* memory) noexcept;
+
+// The program's definitions come before those of all libraries.
+[[gnu::visibility("default"), gnu::noinline]] void free(void* memory) noexcept {
+  if (overwriting.load(std::memory_order_relaxed) && memory != nullptr)
+    explicit_bzero(memory, malloc_usable_size(memory));
+  (mi_free != nullptr ? mi_free : __libc_free)(memory);
+}
+}
+
+// Those of mimalloc do not go through free().
+[[gnu::noinline]] void operator delete(void* memory) noexcept { std::free(memory); }
+[[gnu::noinline]] void operator delete[](void* memory) noexcept { std::free(memory); }
+[[gnu::noinline]] void operator delete(void* memory, size_t /*size*/) noexcept { std::free(memory); }
+[[gnu::noinline]] void operator delete[](void* memory, size_t /*size*/) noexcept { std::free(memory); }
+
+#endif
