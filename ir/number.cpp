@@ -211,6 +211,15 @@ int Number::compare(const Number& other) const {
   return compare_parts(NumberAccess::unpack(*this), NumberAccess::unpack(other));
 }
 
+bool Number::operator==(const Number& other) const {
+  if (precision_ == other.precision_ || is_integer() || other.is_integer()) return compare(other) == 0;
+  // Texts take long to make, and most numbers are far apart.
+  constexpr double kNear = 1e-12;
+  const double rough = to_double();
+  if (std::isnormal(rough) && std::abs(rough - other.to_double()) > std::abs(rough) * kNear) return false;
+  return to_string() == other.to_string();
+}
+
 uint64_t Number::hash() const {
   uint64_t seed = 0x9E3779B97F4A7C15;
   auto mix = [&](uint64_t word) {
@@ -227,6 +236,9 @@ uint64_t Number::hash() const {
     mix(0);
     return seed;
   }
+  // A fraction equals the literal that its text is.
+  if (precision_ != kLiteralPrecision && !parts.infinite && !is_integer())
+    if (const std::optional<Number> literal = parse(to_string())) return literal->hash();
   mix(parts.infinite ? 1 : 2);
   mix(parts.negative ? 1 : 2);
   mix(static_cast<uint64_t>(parts.exponent));

@@ -64,8 +64,10 @@ class Number {
 
   // By value; precision does not matter, and minus zero equals zero.
   int compare(const Number& other) const;
-  bool operator==(const Number& other) const { return compare(other) == 0; }
-  uint64_t hash() const;
+  // As cty: fractions are equal when their texts are, so `pow(10, -1)` is 0.1, which it is read back as from a state,
+  // although compare() finds it larger.
+  bool operator==(const Number& other) const;
+  uint64_t hash() const;  // agrees with ==
 
   // Empty where the result is out of range or not defined (infinity minus infinity, 0 / 0).
   static std::optional<Number> add(const Number& a, const Number& b);

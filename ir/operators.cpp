@@ -99,9 +99,9 @@ Result<Value> of_numbers(BinaryOp op, const Number& x, const Number& y, MarkSet 
     case BinaryOp::Greater:
       return Value::boolean(x.compare(y) > 0).with_marks(marks);
     case BinaryOp::LessEqual:
-      return Value::boolean(x.compare(y) <= 0).with_marks(marks);
+      return Value::boolean(x.compare(y) < 0 || x == y).with_marks(marks);
     case BinaryOp::GreaterEqual:
-      return Value::boolean(x.compare(y) >= 0).with_marks(marks);
+      return Value::boolean(x.compare(y) > 0 || x == y).with_marks(marks);
     case BinaryOp::Add:
     case BinaryOp::Subtract:
     case BinaryOp::Multiply:

@@ -163,6 +163,7 @@ Result<Type> type_Jsondecode(const Call& call) {
 Result<Value> run_Jsondecode(const Call& call, const Type&) {
   Result<Value> value = decode_json(call.text(0));
   if (value) return value;
+  if (value.error().kind == EvalErrorKind::Limit) return value;
   return call.fault(0, "this is not valid JSON", value.error().message, value.error().kind);
 }
 

@@ -269,6 +269,7 @@ void ApplyWalk::run_instance(TaskId id) {
   if (stop_here() || poisoned(n)) return give_up(id);
   // After a failure a check would see half of what it is about.
   if (info.in_check && diags_.has_errors()) return give_up(id);
+  if (!nothing_to_do && !await_other_values(id)) return;
   if (!await_explicit(id, graph_.explicit_dependencies(n)) || !await_postconditions(id)) return;
   for (InstId trigger : info.replace_triggered_by)
     if (!await_explicit(id, graph_.of_value(module.static_module, trigger))) return;

@@ -49,7 +49,7 @@ const std::vector<NodeIndex>& EphemeralUses::of_resource(NodeIndex resource) {
   const std::vector<NodeIndex>& needs = (eager_ ? graph_ : *values_)[resource].needs;
   if (!needs.empty()) {
     // What many need together is one node of the graph, so it is looked through once for all of them.
-    auto [values, fresh] = of_values_.try_emplace(needs[0]);
+    auto [values, fresh] = (eager_ ? of_needs_ : of_values_).try_emplace(needs[0]);
     if (fresh) values->second = below(eager_ ? graph_ : *values_, needs[0]);
     out = values->second;
   }

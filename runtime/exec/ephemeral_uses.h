@@ -42,6 +42,7 @@ class EphemeralUses {
   std::optional<DependencyGraph> values_;
   std::vector<bool> read_late_;                                      // by node, once somebody asked
   std::unordered_map<NodeIndex, std::vector<NodeIndex>> of_values_;  // by what is needed, in values_
+  std::unordered_map<NodeIndex, std::vector<NodeIndex>> of_needs_;   // the same in graph_, whose nodes are others
   std::unordered_map<NodeIndex, std::vector<NodeIndex>> of_resources_;
   std::unordered_map<NodeIndex, bool> used_inside_;  // whether something in its own module uses it
 };

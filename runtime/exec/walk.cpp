@@ -486,6 +486,8 @@ bool Walk::settle(TaskId id, const Evaluated& result, bool& failed, Interpreter&
   return false;
 }
 
+bool Walk::await_other_values(TaskId id) { return ephemerals_->await_other_values(id); }
+
 bool Walk::await_explicit(TaskId id, NodeIndex n) {
   if (n == kNoNode) return true;
   if (nodes_[n].complete || on_demand_ || tasks_[id].recorded)

@@ -127,6 +127,8 @@ class Walk : public EffectSource, public TaskRunner, public ValidationSink {
   bool settle(TaskId task, const Evaluated& result, bool& failed, Interpreter& interpreter);
   // Waits until what depends_on names is finished; true when it is.
   bool await_explicit(TaskId task, NodeIndex node);
+  // Waits for what an instance needs beside ephemeral resources, if it needs any of those; true when that is there.
+  bool await_other_values(TaskId task);
   // What a resource needs, whatever its instances use of it, or kNoNode.
   NodeIndex needs_of(NodeIndex resource) const;
   bool is_complete(NodeIndex node) const { return node == kNoNode || nodes_[node].complete; }

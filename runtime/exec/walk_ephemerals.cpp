@@ -83,13 +83,30 @@ void Walk::Ephemerals::found(ModuleInstance& module, uint32_t resource, uint32_t
     finish(instances_[index], Value::unknown(type->block.type));
 }
 
+// Whoever wanted it has failed meanwhile, or did without. Who still waits for it asks anew.
+void Walk::Ephemerals::park(Instance& e) {
+  e.wanted = false;
+  e.parked = true;
+  const EventId never = walk_.scheduler_.new_event();
+  walk_.scheduler_.wait(e.task, {&never, 1});
+  auto wake = [&](EventId& event) {
+    if (event != kNoEvent) walk_.scheduler_.signal(std::exchange(event, kNoEvent));
+  };
+  wake(row(e).event);
+  if (!e.use.second) wake(walk_.group(*e.module, e.resource).event);
+}
+
+void Walk::Ephemerals::unpark(Instance& e) {
+  if (std::exchange(e.parked, false)) walk_.scheduler_.release(e.task);
+}
+
 void Walk::Ephemerals::want(uint32_t index) {
   Instance& e = instances_[index];
   if (e.wanted) return;
   e.wanted = true;
   // One that nobody was known to need stays open until the end.
   if (holds_[e.use].count == 0) hold(e.use);
-  if (row(e).state == Row::State::Waiting) walk_.scheduler_.release(e.task);
+  if (row(e).state == Row::State::Waiting) unpark(e);
 }
 
 // It is opened in the turn of its user, so that no more are open than can be used at a time.
@@ -105,6 +122,22 @@ std::vector<EventId> Walk::Ephemerals::open_if_last(TaskId task, std::span<const
   if (!others.empty()) return others;
   for (const Ask& ask : asks) want_for(task, ask.instance);
   return waiting;
+}
+
+bool Walk::Ephemerals::await_other_values(TaskId id) {
+  if (!any()) return true;
+  const Task task = walk_.tasks_[id];
+  const NodeIndex n = walk_.node(*task.module, task.item);
+  const ConfigIndex config = walk_.config_of(n);
+  if (uses_.of_resource(n).empty() && (config == kNoConfig || uses_.of_config(config).empty())) return true;
+  if (!walk_.await_node(id, walk_.graph_.explicit_dependencies(n))) return false;
+  const InstId written = task.module->body().operand(walk_.graph_.info(n).inst, 0);
+  const bool pending = walk_.interpreter_.evaluate(*task.module, written, task.row).pending();
+  std::vector<EventId> others = walk_.interpreter_.waiting();
+  for (const Ask& ask : take_asks()) std::erase(others, ask.event);
+  if (!pending || others.empty()) return true;
+  walk_.scheduler_.wait(id, others);
+  return false;
 }
 
 void Walk::Ephemerals::asked(ModuleInstance& module, uint32_t resource, uint32_t row, EventId event) {
@@ -253,12 +286,7 @@ void Walk::Ephemerals::run(TaskId id) {
   const uint32_t index = of_task_.at(id);
   Instance& e = instances_[index];
   if (row(e).state != Row::State::Waiting || e.opening) return;
-  if (!e.left && !e.claimed && holds_[e.use].count == 0) {
-    // Whoever wanted it has failed meanwhile, or did without. It may still be wanted by others.
-    e.wanted = false;
-    const EventId never = walk_.scheduler_.new_event();
-    return walk_.scheduler_.wait(id, {&never, 1});
-  }
+  if (!e.left && !e.claimed && holds_[e.use].count == 0) return park(e);
   // One that nobody needed is only looked at, and opens nothing else.
   if (e.left) walk_.opens_ = Opens::Never;
   const auto [n, recorded] = e.use;

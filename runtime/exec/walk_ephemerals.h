@@ -53,6 +53,9 @@ class Walk::Ephemerals {
   // What of `waiting` a task waits for now. What it asked for is opened when nothing else is missing: a lease should
   // not run while a database is being made.
   std::vector<EventId> open_if_last(TaskId task, std::span<const Ask> asks, std::vector<EventId> waiting);
+  // Before anything is opened for an instance, for its provider or its conditions either: waits for the other values of
+  // its configuration. False: the task waits.
+  bool await_other_values(TaskId task);
   // The task of an instance.
   void run(TaskId task);
   // Opens what a depends_on names. False: the task waits for that.
@@ -85,6 +88,7 @@ class Walk::Ephemerals {
     uint32_t resource = 0;
     uint32_t row = 0;
     TaskId task = 0;
+    bool parked = true;  // its task is held
     bool wanted = false;
     bool claimed = false;  // its provider, which must not end before it is open
     bool opening = false;
@@ -110,6 +114,8 @@ class Walk::Ephemerals {
   // --- walk_ephemerals.cpp
   uint32_t add(ModuleInstance& module, uint32_t resource, uint32_t row, bool recorded);
   EffectResult recorded_instance(ModuleInstance& module, uint32_t resource, uint32_t row);
+  void park(Instance& e);
+  void unpark(Instance& e);
   void want(uint32_t index);
   void want_for(TaskId task, uint32_t index);
   bool find_instances(TaskId task, NodeIndex ephemeral, std::vector<uint32_t>& out, bool& failed);
@@ -130,7 +136,10 @@ class Walk::Ephemerals {
   void hold(Use use, NodeIndex user);
   void release(Use use);
   void release(Use use, NodeIndex user);
-  void hold_last_providers();
+  void hold_for_last();
+  void open_for_last();
+  void leave_unneeded();
+  void release_for_last(NodeIndex ephemeral);
   void release_last_providers();
   static const Domain& domain(ModuleInstance& module, uint32_t resource);
   bool is_by_key(NodeIndex user, NodeIndex ephemeral, ModuleInstance& module);
@@ -155,6 +164,7 @@ class Walk::Ephemerals {
   std::vector<Use> released_;
   std::vector<NodeIndex> to_forget_;
   std::vector<ProviderUse> last_providers_;  // held for those that are looked at when all others are done
+  std::map<NodeIndex, std::vector<NodeIndex>> held_for_last_;  // what opening each of these needs
   bool resources_hold_ = false;
   std::unordered_map<uint32_t, std::shared_ptr<LeaseProvider>> providers_;  // by ProviderUse::index()
   std::optional<std::vector<bool>> needed_at_plan_;                         // by node

@@ -17,29 +17,42 @@ void Walk::Ephemerals::hold_for_resources() {
     if (!walk_.graph_[n].is_resource() || walk_.is_ephemeral(n) || !walk_.selection_.includes(n)) continue;
     for (NodeIndex e : uses_.of_resource(n)) hold({e, false}, n);
   }
-  hold_last_providers();
+  hold_for_last();
 }
 
 // Conditions, checks and outputs are looked at when all others are done. Who is there for these alone is opened then,
-// and a provider that has ended before would start once more.
-void Walk::Ephemerals::hold_last_providers() {
+// so what it is opened with must still be open, and a provider that has ended before would start once more.
+void Walk::Ephemerals::hold_for_last() {
   std::vector<NodeIndex> last;
   auto add = [&](uint32_t module, InstId value) {
     for (NodeIndex e : uses_.of_value(module, value)) last.push_back(e);
   };
-  for (uint32_t m = 0; m < walk_.modules_.size(); ++m)
+  for (uint32_t m = 0; m < walk_.modules_.size(); ++m) {
     for (const CheckInfo& check : walk_.modules_.body(m).checks) add(m, check.inst);
-  for (const OutputInfo& output : walk_.modules_.body(0).outputs) add(0, output.inst);
+    for (const OutputInfo& output : walk_.modules_.body(m).outputs)
+      if (m == 0 || !output.preconditions.empty()) add(m, output.inst);
+  }
+  const bool all = walk_.context_.ephemerals == EphemeralPolicy::Eager;
   for (NodeIndex n = 0; n < walk_.graph_.size(); ++n)
-    if (walk_.is_ephemeral(n) && !walk_.graph_.info(n).conditions.empty()) last.push_back(n);
+    if (walk_.is_ephemeral(n) && (all || !walk_.graph_.info(n).conditions.empty())) last.push_back(n);
   for (NodeIndex e : last) {
     const ProviderUse provider = provider_of({e, false});
+    if (auto [needed, fresh] = held_for_last_.try_emplace(e, uses_.of_resource(e)); fresh) {
+      if (provider.config != kNoConfig)
+        for (NodeIndex other : uses_.of_config(provider.config)) needed->second.push_back(other);
+      for (NodeIndex other : needed->second) hold({other, false});
+    }
     // One that is configured from what is open would keep that open, too.
     if (provider.config == kNoConfig || holds_[{e, false}].count > 0 || !uses_.of_config(provider.config).empty())
       continue;
     walk_.hold_provider(provider);
     last_providers_.push_back(provider);
   }
+}
+
+void Walk::Ephemerals::release_for_last(NodeIndex ephemeral) {
+  if (auto held = held_for_last_.extract(ephemeral))
+    for (NodeIndex other : held.mapped()) release({other, false});
 }
 
 void Walk::Ephemerals::release_last_providers() {
@@ -159,6 +172,9 @@ void Walk::Ephemerals::release(Use use, NodeIndex user) {
 void Walk::Ephemerals::let_go(Use use) {
   holds_[use].active = false;
   if (resources_hold_ && !use.second && !uses_.is_read_late(use.first)) to_forget_.push_back(use.first);
+  const std::vector<uint32_t>& all = holds_[use].instances;
+  auto is_unopened = [&](uint32_t index) { return row(instances_[index]).state == Row::State::Waiting; };
+  if (!use.second && !all.empty() && std::ranges::none_of(all, is_unopened)) release_for_last(use.first);
   walk_.release_provider(provider_of(use));
   for (NodeIndex e : uses_.of_resource(use.first)) release({e, use.second}, use.first);
 }
@@ -322,15 +338,21 @@ void Walk::Ephemerals::lose(Instance& e) {
 
 bool Walk::Ephemerals::may_leave(TaskId task) const {
   if (!any()) return false;
-  if (auto own = of_task_.find(task); own != of_task_.end()) return !instances_[own->second].wanted;
+  if (auto own = of_task_.find(task); own != of_task_.end())
+    return instances_[own->second].parked || !instances_[own->second].wanted;
   const TaskKind kind = walk_.tasks_[task].kind;
   return kind == TaskKind::Local || kind == TaskKind::Variable || kind == TaskKind::Output;
 }
 
 void Walk::Ephemerals::settle() {
   if (!any()) return;
-  // Conditions are to be looked at, whoever uses the value; and what checks ask for is open for them alone now. One may
-  // ask for the next only when it has the first.
+  open_for_last();
+  leave_unneeded();
+}
+
+// Conditions are to be looked at, whoever uses the value; and what checks ask for is open for them alone now. One may
+// ask for the next only when it has the first.
+void Walk::Ephemerals::open_for_last() {
   std::vector<Use> looked_at;
   do {
     looked_at.clear();
@@ -346,11 +368,16 @@ void Walk::Ephemerals::settle() {
     for (const Use& use : looked_at) release(use);
     close_released();
   } while (!looked_at.empty());
+  while (!held_for_last_.empty()) release_for_last(held_for_last_.begin()->first);
+  close_released();
+}
+
+void Walk::Ephemerals::leave_unneeded() {
   // What is still held may be opened later.
   for (Instance& e : instances_)
     if (!e.wanted && !e.left && holds_[e.use].count == 0 && row(e).state == Row::State::Waiting) {
       e.left = true;
-      walk_.scheduler_.release(e.task);
+      unpark(e);
     }
   walk_.scheduler_.run();
   release_last_providers();
@@ -362,6 +389,7 @@ void Walk::Ephemerals::end() {
   // Nothing is to be done any more, so nobody needs a provider but what is open.
   resources_hold_ = false;
   last_providers_.clear();
+  held_for_last_.clear();
   std::map<uint32_t, uint32_t> held;
   for (const auto& [use, holds] : holds_)
     if (holds.active) ++held[provider_of(use).index()];
@@ -383,7 +411,7 @@ void Walk::Ephemerals::end() {
     holds.count = 0;
     holds.shared.clear();
   }
-  settle();
+  leave_unneeded();
   take_news();
 }
 

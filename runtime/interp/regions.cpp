@@ -154,6 +154,8 @@ Slot Interpreter::Machine::run_at(Frame& frame, InstId id) {
   Slot::State state = part_state(frame, key, fault);
   if (state == Slot::State::Pending) return pending();
   if (state == Slot::State::Fault) return faulty(fault);
+  if (const Value* stands_for = spared(frame, base))
+    return ready(stands_for->with_marks(part_value(frame, key).marks()));
   if (is_effect(body.inst(base).kind)) {
     if (std::optional<Value> all = in_.effects_.collection(module, body.inst(base).payload)) {
       Result<Value> found = index(*all, part_value(frame, key));

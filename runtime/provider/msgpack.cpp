@@ -100,7 +100,9 @@ class Encoder {
       return;
     }
     double rounded = n.to_double();
-    if (n.is_infinite() || (!n.is_integer() && std::isfinite(rounded) && Number::from_double(rounded) == n))
+    // Exactly, and so that it comes back equal.
+    auto is_the_same = [&](const Number& sent) { return sent.compare(n) == 0 && sent == n; };
+    if (n.is_infinite() || (!n.is_integer() && std::isfinite(rounded) && is_the_same(Number::from_double(rounded))))
       packer_.pack_double(rounded);
     else
       string(n.to_string());

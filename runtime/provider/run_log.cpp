@@ -39,7 +39,8 @@ std::pair<LogLevel, std::string> read_log_line(std::string_view line) {
     const std::string text = value.is_string() ? value.get<std::string>() : value.dump();
     if (name == "@level") level = find_log_level(text).value_or(level);
     if (name == "@message") words.insert(0, text);
-    if (!name.starts_with('@')) words += fmt::format(" {}={}", name, text);
+    // What a server sends may hold what an earlier run gave to a write-only argument, which this one cannot know.
+    if (!name.starts_with('@')) words += fmt::format(" {}={}", name, name.ends_with("body") ? "(not shown)" : text);
   }
   return {level, std::move(words)};
 }

@@ -209,8 +209,11 @@ def check_opened_late(base):
     words = apply_log(base, "in-turn", EACH_ITS_OWN, "-parallelism=1")
     turns = [word for word, _ in itertools.groupby(word for word in words if word in ("open", "use"))]
     expect("each is opened when its user's turn has come", turns == ["open", "use"] * 4, str(words))
-    words = apply_log(base, "after-others", AFTER_A_SLOW_ONE)
-    expect("it is opened when nothing else is missing", words.index("slow") < words.index("open"), str(words))
+    by_provider = (AFTER_A_SLOW_ONE.replace("token_wo = ephemeral.lease_token.main.token", "provider = lease.inner")
+                   + 'provider "lease" {\n  alias = "inner"\n  token = ephemeral.lease_token.main.token\n}\n')
+    for name, configuration in (("argument-late", AFTER_A_SLOW_ONE), ("provider-late", by_provider)):
+        words = apply_log(base, name, configuration)
+        expect(f"{name}: it is opened when nothing else is missing", words.index("slow") < words.index("open"), str(words))
 
 
 def check_not_closed(base):

@@ -2,6 +2,7 @@
 # ctest-labels: cli
 """Secrets where no mark follows them: variables of loops, words and logs of providers that came upon them, literals, the
 environment of children, freed memory."""
+import contextlib
 import os
 import pathlib
 import shutil
@@ -104,7 +105,7 @@ def check_environment_and_log(base):
     real = program.rename(place.path / "terraform-provider-safe")
     program.write_text(f"""#!/bin/sh
 env >> {place.path}/environment
-echo '{{"@level":"info","@message":"logs in","with":"{SECRET}"}}' >&2
+echo '{{"@level":"info","@message":"logs in","http.response.body":"of an earlier run","with":"{SECRET}"}}' >&2
 echo '2026/01/01 00:00:00 [TRACE] too fine' >&2
 exec {real}
 """)
@@ -117,7 +118,7 @@ exec {real}
     answer = place.run("plan")
     expect("no log unless it is asked for", answer.returncode == 0 and "logs in" not in answer.stderr, answer)
     expect("providers do not inherit ephemeral inputs", SECRET not in (place.path / "environment").read_text(), "")
-    line = "[INFO] safe: logs in with=(sensitive value)\n"
+    line = "[INFO] safe: logs in http.response.body=(not shown) with=(sensitive value)\n"
     place.environment["TF_LOG"] = "debug"
     answer = place.run("plan")
     expect_hidden("TF_LOG", answer, line)
@@ -135,7 +136,8 @@ def copies_in_memory(pid, text):
         for line in pathlib.Path(f"/proc/{pid}/maps").read_text().splitlines():
             if " rw" in line:
                 begin, end = (int(number, 16) for number in line.split()[0].split("-"))
-                count += os.pread(memory.fileno(), end - begin, begin).count(text.encode())
+                with contextlib.suppress(OSError):  # given back since the list was read
+                    count += os.pread(memory.fileno(), end - begin, begin).count(text.encode())
     return count
 
 
