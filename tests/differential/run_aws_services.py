@@ -126,7 +126,7 @@ class Run:
 
     def show(self, what, *shown):
         document = json.loads(self.call("show", "-json", *shown))
-        if self.name == "terraform":
+        if self.name.startswith("terraform"):
             without_secret_literals(document.get("configuration", {}))
         self.note(what, without_differences(document))
 
