@@ -1,5 +1,6 @@
 // Templates, tuples and objects as expressions build them.
 #include <fmt/format.h>
+#include <llvm/ADT/SmallVector.h>
 
 #include "ir/check.h"
 #include "ir/limits.h"
@@ -33,8 +34,8 @@ std::string_view noun(const Type& type) {
   PRAVOC_UNREACHABLE();
 }
 
-// Appends a known part of a template.
-Result<bool> append_part(StrBuilder& out, const Value& part, int index) {
+// Appends a known part of a template. Null, or why it cannot be one.
+std::unique_ptr<EvalError> append_part(StrBuilder& out, const Value& part, int index) {
   if (part.is_null()) return fail(EvalErrorKind::Null, "a null cannot be part of a string", index);
   switch (part.kind()) {
     case ValueKind::String: {
@@ -45,14 +46,14 @@ Result<bool> append_part(StrBuilder& out, const Value& part, int index) {
         return error;
       }
       out += text;
-      return true;
+      return nullptr;
     }
     case ValueKind::Number:
       out += part.as_number().to_string();
-      return true;
+      return nullptr;
     case ValueKind::Bool:
       out += part.as_bool() ? "true" : "false";
-      return true;
+      return nullptr;
     default:
       return fail(
           EvalErrorKind::Type,
@@ -64,20 +65,25 @@ Result<bool> append_part(StrBuilder& out, const Value& part, int index) {
 }  // namespace
 
 Result<Value> join_template(std::span<const Value> parts) {
-  if (parts.size() == 1) return parts[0];
+  llvm::SmallVector<const Value*, 8> refs;
+  for (const Value& part : parts) refs.push_back(&part);
+  return join_template_of(refs);
+}
+
+Result<Value> join_template_of(ValueRefs parts) {
+  if (parts.size() == 1) return *parts[0];
   StrBuilder out;
   MarkSet marks = MarkSet::None;
   bool known = true;
   for (size_t i = 0; i < parts.size(); ++i) {
-    marks |= parts[i].marks();
-    if (parts[i].is_unknown()) {
+    marks |= parts[i]->marks();
+    if (parts[i]->is_unknown()) {
       known = false;
       continue;
     }
     // After an unknown part nothing is kept, but what cannot be part of a string is still found.
     StrBuilder ignored;
-    PRAVO_TRY(appended, append_part(known ? out : ignored, parts[i], static_cast<int>(i)));
-    static_cast<void>(appended);
+    if (auto error = append_part(known ? out : ignored, *parts[i], static_cast<int>(i))) return error;
   }
   if (known) return Value::string(normalized(std::move(out).finish())).with_marks(marks);
   Refinements refinements;
@@ -96,8 +102,7 @@ Result<Value> join_strings(const Value& sequence) {
   for (const Value& part : sequence.elements()) {
     if (part.is_unknown()) return Value::unknown(Type::string()).with_marks(sequence.marks());
     marks |= part.marks();
-    PRAVO_TRY(appended, append_part(out, part.without_marks(), 0));
-    static_cast<void>(appended);
+    if (auto error = append_part(out, part, 0)) return error;
   }
   return Value::string(normalized(std::move(out).finish())).with_marks(marks);
 }
@@ -109,12 +114,24 @@ Result<Value> make_object(KeySet keys, std::vector<Value> values) {
 }
 
 Result<Value> make_object(std::vector<std::pair<Value, Value>> entries) {
+  llvm::SmallVector<const Value*, 16> parts;
+  for (const auto& [key, value] : entries) parts.append({&key, &value});
+  return make_keyed_object(parts);
+}
+
+Result<Value> make_keyed_object(ValueRefs parts) {
+  // `{ (key) = value }`, as loops make them for `merge`: there is nothing to sort.
+  if (parts.size() == 2 && parts[0]->kind() == ValueKind::String) {
+    std::vector<Str> key(1);
+    key[0] = normalized(parts[0]->as_str());
+    return within_limits(Value::object_of(KeySet(std::move(key)), parts.last(1)).with_marks(parts[0]->marks()));
+  }
   MarkSet marks = MarkSet::None;
   bool known = true;
   std::vector<std::pair<Str, Value>> named;
-  named.reserve(entries.size());
-  for (size_t i = 0; i < entries.size(); ++i) {
-    const Value& key = entries[i].first;
+  named.reserve(parts.size() / 2);
+  for (size_t i = 0; i < parts.size() / 2; ++i) {
+    const Value& key = *parts[2 * i];
     marks |= key.marks();
     if (key.is_null()) return fail(EvalErrorKind::Null, "a null cannot be a key", static_cast<int>(i));
     Result<Value> name = convert(key.without_marks(), Type::string());
@@ -122,7 +139,7 @@ Result<Value> make_object(std::vector<std::pair<Value, Value>> entries) {
     if (name->is_unknown())
       known = false;
     else
-      named.emplace_back(name->as_str(), std::move(entries[i].second));
+      named.emplace_back(name->as_str(), *parts[2 * i + 1]);
   }
   if (!known) return Value::unknown().with_marks(marks);
   return within_limits(Value::object(std::move(named)).with_marks(marks));

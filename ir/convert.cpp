@@ -411,6 +411,7 @@ bool can_convert(const Type& from, const Type& to, bool safe) {
 
 Result<Value> convert(const Value& value, const Type& target) {
   // Most values are what they have to be.
+  if (target.is_dynamic()) return value;
   switch (value.kind()) {
     case ValueKind::Bool:
       if (target.kind() == TypeKind::Bool) return value;

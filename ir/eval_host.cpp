@@ -1,7 +1,5 @@
 #include "ir/eval_host.h"
 
-#include "ir/limits.h"
-
 namespace pravo {
 
 namespace {
@@ -11,14 +9,6 @@ std::unique_ptr<EvalError> refused(std::string_view what) {
 }
 
 }  // namespace
-
-EvalHost::Budget::Budget(EvalHost& host) : host_(host) {
-  if (host_.budgets_++ == 0) host_.steps_left_ = kMaxSteps;
-}
-
-EvalHost::Budget::~Budget() {
-  if (--host_.budgets_ == 0) host_.steps_left_ = UINT64_MAX;
-}
 
 Result<bool> RefusingHost::read_file(std::string_view, TakePart) { return refused("what is in a file"); }
 Result<EvalHost::FileKind> RefusingHost::file_kind(std::string_view) { return refused("what is in a file"); }

@@ -8,6 +8,7 @@
 #include <string_view>
 #include <vector>
 
+#include "ir/limits.h"
 #include "ir/result.h"
 #include "ir/value.h"
 
@@ -29,8 +30,12 @@ class EvalHost {
   // functions read and make. The outermost Budget begins anew; what evaluates inside it (a template) draws on it.
   class Budget {
    public:
-    explicit Budget(EvalHost& host);
-    ~Budget();
+    explicit Budget(EvalHost& host) : host_(host) {
+      if (host_.budgets_++ == 0) host_.steps_left_ = kMaxSteps;
+    }
+    ~Budget() {
+      if (--host_.budgets_ == 0) host_.steps_left_ = UINT64_MAX;
+    }
     Budget(const Budget&) = delete;
     Budget& operator=(const Budget&) = delete;
 

@@ -275,13 +275,16 @@ Result<Value> call_function(FunctionId id, std::span<const Value> given, EvalHos
   if (given.size() < info.parameters.size() || (given.size() > info.parameters.size() && !info.variadic))
     return wrong_count(info, given.size());
 
-  llvm::SmallVector<Value, 4> arguments;
-  arguments.reserve(given.size());
+  // Mostly the arguments are taken as they are, and then not copied.
+  std::span<const Value> arguments = given;
+  llvm::SmallVector<Value, 4> changed;
   MarkSet marks = MarkSet::None;      // of arguments whose marks the evaluator does not see
   MarkSet own_marks = MarkSet::None;  // of those whose it does
   bool secret = false;
   for (size_t i = 0; i < given.size(); ++i) {
     const Parameter& p = *info.parameter(i);
+    const bool fits = p.type.is_dynamic() || (given[i].is_scalar() && given[i].has_type(p.type.kind()));
+    if (fits && !any(given[i].deep_marks())) continue;
     Result<Value> converted = convert(given[i], p.type);
     if (!converted) {
       auto error = converted.take_error();
@@ -299,7 +302,9 @@ Result<Value> call_function(FunctionId id, std::span<const Value> given, EvalHos
         converted = converted->without_deep_marks();
       }
     }
-    arguments.push_back(*std::move(converted));
+    if (changed.empty()) changed.append(given.begin(), given.end());
+    changed[i] = *std::move(converted);
+    arguments = changed;
   }
 
   bool dynamic = false;

@@ -1,6 +1,7 @@
 #include "ir/json_codec.h"
 
 #include <algorithm>
+#include <array>
 
 #include <fmt/format.h>
 
@@ -17,6 +18,13 @@ Result<Type> read_json_type(JsonReader& reader, unsigned depth);
 
 namespace {
 
+// Bytes that stand for themselves in every string.
+constexpr auto kVerbatim = [] {
+  std::array<bool, 256> table{};
+  for (size_t c = 0x20; c < 0x80; ++c) table[c] = c != '"' && c != '\\' && c != '<' && c != '>' && c != '&';
+  return table;
+}();
+
 template <class Out>
 void append_literal(Out& out, std::string_view text, bool html) {
   static constexpr char kHex[] = "0123456789abcdef";
@@ -25,12 +33,11 @@ void append_literal(Out& out, std::string_view text, bool html) {
   auto flush = [&](size_t end) { out += text.substr(run, end - run); };
   for (size_t at = 0; at < text.size();) {
     auto c = static_cast<unsigned char>(text[at]);
+    if (kVerbatim[c] || (!html && (c == '<' || c == '>' || c == '&'))) [[likely]] {
+      ++at;
+      continue;
+    }
     if (c < 0x80) {
-      bool plain = c >= 0x20 && c != '"' && c != '\\' && !(html && (c == '<' || c == '>' || c == '&'));
-      if (plain) {
-        ++at;
-        continue;
-      }
       flush(at);
       run = ++at;
       switch (c) {
@@ -407,7 +414,7 @@ class Decoder {
     size_t at = 0;
     for (bool more = reader_.begin_object(key); more; more = reader_.next_in_object(key), ++at) {
       // Attributes are mostly written in their order.
-      if (at == keys.size() || keys[at] != key.view()) at = keys.find(normalized(key.view()));
+      if (at == keys.size() || !same_text(keys[at], key.view())) at = keys.find(normalized(key.view()));
       if (at == KeySet::npos)
         return inside(PathStep::attribute(normalized(key.view())), misfit("this attribute is not part of the type"));
       Result<Value> value = typed(type.elements()[at], depth + 1);

@@ -1,6 +1,7 @@
 // JSON: what jsonencode and jsondecode make of it, and cty's typed encoding, which state files use.
 #pragma once
 
+#include <optional>
 #include <string>
 #include <string_view>
 
@@ -23,6 +24,12 @@ Result<Value> decode_json(std::string_view text);
 // {"value": ..., "type": ...}. The value must conform to the type, be wholly known and carry no marks.
 std::string encode_typed_json(const Value& value, const Type& type);
 Result<Value> decode_typed_json(std::string_view text, const Type& type);
+
+// The attributes of a recorded object as JSON text, without those that its type does not have (any more), at any depth.
+// Nothing where there are none of them, or the text is malformed.
+std::optional<std::string> without_unknown_attributes(std::string_view json, const Type& type);
+// decode_typed_json() of what is left then.
+Result<Value> decode_known_attributes(std::string_view json, const Type& type);
 
 // A JSON string literal of `text`, quotes included; `html`: escape `<`, `>` and `&` too, as Go's encoder does.
 void append_json_string(std::string& out, std::string_view text, bool html);

@@ -60,7 +60,7 @@ size_t KeySet::find(const Data* data, std::string_view key) {
   constexpr size_t kFew = 8;
   if (keys.size() <= kFew) {
     for (size_t i = 0; i < keys.size(); ++i)
-      if (keys[i].view() == key) return i;
+      if (same_text(keys[i].view(), key)) return i;
     return npos;
   }
   auto it = std::lower_bound(keys.begin(), keys.end(), key,
@@ -100,19 +100,14 @@ void StrBuilder::reserve(size_t capacity) {
   capacity = std::max(capacity, size_t{32});
   PRAVOC_CHECK(capacity < UINT32_MAX);
   StrData* larger = StrData::allocate(capacity);
-  if (data_ != nullptr) std::memcpy(larger->data(), data_->data(), size_);
   uint32_t size = size_;
-  discard();
+  if (data_ != nullptr) {
+    std::memcpy(larger->data(), data_->data(), size_);
+    discard();
+  }
   data_ = larger;
   size_ = size;
   capacity_ = static_cast<uint32_t>(capacity);
-}
-
-void StrBuilder::append(std::string_view text) {
-  if (text.empty()) return;
-  if (size_ + text.size() > capacity_) reserve(size_ + text.size());
-  std::memcpy(data_->data() + size_, text.data(), text.size());
-  size_ += static_cast<uint32_t>(text.size());
 }
 
 Str StrBuilder::finish() && {

@@ -5,6 +5,7 @@
 
 #include <atomic>
 #include <cstdint>
+#include <cstring>
 #include <span>
 #include <string_view>
 #include <utility>
@@ -13,6 +14,15 @@
 #include "ir/check.h"
 
 namespace pravo {
+
+// `a == b` for names: of a few bytes, a call of memcmp costs more than comparing them.
+inline bool same_text(std::string_view a, std::string_view b) {
+  if (a.size() != b.size()) return false;
+  if (a.size() > 8) return a == b;
+  for (size_t i = 0; i < a.size(); ++i)
+    if (a[i] != b[i]) return false;
+  return true;
+}
 
 // Header of a string's buffer; the bytes and a NUL follow it.
 struct StrData {
@@ -55,7 +65,7 @@ class Str {
     if (data_ != nullptr) data_->wipe.store(true, std::memory_order_relaxed);
   }
 
-  bool operator==(const Str& other) const { return data_ == other.data_ || view() == other.view(); }
+  bool operator==(const Str& other) const { return data_ == other.data_ || same_text(view(), other.view()); }
 
   static Str adopt(const StrData* data) {
     Str s;
@@ -134,7 +144,12 @@ class StrBuilder {
   }
 
   void reserve(size_t capacity);
-  void append(std::string_view text);
+  void append(std::string_view text) {
+    if (text.empty()) return;
+    if (size_ + text.size() > capacity_) reserve(size_ + text.size());
+    std::memcpy(data_->data() + size_, text.data(), text.size());
+    size_ += static_cast<uint32_t>(text.size());
+  }
   void append(char c) {
     if (size_ == capacity_) reserve(size_t{size_} + 1);
     data_->data()[size_++] = c;

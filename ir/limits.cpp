@@ -46,7 +46,7 @@ std::unique_ptr<EvalError> over_limits(const Value& value) {
   if (value.depth() > kMaxDepth) return too_deep();
   if (value.kind() == ValueKind::String && value.as_string().size() > kMaxText) return too_large_text();
   if (value.is_compound() && value.length() > kMaxElements) return too_many_elements();
-  if (size_of(value) > kMaxSize) return too_large_value();
+  if (weight_of(value) > kMaxSize / kWeightUnit) return too_large_value();
   return nullptr;
 }
 
@@ -55,7 +55,10 @@ Result<Value> within_limits(Value value) {
   return value;
 }
 
-bool SizeCount::add(const Value& value) { return add(1, size_of(value)); }
+bool SizeCount::add(const Value& value) {
+  size_ = std::min(size_ + uint64_t{weight_of(value)} * kWeightUnit, kMaxSize + 1);
+  return within();
+}
 
 bool SizeCount::add(uint64_t count, uint64_t size) {
   // What is over the limit already only has to stay there.

@@ -27,7 +27,7 @@ uint64_t hash_text(std::string_view text) {
   };
   if (left < 8) {
     uint64_t value = 0;
-    if (left > 0) std::memcpy(&value, p, left);
+    for (size_t i = 0; i < left; ++i) value = value << 8 | static_cast<uint8_t>(p[i]);
     mix(value);
   } else {
     for (; left > 8; p += 8, left -= 8) mix(word(p));

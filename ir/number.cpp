@@ -116,25 +116,10 @@ BigInt NumberAccess::integer_part(const Number& number) {
   return parts.negative ? BigInt(-magnitude) : magnitude;
 }
 
-Number::Number(const Number& other) noexcept
-    : payload_(other.payload_), precision_(other.precision_), big_(other.big_) {
-  if (big_) retain(payload_.big);
-}
-
-Number::~Number() {
-  if (big_) release(payload_.big);
-}
-
 void Number::retain(const BigNumber* big) noexcept { big->refs.fetch_add(1, std::memory_order_relaxed); }
 
 void Number::release(const BigNumber* big) noexcept {
   if (big->refs.fetch_sub(1, std::memory_order_acq_rel) == 1) delete big;
-}
-
-Number Number::share(Payload payload, uint16_t precision, bool big) noexcept {
-  if (!big) return Number(payload.value, precision);
-  retain(payload.big);
-  return Number(payload.big, precision);
 }
 
 Number Number::from_uint(uint64_t value, uint16_t precision) {
@@ -212,6 +197,7 @@ int Number::compare(const Number& other) const {
 }
 
 bool Number::operator==(const Number& other) const {
+  if (!big_ && !other.big_) return payload_.value == other.payload_.value;
   if (precision_ == other.precision_ || is_integer() || other.is_integer()) return compare(other) == 0;
   // Texts take long to make, and most numbers are far apart.
   constexpr double kNear = 1e-12;

@@ -24,7 +24,9 @@ class Number {
   static constexpr int32_t kMaxExponent = 1 << 16;
 
   Number() noexcept : Number(int64_t{0}, kIntPrecision) {}
-  Number(const Number& other) noexcept;
+  Number(const Number& other) noexcept : payload_(other.payload_), precision_(other.precision_), big_(other.big_) {
+    if (big_) retain(payload_.big);
+  }
   Number(Number&& other) noexcept
       : payload_(other.payload_), precision_(other.precision_), big_(std::exchange(other.big_, false)) {}
   Number& operator=(Number other) noexcept {
@@ -33,7 +35,9 @@ class Number {
     std::swap(big_, other.big_);
     return *this;
   }
-  ~Number();
+  ~Number() {
+    if (big_) release(payload_.big);
+  }
 
   static Number from_int(int64_t value, uint16_t precision = kIntPrecision) { return Number(value, precision); }
   static Number from_uint(uint64_t value, uint16_t precision = kIntPrecision);
@@ -91,7 +95,11 @@ class Number {
     big_ = false;
     return payload_;
   }
-  static Number share(Payload payload, uint16_t precision, bool big) noexcept;
+  static Number share(Payload payload, uint16_t precision, bool big) noexcept {
+    if (!big) return Number(payload.value, precision);
+    retain(payload.big);
+    return Number(payload.big, precision);
+  }
   static void retain(const BigNumber* big) noexcept;
   static void release(const BigNumber* big) noexcept;
 

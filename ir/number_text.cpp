@@ -330,6 +330,7 @@ std::string Number::format(char verb, int precision) const {
 }
 
 std::string Number::to_base(int base) const {
+  if (!big_ && base == 10) return std::to_string(payload_.value);
   BigInt value = NumberAccess::integer_part(*this);
   if (value == 0) return "0";
   std::string out;

@@ -211,6 +211,8 @@ Result<Value> unary(UnaryOp op, const Value& given) {
 
 Result<Choice> choose(const Value& condition) {
   MarkSet marks = condition.marks();
+  if (condition.kind() == ValueKind::Bool)
+    return Choice{condition.as_bool() ? Choice::Arm::True : Choice::Arm::False, marks};
   if (condition.is_null()) return fail(EvalErrorKind::Null, "the condition is null, but must be true or false", 0);
   // Of what type it will be does not matter yet.
   if (condition.is_unknown()) return Choice{Choice::Arm::Unknown, marks};
@@ -268,6 +270,9 @@ Result<Value> as_open_collection(const Value& v, const Type& type) {
 
 Result<Value> conditional(const Choice& choice, const Value& when_true, const Value& when_false) {
   MarkSet marks = choice.marks | when_true.marks() | when_false.marks();
+  // Scalars of one type have nothing to unify.
+  if (choice.arm != Choice::Arm::Unknown && when_true.is_scalar() && when_true.kind() == when_false.kind())
+    return (choice.arm == Choice::Arm::True ? when_true : when_false).with_marks(marks);
   Value a = when_true.without_marks();
   Value b = when_false.without_marks();
   // An arm that is just null takes the other's type; where an arm's type is not known, nor is the result's.

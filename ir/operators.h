@@ -48,6 +48,7 @@ Value equals(const Value& left, const Value& right);
 // only an interpolation yields its value unchanged; do not call this for quoted text without interpolation).
 // `argument` of an error is the part's index. Unknown parts give an unknown string with the known prefix.
 Result<Value> join_template(std::span<const Value> parts);
+Result<Value> join_template_of(ValueRefs parts);
 // What a `%{for}` or `%{if}` yields: strings of a list or tuple run together.
 Result<Value> join_strings(const Value& sequence);
 
@@ -62,6 +63,8 @@ Result<Value> make_tuple(std::vector<Value> elements);
 Result<Value> make_object(KeySet keys, std::vector<Value> values);
 // With computed keys, which become strings; `argument` of an error is the entry's index.
 Result<Value> make_object(std::vector<std::pair<Value, Value>> entries);
+// The same of key, value, key, value...
+Result<Value> make_keyed_object(ValueRefs parts);
 
 // `condition ? a : b`. Which arm to evaluate:
 struct Choice {

@@ -39,7 +39,8 @@ struct EvalError {
 template <class T>
 class [[nodiscard]] Result {
  public:
-  Result(T value) : state_(std::in_place_index<0>, std::move(value)) {}
+  Result(const T& value) : state_(std::in_place_index<0>, value) {}
+  Result(T&& value) : state_(std::in_place_index<0>, std::move(value)) {}
   Result(EvalError error) : state_(std::in_place_index<1>, std::make_unique<EvalError>(std::move(error))) {}
   Result(std::unique_ptr<EvalError> error) : state_(std::in_place_index<1>, std::move(error)) {}
 

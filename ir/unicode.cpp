@@ -18,16 +18,18 @@ utf8proc_category_t category(int32_t c) { return utf8proc_category(c); }
 }  // namespace
 
 bool is_ascii(std::string_view text) {
-  const char* p = text.data();
-  size_t n = text.size();
-  for (; n >= 8; p += 8, n -= 8) {
-    uint64_t word = 0;
-    std::memcpy(&word, p, 8);
-    if ((word & 0x8080808080808080) != 0) return false;
+  uint64_t bits = 0;
+  if (text.size() < 8) {
+    for (char c : text) bits |= static_cast<unsigned char>(c);
+    return bits < 0x80;
   }
-  for (; n > 0; ++p, --n)
-    if (static_cast<unsigned char>(*p) >= 0x80) return false;
-  return true;
+  auto word = [&](size_t at) {
+    std::memcpy(&bits, text.data() + at, 8);
+    return (bits & 0x8080808080808080) == 0;
+  };
+  for (size_t at = 0; at + 8 < text.size(); at += 8)
+    if (!word(at)) return false;
+  return word(text.size() - 8);
 }
 
 bool is_surely_normal(std::string_view text) {
@@ -116,6 +118,7 @@ size_t count_graphemes(std::string_view text) {
 }
 
 size_t count_code_points(std::string_view text) {
+  if (is_ascii(text)) return text.size();
   size_t count = 0;
   for (size_t at = 0; at < text.size(); at += decode_utf8(text, at).length) ++count;
   return count;
@@ -142,12 +145,16 @@ bool is_print(int32_t c) {
 }
 
 int32_t to_upper(int32_t c) {
+  if (c < 0x80) return c >= 'a' && c <= 'z' ? c - ('a' - 'A') : c;
   // The capital sharp s is not a simple mapping of Unicode's data, though utf8proc has it.
   if (c == 0xDF) return c;
   return utf8proc_toupper(c);
 }
 
-int32_t to_lower(int32_t c) { return utf8proc_tolower(c); }
+int32_t to_lower(int32_t c) {
+  if (c < 0x80) return c >= 'A' && c <= 'Z' ? c + ('a' - 'A') : c;
+  return utf8proc_tolower(c);
+}
 
 int32_t to_title(int32_t c) {
   if (c == 0xDF) return c;

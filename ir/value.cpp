@@ -15,28 +15,6 @@ namespace pravo {
 
 namespace {
 
-TypeKind compound_kind(ValueKind kind) {
-  switch (kind) {
-    case ValueKind::List:
-      return TypeKind::List;
-    case ValueKind::Set:
-      return TypeKind::Set;
-    case ValueKind::Map:
-      return TypeKind::Map;
-    case ValueKind::Tuple:
-      return TypeKind::Tuple;
-    case ValueKind::Object:
-      return TypeKind::Object;
-    case ValueKind::Null:
-    case ValueKind::Unknown:
-    case ValueKind::Bool:
-    case ValueKind::Number:
-    case ValueKind::String:
-      break;
-  }
-  PRAVOC_UNREACHABLE();
-}
-
 void free_compound(const CompoundData* data) noexcept {
   auto* mine = const_cast<CompoundData*>(data);
   if (mine->wipe.load(std::memory_order_relaxed)) {
@@ -131,7 +109,7 @@ void ValueAccess::share_type(const Value& v, const Type& type) {
   if (v.kind_ != ValueKind::Tuple && v.kind_ != ValueKind::Object) return;
   auto& slot = v.payload_.compound->type;
   if (slot.load(std::memory_order_acquire) != nullptr) return;
-  const TypeNode* node = Type(type).detach_copy();
+  const TypeNode* node = type.detach_copy();
   const TypeNode* expected = nullptr;
   if (!slot.compare_exchange_strong(expected, node, std::memory_order_acq_rel)) Type::adopt(node);
 }
@@ -139,53 +117,41 @@ void ValueAccess::share_type(const Value& v, const Type& type) {
 // --- making values
 
 Value Value::null(Type type) {
-  Value v(ValueKind::Null);
-  v.heap_ = type.node() != nullptr && !type.node()->immortal;
-  v.payload_.type = std::move(type).detach();
-  return v;
+  const bool counted = type.node() != nullptr && !type.node()->immortal;
+  return Value(ValueKind::Null, counted, {.type = std::move(type).detach()});
 }
 
 Value Value::unknown(Type type) {
-  Value v(ValueKind::Unknown);
-  v.heap_ = type.node() != nullptr && !type.node()->immortal;
-  v.payload_.type = std::move(type).detach();
-  return v;
-}
-
-Value Value::number(Number value) {
-  Value v(ValueKind::Number);
-  v.precision_ = value.precision();
-  v.big_ = v.heap_ = !value.is_small();
-  v.payload_.number = std::move(value).detach();
-  return v;
+  const bool counted = type.node() != nullptr && !type.node()->immortal;
+  return Value(ValueKind::Unknown, counted, {.type = std::move(type).detach()});
 }
 
 Value Value::string(std::string_view text) { return string(normalized(text)); }
 Value Value::string_normal(std::string_view text) { return string(Str(text)); }
 
-Value ValueAccess::make(ValueKind kind, const TypeNode* adopted_type, KeySet keys, std::vector<Value> elements) {
-  PRAVOC_CHECK(elements.size() < UINT32_MAX);
-  void* memory = ::operator new(sizeof(CompoundData) + elements.size() * sizeof(Value));
+template <class Element>
+Value ValueAccess::make(ValueKind kind, const TypeNode* adopted_type, KeySet keys, size_t count, Element element) {
+  PRAVOC_CHECK(count < UINT32_MAX);
+  void* memory = ::operator new(sizeof(CompoundData) + count * sizeof(Value));
   auto* data = new (memory) CompoundData;
-  data->count = static_cast<uint32_t>(elements.size());
+  data->count = static_cast<uint32_t>(count);
   data->type.store(adopted_type, std::memory_order_relaxed);
   data->keys = std::move(keys).detach();
-  unsigned depth = 0;
+  unsigned depth = count > 0 ? 1 : 0;
   MarkSet element_marks = MarkSet::None;
   bool wholly_known = true;
   uint64_t weight = sizeof(CompoundData) / kWeightUnit;
   for (const Str& key : KeySet::view(data->keys)) weight += 1 + key.size() / kWeightUnit;
   // An empty list takes as much as its type.
-  if (elements.empty() && adopted_type != nullptr) weight += adopted_type->weight;
-  for (size_t i = 0; i < elements.size(); ++i) {
-    const Value& v = elements[i];
+  if (count == 0 && adopted_type != nullptr) weight += adopted_type->weight;
+  for (size_t i = 0; i < count; ++i) {
+    const Value& v = *new (data->elements() + i) Value(element(i));
+    element_marks |= v.marks();
+    weight += weight_of(v);
+    if (v.is_scalar()) continue;
     element_marks |= v.deep_marks();
     wholly_known &= v.is_wholly_known();
-    depth = std::max(depth, v.is_compound()              ? unsigned{compound(v)->depth}
-                            : v.kind() < ValueKind::Bool ? v.depth()
-                                                         : 1);
-    weight += weight_of(v);
-    new (data->elements() + i) Value(std::move(elements[i]));
+    depth = std::max(depth, v.depth());
   }
   // An empty list may still be of a deep type.
   if (adopted_type != nullptr) depth = std::max(depth, adopted_type->depth - 1u);
@@ -194,10 +160,22 @@ Value ValueAccess::make(ValueKind kind, const TypeNode* adopted_type, KeySet key
   data->element_marks = element_marks;
   data->wholly_known = wholly_known;
   data->weight = static_cast<uint32_t>(std::min<uint64_t>(weight, UINT32_MAX));
-  Value v(kind);
-  v.heap_ = true;
-  v.payload_.compound = data;
-  return v;
+  return Value(kind, true, {.compound = data});
+}
+
+Value ValueAccess::make(ValueKind kind, const TypeNode* adopted_type, KeySet keys, std::vector<Value>&& elements) {
+  return make(kind, adopted_type, std::move(keys), elements.size(), [&](size_t i) { return std::move(elements[i]); });
+}
+
+Value Value::tuple_of(ValueRefs elements) {
+  return ValueAccess::make(ValueKind::Tuple, nullptr, KeySet(), elements.size(),
+                           [&](size_t i) { return *elements[i]; });
+}
+
+Value Value::object_of(KeySet keys, ValueRefs values) {
+  PRAVOC_CHECK(keys.size() == values.size());
+  return ValueAccess::make(ValueKind::Object, nullptr, std::move(keys), values.size(),
+                           [&](size_t i) { return *values[i]; });
 }
 
 Value Value::list(Type element, std::vector<Value> elements) {
@@ -205,8 +183,7 @@ Value Value::list(Type element, std::vector<Value> elements) {
     PRAVOC_CHECK(has_exact_type(v, element));
     ValueAccess::share_type(v, element);
   }
-  return ValueAccess::make(ValueKind::List, Type::list(std::move(element)).detach_copy(), KeySet(),
-                           std::move(elements));
+  return ValueAccess::make(ValueKind::List, Type::list(std::move(element)).detach(), KeySet(), std::move(elements));
 }
 
 Value Value::set(Type element, std::vector<Value> elements) {
@@ -228,8 +205,7 @@ Value Value::map(Type element, KeySet keys, std::vector<Value> values) {
     PRAVOC_CHECK(has_exact_type(v, element));
     ValueAccess::share_type(v, element);
   }
-  return ValueAccess::make(ValueKind::Map, Type::map(std::move(element)).detach_copy(), std::move(keys),
-                           std::move(values));
+  return ValueAccess::make(ValueKind::Map, Type::map(std::move(element)).detach(), std::move(keys), std::move(values));
 }
 
 Value Value::map(Type element, std::vector<std::pair<Str, Value>> entries) {
@@ -293,27 +269,6 @@ Type Value::type() const {
   PRAVOC_UNREACHABLE();
 }
 
-bool Value::has_type(TypeKind kind) const {
-  switch (kind_) {
-    case ValueKind::Null:
-    case ValueKind::Unknown:
-      return type().kind() == kind;
-    case ValueKind::Bool:
-      return kind == TypeKind::Bool;
-    case ValueKind::Number:
-      return kind == TypeKind::Number;
-    case ValueKind::String:
-      return kind == TypeKind::String;
-    case ValueKind::List:
-    case ValueKind::Set:
-    case ValueKind::Map:
-    case ValueKind::Tuple:
-    case ValueKind::Object:
-      return compound_kind(kind_) == kind;
-  }
-  PRAVOC_UNREACHABLE();
-}
-
 bool has_exact_type(const Value& v, const Type& type) {
   if (v.kind() != ValueKind::Tuple && v.kind() != ValueKind::Object) {
     if (v.kind() == ValueKind::Bool) return type.kind() == TypeKind::Bool;
@@ -322,8 +277,9 @@ bool has_exact_type(const Value& v, const Type& type) {
     return v.type() == type;
   }
   const CompoundData* data = ValueAccess::compound(v);
-  if (const TypeNode* have = data->type.load(std::memory_order_acquire)) return Type::share(have) == type;
-  if (type.kind() != compound_kind(v.kind()) || type.has_optional()) return false;
+  if (const TypeNode* have = data->type.load(std::memory_order_acquire))
+    return have == type.node() || Type::share(have) == type;
+  if (!v.has_type(type.kind()) || type.has_optional()) return false;
   std::span<const Type> types = type.elements();
   if (types.size() != data->count) return false;
   if (v.kind() == ValueKind::Object && !(KeySet::share(data->keys) == type.keys())) return false;
@@ -332,22 +288,12 @@ bool has_exact_type(const Value& v, const Type& type) {
   return true;
 }
 
-unsigned Value::depth() const {
-  if (is_compound()) return payload_.compound->depth;
-  return heap_ && (is_null() || is_unknown()) ? type().depth() : 1;
-}
-
 bool Value::is_definitely_not_null() const {
   if (is_unknown()) return refinements().not_null;
   return !is_null();
 }
 
 // --- parts
-
-Str Value::as_str() const {
-  PRAVOC_CHECK(kind_ == ValueKind::String);
-  return Str::share(payload_.string);
-}
 
 KeySet Value::keys() const {
   PRAVOC_CHECK(kind_ == ValueKind::Map || kind_ == ValueKind::Object);
@@ -362,17 +308,9 @@ const Value* Value::find(std::string_view key) const {
 
 // --- marks of this value; the rest is in value_marks.cpp
 
-Value Value::with_marks(MarkSet add) const& {
-  Value copy(*this);
-  return std::move(copy).with_marks(add);
-}
-
-Value Value::with_marks(MarkSet add) && {
-  if (!contains(marks_, add)) {
-    marks_ |= add;
-    if (contains(add, MarkSet::Ephemeral)) ValueAccess::wipe(*this);
-  }
-  return std::move(*this);
+void Value::add_marks(MarkSet add) {
+  marks_ |= add;
+  if (contains(add, MarkSet::Ephemeral)) ValueAccess::wipe(*this);
 }
 
 Value Value::without_marks(MarkSet drop) const {

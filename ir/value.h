@@ -10,7 +10,9 @@
 #pragma once
 
 #include <atomic>
+#include <bit>
 #include <cstdint>
+#include <cstring>
 #include <optional>
 #include <span>
 #include <string>
@@ -49,6 +51,8 @@ struct Refinements {
 };
 
 class Value;
+// Values that lie elsewhere, such as the operands of an instruction.
+using ValueRefs = std::span<const Value* const>;
 
 // A step from a value to a part of it: an attribute's name, a list index or a map key.
 struct PathStep {
@@ -79,28 +83,27 @@ class Value {
  public:
   // Null of the dynamic type.
   Value() noexcept : Value(ValueKind::Null) {}
-  Value(const Value& other) noexcept { copy_from(other); }
-  Value(Value&& other) noexcept { move_from(other); }
+  [[gnu::always_inline]] Value(const Value& other) noexcept : payload_(other.payload_) {
+    set_head(other.head());
+    if (other.heap_) retain();
+  }
+  [[gnu::always_inline]] Value(Value&& other) noexcept : Value() { swap(other); }
   Value& operator=(const Value& other) noexcept {
-    if (this != &other) {
-      Value copy(other);
-      swap(copy);
-    }
+    Value copy(other);
+    swap(copy);
     return *this;
   }
-  Value& operator=(Value&& other) noexcept {
+  [[gnu::always_inline]] Value& operator=(Value&& other) noexcept {
     swap(other);
     return *this;
   }
   [[gnu::always_inline]] ~Value() {
     if (heap_) release();
   }
-  void swap(Value& other) noexcept {
-    std::swap(kind_, other.kind_);
-    std::swap(marks_, other.marks_);
-    std::swap(big_, other.big_);
-    std::swap(heap_, other.heap_);
-    std::swap(precision_, other.precision_);
+  [[gnu::always_inline]] void swap(Value& other) noexcept {
+    const uint64_t mine = head();
+    set_head(other.head());
+    other.set_head(mine);
     std::swap(payload_, other.payload_);
   }
 
@@ -129,6 +132,8 @@ class Value {
   static Value tuple(std::vector<Value> elements);
   static Value object(KeySet keys, std::vector<Value> values);
   static Value object(std::vector<std::pair<Str, Value>> entries);  // of equal keys the last stays
+  static Value tuple_of(ValueRefs elements);
+  static Value object_of(KeySet keys, ValueRefs values);
   static Value empty_tuple();
   static Value empty_object();
 
@@ -137,6 +142,7 @@ class Value {
   bool is_null() const { return kind_ == ValueKind::Null; }
   bool is_unknown() const { return kind_ == ValueKind::Unknown; }
   bool is_known() const { return kind_ != ValueKind::Unknown; }
+  bool is_scalar() const { return kind_ >= ValueKind::Bool && kind_ <= ValueKind::String; }  // known, and not null
   bool is_compound() const { return kind_ >= ValueKind::List; }
   bool is_wholly_known() const;  // nothing unknown inside either; O(1)
   Type type() const;
@@ -148,11 +154,11 @@ class Value {
   // --- scalars; the value must be known, not null and of the kind. Marks are ignored.
   bool as_bool() const {
     PRAVOC_CHECK(kind_ == ValueKind::Bool);
-    return payload_.boolean;
+    return payload_.boolean != 0;
   }
   Number as_number() const {
     PRAVOC_CHECK(kind_ == ValueKind::Number);
-    return Number::share(payload_.number, precision_, big_);
+    return Number::share(payload_.number, static_cast<uint16_t>(precision_), big_);
   }
   // Valid as long as a value with this string lives.
   std::string_view as_string() const { return str_view(); }
@@ -177,8 +183,15 @@ class Value {
   // --- marks
   MarkSet marks() const { return marks_; }
   MarkSet deep_marks() const;  // its own and those of everything inside; O(1)
-  Value with_marks(MarkSet add) const&;
-  Value with_marks(MarkSet add) &&;
+  [[gnu::always_inline]] Value with_marks(MarkSet add) const& {
+    Value copy(*this);
+    if (!contains(marks_, add)) copy.add_marks(add);
+    return copy;
+  }
+  [[gnu::always_inline]] Value with_marks(MarkSet add) && {
+    if (!contains(marks_, add)) add_marks(add);
+    return std::move(*this);
+  }
   Value without_marks() const;              // its own
   Value without_marks(MarkSet drop) const;  // its own of these
   Value without_deep_marks() const;         // at any depth
@@ -202,9 +215,9 @@ class Value {
   Value unknown_as_null() const;
 
  private:
-  explicit Value(ValueKind kind) noexcept : kind_(kind) {}
+  explicit Value(ValueKind kind) noexcept : Value(kind, false, {.type = nullptr}) {}
   union Payload {
-    bool boolean;
+    uint64_t boolean;
     Number::Payload number;
     const StrData* string;       // may be null: empty
     const TypeNode* type;        // Null; Unknown without refinements
@@ -214,41 +227,39 @@ class Value {
   };
   friend struct ValueAccess;
 
+  // The fields before the payload are written and copied as one word: a processor that reads a word which was just
+  // written in parts waits until these have reached its cache.
+  static_assert(std::endian::native == std::endian::little);
+  [[gnu::always_inline]] Value(ValueKind kind, bool heap, Payload payload, bool big = false,
+                               uint16_t precision = 0) noexcept
+      : payload_(payload) {
+    static_assert(offsetof(Value, big_) == 2 && offsetof(Value, heap_) == 3 && offsetof(Value, precision_) == 4);
+    set_head(static_cast<uint64_t>(kind) | uint64_t{big} << 16 | uint64_t{heap} << 24 | uint64_t{precision} << 32);
+  }
+  [[gnu::always_inline]] uint64_t head() const noexcept {
+    uint64_t word;
+    std::memcpy(&word, static_cast<const void*>(this), sizeof word);
+    return word;
+  }
+  [[gnu::always_inline]] void set_head(uint64_t word) noexcept {
+    std::memcpy(static_cast<void*>(this), &word, sizeof word);
+  }
+
   // Every node begins with its reference count.
   void retain() const noexcept { payload_.refs->fetch_add(1, std::memory_order_relaxed); }
   void release() noexcept {
     if (payload_.refs->fetch_sub(1, std::memory_order_acq_rel) == 1) destroy();
   }
   void destroy() noexcept;
-  void copy_from(const Value& other) noexcept {
-    kind_ = other.kind_;
-    marks_ = other.marks_;
-    big_ = other.big_;
-    heap_ = other.heap_;
-    precision_ = other.precision_;
-    payload_ = other.payload_;
-    if (heap_) retain();
-  }
-  void move_from(Value& other) noexcept {
-    kind_ = other.kind_;
-    marks_ = other.marks_;
-    big_ = other.big_;
-    heap_ = other.heap_;
-    precision_ = other.precision_;
-    payload_ = other.payload_;
-    other.kind_ = ValueKind::Null;
-    other.marks_ = MarkSet::None;
-    other.heap_ = false;
-    other.payload_.type = nullptr;
-  }
+  void add_marks(MarkSet add);
   std::string_view str_view() const;
 
-  ValueKind kind_ = ValueKind::Null;
-  MarkSet marks_ = MarkSet::None;
-  bool big_ = false;        // Number: payload is a node; Unknown: payload has refinements
-  bool heap_ = false;       // payload is a counted node
-  uint16_t precision_ = 0;  // Number
-  Payload payload_{.type = nullptr};
+  ValueKind kind_;
+  MarkSet marks_;
+  bool big_;            // Number: payload is a node; Unknown: payload has refinements
+  bool heap_;           // payload is a counted node
+  uint32_t precision_;  // Number; as wide as what is left of the word
+  Payload payload_;
 };
 static_assert(sizeof(Value) == 16);
 
@@ -285,17 +296,34 @@ std::string debug_string(const Value& value);
 
 // --- here, since a call would cost more than they do
 
-inline Value Value::boolean(bool value) {
-  Value v(ValueKind::Bool);
-  v.payload_.boolean = value;
-  return v;
+inline Value Value::boolean(bool value) { return Value(ValueKind::Bool, false, {.boolean = value}); }
+
+inline Value Value::number(Number value) {
+  const bool big = !value.is_small();
+  const uint16_t precision = value.precision();
+  return Value(ValueKind::Number, big, {.number = std::move(value).detach()}, big, precision);
 }
 
 inline Value Value::string(Str normal) {
-  Value v(ValueKind::String);
-  v.heap_ = normal.data() != nullptr;
-  v.payload_.string = std::move(normal).detach();
-  return v;
+  const StrData* data = std::move(normal).detach();
+  return Value(ValueKind::String, data != nullptr, {.string = data});
+}
+
+inline bool Value::has_type(TypeKind kind) const {
+  if (is_null() || is_unknown()) return type().kind() == kind;
+  // From Bool on the kinds of values are those of types, in their order.
+  static_assert(static_cast<int>(ValueKind::Object) == static_cast<int>(TypeKind::Object) + 1);
+  return static_cast<int>(kind_) == static_cast<int>(kind) + 1;
+}
+
+inline unsigned Value::depth() const {
+  if (is_compound()) return payload_.compound->depth;
+  return heap_ && (is_null() || is_unknown()) ? type().depth() : 1;
+}
+
+inline Str Value::as_str() const {
+  PRAVOC_CHECK(kind_ == ValueKind::String);
+  return Str::share(payload_.string);
 }
 
 inline bool Value::is_wholly_known() const {
@@ -303,7 +331,7 @@ inline bool Value::is_wholly_known() const {
   return !is_compound() || payload_.compound->wholly_known;
 }
 
-inline std::string_view Value::str_view() const {
+[[gnu::always_inline]] inline std::string_view Value::str_view() const {
   PRAVOC_CHECK(kind_ == ValueKind::String);
   return payload_.string == nullptr ? std::string_view("", 0)
                                     : std::string_view(payload_.string->data(), payload_.string->size);
@@ -328,7 +356,7 @@ inline MarkSet Value::deep_marks() const { return is_compound() ? marks_ | paylo
 
 inline Value Value::without_marks() const {
   Value copy(*this);
-  copy.marks_ = MarkSet::None;
+  if (any(marks_)) copy.marks_ = MarkSet::None;
   return copy;
 }
 

@@ -21,7 +21,10 @@ struct ValueAccess {
   static const CompoundData* compound(const Value& v) { return v.payload_.compound; }
   static bool is_big(const Value& number) { return number.big_; }
   // Makes a compound value and the header's facts from its elements.
-  static Value make(ValueKind kind, const TypeNode* adopted_type, KeySet keys, std::vector<Value> elements);
+  static Value make(ValueKind kind, const TypeNode* adopted_type, KeySet keys, std::vector<Value>&& elements);
+  // The same of `count` elements that element(i) gives; for value.cpp.
+  template <class Element>
+  static Value make(ValueKind kind, const TypeNode* adopted_type, KeySet keys, size_t count, Element element);
   // The value must be a scalar or compound on the heap: its bytes are overwritten when they are freed.
   static void wipe(const Value& v);
   static void set_marks(Value& v, MarkSet marks) { v.marks_ = marks; }

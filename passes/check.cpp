@@ -42,6 +42,12 @@ size_t inst_count(const Program& program) {
 
 CheckFacts check(const Program& program, const SourceManager& sources, Diagnostics& diags,
                  const CheckOptions& options) {
+  auto marks = [&] {
+    CheckFacts facts{propagate_marks(program, options.schemas, options.made_blocks)};
+    check_marks(program, facts.marks, options.schemas, sources, diags);
+    return facts;
+  };
+  if (options.marks_only) return marks();
   const bool sound = !diags.has_errors();
   const size_t before = diags.all().size();
   Diagnostics values = diags;
@@ -51,8 +57,7 @@ CheckFacts check(const Program& program, const SourceManager& sources, Diagnosti
   else
     check_values(program, sound, options, values);
 
-  CheckFacts facts{propagate_marks(program, options.schemas, options.made_blocks)};
-  check_marks(program, facts.marks, options.schemas, sources, diags);
+  CheckFacts facts = marks();
   // A value that must not be where it is hides that it cannot be computed either.
   std::set<std::pair<uint32_t, uint32_t>> refused;
   for (const Diagnostic& d : diags.all())

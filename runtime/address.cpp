@@ -257,6 +257,7 @@ ModulePathRef root_module_path() {
 
 std::string ResourceAddress::local_text() const {
   std::string out;
+  out.reserve(type.size() + name.size() + 8);  // mostly a key follows
   if (mode != ResourceMode::Managed) {
     out += resource_mode_text(mode);
     out += '.';

@@ -1,4 +1,5 @@
 // IP prefixes: cidrcontains cidrhost cidrnetmask cidrsubnet cidrsubnets, for IPv4 and IPv6.
+#include <fmt/compile.h>
 #include <fmt/format.h>
 
 #include "ir/functions/call.h"
@@ -8,10 +9,15 @@ namespace pravo::functions {
 
 namespace {
 
+// Unlike the compiler's own, it may be shifted by all its bits.
+using IpAddress = boost::multiprecision::uint128_t;
+
+IpAddress low_bits(int count) { return ~IpAddress(0) >> static_cast<unsigned>(128 - count); }
+
 struct Prefix {
-  BigInt address = 0;  // with the host bits cleared
-  int bits = 32;       // of an address: 32 or 128
-  int length = 0;      // of the prefix
+  IpAddress address = 0;  // with the host bits cleared
+  int bits = 32;          // of an address: 32 or 128
+  int length = 0;         // of the prefix
   // An IPv6 address that stands for an IPv4 one (::ffff:0:0/96) is shown, and partly treated, as that one.
   bool is_v4() const { return bits == 32 || (address >> 32) == 0xFFFF; }
 };
@@ -41,7 +47,7 @@ std::optional<uint64_t> parse_v4(std::string_view text) {
   return text.empty() ? std::optional<uint64_t>(address) : std::nullopt;
 }
 
-std::optional<BigInt> parse_v6(std::string_view text) {
+std::optional<IpAddress> parse_v6(std::string_view text) {
   std::vector<uint32_t> groups;
   size_t gap = SIZE_MAX;  // before which group the `::` stands
   if (text.starts_with("::")) {
@@ -84,7 +90,7 @@ std::optional<BigInt> parse_v6(std::string_view text) {
   if (groups.size() > 8 || (gap == SIZE_MAX && groups.size() != 8) || (gap != SIZE_MAX && groups.size() == 8))
     return std::nullopt;
   if (gap != SIZE_MAX) groups.insert(groups.begin() + static_cast<std::ptrdiff_t>(gap), 8 - groups.size(), 0);
-  BigInt address = 0;
+  IpAddress address = 0;
   for (uint32_t group : groups) address = address << 16 | group;
   return address;
 }
@@ -99,7 +105,7 @@ std::optional<Prefix> parse_prefix(std::string_view text) {
     if (!v4) return std::nullopt;
     prefix.address = *v4;
   } else {
-    std::optional<BigInt> v6 = parse_v6(address);
+    std::optional<IpAddress> v6 = parse_v6(address);
     if (!v6) return std::nullopt;
     prefix.address = *v6;
     prefix.bits = 128;
@@ -112,14 +118,14 @@ std::optional<Prefix> parse_prefix(std::string_view text) {
   return prefix;
 }
 
-std::string address_text(const BigInt& address, int bits) {
+std::string address_text(const IpAddress& address, int bits) {
   if (bits == 32 || (address >> 32) == 0xFFFF) {
-    auto v4 = static_cast<uint32_t>(BigInt(address & 0xFFFFFFFF));
-    return fmt::format("{}.{}.{}.{}", v4 >> 24, v4 >> 16 & 255, v4 >> 8 & 255, v4 & 255);
+    auto v4 = static_cast<uint32_t>(IpAddress(address & 0xFFFFFFFF));
+    return fmt::format(FMT_COMPILE("{}.{}.{}.{}"), v4 >> 24, v4 >> 16 & 255, v4 >> 8 & 255, v4 & 255);
   }
   unsigned groups[8];
   for (int i = 0; i < 8; ++i)
-    groups[i] = static_cast<unsigned>(BigInt(address >> static_cast<unsigned>(112 - 16 * i) & 0xFFFF));
+    groups[i] = static_cast<unsigned>(IpAddress(address >> static_cast<unsigned>(112 - 16 * i) & 0xFFFF));
   // The first of the longest runs of zero groups, if longer than one, becomes `::`.
   int best = -1;
   int best_length = 1;
@@ -145,10 +151,10 @@ std::string address_text(const BigInt& address, int bits) {
   return out;
 }
 
-std::string prefix_text(const BigInt& address, int bits, int length) {
+std::string prefix_text(const IpAddress& address, int bits, int length) {
   // A mapped IPv4 prefix is written as IPv4.
   bool mapped = bits == 128 && (address >> 32) == 0xFFFF;
-  return fmt::format("{}/{}", address_text(address, bits), mapped ? length - 96 : length);
+  return address_text(address, bits) + '/' + std::to_string(mapped ? length - 96 : length);
 }
 
 Result<Prefix> read_prefix(const Call& call) {
@@ -165,14 +171,12 @@ Result<BigInt> whole_number(const Call& call, size_t i) {
 }
 
 // address | number << shift in two's complement without end; of a negative result Terraform takes the magnitude.
-BigInt insert_number(const BigInt& address, const BigInt& number, int shift, int bits) {
-  BigInt shifted = boost::multiprecision::abs(number) << static_cast<unsigned>(shift);
-  BigInt result = address | shifted;
-  if (number < 0) {
-    BigInt below = shifted - 1;
-    result = below - (below & address) + 1;
-  }
-  return result & ((BigInt(1) << static_cast<unsigned>(bits)) - 1);
+IpAddress insert_number(const IpAddress& address, const BigInt& number, int shift, int bits) {
+  BigInt magnitude = boost::multiprecision::abs(number);
+  if (bit_length(magnitude) > 128) magnitude &= BigInt(low_bits(128));
+  const IpAddress shifted = IpAddress(magnitude) << static_cast<unsigned>(shift);
+  if (number.sign() >= 0) return (address | shifted) & low_bits(bits);
+  return (((shifted - 1) & ~address) + 1) & low_bits(bits);
 }
 
 }  // namespace
@@ -188,16 +192,16 @@ Result<Value> run_Cidrhost(const Call& call, const Type&) {
                       fmt::format("`/{}` has no host {}", prefix.length, number.str()));
   if (number < 0) number = last - distance;
   int shift = prefix.bits == 128 && prefix.is_v4() ? 96 : 0;
-  BigInt host = insert_number(prefix.address, number, shift, prefix.bits);
+  IpAddress host = insert_number(prefix.address, number, shift, prefix.bits);
   return Value::string_normal(address_text(host, prefix.bits));
 }
 
 Result<Value> run_Cidrnetmask(const Call& call, const Type&) {
   PRAVO_TRY(prefix, read_prefix(call));
   if (!prefix.is_v4()) return call.fault(0, "only an IPv4 prefix has a netmask");
-  BigInt all = (BigInt(1) << static_cast<unsigned>(prefix.bits)) - 1;
+  IpAddress all = low_bits(prefix.bits);
   auto host_bits = static_cast<unsigned>(prefix.bits - prefix.length);
-  return Value::string_normal(address_text(BigInt(all >> host_bits << host_bits), prefix.bits));
+  return Value::string_normal(address_text(all >> host_bits << host_bits, prefix.bits));
 }
 
 Result<Value> run_Cidrcontains(const Call& call, const Type&) {
@@ -211,7 +215,7 @@ Result<Value> run_Cidrcontains(const Call& call, const Type&) {
   if (!inner) return call.fault(1, "this is no IP address or prefix", quoted(text));
   // ::ffff:1.2.3.4 is an IPv4 address.
   auto as_v6 = [](Prefix p) {
-    if (p.bits == 32) p = {p.address | BigInt(0xFFFF) << 32, 128, p.length + 96};
+    if (p.bits == 32) p = {p.address | IpAddress(0xFFFF) << 32, 128, p.length + 96};
     return p;
   };
   if (outer.is_v4() != inner->is_v4())
@@ -235,18 +239,18 @@ Result<Value> run_Cidrsubnet(const Call& call, const Type&) {
                       fmt::format("`/{}` by {} bits", prefix.length, -new_bits));
   // A prefix that is made shorter takes any number, as in Terraform.
   BigInt magnitude = boost::multiprecision::abs(number);
-  if (new_bits >= 0 && (magnitude >> static_cast<unsigned>(new_bits)) != 0)
+  if (new_bits >= 0 && bit_length(magnitude) > new_bits)
     return call.fault(2, "there is no subnet with this number",
                       fmt::format("{} bits have no number {}", new_bits, number.str()));
   int length = prefix.length + static_cast<int>(new_bits);
-  BigInt subnet = insert_number(prefix.address, number, prefix.bits - length, prefix.bits);
+  IpAddress subnet = insert_number(prefix.address, number, prefix.bits - length, prefix.bits);
   return Value::string_normal(prefix_text(subnet, prefix.bits, length));
 }
 
 Result<Value> run_Cidrsubnets(const Call& call, const Type&) {
   PRAVO_TRY(prefix, read_prefix(call));
   BigInt next = prefix.address;
-  BigInt end = prefix.address + (BigInt(1) << static_cast<unsigned>(prefix.bits - prefix.length));
+  BigInt end = next + (BigInt(1) << static_cast<unsigned>(prefix.bits - prefix.length));
   std::vector<Value> subnets;
   for (size_t i = 1; i < call.size(); ++i) {
     auto argument = static_cast<int>(i);
@@ -261,7 +265,7 @@ Result<Value> run_Cidrsubnets(const Call& call, const Type&) {
     BigInt size = BigInt(1) << static_cast<unsigned>(prefix.bits - length);
     BigInt start = (next + size - 1) / size * size;
     if (start >= end) return call.fault(argument, "there is no room left for this subnet");
-    subnets.push_back(Value::string_normal(prefix_text(start, prefix.bits, length)));
+    subnets.push_back(Value::string_normal(prefix_text(IpAddress(start), prefix.bits, length)));
     next = start + size;
   }
   return Value::list(Type::string(), std::move(subnets));

@@ -53,8 +53,10 @@ Result<Value> run_Values(const Call& call, const Type& result) {
 Result<Value> run_Length(const Call& call, const Type& result) {
   const Value& v = call[0];
   MarkSet marks = v.marks();
-  Type type = v.type();
   auto counted = [&](size_t n) { return Value::number(static_cast<int64_t>(n)).with_marks(marks); };
+  // The type of a tuple or object would have to be made first.
+  if (v.kind() == ValueKind::Tuple || v.kind() == ValueKind::Object) return counted(v.length());
+  Type type = v.type();
   switch (type.kind()) {
     case TypeKind::Dynamic:
       return Value::unknown(result).with_marks(marks);

@@ -3,6 +3,7 @@
 #include <unordered_set>
 
 #include <fmt/format.h>
+#include <llvm/ADT/SmallVector.h>
 
 #include "ir/convert.h"
 #include "ir/functions/call.h"
@@ -207,6 +208,7 @@ Result<Value> run_Setproduct(const Call& call, const Type& result) {
   if (total > 0) {
     for (size_t i = 0; i < call.size(); ++i) {
       std::vector<Value> side;
+      side.reserve(call[i].length());
       for (const Value& v : call[i].elements()) {
         PRAVO_TRY(converted, call.converted(static_cast<int>(i), v, tuple.elements()[i]));
         side.push_back(std::move(converted));
@@ -218,10 +220,9 @@ Result<Value> run_Setproduct(const Call& call, const Type& result) {
   rows.reserve(total);
   std::vector<size_t> at(call.size(), 0);
   for (size_t row = 0; row < total; ++row) {
-    std::vector<Value> cells;
-    cells.reserve(at.size());
-    for (size_t i = 0; i < at.size(); ++i) cells.push_back(sides[i][at[i]]);
-    rows.push_back(Value::tuple(std::move(cells)));
+    llvm::SmallVector<const Value*, 4> cells;
+    for (size_t i = 0; i < at.size(); ++i) cells.push_back(&sides[i][at[i]]);
+    rows.push_back(Value::tuple_of(cells));
     for (size_t i = at.size(); i-- > 0;) {
       if (++at[i] < sides[i].size()) break;
       at[i] = 0;

@@ -331,7 +331,11 @@ void ApplyWalk::run_managed(TaskId id, Planned& planned) {
     return;
   }
   Value config;
-  if (!evaluate_config(id, info, type, config, failed)) {
+  // A provider under development may have another schema than at plan.
+  if (change.computed && change.after.is_compound() && shape_faults(type.block, change.after).empty()) {
+    config = config_of_planned(type.block, change.after, *change.computed);
+    secrets_.add(with_private_marks(type.block, config));
+  } else if (!evaluate_config(id, info, type, config, failed)) {
     if (failed) give_up(id);
     return;
   }

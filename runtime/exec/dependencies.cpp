@@ -6,9 +6,43 @@
 
 #include <llvm/ADT/SmallVector.h>
 
+#include "ir/functions.h"
 #include "ir/walk.h"
 
 namespace pravo::runtime {
+
+namespace {
+
+// Whether an instruction may have another value at apply than at plan, or wait there, although its operands do not.
+bool varies_by_itself(const Program& program, const ModuleBody& body, InstId id) {
+  const Inst& inst = body.inst(id);
+  switch (op_info(inst.kind).group) {
+    case OpGroup::Data:
+      if (inst.kind == OpKind::Variable)
+        return any(inst.marks & MarkSet::Ephemeral) || !variable_of(body, id)->validations.empty();
+      // A plan is refused in another workspace, but not in another directory.
+      if (inst.kind == OpKind::Meta) return program.text(NameId(inst.payload)) != "terraform.workspace";
+      return inst.kind != OpKind::Const;
+    case OpGroup::Expression: {
+      if (inst.kind != OpKind::Call) return false;
+      const std::optional<FunctionId> function = find_function(program.text(NameId(inst.payload)));
+      return !function || function_info(*function).purity != Purity::Pure;
+    }
+    case OpGroup::Structure:
+    case OpGroup::Region:
+    case OpGroup::Repeat:
+    case OpGroup::Marks:
+      return false;
+    case OpGroup::Module:
+      return inst.kind == OpKind::ModuleOut;
+    case OpGroup::Effect:
+    case OpGroup::Sink:
+      return true;
+  }
+  PRAVOC_UNREACHABLE();
+}
+
+}  // namespace
 
 // Works out what each value depends on, from the values themselves: depth first over the instructions of all static
 // modules, with a stack of its own.
@@ -68,6 +102,7 @@ class DependencyGraph::Builder {
     Refs parts;
     std::vector<NodeIndex> found;
     size_t cursor = 0;
+    bool varies = false;  // it may be another one at apply, or have to wait there
   };
 
   NodeIndex& slot(const Ref& ref) {
@@ -93,7 +128,7 @@ class DependencyGraph::Builder {
       Work& work = stack_.back();
       if (work.cursor == work.parts.size()) {
         NodeIndex result = work.found.empty() ? kNoNode : join(std::move(work.found));
-        slot(work.ref) = result;
+        slot(work.ref) = result == kNoNode && work.ref.kind == Kind::Value && !work.varies ? kInvariant : result;
         stack_.pop_back();
         continue;
       }
@@ -105,10 +140,12 @@ class DependencyGraph::Builder {
         continue;
       }
       ++work.cursor;
+      if (known == kInvariant) continue;
+      work.varies |= part.kind == Kind::Value;
       // A value that is being worked out is part of a cycle, which was reported; the edge is left out.
       if (known != kWorking && known != kNoNode) work.found.push_back(known);
     }
-    return slot(root);
+    return slot(root) == kInvariant ? kNoNode : slot(root);
   }
 
   void open(Work& work) {
@@ -131,6 +168,7 @@ class DependencyGraph::Builder {
     const StaticModule& module = g_.modules_[m];
     const ModuleBody& body = g_.modules_.body(m);
     const Inst& inst = body.inst(id);
+    work.varies = varies_by_itself(g_.modules_.program(), body, id);
     if (inst.kind == OpKind::Resource || inst.kind == OpKind::Data || inst.kind == OpKind::Ephemeral) {
       work.found.push_back(g_.resource(m, inst.payload));
       return;
@@ -158,17 +196,23 @@ class DependencyGraph::Builder {
       if (child != UINT32_MAX && !values_only_) work.parts.push_back({child, Kind::Scope, 0});
       return;
     }
-    for_each_dependency(body, id, [&](InstId part, DependencyKind kind) {
-      if (kind == DependencyKind::After) {
-        if (!values_only_) add_after(work.parts, m, part);
-      } else if (body.inst(part).kind != OpKind::Const && g_.values_[m][part.index] != kNoNode) {
-        work.parts.push_back({m, Kind::Value, part.index});
-      }
-    });
-    if (inst.kind == OpKind::Output)
-      if (const OutputInfo* output = output_of(body, id))
-        for (InstId condition : output->preconditions)
-          for (uint32_t operand : body.operand_indexes(condition)) work.parts.push_back({m, Kind::Value, operand});
+    // What is in its regions counts as the instruction itself.
+    const uint32_t end = next_inst(body, id).index;
+    auto add = [&](uint32_t part) {
+      if ((part >= id.index && part < end) || g_.values_[m][part] == kInvariant) return;
+      if (body.inst(InstId(part)).kind != OpKind::Const) work.parts.push_back({m, Kind::Value, part});
+    };
+    for (InstId at = id; at.index < end; ++at.index) {
+      for (uint32_t operand : body.operand_indexes(at)) add(operand);
+      if (body.inst(at).domain.valid()) add(body.inst(at).domain.index);
+      if (at != id) work.varies |= varies_by_itself(g_.modules_.program(), body, at);
+    }
+    const OutputInfo* output = inst.kind == OpKind::Output ? output_of(body, id) : nullptr;
+    if (output == nullptr) return;
+    if (!values_only_)
+      for (InstId after : output->after) add_after(work.parts, m, after);
+    for (InstId condition : output->preconditions)
+      for (uint32_t operand : body.operand_indexes(condition)) work.parts.push_back({m, Kind::Value, operand});
   }
 
   void open_scope(Work& work) {
@@ -388,7 +432,6 @@ DependencyGraph::DependencyGraph(const StaticModules& modules, const ProviderCon
 
   closures_.resize(nodes_.size());
   texts_.resize(resources);
-  for (NodeIndex r = 0; r < resources; ++r) addresses_.emplace(address(r), r);
 }
 
 NodeIndex DependencyGraph::of_value(uint32_t module, InstId inst) const {
@@ -413,6 +456,8 @@ std::string DependencyGraph::address(NodeIndex resource) const {
 }
 
 NodeIndex DependencyGraph::find(std::string_view address) const {
+  if (addresses_.empty())
+    for (NodeIndex r = 0; r < explicit_.size(); ++r) addresses_.emplace(this->address(r), r);
   auto found = addresses_.find(std::string(address));
   return found == addresses_.end() ? kNoNode : found->second;
 }

@@ -46,6 +46,9 @@ class DependencyGraph {
   // What a value of the top of a body depends on, or kNoNode (with Reach::All also of a value that no resource, output
   // or provider needs).
   NodeIndex of_value(uint32_t module, InstId inst) const;
+  // Whether such a value is the same in a plan and in its apply, and waits for nothing in either: it is computed
+  // purely, from constants and from variables that the plan records. False also where nothing needs it.
+  bool is_invariant(uint32_t module, InstId inst) const { return values_[module][inst.index] == kInvariant; }
   // What `depends_on` of a resource, and of the module calls around it, names, and the managed resources that a data
   // source names itself; kNoNode where there is none.
   NodeIndex explicit_dependencies(NodeIndex resource) const { return explicit_[resource]; }
@@ -81,6 +84,7 @@ class DependencyGraph {
 
  private:
   class Builder;
+  static constexpr NodeIndex kInvariant = UINT32_MAX - 3;  // in values_, in place of kNoNode
   struct Closure {
     enum class State : uint8_t { New, Open, Known } state = State::New;
     bool all = true;               // false: too many
@@ -98,8 +102,8 @@ class DependencyGraph {
   std::vector<uint32_t> ranks_;
   std::vector<bool> create_first_;
   std::vector<Closure> closures_;
-  std::unordered_map<NodeIndex, DependencyList> recorded_;  // by what the resource needs
-  std::unordered_map<std::string, NodeIndex> addresses_;
+  std::unordered_map<NodeIndex, DependencyList> recorded_;        // by what the resource needs
+  mutable std::unordered_map<std::string, NodeIndex> addresses_;  // once somebody looks for one
   std::vector<Str> texts_;
 };
 

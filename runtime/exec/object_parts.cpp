@@ -127,6 +127,26 @@ Value not_read_yet(const SchemaBlock& block, const Value& config) {
   return with_schema_marks(block, with_sensitive_of(proposed, config));
 }
 
+std::optional<std::vector<Str>> computed_attributes(const SchemaBlock& block, const Value& config,
+                                                    const Value& planned) {
+  if (!config.is_wholly_known() || any(config.marks() | planned.marks())) return std::nullopt;
+  std::vector<Str> computed;
+  for (size_t i = 0; i < config.length(); ++i) {
+    if (config.element(i).equals_raw(planned.element(i))) continue;
+    if (!config.element(i).equals_raw(Value::null(block.type.elements()[i]))) return std::nullopt;
+    computed.push_back(config.key(i));
+  }
+  return computed;
+}
+
+Value config_of_planned(const SchemaBlock& block, const Value& planned, std::span<const Str> computed) {
+  std::vector<Value> values(planned.elements().begin(), planned.elements().end());
+  for (const Str& name : computed)
+    if (const size_t at = block.keys.find(name); at != KeySet::npos)
+      values[at] = Value::null(block.type.elements()[at]);
+  return Value::object(block.keys, std::move(values));
+}
+
 std::string_view id_of(const Value& object) {
   if (!object.is_compound()) return {};
   const Value* id = object.find("id");

@@ -1,7 +1,9 @@
 // What walks look at in the objects of resources.
 #pragma once
 
+#include <optional>
 #include <string_view>
+#include <vector>
 
 #include "ir/schema.h"
 #include "ir/value.h"
@@ -29,6 +31,13 @@ Value with_open_echoes(const SchemaBlock& block, Value value);
 
 // A data source or ephemeral resource as far as its configuration says: the rest is not known yet.
 Value not_read_yet(const SchemaBlock& block, const Value& config);
+
+// The attributes that are null in a configuration and not in the object that was planned of it. Nothing, unless the
+// configuration is known and the two differ in nothing else, marks included.
+std::optional<std::vector<Str>> computed_attributes(const SchemaBlock& block, const Value& config,
+                                                    const Value& planned);
+// That configuration again.
+Value config_of_planned(const SchemaBlock& block, const Value& planned, std::span<const Str> computed);
 
 // The object's `id`, for messages; empty where there is none, or it is marked. Valid as long as the object.
 std::string_view id_of(const Value& object);

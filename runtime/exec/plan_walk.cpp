@@ -257,6 +257,8 @@ void PlanWalk::planned(TaskId id, const InstanceAddress& where, const StateInsta
   // What is sensitive now and was not (or the other way round) is recorded, though nothing else happens.
   if (change.action == Action::NoOp && !change.before.equals_raw(change.after)) change.action = Action::Update;
   if (change.action == Action::NoOp) change.before = change.after;  // one copy is enough
+  if (change.action != Action::NoOp && graph_.is_invariant(module.static_module, module.body().operand(info.inst, 0)))
+    change.computed = computed_attributes(block, config, change.after);
   if (info.prevent_destroy && is_replace(change.action)) {
     report_protected(info, change);
     return fail_row(module, task.item, task.row);

@@ -109,7 +109,7 @@ void Scheduler::run() {
     // once: whoever is to be stopped, or fails, before its turn comes must not have been announced as begun.
     const bool wait = ready_.empty() || operations_.under_way >= parallelism_;
     const bool busy = operations_.under_way + ends_.under_way > 0;
-    std::deque<Finished> finished;
+    std::vector<Finished> finished;
     if (busy) {
       std::unique_lock lock(mutex_);
       if (wait && finished_.empty()) {

@@ -103,7 +103,7 @@ class Scheduler {
   std::condition_variable work_done_;
   Lane operations_;
   Lane ends_;
-  std::deque<Finished> finished_;
+  std::vector<Finished> finished_;
   bool stopping_ = false;
 };
 

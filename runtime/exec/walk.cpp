@@ -20,13 +20,12 @@ constexpr uint32_t kLastRank = UINT32_MAX;
 // A task that was asked so often waits for everything that its resource needs, instead of what it found missing.
 constexpr uint8_t kMaxAttempts = 8;
 
-WorldHost::Options host_options(const RunContext& context, bool applying) {
+WorldHost::Options host_options(const RunContext& context, const Plan& plan, bool applying) {
   WorldHost::Options options;
   options.directory = context.directory;
   options.compiler = context.compiler;
   options.defer_impure = !applying;
-  options.plan_moment.seconds =
-      std::chrono::duration_cast<std::chrono::seconds>(std::chrono::system_clock::now().time_since_epoch()).count();
+  options.plan_moment.seconds = seconds_of_utc(plan.created).value_or(0);
   return options;
 }
 
@@ -56,7 +55,7 @@ Walk::Walk(const RunContext& context, provider::Registry& providers, Diagnostics
       selection_(graph_, plan.targets, plan.excludes),
       recorded_(context.program, providers, plan.prior),
       pool_(providers),
-      host_(host_options(context, applying)),
+      host_(host_options(context, plan, applying)),
       interpreter_(context.program, *this, host_,
                    [&] {
                      InterpreterOptions options = runtime::interpreter_options(context, applying);
@@ -121,10 +120,13 @@ void Walk::start(ModuleInstance& module) {
   const bool all = !selection_.active();
   // Also what nothing uses is evaluated, since it may be wrong: arguments of modules, locals, outputs. A run of a part
   // leaves that to a run of the whole. Of the root, run() looks at the variables.
+  auto may_be_wrong = [&](InstId value) { return !applying_ || !graph_.is_invariant(module.static_module, value); };
   for (uint32_t v = 0; all && v < body.variables.size(); ++v)
-    if (module.parent != nullptr) add_task(TaskKind::Variable, &module, v, 0, kFirstRank);
+    if (module.parent != nullptr && may_be_wrong(body.variables[v].inst))
+      add_task(TaskKind::Variable, &module, v, 0, kFirstRank);
   if (all)
-    for (InstId local : locals(module.layout->module())) add_task(TaskKind::Local, &module, local.index, 0, kLastRank);
+    for (InstId local : locals(module.layout->module()))
+      if (may_be_wrong(local)) add_task(TaskKind::Local, &module, local.index, 0, kLastRank);
   for (uint32_t c = 0; c < body.calls.size(); ++c) {
     uint32_t child = modules_[module.static_module].children[c];
     if (child == UINT32_MAX || !(all || selects_call(child))) continue;
@@ -530,15 +532,6 @@ const Schema* Walk::schema(const ResourceInfo& info) {
 
 Result<Value> Walk::call_provider_function(std::string_view name, std::span<const Value> arguments) {
   return runtime::call_provider_function(pool_.registry(), name, arguments);
-}
-
-void Walk::call(provider::Provider& provider, std::function<void()> work, std::function<void()> finish) {
-  if (!provider.immediate()) {
-    scheduler_.offload(std::move(work), std::move(finish));
-    return;
-  }
-  work();
-  finish();
 }
 
 }  // namespace pravo::runtime

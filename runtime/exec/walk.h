@@ -222,7 +222,12 @@ class Walk : public EffectSource, public TaskRunner, public ValidationSink {
   void end();
 
   // Runs `work` on a provider: at once where it is immediate, else on another thread; then `finish` on this one.
-  void call(provider::Provider& provider, std::function<void()> work, std::function<void()> finish);
+  template <class Work, class Finish>
+  void call(provider::Provider& provider, Work work, Finish finish) {
+    if (!provider.immediate()) return scheduler_.offload(std::move(work), std::move(finish));
+    work();
+    finish();
+  }
 
   const RunContext& context_;
   const bool applying_;

@@ -107,8 +107,8 @@ bool Walk::evaluate_config(TaskId id, const ResourceInfo& info, const Schema& sc
   InstId object = body.operand(info.inst, 0);
   Evaluated result = interpreter_of(id).evaluate(module, object, task.row);
   if (!settle(id, result, failed)) return false;
-  std::string where = address(module, task.item, task.row).to_string();
-  if (!is_recordable(result.value, info.range, where)) {
+  auto where = [&] { return address(module, task.item, task.row).to_string(); };
+  if (has_infinity(result.value) && !is_recordable(result.value, info.range, where())) {
     failed = true;
     return false;
   }
@@ -120,14 +120,14 @@ bool Walk::evaluate_config(TaskId id, const ResourceInfo& info, const Schema& sc
       diags_
           .emit(range_of(context_.program, body, object, marked.path, info.range), diag::EphemeralNotAllowed,
                 "an attribute that is recorded in the state")
-          .address(where);
+          .address(where());
       failed = true;
     }
     if (failed) return false;
   }
   provider::Messages messages;
   config = coerce_config(schema.block, result.value, messages);
-  failed = report(messages, body, object, info.range, where, {&result.value, 1});
+  failed = !messages.empty() && report(messages, body, object, info.range, where(), {&result.value, 1});
   if (!failed) secrets_.add(with_private_marks(schema.block, config));
   return !failed;
 }

@@ -4,10 +4,6 @@
 
 namespace pravo::runtime {
 
-const Value& Interpreter::Machine::Operands::in_slot(uint32_t n) const {
-  return machine.value(module, module.body().operand(inst, n), row);
-}
-
 namespace {
 
 BinaryOp binary_op(uint32_t payload) {
@@ -56,10 +52,10 @@ UnaryOp unary_op(uint32_t payload) {
 
 Result<Value> Interpreter::Machine::compute(const Operands& operands) {
   const ModuleBody& body = operands.module.body();
-  const Inst& inst = body.inst(operands.inst);
+  const Inst& inst = operands.inst;
   switch (inst.kind) {
     case OpKind::Const:
-      return body.constant(operands.inst);
+      return body.constant(operands.id);
     case OpKind::Local:
     case OpKind::ModuleArg:
     case OpKind::Provider:
@@ -70,7 +66,7 @@ Result<Value> Interpreter::Machine::compute(const Operands& operands) {
     case OpKind::Meta:
       return meta(operands.module, in_.program_.text(NameId(inst.payload)));
     case OpKind::Unknown:
-      if (const Diagnostic* why = in_.options_.refused ? in_.options_.refused(body.range(operands.inst)) : nullptr)
+      if (const Diagnostic* why = in_.options_.refused ? in_.options_.refused(body.range(operands.id)) : nullptr)
         return fail(EvalErrorKind::Refused, why->message);
       return Value::unknown(inst.type.valid() ? in_.program_.type(inst.type) : Type());
     case OpKind::Call: {
@@ -86,10 +82,9 @@ Result<Value> Interpreter::Machine::compute(const Operands& operands) {
     case OpKind::Unary:
       return unary(unary_op(inst.payload), operands[0]);
     case OpKind::Template: {
-      llvm::SmallVector<Value, 8> parts;
-      for (uint32_t i = 0; i < operands.count(); ++i) parts.push_back(operands[i]);
+      if (operands.count() != 1 || (inst.flags & kFromSyntax) == 0) return join_template_of(operands.values);
       // A template of one directive is a string all the same.
-      if (parts.size() == 1 && (inst.flags & kFromSyntax) != 0) parts.push_back(Value::string(""));
+      const Value parts[] = {operands[0], Value::string("")};
       return join_template(parts);
     }
     case OpKind::TemplateJoin:
@@ -102,18 +97,10 @@ Result<Value> Interpreter::Machine::compute(const Operands& operands) {
       return convert(operands[0], in_.program_.type(inst.type));
     case OpKind::Object:
       return build_object(operands);
-    case OpKind::ObjectKeyed: {
-      std::vector<std::pair<Value, Value>> entries;
-      entries.reserve(operands.count() / 2);
-      for (uint32_t i = 0; i + 1 < operands.count(); i += 2) entries.emplace_back(operands[i], operands[i + 1]);
-      return make_object(std::move(entries));
-    }
-    case OpKind::Tuple: {
-      std::vector<Value> elements;
-      elements.reserve(operands.count());
-      for (uint32_t i = 0; i < operands.count(); ++i) elements.push_back(operands[i]);
-      return make_tuple(std::move(elements));
-    }
+    case OpKind::ObjectKeyed:
+      return make_keyed_object(operands.values);
+    case OpKind::Tuple:
+      return within_limits(Value::tuple_of(operands.values));
     case OpKind::Blocks:
       return build_blocks(operands);
     case OpKind::MarkAdd:
@@ -121,11 +108,11 @@ Result<Value> Interpreter::Machine::compute(const Operands& operands) {
     case OpKind::MarkRemove:
       return operands[0].without_marks(inst.marks);
     case OpKind::Key: {
-      InstId owner = body.operand(operands.inst, 0);
+      InstId owner = body.operand(operands.id, 0);
       return operands.module.domains[operands.module.layout->domain_of_expand(owner)].domain.key_value(operands.row);
     }
     case OpKind::Each: {
-      InstId owner = body.operand(operands.inst, 0);
+      InstId owner = body.operand(operands.id, 0);
       const Domain& domain = operands.module.domains[operands.module.layout->domain_of_expand(owner)].domain;
       if (domain.open) return Value::unknown();
       if (domain.kind != Domain::Kind::ForEach && !domain.source.is_compound())
@@ -166,17 +153,16 @@ Result<Value> Interpreter::Machine::meta(ModuleInstance& module, std::string_vie
 
 Result<Value> Interpreter::Machine::build_object(const Operands& operands) {
   const ModuleBody& body = operands.module.body();
-  const KeySetOrder& order = in_.object_order(body, operands.inst);
-  std::vector<Value> values;
-  values.reserve(order.operands.size());
-  for (uint32_t operand : order.operands) values.push_back(operands[operand]);
-  return make_object(order.keys, std::move(values));
+  const KeySetOrder& order = in_.object_order(body, operands.id);
+  llvm::SmallVector<const Value*, 16> values;
+  for (uint32_t operand : order.operands) values.push_back(&operands[operand]);
+  return within_limits(Value::object_of(order.keys, values));
 }
 
 // A spread operand stands for any number of blocks, each other one for itself.
 Result<Value> Interpreter::Machine::build_blocks(const Operands& operands) {
   const ModuleBody& body = operands.module.body();
-  std::span<const NameId> spread = body.fields(operands.inst);
+  std::span<const NameId> spread = body.fields(operands.id);
   std::vector<Value> blocks;
   MarkSet marks = MarkSet::None;
   bool unknown = false;
@@ -200,52 +186,40 @@ Result<Value> Interpreter::Machine::build_blocks(const Operands& operands) {
   return out.with_marks(marks);
 }
 
-// The elements of what stands before `...`, each with its marks; nothing where that is not known, and then its marks
-// are lost, as in Terraform.
-Result<std::optional<std::vector<Value>>> Interpreter::Machine::expanded(const Value& list, uint32_t operand) {
+// Appends the elements of what stands before `...`, each with its marks; false where that is not known, and then its
+// marks are lost, as in Terraform.
+Result<bool> Interpreter::Machine::append_expanded(const Value& list, uint32_t operand, Arguments& out) {
   if (list.is_null()) return fail(EvalErrorKind::Null, "the argument before `...` is null", static_cast<int>(operand));
   bool sequence = list.has_type(TypeKind::List) || list.has_type(TypeKind::Set) || list.has_type(TypeKind::Tuple);
   if (!sequence && !list.has_type(TypeKind::Dynamic))
     return fail(EvalErrorKind::Type, "the argument before `...` must be a list, set or tuple",
                 static_cast<int>(operand));
-  if (list.is_unknown()) return std::optional<std::vector<Value>>();
-  std::vector<Value> elements;
-  for (const Value& element : list.elements()) elements.push_back(element.with_marks(list.marks()));
-  return std::optional<std::vector<Value>>(std::move(elements));
+  if (list.is_unknown()) return false;
+  out.reserve(out.size() + list.length());
+  for (const Value& element : list.elements()) out.push_back(element.with_marks(list.marks()));
+  return true;
 }
 
 // The arguments of a call. With `list...` the elements of the last operand take its place, marked as the list is;
-// `unknown` where it is not known how many there are.
-Result<std::vector<Value>> Interpreter::Machine::arguments(const Operands& operands, bool& unknown) {
-  const Inst& inst = operands.module.body().inst(operands.inst);
-  std::vector<Value> out;
-  out.reserve(operands.count());
-  bool expand_last = (inst.flags & kExpandLast) != 0;
-  for (uint32_t i = 0; i < operands.count(); ++i) {
-    const Value& v = operands[i];
-    if (!expand_last || i + 1 != operands.count()) {
-      out.push_back(v);
-      continue;
-    }
-    PRAVO_TRY(elements, expanded(v, i));
-    unknown = !elements;
-    if (unknown) continue;
-    out.insert(out.end(), elements->begin(), elements->end());
-  }
-  return out;
+// false where it is not known how many there are.
+Result<bool> Interpreter::Machine::arguments(const Operands& operands, Arguments& out) {
+  const bool expands = (operands.inst.flags & kExpandLast) != 0 && operands.count() > 0;
+  const uint32_t plain = operands.count() - (expands ? 1 : 0);
+  for (uint32_t i = 0; i < plain; ++i) out.emplace_back(operands[i]);
+  return expands ? append_expanded(operands[plain], plain, out) : true;
 }
 
 Result<Value> Interpreter::Machine::call(const Operands& operands) {
-  const Inst& inst = operands.module.body().inst(operands.inst);
+  const Inst& inst = operands.inst;
   std::optional<FunctionId> function = in_.function(inst);
   if (!function)
     return fail(EvalErrorKind::Call, fmt::format("there is no function `{}`", in_.program_.text(NameId(inst.payload))));
-  bool unknown = false;
-  PRAVO_TRY(args, arguments(operands, unknown));
-  if (unknown) return Value::unknown();
+  Arguments args;
+  PRAVO_TRY(counted, arguments(operands, args));
+  if (!counted) return Value::unknown();
   if (*function == FunctionId::Ephemeralasnull && args.size() == 1) {
     // What the program's text says of a type is no secret.
-    const TypeId type = operands.module.body().inst(operands.module.body().operand(operands.inst, 0)).type;
+    const TypeId type = operands.module.body().inst(operands.module.body().operand(operands.id, 0)).type;
     if (type.valid() && !in_.program_.type(type).has_dynamic()) return ephemeral_as_null(args[0], true);
   }
   Result<Value> result = call_function(*function, args, in_.host_);
@@ -260,13 +234,12 @@ Result<Value> Interpreter::Machine::call(const Operands& operands) {
 
 Result<Value> Interpreter::Machine::lazy_call(const Inst& inst, llvm::function_ref<Result<Value>(size_t)> argument) {
   size_t count = inst.operand_count;
-  std::vector<Value> rest;
+  Arguments rest;
   // The list itself is no argument: that it fails is not caught.
   if ((inst.flags & kExpandLast) != 0) {
     PRAVO_TRY(list, argument(--count));
-    PRAVO_TRY(elements, expanded(list, static_cast<uint32_t>(count)));
-    if (!elements) return Value::unknown();
-    rest = std::move(*elements);
+    PRAVO_TRY(counted, append_expanded(list, static_cast<uint32_t>(count), rest));
+    if (!counted) return Value::unknown();
   }
   auto any_argument = [&](size_t i) -> Result<Value> { return i < count ? argument(i) : rest[i - count]; };
   size_t total = count + rest.size();
@@ -277,15 +250,15 @@ Result<Value> Interpreter::Machine::lazy_call(const Inst& inst, llvm::function_r
 
 Result<Value> Interpreter::Machine::provider_call(const Operands& operands) {
   MarkSet marks = MarkSet::None;
-  bool unknown = false;
-  PRAVO_TRY(args, arguments(operands, unknown));
+  Arguments args;
+  PRAVO_TRY(counted, arguments(operands, args));
   // Providers know nothing of marks: they get values without, and everything that was marked marks the result.
   for (Value& arg : args) {
     marks |= arg.deep_marks();
     arg = arg.without_deep_marks();
   }
-  if (unknown) return Value::unknown().with_marks(marks);
-  std::string_view name = in_.program_.text(NameId(operands.module.body().inst(operands.inst).payload));
+  if (!counted) return Value::unknown().with_marks(marks);
+  std::string_view name = in_.program_.text(NameId(operands.inst.payload));
   Result<Value> result = in_.effects_.call_provider_function(name, args);
   if (result.ok()) return result->with_marks(marks);
   if (!any(marks)) return result.take_error();

@@ -286,8 +286,4 @@ FaultIndex Interpreter::Machine::join_faults(FaultIndex a, FaultIndex b) {
   return add_fault(std::move(fault));
 }
 
-void Interpreter::Machine::check_marks(ModuleInstance& module, InstId inst, const Value& value) {
-  if (in_.options_.oracle != nullptr) PRAVOC_CHECK(in_.options_.oracle->covers(module.layout->module(), inst, value));
-}
-
 }  // namespace pravo::runtime

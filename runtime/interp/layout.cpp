@@ -1,18 +1,18 @@
 #include "runtime/interp/layout.h"
 
 #include <algorithm>
-#include <unordered_set>
+
+#include "ir/walk.h"
 
 namespace pravo::runtime {
 
 BodyLayout::BodyLayout(const Program& program, ModuleId module) : body_(program.body(module)), module_(module) {
   auto count = static_cast<uint32_t>(body_.insts.size());
   columns_.assign(count, kNoIndex);
-  for (uint32_t i = 0; i < count; ++i) {
-    OpKind kind = body_.inst(InstId(i)).kind;
-    if (kind != OpKind::ExpandCount && kind != OpKind::ExpandForEach) continue;
-    columns_[i] = static_cast<uint32_t>(expands_.size());
-    expands_.push_back(InstId(i));
+  for (InstId id : top_insts(body_)) {
+    if (!is_expand(body_.inst(id).kind)) continue;
+    columns_[id.index] = static_cast<uint32_t>(expands_.size());
+    expands_.push_back(id);
   }
   domain_columns_.assign(expands_.size(), 0);
   add(0);
@@ -36,39 +36,36 @@ void BodyLayout::add(uint32_t first_inst) {
   in_region_.resize(count, false);
   while (regions_.size() < body_.regions.size()) {
     const Region& region = body_.regions[regions_.size()];
-    for (uint32_t i = region.begin.index; i < region.end.index; ++i) in_region_[i] = true;
+    std::fill(in_region_.begin() + region.begin.index, in_region_.begin() + region.end.index, true);
     add_order(region);
   }
-  for (uint32_t i = first_inst; i < count; ++i) {
-    if (in_region_[i] || columns_[i] != kNoIndex || body_.inst(InstId(i)).kind == OpKind::Const) continue;
-    InstId expand = body_.inst(InstId(i)).domain;
-    columns_[i] = expand.valid() ? domain_columns_[columns_[expand.index]]++ : top_columns_++;
+  std::vector<bool> seen(count);
+  for (InstId id : InstRange(body_, InstId(first_inst), InstId(count))) {
+    const Inst& inst = body_.inst(id);
+    if (inst.kind == OpKind::Const || is_expand(inst.kind)) continue;
+    columns_[id.index] = inst.domain.valid() ? domain_columns_[columns_[inst.domain.index]]++ : top_columns_++;
+    if (op_info(inst.kind).regions > 0) add_externals(id, seen);
   }
+}
 
-  std::unordered_set<uint32_t> seen;
-  for (uint32_t i = first_inst; i < count; ++i) {
-    const Inst& inst = body_.inst(InstId(i));
-    int regions = op_info(inst.kind).regions;
-    if (regions == 0 || in_region_[i]) continue;
-    seen.clear();
-    auto begin = static_cast<uint32_t>(external_pool_.size());
-    uint32_t first = body_.regions[inst.payload].begin.index;
-    uint32_t last = body_.regions[inst.payload + static_cast<uint32_t>(regions) - 1].end.index;
-    auto outside = [&](uint32_t id) { return id < first || id >= last; };
-    for (uint32_t inner = first; inner < last; ++inner)
-      for (uint32_t operand : body_.operand_indexes(InstId(inner)))
-        if (operand != i && outside(operand) && seen.insert(operand).second) external_pool_.push_back(InstId(operand));
-    externals_.emplace(i, std::pair(begin, static_cast<uint32_t>(external_pool_.size())));
-  }
+// `seen` is all false before and after.
+void BodyLayout::add_externals(InstId owner, std::vector<bool>& seen) {
+  RegionPart& part = regions_[body_.inst(owner).payload];
+  part.externals_begin = static_cast<uint32_t>(external_pool_.size());
+  const uint32_t end = next_inst(body_, owner).index;
+  for (uint32_t inner = owner.index + 1; inner < end; ++inner)
+    for (uint32_t operand : body_.operand_indexes(InstId(inner))) {
+      if ((operand >= owner.index && operand < end) || seen[operand]) continue;
+      seen[operand] = true;
+      external_pool_.emplace_back(operand);
+    }
+  part.externals_end = static_cast<uint32_t>(external_pool_.size());
+  for (InstId external : externals(owner)) seen[external.index] = false;
 }
 
 void BodyLayout::add_order(const Region& region) {
   const auto begin = static_cast<uint32_t>(order_pool_.size());
-  auto after = [&](uint32_t i) {
-    const Inst& inst = body_.inst(InstId(i));
-    const int regions = op_info(inst.kind).regions;
-    return regions == 0 ? i + 1 : body_.regions[inst.payload + static_cast<uint32_t>(regions) - 1].end.index;
-  };
+  auto after = [&](uint32_t i) { return next_inst(body_, InstId(i)).index; };
   for (uint32_t i = region.begin.index; i < region.end.index; i = after(i)) {
     const OpKind kind = body_.inst(InstId(i)).kind;
     if (kind != OpKind::Yield && kind != OpKind::Const) order_pool_.emplace_back(i);
@@ -104,10 +101,10 @@ BodyLayout::RegionOrder BodyLayout::order(RegionId region) const {
 }
 
 std::span<const InstId> BodyLayout::externals(InstId owner) const {
-  auto found = externals_.find(owner.index);
-  if (found == externals_.end()) return {};
-  auto [begin, end] = found->second;
-  return {external_pool_.data() + begin, end - begin};
+  const RegionRange regions = regions_of(body_, owner);
+  if (regions.count == 0) return {};
+  const RegionPart& part = regions_[regions.first];
+  return {external_pool_.data() + part.externals_begin, part.externals_end - part.externals_begin};
 }
 
 uint32_t BodyLayout::variable_index(InstId id) const {

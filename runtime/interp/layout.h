@@ -77,6 +77,7 @@ class BodyLayout {
 
  private:
   void add(uint32_t first_inst);
+  void add_externals(InstId owner, std::vector<bool>& seen);
   void add_order(const Region& region);
 
   const ModuleBody& body_;
@@ -91,12 +92,14 @@ class BodyLayout {
     uint32_t begin;  // of order_pool_
     uint32_t condition_end;
     uint32_t end;
+    // Of external_pool_, in the first region of an owner that is in no region itself.
+    uint32_t externals_begin = 0;
+    uint32_t externals_end = 0;
   };
   std::vector<RegionPart> regions_;  // of the body, as far as they have been looked at
   std::vector<InstId> order_pool_;
   std::vector<InstId> external_pool_;
-  std::unordered_map<uint32_t, std::pair<uint32_t, uint32_t>> externals_;  // owner -> range of external_pool_
-  std::unordered_map<uint32_t, uint32_t> variables_;                       // InstId -> VariableInfo
+  std::unordered_map<uint32_t, uint32_t> variables_;  // InstId -> VariableInfo
   std::unordered_map<NameId, uint32_t> outputs_;
 };
 

@@ -39,59 +39,54 @@ void Interpreter::Machine::abandon() {
   while (!stack_.empty()) finish_pending();
 }
 
-Slot& Interpreter::Machine::slot(ModuleInstance& module, InstId inst, uint32_t row) {
-  const BodyLayout& layout = *module.layout;
-  DomainIndex domain = layout.domain(inst);
-  uint32_t column = layout.column(inst);
-  if (domain == kNoIndex) return module.top[column];
-  DomainState& state = module.domains[domain];
-  PRAVOC_CHECK(row < state.rows.size());
-  std::unique_ptr<Slot[]>& slots = state.rows[row];
-  if (!slots) slots = std::make_unique<Slot[]>(layout.domain_columns(domain));
-  return slots[column];
+std::unique_ptr<Slot[]> Interpreter::Machine::new_row(const BodyLayout& layout, DomainIndex domain) {
+  return std::make_unique<Slot[]>(layout.domain_columns(domain));
 }
 
 const Value& Interpreter::Machine::value(ModuleInstance& module, InstId inst, uint32_t row) {
   const ModuleBody& body = module.body();
-  if (body.inst(inst).kind == OpKind::Const) return body.constant(inst);
-  return slot(module, inst, row).value;
+  const Inst& it = body.inst(inst);
+  return it.kind == OpKind::Const ? body.constants[it.payload] : slot(module, inst, it.domain, row).value;
 }
 
 Interpreter::Machine::Found Interpreter::Machine::demand(ModuleInstance& module, InstId inst, uint32_t row) {
-  OpKind kind = module.body().inst(inst).kind;
-  if (kind == OpKind::Const) return {Slot::State::Ready};
+  const Inst& it = module.body().inst(inst);
+  if (it.kind == OpKind::Const) return {Slot::State::Ready};
   // Who asks may be over a domain that this value is not over: it has one row then.
-  if (module.layout->domain(inst) == kNoIndex) row = 0;
-  Slot::State* state;
-  uint32_t* detail;
-  if (is_expand(kind)) {
+  if (!it.domain.valid()) row = 0;
+  if (is_expand(it.kind)) {
     DomainState& domain = module.domains[module.layout->domain_of_expand(inst)];
-    state = &domain.state;
-    detail = &domain.detail;
-  } else {
-    Slot& s = slot(module, inst, row);
-    state = &s.state;
-    detail = &s.detail;
+    return activate({&module, inst, row, nullptr}, domain.state, domain.detail);
   }
-  switch (*state) {
+  Slot& s = slot(module, inst, it.domain, row);
+  return activate({&module, inst, row, &s}, s.state, s.detail);
+}
+
+// What is known of a value in this attempt; where that is nothing, its activation is pushed.
+[[gnu::always_inline]] inline Interpreter::Machine::Found Interpreter::Machine::activate(const Activation& a,
+                                                                                         Slot::State& state,
+                                                                                         uint32_t detail) {
+  switch (state) {
     case Slot::State::Ready:
       return {Slot::State::Ready};
     case Slot::State::Fault:
-      return {Slot::State::Fault, *detail};
-    case Slot::State::Working: {
-      return {Slot::State::Fault,
-              add_fault(make_diagnostic(module.body().range(inst), module.path->text(), diag::ValueCycle))};
-    }
+      return {Slot::State::Fault, detail};
+    case Slot::State::Working:
+      return {Slot::State::Fault, cycle_fault(*a.module, a.inst)};
     case Slot::State::Pending:
-      if ((*detail & ~Slot::kGivenUp) == in_.attempt_) return {Slot::State::Pending};
+      if ((detail & ~Slot::kGivenUp) == in_.attempt_) return {Slot::State::Pending};
       break;
     case Slot::State::Empty:
       break;
   }
-  *state = Slot::State::Working;
-  stack_.push_back({&module, inst, row});
-  stack_.back().again = (*detail & Slot::kGivenUp) != 0;
+  state = Slot::State::Working;
+  Activation& pushed = stack_.emplace_back() = a;
+  pushed.again = (detail & Slot::kGivenUp) != 0;
   return {Slot::State::Empty};
+}
+
+FaultIndex Interpreter::Machine::cycle_fault(const ModuleInstance& module, InstId inst) {
+  return add_fault(make_diagnostic(module.body().range(inst), module.path->text(), diag::ValueCycle));
 }
 
 bool Interpreter::Machine::note(Activation& a, Found found) {
@@ -113,7 +108,7 @@ bool Interpreter::Machine::note(Activation& a, Found found) {
 
 // --- ends of a computation: the activation on top of the stack is done
 
-void Interpreter::Machine::finish(Result<Value> result) {
+void Interpreter::Machine::finish(Result<Value>&& result) {
   if (result.ok()) {
     finish_ready(std::move(result).value());
     return;
@@ -127,7 +122,7 @@ void Interpreter::Machine::finish_ready(Value value) {
   stack_.pop_back();
   check_marks(*a.module, a.inst, value);
   if (opens_ && any(value.deep_marks() & MarkSet::Ephemeral)) in_.ephemeral_.push_back({a.module, a.inst, a.row});
-  Slot& s = slot(*a.module, a.inst, a.row);
+  Slot& s = *a.slot;
   s.value = std::move(value);
   s.state = Slot::State::Ready;
   s.detail = a.again ? Slot::kGivenUp : 0;  // no number of uses reaches another one from there
@@ -158,13 +153,13 @@ void Interpreter::Machine::retain(const Activation& a, InstId operand) {
 void Interpreter::Machine::finish_pending() {
   const Activation a = stack_.back();
   stack_.pop_back();
-  if (is_expand(a.module->body().inst(a.inst).kind)) {
+  if (a.slot == nullptr) {
     DomainState& domain = a.module->domains[a.module->layout->domain_of_expand(a.inst)];
     domain.state = Slot::State::Pending;
     domain.detail = in_.attempt_;
     return;
   }
-  Slot& s = slot(*a.module, a.inst, a.row);
+  Slot& s = *a.slot;
   s.state = Slot::State::Pending;
   s.detail = in_.attempt_ | (a.again ? Slot::kGivenUp : 0);
 }
@@ -172,13 +167,13 @@ void Interpreter::Machine::finish_pending() {
 void Interpreter::Machine::finish_fault(FaultIndex fault) {
   const Activation a = stack_.back();
   stack_.pop_back();
-  if (is_expand(a.module->body().inst(a.inst).kind)) {
+  if (a.slot == nullptr) {
     DomainState& domain = a.module->domains[a.module->layout->domain_of_expand(a.inst)];
     domain.state = Slot::State::Fault;
     domain.detail = fault;
     return;
   }
-  Slot& s = slot(*a.module, a.inst, a.row);
+  Slot& s = *a.slot;
   s.state = Slot::State::Fault;
   s.detail = fault;
 }
@@ -303,22 +298,23 @@ void Interpreter::Machine::step_operands() {
   }
   // The second operand of a module.arg is the instance that it belongs to, no value.
   uint32_t count = inst.kind == OpKind::ModuleArg ? 1 : inst.operand_count;
-  while (true) {
-    Activation& a = stack_.back();
-    if (a.cursor == count) break;
-    InstId operand = body.operand(a.inst, a.cursor);
-    Found found = demand(*a.module, operand, a.row);
+  const uint32_t* operands = body.operand_pool.data() + inst.operand_begin;
+  for (Activation& a = stack_.back(); a.cursor < count; ++a.cursor) {
+    const InstId operand(operands[a.cursor]);
+    const Found found = demand(*a.module, operand, a.row);
     if (found.state == Slot::State::Empty) return;
-    note(a, found);
+    if (found.state != Slot::State::Ready) note(a, found);
     if (a.again) retain(a, operand);
-    ++a.cursor;
   }
   if (finish_if_blocked()) return;
   const Activation a = stack_.back();
-  Result<Value> result = compute(Operands{*this, *a.module, a.row, a.inst, nullptr});
+  llvm::SmallVector<const Value*, 8> values;
+  if (inst.kind != OpKind::Key && inst.kind != OpKind::Each)
+    for (uint32_t i = 0; i < count; ++i) values.push_back(&value(*a.module, InstId(operands[i]), a.row));
+  Result<Value> result = compute({*a.module, a.row, a.inst, inst, values});
   const bool ready = result.ok();
   finish(std::move(result));
-  if (ready) release_operands(a);
+  if (ready && !inst.domain.valid()) release_operands(a);
 }
 
 // try(...) and can(...): an argument that fails is no fault of theirs, and try looks at no argument after the first
@@ -449,7 +445,7 @@ void Interpreter::Machine::step_regions() {
       if (a.again) retain(a, body.operand(id, a.cursor));
     } else {
       const InstId external = externals[a.cursor - inst.operand_count];
-      if (spares(a, external)) {
+      if (opens_ && spares(a, external)) {
         ++a.cursor;
         continue;
       }
@@ -470,10 +466,13 @@ void Interpreter::Machine::step_regions() {
   frame_.first = first;
   frame_.size = last - first;
   frame_.registers.resize(frame_.size);
+  frame_.links.assign(frame_.size, {});
+  frame_.linked.clear();
+  frame_.all_ready = true;
   frame_.loops.clear();
   frame_.spared.clear();
   for (InstId external : externals)
-    if (spares(a, external)) {
+    if (opens_ && spares(a, external)) {
       const TypeId type = body.inst(external).type;
       Value stands_for = type.valid() ? Value::unknown(in_.program_.type(type)) : Value::unknown();
       frame_.spared.emplace_back(external, std::move(stands_for).with_marks(MarkSet::Ephemeral));

@@ -4,6 +4,8 @@
 #include <utility>
 #include <vector>
 
+#include <llvm/ADT/SmallVector.h>
+
 #include "runtime/diagnose.h"
 #include "runtime/interp/interpreter.h"
 
@@ -19,6 +21,7 @@ struct Interpreter::Activation {
   ModuleInstance* module;
   InstId inst;
   uint32_t row;
+  Slot* slot;  // for the result; null for an expansion
   uint32_t cursor = 0;
   uint32_t inner = 0;           // rows looked at of one of them
   bool pending = false;         // something that it needs is pending
@@ -33,6 +36,14 @@ struct Interpreter::Frame {
   uint32_t first = 0;  // the window's first instruction
   uint32_t size = 0;
   std::vector<Slot> registers;
+  // Where the operands of an instruction lie is the same in each iteration, and is looked up in the first.
+  struct Link {
+    const Inst* inst = nullptr;  // null: not yet, or it does more than compute with its operands
+    uint32_t operands = 0;       // where they begin in `linked`
+  };
+  std::vector<Link> links;  // beside `registers`
+  std::vector<const Value*> linked;
+  bool all_ready = true;  // no register has failed or waited so far, so that nobody has to look at its operands' states
   struct Loop {
     InstId owner;
     const Iteration* over;  // null: of no element at all
@@ -58,7 +69,9 @@ class Interpreter::Machine {
   // Makes the instances of a call whose expansion is known. False: there was nothing to make.
   bool make_children(ModuleInstance& module, uint32_t call);
   // Where the value of an instruction outside regions is kept.
-  Slot& slot(ModuleInstance& module, InstId inst, uint32_t row);
+  static Slot& slot(ModuleInstance& module, InstId inst, uint32_t row) {
+    return slot(module, inst, module.body().inst(inst).domain, row);
+  }
 
  private:
   // What asking for a value found; Empty: its activation was pushed, ask again.
@@ -68,13 +81,24 @@ class Interpreter::Machine {
   };
 
   // --- machine.cpp: the stack
+  [[gnu::always_inline]] static Slot& slot(ModuleInstance& module, InstId inst, InstId expand, uint32_t row) {
+    const uint32_t column = module.layout->column(inst);
+    if (!expand.valid()) return module.top[column];
+    const DomainIndex domain = module.layout->domain_of_expand(expand);
+    std::vector<std::unique_ptr<Slot[]>>& rows = module.domains[domain].rows;
+    PRAVOC_CHECK(row < rows.size());
+    if (!rows[row]) rows[row] = new_row(*module.layout, domain);
+    return rows[row][column];
+  }
+  static std::unique_ptr<Slot[]> new_row(const BodyLayout& layout, DomainIndex domain);
   void step();
+  Found activate(const Activation& a, Slot::State& state, uint32_t detail);
   Found demand(ModuleInstance& module, InstId inst, uint32_t row);
   Found demand_rows(ModuleInstance& module, InstId base);
   Found demand_external(Activation& a, InstId external);
   // Takes note of a part's state; false: it was pushed, stop for now.
   bool note(Activation& a, Found found);
-  void finish(Result<Value> result);
+  void finish(Result<Value>&& result);
   void finish_ready(Value value);
   void finish_pending();
   void finish_fault(FaultIndex fault);
@@ -108,25 +132,24 @@ class Interpreter::Machine {
 
   // --- compute.cpp: one operation on operands that are there
   struct Operands {
-    Machine& machine;
     ModuleInstance& module;
     uint32_t row;
-    InstId inst;
-    const Value* const* values;  // of the operands, in a region; null: they are in slots
-    uint32_t size = module.body().inst(inst).operand_count;
-    const Value& operator[](uint32_t n) const { return values != nullptr ? *values[n] : in_slot(n); }
-    const Value& in_slot(uint32_t n) const;
-    uint32_t count() const { return size; }
+    InstId id;
+    const Inst& inst;
+    ValueRefs values;  // none of `key` and `each`
+    const Value& operator[](uint32_t n) const { return *values[n]; }
+    uint32_t count() const { return static_cast<uint32_t>(values.size()); }
   };
   Result<Value> compute(const Operands& operands);
   Result<Value> call(const Operands& operands);
-  static Result<std::optional<std::vector<Value>>> expanded(const Value& list, uint32_t operand);
+  using Arguments = llvm::SmallVector<Value, 4>;
+  static Result<bool> append_expanded(const Value& list, uint32_t operand, Arguments& out);
   // try() and can(), whose arguments may have failed.
   Result<Value> lazy_call(const Inst& inst, llvm::function_ref<Result<Value>(size_t)> argument);
   Result<Value> provider_call(const Operands& operands);
   Result<Value> build_object(const Operands& operands);
   Result<Value> build_blocks(const Operands& operands);
-  Result<std::vector<Value>> arguments(const Operands& operands, bool& unknown);
+  static Result<bool> arguments(const Operands& operands, Arguments& out);
   Result<Value> meta(ModuleInstance& module, std::string_view name);
   // The row that a key names in a domain.
   struct Row {
@@ -145,7 +168,10 @@ class Interpreter::Machine {
   Slot run_owner(Frame& frame, InstId owner);
   void run_all(Frame& frame, std::span<const InstId> insts);
   void run_region(Frame& frame, RegionId region);
-  Slot run_instruction(Frame& frame, InstId id);
+  void run_instruction(Frame& frame, InstId id);
+  void run_operation(Frame& frame, const Operands& operands);
+  void assign(Frame& frame, InstId id, Slot result);
+  Slot run_nested(Frame& frame, InstId id);
   Slot run_at(Frame& frame, InstId id);
   Slot run_lazy(Frame& frame, InstId id);
   Value stand_in(const Frame& frame, const Operands& operands);
@@ -166,10 +192,13 @@ class Interpreter::Machine {
   FaultIndex add_fault(const ModuleInstance& module, InstId inst, const EvalError& error);
   FaultIndex add_fault(Diagnostic diagnostic);
   FaultIndex add_fault(Fault fault);
+  [[gnu::cold]] FaultIndex cycle_fault(const ModuleInstance& module, InstId inst);
   FaultIndex silent_fault();
   FaultIndex join_faults(FaultIndex a, FaultIndex b);
   void wait_for(uint32_t what);
-  void check_marks(ModuleInstance& module, InstId inst, const Value& value);
+  void check_marks(ModuleInstance& module, InstId inst, const Value& value) {
+    if (in_.options_.oracle != nullptr) PRAVOC_CHECK(in_.options_.oracle->covers(module.layout->module(), inst, value));
+  }
   Slot ready(Value value) { return {std::move(value), Slot::State::Ready, 0}; }
   // In a region, what failed still has a value for what is around it.
   Slot faulty(FaultIndex fault, Value stand_in = Value::unknown()) {

@@ -19,6 +19,7 @@ uint64_t steps_of(OpKind kind, const Operands& operands, const Value& result) {
     case OpKind::Convert:
       return steps_to_make(result, operands[0]);
     case OpKind::Binary:  // comparing
+      if (operands[0].kind() == ValueKind::Number) return 0;
       return std::min(steps_to_read(operands[0]), steps_to_read(operands[1])) / kComparedPerStep;
     default:
       return 0;
@@ -61,12 +62,35 @@ const Value& Interpreter::Machine::part_value(Frame& frame, InstId id) {
   return s.state == Slot::State::Fault ? unknown : s.value;
 }
 
+void Interpreter::Machine::assign(Frame& frame, InstId id, Slot result) {
+  if (result.state == Slot::State::Ready)
+    check_marks(*frame.module, id, result.value);
+  else
+    frame.all_ready = false;
+  frame.at(id) = std::move(result);
+}
+
+[[gnu::always_inline]] inline void Interpreter::Machine::run_operation(Frame& frame, const Operands& operands) {
+  Result<Value> result = compute(operands);
+  if (!result.ok() || !in_.host_.spend(steps_of(operands.inst.kind, operands, *result))) [[unlikely]] {
+    const FaultIndex fault = add_fault(*frame.module, operands.id, result.ok() ? *too_many_steps() : result.error());
+    return assign(frame, operands.id, faulty(fault, stand_in(frame, operands)));
+  }
+  Slot& target = frame.at(operands.id);
+  target.value.swap(*result);
+  target.state = Slot::State::Ready;
+  check_marks(*frame.module, operands.id, target.value);
+}
+
 void Interpreter::Machine::run_all(Frame& frame, std::span<const InstId> insts) {
   for (InstId id : insts) {
-    Slot result = run_instruction(frame, id);
-    if (result.state == Slot::State::Ready && in_.options_.oracle != nullptr)
-      check_marks(*frame.module, id, result.value);
-    frame.at(id) = std::move(result);
+    const Frame::Link& link = frame.links[id.index - frame.first];
+    if (link.inst != nullptr && frame.all_ready)
+      run_operation(
+          frame,
+          {*frame.module, frame.row, id, *link.inst, {frame.linked.data() + link.operands, link.inst->operand_count}});
+    else
+      run_instruction(frame, id);
   }
 }
 
@@ -76,52 +100,57 @@ void Interpreter::Machine::run_region(Frame& frame, RegionId region) {
   run_all(frame, order.rest);
 }
 
-[[gnu::always_inline]] inline Slot Interpreter::Machine::run_instruction(Frame& frame, InstId id) {
+void Interpreter::Machine::run_instruction(Frame& frame, InstId id) {
   const ModuleBody& body = frame.module->body();
   const Inst& inst = body.inst(id);
-  bool element = inst.kind == OpKind::Key || inst.kind == OpKind::Each;
+  const bool element = inst.kind == OpKind::Key || inst.kind == OpKind::Each;
   if (element) {
     InstId owner = body.operand(id, 0);
     for (size_t i = frame.loops.size(); i-- > 0;) {
       const Frame::Loop& loop = frame.loops[i];
       if (loop.owner != owner) continue;
-      if (loop.over == nullptr) return ready(Value::unknown());
-      return ready(inst.kind == OpKind::Key ? loop.over->key(loop.index) : loop.over->value(loop.index));
+      Slot& target = frame.at(id);
+      target.value = loop.over == nullptr       ? Value::unknown()
+                     : inst.kind == OpKind::Key ? loop.over->key(loop.index)
+                                                : Value(loop.over->value(loop.index));
+      target.state = Slot::State::Ready;
+      return check_marks(*frame.module, id, target.value);
     }
     // Not of a loop: of an expansion, below.
   }
-  if (inst.kind == OpKind::At) return run_at(frame, id);
-  if (op_info(inst.kind).regions > 0) {
-    FaultIndex fault = kNoIndex;
-    Slot::State state = part_state(frame, body.operand(id, 0), fault);
-    if (state == Slot::State::Pending) return pending();
-    // Of what a splat goes over nothing is known then.
-    if (state == Slot::State::Fault && (frame.arms == 0 || inst.kind == OpKind::Splat)) return faulty(fault);
-    Slot result = run_owner(frame, id);
-    if (state != Slot::State::Fault || result.state == Slot::State::Pending) return result;
-    return faulty(fault, std::move(result.value));
-  }
-  if (inst.kind == OpKind::Call && in_.is_lazy(inst)) return run_lazy(frame, id);
+  if (inst.kind == OpKind::At) return assign(frame, id, run_at(frame, id));
+  if (op_info(inst.kind).regions > 0) return assign(frame, id, run_nested(frame, id));
+  if (inst.kind == OpKind::Call && in_.is_lazy(inst)) return assign(frame, id, run_lazy(frame, id));
   llvm::SmallVector<const Value*, 8> values;
-  Operands operands{*this, *frame.module, frame.row, id, nullptr, inst.operand_count};
-  if (!element) {
-    FaultIndex fault = kNoIndex;
-    bool waits = false;
-    for (uint32_t operand : body.operand_indexes(id)) {
-      Slot::State state = Slot::State::Ready;
-      const Value* ready = frame.ready(InstId(operand));
-      values.push_back(ready != nullptr ? ready : &part(frame, InstId(operand), state, fault));
-      waits |= state == Slot::State::Pending;
-    }
-    operands.values = values.data();
-    if (waits) return pending();
-    if (fault != kNoIndex) return faulty(fault, stand_in(frame, operands));
+  FaultIndex fault = kNoIndex;
+  bool waits = false;
+  for (uint32_t operand : element ? std::span<const uint32_t>() : body.operand_indexes(id)) {
+    Slot::State state = Slot::State::Ready;
+    const Value* ready = frame.ready(InstId(operand));
+    values.push_back(ready != nullptr ? ready : &part(frame, InstId(operand), state, fault));
+    waits |= state == Slot::State::Pending;
   }
-  Result<Value> result = compute(operands);
-  if (result.ok() && !in_.host_.spend(steps_of(inst.kind, operands, *result))) result = too_many_steps();
-  if (result.ok()) return ready(std::move(result).value());
-  FaultIndex fault = add_fault(*frame.module, id, result.error());
-  return faulty(fault, stand_in(frame, operands));
+  const Operands operands{*frame.module, frame.row, id, inst, values};
+  if (waits) return assign(frame, id, pending());
+  if (fault != kNoIndex) return assign(frame, id, faulty(fault, stand_in(frame, operands)));
+  if (frame.all_ready && !element && !frame.loops.empty()) {
+    frame.links[id.index - frame.first] = {&inst, static_cast<uint32_t>(frame.linked.size())};
+    frame.linked.insert(frame.linked.end(), values.begin(), values.end());
+  }
+  run_operation(frame, operands);
+}
+
+// An instruction with regions of its own.
+Slot Interpreter::Machine::run_nested(Frame& frame, InstId id) {
+  const ModuleBody& body = frame.module->body();
+  FaultIndex fault = kNoIndex;
+  Slot::State state = part_state(frame, body.operand(id, 0), fault);
+  if (state == Slot::State::Pending) return pending();
+  // Of what a splat goes over nothing is known then.
+  if (state == Slot::State::Fault && (frame.arms == 0 || body.inst(id).kind == OpKind::Splat)) return faulty(fault);
+  Slot result = run_owner(frame, id);
+  if (state != Slot::State::Fault || result.state == Slot::State::Pending) return result;
+  return faulty(fault, std::move(result.value));
 }
 
 Slot Interpreter::Machine::run_lazy(Frame& frame, InstId id) {
@@ -202,7 +231,7 @@ Slot Interpreter::Machine::run_owner(Frame& frame, InstId owner) {
 // templates tell at least the type.
 Value Interpreter::Machine::stand_in(const Frame& frame, const Operands& operands) {
   if (frame.arms == 0) return Value::unknown();
-  const Inst& inst = frame.module->body().inst(operands.inst);
+  const Inst& inst = operands.inst;
   if (inst.kind == OpKind::Binary || inst.kind == OpKind::Unary) return Value::unknown(in_.program_.type(inst.type));
   if (inst.kind == OpKind::Template) {
     // What cannot be part of a text is left out of it, but for its marks.
@@ -279,16 +308,19 @@ Slot Interpreter::Machine::run_for(Frame& frame, InstId owner, const Value& sour
   uint32_t results = object ? 2 : 1;  // yielded before the condition
   bool has_condition = body.inst(region.yield).operand_count > results;
   const BodyLayout::RegionOrder order = frame.module->layout->order(RegionId(inst.payload));
+  const std::span<const uint32_t> yields = body.operand_indexes(region.yield);
 
-  ForList list(*over);
-  ForObject map(*over, (inst.flags & kGrouped) != 0);
+  // The one that is not used makes no room for elements.
+  static const Iteration nothing;
+  ForList list(object ? nothing : *over);
+  ForObject map(object ? *over : nothing, (inst.flags & kGrouped) != 0);
   FaultIndex fault = kNoIndex;
   bool waits = false;
   bool unusable = false;  // what was yielded made the result unknown
   // The state of what an iteration yields. What failed ends the loop, unless its value is asked for all the same.
   auto yielded = [&](uint32_t n) {
     FaultIndex part = kNoIndex;
-    Slot::State state = part_state(frame, body.operand(region.yield, n), part);
+    Slot::State state = part_state(frame, InstId(yields[n]), part);
     waits |= state == Slot::State::Pending;
     if (state == Slot::State::Fault && fault == kNoIndex) fault = part;
     return state;
@@ -304,11 +336,11 @@ Slot Interpreter::Machine::run_for(Frame& frame, InstId owner, const Value& sour
     Slot::State state = yielded(results);
     if (state == Slot::State::Pending) return pending();
     if (state == Slot::State::Fault) return faulty(fault);
-    if (auto error = ForList::wrong_condition(part_value(frame, body.operand(region.yield, results))))
+    if (auto error = ForList::wrong_condition(part_value(frame, InstId(yields[results]))))
       return faulty(add_fault(*frame.module, region.yield, *error));
     // Its marks count where nothing else is asked.
     if (over->unknown) {
-      MarkSet marks = part_value(frame, body.operand(region.yield, results)).marks();
+      MarkSet marks = part_value(frame, InstId(yields[results])).marks();
       return ready(Value::unknown().with_marks(over->marks | marks));
     }
   }
@@ -319,12 +351,12 @@ Slot Interpreter::Machine::run_for(Frame& frame, InstId owner, const Value& sour
       fault = add_fault(*frame.module, owner, *too_many_steps());
       break;
     }
-    if (fault == kNoIndex) in_.forget_faults(faults_before);
-    run_all(frame, order.condition);
+    if (fault == kNoIndex && !frame.all_ready) in_.forget_faults(faults_before);
     if (has_condition) {
+      run_all(frame, order.condition);
       if (yielded(results) == Slot::State::Pending) continue;
       if (ends()) break;
-      const Value& v = part_value(frame, body.operand(region.yield, results));
+      const Value& v = part_value(frame, InstId(yields[results]));
       Result<bool> accepted = object ? map.accept(v) : list.accept(v);
       if (!accepted.ok()) {
         if (fault == kNoIndex) fault = add_fault(*frame.module, region.yield, accepted.error());
@@ -337,13 +369,13 @@ Slot Interpreter::Machine::run_for(Frame& frame, InstId owner, const Value& sour
     run_all(frame, order.rest);
     if (yielded(0) == Slot::State::Pending) continue;
     if (ends()) break;
-    const Value& first = part_value(frame, body.operand(region.yield, 0));
+    const Value& first = part_value(frame, InstId(yields[0]));
     // Without a key the value is not looked at.
     if (object && ForObject::is_key(first)) {
       if (yielded(1) == Slot::State::Pending) continue;
       if (ends()) break;
     }
-    Result<bool> added = object ? map.add(first, part_value(frame, body.operand(region.yield, 1))) : list.add(first);
+    Result<bool> added = object ? map.add(first, part_value(frame, InstId(yields[1]))) : list.add(first);
     if (!added.ok()) {
       if (fault == kNoIndex) fault = add_fault(*frame.module, region.yield, added.error());
       unusable = true;

@@ -3,6 +3,7 @@
 #include <unordered_map>
 
 #include "ir/functions.h"
+#include "ir/walk.h"
 #include "runtime/interp/layout.h"
 
 namespace pravo::runtime {
@@ -59,24 +60,24 @@ ValueUses::ValueUses(const Program& program, const BodyLayout& layout)
   Repeatable repeatable(program, *body_);
   std::vector<bool> counted(layout.size());
   std::vector<InstId> todo;
-  for (uint32_t i = 0; i < layout.size(); ++i) {
-    const InstId id(i);
-    if (layout.in_region(id)) continue;
-    if (layout.domain(id) != kNoIndex || !repeatable(id)) uses_[i] = kStays;
+  for (InstId id : top_insts(*body_))
     if (is_local(id)) todo.push_back(id);
-  }
   while (!todo.empty()) {
     const InstId id = todo.back();
     todo.pop_back();
     if (uses_[id.index] == kStays || counted[id.index]) continue;
+    if (layout.domain(id) != kNoIndex || !repeatable(id)) {
+      uses_[id.index] = kStays;
+      continue;
+    }
     counted[id.index] = true;
     layout.for_each_use(id, [&](InstId operand) { todo.push_back(operand); });
   }
-  for (uint32_t i = 0; i < layout.size(); ++i) {
-    if (layout.in_region(InstId(i))) continue;  // its uses are those of the region's owner
-    layout.for_each_use(InstId(i), [&](InstId operand) {
+  for (InstId id : top_insts(*body_)) {
+    const bool counts = counted[id.index];
+    layout.for_each_use(id, [&](InstId operand) {
       uint8_t& uses = uses_[operand.index];
-      if (uses != kStays) uses = counted[i] ? uses + 1 : kStays;
+      if (uses != kStays) uses = counts ? uses + 1 : kStays;
     });
   }
 }

@@ -59,6 +59,9 @@ struct InstanceChange {
   std::vector<Path> replace_paths;
   std::string planned_private;  // the provider's own data, handed back at apply
   uint64_t schema_version = 0;
+  // Where the configuration cannot be another one at apply, and `after` has all of it: the attributes that only the
+  // provider has set. The apply evaluates nothing then (docs/decisions/invariant-values.md).
+  std::optional<std::vector<Str>> computed;
 
   bool has_moved() const { return !previous_address.empty(); }
   bool is_import() const { return !import_id.empty(); }

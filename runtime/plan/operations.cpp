@@ -146,13 +146,7 @@ RefreshOutput refresh_object(provider::Provider& provider, const RefreshInput& i
       out.failed = true;
       return out;
     }
-    // Of a state that has this version the provider expects no attributes but its own.
-    std::string_view attributes = input.recorded->attributes_json;
-    std::optional<std::string> stripped;
-    if (input.recorded->schema_version == input.schema->version)
-      stripped = without_unknown_attributes(attributes, schema.type);
-    if (stripped) attributes = *stripped;
-    provider::UpgradeRequest request{input.type, input.recorded->schema_version, attributes};
+    provider::UpgradeRequest request{input.type, input.recorded->schema_version, input.recorded->attributes_json};
     if (!take(provider.upgrade_resource_state(request), "as the upgraded state")) return out;
   }
   out.current = out.recorded;

@@ -47,10 +47,6 @@ Value without_write_only(const SchemaBlock& schema, const Value& value);
 std::vector<Path> effective_replace_paths(const SchemaBlock& schema, std::span<const Path> requires_replace,
                                           const Value& prior, const Value& planned, std::vector<std::string>& faults);
 
-// The attributes of a recorded object as JSON text, without those that its type does not have (any more), at any depth.
-// Nothing where there are none of them, or the text is malformed.
-std::optional<std::string> without_unknown_attributes(std::string_view json, const Type& type);
-
 // An object as a provider read it, where absent blocks are empty and not null: those of the old SDK mix them up.
 Value with_block_defaults(const SchemaBlock& schema, const Value& object);
 

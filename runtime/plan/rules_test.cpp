@@ -2,6 +2,7 @@
 
 #include <doctest/doctest.h>
 
+#include "ir/json_codec.h"
 #include "runtime/testing/fake_provider.h"
 
 using namespace pravo;

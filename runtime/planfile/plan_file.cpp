@@ -42,7 +42,10 @@ class Record {
   }
   void value(std::string_view name, const Value& value) { append_value(raw(name), value); }
   void texts(std::string_view name, const std::vector<std::string>& list) {
-    if (list.empty()) return;
+    if (!list.empty()) texts_or_none(name, list);
+  }
+  template <class Text>
+  void texts_or_none(std::string_view name, const std::vector<Text>& list) {
     std::string& out = raw(name);
     out += '[';
     for (size_t i = 0; i < list.size(); ++i) {
@@ -91,6 +94,7 @@ void append_change(std::string& out, std::string_view kind, const InstanceChange
     text += ']';
   }
   if (!change.planned_private.empty()) record.text("private", encode_base64(change.planned_private));
+  if (change.computed) record.texts_or_none("computed", *change.computed);
   record.count("schema", change.schema_version);
 }
 
@@ -348,6 +352,9 @@ class PlanParser {
         read_elements(reader_, [&] { change.replace_paths.push_back(read_path(reader_)); });
       } else if (key == "private") {
         change.planned_private = known(decode_base64(read_text(reader_)), "encoding");
+      } else if (key == "computed") {
+        change.computed.emplace();
+        read_elements(reader_, [&] { change.computed->emplace_back(read_text(reader_)); });
       } else if (key == "schema") {
         change.schema_version = read_count(reader_);
       } else {

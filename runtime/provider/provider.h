@@ -53,7 +53,7 @@ struct ConfigRequest {
 struct UpgradeRequest {
   std::string_view type;
   uint64_t version = 0;   // the schema version that the state was written with
-  std::string_view json;  // the attributes, as the state file has them
+  std::string_view json;  // the attributes, as the state file has them: also those that the schema has no more
 };
 
 // An object that was one of another type, perhaps of another provider, until a `moved` block made it one of this.

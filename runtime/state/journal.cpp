@@ -3,6 +3,7 @@
 #include <cerrno>
 #include <charconv>
 #include <chrono>
+#include <utility>
 
 #include <fcntl.h>
 #include <fmt/format.h>
@@ -238,8 +239,7 @@ std::unique_ptr<Journal> Journal::create(const std::string& path, const JournalH
     return nullptr;
   }
   std::string text = format_journal_header(header);
-  if (::fchmod(file.get(), mode) != 0 || !lock_file(file.get(), F_WRLCK) || !write_all(file.get(), text) ||
-      ::fsync(file.get()) != 0 || !sync_directory(directory_of(path))) {
+  if (::fchmod(file.get(), mode) != 0 || !lock_file(file.get(), F_WRLCK) || !write_all(file.get(), text)) {
     error = failure("write", path, errno);
     ::unlink(path.c_str());
     return nullptr;
@@ -303,6 +303,7 @@ bool Journal::wait_durable(uint64_t position) {
 void Journal::sync_loop() {
   constexpr auto kPause = std::chrono::milliseconds(100);
   std::unique_lock lock(mutex_);
+  bool named = false;  // the directory on the disk has the file
   auto waited_for = [this] { return stopping_ || (wanted_ > synced_ && !failed_); };
   while (true) {
     changed_.wait(lock, [&] { return waited_for() || (written_ > synced_ && !failed_); });
@@ -311,7 +312,7 @@ void Journal::sync_loop() {
     uint64_t target = written_;
     int fd = file_.get();
     lock.unlock();
-    bool good = ::fdatasync(fd) == 0;
+    bool good = ::fdatasync(fd) == 0 && (std::exchange(named, true) || sync_directory(directory_of(path_)));
     lock.lock();
     if (good)
       synced_ = target;

@@ -67,7 +67,8 @@ std::optional<JournalContents> parse_journal(std::string_view text, std::string&
 // All but wait_durable() is for one thread.
 class Journal {
  public:
-  // A new file with its header on the disk. Null, with the error, where it cannot be made or there is one already.
+  // A new file with its header, which reaches the disk with the first record. Null, with the error, where it cannot be
+  // made or there is one already.
   static std::unique_ptr<Journal> create(const std::string& path, const JournalHeader& header, mode_t mode,
                                          FileError& error);
   // Goes on with one that a dead run left, after `length` bytes. Null, with the error; EAGAIN: its run is alive.

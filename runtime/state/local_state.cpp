@@ -63,6 +63,12 @@ std::string format_utc(std::chrono::system_clock::time_point time) {
                      parts.tm_hour, parts.tm_min, parts.tm_sec);
 }
 
+std::optional<int64_t> seconds_of_utc(const std::string& text) {
+  std::tm parts{};
+  if (::strptime(text.c_str(), "%Y-%m-%dT%H:%M:%SZ", &parts) == nullptr) return std::nullopt;
+  return ::timegm(&parts);
+}
+
 LocalState::LocalState(StatePaths paths) : paths_(std::move(paths)) {
   if (paths_.write.empty()) paths_.write = paths_.read;
   if (paths_.backup.empty()) paths_.backup = paths_.write + ".backup";

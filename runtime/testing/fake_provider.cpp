@@ -152,7 +152,7 @@ class FakeProvider : public provider::Provider {
     for (size_t i = 0; i < schema.keys.size(); ++i)
       if (std::string name(schema.keys[i]); !now.contains(name))
         now[name] = nlohmann::json::parse(encode_typed_json(empty.element(i), empty.element(i).type()));
-    Result<Value> state = decode_typed_json(now.dump(), schema.type);
+    Result<Value> state = decode_known_attributes(now.dump(), schema.type);
     if (state.ok())
       response.state = std::move(*state);
     else

@@ -15,6 +15,11 @@ set(CMAKE_RUNTIME_OUTPUT_DIRECTORY "${CMAKE_BINARY_DIR}/bin")
 set(CMAKE_CXX_FLAGS_RELEASE "-O2 -DNDEBUG")
 set(CMAKE_CXX_FLAGS_DEBUG "-O1 -g1 -fno-omit-frame-pointer")
 
+# A value is two words that are written one by one; reading both at once right after that makes the processor wait.
+if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
+  string(APPEND CMAKE_CXX_FLAGS_RELEASE " -fno-tree-slp-vectorize -fno-plt")
+endif()
+
 add_compile_options(-Wall -Wextra -ffunction-sections -fdata-sections)
 if(PRAVO_WERROR)
   add_compile_options(-Werror)

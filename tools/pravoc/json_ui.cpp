@@ -282,7 +282,7 @@ void JsonUi::tick() {
     // There is no line for a refresh that takes long.
     if (running.operation == Operation::Refresh) continue;
     std::string_view action = runtime::operation_text(running.operation);
-    write("info", fmt::format("{}: {} still runs, {}s so far", running.label, action, running.told.count()),
+    write("info", fmt::format("{}: {} still runs, {}s so far", running.label(), action, running.told.count()),
           line_type(running.operation, "progress"),
           {{"hook",
             {{"resource", resource_json(running.address)},

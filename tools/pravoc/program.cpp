@@ -123,20 +123,7 @@ std::string fault_of_own_providers() {
       near.empty() ? fmt::format("there are {}", fmt::join(names, ", ")) : fmt::format("did you mean `{}`?", near));
 }
 
-}  // namespace
-
-int run_program(Session& session, int argc, char** argv) {
-  use_large_pages();
-  occupy_standard_descriptors();
-  CLI::App app{std::string(kIntroduction), "pravoc"};
-  app.require_subcommand(1);
-  set_help_form(app);
-  app.set_help_flag("--help,-h", "Show this help");
-  app.add_flag("--no-color", session.no_color, "Never use colour");
-  std::string directory;
-  app.add_option("--chdir", directory, "Work in this directory, as if pravoc had been started there")->type_name("DIR");
-  app.fallthrough();
-
+void add_commands(CLI::App& app, Session& session) {
   add_check_command(app, session);
   add_audit_command(app, session);
   add_init_command(app, session);
@@ -158,6 +145,27 @@ int run_program(Session& session, int argc, char** argv) {
   add_version_command(app, session);
 
   app.add_subcommand("help", "Show the help of a command: `pravoc help plan`");
+}
+
+}  // namespace
+
+int run_program(Session& session, int argc, char** argv) {
+  use_large_pages();
+  occupy_standard_descriptors();
+  CLI::App app{std::string(kIntroduction), "pravoc"};
+  app.require_subcommand(1);
+  set_help_form(app);
+  app.set_help_flag("--help,-h", "Show this help");
+  app.add_flag("--no-color", session.no_color, "Never use colour");
+  std::string directory;
+  app.add_option("--chdir", directory, "Work in this directory, as if pravoc had been started there")->type_name("DIR");
+  app.fallthrough();
+
+  // Declaring the options of all commands takes as long as a small plan.
+  if (argc > 1 && is_run_command(argv[1]))
+    add_run_commands(app, session, argv[1]);
+  else
+    add_commands(app, session);
 
   std::vector<std::string> arguments(argv + 1, argv + argc);
   // The directory has to be changed before a command runs, and commands run while CLI11 parses.

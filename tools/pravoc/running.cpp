@@ -11,13 +11,13 @@ std::string object_label(const runtime::InstanceAddress& address, std::string_vi
 }
 
 void RunningOperations::add(const runtime::Observer::Event& event) {
-  running_.push_back(
-      {object_label(event.address, event.deposed), event.address, event.operation, std::chrono::steady_clock::now()});
+  running_.push_back({event.address, std::string(event.deposed), event.operation, std::chrono::steady_clock::now()});
 }
 
 void RunningOperations::remove(const runtime::Observer::Event& event) {
-  const std::string label = object_label(event.address, event.deposed);
-  std::erase_if(running_, [&](const RunningOperation& running) { return running.label == label; });
+  std::erase_if(running_, [&](const RunningOperation& running) {
+    return running.address == event.address && running.deposed == event.deposed;
+  });
 }
 
 std::vector<RunningOperation> RunningOperations::take_long_ones() {

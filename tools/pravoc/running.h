@@ -14,11 +14,13 @@ namespace pravo::cli {
 std::string object_label(const runtime::InstanceAddress& address, std::string_view deposed);
 
 struct RunningOperation {
-  std::string label;
   runtime::InstanceAddress address;
+  std::string deposed;
   runtime::Observer::Operation operation;
   std::chrono::steady_clock::time_point since;
   std::chrono::seconds told{0};  // how long it had run when that was last told
+
+  std::string label() const { return object_label(address, deposed); }
 };
 
 class RunningOperations {

@@ -57,7 +57,8 @@ void add_functions_command(CLI::App& app, Session& session);
 void add_graph_command(CLI::App& app, Session& session);
 void add_init_command(CLI::App& app, Session& session);
 void add_ir_command(CLI::App& app, Session& session);
-void add_run_commands(CLI::App& app, Session& session);    // plan, apply, destroy, refresh, import
+// plan, apply, destroy, refresh, import; or `only` one of them
+void add_run_commands(CLI::App& app, Session& session, std::string_view only = {});
 void add_show_commands(CLI::App& app, Session& session);   // show, output
 void add_state_commands(CLI::App& app, Session& session);  // state list, show, pull, push, rm, mv, replace-provider
 void add_taint_commands(CLI::App& app, Session& session);  // taint, untaint

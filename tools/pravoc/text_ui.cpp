@@ -16,6 +16,9 @@ namespace {
 
 using Operation = runtime::Observer::Operation;
 
+// Not more often than anyone can see: a run may do thousands of things a second.
+constexpr std::chrono::milliseconds kBetweenWrites{80};
+
 std::string elapsed_text(std::chrono::steady_clock::duration elapsed) {
   auto seconds = std::chrono::duration_cast<std::chrono::seconds>(elapsed).count();
   if (seconds < 60) return fmt::format("{}s", seconds);
@@ -60,7 +63,13 @@ Words words(Operation operation) {
 
 // --- what is done
 
+void TextUi::write_refreshed() {
+  if (!refreshed_.empty()) session_.out().write(refreshed_);
+  refreshed_.clear();
+}
+
 void TextUi::say(std::string_view text) {
+  write_refreshed();
   if (!phase_.empty() && live_.possible()) {
     live_.print(text);
     redraw(false);
@@ -69,11 +78,10 @@ void TextUi::say(std::string_view text) {
   }
 }
 
-// Not more often than anyone can see: a run may do thousands of things a second.
 void TextUi::redraw(bool now) {
-  constexpr std::chrono::milliseconds kBetween{80};
+  if (phase_.empty() || !live_.possible()) return;
   const auto time = std::chrono::steady_clock::now();
-  if (phase_.empty() || !live_.possible() || (!now && time - drawn_ < kBetween)) return;
+  if (!now && time - drawn_ < kBetweenWrites) return;
   drawn_ = time;
   const std::vector<RunningOperation>& running = running_.all();
   std::vector<std::string> lines;
@@ -83,7 +91,7 @@ void TextUi::redraw(bool now) {
   for (size_t i = 0; i < shown; ++i) {
     std::string doing(words(running[i].operation).doing);
     doing[0] = static_cast<char>(doing[0] + ('a' - 'A'));
-    lines.push_back(fmt::format("  {}: {} {}", running[i].label, doing, elapsed_text(time - running[i].since)));
+    lines.push_back(fmt::format("  {}: {} {}", running[i].label(), doing, elapsed_text(time - running[i].since)));
   }
   if (shown < running.size()) lines.push_back(fmt::format("  and {} more", running.size() - shown));
   std::string done = total_ >= done_ && total_ > 0 ? fmt::format("{} of {}", done_, total_) : fmt::format("{}", done_);
@@ -104,6 +112,7 @@ void TextUi::begin(std::string_view what, size_t total) {
 }
 
 void TextUi::end() {
+  write_refreshed();
   phase_ = {};
   live_.clear();
 }
@@ -130,9 +139,17 @@ void TextUi::started(const Event& event) {
   running_.add(event);
   // Where the lines below tell it, that something is looked at is no news.
   if (event.operation == Operation::Refresh && live_.possible()) return redraw(false);
-  std::string label = object_label(event.address, event.deposed);
-  std::string id = event.id.empty() ? "" : fmt::format(" [id={}]", printable(event.id));
-  say(fmt::format("{}: {}{}\n", session_.out().paint(Style::Bold, label), words(event.operation).doing, id));
+  std::string line = session_.out().paint(Style::Bold, object_label(event.address, event.deposed));
+  line.append(": ").append(words(event.operation).doing);
+  if (!event.id.empty()) line += fmt::format(" [id={}]", printable(event.id));
+  line += '\n';
+  if (event.operation != Operation::Refresh) return say(line);
+  // Looking changes nothing, so nothing is lost if a kill takes the last of these lines with it.
+  refreshed_ += line;
+  const auto time = running_.all().back().since;
+  if (time - drawn_ < kBetweenWrites) return;
+  drawn_ = time;
+  write_refreshed();
 }
 
 void TextUi::completed(const Event& event) {
@@ -177,6 +194,7 @@ void TextUi::provisioned(const ProvisionerEvent& event, bool good) {
 }
 
 void TextUi::tick() {
+  write_refreshed();
   if (int count = interrupts_.take(); count > 0) {
     live_.clear();
     session_.err().write(
@@ -192,7 +210,8 @@ void TextUi::tick() {
   for (const RunningOperation& running : running_.take_long_ones()) {
     std::string doing(words(running.operation).doing);
     doing[0] = static_cast<char>(doing[0] + ('a' - 'A'));
-    session_.out().write(fmt::format("{}: Still {} [{} elapsed]\n", running.label, doing, elapsed_text(running.told)));
+    session_.out().write(
+        fmt::format("{}: Still {} [{} elapsed]\n", running.label(), doing, elapsed_text(running.told)));
   }
 }
 

@@ -44,6 +44,7 @@ class TextUi : public RunUi {
  private:
   // One line, or several; above the live ones.
   void say(std::string_view text);
+  void write_refreshed();
   void redraw(bool now);
   void begin(std::string_view what, size_t total);
   // The live lines go, so that others can write.
@@ -57,6 +58,7 @@ class TextUi : public RunUi {
   size_t done_ = 0;
   std::chrono::steady_clock::time_point begun_;
   std::chrono::steady_clock::time_point drawn_;
+  std::string refreshed_;  // lines that are not written yet, where there are no live ones
   RunningOperations running_;
   InterruptNews interrupts_;
 };

@@ -31,7 +31,7 @@ provider::StateResponse ResourceCalls::upgrade(const provider::UpgradeRequest& r
     return response;
   }
   Upgrade upgrade{Call(stop_), request.version, *record, Object(empty_block(schema_))};
-  if (Result<Value> same = decode_typed_json(request.json, schema_.type))
+  if (Result<Value> same = decode_known_attributes(request.json, schema_.type))
     upgrade.state = Object(*std::move(same));
   else
     take_what_fits(upgrade);

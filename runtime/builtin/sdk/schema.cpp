@@ -106,14 +106,13 @@ SchemaBlock Body::schema() const {
   out.deprecated = !deprecated.empty();
   out.attributes = schemas_of(attributes);
   for (const Block& block : blocks) {
-    SchemaNestedBlock nested;
+    SchemaNestedBlock& nested = out.blocks.emplace_back();
     nested.name = block.name;
     nested.nesting = block.nesting;
     nested.min_items = block.min_items;
     nested.max_items = block.max_items;
     nested.block.description = block.description;
     nested.block.attributes = schemas_of(block.attributes);
-    out.blocks.push_back(std::move(nested));
   }
   out.finish();
   return out;

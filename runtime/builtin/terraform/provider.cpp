@@ -46,7 +46,7 @@ class TerraformProvider : public provider::Provider {
       response.messages = unknown_type("resource", request.type);
       return response;
     }
-    Result<Value> state = decode_typed_json(request.json, schema->block.type);
+    Result<Value> state = decode_known_attributes(request.json, schema->block.type);
     if (state.ok())
       response.state = std::move(*state);
     else

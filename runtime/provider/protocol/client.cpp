@@ -2,6 +2,7 @@
 #include <fmt/format.h>
 #include <tfplugin6.pb.h>
 
+#include "ir/json_codec.h"
 #include "runtime/provider/msgpack.h"
 #include "runtime/provider/plugin.h"
 #include "runtime/provider/protocol/convert.h"
@@ -92,8 +93,10 @@ class Client : public Provider {
     tfplugin6::UpgradeResourceState::Request request;
     request.set_type_name(std::string(in.type));
     request.set_version(static_cast<int64_t>(in.version));
-    request.mutable_raw_state()->set_json(
-        in.version == schema->version ? keep_known_attributes(in.json, schema->block.type) : std::string(in.json));
+    // Of a state that has this version a plugin expects no attributes but its own.
+    std::optional<std::string> stripped;
+    if (in.version == schema->version) stripped = without_unknown_attributes(in.json, schema->block.type);
+    request.mutable_raw_state()->set_json(stripped ? std::move(*stripped) : std::string(in.json));
     tfplugin6::UpgradeResourceState::Response response;
     if (!call(Method::UpgradeResourceState, request, response, out.messages)) return out;
     out.state = value(Method::UpgradeResourceState, response.upgraded_state(), schema->block.type, out.messages);

@@ -3,7 +3,6 @@
 #include <fmt/format.h>
 
 #include "ir/json_codec.h"
-#include "ir/json_reader.h"
 #include "runtime/provider/msgpack.h"
 
 namespace pravo::provider {
@@ -70,68 +69,6 @@ Message malformed_answer(std::string_view address, Method method) {
                             address, method_words(method));
   out.detail = "this is a fault of the provider";
   return out;
-}
-
-namespace {
-
-// Copies a JSON value, with the attributes of objects that the type has.
-class Copier {
- public:
-  explicit Copier(std::string_view text) : text_(text), reader_(text) {}
-
-  bool copy(const Type& type, unsigned depth) {
-    JsonReader::Token token = reader_.peek();
-    bool object =
-        token == JsonReader::Token::Object && (type.kind() == TypeKind::Object || type.kind() == TypeKind::Map);
-    bool array = token == JsonReader::Token::Array && (type.kind() == TypeKind::List || type.kind() == TypeKind::Set);
-    if (depth == kMaxDepth || !(object || array)) {
-      size_t begin = reader_.offset();
-      if (!reader_.skip_value()) return false;
-      out_.append(text_.substr(begin, reader_.offset() - begin));
-      return true;
-    }
-    if (array) {
-      out_ += '[';
-      bool first = true;
-      for (bool more = reader_.begin_array(); more; more = reader_.next_in_array()) {
-        if (!std::exchange(first, false)) out_ += ',';
-        if (!copy(type.element(), depth + 1)) return false;
-      }
-      out_ += ']';
-      return !reader_.failed();
-    }
-    out_ += '{';
-    bool first = true;
-    JsonString name;
-    for (bool more = reader_.begin_object(name); more; more = reader_.next_in_object(name)) {
-      size_t at = type.kind() == TypeKind::Object ? type.find(name.view()) : 0;
-      if (at == Type::npos) {
-        if (!reader_.skip_value()) return false;
-        continue;
-      }
-      if (!std::exchange(first, false)) out_ += ',';
-      append_json_string(out_, name.view(), false);
-      out_ += ':';
-      if (!copy(type.kind() == TypeKind::Object ? type.elements()[at] : type.element(), depth + 1)) return false;
-    }
-    out_ += '}';
-    return !reader_.failed();
-  }
-
-  std::string take() { return std::move(out_); }
-
- private:
-  std::string_view text_;
-  JsonReader reader_;
-  std::string out_;
-};
-
-}  // namespace
-
-std::string keep_known_attributes(std::string_view json, const Type& type) {
-  Copier copier(json);
-  // The provider says best what is wrong with a text that is no JSON.
-  return copier.copy(type, 0) ? copier.take() : std::string(json);
 }
 
 }  // namespace pravo::provider

@@ -24,7 +24,4 @@ Result<Value> read_value(const tfplugin6::DynamicValue& value, const Type& type)
 
 Message malformed_answer(std::string_view address, Method method);
 
-// The attributes of a recorded object, as JSON, without those that the type no longer has: providers refuse them.
-std::string keep_known_attributes(std::string_view json, const Type& type);
-
 }  // namespace pravo::provider

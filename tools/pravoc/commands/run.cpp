@@ -121,6 +121,7 @@ bool prepare(Session& session, Run& run, const RunOptions& options, std::string_
   compile_options.variables = options.variables;
   compile_options.examine = [&](Compilation& loaded) { check_chosen_providers(loaded, *run.providers); };
   compile_options.planning = true;
+  compile_options.planned = !options.plan_file.empty();
   compile_options.keep_syntax = false;
   // A saved plan has its values, and says itself which ephemeral ones it needs again.
   compile_options.ask = variable_asker(session, options.input && !options.json && options.plan_file.empty());
@@ -421,7 +422,7 @@ void run_refresh(const RunOptions& options, Session& session) {
 
 }  // namespace
 
-void add_run_commands(CLI::App& app, Session& session) {
+void add_run_commands(CLI::App& app, Session& session, std::string_view only) {
   struct Row {
     RunCommand kind;
     std::string_view name;
@@ -436,6 +437,7 @@ void add_run_commands(CLI::App& app, Session& session) {
       {RunCommand::Refresh, "refresh", "Bring the state up to date with what exists, without asking", run_refresh},
   };
   for (const Row& row : kCommands) {
+    if (!only.empty() && only != row.name) continue;
     auto* command = app.add_subcommand(std::string(row.name), std::string(row.what));
     auto options = std::make_shared<RunOptions>();
     VariableOptions variables(*command);
