@@ -247,7 +247,7 @@ constexpr std::array<uint8_t, kSlots> kSlotOf = fill_slots();
 std::optional<FunctionId> find_function(std::string_view name) {
   if (name.size() > 6 && name[4] == ':' && name.starts_with("core::")) name.remove_prefix(6);
   for (size_t slot = slot_of(name); kSlotOf[slot] != kFreeSlot; slot = (slot + 1) % kSlots)
-    if (kTexts[kSlotOf[slot]].name == name) return static_cast<FunctionId>(kSlotOf[slot]);
+    if (same_text(kTexts[kSlotOf[slot]].name, name)) return static_cast<FunctionId>(kSlotOf[slot]);
   return std::nullopt;
 }
 

@@ -314,7 +314,7 @@ bool JsonReader::pass_value(Keep keep) {
   // The next character that is no white space; 0 at the end.
   auto next = [&]() __attribute__((always_inline)) {
     if (at_ < text.size() && text[at_] > ' ') return text[at_];
-    keep(text.substr(kept, at_ - kept));
+    keep(std::string_view(text.data() + kept, at_ - kept));
     skip_some_space();
     kept = at_;
     return at_ < text.size() ? text[at_] : '\0';
@@ -360,7 +360,7 @@ bool JsonReader::pass_value(Keep keep) {
       if (c == ',') break;
     }
   } while (!closing.empty());
-  keep(text.substr(kept, at_ - kept));
+  keep(std::string_view(text.data() + kept, at_ - kept));
   return true;
 }
 

@@ -16,12 +16,16 @@
 namespace pravo {
 
 // `a == b` for names: of a few bytes, a call of memcmp costs more than comparing them.
-inline bool same_text(std::string_view a, std::string_view b) {
+[[gnu::always_inline]] inline bool same_text(std::string_view a, std::string_view b) {
   if (a.size() != b.size()) return false;
-  if (a.size() > 8) return a == b;
-  for (size_t i = 0; i < a.size(); ++i)
-    if (a[i] != b[i]) return false;
-  return true;
+  const size_t size = a.size();
+  auto same = [&](size_t at, size_t bytes) __attribute__((always_inline)) {
+    return std::memcmp(a.data() + at, b.data() + at, bytes) == 0;
+  };
+  if (size > 16) return a == b;
+  if (size >= 8) return same(0, 8) && same(size - 8, 8);
+  if (size >= 4) return same(0, 4) && same(size - 4, 4);
+  return size == 0 || (a[0] == b[0] && a[size / 2] == b[size / 2] && a[size - 1] == b[size - 1]);
 }
 
 // Header of a string's buffer; the bytes and a NUL follow it.

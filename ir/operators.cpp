@@ -156,6 +156,9 @@ std::string_view symbol(UnaryOp op) { return op == UnaryOp::Negate ? "-" : "!"; 
 Type result_type(BinaryOp op) { return op >= BinaryOp::Add ? Type::number() : Type::boolean(); }
 
 Result<Value> binary(BinaryOp op, const Value& left, const Value& right) {
+  if ((op == BinaryOp::Equal || op == BinaryOp::NotEqual) && left.is_scalar() && right.is_scalar() &&
+      !any(left.marks() | right.marks()))
+    return Value::boolean(left.equals_raw(right) == (op == BinaryOp::Equal));
   if (op == BinaryOp::Equal) return equals(left, right);
   if (op == BinaryOp::NotEqual) {
     Value same = equals(left, right);

@@ -1,12 +1,17 @@
 #include "ir/quoted.h"
 
+#include <algorithm>
+
 #include <fmt/format.h>
 
 namespace pravo {
 
 void append_quoted(std::string& out, std::string_view text) {
+  auto is_plain = [](char c) { return c >= ' ' && c != '"' && c != '\\' && c != '$' && c != '%' && c != 0x7f; };
+  const auto plain = static_cast<size_t>(std::ranges::find_if_not(text, is_plain) - text.begin());
   out += '"';
-  for (size_t i = 0; i < text.size(); ++i) {
+  out.append(text.data(), plain);
+  for (size_t i = plain; i < text.size(); ++i) {
     char c = text[i];
     switch (c) {
       case '"':

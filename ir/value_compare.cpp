@@ -17,7 +17,7 @@ bool Value::equals_raw(const Value& other) const {
   if (kind_ != other.kind_ || marks_ != other.marks_) return false;
   switch (kind_) {
     case ValueKind::Null:
-      return type() == other.type();
+      return payload_.type == other.payload_.type || type() == other.type();
     case ValueKind::Unknown:
       return type() == other.type() && refinements() == other.refinements();
     case ValueKind::Bool:

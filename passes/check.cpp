@@ -3,6 +3,7 @@
 #include <set>
 #include <thread>
 
+#include "ir/side_by_side.h"
 #include "passes/advise.h"
 #include "passes/conditions.h"
 #include "passes/echoed_types.h"
@@ -42,22 +43,17 @@ size_t inst_count(const Program& program) {
 
 CheckFacts check(const Program& program, const SourceManager& sources, Diagnostics& diags,
                  const CheckOptions& options) {
-  auto marks = [&] {
-    CheckFacts facts{propagate_marks(program, options.schemas, options.made_blocks)};
-    check_marks(program, facts.marks, options.schemas, sources, diags);
-    return facts;
-  };
-  if (options.marks_only) return marks();
   const bool sound = !diags.has_errors();
   const size_t before = diags.all().size();
   Diagnostics values = diags;
   std::thread beside;
   if (inst_count(program) >= kWorthAThread)
-    beside = std::thread([&] { check_values(program, sound, options, values); });
+    beside = start_beside([&] { check_values(program, sound, options, values); });
   else
     check_values(program, sound, options, values);
 
-  CheckFacts facts = marks();
+  CheckFacts facts{propagate_marks(program, options.schemas, options.made_blocks)};
+  check_marks(program, facts.marks, options.schemas, sources, diags);
   // A value that must not be where it is hides that it cannot be computed either.
   std::set<std::pair<uint32_t, uint32_t>> refused;
   for (const Diagnostic& d : diags.all())

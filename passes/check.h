@@ -16,7 +16,6 @@ struct CheckOptions {
   SchemaSource* schemas = nullptr;  // of providers that are not built in; null: nothing is known of them
   bool made_blocks = true;          // as in MarkFacts
   bool runs_next = false;           // the values are all computed anyway: less time is spent on looking for faults
-  bool marks_only = false;          // a plan has computed the values, and has given the advice
   EvalHost* files = nullptr;        // reads files that functions name; null: what is in them is not known
 };
 

@@ -87,7 +87,7 @@ std::string digest_sources(std::vector<std::pair<std::string, std::string_view>>
   Sha256 hash;
   auto add = [&](std::string_view text) {
     // The length in front keeps two files from being taken for others with the same bytes.
-    hash.add(fmt::format("{}:", text.size()));
+    hash.add(std::to_string(text.size()) + ':');
     hash.add(text);
   };
   for (const auto& [name, text] : files) {
@@ -234,6 +234,7 @@ PlanResult make_plan(const RunContext& context, provider::Registry& providers, c
   plan.created = format_utc(std::chrono::system_clock::now());
   plan.workspace = context.workspace;
   plan.source_digest = context.source_digest;
+  plan.hidden_outputs = context.hidden_outputs;
   plan.prior = std::move(prior);
   for (const std::string& address : needed)
     if (const provider::Release& release = providers.release(address); !release.version.empty())

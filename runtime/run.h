@@ -96,7 +96,7 @@ struct RunContext {
   const Program& program;
   std::vector<RootVariable> variables;
   // Root outputs that modules declare sensitive, but the root does not: their values are never shown.
-  std::vector<NameId> hidden_outputs;
+  std::vector<std::string> hidden_outputs;
   std::string directory = ".";  // of the root module: where relative paths of its functions start
   std::string workspace = "default";
   std::string source_digest;  // digest_sources() of the configuration's files

@@ -21,7 +21,9 @@ bool is_binary(std::string_view text) {
   if (text.size() < kLeast || is_utf16(text)) return false;
   text = text.substr(0, kMost);
   auto controls = std::count_if(text.begin(), text.end(), [](char c) {
-    return (c >= 0 && c < ' ' && !(c >= '\t' && c <= '\r') && c != '\x1B') || c == '\x7F';
+    if (c >= ' ' && c != '\x7F') [[likely]]
+      return false;
+    return c >= 0 && !(c >= '\t' && c <= '\r') && c != '\x1B';
   });
   // One byte of ten where all are equally likely.
   constexpr size_t kText = 32;

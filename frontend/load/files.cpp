@@ -15,6 +15,8 @@
 
 #include <llvm/ADT/SmallVector.h>
 
+#include "ir/side_by_side.h"
+
 namespace pravo::load {
 
 namespace {
@@ -206,7 +208,7 @@ void parallel_for(size_t count, unsigned threads, llvm::function_ref<void(size_t
   };
   std::vector<std::thread> pool;
   pool.reserve(workers - 1);
-  for (size_t i = 1; i < workers; ++i) pool.emplace_back(work);
+  for (size_t i = 1; i < workers; ++i) pool.push_back(start_beside(work));
   work();
   for (std::thread& thread : pool) thread.join();
 }

@@ -1,4 +1,5 @@
-// What an apply gives values to and makes nothing of: data sources that a plan left for now, and outputs.
+// What an apply gives values to and makes nothing of: expansions, data sources that a plan left for now, and outputs.
+#include <algorithm>
 #include <utility>
 
 #include "ir/diagnostics/lower.h"
@@ -7,6 +8,27 @@
 #include "runtime/exec/object_parts.h"
 
 namespace pravo::runtime {
+
+// The instances are those that were approved, whatever files say by now: the apply itself may have written them, and
+// objects may be gone already to make room for their successors.
+void ApplyWalk::found_domain(const std::string& address, Domain& domain) {
+  const auto found = plan_.expansions.find(address);
+  if (found == plan_.expansions.end()) return;
+  const PlannedExpansion& planned = found->second;
+  if (domain.kind == Domain::Kind::Count) domain.rows = planned.count;
+  if (domain.kind == Domain::Kind::Count || domain.keys == planned.keys) return;
+  std::vector<Value> values;
+  for (const Str& key : planned.keys.all()) {
+    const size_t row = domain.keys.find(key);
+    // Of a key that is gone only a set tells the value.
+    values.push_back(row != KeySet::npos                      ? domain.source.element(row)
+                     : domain.source.kind() == ValueKind::Set ? Value::string(key)
+                                                              : Value::unknown());
+  }
+  domain.rows = static_cast<uint32_t>(values.size());
+  domain.keys = planned.keys;
+  domain.source = Value::object(planned.keys, std::move(values));
+}
 
 // --- data sources that were left for now
 
@@ -93,7 +115,14 @@ void ApplyWalk::run_output(TaskId id) {
     if (needs != kNoNode && failed_node(needs)) return;
   }
   if (!preconditions_hold(id)) return;
-  Evaluated result = interpreter_.evaluate(module, info.inst);
+  // What the plan showed is what is recorded, whatever files say by now.
+  const auto planned = std::ranges::lower_bound(plan_.outputs, name, {}, &OutputChange::name);
+  const bool promised = module.parent == nullptr && planned != plan_.outputs.end() && planned->name == name &&
+                        planned->after.is_wholly_known();
+  // In a run of a part, evaluating is what waits for the operations.
+  Evaluated result = promised && !selection_.active() ? Evaluated{Slot::State::Ready, {}, 0}
+                                                      : interpreter_.evaluate(module, info.inst);
+  if (promised) result.value = planned->after;
   bool failed = false;
   if (!settle(id, result, failed) || module.parent != nullptr) return;
   if (!is_recordable(result.value, body.use_range(info.inst, 0), local)) return;

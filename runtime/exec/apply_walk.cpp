@@ -408,6 +408,7 @@ void ApplyWalk::applied(TaskId id, Planned& planned, const Value& config, ApplyO
   Value value;
   if (output.state && !output.state->is_null()) {
     value = with_sensitive_of(*output.state, config);
+    if (!create) value = with_ignored_marks(std::move(value), change.before, info);
     value = with_schema_marks(type.block, std::move(value));
     InstanceObject object = new_object(module, task.item, change.address.key, value, type);
     object.tainted = output.tainted;

@@ -101,6 +101,7 @@ class ApplyWalk : public Walk {
 
   void found_instance(ModuleInstance& module, uint32_t resource, uint32_t row) override;
   void run_instance(TaskId task) override;
+  void found_domain(const std::string& address, Domain& domain) override;
   void run_output(TaskId task) override;
   void run_other(TaskId task) override;
   void settled() override;

@@ -1,5 +1,7 @@
 #include "runtime/exec/object_parts.h"
 
+#include <algorithm>
+
 #include "runtime/plan/rules.h"
 #include "runtime/secret_literals.h"
 
@@ -77,6 +79,29 @@ Value without_open_parts(const Value& object, const Value& config) {
   }
   // The names of attributes are the schema's.
   return Value::tuple(std::move(elements)).with_marks(object.marks());
+}
+
+Value with_ignored_marks(Value value, const Value& before, const ResourceInfo& info) {
+  if (info.ignore_all_changes) return with_sensitive_of(value, before);
+  if (info.ignore_changes.empty() || !any(before.deep_marks())) return value;
+  // `a["b"]` and `a.b` are one place.
+  auto begins = [](const Path& whole, const Path& start) {
+    auto same = [](const PathStep& a, const PathStep& b) { return a.name == b.name && a.index == b.index; };
+    return start.size() <= whole.size() && std::equal(start.begin(), start.end(), whole.begin(), same);
+  };
+  const std::vector<PathMarks> configured = value.unmark_with_paths().second;
+  std::vector<PathMarks> kept;
+  for (const PathMarks& marked : before.unmark_with_paths().second)
+    for (const Path& ignored : info.ignore_changes) {
+      auto covers = [&](const PathMarks& other) { return begins(ignored, other.path); };
+      if (begins(marked.path, ignored))
+        kept.push_back(marked);
+      else if (begins(ignored, marked.path) && std::ranges::none_of(configured, covers))
+        kept.push_back({ignored, marked.marks});
+    }
+  // What is no longer there was not kept.
+  std::erase_if(kept, [&](const PathMarks& m) { return follow_path(value, m.path) == nullptr; });
+  return value.mark_with_paths(kept);
 }
 
 Value with_private_marks(const SchemaBlock& block, const Value& config) {

@@ -5,6 +5,7 @@
 #include <string_view>
 #include <vector>
 
+#include "ir/program.h"
 #include "ir/schema.h"
 #include "ir/value.h"
 
@@ -13,6 +14,9 @@ namespace pravo::runtime {
 // Where the configuration (or the state) says that a value is sensitive, the same place of another is, too. Null stays
 // as it is.
 Value with_sensitive_of(const Value& value, const Value& marked);
+
+// What `ignore_changes` keeps of the object `before` stays as sensitive as it was there.
+Value with_ignored_marks(Value value, const Value& before, const ResourceInfo& info);
 
 // Whether all that a configuration says at a path goes into write-only attributes: the path leads to or into one, or to
 // nested blocks with nothing else.

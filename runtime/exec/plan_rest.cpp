@@ -315,6 +315,19 @@ void PlanWalk::removed_outputs() {
 
 // --- the state to start from
 
+// The object stays as it was made, so what it depended on then still counts.
+void PlanWalk::refresh_metadata(const InstanceAddress& where, NodeIndex n) {
+  InstanceObject& object = *plan_.prior.find(where.resource)->find(where.key)->current;
+  object.create_before_destroy = graph_.create_before_destroy(n);
+  const DependencyList configured = graph_.recorded(n);
+  if (configured == nullptr) return;
+  std::vector<Str> all = *configured;
+  if (object.dependencies != nullptr) all.insert(all.end(), object.dependencies->begin(), object.dependencies->end());
+  std::ranges::sort(all, {}, &Str::view);
+  all.erase(std::unique(all.begin(), all.end()), all.end());
+  object.dependencies = all == *configured ? configured : std::make_shared<const std::vector<Str>>(std::move(all));
+}
+
 void PlanWalk::finish_prior() {
   // Data sources are read anew each time: what the configuration no longer reads is forgotten.
   std::vector<InstanceAddress> data;

@@ -40,6 +40,7 @@ bool PlanWalk::make() {
     names.insert(resource.provider);
     instances += resource.instances.size();
   });
+  matched_.reserve(instances);
   plan_.changes.reserve(std::max(instances, graph_.size()));
   std::vector<ConfigIndex> of_state;
   for (std::string_view name : names) of_state.push_back(configs_.find(name));
@@ -78,6 +79,10 @@ bool PlanWalk::make() {
 }
 
 // --- instances
+
+void PlanWalk::found_domain(const std::string& address, Domain& domain) {
+  plan_.expansions[address] = {domain.rows, domain.keys};
+}
 
 void PlanWalk::run_instance(TaskId id) {
   Task task = tasks_[id];
@@ -215,6 +220,7 @@ void PlanWalk::planned(TaskId id, const InstanceAddress& where, const StateInsta
                                                    info.range, where.to_string(), secrets);
   if (errors || output.failed) return fail_row(module, task.item, task.row);
 
+  if (only_looks_ && object != nullptr && !options_.import) refresh_metadata(where, node(module, task.item));
   const bool drifted = object != nullptr && !output.refreshed.recorded.equals_raw(output.refreshed.current);
   if (drifted || (object != nullptr && is_drift(where)))
     add_drift(where, *plan_.prior.find(where.resource), as_recorded(output.refreshed.recorded), before, type.version);
@@ -238,6 +244,7 @@ void PlanWalk::planned(TaskId id, const InstanceAddress& where, const StateInsta
     // What is there is all that others may see; of what is not there yet nothing is known.
     if (before.is_null()) mark_absent(module, task.item, task.row);
     Value there = before.is_null() ? Value::unknown(block.type) : before;
+    if (!options_.import && !holds_postconditions(id, info, there)) return fail_row(module, task.item, task.row);
     return finish_row(module, task.item, task.row, std::move(there), false);
   }
 
@@ -250,6 +257,7 @@ void PlanWalk::planned(TaskId id, const InstanceAddress& where, const StateInsta
   change.reason = output.reason;
   change.before = before;
   change.after = with_sensitive_of(output.planned, config);
+  if (!is_replace(change.action)) change.after = with_ignored_marks(std::move(change.after), before, info);
   change.after = with_schema_marks(block, std::move(change.after));
   change.replace_paths = std::move(output.replace_paths);
   change.planned_private = std::move(output.planned_private);

@@ -4,6 +4,8 @@
 #include <unordered_map>
 #include <unordered_set>
 
+#include <llvm/ADT/DenseSet.h>
+
 #include "runtime/exec/walk.h"
 #include "runtime/moves/apply_moves.h"
 
@@ -30,6 +32,7 @@ class PlanWalk : public Walk {
   };
 
   void run_instance(TaskId task) override;
+  void found_domain(const std::string& address, Domain& domain) override;
   void run_output(TaskId task) override;
   void run_other(TaskId task) override;
 
@@ -105,6 +108,7 @@ class PlanWalk : public Walk {
   void add_drift(const InstanceAddress& address, const StateResource& resource, const Value& before, const Value& after,
                  uint64_t schema_version);
   void removed_outputs();
+  void refresh_metadata(const InstanceAddress& where, NodeIndex node);
   void finish_prior();
 
   const StateResource* recorded_resource(ModuleInstance& module, uint32_t resource);
@@ -121,7 +125,7 @@ class PlanWalk : public Walk {
   // Changes of instances, to answer replace_triggered_by: index in plan_.changes by module instance, resource, row.
   std::vector<std::vector<std::vector<uint32_t>>> change_of_;
   std::vector<std::vector<const StateResource*>> state_of_;  // by module instance, resource
-  std::unordered_set<const StateInstance*> matched_;
+  llvm::DenseSet<const StateInstance*> matched_;
   // What the prior state is to say in the end: new values of objects, and objects that are gone.
   struct Correction {
     InstanceAddress address;

@@ -48,6 +48,7 @@ Walk::Walk(const RunContext& context, provider::Registry& providers, Diagnostics
     : context_(context),
       applying_(applying),
       on_demand_(!applying && plan.mode == PlanMode::Destroy),
+      only_looks_(plan.mode == PlanMode::RefreshOnly),
       diags_(diags),
       modules_(context.program),
       configs_(modules_),
@@ -60,6 +61,7 @@ Walk::Walk(const RunContext& context, provider::Registry& providers, Diagnostics
                    [&] {
                      InterpreterOptions options = runtime::interpreter_options(context, applying);
                      options.validations = this;
+                     options.on_domain = std::bind_front(&Walk::evaluated_domain, this);
                      options.on_expanded = [this](ModuleInstance& parent, uint32_t call) { expanded(parent, call); };
                      return options;
                    }()),
@@ -299,6 +301,14 @@ const std::vector<InstId>& Walk::locals(ModuleId module) {
   return at->second;
 }
 
+void Walk::evaluated_domain(ModuleInstance& module, InstId expand, Domain& domain) {
+  const BodyLayout::Repeated repeated = module.layout->repeated(expand);
+  const bool planned =
+      repeated.resource != kNoIndex ? !is_ephemeral(node(module, repeated.resource)) : repeated.call != kNoIndex;
+  if (planned && !graph_.is_invariant(module.static_module, expand))
+    found_domain(interpreter_.address_of_expand(module, expand), domain);
+}
+
 // The instances of a module call were made, for this walk's sake or because a value needed them.
 void Walk::expanded(ModuleInstance& parent, uint32_t call) {
   uint32_t child = modules_[parent.static_module].children[call];
@@ -517,8 +527,8 @@ const RemovedBlock* Walk::removed_block(const std::string& address) {
 
 bool Walk::shown_as_sensitive(const ModuleInstance& module, const OutputInfo& info) const {
   if (any(module.body().inst(info.inst).marks & MarkSet::Sensitive)) return true;
-  const std::vector<NameId>& hidden = context_.hidden_outputs;
-  return std::find(hidden.begin(), hidden.end(), info.name) != hidden.end();
+  const std::vector<std::string>& hidden = context_.hidden_outputs;
+  return std::find(hidden.begin(), hidden.end(), context_.program.text(info.name)) != hidden.end();
 }
 
 const Schema* Walk::schema(const ResourceInfo& info) {

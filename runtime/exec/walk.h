@@ -97,6 +97,8 @@ class Walk : public EffectSource, public TaskRunner, public ValidationSink {
   virtual void settled() {}
   // The variables are accepted, and the work begins.
   virtual void begin() {}
+  // The rows of a resource or module call, by its address, that may be others in the other phase.
+  virtual void found_domain(const std::string& /*address*/, Domain& /*domain*/) {}
   // An instance that is to be there; the default adds its task.
   virtual void found_instance(ModuleInstance& module, uint32_t resource, uint32_t row);
   // The same of an ephemeral resource, which is opened when it is needed.
@@ -234,6 +236,7 @@ class Walk : public EffectSource, public TaskRunner, public ValidationSink {
   // The plan of a destroy looks at the state. Of the configuration it evaluates what providers are configured from, and
   // of that reads only data sources: resources are what the state says.
   const bool on_demand_;
+  const bool only_looks_;  // a refresh: conditions that do not hold are told, and stop nothing
   Diagnostics& diags_;
   StaticModules modules_;
   ProviderConfigs configs_;
@@ -264,6 +267,7 @@ class Walk : public EffectSource, public TaskRunner, public ValidationSink {
   void hold_providers();
   Interpreter& interpreter_of_state();
   Interpreter& interpreter_of(TaskId task) { return tasks_[task].recorded ? interpreter_of_state() : interpreter_; }
+  void evaluated_domain(ModuleInstance& module, InstId expand, Domain& domain);
   void expanded(ModuleInstance& parent, uint32_t call);
   void call_finished(uint32_t static_child);
   void module_complete(uint32_t static_module);

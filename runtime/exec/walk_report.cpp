@@ -287,13 +287,15 @@ Walk::ConditionOutcome Walk::evaluate_conditions(TaskId id, ModuleInstance& modu
       }
     }
     Verdict verdict = judge(value, &message);
-    // An assertion that lacks its data source fails, as others do; why, was said where it was read.
+    // An assertion that lacks its data source fails, as others do; why, was said where it was read. Of what a run has
+    // failed to make nothing can be said.
     if (warn && value.failed() && interpreter_.fault_message(value.fault).empty())
-      verdict = {CheckStatus::Fail, "what the check reads could not be read", {}};
+      verdict = diags_.has_errors() ? Verdict{CheckStatus::Unknown, {}, {}}
+                                    : Verdict{CheckStatus::Fail, "what the check reads could not be read", {}};
     record_check(checked, verdict.status, verdict.message);
     SourceRange range = body.use_range(condition, 0);
     if (verdict.status == CheckStatus::Pass || verdict.status == CheckStatus::Unknown) continue;
-    all_hold = false;
+    all_hold &= only_looks_ && verdict.status == CheckStatus::Fail;
     if (value.failed()) {
       interpreter_.report(value.fault, diags_);
     } else if (!verdict.invalid.empty()) {
@@ -302,9 +304,10 @@ Walk::ConditionOutcome Walk::evaluate_conditions(TaskId id, ModuleInstance& modu
     } else if (warn) {
       diags_.emit(range, diag::CheckFailed, checked.object_address, verdict.message).address(checked.object_address);
     } else {
-      auto message =
-          diags_.emit(range, diag::ConditionFailed, condition_kind_text(kind), checked.object_address, verdict.message);
-      message.address(checked.object_address);
+      Diagnostic told = make_diagnostic(range, checked.object_address, diag::ConditionFailed, condition_kind_text(kind),
+                                        checked.object_address, verdict.message);
+      if (only_looks_) told.severity = Severity::Warning;
+      auto message = diags_.add(std::move(told));
       const bool of_resource = checked.kind == CheckKind::Resource;
       InstId self = of_resource ? body.resources[tasks_[id].item].inst : InstId();
       for (std::string& value : condition_values(interpreter_, module, row, body.operand(condition, 0), self))

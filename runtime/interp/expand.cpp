@@ -84,20 +84,20 @@ Expansion for_each_domain(const Value& v, bool lists) {
 
 }  // namespace
 
-// The resource or module call that an expansion repeats.
-std::string Interpreter::Machine::address_of_expand(const ModuleInstance& module, InstId expand) const {
+std::string Interpreter::address_of_expand(const ModuleInstance& module, InstId expand) const {
   const ModuleBody& body = module.body();
   std::string scope = module.path->text();
   if (!scope.empty()) scope += '.';
-  for (const ResourceInfo& info : body.resources) {
-    if (info.expand != expand) continue;
+  const BodyLayout::Repeated repeated = module.layout->repeated(expand);
+  if (repeated.resource != kNoIndex) {
+    const ResourceInfo& info = body.resources[repeated.resource];
     std::string_view mode = info.mode == ResourceMode::Data        ? "data."
                             : info.mode == ResourceMode::Ephemeral ? "ephemeral."
                                                                    : "";
-    return fmt::format("{}{}{}.{}", scope, mode, in_.program_.text(info.type), in_.program_.text(info.name));
+    return fmt::format("{}{}{}.{}", scope, mode, program_.text(info.type), program_.text(info.name));
   }
-  for (const ModuleCallInfo& call : body.calls)
-    if (call.expand == expand) return fmt::format("{}module.{}", scope, in_.program_.text(call.name));
+  if (repeated.call != kNoIndex)
+    return fmt::format("{}module.{}", scope, program_.text(body.calls[repeated.call].name));
   return module.path->text();
 }
 
@@ -141,7 +141,7 @@ void Interpreter::Machine::step_expand() {
   Expansion expansion = count ? count_domain(v) : for_each_domain(v, import);
   if (!expansion.refused.empty()) {
     SourceRange range = body.use_range(id, 0);
-    std::string address = address_of_expand(module, id);
+    std::string address = in_.address_of_expand(module, id);
     Diagnostic fault = count ? make_diagnostic(range, address, diag::InvalidCount, expansion.refused)
                              : make_diagnostic(range, address, diag::InvalidForEach, expansion.refused);
     if (Header header = header_of_expand(body, id); expansion.unknown && header.range.valid()) {
@@ -155,6 +155,7 @@ void Interpreter::Machine::step_expand() {
   }
   stack_.pop_back();
   DomainState& state = module.domains[module.layout->domain_of_expand(id)];
+  if (in_.options_.on_domain) in_.options_.on_domain(module, id, expansion.domain);
   state.domain = std::move(expansion.domain);
   state.rows.resize(state.domain.rows);
   state.state = Slot::State::Ready;

@@ -125,6 +125,8 @@ struct InterpreterOptions {
   // What was reported where the program has `unknown` in place of a value, or null. Who needs that value fails.
   std::function<const Diagnostic*(SourceRange)> refused;
   ValidationSink* validations = nullptr;  // null: variables are not validated
+  // Called with the rows that an expansion gave, before anybody uses them; it may put others in their place.
+  std::function<void(ModuleInstance&, InstId expand, Domain&)> on_domain;
   // Called when the instances of a module call were made.
   std::function<void(ModuleInstance& parent, uint32_t call)> on_expanded;
 };
@@ -183,6 +185,8 @@ class Interpreter {
   // What the first of its causes says; empty for a silent fault.
   std::string_view fault_message(FaultIndex fault) const;
 
+  // The resource or module call that an expansion repeats.
+  std::string address_of_expand(const ModuleInstance& module, InstId expand) const;
   // The instance key of a row, for addresses.
   InstanceKey key_of(ModuleInstance& module, InstId expand, uint32_t row);
 

@@ -15,6 +15,12 @@ BodyLayout::BodyLayout(const Program& program, ModuleId module) : body_(program.
     expands_.push_back(id);
   }
   domain_columns_.assign(expands_.size(), 0);
+  repeated_.resize(expands_.size());
+  for (uint32_t i = 0; i < body_.resources.size(); ++i)
+    if (const InstId expand = body_.resources[i].expand; expand.valid())
+      repeated_[domain_of_expand(expand)].resource = i;
+  for (uint32_t i = 0; i < body_.calls.size(); ++i)
+    if (const InstId expand = body_.calls[i].expand; expand.valid()) repeated_[domain_of_expand(expand)].call = i;
   add(0);
   uses_.emplace(program, *this);
   for (uint32_t i = 0; i < body_.variables.size(); ++i) variables_.emplace(body_.variables[i].inst.index, i);

@@ -37,6 +37,12 @@ class BodyLayout {
   // The domain of an expand instruction.
   DomainIndex domain_of_expand(InstId expand) const { return columns_[expand.index]; }
   InstId expand_of_domain(DomainIndex domain) const { return expands_[domain]; }
+  // The row of the resource, or of the module call, that an expansion repeats; both kNoIndex for that of an import.
+  struct Repeated {
+    uint32_t resource = kNoIndex;
+    uint32_t call = kNoIndex;
+  };
+  Repeated repeated(InstId expand) const { return repeated_[domain_of_expand(expand)]; }
   size_t domain_count() const { return expands_.size(); }
   // The domain that a value is over, or kNoIndex.
   DomainIndex domain(InstId id) const {
@@ -85,6 +91,7 @@ class BodyLayout {
   std::vector<uint32_t> columns_;  // of an expand: its DomainIndex
   std::vector<uint32_t> domain_columns_;
   std::vector<InstId> expands_;
+  std::vector<Repeated> repeated_;  // by DomainIndex
   std::vector<bool> in_region_;
   uint32_t top_columns_ = 0;
   std::optional<ValueUses> uses_;

@@ -49,6 +49,16 @@ const Value& Interpreter::Machine::value(ModuleInstance& module, InstId inst, ui
   return it.kind == OpKind::Const ? body.constants[it.payload] : slot(module, inst, it.domain, row).value;
 }
 
+[[gnu::always_inline]] inline const Value* Interpreter::Machine::ready_value(ModuleInstance& module, InstId inst,
+                                                                             uint32_t row) {
+  const ModuleBody& body = module.body();
+  const Inst& it = body.inst(inst);
+  if (it.kind == OpKind::Const) return &body.constants[it.payload];
+  if (is_expand(it.kind)) return nullptr;
+  const Slot& s = slot(module, inst, it.domain, row);
+  return s.state == Slot::State::Ready ? &s.value : nullptr;
+}
+
 Interpreter::Machine::Found Interpreter::Machine::demand(ModuleInstance& module, InstId inst, uint32_t row) {
   const Inst& it = module.body().inst(inst);
   if (it.kind == OpKind::Const) return {Slot::State::Ready};
@@ -80,8 +90,8 @@ Interpreter::Machine::Found Interpreter::Machine::demand(ModuleInstance& module,
       break;
   }
   state = Slot::State::Working;
-  Activation& pushed = stack_.emplace_back() = a;
-  pushed.again = (detail & Slot::kGivenUp) != 0;
+  stack_.push_back(
+      {.module = a.module, .inst = a.inst, .row = a.row, .slot = a.slot, .again = (detail & Slot::kGivenUp) != 0});
   return {Slot::State::Empty};
 }
 
@@ -301,9 +311,7 @@ void Interpreter::Machine::step_operands() {
   const uint32_t* operands = body.operand_pool.data() + inst.operand_begin;
   for (Activation& a = stack_.back(); a.cursor < count; ++a.cursor) {
     const InstId operand(operands[a.cursor]);
-    const Found found = demand(*a.module, operand, a.row);
-    if (found.state == Slot::State::Empty) return;
-    if (found.state != Slot::State::Ready) note(a, found);
+    if (ready_value(*a.module, operand, a.row) == nullptr && !note(a, demand(*a.module, operand, a.row))) return;
     if (a.again) retain(a, operand);
   }
   if (finish_if_blocked()) return;

@@ -40,6 +40,7 @@ struct Interpreter::Frame {
   struct Link {
     const Inst* inst = nullptr;  // null: not yet, or it does more than compute with its operands
     uint32_t operands = 0;       // where they begin in `linked`
+    uint32_t loop = kNoIndex;    // of a `key` or `each`, in place of operands: its owner in `loops`
   };
   std::vector<Link> links;  // beside `registers`
   std::vector<const Value*> linked;
@@ -109,6 +110,8 @@ class Interpreter::Machine {
   void retain(const Activation& a, InstId operand);
   void abandon();
   const Value& value(ModuleInstance& module, InstId inst, uint32_t row);
+  // Null: it is not there, or an expansion.
+  static const Value* ready_value(ModuleInstance& module, InstId inst, uint32_t row);
 
   void step_operands();
   void step_lazy();
@@ -119,7 +122,6 @@ class Interpreter::Machine {
     SourceRange range;
     std::string text;
   };
-  std::string address_of_expand(const ModuleInstance& module, InstId expand) const;
   Header header_of_expand(const ModuleBody& body, InstId expand) const;
   void step_at();
   void step_collect();
@@ -170,6 +172,7 @@ class Interpreter::Machine {
   void run_region(Frame& frame, RegionId region);
   void run_instruction(Frame& frame, InstId id);
   void run_operation(Frame& frame, const Operands& operands);
+  void run_element(Frame& frame, InstId id);
   void assign(Frame& frame, InstId id, Slot result);
   Slot run_nested(Frame& frame, InstId id);
   Slot run_at(Frame& frame, InstId id);

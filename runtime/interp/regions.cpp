@@ -12,7 +12,7 @@ namespace {
 
 // Most operations take about as long whatever their operands are; a call counts for itself.
 template <class Operands>
-uint64_t steps_of(OpKind kind, const Operands& operands, const Value& result) {
+[[gnu::always_inline]] inline uint64_t steps_of(OpKind kind, const Operands& operands, const Value& result) {
   switch (kind) {
     case OpKind::Template:
     case OpKind::TemplateJoin:
@@ -82,10 +82,26 @@ void Interpreter::Machine::assign(Frame& frame, InstId id, Slot result) {
   check_marks(*frame.module, operands.id, target.value);
 }
 
+[[gnu::always_inline]] inline void Interpreter::Machine::run_element(Frame& frame, InstId id) {
+  const Frame::Link& link = frame.links[id.index - frame.first];
+  const Frame::Loop& loop = frame.loops[link.loop];
+  Slot& target = frame.at(id);
+  if (loop.over == nullptr)
+    target.value = Value::unknown();
+  else if (link.inst->kind == OpKind::Key)
+    target.value = loop.over->key(loop.index);
+  else
+    target.value = loop.over->value(loop.index);
+  target.state = Slot::State::Ready;
+  check_marks(*frame.module, id, target.value);
+}
+
 void Interpreter::Machine::run_all(Frame& frame, std::span<const InstId> insts) {
   for (InstId id : insts) {
     const Frame::Link& link = frame.links[id.index - frame.first];
-    if (link.inst != nullptr && frame.all_ready)
+    if (link.loop != kNoIndex)
+      run_element(frame, id);
+    else if (link.inst != nullptr && frame.all_ready)
       run_operation(
           frame,
           {*frame.module, frame.row, id, *link.inst, {frame.linked.data() + link.operands, link.inst->operand_count}});
@@ -107,14 +123,9 @@ void Interpreter::Machine::run_instruction(Frame& frame, InstId id) {
   if (element) {
     InstId owner = body.operand(id, 0);
     for (size_t i = frame.loops.size(); i-- > 0;) {
-      const Frame::Loop& loop = frame.loops[i];
-      if (loop.owner != owner) continue;
-      Slot& target = frame.at(id);
-      target.value = loop.over == nullptr       ? Value::unknown()
-                     : inst.kind == OpKind::Key ? loop.over->key(loop.index)
-                                                : Value(loop.over->value(loop.index));
-      target.state = Slot::State::Ready;
-      return check_marks(*frame.module, id, target.value);
+      if (frame.loops[i].owner != owner) continue;
+      frame.links[id.index - frame.first] = {&inst, 0, static_cast<uint32_t>(i)};
+      return run_element(frame, id);
     }
     // Not of a loop: of an expansion, below.
   }

@@ -57,7 +57,11 @@ class Coercion {
       if (schema.required)
         error(given == nullptr ? "the argument is required" : "the argument is required, null is not allowed");
       Value null = Value::null(schema.type);
-      return given == nullptr ? null : null.with_marks(given->marks());
+      if (given == nullptr) return null;
+      // Where the schema leaves the type open, that of a null is recorded and compared as any other.
+      if (schema.type.has_dynamic() && !schema.computed_only())
+        if (Result<Value> typed = convert(*given, schema.type)) return *typed;
+      return null.with_marks(given->marks());
     }
     // What is wrong inside of a value the provider says itself.
     if (schema.computed_only() && nested_ == 0) {

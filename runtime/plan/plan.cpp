@@ -9,7 +9,9 @@ bool Plan::applyable() const {
   auto changes_something = [](const auto& change) { return change.action != Action::NoOp; };
   if (mode == PlanMode::RefreshOnly)
     return std::any_of(drift.begin(), drift.end(), changes_something) ||
-           std::any_of(outputs.begin(), outputs.end(), changes_something);
+           // What is not known is not recorded.
+           std::ranges::any_of(outputs,
+                               [&](const auto& o) { return changes_something(o) && o.after.is_wholly_known(); });
   return std::any_of(changes.begin(), changes.end(), [](const InstanceChange& change) { return change.is_news(); }) ||
          std::any_of(outputs.begin(), outputs.end(), changes_something);
 }

@@ -26,6 +26,12 @@ struct GeneratedConfig {
   std::string text;
 };
 
+// The instances that a `count` or `for_each` gave.
+struct PlannedExpansion {
+  uint32_t count = 0;
+  KeySet keys;  // of a `for_each`
+};
+
 enum class PlanMode : uint8_t { Normal, Destroy, RefreshOnly };
 
 struct Plan {
@@ -44,6 +50,9 @@ struct Plan {
   std::vector<InstanceChange> drift;  // what changed outside, as changes from the state to what was read
   std::vector<OutputChange> outputs;  // of the root module, by name
   std::vector<CheckRecord> checks;
+  std::vector<std::string> hidden_outputs;  // as in RunContext
+  // Those that may come out differently at apply, as when they read files: by address of the resource or module call.
+  std::map<std::string, PlannedExpansion> expansions;
   // Outputs of called modules that have a value, known or not, by the module's address. A destroy needs none.
   std::map<std::string, std::set<std::string>> module_outputs;
   std::vector<GeneratedConfig> generated;  // where PlanOptions ask for it

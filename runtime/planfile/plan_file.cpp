@@ -44,8 +44,8 @@ class Record {
   void texts(std::string_view name, const std::vector<std::string>& list) {
     if (!list.empty()) texts_or_none(name, list);
   }
-  template <class Text>
-  void texts_or_none(std::string_view name, const std::vector<Text>& list) {
+  template <class Texts>
+  void texts_or_none(std::string_view name, const Texts& list) {
     std::string& out = raw(name);
     out += '[';
     for (size_t i = 0; i < list.size(); ++i) {
@@ -118,6 +118,7 @@ void stream_records(const Plan& plan, StateSchemas& schemas, TextSink sink) {
     record.flag("ahead", plan.is_ahead);
     record.flag("errored", plan.errored);
     record.texts("ephemeral_given", plan.ephemeral_given);
+    record.texts("hidden_outputs", plan.hidden_outputs);
     record.texts("ephemeral_null", plan.ephemeral_null);
   }
   for (const auto& [address, release] : plan.providers) {
@@ -131,6 +132,12 @@ void stream_records(const Plan& plan, StateSchemas& schemas, TextSink sink) {
     record.text("name", variable.name);
     record.value("value", variable.value);
     if (!variable.shown.equals_raw(variable.value)) record.value("shown", variable.shown);
+  }
+  for (const auto& [address, expansion] : plan.expansions) {
+    Record record(out, "expansion");
+    record.text("address", address);
+    record.count("count", expansion.count);
+    record.texts_or_none("keys", expansion.keys.all());
   }
   for (const InstanceChange& change : plan.changes) {
     append_change(out, "change", change);
@@ -219,6 +226,8 @@ class PlanParser {
           read_provider();
         } else if (kind == "variable") {
           read_variable();
+        } else if (kind == "expansion") {
+          read_expansion();
         } else if (kind == "change") {
           read_change(plan_.changes);
         } else if (kind == "drift") {
@@ -282,6 +291,8 @@ class PlanParser {
         plan_.errored = read_flag(reader_);
       } else if (key == "ephemeral_given") {
         read_elements(reader_, [&] { plan_.ephemeral_given.push_back(read_text(reader_)); });
+      } else if (key == "hidden_outputs") {
+        read_elements(reader_, [&] { plan_.hidden_outputs.push_back(read_text(reader_)); });
       } else if (key == "ephemeral_null") {
         read_elements(reader_, [&] { plan_.ephemeral_null.push_back(read_text(reader_)); });
       } else {
@@ -323,6 +334,24 @@ class PlanParser {
     });
     if (!shown) variable.shown = variable.value;
     plan_.variables.push_back(std::move(variable));
+  }
+
+  void read_expansion() {
+    std::string address;
+    PlannedExpansion expansion;
+    std::vector<Str> keys;
+    read_members(reader_, [&](std::string_view key) {
+      if (key == "address")
+        address = read_text(reader_);
+      else if (key == "count")
+        expansion.count = static_cast<uint32_t>(read_count(reader_));
+      else if (key == "keys")
+        read_elements(reader_, [&] { keys.emplace_back(read_text(reader_)); });
+      else
+        reader_.skip_value();
+    });
+    expansion.keys = KeySet(std::move(keys));
+    plan_.expansions.emplace(std::move(address), std::move(expansion));
   }
 
   void read_change(std::vector<InstanceChange>& changes) {

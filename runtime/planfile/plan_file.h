@@ -12,7 +12,7 @@
 
 namespace pravo::runtime {
 
-inline constexpr uint64_t kPlanVersion = 2;
+inline constexpr uint64_t kPlanVersion = 3;
 
 // Nothing, after a diagnostic, when the text is no plan, damaged or of another version.
 std::optional<Plan> parse_plan(std::string_view text, std::string_view name, Diagnostics& diags);

@@ -260,7 +260,7 @@ void Diff::members(const std::vector<NamedChange>& parts, unsigned level, Mark w
     const Value* a = entry.part->after;
     out_.line(level, entry.mark);
     out_.text(entry.key);
-    out_.text(std::string(width - count_code_points(entry.key), ' '));
+    out_.spaces(width - count_code_points(entry.key));
     out_.text(" = ");
     path_.push_back(PathStep::attribute(Str(entry.part->name)));
     replaces_ = options_.forces_replacement && options_.forces_replacement(path_);

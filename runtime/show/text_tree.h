@@ -35,6 +35,7 @@ class TextTree {
     style("\033[90m", text);
   }
   void text(std::string_view t) { out_ += t; }
+  void spaces(size_t count) { out_.append(count, ' '); }
   void arrow() { style("\033[33m", " -> "); }
   void style(std::string_view code, std::string_view t) {
     if (color_) out_ += code;

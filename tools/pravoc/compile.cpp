@@ -181,7 +181,6 @@ std::unique_ptr<Compilation> compile(const CompileOptions& options) {
     checks.schemas = options.schemas;
     checks.made_blocks = !options.planning;
     checks.runs_next = options.planning;
-    checks.marks_only = options.planned;
     if (options.read_files) checks.files = &files;
     result->facts.emplace(passes::check(*result->program, result->sources, result->diags, checks));
     if (options.prove)

@@ -19,13 +19,22 @@ extern "C" {
 // Weak, since a program may run without mimalloc.
 [[gnu::weak]] void mi_free(void* memory) noexcept;
 void __libc_free(void* memory) noexcept;
+}
 
-// The program's definitions come before those of all libraries.
-[[gnu::visibility("default"), gnu::noinline]] void free(void* memory) noexcept {
-  if (overwriting.load(std::memory_order_relaxed) && memory != nullptr)
-    explicit_bzero(memory, malloc_usable_size(memory));
+namespace {
+
+// Apart, so that the usual way has no registers to save.
+[[gnu::noinline]] void overwrite_and_free(void* memory) noexcept {
+  if (memory != nullptr) explicit_bzero(memory, malloc_usable_size(memory));
   (mi_free != nullptr ? mi_free : __libc_free)(memory);
 }
+
+}  // namespace
+
+// The program's definitions come before those of all libraries.
+extern "C" [[gnu::visibility("default"), gnu::noinline]] void free(void* memory) noexcept {
+  if (overwriting.load(std::memory_order_relaxed)) return overwrite_and_free(memory);
+  (mi_free != nullptr ? mi_free : __libc_free)(memory);
 }
 
 // Those of mimalloc do not go through free().

@@ -74,14 +74,14 @@ namespace {
 
 // Root outputs that are not declared sensitive, but whose values are as far as modules declare it. `check` warns of
 // them (declared-sensitive-shown) and refuses all others.
-std::vector<NameId> hidden_outputs(const Compilation& compilation) {
-  std::vector<NameId> out;
+std::vector<std::string> hidden_outputs(const Compilation& compilation) {
+  std::vector<std::string> out;
   const passes::MarkFacts& facts = compilation.facts->marks;
   const ModuleBody& root = compilation.program->body(ModuleId(0));
   for (const OutputInfo& info : root.outputs) {
     if (any(root.inst(info.inst).marks & MarkSet::Sensitive)) continue;
     MarkTreeId tree = facts.at(ModuleId(0), root.operand(info.inst, 0));
-    if (facts.trees.has(tree, MarkSet::Sensitive)) out.push_back(info.name);
+    if (facts.trees.has(tree, MarkSet::Sensitive)) out.emplace_back(compilation.program->text(info.name));
   }
   return out;
 }

@@ -5,8 +5,10 @@
 #include <tuple>
 
 #include <fmt/format.h>
+#include <llvm/Support/BuryPointer.h>
 
 #include "ir/diagnostics/runtime.h"
+#include "ir/side_by_side.h"
 #include "runtime/exec/lifetimes.h"
 #include "runtime/planfile/plan_file.h"
 #include "runtime/plugins.h"
@@ -121,7 +123,8 @@ bool prepare(Session& session, Run& run, const RunOptions& options, std::string_
   compile_options.variables = options.variables;
   compile_options.examine = [&](Compilation& loaded) { check_chosen_providers(loaded, *run.providers); };
   compile_options.planning = true;
-  compile_options.planned = !options.plan_file.empty();
+  // The sources of a saved plan have passed them, and others are refused.
+  compile_options.run_passes = options.plan_file.empty() || any(session.judged_marks);
   compile_options.keep_syntax = false;
   // A saved plan has its values, and says itself which ephemeral ones it needs again.
   compile_options.ask = variable_asker(session, options.input && !options.json && options.plan_file.empty());
@@ -202,8 +205,8 @@ bool has_ephemerals(const Program& program) {
   });
 }
 
-// Plans, and shows the plan. Null when there is nothing to go on with.
-std::unique_ptr<Plan> plan_and_show(Session& session, Run& run, const RunOptions& options, runtime::Recovery recovery) {
+// Plans. Null when there is nothing to go on with.
+std::unique_ptr<Plan> find_plan(Session& session, Run& run, const RunOptions& options, runtime::Recovery recovery) {
   runtime::PlanOptions plan_options;
   plan_options.mode = options.destroy        ? runtime::PlanMode::Destroy
                       : options.refresh_only ? runtime::PlanMode::RefreshOnly
@@ -235,13 +238,30 @@ std::unique_ptr<Plan> plan_and_show(Session& session, Run& run, const RunOptions
     session.exit_code = kError;
     return nullptr;
   }
-  run.ui->planned(*result.plan);
-  if (!options.json && has_ephemerals(*run.compilation->program) && result.plan->applyable()) {
-    std::string lines = runtime::lifetimes_text(runtime::applying_graph(*run.context, *run.providers, *result.plan));
+  return std::move(result.plan);
+}
+
+// Shows a plan, and saves it where the options ask for that. False: it could not be saved.
+bool show_and_save(Session& session, Run& run, const RunOptions& options, const Plan& plan) {
+  constexpr size_t kChangesWorthAThread = 200;
+  const bool saves = !options.out.empty();
+  Diagnostics of_saving;
+  // What is no file may be where the plan is shown, too.
+  side_by_side(
+      saves && plan.changes.size() >= kChangesWorthAThread && !runtime::is_special_file(options.out),
+      [&] { run.ui->planned(plan); },
+      [&] {
+        if (saves) runtime::write_plan(plan, *run.schemas, options.out, of_saving);
+      });
+  if (!options.json && has_ephemerals(*run.compilation->program) && plan.applyable()) {
+    std::string lines = runtime::lifetimes_text(runtime::applying_graph(*run.context, *run.providers, plan));
     if (!lines.empty()) run.ui->lifetimes(lines);
   }
+  const bool good = !of_saving.has_errors();
+  run.diags.append(std::move(of_saving));
   flush(session, run);
-  return std::move(result.plan);
+  if (saves && good) run.ui->saved(options.out);
+  return good;
 }
 
 // Writes the configuration of what is imported and not declared, so that it can be planned with, and adds it to
@@ -288,17 +308,13 @@ void run_plan(const RunOptions& options, Session& session) {
   if (!options.generate_config.empty() && !write_missing_config(options, session, generated)) return;
   Run run;
   if (!prepare(session, run, options, kPlanOperation)) return;
-  std::unique_ptr<Plan> plan = plan_and_show(session, run, options, runtime::Recovery::InMemory);
+  std::unique_ptr<Plan> plan = find_plan(session, run, options, runtime::Recovery::InMemory);
   if (!plan) return;
   plan->generated = std::move(generated);
-  if (!options.out.empty()) {
-    if (!runtime::write_plan(*plan, *run.schemas, options.out, run.diags)) {
-      flush(session, run);
-      return;
-    }
-    run.ui->saved(options.out);
-  }
+  if (!show_and_save(session, run, options, *plan)) return;
   if (options.detailed_exitcode && plan->applyable()) session.exit_code = kChanges;
+  // The process ends, and a plan holds nothing that has to be overwritten: taking it apart would only take time.
+  llvm::BuryPointer(std::move(plan));
 }
 
 // Asks on the terminal; only `yes` is a yes.
@@ -335,8 +351,8 @@ void run_apply(const RunOptions& options, Session& session) {
   Run run;
   if (!prepare(session, run, options, "OperationTypeApply")) return;
   if (options.plan_file.empty()) {
-    std::unique_ptr<Plan> plan = plan_and_show(session, run, options, runtime::Recovery::Written);
-    if (!plan) return;
+    std::unique_ptr<Plan> plan = find_plan(session, run, options, runtime::Recovery::Written);
+    if (!plan || !show_and_save(session, run, options, *plan)) return;
     if (plan->applyable() && !approve(session, options, options.destroy)) return;
     run.ui->approved(*plan);
     // The plan read the file; between then and now the user thought, and the lock kept others out.
@@ -363,6 +379,7 @@ void run_apply(const RunOptions& options, Session& session) {
     return;
   }
   run.context->variables = std::move(variables);
+  run.context->hidden_outputs = plan->hidden_outputs;
   run.ui->applying(*plan);
   apply_plan(session, run, *plan, /*destroy=*/false);
 }
@@ -414,8 +431,8 @@ void run_refresh(const RunOptions& options, Session& session) {
   Run run;
   if (!prepare(session, run, options, kRefreshOperation)) return;
   run.ui->refreshing();
-  std::unique_ptr<Plan> plan = plan_and_show(session, run, options, runtime::Recovery::Written);
-  if (!plan) return;
+  std::unique_ptr<Plan> plan = find_plan(session, run, options, runtime::Recovery::Written);
+  if (!plan || !show_and_save(session, run, options, *plan)) return;
   if (!run.state_file->found()) run.ui->warning("there is no state yet, so that there is nothing to refresh");
   apply_plan(session, run, *plan, /*destroy=*/false);
 }
