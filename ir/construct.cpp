@@ -35,7 +35,7 @@ std::string_view noun(const Type& type) {
 }
 
 // Appends a known part of a template. Null, or why it cannot be one.
-std::unique_ptr<EvalError> append_part(StrBuilder& out, const Value& part, int index) {
+[[gnu::always_inline]] inline std::unique_ptr<EvalError> append_part(StrBuilder& out, const Value& part, int index) {
   if (part.is_null()) return fail(EvalErrorKind::Null, "a null cannot be part of a string", index);
   switch (part.kind()) {
     case ValueKind::String: {
@@ -49,7 +49,7 @@ std::unique_ptr<EvalError> append_part(StrBuilder& out, const Value& part, int i
       return nullptr;
     }
     case ValueKind::Number:
-      out += part.as_number().to_string();
+      part.as_number().append_to(out);
       return nullptr;
     case ValueKind::Bool:
       out += part.as_bool() ? "true" : "false";

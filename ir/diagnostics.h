@@ -119,7 +119,7 @@ class Diagnostics {
   // Reports a diagnostic of the row `Row` at `range`; the arguments fill the row's format (and its help,
   // where that names them). Never pass a value of the configuration that could be marked.
   template <class Row, class... Args>
-  Builder emit(SourceRange range, Row, const Args&... args) {
+  [[gnu::cold]] Builder emit(SourceRange range, Row, const Args&... args) {
     constexpr auto checked = [] {
       // Instantiates fmt's own compile-time check of the format string.
       return fmt::format_string<const Args&...>(Row::format());

@@ -187,6 +187,11 @@ bool ForObject::is_key(const Value& key) {
 
 Result<bool> ForObject::add(const Value& key, Value value) {
   marks_ |= key.marks();
+  if (key.kind() == ValueKind::String) {
+    if (!size_.add(value) || !size_.add(key)) return too_large_value();
+    entries_.emplace_back(key.as_str(), std::move(value));
+    return true;
+  }
   if (unknown_ && (key.is_null() || !convert(key.without_marks(), Type::string()).ok())) return true;
   if (key.is_null()) return fail(EvalErrorKind::Null, "a key of this `for` is null", 0);
   if (key.is_unknown()) {
@@ -195,9 +200,7 @@ Result<bool> ForObject::add(const Value& key, Value value) {
   }
   Result<Value> name = convert(key.without_marks(), Type::string());
   if (!name) return fail(EvalErrorKind::Type, fmt::format("a key of this `for`: {}", name.error().message), 0);
-  if (!size_.add(value) || !size_.add(*name)) return too_large_value();
-  entries_.emplace_back(name->as_str(), std::move(value));
-  return true;
+  return add(*name, std::move(value));
 }
 
 Result<Value> ForObject::finish(bool lenient) {

@@ -89,6 +89,7 @@ void append_literal(Out& out, std::string_view text, bool html) {
 class Encoder {
  public:
   Result<Str> plain(const Value& v) {
+    out_.reserve(std::min<uint64_t>(size_of(v) / 2, 4096));
     write_plain(v);
     if (infinite_) return fail(EvalErrorKind::Value, "JSON has no infinity");
     if (out_.size() > kMaxText) return too_large_text();
@@ -118,7 +119,7 @@ class Encoder {
         if (number.is_infinite())
           append_literal(out_, number.to_string(), true);
         else
-          out_ += number.to_string();
+          number.append_to(out_);
         return;
       }
       case ValueKind::String:

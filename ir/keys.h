@@ -28,6 +28,11 @@ namespace pravo {
   return size == 0 || (a[0] == b[0] && a[size / 2] == b[size / 2] && a[size - 1] == b[size - 1]);
 }
 
+// Gives up a reference; true: it was the last. Of the only one nobody else can know, which spares the atomic write.
+[[gnu::always_inline]] inline bool drop_reference(std::atomic<uint32_t>& refs) {
+  return refs.load(std::memory_order_acquire) == 1 || refs.fetch_sub(1, std::memory_order_acq_rel) == 1;
+}
+
 // Header of a string's buffer; the bytes and a NUL follow it.
 struct StrData {
   mutable std::atomic<uint32_t> refs{1};
@@ -54,7 +59,7 @@ class Str {
     return *this;
   }
   ~Str() {
-    if (data_ != nullptr && data_->refs.fetch_sub(1, std::memory_order_acq_rel) == 1) StrData::free(data_);
+    if (data_ != nullptr && drop_reference(data_->refs)) StrData::free(data_);
   }
 
   std::string_view view() const {
@@ -189,7 +194,7 @@ inline KeySet::KeySet(const KeySet& other) noexcept : data_(other.data_) {
 }
 
 inline KeySet::~KeySet() {
-  if (data_ != nullptr && data_->refs.fetch_sub(1, std::memory_order_acq_rel) == 1) free(data_);
+  if (data_ != nullptr && drop_reference(data_->refs)) free(data_);
 }
 
 inline KeySet KeySet::share(const Data* data) noexcept {

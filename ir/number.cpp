@@ -190,9 +190,7 @@ double Number::to_double() const {
   return parts.negative ? -magnitude : magnitude;
 }
 
-int Number::compare(const Number& other) const {
-  if (!big_ && !other.big_)
-    return payload_.value < other.payload_.value ? -1 : payload_.value > other.payload_.value ? 1 : 0;
+int Number::compare_big(const Number& other) const {
   return compare_parts(NumberAccess::unpack(*this), NumberAccess::unpack(other));
 }
 

@@ -13,6 +13,7 @@
 namespace pravo {
 
 struct BigNumber;
+class StrBuilder;
 
 class Number {
  public:
@@ -61,13 +62,16 @@ class Number {
 
   // cty's text: decimal without exponent, the shortest that reads back as this number at its precision.
   std::string to_string() const;
+  void append_to(StrBuilder& out) const;  // the same text
   // Go's %e, %f, %g of a big float: `precision` digits, -1 for the shortest.
   std::string format(char verb, int precision) const;
   // Digits of an integer in base 2 to 36, lower case.
   std::string to_base(int base) const;
 
   // By value; precision does not matter, and minus zero equals zero.
-  int compare(const Number& other) const;
+  int compare(const Number& other) const {
+    return big_ || other.big_ ? compare_big(other) : (small() > other.small()) - (small() < other.small());
+  }
   // As cty: fractions are equal when their texts are, so `pow(10, -1)` is 0.1, which it is read back as from a state,
   // although compare() finds it larger.
   bool operator==(const Number& other) const;
@@ -107,6 +111,7 @@ class Number {
   Number(int64_t value, uint16_t precision) noexcept : payload_{.value = value}, precision_(precision) {}
   Number(const BigNumber* adopt, uint16_t precision) noexcept
       : payload_{.big = adopt}, precision_(precision), big_(true) {}
+  int compare_big(const Number& other) const;
   friend struct NumberAccess;
 
   Payload payload_;

@@ -3,7 +3,10 @@
 #include <cstring>
 #include <string>
 
+#include <fmt/format.h>
+
 #include "ir/check.h"
+#include "ir/keys.h"
 #include "ir/number.h"
 #include "ir/number_rep.h"
 
@@ -327,6 +330,12 @@ std::string Number::format(char verb, int precision) const {
     append_plain_form(out, std::max<int64_t>((digits > d.exponent ? count : digits) - d.exponent, 0), d);
   }
   return out;
+}
+
+void Number::append_to(StrBuilder& out) const {
+  if (big_ || precision_ < 63) return out.append(to_string());
+  const fmt::format_int digits(payload_.value);
+  out.append({digits.data(), digits.size()});
 }
 
 std::string Number::to_base(int base) const {

@@ -70,7 +70,7 @@ class [[nodiscard]] Result {
     return **std::get_if<1>(&state_);
   }
   // Hands the error on, to a result of another type.
-  std::unique_ptr<EvalError> take_error() {
+  [[gnu::cold]] std::unique_ptr<EvalError> take_error() {
     PRAVOC_CHECK(!ok());
     return std::move(*std::get_if<1>(&state_));
   }
@@ -80,7 +80,9 @@ class [[nodiscard]] Result {
 };
 
 // `fail(kind, "text")` in a function that returns a Result.
-std::unique_ptr<EvalError> fail(EvalErrorKind kind, std::string message, int argument = -1, std::string path = {});
+// Cold, as Diagnostics::emit() is: the code that words a fault is moved out of the way of the code that runs.
+[[gnu::cold]] std::unique_ptr<EvalError> fail(EvalErrorKind kind, std::string message, int argument = -1,
+                                              std::string path = {});
 
 }  // namespace pravo
 

@@ -47,8 +47,9 @@ Result<Value> index(const Value& given_collection, const Value& given_key) {
   // The common cases, without making a type.
   const ValueKind kind = given_collection.kind();
   if ((kind == ValueKind::List || kind == ValueKind::Tuple) && given_key.kind() == ValueKind::Number) {
-    if (Result<size_t> at = sequence_index(given_key.as_number(), given_collection.length(), false))
-      return given_collection.element(*at).with_marks(marks);
+    if (const Number at = given_key.as_number();
+        at.is_small() && static_cast<uint64_t>(at.small()) < given_collection.length())
+      return given_collection.element(static_cast<size_t>(at.small())).with_marks(marks);
   } else if ((kind == ValueKind::Map || kind == ValueKind::Object) && given_key.kind() == ValueKind::String) {
     if (const Value* found = given_collection.find(given_key.as_string())) return found->with_marks(marks);
   }

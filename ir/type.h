@@ -156,7 +156,7 @@ inline void Type::retain() const noexcept {
 }
 
 inline void Type::release() const noexcept {
-  if (node_ != nullptr && !node_->immortal && node_->refs.fetch_sub(1, std::memory_order_acq_rel) == 1) destroy();
+  if (node_ != nullptr && !node_->immortal && drop_reference(node_->refs)) destroy();
 }
 
 inline TypeKind Type::kind() const { return node_ == nullptr ? TypeKind::Dynamic : node_->kind; }

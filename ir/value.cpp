@@ -15,7 +15,7 @@ namespace pravo {
 
 namespace {
 
-void free_compound(const CompoundData* data) noexcept {
+[[gnu::noinline]] void free_compound(const CompoundData* data) noexcept {
   auto* mine = const_cast<CompoundData*>(data);
   if (mine->wipe.load(std::memory_order_relaxed)) {
     for (const Value& v : mine->all()) ValueAccess::wipe(v);
@@ -269,13 +269,8 @@ Type Value::type() const {
   PRAVOC_UNREACHABLE();
 }
 
-bool has_exact_type(const Value& v, const Type& type) {
-  if (v.kind() != ValueKind::Tuple && v.kind() != ValueKind::Object) {
-    if (v.kind() == ValueKind::Bool) return type.kind() == TypeKind::Bool;
-    if (v.kind() == ValueKind::Number) return type.kind() == TypeKind::Number;
-    if (v.kind() == ValueKind::String) return type.kind() == TypeKind::String;
-    return v.type() == type;
-  }
+bool has_exact_structure(const Value& v, const Type& type) {
+  if (v.kind() != ValueKind::Tuple && v.kind() != ValueKind::Object) return v.type() == type;
   const CompoundData* data = ValueAccess::compound(v);
   if (const TypeNode* have = data->type.load(std::memory_order_acquire))
     return have == type.node() || Type::share(have) == type;

@@ -248,7 +248,7 @@ class Value {
   // Every node begins with its reference count.
   void retain() const noexcept { payload_.refs->fetch_add(1, std::memory_order_relaxed); }
   void release() noexcept {
-    if (payload_.refs->fetch_sub(1, std::memory_order_acq_rel) == 1) destroy();
+    if (drop_reference(*payload_.refs)) destroy();
   }
   void destroy() noexcept;
   void add_marks(MarkSet add);

@@ -65,7 +65,10 @@ struct ValueAccess {
 inline constexpr uint64_t kMaxKnownLength = 100000;
 
 // Whether v.type() == type, without making the type. Optional attributes in `type` never match.
-bool has_exact_type(const Value& v, const Type& type);
+bool has_exact_structure(const Value& no_scalar, const Type& type);
+inline bool has_exact_type(const Value& v, const Type& type) {
+  return v.is_scalar() ? v.has_type(type.kind()) : has_exact_structure(v, type);
+}
 
 // Whether two values are one element of a set: equal, and where they hold zeros, of the same sign, since cty tells
 // apart what it prints apart.

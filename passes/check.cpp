@@ -19,15 +19,14 @@ namespace {
 // A run computes every loop and every condition itself; only what is found at once is worth finding before.
 constexpr uint64_t kStepsBeforeRun = 2000;
 
-// What needs no marks: values that certainly cannot be computed, or are refused, and names that nothing uses. `found`
+// What needs no marks: values that certainly cannot be computed, or are refused. `found`
 // starts with what was reported before, since one fault is reported once.
-void check_values(const Program& program, bool sound, const CheckOptions& options, Diagnostics& found) {
+void check_values(const Program& program, const CheckOptions& options, Diagnostics& found) {
   const uint64_t loop_steps = options.runs_next ? kStepsBeforeRun : kLoopSteps;
   const ModuleIndex modules = index_modules(program);
   report_missing_attributes(program, found);
   report_certain_failures(program, modules, found, options.files, loop_steps);
   report_failed_conditions(program, modules, found, options.runs_next ? std::optional(kStepsBeforeRun) : std::nullopt);
-  if (sound) report_unused(program, found);
 }
 
 // Smaller programs are done before a thread has started.
@@ -48,9 +47,9 @@ CheckFacts check(const Program& program, const SourceManager& sources, Diagnosti
   Diagnostics values = diags;
   std::thread beside;
   if (inst_count(program) >= kWorthAThread)
-    beside = start_beside([&] { check_values(program, sound, options, values); });
+    beside = start_beside([&] { check_values(program, options, values); });
   else
-    check_values(program, sound, options, values);
+    check_values(program, options, values);
 
   CheckFacts facts{propagate_marks(program, options.schemas, options.made_blocks)};
   check_marks(program, facts.marks, options.schemas, sources, diags);
@@ -59,6 +58,7 @@ CheckFacts check(const Program& program, const SourceManager& sources, Diagnosti
   for (const Diagnostic& d : diags.all())
     if (d.severity == Severity::Error && d.range.valid()) refused.insert({d.range.file.index, d.range.begin});
   if (sound) advise(program, facts.marks, options.schemas, sources, diags);
+  if (sound) report_unused(program, diags);
 
   if (beside.joinable()) beside.join();
   for (size_t i = before; i < values.all().size(); ++i) {

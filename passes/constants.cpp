@@ -38,6 +38,13 @@ bool has_open_type(const Value& value) {
   return open;
 }
 
+bool has_few_small_parts(const Value& value, size_t& parts) {
+  if (++parts > kMaxWeight) return false;
+  if (value.kind() == ValueKind::String) return value.as_string().size() <= kMaxString;
+  return !value.is_compound() ||
+         std::ranges::all_of(value.elements(), [&](const Value& v) { return has_few_small_parts(v, parts); });
+}
+
 }  // namespace
 
 bool is_small(const Value& value) {
@@ -45,15 +52,8 @@ bool is_small(const Value& value) {
   if (value.kind() == ValueKind::String) return value.as_string().size() <= kMaxString;
   // Also counts the types of what is empty, null or unknown.
   if (size_of(value) > kMaxBytes) return false;
-  size_t weight = 0;
-  bool small = true;
-  value.walk([&](std::span<const PathStep>, const Value& part) {
-    weight += 1;
-    if (part.kind() == ValueKind::String && part.as_string().size() > kMaxString) small = false;
-    small = small && weight <= kMaxWeight;
-    return small;
-  });
-  return small;
+  size_t parts = 0;
+  return has_few_small_parts(value, parts);
 }
 
 bool may_amplify(FunctionId function, std::span<const Value> arguments) {

@@ -1,5 +1,6 @@
 #include "runtime/address.h"
 
+#include <algorithm>
 #include <charconv>
 
 #include <fmt/format.h>
@@ -43,7 +44,9 @@ class AddressCursor {
   // `"..."` with the escapes of append_quoted().
   bool quoted(std::string& out) {
     if (!take("\"")) return false;
-    out.clear();
+    out.assign(rest_.begin(),
+               std::ranges::find_if(rest_, [](char c) { return c == '"' || c == '\\' || c == '$' || c == '%'; }));
+    rest_.remove_prefix(out.size());
     while (!rest_.empty()) {
       char c = rest_[0];
       if (c == '"') {

@@ -22,7 +22,7 @@ void each_local_name(const SourceManager& sources, load::Expr expr, F visit) {
       todo.push_back(base);
       continue;
     }
-    for (uint32_t i = 0; i < tree.child_count(n); ++i) todo.push_back(tree.child(n, i));
+    for (uint32_t i = 0, count = tree.child_count(n); i < count; ++i) todo.push_back(tree.child(n, i));
   }
 }
 

@@ -94,7 +94,11 @@ Result<Value> run_Range(const Call& call, const Type&) {
   if (down && end.compare(start) > 0) return call.fault(1, "the end is above the start, but the step is negative");
   if (!down && end.compare(start) < 0) return call.fault(1, "the end is below the start, but the step is positive");
   std::vector<Value> values;
-  if (call.size() == 1 && end.is_small()) values.reserve(std::min(static_cast<size_t>(end.small()), kMaxRange));
+  if (call.size() == 1 && end.is_small() && static_cast<uint64_t>(end.small()) <= kMaxRange) {
+    values.resize(static_cast<size_t>(end.small()));
+    for (size_t i = 0; i < values.size(); ++i) values[i] = Value::number(static_cast<int64_t>(i));
+    return Value::list(Type::number(), std::move(values));
+  }
   for (Number n = start; (down ? n.compare(end) > 0 : n.compare(end) < 0) && n != end;) {
     if (values.size() >= kMaxRange)
       return call.fault(-1, fmt::format("the range has more than {} numbers", kMaxRange), {}, EvalErrorKind::Limit);

@@ -20,7 +20,7 @@ Value map_code_points(std::string_view text, int32_t (*map)(int32_t)) {
   StrBuilder out;
   out.reserve(text.size());
   for (size_t at = 0; at < text.size();) {
-    CodePoint c = decode_utf8(text, at);
+    const CodePoint c = static_cast<unsigned char>(text[at]) < 0x80 ? CodePoint{text[at], 1} : decode_utf8(text, at);
     auto mapped = static_cast<uint32_t>(map(c.value));
     if (mapped < 0x80)
       out += static_cast<char>(mapped);

@@ -100,7 +100,7 @@ class DependencyGraph::Builder {
     explicit Work(const Ref& of) : ref(of) {}
     Ref ref;
     Refs parts;
-    std::vector<NodeIndex> found;
+    llvm::SmallVector<NodeIndex, 4> found;
     size_t cursor = 0;
     bool varies = false;  // it may be another one at apply, or have to wait there
   };
@@ -127,7 +127,9 @@ class DependencyGraph::Builder {
     while (!stack_.empty()) {
       Work& work = stack_.back();
       if (work.cursor == work.parts.size()) {
-        NodeIndex result = work.found.empty() ? kNoNode : join(std::move(work.found));
+        NodeIndex result = work.found.empty()       ? kNoNode
+                           : work.found.size() == 1 ? work.found[0]
+                                                    : join({work.found.begin(), work.found.end()});
         slot(work.ref) = result == kNoNode && work.ref.kind == Kind::Value && !work.varies ? kInvariant : result;
         stack_.pop_back();
         continue;
@@ -203,8 +205,10 @@ class DependencyGraph::Builder {
       if (body.inst(InstId(part)).kind != OpKind::Const) work.parts.push_back({m, Kind::Value, part});
     };
     for (InstId at = id; at.index < end; ++at.index) {
+      const Inst& inner = body.inst(at);
+      if (inner.kind == OpKind::Const) continue;
       for (uint32_t operand : body.operand_indexes(at)) add(operand);
-      if (body.inst(at).domain.valid()) add(body.inst(at).domain.index);
+      if (inner.domain.valid()) add(inner.domain.index);
       if (at != id) work.varies |= varies_by_itself(g_.modules_.program(), body, at);
     }
     const OutputInfo* output = inst.kind == OpKind::Output ? output_of(body, id) : nullptr;

@@ -81,15 +81,12 @@ std::vector<NodeIndex> EphemeralUses::of_depends_on(NodeIndex named, uint32_t mo
 }
 
 std::vector<NodeIndex> EphemeralUses::read_beside_resources() {
-  std::vector<NodeIndex> out;
+  std::vector<NodeIndex> out = of_checks_and_outputs();
   auto add = [&](const std::vector<NodeIndex>& more) { out.insert(out.end(), more.begin(), more.end()); };
   for (ConfigIndex c = 0; c < configs_.size(); ++c) add(of_config(c));
   for (uint32_t m = 0; m < modules_.size(); ++m) {
     const ModuleBody& body = modules_.body(m);
-    for (const CheckInfo& check : body.checks) add(of_value(m, check.inst));
     for (const ModuleCallInfo& call : body.calls) add(of_value(m, call.expand));
-    for (const OutputInfo& output : body.outputs)
-      if (m == 0 || !output.preconditions.empty()) add(of_value(m, output.inst));
     for (const VariableInfo& variable : body.variables)
       for (InstId validation : variable.validations) add(of_value(m, validation));
     for (uint32_t r = 0; r < body.resources.size(); ++r) {
@@ -148,6 +145,17 @@ bool EphemeralUses::is_for_others(NodeIndex ephemeral, uint32_t module) {
   }
   used_inside_[ephemeral] = inside;
   return !inside;
+}
+
+std::vector<NodeIndex> EphemeralUses::of_checks_and_outputs() {
+  std::vector<NodeIndex> out;
+  auto add = [&](const std::vector<NodeIndex>& more) { out.insert(out.end(), more.begin(), more.end()); };
+  for (uint32_t m = 0; m < modules_.size(); ++m) {
+    for (const CheckInfo& check : modules_.body(m).checks) add(of_value(m, check.inst));
+    for (const OutputInfo& output : modules_.body(m).outputs)
+      if (m == 0 || !output.preconditions.empty()) add(of_value(m, output.inst));
+  }
+  return out;
 }
 
 }  // namespace pravo::runtime

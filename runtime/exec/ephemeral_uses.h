@@ -24,6 +24,8 @@ class EphemeralUses {
   const std::vector<NodeIndex>& of_config(ConfigIndex config);
   // Of a value of a resource's block.
   const std::vector<NodeIndex>& of_value(uint32_t module, InstId inst);
+  // Of checks, of root outputs and of outputs with conditions; unsorted, with repetitions.
+  std::vector<NodeIndex> of_checks_and_outputs();
   // What a depends_on of something in `module` names.
   std::vector<NodeIndex> of_depends_on(NodeIndex named, uint32_t module);
   // Whether its value may be asked for when all resources that use it are done: by a check, a condition, an output, or

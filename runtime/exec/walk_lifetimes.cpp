@@ -23,15 +23,7 @@ void Walk::Ephemerals::hold_for_resources() {
 // Conditions, checks and outputs are looked at when all others are done. Who is there for these alone is opened then,
 // so what it is opened with must still be open, and a provider that has ended before would start once more.
 void Walk::Ephemerals::hold_for_last() {
-  std::vector<NodeIndex> last;
-  auto add = [&](uint32_t module, InstId value) {
-    for (NodeIndex e : uses_.of_value(module, value)) last.push_back(e);
-  };
-  for (uint32_t m = 0; m < walk_.modules_.size(); ++m) {
-    for (const CheckInfo& check : walk_.modules_.body(m).checks) add(m, check.inst);
-    for (const OutputInfo& output : walk_.modules_.body(m).outputs)
-      if (m == 0 || !output.preconditions.empty()) add(m, output.inst);
-  }
+  std::vector<NodeIndex> last = uses_.of_checks_and_outputs();
   const bool all = walk_.context_.ephemerals == EphemeralPolicy::Eager;
   for (NodeIndex n = 0; n < walk_.graph_.size(); ++n)
     if (walk_.is_ephemeral(n) && (all || !walk_.graph_.info(n).conditions.empty())) last.push_back(n);

@@ -84,10 +84,12 @@ std::optional<FunctionId> Interpreter::function(const Inst& call) {
 }
 
 const KeySetOrder& Interpreter::object_order(const ModuleBody& body, InstId object) {
+  if (last_order_.first == &body.inst(object)) return *last_order_.second;
   std::span<const NameId> fields = body.fields(object);
   uint64_t hash = fields.size();
   for (NameId field : fields) hash = (hash + field.index) * 0x9E3779B97F4A7C15;
   KeySetOrder& order = orders_[hash >> 2];  // the largest numbers are the table's own
+  last_order_ = {&body.inst(object), &order};
   if (std::ranges::equal(order.fields, fields)) return order;
   order = {{fields.begin(), fields.end()}, {}, {}};
   std::vector<std::pair<std::string_view, uint32_t>> named;

@@ -230,6 +230,7 @@ class Interpreter {
   std::unordered_map<NameId, const Value*> inputs_;
   llvm::DenseMap<uint32_t, std::optional<FunctionId>> functions_;  // by NameId
   llvm::DenseMap<uint64_t, KeySetOrder> orders_;                   // by a hash of the fields
+  std::pair<const Inst*, const KeySetOrder*> last_order_{};        // a loop asks for the same one again
   FaultIndex silent_ = kNoIndex;                                   // the one for operations that failed
   std::unique_ptr<Machine> machine_;
 };

@@ -21,6 +21,7 @@ BodyLayout::BodyLayout(const Program& program, ModuleId module) : body_(program.
       repeated_[domain_of_expand(expand)].resource = i;
   for (uint32_t i = 0; i < body_.calls.size(); ++i)
     if (const InstId expand = body_.calls[i].expand; expand.valid()) repeated_[domain_of_expand(expand)].call = i;
+  regions_.reserve(body_.regions.size());
   add(0);
   uses_.emplace(program, *this);
   for (uint32_t i = 0; i < body_.variables.size(); ++i) variables_.emplace(body_.variables[i].inst.index, i);

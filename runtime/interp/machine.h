@@ -189,7 +189,11 @@ class Interpreter::Machine {
     if (frame.ready(id) == nullptr) part(frame, id, state, fault);
     return state;
   }
-  const Value& part_value(Frame& frame, InstId id);
+  const Value& part_value(Frame& frame, InstId id) {
+    const Value* ready = frame.ready(id);
+    return ready != nullptr ? *ready : other_part_value(frame, id);
+  }
+  const Value& other_part_value(Frame& frame, InstId id);
 
   // --- faults
   FaultIndex add_fault(const ModuleInstance& module, InstId inst, const EvalError& error);

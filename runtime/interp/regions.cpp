@@ -51,8 +51,7 @@ const Value& Interpreter::Machine::part(Frame& frame, InstId id, Slot::State& st
   return inside ? s.value : unknown;
 }
 
-const Value& Interpreter::Machine::part_value(Frame& frame, InstId id) {
-  if (const Value* ready = frame.ready(id)) return *ready;
+const Value& Interpreter::Machine::other_part_value(Frame& frame, InstId id) {
   const ModuleBody& body = frame.module->body();
   if (body.inst(id).kind == OpKind::Const) return body.constant(id);
   if (frame.holds(id)) return frame.at(id).value;

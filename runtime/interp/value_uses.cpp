@@ -1,7 +1,5 @@
 #include "runtime/interp/value_uses.h"
 
-#include <unordered_map>
-
 #include "ir/functions.h"
 #include "ir/walk.h"
 #include "runtime/interp/layout.h"
@@ -25,13 +23,8 @@ class Repeatable {
 
  private:
   bool is_pure(const Inst& call) {
-    const NameId name(call.payload);
-    auto [found, fresh] = pure_.try_emplace(name);
-    if (fresh) {
-      const std::optional<FunctionId> id = find_function(program_.text(name));
-      found->second = id && function_info(*id).purity == Purity::Pure && !function_info(*id).lazy;
-    }
-    return found->second;
+    const std::optional<FunctionId> id = find_function(program_.text(NameId(call.payload)));
+    return id && function_info(*id).purity == Purity::Pure && !function_info(*id).lazy;
   }
 
   bool has_repeatable_regions(const Inst& owner) {
@@ -50,7 +43,6 @@ class Repeatable {
 
   const Program& program_;
   const ModuleBody& body_;
-  std::unordered_map<NameId, bool> pure_;
 };
 
 }  // namespace

@@ -127,11 +127,11 @@ std::vector<Path> effective_replace_paths(const SchemaBlock& schema, std::span<c
           fmt::format("`{}` is said to force a replacement, but the object has no such part", path_to_string(path)));
       continue;
     }
-    // What is not there is as good as null.
-    bool same = before == nullptr ? after->is_null()
-                : after == nullptr
-                    ? before->is_null()
-                    : before->is_wholly_known() && after->is_wholly_known() && before->equals_raw(*after);
+    // What is not there is as good as null, of whatever type.
+    auto is_none = [](const Value* part) { return part == nullptr || part->is_null(); };
+    const bool same = is_none(before) || is_none(after)
+                          ? is_none(before) && is_none(after)
+                          : before->is_wholly_known() && after->is_wholly_known() && before->equals_raw(*after);
     if (!same) out.push_back(path);
   }
   return out;

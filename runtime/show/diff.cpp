@@ -262,7 +262,7 @@ void Diff::members(const std::vector<NamedChange>& parts, unsigned level, Mark w
     out_.text(entry.key);
     out_.spaces(width - count_code_points(entry.key));
     out_.text(" = ");
-    path_.push_back(PathStep::attribute(Str(entry.part->name)));
+    path_.push_back(PathStep::attribute(options_.forces_replacement ? Str(entry.part->name) : Str()));
     replaces_ = options_.forces_replacement && options_.forces_replacement(path_);
     switch (entry.mark) {
       case Mark::None:

@@ -121,9 +121,10 @@ std::string render_change(const InstanceChange& change, const RenderOptions& opt
                      change.address.resource.name);
   TextTree tree(4, options.color);
   DiffOptions diff_options;
-  diff_options.forces_replacement = [&](const Path& path) {
-    return std::find(change.replace_paths.begin(), change.replace_paths.end(), path) != change.replace_paths.end();
-  };
+  if (!change.replace_paths.empty())
+    diff_options.forces_replacement = [&](const Path& path) {
+      return std::find(change.replace_paths.begin(), change.replace_paths.end(), path) != change.replace_paths.end();
+    };
   diff_options.width = options.width;
   Diff diff(tree, diff_options);
   Mark whole = change.action == Action::Create || change.action == Action::Read ? Mark::Create

@@ -120,17 +120,25 @@ def replacements(root):
            and "`-target`" in answer.stderr, answer)
 
 
+def forget_expansions(d):
+    """Takes out of the plan which instances it found, and seals it again."""
+    kept = "".join(line for line in (d.path / "p").read_text().splitlines(True) if not line.startswith(('{"expansion"', '{"end"')))
+    d.write(p=kept + '{"end":"%s"}\n' % hashlib.sha256(kept.encode()).hexdigest())
+
+
 def instances(root):
-    # A file that a function reads is no source: what it decides can differ at apply. What was planned and is still
-    # there may be done before that shows.
-    d = Directory(root, "instances")
-    d.plan()
-    d.write(keys_txt="x,y")
-    d.refuses("not-in-plan", "apply", "p", words=['`terraform_data.a["y"]`'], keeps_state=False)
-    d = Directory(root, "fewer", keys_txt="x,y")
-    d.plan()
-    d.write(keys_txt="x")
-    d.refuses("gone-from-config", "apply", "p", words=['`terraform_data.a["y"]`'], keeps_state=False)
+    # A file that a function reads is no source: the apply keeps to what it decided at plan. A plan that has lost that is
+    # refused, though what is still there may be done before that shows.
+    for planned, later, refusal in (("x", "x,y", "not-in-plan"), ("x,y", "x", "gone-from-config")):
+        kept, lost = (Directory(root, f"{name}-{refusal}", keys_txt=planned) for name in ("kept", "lost"))
+        for d in (kept, lost):
+            d.plan()
+            d.write(keys_txt=later)
+        answer = kept.run("apply", "p")
+        expect(f"the planned instances {planned} are made", answer.returncode == 0 and
+               kept.run("state", "list").stdout.split() == [f'terraform_data.a["{key}"]' for key in planned.split(",")], answer)
+        forget_expansions(lost)
+        lost.refuses(refusal, "apply", "p", words=['`terraform_data.a["y"]`'], keeps_state=False)
 
 
 def unfinished(root):

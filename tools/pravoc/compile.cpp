@@ -61,7 +61,7 @@ void check_test_modules(Compilation& compilation, const CompileOptions& options)
 // A quarter of all memory, which the passes may have. The file of the backend stays: its arguments are read when the
 // state is looked for.
 void release_syntax(load::Configuration& configuration) {
-  constexpr size_t kLarge = 1U << 18;
+  constexpr size_t kLarge = 1U << 20;
   const std::optional<load::Backend>& backend = configuration.root().backend;
   for (hcl::SyntaxTree& tree : configuration.trees) {
     if (backend && tree.file == backend->header.file) continue;
