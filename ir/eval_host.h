@@ -47,6 +47,7 @@ class EvalHost {
     steps_left_ = steps > steps_left_ ? 0 : steps_left_ - steps;
     return steps_left_ > 0;
   }
+  uint64_t steps_left() const { return steps_left_; }
 
   // A path is what the user wrote, `~` expanded already; relative ones are relative to the root module's directory
   // (as Terraform: the working directory). Errors have the kind Host and say why in words, without the path.

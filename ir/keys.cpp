@@ -54,15 +54,8 @@ KeySet::KeySet(std::vector<Str> sorted) {
 
 void KeySet::free(const Data* data) noexcept { delete data; }
 
-size_t KeySet::find(const Data* data, std::string_view key) {
+size_t KeySet::find_among_many(const Data* data, std::string_view key) {
   const std::span<const Str> keys = view(data);
-  // Few names are mostly told apart by their lengths.
-  constexpr size_t kFew = 8;
-  if (keys.size() <= kFew) {
-    for (size_t i = 0; i < keys.size(); ++i)
-      if (same_text(keys[i].view(), key)) return i;
-    return npos;
-  }
   auto it = std::lower_bound(keys.begin(), keys.end(), key,
                              [](const Str& have, std::string_view want) { return have.view() < want; });
   return it != keys.end() && it->view() == key ? static_cast<size_t>(it - keys.begin()) : npos;

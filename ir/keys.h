@@ -137,6 +137,7 @@ class KeySet {
 
  private:
   static void free(const Data* data) noexcept;
+  static size_t find_among_many(const Data* data, std::string_view key);
   static bool equal(const KeySet& a, const KeySet& b);
   const Data* data_ = nullptr;
 };
@@ -204,6 +205,16 @@ inline KeySet KeySet::share(const Data* data) noexcept {
 
 inline std::span<const Str> KeySet::view(const Data* data) noexcept {
   return data == nullptr ? std::span<const Str>() : std::span<const Str>(data->keys);
+}
+
+inline size_t KeySet::find(const Data* data, std::string_view key) {
+  // Few names are mostly told apart by their lengths.
+  constexpr size_t kFew = 8;
+  const std::span<const Str> keys = view(data);
+  if (keys.size() > kFew || key.size() > 16) return find_among_many(data, key);
+  for (size_t i = 0; i < keys.size(); ++i)
+    if (keys[i].size() == key.size() && same_text(keys[i].view(), key)) return i;
+  return npos;
 }
 
 inline size_t KeySet::size() const { return data_ == nullptr ? 0 : data_->keys.size(); }

@@ -204,6 +204,8 @@ class Value {
   // --- comparing: same type, same structure, same marks and refinements. The language's == is in operators.h.
   bool equals_raw(const Value& other) const;
   uint64_t hash() const;  // agrees with equals_raw without marks
+  // The same for copies of one value, and for no other as long as that lives; O(1).
+  std::pair<uint64_t, uint64_t> bits() const { return {head(), std::bit_cast<uint64_t>(payload_)}; }
 
   // --- walking
   // Rebuilds the value bottom-up: each part, its own marks included, is replaced by what `f` returns. Elements of

@@ -22,8 +22,9 @@ constexpr size_t kMaxKeptTokens = 1U << 15;
 
 NodeId parse_strictly(std::string_view text, TextKind kind, TemplateForm file_form, Words& words,
                       Workspace& workspace) {
-  // The tree of a usual configuration has less than a word for each byte. What is not used is never touched.
-  words.reserve(words.size() + text.size());
+  // The tree of a usual configuration has less than a word for each byte, dense expressions somewhat more. What is not
+  // used is never touched.
+  words.reserve(words.size() + text.size() * 3 / 2);
   workspace.lexer.start(text, kind, workspace.tokens);
   return parse_strict({text, kind, file_form, workspace.tokens, workspace.stacks, words}, workspace.lexer);
 }

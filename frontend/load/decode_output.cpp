@@ -29,6 +29,7 @@ void decode_locals(FileContext& context, const RawBlock& block, Declarations& ou
   for (const Block& nested : body.blocks)
     context.diags.emit(nested.type.range, diag::UnknownBlock, context.names.text(nested.type.id), "a `locals` block")
         .help(fmt::format("write `{} = {{ ... }}`", context.names.text(nested.type.id)));
+  if (out.module.locals.empty()) out.module.locals.reserve(body.attributes.size());
   for (const Attribute& attribute : body.attributes) {
     check_identifier(context, attribute.name, "a local value");
     out.module.locals.push_back({attribute.name, attribute.value, attribute.range});

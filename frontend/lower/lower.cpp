@@ -49,7 +49,7 @@ std::vector<size_t> syntax_sizes(const load::Configuration& configuration, const
 
 // Growing by doubling copies the longest lists of a body, and leaves holes as large as they are.
 void reserve(ModuleBody& body, size_t words) {
-  constexpr size_t kWordsPerInst = 9;  // 8 to 15
+  constexpr size_t kWordsPerInst = 6;  // 6 to 15
   body.ranges.reserve(words / kWordsPerInst);
   body.operand_pool.reserve(words / kWordsPerInst);
 }

@@ -214,6 +214,10 @@ Result<Value> Interpreter::Machine::call(const Operands& operands) {
   std::optional<FunctionId> function = in_.function(inst);
   if (!function)
     return fail(EvalErrorKind::Call, fmt::format("there is no function `{}`", in_.program_.text(NameId(inst.payload))));
+  const bool memoizes = (inst.flags & kExpandLast) == 0 && !frame_.in_marked_loop();
+  if (const CallMemo::Outcome* known = memoizes ? calls_.find(*function, operands.values) : nullptr)
+    return in_.host_.spend(known->steps) ? Result<Value>(known->result) : too_many_steps();
+  const uint64_t steps_before = in_.host_.steps_left();
   Arguments args;
   PRAVO_TRY(counted, arguments(operands, args));
   if (!counted) return Value::unknown();
@@ -229,6 +233,7 @@ Result<Value> Interpreter::Machine::call(const Operands& operands) {
     if (error->argument >= static_cast<int>(operands.count())) error->argument = static_cast<int>(operands.count()) - 1;
     return error;
   }
+  if (memoizes) calls_.add(*function, operands.values, *result, steps_before - in_.host_.steps_left());
   return result;
 }
 

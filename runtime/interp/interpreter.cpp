@@ -258,9 +258,7 @@ FaultIndex Interpreter::Machine::add_fault(const ModuleInstance& module, InstId 
       if (use.valid()) range = use;
     }
   }
-  const bool secret =
-      std::ranges::any_of(frame_.loops, [](const auto& loop) { return loop.over != nullptr && any(loop.over->marks); });
-  const std::string text = secret ? withheld(body.inst(inst).kind, error).text() : error.text();
+  const std::string text = frame_.in_marked_loop() ? withheld(body.inst(inst).kind, error).text() : error.text();
   return add_fault(make_diagnostic(range, module.path->text(), diag::EvaluationFailed, text));
 }
 

@@ -6,7 +6,8 @@
 
 namespace pravo::runtime {
 
-BodyLayout::BodyLayout(const Program& program, ModuleId module) : body_(program.body(module)), module_(module) {
+BodyLayout::BodyLayout(const Program& program, ModuleId module)
+    : program_(program), body_(program.body(module)), module_(module) {
   auto count = static_cast<uint32_t>(body_.insts.size());
   columns_.assign(count, kNoIndex);
   for (InstId id : top_insts(body_)) {
@@ -23,7 +24,6 @@ BodyLayout::BodyLayout(const Program& program, ModuleId module) : body_(program.
     if (const InstId expand = body_.calls[i].expand; expand.valid()) repeated_[domain_of_expand(expand)].call = i;
   regions_.reserve(body_.regions.size());
   add(0);
-  uses_.emplace(program, *this);
   for (uint32_t i = 0; i < body_.variables.size(); ++i) variables_.emplace(body_.variables[i].inst.index, i);
   for (uint32_t i = 0; i < body_.outputs.size(); ++i) outputs_.emplace(body_.outputs[i].name, i);
 }
@@ -34,7 +34,7 @@ void BodyLayout::extend() {
   for (uint32_t i = first; i < count; ++i) PRAVOC_CHECK(!body_.inst(InstId(i)).domain.valid());
   columns_.resize(count, kNoIndex);
   add(first);
-  uses_->extend(*this, first);
+  if (uses_) uses_->extend(*this, first);
 }
 
 // Columns and needs of the instructions from `first` on.

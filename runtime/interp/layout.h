@@ -69,7 +69,8 @@ class BodyLayout {
     for (InstId external : externals(user)) visit(external);
   }
 
-  const ValueUses& uses() const { return *uses_; }
+  // Worked out when the first value is computed: an apply may compute none.
+  const ValueUses& uses() const { return uses_ ? *uses_ : uses_.emplace(program_, *this); }
 
   // Side table rows by name or instruction.
   const ResourceInfo& resource(InstId id) const { return body_.resources[body_.inst(id).payload]; }
@@ -86,6 +87,7 @@ class BodyLayout {
   void add_externals(InstId owner, std::vector<bool>& seen);
   void add_order(const Region& region);
 
+  const Program& program_;
   const ModuleBody& body_;
   ModuleId module_;
   std::vector<uint32_t> columns_;  // of an expand: its DomainIndex
@@ -94,7 +96,7 @@ class BodyLayout {
   std::vector<Repeated> repeated_;  // by DomainIndex
   std::vector<bool> in_region_;
   uint32_t top_columns_ = 0;
-  std::optional<ValueUses> uses_;
+  mutable std::optional<ValueUses> uses_;
   struct RegionPart {
     uint32_t begin;  // of order_pool_
     uint32_t condition_end;

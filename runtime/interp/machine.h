@@ -1,12 +1,14 @@
 // The machine behind Interpreter::evaluate(): a stack of values being computed.
 #pragma once
 
+#include <algorithm>
 #include <utility>
 #include <vector>
 
 #include <llvm/ADT/SmallVector.h>
 
 #include "runtime/diagnose.h"
+#include "runtime/interp/call_memo.h"
 #include "runtime/interp/interpreter.h"
 
 namespace pravo::runtime {
@@ -41,6 +43,7 @@ struct Interpreter::Frame {
     const Inst* inst = nullptr;  // null: not yet, or it does more than compute with its operands
     uint32_t operands = 0;       // where they begin in `linked`
     uint32_t loop = kNoIndex;    // of a `key` or `each`, in place of operands: its owner in `loops`
+    std::string_view name{};     // of an `attr`
   };
   std::vector<Link> links;  // beside `registers`
   std::vector<const Value*> linked;
@@ -56,6 +59,10 @@ struct Interpreter::Frame {
   std::vector<std::pair<InstId, Value>> spared;
   unsigned arms = 0;  // arms of conditionals around what is being computed: there a value that failed is asked for
 
+  // The elements of a marked collection are secret, although they carry no marks themselves.
+  bool in_marked_loop() const {
+    return std::ranges::any_of(loops, [](const Loop& loop) { return loop.over != nullptr && any(loop.over->marks); });
+  }
   bool holds(InstId id) const { return id.index - first < size; }
   Slot& at(InstId id) { return registers[id.index - first]; }
   // The value of a register that has one, or null.
@@ -172,6 +179,7 @@ class Interpreter::Machine {
   void run_region(Frame& frame, RegionId region);
   void run_instruction(Frame& frame, InstId id);
   void run_operation(Frame& frame, const Operands& operands);
+  bool run_attribute(Frame& frame, InstId id, const Frame::Link& link);
   void run_element(Frame& frame, InstId id);
   void assign(Frame& frame, InstId id, Slot result);
   Slot run_nested(Frame& frame, InstId id);
@@ -223,6 +231,7 @@ class Interpreter::Machine {
   bool opens_ = false;  // the program has ephemeral resources
   std::vector<Activation> stack_;
   Frame frame_;
+  CallMemo calls_;
 };
 
 }  // namespace pravo::runtime

@@ -95,17 +95,28 @@ void Interpreter::Machine::assign(Frame& frame, InstId id, Slot result) {
   check_marks(*frame.module, id, target.value);
 }
 
+// What loops do most. False: it is not simply there.
+[[gnu::always_inline]] inline bool Interpreter::Machine::run_attribute(Frame& frame, InstId id,
+                                                                       const Frame::Link& link) {
+  const Value& object = *frame.linked[link.operands];
+  const Value* found = object.kind() == ValueKind::Object ? object.find(link.name) : nullptr;
+  if (found == nullptr) return false;
+  frame.at(id).value = found->with_marks(object.marks());
+  check_marks(*frame.module, id, frame.at(id).value);
+  return true;
+}
+
 void Interpreter::Machine::run_all(Frame& frame, std::span<const InstId> insts) {
   for (InstId id : insts) {
     const Frame::Link& link = frame.links[id.index - frame.first];
     if (link.loop != kNoIndex)
       run_element(frame, id);
-    else if (link.inst != nullptr && frame.all_ready)
+    else if (link.inst == nullptr || !frame.all_ready)
+      run_instruction(frame, id);
+    else if (link.name.empty() || !run_attribute(frame, id, link))
       run_operation(
           frame,
           {*frame.module, frame.row, id, *link.inst, {frame.linked.data() + link.operands, link.inst->operand_count}});
-    else
-      run_instruction(frame, id);
   }
 }
 
@@ -145,6 +156,7 @@ void Interpreter::Machine::run_instruction(Frame& frame, InstId id) {
   if (fault != kNoIndex) return assign(frame, id, faulty(fault, stand_in(frame, operands)));
   if (frame.all_ready && !element && !frame.loops.empty()) {
     frame.links[id.index - frame.first] = {&inst, static_cast<uint32_t>(frame.linked.size())};
+    if (inst.kind == OpKind::Attr) frame.links[id.index - frame.first].name = in_.program_.text(NameId(inst.payload));
     frame.linked.insert(frame.linked.end(), values.begin(), values.end());
   }
   run_operation(frame, operands);

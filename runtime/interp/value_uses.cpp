@@ -51,8 +51,9 @@ ValueUses::ValueUses(const Program& program, const BodyLayout& layout)
     : body_(&layout.body()), uses_(layout.size(), 0) {
   Repeatable repeatable(program, *body_);
   std::vector<bool> counted(layout.size());
+  const InstRange top(*body_, InstId(0), InstId(layout.size()));
   std::vector<InstId> todo;
-  for (InstId id : top_insts(*body_))
+  for (InstId id : top)
     if (is_local(id)) todo.push_back(id);
   while (!todo.empty()) {
     const InstId id = todo.back();
@@ -65,7 +66,7 @@ ValueUses::ValueUses(const Program& program, const BodyLayout& layout)
     counted[id.index] = true;
     layout.for_each_use(id, [&](InstId operand) { todo.push_back(operand); });
   }
-  for (InstId id : top_insts(*body_)) {
+  for (InstId id : top) {
     const bool counts = counted[id.index];
     layout.for_each_use(id, [&](InstId operand) {
       uint8_t& uses = uses_[operand.index];

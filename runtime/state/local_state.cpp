@@ -49,10 +49,14 @@ LockInfo parse_lock(std::string_view text) {
 }  // namespace
 
 std::string user_at_host() {
-  char host[256] = "localhost";
-  ::gethostname(host, sizeof host - 1);
-  const passwd* user = ::getpwuid(::geteuid());
-  return fmt::format("{}@{}", user == nullptr ? std::to_string(::geteuid()) : user->pw_name, host);
+  // Looking a user up may ask a directory service.
+  static const std::string who = [] {
+    char host[256] = "localhost";
+    ::gethostname(host, sizeof host - 1);
+    const passwd* user = ::getpwuid(::geteuid());
+    return fmt::format("{}@{}", user == nullptr ? std::to_string(::geteuid()) : user->pw_name, host);
+  }();
+  return who;
 }
 
 std::string format_utc(std::chrono::system_clock::time_point time) {
