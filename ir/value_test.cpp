@@ -28,7 +28,11 @@ Value list_of(std::initializer_list<std::string_view> texts) {
   return Value::list(Type::string(), std::move(values));
 }
 
-bool is_wiped_when_freed(const Value& v) { return v.as_str().data()->wipe.load(); }
+bool is_wiped_when_freed(const Value& string) {
+  const Str text = string.as_str();
+  PRAVOC_CHECK(text.data() != nullptr);
+  return text.data()->wipe.load();
+}
 
 }  // namespace
 

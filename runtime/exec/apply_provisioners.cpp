@@ -1,11 +1,13 @@
 // Provisioners in an apply: those of a new object run before anyone else gets it, those of an object that goes before
 // its provider is asked.
+#include <unordered_set>
 #include <utility>
 
 #include <fmt/format.h>
 
 #include "ir/builtin_schemas.h"
 #include "ir/diagnostics/runtime.h"
+#include "ir/walk.h"
 #include "runtime/exec/apply_walk.h"
 #include "runtime/exec/object_parts.h"
 
@@ -105,6 +107,32 @@ void ApplyWalk::provision(Provisioning& provisioning) {
                        ++provisioning.next;
                        provision(provisioning);
                      });
+}
+
+// Before an object is made: the named values that its provisioners use are there, since one that fails later would
+// leave it tainted. Ephemeral resources still open as late as can be. False: wait or failed, as for settle().
+bool ApplyWalk::await_provisioner_inputs(TaskId id, bool& failed) {
+  const Task task = tasks_[id];
+  const ModuleBody& body = task.module->body();
+  const ResourceInfo& info = body.resources[task.item];
+  std::vector<InstId> todo;
+  for (const ProvisionerInfo& provisioner : info.provisioners)
+    if (!provisioner.on_destroy) todo.insert(todo.end(), {provisioner.config, provisioner.connection});
+  std::unordered_set<InstId> seen;
+  while (!todo.empty()) {
+    const InstId part = todo.back();
+    todo.pop_back();
+    if (!part.valid() || part == info.inst || part == info.collect || !seen.insert(part).second) continue;
+    const Inst& inst = body.inst(part);
+    const bool named = inst.kind == OpKind::Local || inst.kind == OpKind::Variable || inst.kind == OpKind::ModuleOut ||
+                       inst.kind == OpKind::Collect || resource_of(body, part) != nullptr;
+    if (!named)
+      for_each_dependency(body, part, [&](InstId inner, DependencyKind) { todo.push_back(inner); });
+    else if (!inst.domain.valid() && !opens_for(*task.module, part) &&
+             !settle(id, interpreter_.evaluate(*task.module, part), failed))
+      return false;
+  }
+  return true;
 }
 
 // Starts the provisioners of a new object; false: it has none. Until they are done the object is recorded as tainted,

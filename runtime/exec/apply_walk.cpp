@@ -72,7 +72,7 @@ void ApplyWalk::apply() {
       if (!planned.bound && !diags_.has_errors() && !result_.interrupted)
         diags_.emit({}, diag::GoneFromConfig, name).address(name);
     for (const OutputChange& change : plan_.outputs)
-      if (change.action == Action::Delete && !diags_.has_errors()) result_.state.outputs.erase(change.name);
+      if (change.action == Action::Delete) result_.state.outputs.erase(change.name);
     result_.state.checks = take_checks();
   }
   end();
@@ -325,6 +325,10 @@ void ApplyWalk::run_managed(TaskId id, Planned& planned) {
     }
   }
   bool failed = false;
+  if (change.action != Action::Update && !await_provisioner_inputs(id, failed)) {
+    if (failed) give_up(id);
+    return;
+  }
   provider::Provider* provider = provider_for(id, {config_of(node(module, task.item)), false}, failed);
   if (provider == nullptr) {
     if (failed) give_up(id);

@@ -121,6 +121,7 @@ class ApplyWalk : public Walk {
   void conclude(Planned& planned, bool good);
   bool others_have_moved(TaskId task, Destroy& destroy);
 
+  bool await_provisioner_inputs(TaskId task, bool& failed);
   void run_managed(TaskId task, Planned& planned);
   void run_unchanged(TaskId task, const Value& value);
   void run_data(TaskId task, Planned& planned);

@@ -500,6 +500,8 @@ bool Walk::settle(TaskId id, const Evaluated& result, bool& failed, Interpreter&
 
 bool Walk::await_other_values(TaskId id) { return ephemerals_->await_other_values(id); }
 
+bool Walk::opens_for(const ModuleInstance& module, InstId value) { return ephemerals_->are_in(module, value); }
+
 bool Walk::await_explicit(TaskId id, NodeIndex n) {
   if (n == kNoNode) return true;
   if (nodes_[n].complete || on_demand_ || tasks_[id].recorded)

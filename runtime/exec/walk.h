@@ -131,6 +131,8 @@ class Walk : public EffectSource, public TaskRunner, public ValidationSink {
   bool await_explicit(TaskId task, NodeIndex node);
   // Waits for what an instance needs beside ephemeral resources, if it needs any of those; true when that is there.
   bool await_other_values(TaskId task);
+  // Whether evaluating a value asks for an ephemeral resource.
+  bool opens_for(const ModuleInstance& module, InstId value);
   // What a resource needs, whatever its instances use of it, or kNoNode.
   NodeIndex needs_of(NodeIndex resource) const;
   bool is_complete(NodeIndex node) const { return node == kNoNode || nodes_[node].complete; }

@@ -56,6 +56,9 @@ class Walk::Ephemerals {
   // Before anything is opened for an instance, for its provider or its conditions either: waits for the other values of
   // its configuration. False: the task waits.
   bool await_other_values(TaskId task);
+  bool are_in(const ModuleInstance& module, InstId value) {
+    return any() && !uses_.of_value(module.static_module, value).empty();
+  }
   // The task of an instance.
   void run(TaskId task);
   // Opens what a depends_on names. False: the task waits for that.

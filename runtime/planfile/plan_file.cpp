@@ -1,6 +1,7 @@
 #include "runtime/planfile/plan_file.h"
 
 #include <algorithm>
+#include <filesystem>
 #include <fstream>
 
 #include <fmt/format.h>
@@ -557,8 +558,9 @@ void discard_plan(const std::string& path) {
   std::string start(kMagic.size(), ' ');
   std::ifstream file(path);
   if (!file.read(start.data(), static_cast<std::streamsize>(start.size())) || !looks_like_plan(start)) return;
-  // A directory may keep its files; then the text goes.
-  if (::unlink(path.c_str()) != 0 && ::truncate(path.c_str(), 0) != 0) return;
+  // A link stays, for the next plan to be written through. A directory may keep its files; then the text goes.
+  std::error_code ignored;
+  if (::unlink(std::filesystem::canonical(path, ignored).c_str()) != 0 && ::truncate(path.c_str(), 0) != 0) return;
 }
 
 }  // namespace pravo::runtime

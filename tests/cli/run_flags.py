@@ -228,7 +228,31 @@ def init_of_faults(root):
                and not manifest.exists(), answer)
 
 
+def empty_and_repeated(root):
+    """What unset variables of a shell, and TF_CLI_ARGS, make of a command line."""
+    path = pathlib.Path(root, "empty-values")
+    path.mkdir()
+    (path / "main.tf").write_text('resource "terraform_data" "a" {}\nresource "terraform_data" "b" {}\n')
+    assert run("apply", "-auto-approve", cwd=path).returncode == 0
+    state = path / "terraform.tfstate"
+    before = state.read_text()
+    for arguments in (["destroy", "-auto-approve="], ["apply", "-auto-approve", "-destroy="],
+                      ["destroy", "-target=", "-auto-approve"], ["destroy", "-auto-approve", "-target", ""],
+                      ["destroy", "-auto-approve", "-target={}"], ["destroy", "-auto-approve", "-target=[]"],
+                      ["state", "rm", "-dry-run=", "terraform_data.a"], ["plan", "-out=./terraform.tfstate"]):
+        answer = run(*arguments, cwd=path)
+        expect(f"{arguments} is refused", answer.returncode == 1 and state.read_text() == before, answer)
+    answer = run("plan", "-out=typed", "-parallelism=3", cwd=path, TF_CLI_ARGS_plan="-out=default -parallelism=2")
+    expect("what is typed wins", (path / "typed").exists() and not (path / "default").exists(), answer)
+    (path / "link").symlink_to("typed")
+    answer = run("plan", "-destroy", "-out=link", cwd=path)
+    expect("a plan is written through a link", "2 to destroy" in run("show", "typed", cwd=path).stdout, answer)
+    answer = run("destroy", "-auto-approve", "-backup=", "-target=terraform_data.a", cwd=path)
+    expect("an empty value takes no other option", run("state", "list", cwd=path).stdout == "terraform_data.b\n", answer)
+
+
 def everything(root):
+    empty_and_repeated(root)
     contradictions(root)
     flags_of_scripts(root)
     directories(root)

@@ -51,6 +51,28 @@ std::vector<std::string> normalise_arguments(const std::vector<std::string>& arg
   return out;
 }
 
+void settle_empty_values(const CLI::App& app, std::vector<std::string>& arguments) {
+  const CLI::App* command = find_command(app, arguments).command;
+  for (auto at = arguments.begin(); at != arguments.end() && *at != "--"; ++at) {
+    if (!at->starts_with("--") || at->find('=') != at->size() - 1) continue;
+    at->pop_back();
+    const CLI::Option* option = nullptr;
+    for (const CLI::App* in = command; in != nullptr && option == nullptr; in = in->get_parent())
+      option = in->get_option_no_throw(*at);
+    if (option == nullptr) continue;
+    if (option->get_items_expected_min() == 0)
+      throw CLI::ValidationError(*at + "= needs `true` or `false` after the `=`");
+    if (option->get_items_expected_max() > 1) throw CLI::ValidationError(*at + "= needs a value after the `=`");
+    at = arguments.insert(at + 1, "");
+  }
+}
+
+void let_last_value_win(CLI::App& app) {
+  for (CLI::Option* option : app.get_options())
+    if (!option->get_positional() && option->get_items_expected_max() == 1) option->take_last();
+  for (CLI::App* command : app.get_subcommands([](CLI::App*) { return true; })) let_last_value_win(*command);
+}
+
 DirectoryArgument take_directory(std::vector<std::string>& arguments) {
   DirectoryArgument out;
   for (size_t i = 0; i < arguments.size() && arguments[i] != "--";) {

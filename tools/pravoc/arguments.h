@@ -15,6 +15,13 @@ namespace pravo::cli {
 // Rewrites `-name` to `--name` (single letters stay) up to a lone `--`.
 std::vector<std::string> normalise_arguments(const std::vector<std::string>& arguments);
 
+// `--name=`, as an unset variable of the shell leaves it: CLI11 would take the next word for the value, and a flag for
+// true. An option of one value gets an empty one. Throws CLI::ValidationError for flags and for options that add up.
+void settle_empty_values(const CLI::App& app, std::vector<std::string>& arguments);
+
+// Of an option with one value the last counts, so that what is typed wins over TF_CLI_ARGS. For all commands.
+void let_last_value_win(CLI::App& app);
+
 // The words that name a command, one (`plan`) or two (`state list`): where they end in `arguments`, and the command
 // itself. Before its words there are options only; null: there is no such command.
 struct NamedCommand {

@@ -166,6 +166,7 @@ int run_program(Session& session, int argc, char** argv) {
     add_run_commands(app, session, argv[1]);
   else
     add_commands(app, session);
+  let_last_value_win(app);
 
   std::vector<std::string> arguments(argv + 1, argv + argc);
   // The directory has to be changed before a command runs, and commands run while CLI11 parses.
@@ -202,6 +203,7 @@ int run_program(Session& session, int argc, char** argv) {
   if (arguments.empty()) arguments.emplace_back("--help");
 
   try {
+    settle_empty_values(app, arguments);
     std::vector<std::string> reversed(arguments.rbegin(), arguments.rend());
     app.parse(reversed);
   } catch (const CLI::CallForHelp&) {

@@ -308,6 +308,10 @@ void run_plan(const RunOptions& options, Session& session) {
   if (!options.generate_config.empty() && !write_missing_config(options, session, generated)) return;
   Run run;
   if (!prepare(session, run, options, kPlanOperation)) return;
+  if (std::error_code ignored; std::filesystem::equivalent(options.out, run.state_file->read_path(), ignored)) {
+    refuse(session, run, fmt::format("`{}` is the state; give -out another file", printable(options.out)));
+    return;
+  }
   std::unique_ptr<Plan> plan = find_plan(session, run, options, runtime::Recovery::InMemory);
   if (!plan) return;
   plan->generated = std::move(generated);
