@@ -8,6 +8,7 @@
 #include <llvm/Support/BuryPointer.h>
 
 #include "ir/diagnostics/runtime.h"
+#include "ir/large_pages.h"
 #include "ir/side_by_side.h"
 #include "runtime/exec/lifetimes.h"
 #include "runtime/planfile/plan_file.h"
@@ -352,6 +353,11 @@ void apply_plan(Session& session, Run& run, const Plan& plan, bool destroy) {
 }
 
 void run_apply(const RunOptions& options, Session& session) {
+  // Beside the many operations of a large plan it takes no time to give back its text, and the syntax, once they are
+  // read.
+  constexpr uintmax_t kLargePlan = 256 << 10;
+  if (std::error_code error; std::filesystem::file_size(options.plan_file, error) >= kLargePlan && !error)
+    return_freed_memory();
   Run run;
   if (!prepare(session, run, options, "OperationTypeApply")) return;
   if (options.plan_file.empty()) {
