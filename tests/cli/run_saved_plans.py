@@ -120,9 +120,9 @@ def replacements(root):
            and "`-target`" in answer.stderr, answer)
 
 
-def forget_expansions(d):
-    """Takes out of the plan which instances it found, and seals it again."""
-    kept = "".join(line for line in (d.path / "p").read_text().splitlines(True) if not line.startswith(('{"expansion"', '{"end"')))
+def rewrite_plan(d, change):
+    """Passes each record of the plan through `change`, and seals it again."""
+    kept = "".join(map(change, (d.path / "p").read_text().splitlines(True)[:-1]))
     d.write(p=kept + '{"end":"%s"}\n' % hashlib.sha256(kept.encode()).hexdigest())
 
 
@@ -137,8 +137,18 @@ def instances(root):
         answer = kept.run("apply", "p")
         expect(f"the planned instances {planned} are made", answer.returncode == 0 and
                kept.run("state", "list").stdout.split() == [f'terraform_data.a["{key}"]' for key in planned.split(",")], answer)
-        forget_expansions(lost)
+        rewrite_plan(lost, lambda record: "" if record.startswith('{"expansion"') else record)
         lost.refuses(refusal, "apply", "p", words=['`terraform_data.a["y"]`'], keeps_state=False)
+
+
+def invariant(root):
+    # Only an apply that does not evaluate the configuration can take an edited plan for it.
+    for name, value, taken in (("invariant", 'upper("x")', True), ("varying", 'upper(file("keys.txt"))', False)):
+        d = Directory(root, name, main_tf=f'resource "terraform_data" "a" {{ input = {value} }}\n')
+        d.plan()
+        rewrite_plan(d, lambda record: record.replace('"X"', '"edited"'))
+        answer = d.run("apply", "p")
+        expect(f"{name}: taken from the plan is {taken}", (answer.returncode == 0, "edited" in d.state()) == (taken, taken), answer)
 
 
 def unfinished(root):
@@ -275,7 +285,7 @@ def backend(root):
 
 
 def everything(root):
-    for check in (sources, workspace, states, first_state, replacements, instances, unfinished, files, variables,
+    for check in (sources, workspace, states, first_state, replacements, instances, invariant, unfinished, files, variables,
                   data_of_checks, unwritable, backend):
         check(root)
 
