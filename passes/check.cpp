@@ -1,7 +1,7 @@
 #include "passes/check.h"
 
+#include <optional>
 #include <set>
-#include <thread>
 
 #include "ir/side_by_side.h"
 #include "passes/advise.h"
@@ -45,27 +45,24 @@ CheckFacts check(const Program& program, const SourceManager& sources, Diagnosti
   const bool sound = !diags.has_errors();
   const size_t before = diags.all().size();
   Diagnostics values = diags;
-  std::thread beside;
-  if (inst_count(program) >= kWorthAThread)
-    beside = start_beside([&] { check_values(program, options, values); });
-  else
-    check_values(program, options, values);
-
-  CheckFacts facts{propagate_marks(program, options.schemas, options.made_blocks)};
-  check_marks(program, facts.marks, options.schemas, sources, diags);
+  std::optional<CheckFacts> facts;
   // A value that must not be where it is hides that it cannot be computed either.
   std::set<std::pair<uint32_t, uint32_t>> refused;
-  for (const Diagnostic& d : diags.all())
-    if (d.severity == Severity::Error && d.range.valid()) refused.insert({d.range.file.index, d.range.begin});
-  if (sound) advise(program, facts.marks, options.schemas, sources, diags);
-  if (sound) report_unused(program, diags);
-
-  if (beside.joinable()) beside.join();
+  auto marks = [&] {
+    facts.emplace(CheckFacts{propagate_marks(program, options.schemas, options.made_blocks)});
+    check_marks(program, facts->marks, options.schemas, sources, diags);
+    for (const Diagnostic& d : diags.all())
+      if (d.severity == Severity::Error && d.range.valid()) refused.insert({d.range.file.index, d.range.begin});
+    if (!sound) return;
+    advise(program, facts->marks, options.schemas, sources, diags);
+    report_unused(program, diags);
+  };
+  side_by_side(inst_count(program) >= kWorthAThread, marks, [&] { check_values(program, options, values); });
   for (size_t i = before; i < values.all().size(); ++i) {
     const Diagnostic& d = values.all()[i];
     if (d.severity != Severity::Error || !refused.contains({d.range.file.index, d.range.begin})) diags.add(d);
   }
-  return facts;
+  return std::move(*facts);
 }
 
 std::string describe_marks(const Program& program, const CheckFacts& facts, ModuleId module, InstId inst) {
