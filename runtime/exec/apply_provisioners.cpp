@@ -1,5 +1,6 @@
 // Provisioners in an apply: those of a new object run before anyone else gets it, those of an object that goes before
 // its provider is asked.
+#include <algorithm>
 #include <unordered_set>
 #include <utility>
 
@@ -12,6 +13,31 @@
 #include "runtime/exec/object_parts.h"
 
 namespace pravo::runtime {
+
+namespace {
+
+bool is_named_value(const ModuleBody& body, InstId id) {
+  const OpKind kind = body.inst(id).kind;
+  return kind == OpKind::Local || kind == OpKind::Variable || kind == OpKind::ModuleOut || kind == OpKind::Collect ||
+         resource_of(body, id) != nullptr;
+}
+
+// The instructions of expressions, down to the named values in them; each once. Invalid ones are left out.
+std::vector<InstId> parts_of_expressions(const ModuleBody& body, std::vector<InstId> todo) {
+  std::vector<InstId> parts;
+  std::unordered_set<InstId> seen;
+  while (!todo.empty()) {
+    const InstId part = todo.back();
+    todo.pop_back();
+    if (!part.valid() || !seen.insert(part).second) continue;
+    parts.push_back(part);
+    if (!is_named_value(body, part))
+      for_each_dependency(body, part, [&](InstId inner, DependencyKind) { todo.push_back(inner); });
+  }
+  return parts;
+}
+
+}  // namespace
 
 // Collects lines on the threads of provisioners, for the one on which the observer is told.
 class ApplyWalk::OutputQueue : public ProvisionerOutput {
@@ -118,19 +144,16 @@ bool ApplyWalk::await_provisioner_inputs(TaskId id, bool& failed) {
   std::vector<InstId> todo;
   for (const ProvisionerInfo& provisioner : info.provisioners)
     if (!provisioner.on_destroy) todo.insert(todo.end(), {provisioner.config, provisioner.connection});
-  std::unordered_set<InstId> seen;
-  while (!todo.empty()) {
-    const InstId part = todo.back();
-    todo.pop_back();
-    if (!part.valid() || part == info.inst || part == info.collect || !seen.insert(part).second) continue;
+  auto is_self = [&](InstId part) { return part == info.inst || part == info.collect; };
+  for (InstId part : parts_of_expressions(body, std::move(todo))) {
     const Inst& inst = body.inst(part);
-    const bool named = inst.kind == OpKind::Local || inst.kind == OpKind::Variable || inst.kind == OpKind::ModuleOut ||
-                       inst.kind == OpKind::Collect || resource_of(body, part) != nullptr;
-    if (!named)
-      for_each_dependency(body, part, [&](InstId inner, DependencyKind) { todo.push_back(inner); });
-    else if (!inst.domain.valid() && !opens_for(*task.module, part) &&
-             !settle(id, interpreter_.evaluate(*task.module, part), failed))
-      return false;
+    const bool input = inst.kind == OpKind::At ? !task.module->layout->in_region(part) : is_named_value(body, part);
+    if (!input || (inst.domain.valid() && inst.domain != info.expand)) continue;
+    if (std::ranges::any_of(parts_of_expressions(body, {part}), is_self) || opens_for(*task.module, part)) continue;
+    const Evaluated value = interpreter_.evaluate(*task.module, part, task.row);
+    // A key that names nothing may be a matter for `try`.
+    if (value.failed() && inst.kind == OpKind::At && !interpreter_.fault(value.fault).silent) continue;
+    if (!settle(id, value, failed)) return false;
   }
   return true;
 }

@@ -242,6 +242,10 @@ def empty_and_repeated(root):
                       ["state", "rm", "-dry-run=", "terraform_data.a"], ["plan", "-out=./terraform.tfstate"]):
         answer = run(*arguments, cwd=path)
         expect(f"{arguments} is refused", answer.returncode == 1 and state.read_text() == before, answer)
+    answer = run("destroy", "-auto-approve", cwd=path, TF_CLI_ARGS="-backup 'b -target=terraform_data.a")
+    expect("an open quote is refused", "TF_CLI_ARGS has a quote" in answer.stderr and state.read_text() == before, answer)
+    answer = run("plan", cwd=path, TF_CLI_ARGS="-out=general", TF_CLI_ARGS_plan="-out=default")
+    expect("the general variable wins", (path / "general").exists(), answer)
     answer = run("plan", "-out=typed", "-parallelism=3", cwd=path, TF_CLI_ARGS_plan="-out=default -parallelism=2")
     expect("what is typed wins", (path / "typed").exists() and not (path / "default").exists(), answer)
     (path / "link").symlink_to("typed")

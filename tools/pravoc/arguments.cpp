@@ -25,18 +25,25 @@ NamedCommand find_command(const CLI::App& app, const std::vector<std::string>& a
   return out;
 }
 
-void insert_environment_arguments(const CLI::App& app, std::vector<std::string>& arguments) {
+std::optional<std::string> insert_environment_arguments(const CLI::App& app, std::vector<std::string>& arguments) {
   NamedCommand named = find_command(app, arguments);
-  if (named.command == nullptr) return;
+  if (named.command == nullptr) return std::nullopt;
   std::string suffix = named.words;
   for (char& c : suffix)
     if (c == ' ' || c == '-') c = '_';
   llvm::BumpPtrAllocator memory;
   llvm::StringSaver saver(memory);
   llvm::SmallVector<const char*, 8> words;
-  for (const std::string& name : {std::string("TF_CLI_ARGS"), "TF_CLI_ARGS_" + suffix})
-    if (const char* text = std::getenv(name.c_str())) llvm::cl::TokenizeGNUCommandLine(text, saver, words);
+  // As in Terraform, the general one comes later, and so wins.
+  for (const std::string& name : {"TF_CLI_ARGS_" + suffix, std::string("TF_CLI_ARGS")}) {
+    const char* text = std::getenv(name.c_str());
+    if (text == nullptr) continue;
+    // The tokenizer refuses nothing, but an open quote takes in a word that is put behind it.
+    llvm::cl::TokenizeGNUCommandLine(std::string(text) + " end", saver, words);
+    if (std::string_view(words.pop_back_val()) != "end") return name;
+  }
   arguments.insert(arguments.begin() + static_cast<ptrdiff_t>(named.end), words.begin(), words.end());
+  return std::nullopt;
 }
 
 std::vector<std::string> normalise_arguments(const std::vector<std::string>& arguments) {

@@ -32,8 +32,9 @@ struct NamedCommand {
 NamedCommand find_command(const CLI::App& app, const std::vector<std::string>& arguments);
 
 // Terraform's TF_CLI_ARGS and TF_CLI_ARGS_COMMAND (`TF_CLI_ARGS_state_list`): their words, split as a shell does, come
-// after the command and before what was typed. `arguments` are not normalised yet.
-void insert_environment_arguments(const CLI::App& app, std::vector<std::string>& arguments);
+// after the command and before what was typed. `arguments` are not normalised yet. Returns the name of a variable
+// that ends inside of quotes, or nothing.
+std::optional<std::string> insert_environment_arguments(const CLI::App& app, std::vector<std::string>& arguments);
 
 // The directory that -chdir names.
 struct DirectoryArgument {

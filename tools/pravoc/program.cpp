@@ -173,7 +173,10 @@ int run_program(Session& session, int argc, char** argv) {
   DirectoryArgument where = take_directory(arguments);
   if (where.fault.empty()) {
     // What is typed wins over the environment.
-    insert_environment_arguments(app, arguments);
+    if (const std::optional<std::string> broken = insert_environment_arguments(app, arguments)) {
+      std::fprintf(stderr, "error: %s has a quote that is not closed, or ends in a backslash\n", broken->c_str());
+      return kError;
+    }
     DirectoryArgument of_environment = take_directory(arguments);
     if (!where.path) where = std::move(of_environment);
     set_expression_apart(app, arguments);
