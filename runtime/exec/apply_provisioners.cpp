@@ -147,9 +147,14 @@ bool ApplyWalk::await_provisioner_inputs(TaskId id, bool& failed) {
   auto is_self = [&](InstId part) { return part == info.inst || part == info.collect; };
   for (InstId part : parts_of_expressions(body, std::move(todo))) {
     const Inst& inst = body.inst(part);
-    const bool input = inst.kind == OpKind::At ? !task.module->layout->in_region(part) : is_named_value(body, part);
-    if (!input || (inst.domain.valid() && inst.domain != info.expand)) continue;
-    if (std::ranges::any_of(parts_of_expressions(body, {part}), is_self) || opens_for(*task.module, part)) continue;
+    if (inst.kind != OpKind::At && !is_named_value(body, part)) continue;
+    if (is_self(part) || (inst.domain.valid() && inst.domain != info.expand)) continue;
+    if (task.module->layout->in_region(part) || std::ranges::any_of(parts_of_expressions(body, {part}), is_self)) {
+      // Which instance it names cannot be told yet.
+      if (!await_node(id, needs_of(node(*task.module, task.item)))) return false;
+      continue;
+    }
+    if (opens_for(*task.module, part)) continue;
     const Evaluated value = interpreter_.evaluate(*task.module, part, task.row);
     // A key that names nothing may be a matter for `try`.
     if (value.failed() && inst.kind == OpKind::At && !interpreter_.fault(value.fault).silent) continue;
