@@ -1,5 +1,5 @@
-// pravoc with the providers of tests in the same process: `fake` of tests/plugins/cloud_provider.h, `echo`, `lease` and
-// `safe` of runtime/testing/providers. CLOUD_SCRIPT names a file that tells the first what else to do
+// pravoc with the providers of tests in the same process: `fake` of tests/plugins/cloud_provider.h, and those
+// of runtime/testing/providers. CLOUD_SCRIPT names a file that tells the first what else to do
 // (runtime/testing/fake_script.h). With JUDGE_MARKS, values must have no mark that `check` did not predict.
 #include <cstdio>
 #include <iterator>
@@ -27,6 +27,7 @@ int main(int argc, char** argv) {
     registry.add("registry.terraform.io/hashicorp/fake", [&] { return testing::make_fake_provider(b, log); });
     registry.add("registry.terraform.io/hashicorp/echo", [] { return sdk::make_provider(testing::define_echo()); });
     registry.add("registry.terraform.io/hashicorp/lease", [] { return sdk::make_provider(testing::define_lease()); });
+    registry.add("registry.terraform.io/hashicorp/ledger", [] { return sdk::make_provider(testing::define_ledger()); });
     registry.add("registry.terraform.io/hashicorp/safe", [] { return sdk::make_provider(testing::define_safe()); });
   };
   return cli::run_program(session, argc, argv);

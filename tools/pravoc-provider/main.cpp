@@ -26,6 +26,7 @@ int fail(std::string_view why) {
 // For tests of configurations and of other providers. They are in no mirror: they stand for nobody's provider.
 constexpr builtin::OwnProvider kForTests[] = {{"echo", "1.0.0", testing::define_echo},
                                               {"lease", "1.0.0", testing::define_lease},
+                                              {"ledger", "1.0.0", testing::define_ledger},
                                               {"safe", "1.0.0", testing::define_safe}};
 
 int usage() {
@@ -38,7 +39,7 @@ int usage() {
       "       pravoc-provider page NAME    prints the reference page of a provider\n"
       "\n"
       "NAME is one of {}. A program that is a copy of this one, or a link to it, and is called\n"
-      "terraform-provider-NAME needs no argument. For tests it also serves echo, lease and safe.\n",
+      "terraform-provider-NAME needs no argument. For tests it also serves echo, lease, ledger and safe.\n",
       names);
   return 0;
 }

@@ -29,4 +29,9 @@ sdk::Definition define_lease();
 //   data "safe_lookup"      query -> answer, always the same
 sdk::Definition define_safe();
 
+// Keeps each `ledger_object` as a JSON file in `objects/` and logs changes to `ledger.log`, so that a test can compare
+// the state with what exists and check the order of operations. LEDGER_FAIL="ACTION LABEL" makes a `create`, `update`
+// or `delete` fail; `taint` fails a create after the object exists.
+sdk::Definition define_ledger();
+
 }  // namespace pravo::testing

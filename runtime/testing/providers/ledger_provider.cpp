@@ -1,0 +1,82 @@
+// The provider `ledger`: its objects are files, and it logs when each change begins and ends.
+#include <cstdlib>
+#include <filesystem>
+#include <fstream>
+#include <mutex>
+#include <thread>
+
+#include <fmt/format.h>
+
+#include "ir/json_codec.h"
+#include "runtime/state/state.h"
+#include "runtime/testing/providers/providers.h"
+
+namespace pravo::testing {
+
+namespace {
+
+std::string ledger_path(const std::string& id) { return "objects/" + id; }
+
+void ledger_log(std::string_view event, std::string_view action, std::string_view id) {
+  static std::mutex mutex;
+  const std::lock_guard lock(mutex);
+  std::ofstream("ledger.log", std::ios::app) << fmt::format("{} {} {}\n", event, action, id);
+}
+
+bool ledger_fails(std::string_view action, const sdk::Object& object) {
+  const char* failure = std::getenv("LEDGER_FAIL");
+  return failure != nullptr && fmt::format("{} {}", action, object.text("label")) == failure;
+}
+
+void ledger_change(std::string_view action, sdk::Change& change) {
+  if (action == "create") change.state.set("id", Value::string(runtime::new_uuid().substr(0, 13)));
+  const sdk::Object& object = action == "delete" ? change.prior : change.state;
+  const std::string id = object.text("id");
+  ledger_log("begin", action, id);
+  // Operations that nothing orders overlap in the log, and end in varying order.
+  std::this_thread::sleep_for(std::chrono::microseconds(200 + std::hash<std::string>()(id) % 1500));
+  if (ledger_fails(action, object)) return change.error("injected failure");
+  if (action == "delete")
+    std::filesystem::remove(ledger_path(id));
+  else
+    std::ofstream(ledger_path(id)) << *encode_json(object.value());
+  ledger_log("end", action, id);
+  change.exists = action != "delete";
+  if (action == "create" && ledger_fails("taint", object)) change.error("injected failure");
+}
+
+void ledger_read(sdk::Reading& reading) {
+  std::string text;
+  std::ifstream file(ledger_path(reading.state.text("id")));
+  reading.gone = !std::getline(file, text);
+  if (reading.gone) return;
+  Result<Value> value = decode_typed_json(text, reading.state.value().type());
+  if (!value.ok()) return reading.error("the object's file is malformed");
+  reading.state = sdk::Object(*value);
+}
+
+}  // namespace
+
+sdk::Definition define_ledger() {
+  sdk::Resource object;
+  object.type = "ledger_object";
+  object.body.attributes = {
+      sdk::required("label", Type::string(), "What the test calls the object").replaces(),
+      sdk::optional("generation", Type::number(), "A change replaces the object").replaces(),
+      sdk::optional("setting", Type::number(), "Changes in place"),
+      sdk::optional("parents", Type::string(), "Ids of other objects; a change replaces the object").replaces(),
+      sdk::optional("links", Type::string(), "Ids of other objects; changes in place"),
+      sdk::computed("id", Type::string(), "The name of the file").constant(),
+  };
+  object.create = [](sdk::Change& change) { ledger_change("create", change); };
+  object.update = [](sdk::Change& change) { ledger_change("update", change); };
+  object.remove = [](sdk::Change& change) { ledger_change("delete", change); };
+  object.read = ledger_read;
+  object.import = [](sdk::Reading& reading, std::string_view id) { reading.state.set("id", Value::string(id)); };
+  sdk::Definition out;
+  out.name = "ledger";
+  out.resources.push_back(std::move(object));
+  return out;
+}
+
+}  // namespace pravo::testing

@@ -1,0 +1,116 @@
+"""Applies random histories of a configuration, checks invariants, and compares the plans with Terraform's."""
+import argparse
+import collections
+import concurrent.futures
+import functools
+import os
+import pathlib
+import shutil
+import sys
+import tempfile
+
+import edits
+import invariants
+from invariants import hold
+from workspace import Violation, Workspace
+
+sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "support"))
+import peers  # noqa: E402
+
+
+def actions(changes):
+    summary = {key: ("+".join(c["change"]["actions"]), c.get("previous_address"), "importing" in c["change"])
+               for key, c in changes.items()}
+    return {key: value for key, value in summary.items() if value != ("no-op", None, False)}
+
+
+class History:
+    def __init__(self, workspace, pravoc, terraform):
+        self.workspace, self.pravoc, self.terraform = workspace, pravoc, terraform
+        self.converged, self.earlier_edges = True, set()
+        self.counts = collections.Counter()
+
+    def compare(self, step, changes):
+        """False where Terraform cannot plan the step."""
+        try:
+            theirs = actions(self.workspace.plan(self.terraform, "theirs.plan", step.options))
+        except Violation as error:
+            if "Error: Cycle:" not in str(error):
+                raise
+            self.counts["plans that Terraform refuses with a cycle"] += 1
+            return False
+        ours = actions(changes)
+        hold(ours == theirs, "Terraform plans the same actions",
+             [f"{key}: {ours.get(key)} for {theirs.get(key)}" for key in {*ours, *theirs}
+              if ours.get(key) != theirs.get(key)][:4])
+        self.counts["plans compared"] += 1
+        return True
+
+    def run_step(self, step, terraform_applies):
+        workspace = self.workspace
+        workspace.prepare(step)
+        before = workspace.snapshot()
+        if any(record.address == step.taint and not record.deposed for record in before.records.values()):
+            workspace.run(self.pravoc, "taint", step.taint)
+        changes = workspace.plan(self.pravoc, "ours.plan", step.options)
+        theirs = self.terraform and self.compare(step, changes) and terraform_applies
+        program, plan = (self.terraform, "theirs.plan") if theirs else (self.pravoc, "ours.plan")
+        result = workspace.run(program, "apply", plan, check=not step.failure)
+        succeeded = result.returncode == 0
+        hold(succeeded or result.returncode == 1 and ("injected" in result.stderr or "local-exec" in result.stderr),
+             "commands succeed", result.stderr)
+        run = invariants.Apply(step, changes, before, workspace.snapshot(), workspace.events(), succeeded,
+                               self.converged, self.earlier_edges)
+        for invariant in [] if theirs else invariants.ALWAYS:
+            invariant(run)
+        self.converged = succeeded and not any(option.startswith("-target") for option in step.options)
+        self.earlier_edges = step.configuration.edges() | (set() if self.converged else self.earlier_edges)
+        if self.converged:
+            invariants.state_matches_configuration(run)
+        if self.converged and "-destroy" not in step.options:
+            again = workspace.run(self.pravoc, "plan", "-detailed-exitcode", check=False)
+            hold(again.returncode == 0, "a second plan is empty", (again.stderr + again.stdout)[-1500:])
+        for name in run.planned("forget"):
+            (workspace.path / "objects" / name).unlink()
+        self.counts.update({"applies": 1, "failed applies": not succeeded, "operations": len(run.events) // 2})
+
+
+def run_history(options, seed):
+    """(counts, the violation's report or None)"""
+    with tempfile.TemporaryDirectory() as directory:
+        history = History(Workspace(pathlib.Path(directory)), os.path.abspath(options.pravoc), options.terraform)
+        for number, step in enumerate(edits.generate(seed)):
+            try:
+                history.run_step(step, terraform_applies=(seed + number) % 2 == 0)
+            except Violation as violation:
+                history.counts[f"violations of `{violation.invariant}`"] += 1
+                words = " ".join([*step.edits, *step.options, step.failure])
+                return history.counts, f"seed {seed}, step {number} ({words.strip()})\n  {violation}"
+            finally:
+                if options.keep:
+                    shutil.copytree(directory, f"{options.keep}/{seed}/{number}", symlinks=True)
+    return history.counts, None
+
+
+def main(count, terraform=None):
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("--first", type=int, default=0, help="the first seed")
+    parser.add_argument("--count", type=int, default=count)
+    parser.add_argument("--jobs", type=int, default=os.cpu_count())
+    parser.add_argument("--pravoc", default=os.environ.get("PRAVOC" if terraform else "PRAVOC_WITH_TEST_PROVIDER"))
+    parser.add_argument("--terraform", default=terraform, type=peers.program, help="the program to take turns with")
+    parser.add_argument("--keep", metavar="DIR", help="copy the directory there after each step")
+    options = parser.parse_args()
+    if not options.pravoc or "PRAVOC_PROVIDER" not in os.environ:
+        parser.error("set PRAVOC, PRAVOC_WITH_TEST_PROVIDER and PRAVOC_PROVIDER, as CTest does")
+    totals, failed = collections.Counter(), 0
+    with concurrent.futures.ProcessPoolExecutor(options.jobs) as pool:
+        seeds = range(options.first, options.first + options.count)
+        for counts, report in pool.map(functools.partial(run_history, options), seeds):
+            totals.update(counts)
+            if report:
+                failed += 1
+                print(report, flush=True)
+    print("; ".join(f"{number} {what}" for what, number in sorted(totals.items())))
+    print(f"{options.count - failed} histories hold, {failed} do not")
+    return 1 if failed else 0

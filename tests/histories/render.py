@@ -1,0 +1,83 @@
+"""Writes a model.Configuration as Terraform files."""
+import collections
+import json
+
+from model import index
+
+
+class Renderer:
+    def __init__(self):
+        self.blocks = collections.defaultdict(dict)  # by module: texts, as an ordered set
+        self.arguments = collections.defaultdict(dict)  # by module: those of its call
+
+    def add(self, module, header, *lines):
+        self.blocks[module][header + " {\n" + "".join(f"  {line}\n" for line in lines) + "}\n"] = None
+
+    def ids(self, module, target, tag=None):
+        """An expression in `module` for the ids of `target`, passed through outputs and variables."""
+        name = target.uid + (tag or "").replace("/", "_")
+        if target.parent is module:
+            if not target.repeat:
+                return f"[{target.local()}.id]"
+            keys = [key for key, own in target.tags.items() if own == tag]
+            return f"[{target.local()}{index(keys[0])}.id]" if keys else f"[for o in {target.local()} : o.id]"
+        for child in target.ancestors():
+            if child.parent is module:
+                self.add(child, f'output "{name}"', f"value = {self.ids(child, target, tag)}")
+                return "concat(" + ", ".join(f"{child.local()}{index(key)}.{name}" for key in child.tags) + ")"
+        self.add(module, f'variable "{name}"')
+        self.arguments[module][name] = self.ids(module.parent, target, tag)
+        return f"var.{name}"
+
+    def depends_on(self, module, targets):
+        for target in targets:
+            if target.parent is not module:
+                self.add(module, "locals", f"{target.uid} = {self.ids(module, target)}")
+        names = [target.local() if target.parent is module else f"local.{target.uid}" for target in targets]
+        return [f"depends_on = [{', '.join(names)}]"] if names else []
+
+    def resource(self, resource):
+        lines, tags = repetition(resource)
+        lines += [f'label = "{resource.uid}:{tags}"', f"generation = {resource.generation}",
+                  f"setting = {resource.setting}"]
+        for argument in ("links", "parents"):
+            lists = [self.ids(resource.parent, r.target, r.tag) for r in resource.references if r.argument == argument]
+            if lists:
+                lines.append(f'{argument} = join(" ", sort(concat({", ".join(lists)})))')
+        lines += self.depends_on(resource.parent, [r.target for r in resource.references if r.argument == "depends_on"])
+        if resource.create_before_destroy:
+            lines.append("lifecycle { create_before_destroy = true }")
+        if resource.provisioner:
+            lines.append(r'''provisioner "local-exec" { command = "[ \"$LEDGER_FAIL\" != 'run ${self.label}' ]" }''')
+        self.add(resource.parent, f'resource "ledger_object" "{resource.name}"', *lines)
+
+
+def repetition(block):
+    """The block's `count` or `for_each`, and a template for the tags of an instance."""
+    scope = "${var.scope}" if block.parent.parent else ""
+    if block.repeat == "count":
+        tags = json.dumps([block.tags[i] for i in range(len(block.tags))] or [""])
+        return [f"count = {len(block.tags)}"], f"{scope}${{{tags}[count.index]}}"
+    if block.repeat == "for_each":
+        return [f"for_each = {json.dumps(block.tags)}"], scope + "${each.value}"
+    return [], scope + block.tags[None]
+
+
+def files(configuration):
+    """Texts by path, with the module manifest that `init` would write."""
+    renderer = Renderer()
+    for resource in configuration.resources:
+        renderer.resource(resource)
+    # These add arguments to other calls, so they come before any call is written.
+    after = {module: renderer.depends_on(module.parent, module.depends_on) for module in configuration.modules}
+    manifest = [{"Key": "", "Source": "", "Dir": "."}]
+    for module in configuration.modules:
+        source = ("../" if module.parent.parent else "./") + module.directory
+        lines, tags = repetition(module)
+        lines += [f"{name} = {value}" for name, value in renderer.arguments[module].items()] + after[module]
+        renderer.add(module, 'variable "scope"')
+        renderer.add(module.parent, f'module "{module.name}"', f'source = "{source}"', f'scope = "{tags}"', *lines)
+        manifest.append({"Key": module.address().replace("module.", ""), "Source": source, "Dir": module.directory})
+    texts = {f"{module.directory}/main.tf": "".join([*renderer.blocks[module], *module.refactorings])
+             for module in [configuration.root, *configuration.modules]}
+    return {**texts, ".terraform/modules/modules.json": json.dumps({"Modules": manifest})}

@@ -1,0 +1,6 @@
+#!/usr/bin/env python3
+"""pravoc and Terraform take turns on the state of random histories, and plan the same actions."""
+import histories
+
+if __name__ == "__main__":
+    raise SystemExit(histories.main(count=8, terraform="terraform"))

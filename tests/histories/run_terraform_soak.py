@@ -1,0 +1,8 @@
+#!/usr/bin/env python3
+# ctest-labels: soak
+# ctest-timeout: 7200
+"""pravoc and Terraform take turns on the state of many random histories, and plan the same actions."""
+import histories
+
+if __name__ == "__main__":
+    raise SystemExit(histories.main(count=300, terraform="terraform"))
