@@ -190,10 +190,9 @@ class Mover {
       record_.blocked.push_back({from.to_string(), to.to_string()});
       return;
     }
-    StateInstance taken = std::move(*instance);
-    taken.key = to.key;
+    // The emptied entry keeps its key: it stays in a sorted vector until prune() removes it.
+    StateInstance taken{to.key, std::move(instance->current), std::exchange(instance->deposed, {})};
     instance->current.reset();
-    instance->deposed.clear();
     const std::string provider = resource->provider;
     state_.prune(from);
     if (state_.find(from.resource) == nullptr) leave(from.resource);
