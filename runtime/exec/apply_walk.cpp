@@ -161,37 +161,18 @@ void ApplyWalk::found_instance(ModuleInstance& module, uint32_t resource, uint32
     if (info.conditions.empty() && is_complete(needs_of(n)))
       return finish_row(module, resource, row, planned.change->after, false);
   }
-  uint32_t holds = 0;
-  std::vector<std::vector<TaskId>*> waits;
-  for (uint32_t g : planned.after)
-    if (groups_of_destroys_[g].going_first > 0) waits.push_back(&groups_of_destroys_[g].held);
-  if (planned.group != kNoGroup && groups_of_destroys_[planned.group].users_going > 0)
-    waits.push_back(&groups_of_destroys_[planned.group].held_by_users);
-  if (!ordered_) waits.clear();
-  holds += static_cast<uint32_t>(waits.size());
-  bool own = planned.change->action == Action::DeleteThenCreate && !destroys_[tasks_[planned.destroy].item].ready;
+  bool own = planned.change->action == Action::DeleteThenCreate && !destroys_[tasks_[planned.destroy].item].done;
   // A check looks at what was made, so what it reads is read when all else is done.
   const bool late = info.in_check;
   TaskId task =
-      add_task(TaskKind::Instance, &module, resource, row, graph_.rank(n), holds + (own ? 1 : 0) + (late ? 1 : 0));
+      add_task(TaskKind::Instance, &module, resource, row, graph_.rank(n), 1 + (own ? 1 : 0) + (late ? 1 : 0));
   if (late) late_.push_back(task);
   planned.task = task;
   planned.held = own;
-  for (std::vector<TaskId>* held : waits) held->push_back(task);
+  stage_gates_->release_when_open(planned.stage, task);
 }
 
 void ApplyWalk::settled() {
-  // What the state recorded over time may order operations in a circle, such as when an object is created before its
-  // successor from now on. Then values alone say what comes first.
-  if (std::exchange(ordered_, diags_.has_errors()) && !ordered_) {
-    for (DestroyGroup& group : groups_of_destroys_) {
-      for (std::vector<TaskId>* held : {&group.held, &group.held_by_users})
-        for (TaskId task : std::exchange(*held, {})) scheduler_.release(task);
-      for (Progress* progress : {&group.users_moving, &group.changing})
-        if (progress->event != kNoEvent) scheduler_.signal(progress->event);
-    }
-    scheduler_.run();
-  }
   // What waits for one of these may bring more of them.
   while (!late_.empty()) {
     for (TaskId task : std::exchange(late_, {})) scheduler_.release(task);
@@ -224,21 +205,11 @@ void ApplyWalk::give_up(TaskId id) {
 // What goes after an object has been made or changed may go, or stays where that failed.
 void ApplyWalk::conclude(Planned& planned, bool good) {
   if (std::exchange(planned.concluded, true) || planned.change->action == Action::NoOp) return;
-  auto let_go = [&](TaskId task) {
-    Destroy& destroy = destroys_[tasks_[task].item];
-    if (destroy.ready) return;
-    destroy.cancelled |= !good;
-    destroy.ready = true;
-    if (destroy.waited) scheduler_.release(task);
-  };
-  if (planned.change->action == Action::CreateThenDelete) let_go(planned.destroy);
-  for (TaskId task : planned.deposed) let_go(task);
-  auto done = [&](Progress& progress) {
-    progress.failed |= !good;
-    if (--progress.open == 0 && progress.event != kNoEvent) scheduler_.signal(progress.event);
-  };
-  for (uint32_t g : planned.used) done(groups_of_destroys_[g].users_moving);
-  if (planned.in_place()) done(groups_of_destroys_[planned.group].changing);
+  for (TaskId task : planned.predecessors) {
+    destroys_[tasks_[task].item].cancelled |= !good;
+    scheduler_.release(task);
+  }
+  stage_gates_->finish_operation(planned.stage, good);
 }
 
 bool ApplyWalk::stop_here() {
@@ -279,9 +250,7 @@ void ApplyWalk::run_instance(TaskId id) {
     return run_unchanged(id, *value);
   }
   Planned& planned = found->second;
-  for (uint32_t g : planned.after)
-    if (groups_of_destroys_[g].failed) return give_up(id);
-  if (planned.group != kNoGroup && groups_of_destroys_[planned.group].users_stay) return give_up(id);
+  if (stage_gates_->is_blocked(planned.stage)) return give_up(id);
   if (planned.change->action == Action::NoOp) return run_unchanged(id, planned.change->after);
   if (planned.change->action == Action::Read) return run_data(id, planned);
   run_managed(id, planned);

@@ -1,13 +1,8 @@
 // The walk that carries out a plan: the execution graph of an apply.
 //
 // Its nodes are the operations of the plan, one or two for each object: create or update, destroy, read. What is to
-// be created waits for values, as the evaluation of its configuration finds out, instance by instance; destroys are
-// ordered by resource, as the state recorded dependencies:
-// - an object is destroyed after everything that depended on it was destroyed;
-// - what is created or updated waits for the destroys of what it depended on, and of what depended on it;
-// - but where an object is replaced by creating first, the old one goes last: after its successor has been made, and
-//   all that depended on it, or that it depended on, has been changed. So do objects that an earlier run of that kind
-//   left behind, and instances of such a resource that go for good.
+// be created waits for values, as the evaluation of its configuration finds out, instance by instance. Destroys add the
+// order of apply_order.h.
 #pragma once
 
 #include <mutex>
@@ -15,6 +10,7 @@
 #include <unordered_set>
 
 #include "runtime/exec/created_first.h"
+#include "runtime/exec/stage_gates.h"
 #include "runtime/exec/walk.h"
 #include "runtime/provisioners/destroy_scope.h"
 #include "runtime/provisioners/provisioner.h"
@@ -41,39 +37,13 @@ class ApplyWalk : public Walk {
     std::function<std::optional<Value>(InstId, bool& failed)> evaluate;
     std::function<void(bool good)> done;
   };
-  static constexpr uint32_t kNoGroup = UINT32_MAX;
-  // Changes of the plan that others wait for.
-  struct Progress {
-    uint32_t open = 0;
-    bool failed = false;
-    EventId event = kNoEvent;
-  };
-  // All destroys of one resource (over all its module instances).
-  struct DestroyGroup {
-    std::vector<uint32_t> depends_on;  // groups of what its objects depended on
-    std::vector<TaskId> destroys;      // its own
-    uint32_t going_first = 0;          // of its own, those that do not go last and are not done
-    std::vector<TaskId> held;          // tasks that wait for these
-    uint32_t users_going = 0;          // the same of objects that depended on its own
-    std::vector<TaskId> held_by_users;
-    bool users_stay = false;  // one of them could not be destroyed
-    Progress users_moving;    // changes of objects that depended on its own
-    Progress changing;        // changes of its own
-    uint32_t open = 0;        // its own destroys that are not done, and groups that must come first
-    bool failed = false;
-    bool complete = false;
-  };
   // An object that goes.
   struct Destroy {
     const InstanceChange* change = nullptr;
-    uint32_t group = 0;
+    ApplyOrder::Placement place;
     std::string deposed;  // key of the object to destroy; empty: the current one
-    ProviderUse provider;
-    std::vector<uint32_t> depended_on;  // groups
-    bool create_first = false;          // see goes_last()
-    bool waited = false;
-    bool ready = false;      // create_first: the new object is there, if there is to be one
-    bool cancelled = false;  // create_first: it did not come to that
+    bool done = false;
+    bool cancelled = false;                                      // the object stays
     std::optional<std::chrono::steady_clock::time_point> since;  // it is under way
     std::unique_ptr<Provisioning> provisioning;
     bool provisioned = false;  // nothing but the provider is left to ask
@@ -84,14 +54,9 @@ class ApplyWalk : public Walk {
     TaskId destroy = UINT32_MAX;  // of a replacement
     bool held = false;            // its task waits for the destroy of the object before it
     bool needless = false;        // once all values were known nothing was left to change
-    std::vector<uint32_t> after;  // groups whose destroys come first
-    std::vector<uint32_t> used;   // groups of all that the object depended on
-    uint32_t group = kNoGroup;    // its own
-    std::vector<TaskId> deposed;  // destroys of what earlier replacements left
+    StageId stage = kNoStage;
+    std::vector<TaskId> predecessors;  // destroys of this instance's older objects, which wait for the change
     bool concluded = false;
-
-    // Whether an object that depended on it may go after it: not where it makes room for a new one itself.
-    bool in_place() const { return group != kNoGroup && change->action != Action::DeleteThenCreate; }
     ModuleInstance* module = nullptr;
     uint32_t resource = 0;
     uint32_t row = 0;
@@ -110,16 +75,8 @@ class ApplyWalk : public Walk {
   void forget_objects();
   void take_plan();
   void record_refresh();
-  bool goes_last(const InstanceChange& change) const;
-  ProviderUse provider_of_destroy(const InstanceChange& change);
   void build_destroys();
-  uint32_t destroy_group(const std::string& address);
-  void order_groups();
-  void release_group(uint32_t group);
-  std::vector<uint32_t> groups_of(const DependencyList& dependencies, uint32_t own);
-  void order_changes();
   void conclude(Planned& planned, bool good);
-  bool others_have_moved(TaskId task, Destroy& destroy);
 
   bool await_provisioner_inputs(TaskId task, bool& failed);
   void run_managed(TaskId task, Planned& planned);
@@ -157,13 +114,10 @@ class ApplyWalk : public Walk {
   ApplyResult& result_;
   std::unordered_map<std::string, Planned> planned_;  // by address
   std::vector<Destroy> destroys_;
-  std::vector<DestroyGroup> groups_of_destroys_;
-  std::unordered_map<std::string, uint32_t> group_index_;
+  ApplyOrder order_;
+  std::optional<StageGates> stage_gates_;
   CreatedFirst created_first_;
-  bool ordered_ = true;                                // by what the state recorded, beside values
-  std::unordered_set<NodeIndex> replaced_;             // resources with instances that go, or are replaced
-  std::unordered_map<ConfigIndex, bool> of_replaced_;  // whether a provider is configured from one of them
-  std::vector<TaskId> late_;                           // reads of data sources in checks, which come last
+  std::vector<TaskId> late_;  // reads of data sources in checks, which come last
   ProvisionerWorld provisioner_world_;
   std::unique_ptr<DestroyScope> destroy_scope_;  // made when first needed
   struct OutputLine {

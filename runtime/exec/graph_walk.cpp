@@ -294,66 +294,34 @@ class GraphWalk : public ApplyWalk {
     return out;
   }
 
-  // The rules of ApplyWalk::build_destroys() and others_have_moved(). A group of operations is a node of its own, so
-  // that the edges do not grow with the square of their number.
-  struct GroupNodes {
-    uint32_t before;       // its destroys may begin
-    uint32_t done;         // all of them are done
-    uint32_t gone;         // those that do not go last are
-    uint32_t users_gone;   // the same of what depended on it
-    uint32_t users_moved;  // what depended on it has been changed
-    uint32_t changed;      // its own objects have been
-  };
-
   void connect_destroys() {
-    std::vector<std::string> names(groups_of_destroys_.size());
-    for (const auto& [name, group] : group_index_) names[group] = name;
-    std::vector<GroupNodes> groups;
-    for (const std::string& name : names) {
+    std::vector<Window> stages;
+    for (const ApplyOrder::Stage& stage : order_.stages) {
       auto add = [&](std::string_view what) {
         OperationNode node;
         node.kind = Kind::Group;
-        node.address = fmt::format("{} {}", name, what);
+        node.address = fmt::format("{} {}", stage.name, what);
         return builder_.add(std::move(node));
       };
-      groups.push_back({add("before its destroys"), add("after its destroys"), add("destroyed"),
-                        add("not used any more"), add("users changed"), add("changed")});
+      stages.push_back({add("begin"), add("end")});
+      if (stage.operations == 0) builder_.connect(stages.back().end, stages.back().begin);
     }
-    std::vector<uint32_t> operation(destroys_.size());
-    for (uint32_t d = 0; d < destroys_.size(); ++d) {
-      const Destroy& destroy = destroys_[d];
-      const GroupNodes& own = groups[destroy.group];
-      operation[d] = builder_.add(node_of(Kind::Destroy, destroy.change->address, destroy.deposed));
-      builder_.connect(operation[d], own.before);
-      builder_.connect(own.done, operation[d]);
-      if (destroy.create_first) {
-        builder_.connect(operation[d], own.users_moved);
-        for (uint32_t g : destroy.depended_on) builder_.connect(operation[d], groups[g].changed);
-      } else {
-        builder_.connect(own.gone, operation[d]);
-        for (uint32_t g : destroy.depended_on) builder_.connect(groups[g].users_gone, operation[d]);
-      }
-      hold_provider_for(operation[d], destroy.provider);
-    }
-    for (uint32_t g = 0; g < groups.size(); ++g) {
-      if (groups_of_destroys_[g].destroys.empty()) builder_.connect(groups[g].done, groups[g].before);
-      for (uint32_t other : groups_of_destroys_[g].depends_on) builder_.connect(groups[other].before, groups[g].done);
+    for (StageId s = 0; s < stages.size(); ++s)
+      for (StageId next : order_.stages[s].next) builder_.connect(stages[next].begin, stages[s].end);
+    std::vector<uint32_t> operation;
+    for (const Destroy& destroy : destroys_) {
+      operation.push_back(builder_.add(node_of(Kind::Destroy, destroy.change->address, destroy.deposed)));
+      hold(operation.back(), stages[destroy.place.destroy]);
+      hold_provider_for(operation.back(), destroy.place.provider);
     }
     for (const Found& found : found_) {
       auto self = operations_.find({found.module->index, found.resource, found.row});
       if (self == operations_.end()) continue;
       const Planned& planned = *found.planned;
-      for (uint32_t g : planned.after) builder_.connect(self->second, groups[g].gone);
-      for (uint32_t g : planned.used) builder_.connect(groups[g].users_moved, self->second);
-      if (planned.group != kNoGroup) {
-        builder_.connect(self->second, groups[planned.group].users_gone);
-        if (planned.in_place()) builder_.connect(groups[planned.group].changed, self->second);
-      }
-      for (TaskId deposed : planned.deposed) builder_.connect(operation[tasks_[deposed].item], self->second);
+      if (planned.stage != kNoStage) hold(self->second, stages[planned.stage]);
+      for (TaskId older : planned.predecessors) builder_.connect(operation[tasks_[older].item], self->second);
       if (planned.change->action == Action::DeleteThenCreate)
         builder_.connect(self->second, operation[tasks_[planned.destroy].item]);
-      if (planned.change->action == Action::CreateThenDelete)
-        builder_.connect(operation[tasks_[planned.destroy].item], self->second);
     }
   }
 

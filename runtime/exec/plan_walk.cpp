@@ -6,6 +6,7 @@
 
 #include "ir/diagnostics/lower.h"
 #include "ir/diagnostics/runtime.h"
+#include "runtime/exec/destroy_providers.h"
 #include "runtime/exec/object_parts.h"
 
 namespace pravo::runtime {
@@ -82,6 +83,10 @@ bool PlanWalk::make() {
 
 void PlanWalk::found_domain(const std::string& address, Domain& domain) {
   plan_.expansions[address] = {domain.rows, domain.keys};
+}
+
+void PlanWalk::configuring(const ProviderConfig& config, const SchemaBlock& schema, const Value& value) {
+  if (config.inst.valid() && has_known_endpoint(schema, value)) plan_.known_endpoints.push_back(config.name);
 }
 
 void PlanWalk::run_instance(TaskId id) {

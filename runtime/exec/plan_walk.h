@@ -33,6 +33,7 @@ class PlanWalk : public Walk {
 
   void run_instance(TaskId task) override;
   void found_domain(const std::string& address, Domain& domain) override;
+  void configuring(const ProviderConfig& config, const SchemaBlock& schema, const Value& value) override;
   void run_output(TaskId task) override;
   void run_other(TaskId task) override;
 

@@ -99,6 +99,8 @@ class Walk : public EffectSource, public TaskRunner, public ValidationSink {
   virtual void begin() {}
   // The rows of a resource or module call, by its address, that may be others in the other phase.
   virtual void found_domain(const std::string& /*address*/, Domain& /*domain*/) {}
+  // A provider is about to be configured with this value.
+  virtual void configuring(const ProviderConfig& /*config*/, const SchemaBlock& /*schema*/, const Value& /*value*/) {}
   // An instance that is to be there; the default adds its task.
   virtual void found_instance(ModuleInstance& module, uint32_t resource, uint32_t row);
   // The same of an ephemeral resource, which is opened when it is needed.

@@ -145,6 +145,7 @@ bool Walk::configure_provider(TaskId task, ProviderUse use, bool& failed) {
     if (failed) return false;
     value = std::move(coerced);
   }
+  configuring(config, schema->provider, value);
   // What it is told in confidence may come back in any of its messages.
   const Value marked = with_private_marks(schema->provider, value);
   secrets_.add(marked);

@@ -16,6 +16,14 @@ bool Plan::applyable() const {
          std::any_of(outputs.begin(), outputs.end(), changes_something);
 }
 
+const InstanceObject* prior_object(const Plan& plan, const InstanceChange& change) {
+  const StateInstance* instance = plan.prior.find(change.address);
+  if (instance == nullptr) return nullptr;
+  if (change.deposed.empty()) return instance->current ? &*instance->current : nullptr;
+  const auto found = instance->deposed.find(change.deposed);
+  return found == instance->deposed.end() ? nullptr : &found->second;
+}
+
 PlanCounts count_changes(const Plan& plan) {
   PlanCounts counts;
   for (const InstanceChange& change : plan.changes) {

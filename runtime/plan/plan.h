@@ -50,7 +50,8 @@ struct Plan {
   std::vector<InstanceChange> drift;  // what changed outside, as changes from the state to what was read
   std::vector<OutputChange> outputs;  // of the root module, by name
   std::vector<CheckRecord> checks;
-  std::vector<std::string> hidden_outputs;  // as in RunContext
+  std::vector<std::string> hidden_outputs;   // as in RunContext
+  std::vector<std::string> known_endpoints;  // provider configurations that satisfy has_known_endpoint()
   // Those that may come out differently at apply, as when they read files: by address of the resource or module call.
   std::map<std::string, PlannedExpansion> expansions;
   // Outputs of called modules that have a value, known or not, by the module's address. A destroy needs none.
@@ -65,6 +66,9 @@ struct Plan {
   // Whether there is anything to do.
   bool applyable() const;
 };
+
+// The object of the prior state that a change is about; null if there is none.
+const InstanceObject* prior_object(const Plan& plan, const InstanceChange& change);
 
 // How many objects are made, changed and destroyed; a replacement makes one and destroys one.
 struct PlanCounts {

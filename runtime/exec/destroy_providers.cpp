@@ -1,0 +1,81 @@
+#include "runtime/exec/destroy_providers.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "runtime/secret_literals.h"
+
+namespace pravo::runtime {
+
+namespace {
+
+bool only_credentials_unknown(const Value& value) {
+  if (value.is_wholly_known()) return true;
+  if (!value.is_compound()) return any(value.deep_marks() & MarkSet::Sensitive);
+  const bool keyed = value.kind() == ValueKind::Object || value.kind() == ValueKind::Map;
+  for (size_t i = 0; i < value.length(); ++i)
+    if (!(keyed && looks_secret(value.key(i).view(), {})) && !only_credentials_unknown(value.element(i))) return false;
+  return true;
+}
+
+}  // namespace
+
+bool has_known_endpoint(const SchemaBlock& schema, const Value& config) {
+  // The value's own marks say nothing here: a cluster's address often comes out of a sensitive attribute.
+  return only_credentials_unknown(with_schema_marks(schema, config.without_deep_marks()));
+}
+
+ProviderUse DestroyProviders::choose(const InstanceChange& change, NodeIndex resource) {
+  const ConfigIndex config = resource == kNoNode
+                                 ? configs_.find(change.provider)
+                                 : configs_.of_resource(graph_[resource].module, graph_[resource].resource);
+  return {config, config != kNoConfig && inputs(config).use_prior_values};
+}
+
+const DestroyProviders::Inputs& DestroyProviders::inputs(ConfigIndex index) {
+  auto [at, added] = inputs_.try_emplace(index);
+  Inputs& out = at->second;
+  if (!added) return out;
+  const ProviderConfig& config = configs_[index];
+  out.use_prior_values = plan_.mode == PlanMode::Destroy;
+  if (config.inst.valid()) out.node = graph_.of_value(config.module, config.inst);
+  if (out.node == kNoNode) return out;
+  out.direct = resources_behind(out.node, false);
+  out.all = resources_behind(out.node, true);
+  if (!out.use_prior_values && std::ranges::count(plan_.known_endpoints, config.name) == 0)
+    out.use_prior_values = endpoint_is_replaced(out);
+  return out;
+}
+
+std::vector<NodeIndex> DestroyProviders::resources_behind(NodeIndex node, bool transitively) const {
+  std::vector<NodeIndex> out;
+  std::vector<NodeIndex> todo{node};
+  std::unordered_set<NodeIndex> seen{node};
+  while (!todo.empty()) {
+    const NodeIndex n = todo.back();
+    todo.pop_back();
+    if (graph_[n].is_resource() && graph_.info(n).mode != ResourceMode::Ephemeral) {
+      out.push_back(n);
+      if (!transitively) continue;
+    }
+    for (NodeIndex next : graph_[n].needs)
+      if (seen.insert(next).second) todo.push_back(next);
+  }
+  return out;
+}
+
+// False also where the prior state lacks an input: a provider that is given an unknown endpoint uses a default one.
+bool DestroyProviders::endpoint_is_replaced(const Inputs& inputs) {
+  if (!std::exchange(classified_, true)) {
+    for (const InstanceChange& change : plan_.changes) {
+      if (change.action == Action::NoOp || !change.deposed.empty()) continue;
+      const NodeIndex n = graph_.find(change.address.resource.static_text());
+      if (change.action == Action::Delete || is_replace(change.action)) replaced_.insert(n);
+      if (plan_.prior.find(change.address.resource) == nullptr) new_.insert(n);
+    }
+  }
+  return std::ranges::any_of(inputs.all, [&](NodeIndex n) { return replaced_.contains(n); }) &&
+         std::ranges::none_of(inputs.direct, [&](NodeIndex n) { return new_.contains(n); });
+}
+
+}  // namespace pravo::runtime
