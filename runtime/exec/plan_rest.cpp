@@ -189,7 +189,7 @@ void PlanWalk::plan_deletion(TaskId id) {
         output->refreshed = refresh_object(*provider, input->refresh);
         output->messages = std::move(output->refreshed.messages);
       },
-      [this, id, type, output, since, text, refresh, retyped] {
+      [this, id, n, type, output, since, text, refresh, retyped] {
         const Orphan& o = orphans_[tasks_[id].item];
         auto as_recorded = [&](const Value& value) {
           if (value.is_null()) return value;
@@ -222,6 +222,7 @@ void PlanWalk::plan_deletion(TaskId id) {
         }
         if (options_.mode == PlanMode::RefreshOnly) return;
         if (output->action == Action::NoOp && !o.forget) return;  // it is gone already
+        if (!o.forget) refresh_metadata(o.address, o.deposed, n, false);
         InstanceChange change;
         change.address = o.address;
         change.previous_address = previous_address(o.address);
@@ -315,20 +316,23 @@ void PlanWalk::removed_outputs() {
 
 // --- the state to start from
 
-// The object stays as it was made, so what it depended on then still counts.
-void PlanWalk::refresh_metadata(const InstanceAddress& where, NodeIndex n) {
-  InstanceObject& object = *plan_.prior.find(where.resource)->find(where.key)->current;
-  object.create_before_destroy = graph_.create_before_destroy(n);
-  const DependencyList configured = graph_.recorded(n);
-  if (configured == nullptr) return;
-  std::vector<Str> all = *configured;
-  if (object.dependencies != nullptr) all.insert(all.end(), object.dependencies->begin(), object.dependencies->end());
-  std::ranges::sort(all, {}, &Str::view);
-  all.erase(std::unique(all.begin(), all.end()), all.end());
-  object.dependencies = all == *configured ? configured : std::make_shared<const std::vector<Str>>(std::move(all));
+// An object that matches its configuration depends on what that says. Any other still has its old dependencies too.
+void PlanWalk::refresh_metadata(const InstanceAddress& where, const std::string& deposed, NodeIndex n, bool unchanged) {
+  StateResource& resource = *plan_.prior.find(where.resource);
+  StateInstance& instance = *resource.find(where.key);
+  InstanceObject& object = deposed.empty() ? *instance.current : instance.deposed.at(deposed);
+  DependencyList configured = n == kNoNode ? nullptr : graph_.recorded(n);
+  if (only_looks_) object.create_before_destroy = graph_.create_before_destroy(n);
+  if (unchanged)
+    object.dependencies = std::move(configured);
+  else if (configured || object.dependencies)
+    merges_.push_back({where.resource.static_text(), &object, std::move(configured)});
 }
 
 void PlanWalk::finish_prior() {
+  // Providers answer in any order, which must not decide where a cycle is broken.
+  std::ranges::stable_sort(merges_, {}, &DependencyMerge::resource);
+  merge_dependencies(merges_, options_.mode == PlanMode::Destroy ? OnCycle::KeepConfigured : OnCycle::KeepRecorded);
   // Data sources are read anew each time: what the configuration no longer reads is forgotten.
   std::vector<InstanceAddress> data;
   plan_.prior.for_each([&](const StateResource& resource) {
@@ -357,10 +361,10 @@ void PlanWalk::finish_prior() {
     NodeIndex n = graph_.find(correction.address.resource.static_text());
     if (n != kNoNode && config_of(n) != kNoConfig) provider = config_name(n);
     StateInstance& instance = plan_.prior.get(correction.address.resource, provider).get(correction.address.key);
-    if (correction.deposed.empty())
-      instance.current = std::move(*correction.object);
-    else
-      instance.deposed[correction.deposed] = std::move(*correction.object);
+    if (correction.deposed.empty() && !instance.current) instance.current.emplace();
+    InstanceObject& object = correction.deposed.empty() ? *instance.current : instance.deposed[correction.deposed];
+    correction.object->dependencies = object.dependencies;  // merged after the correction was made
+    object = std::move(*correction.object);
   }
   plan_.prior.compact();
 }

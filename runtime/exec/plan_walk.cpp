@@ -225,7 +225,8 @@ void PlanWalk::planned(TaskId id, const InstanceAddress& where, const StateInsta
                                                    info.range, where.to_string(), secrets);
   if (errors || output.failed) return fail_row(module, task.item, task.row);
 
-  if (only_looks_ && object != nullptr && !options_.import) refresh_metadata(where, node(module, task.item));
+  if (object != nullptr && !options_.import)
+    refresh_metadata(where, {}, node(module, task.item), !only_looks_ && output.action == Action::NoOp);
   const bool drifted = object != nullptr && !output.refreshed.recorded.equals_raw(output.refreshed.current);
   if (drifted || (object != nullptr && is_drift(where)))
     add_drift(where, *plan_.prior.find(where.resource), as_recorded(output.refreshed.recorded), before, type.version);

@@ -6,6 +6,7 @@
 
 #include <llvm/ADT/DenseSet.h>
 
+#include "runtime/exec/merge_dependencies.h"
 #include "runtime/exec/walk.h"
 #include "runtime/moves/apply_moves.h"
 
@@ -109,7 +110,7 @@ class PlanWalk : public Walk {
   void add_drift(const InstanceAddress& address, const StateResource& resource, const Value& before, const Value& after,
                  uint64_t schema_version);
   void removed_outputs();
-  void refresh_metadata(const InstanceAddress& where, NodeIndex node);
+  void refresh_metadata(const InstanceAddress& where, const std::string& deposed, NodeIndex node, bool unchanged);
   void finish_prior();
 
   const StateResource* recorded_resource(ModuleInstance& module, uint32_t resource);
@@ -134,6 +135,7 @@ class PlanWalk : public Walk {
     std::optional<InstanceObject> object;
   };
   std::vector<Correction> corrections_;
+  std::vector<DependencyMerge> merges_;
   bool interrupted_ = false;
 };
 
