@@ -22,6 +22,16 @@ bool changes_objects(const Plan& plan) {
   });
 }
 
+// By node: whether the resource has an object once the plan is applied.
+std::vector<bool> resources_with_objects(const Plan& plan, const DependencyGraph& graph) {
+  std::vector<bool> out(graph.size());
+  for (const InstanceChange& change : plan.changes) {
+    const NodeIndex n = graph.find(change.address.resource.static_text());
+    if (n != kNoNode && !change.after.is_null()) out[n] = true;
+  }
+  return out;
+}
+
 }  // namespace
 
 ApplyWalk::ApplyWalk(const RunContext& context, provider::Registry& providers, Diagnostics& diags, const Plan& plan,
@@ -31,6 +41,12 @@ ApplyWalk::ApplyWalk(const RunContext& context, provider::Registry& providers, D
       writer_(writer),
       result_(result),
       created_first_(modules_, configs_, graph_) {
+  // Few configurations are large enough to ask.
+  graph_.set_has_objects([this, found = std::vector<bool>()](NodeIndex n) mutable -> bool {
+    if (graph_[n].module == 0 && !graph_.info(n).expand.valid()) return true;
+    if (found.empty()) found = resources_with_objects(plan_, graph_);
+    return found[n];
+  });
   provisioner_world_.stop = context.stop;
   provisioner_world_.stop_was_sent = context.stop_was_sent;
   provisioner_world_.left_behind = context.left_behind;

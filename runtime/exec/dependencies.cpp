@@ -515,6 +515,12 @@ const DependencyGraph::Closure& DependencyGraph::closure(NodeIndex root) {
           for (NodeIndex part : nodes_[j].needs) (nodes_[part].is_resource() ? c.nodes : joins).push_back(part);
         }
       }
+      auto records = [&](NodeIndex n) {
+        return info(n).mode == ResourceMode::Managed && (!has_objects_ || has_objects_(n));
+      };
+      for (NodeIndex nearest : std::vector(c.nodes))
+        if (nearest != node && !records(nearest))
+          std::ranges::copy_if(closures_[nearest].nodes, std::back_inserter(c.nodes), records);
       std::sort(c.nodes.begin(), c.nodes.end());
       c.nodes.erase(std::unique(c.nodes.begin(), c.nodes.end()), c.nodes.end());
     }

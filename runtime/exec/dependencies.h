@@ -4,6 +4,7 @@
 #pragma once
 
 #include <cstdint>
+#include <functional>
 #include <optional>
 #include <span>
 #include <string>
@@ -73,6 +74,9 @@ class DependencyGraph {
   // a long chain would make the state quadratic.
   DependencyList recorded(NodeIndex resource);
   static constexpr size_t kMaxRecorded = 128;
+  // A resource without objects records nothing, so a shortened list also names what lies behind it. Call this before
+  // recorded(); by default every managed resource is taken to have objects.
+  void set_has_objects(std::function<bool(NodeIndex)> has_objects) { has_objects_ = std::move(has_objects); }
 
   // Whether it is, or is needed by, a resource with create_before_destroy: then it is created before, too.
   bool create_before_destroy(NodeIndex resource) const { return create_first_[resource]; }
@@ -105,6 +109,7 @@ class DependencyGraph {
   std::unordered_map<NodeIndex, DependencyList> recorded_;        // by what the resource needs
   mutable std::unordered_map<std::string, NodeIndex> addresses_;  // once somebody looks for one
   std::vector<Str> texts_;
+  std::function<bool(NodeIndex)> has_objects_;
 };
 
 }  // namespace pravo::runtime
