@@ -85,8 +85,7 @@ void ApplyWalk::run_data(TaskId id, Planned& planned) {
         bool good = !errors && !output->failed;
         event_ended(where, {}, Observer::Operation::Read, good ? id_of(output->state) : std::string_view(), since,
                     good);
-        conclude(planned, good);
-        if (!good) return fail_row(m, t.item, t.row);
+        if (!good) return give_up(id);
         Value value = with_sensitive_of(output->state, config);
         value = with_schema_marks(s.block, std::move(value));
         InstanceObject object;
@@ -94,7 +93,8 @@ void ApplyWalk::run_data(TaskId id, Planned& planned) {
         object.value = value;
         state_resource(where.resource, node(m, t.item)).get(where.key).current = std::move(object);
         changed_ = true;
-        if (!holds_postconditions(id, r, value)) return fail_row(m, t.item, t.row);
+        if (!holds_postconditions(id, r, value)) return give_up(id);
+        conclude(planned, true);
         finish_row(m, t.item, t.row, std::move(value), true);
       });
 }

@@ -442,7 +442,7 @@ void ApplyWalk::finish_applied(TaskId id, Planned& planned, Value value, bool th
   else if (!planned.needless)
     ++result_.changed;
   const bool holds = holds_postconditions(id, info, value);
-  conclude(planned, true);
+  conclude(planned, holds);
   if (!holds) return fail_row(module, task.item, task.row);
   finish_row(module, task.item, task.row, std::move(value), true);
   if (info.expand.valid() && info.conditions.empty()) interpreter_.release_row(module, info.expand, task.row);
