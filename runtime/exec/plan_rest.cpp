@@ -208,7 +208,7 @@ void PlanWalk::plan_deletion(TaskId id) {
         const bool drifted = !output->refreshed.recorded.equals_raw(output->refreshed.current);
         if (drifted || is_drift(o.address))
           add_drift(o.address, *o.resource, as_recorded(output->refreshed.recorded), before, type->version);
-        if (drifted || retyped) {
+        if (drifted || retyped || is_outdated(*o.object, *type, output->refreshed)) {
           std::optional<InstanceObject> now;
           if (!before.is_null()) {
             now = *o.object;
@@ -322,6 +322,7 @@ void PlanWalk::refresh_metadata(const InstanceAddress& where, const std::string&
   StateInstance& instance = *resource.find(where.key);
   InstanceObject& object = deposed.empty() ? *instance.current : instance.deposed.at(deposed);
   DependencyList configured = n == kNoNode ? nullptr : graph_.recorded(n);
+  if (n != kNoNode) resource.provider = config_name(n);
   if (only_looks_) object.create_before_destroy = graph_.create_before_destroy(n);
   if (unchanged)
     object.dependencies = std::move(configured);

@@ -232,8 +232,7 @@ void PlanWalk::planned(TaskId id, const InstanceAddress& where, const StateInsta
     add_drift(where, *plan_.prior.find(where.resource), as_recorded(output.refreshed.recorded), before, type.version);
   plan_.is_ahead |= imported;
   const bool retyped = object != nullptr && !moved_.retyped.empty() && moved_.retyped.contains(where.to_string());
-  if (retyped) plan_.prior.find(where.resource)->provider = config_name(node(module, task.item));
-  if (drifted || imported || retyped) {
+  if (drifted || imported || retyped || (object != nullptr && is_outdated(*object, type, output.refreshed))) {
     std::optional<InstanceObject> now;
     if (!before.is_null()) {
       now = imported ? InstanceObject() : *object;

@@ -44,6 +44,11 @@ struct RefreshOutput {
 
 RefreshOutput refresh_object(provider::Provider& provider, const RefreshInput& input);
 
+// Whether a record has to be rewritten even if its attributes have not drifted.
+inline bool is_outdated(const InstanceObject& object, const Schema& schema, const RefreshOutput& refreshed) {
+  return object.schema_version != schema.version || object.private_data != refreshed.private_data;
+}
+
 // An object that exists, found by the id that its provider knows it by, and read.
 struct ImportOutput {
   bool failed = false;
