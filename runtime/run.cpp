@@ -13,6 +13,7 @@
 #include "runtime/builtin/terraform/provider.h"
 #include "runtime/exec/apply_walk.h"
 #include "runtime/exec/plan_walk.h"
+#include "runtime/plan/verify.h"
 #include "runtime/plugins.h"
 #include "runtime/state/digest.h"
 
@@ -312,7 +313,7 @@ bool check_apply(const RunContext& context, const provider::Registry& providers,
     diags.emit({}, diag::PlanOfOtherState);
   else if (plan.prior.serial != current.serial || (plan.prior.lineage.empty() && !current.empty()))
     diags.emit({}, diag::PlanStale);
-  if (diags.error_count() > errors) return false;
+  if (diags.error_count() > errors || !verify_plan(plan, {}, diags)) return false;
 
   const ModuleBody& root = context.program.body(ModuleId(0));
   auto given = [&](NameId name) {

@@ -6,6 +6,7 @@
 #include "ir/diagnostics/lower.h"
 #include "ir/diagnostics/runtime.h"
 #include "runtime/exec/plan_walk.h"
+#include "runtime/plan/verify.h"
 
 namespace pravo::runtime {
 
@@ -347,6 +348,7 @@ void PlanWalk::finish_prior() {
   }
   for (Correction& correction : corrections_) {
     if (!correction.object) {
+      --object_count_;
       StateResource* resource = plan_.prior.find(correction.address.resource);
       if (resource == nullptr) continue;
       if (StateInstance* instance = resource->find(correction.address.key)) {
@@ -368,6 +370,25 @@ void PlanWalk::finish_prior() {
     object = std::move(*correction.object);
   }
   plan_.prior.compact();
+}
+
+void PlanWalk::verify() {
+  PlanFacts facts;
+  facts.object_count = object_count_;
+  facts.is_selected = [&](const InstanceAddress& where) { return is_selected(where); };
+  std::unordered_map<std::string_view, ModuleInstance*> modules;
+  facts.is_configured = [&](const InstanceAddress& where) {
+    for (auto m = static_cast<uint32_t>(modules.size()); m < interpreter_.module_count(); ++m)
+      modules.emplace(interpreter_.module(m).path->text(), &interpreter_.module(m));
+    const NodeIndex n = graph_.find(where.resource.static_text());
+    const auto found = modules.find(where.resource.module->text());
+    if (n == kNoNode || found == modules.end()) return false;
+    const InstId expand = graph_.info(n).expand;
+    if (!expand.valid()) return where.key.is_none();
+    const Domain& domain = found->second->domains[found->second->layout->domain_of_expand(expand)].domain;
+    return domain.find(where.key) < domain.rows;
+  };
+  verify_plan(plan_, facts, diags_);
 }
 
 }  // namespace pravo::runtime

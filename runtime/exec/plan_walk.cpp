@@ -8,6 +8,7 @@
 #include "ir/diagnostics/runtime.h"
 #include "runtime/exec/destroy_providers.h"
 #include "runtime/exec/object_parts.h"
+#include "runtime/plan/verify.h"
 
 namespace pravo::runtime {
 
@@ -15,6 +16,7 @@ PlanWalk::PlanWalk(const RunContext& context, provider::Registry& providers, Dia
                    const PlanOptions& options, Plan& plan)
     : Walk(context, providers, diags, plan, false), options_(options), plan_(plan) {
   needs_no_secrets_ = context.ephemerals == EphemeralPolicy::Lazy || options.mode == PlanMode::RefreshOnly;
+  object_count_ = count_objects(plan.prior);
 }
 
 bool PlanWalk::make() {
@@ -74,6 +76,7 @@ bool PlanWalk::make() {
   std::sort(plan_.outputs.begin(), plan_.outputs.end(),
             [](const OutputChange& a, const OutputChange& b) { return a.name < b.name; });
   plan_.checks = take_checks();
+  if (!diags_.has_errors() && !interrupted_) verify();
   report_forgotten();
   report_module_keys();
   return !interrupted_;
@@ -231,6 +234,7 @@ void PlanWalk::planned(TaskId id, const InstanceAddress& where, const StateInsta
   if (drifted || (object != nullptr && is_drift(where)))
     add_drift(where, *plan_.prior.find(where.resource), as_recorded(output.refreshed.recorded), before, type.version);
   plan_.is_ahead |= imported;
+  if (imported) ++object_count_;
   const bool retyped = object != nullptr && !moved_.retyped.empty() && moved_.retyped.contains(where.to_string());
   if (drifted || imported || retyped || (object != nullptr && is_outdated(*object, type, output.refreshed))) {
     std::optional<InstanceObject> now;

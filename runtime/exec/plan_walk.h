@@ -112,6 +112,7 @@ class PlanWalk : public Walk {
   void removed_outputs();
   void refresh_metadata(const InstanceAddress& where, const std::string& deposed, NodeIndex node, bool unchanged);
   void finish_prior();
+  void verify();
 
   const StateResource* recorded_resource(ModuleInstance& module, uint32_t resource);
 
@@ -136,6 +137,7 @@ class PlanWalk : public Walk {
   };
   std::vector<Correction> corrections_;
   std::vector<DependencyMerge> merges_;
+  size_t object_count_ = 0;  // as in PlanFacts
   bool interrupted_ = false;
 };
 
