@@ -17,6 +17,8 @@
 
 #include <fmt/format.h>
 
+#include "runtime/provider/terminal_access.h"
+
 extern char** environ;
 
 namespace pravo::provider {
@@ -192,6 +194,7 @@ int PluginProcess::spawn(int out, int err) {
   if (child == 0) {
     ::prctl(PR_SET_PDEATHSIG, SIGKILL);
     if (::getppid() != parent) ::_exit(kCannotExecute);
+    ::setpgid(0, 0);  // a signal to our group must not kill it in the middle of a change
     for (int signal : {SIGINT, SIGTERM, SIGPIPE, SIGHUP, SIGCHLD}) {
       struct sigaction action {};
       action.sa_handler = SIG_DFL;
@@ -261,6 +264,7 @@ void PluginProcess::supervise() {
   while (!reaped) {
     bool open = pipes[0].fd >= 0 || pipes[1].fd >= 0;
     if (open) ::poll(pipes.data(), pipes.size(), 200);
+    grant_terminal_access(pid);
     for (pollfd& pipe : pipes) {
       if (pipe.fd < 0 || pipe.revents == 0) continue;
       ssize_t size = ::read(pipe.fd, buffer.data(), buffer.size());
