@@ -110,6 +110,8 @@ struct RunContext {
   const Refactorings* refactorings = nullptr;  // null: nothing moves, is removed or imported
   // Whether the last time that came to this process alone, and not from a terminal to all that run on it; may be null.
   const std::atomic<bool>* stop_was_sent = nullptr;
+  // A kill is about to follow, so providers are told to stop at once; may be null.
+  const std::atomic<bool>* terminating = nullptr;
   LeftBehind* left_behind = nullptr;  // where to note what would stay if the run ended at once; may be null
   provider::RunLog* log = nullptr;    // of the providers; may be null
 };

@@ -231,7 +231,7 @@ void ApplyWalk::conclude(Planned& planned, bool good) {
 bool ApplyWalk::stop_here() {
   if (stopping()) {
     result_.interrupted = true;
-    if (context_.stop->load() > 1) pool_.stop_all();
+    if (stops_providers()) pool_.stop_all();
     return true;
   }
   return broken_;

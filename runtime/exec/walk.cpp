@@ -95,7 +95,7 @@ Walk::Walk(const RunContext& context, provider::Registry& providers, Diagnostics
     ephemerals_->forget_closed();
     if (context_.observer != nullptr) context_.observer->tick();
     // Nothing is left to start, so nobody else notices the second interrupt.
-    if (context_.stop != nullptr && context_.stop->load() > 1) pool_.stop_all();
+    if (stops_providers()) pool_.stop_all();
   });
 }
 

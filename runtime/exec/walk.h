@@ -152,6 +152,10 @@ class Walk : public EffectSource, public TaskRunner, public ValidationSink {
     return graph_[node].is_resource() && graph_.info(node).mode == ResourceMode::Ephemeral;
   }
   bool stopping() const { return context_.stop != nullptr && context_.stop->load() > 0; }
+  bool stops_providers() const {
+    return stopping() &&
+           (context_.stop->load() > 1 || (context_.terminating != nullptr && context_.terminating->load()));
+  }
 
   InstanceAddress address(ModuleInstance& module, uint32_t resource, uint32_t row);
   // The `removed` block that lets go what has an address without keys; null: there is none.

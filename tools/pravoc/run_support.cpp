@@ -3,6 +3,7 @@
 #include <unistd.h>
 #include <csignal>
 #include <cstdlib>
+#include <ctime>
 
 #include <fmt/format.h>
 
@@ -14,11 +15,30 @@ namespace {
 
 std::atomic<int> interrupts{0};
 std::atomic<bool> sent{false};
+std::atomic<bool> terminating{false};
+std::atomic<int64_t> last_sent_ms{0};
 runtime::LeftBehind left;
+
+// One event can deliver its signal twice: a hang-up comes from the shell and from the kernel, and `timeout` signals
+// its child and then the process group.
+bool is_duplicate_signal(int signal, bool from_process) {
+  constexpr int64_t kWindowMs = 30;
+  if (signal == SIGHUP) return interrupts.load() > 0;
+  if (!from_process) return false;
+  timespec now{};
+  clock_gettime(CLOCK_MONOTONIC, &now);
+  const int64_t now_ms = now.tv_sec * 1000 + now.tv_nsec / 1'000'000;
+  if (now_ms - last_sent_ms.load() < kWindowMs) return true;
+  last_sent_ms = now_ms;
+  return false;
+}
 
 // The third ends the program as if nobody watched: output may be stuck in a pipe that nobody reads.
 extern "C" void count_interrupt(int signal, siginfo_t* info, void*) {
-  sent.store(info != nullptr && info->si_code != SI_KERNEL, std::memory_order_relaxed);
+  const bool from_process = info != nullptr && info->si_code != SI_KERNEL;
+  if (signal == SIGTERM) terminating = true;
+  if (is_duplicate_signal(signal, from_process)) return;
+  sent.store(from_process, std::memory_order_relaxed);
   if (interrupts.fetch_add(1, std::memory_order_relaxed) < 2) return;
   leave_live_area();
   left.end_commands();
@@ -31,8 +51,11 @@ extern "C" void count_interrupt(int signal, siginfo_t* info, void*) {
 
 const std::atomic<int>& interrupt_count() { return interrupts; }
 
+const std::atomic<bool>& termination_requested() { return terminating; }
+
 InterruptWatch::InterruptWatch() {
   interrupts = 0;
+  terminating = false;
   struct sigaction action {};
   action.sa_sigaction = count_interrupt;
   action.sa_flags = SA_SIGINFO;

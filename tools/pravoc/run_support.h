@@ -46,6 +46,8 @@ struct RunOptions : StateOptions {
 
 // What an InterruptWatch counts; for what is made before there is one, and used while it lives.
 const std::atomic<int>& interrupt_count();
+// Whether one of the interrupts was SIGTERM.
+const std::atomic<bool>& termination_requested();
 
 // Counts SIGINT, SIGTERM and SIGHUP while it lives.
 class InterruptWatch {

@@ -71,6 +71,7 @@ LaunchOptions launch_options(const PluginOptions& options, const Certificate& ce
 std::unique_ptr<PluginSession> PluginSession::open(const PluginOptions& options, Messages& messages) {
   std::unique_ptr<PluginSession> out(new PluginSession());
   out->address_ = options.address;
+  out->interrupts_ = options.stop;
   ConnectionOptions connection;
   std::string fault;
   if (options.target.empty()) {
@@ -208,6 +209,8 @@ void PluginSession::stop() {
     connection_->call(method_path(Method::StopProvider, protocol_), "", answer, kStopAnswer);
     auto deadline = std::chrono::steady_clock::now() + kStopGrace;
     while (under_way_ > 0 && !closing_) {
+      // After one SIGTERM its sender sets the deadline: killing the plugin earlier could only lose an object.
+      if (interrupts_ != nullptr && interrupts_->load() == 1) deadline = std::chrono::steady_clock::now() + kStopGrace;
       if (std::chrono::steady_clock::now() >= deadline) {
         stopped_ = true;
         if (process_ != nullptr) process_->kill();

@@ -28,7 +28,7 @@ class PluginSession {
   // `unknown_method`, where given, is set instead where the plugin is too old for the method.
   bool call(Method method, const std::string& request, std::string& response, Messages& messages,
             bool* unknown_method = nullptr);
-  // Asks calls under way to end. Those that do not within a while are cut off with the process.
+  // Asks calls under way to end. Those that do not within a while of the second interrupt are cut off with the process.
   void stop();
   // Whether the plugin has ended, though nobody asked it to.
   bool broken() { return process_ != nullptr && !closing_ && !process_->ending().empty(); }
@@ -41,6 +41,7 @@ class PluginSession {
 
   std::string address_;
   int protocol_ = 0;
+  const std::atomic<int>* interrupts_ = nullptr;
   std::unique_ptr<PluginProcess> process_;  // null: not ours
   std::unique_ptr<Connection> connection_;
   std::thread stdio_;

@@ -165,6 +165,7 @@ bool prepare(Session& session, Run& run, const RunOptions& options, std::string_
   run.interrupts.emplace();
   run.context->stop = &run.interrupts->count();
   run.context->stop_was_sent = &run.interrupts->was_sent();
+  run.context->terminating = &termination_requested();
   run.context->left_behind = &run.interrupts->left_behind();
   run.schemas = std::make_unique<runtime::RegistrySchemas>(*run.providers);
   run.ui->schemas = run.schemas.get();
