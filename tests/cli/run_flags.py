@@ -50,7 +50,7 @@ def contradictions(root):
 
     # A saved plan is what it is.
     assert run("plan", "-out=p", "-var=v=2", cwd=path).returncode == 0
-    for flag, words in (("-destroy", "was not planned with -destroy"), (replace, "give -replace to `pravoc plan`"),
+    for flag, words in (("-destroy", "was not planned with -destroy"), (replace, f"was not planned with {replace}"),
                         ("-refresh-only", "was not planned with -refresh-only")):
         answer = run("apply", flag, "p", cwd=path)
         expect(f"apply {flag} PLAN", answer.returncode == 1 and words in answer.stderr and state.read_text() == before,

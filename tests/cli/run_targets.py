@@ -161,10 +161,11 @@ def applied(directory):
 
 
 def refused(directory):
+    expect("a whole plan", run(PRAVOC, directory, "plan", "-out=p").returncode == 0, "it fails")
     for arguments, message in {
             ("plan", "-target=a..b"): "is not the address",
             ("plan", "-target=terraform_data.a", "-exclude=terraform_data.b"): "exclude each other",
-            ("apply", "-target=terraform_data.a", "p"): "a saved plan says",
+            ("apply", "-target=terraform_data.a", "p"): "was not planned with these -target options",
     }.items():
         answer = run(PRAVOC, directory, *arguments)
         expect(f"refused: {arguments}", answer.returncode == 1 and message in answer.stderr, answer)

@@ -109,19 +109,14 @@ void refuse_contradictions(RunCommand kind, const RunOptions& options) {
   const bool approval = kind == RunCommand::Apply || kind == RunCommand::Destroy;
   if (options.json && approval && !options.auto_approve && options.plan_file.empty())
     refuse("-json asks no questions: give -auto-approve, or a saved plan");
-  const bool partial = !options.targets.empty() || !options.excludes.empty();
   if (!options.targets.empty() && !options.excludes.empty())
     refuse("-target and -exclude exclude each other: give what is to be done, or what is not");
-  if (!options.plan_file.empty() && partial)
-    refuse("a saved plan says what it is about: give -target and -exclude to `pravoc plan`");
   if (options.refresh_only && !options.refresh)
     refuse("-refresh-only and -refresh=false exclude each other: nothing would be left to do");
   if (options.destroy && replaces) refuse("-destroy and -replace exclude each other: what goes is not made again");
   if (options.refresh_only && replaces) refuse("-refresh-only and -replace exclude each other: nothing is changed");
   if (options.eager_ephemeral && options.lazy_ephemeral)
     refuse("-eager-ephemeral and -lazy-ephemeral exclude each other: one opens all, the other as little as it can");
-  if (!options.plan_file.empty() && replaces)
-    refuse("a saved plan says what is replaced: give -replace to `pravoc plan`");
 }
 
 }  // namespace pravo::cli

@@ -24,6 +24,7 @@
 #include "tools/pravoc/provider_log.h"
 #include "tools/pravoc/run_flags.h"
 #include "tools/pravoc/run_support.h"
+#include "tools/pravoc/saved_plan_options.h"
 #include "tools/pravoc/template_compiler.h"
 #include "tools/pravoc/text_ui.h"
 #include "tools/pravoc/workspaces.h"
@@ -379,14 +380,10 @@ void run_apply(const RunOptions& options, Session& session) {
     session.exit_code = kError;
     return;
   }
-  // A plan is what it is. Who asks for another kind should not get this one.
-  std::string_view asked;
-  if (options.destroy && plan->mode != runtime::PlanMode::Destroy) asked = "-destroy";
-  if (options.refresh_only && plan->mode != runtime::PlanMode::RefreshOnly) asked = "-refresh-only";
-  if (!asked.empty()) {
+  if (const std::string asked = option_not_planned(options, *plan); !asked.empty()) {
     refuse(session, run,
            fmt::format("`{}` was not planned with {}; leave the option out, or plan again",
-                       printable(options.plan_file), asked));
+                       printable(options.plan_file), printable(asked)));
     return;
   }
   run.context->variables = std::move(variables);
