@@ -6,6 +6,7 @@
 #include "ir/diagnostics/runtime.h"
 #include "runtime/exec/apply_walk.h"
 #include "runtime/exec/object_parts.h"
+#include "runtime/plan/stored_numbers.h"
 
 namespace pravo::runtime {
 
@@ -135,7 +136,7 @@ void ApplyWalk::run_output(TaskId id) {
     changed_ |= result_.state.outputs.erase(name) > 0;
     return;
   }
-  Value value = result.value.without_deep_marks();
+  Value value = with_stored_numbers(result.value.without_deep_marks());
   // Of what is not selected and was never made nothing is known.
   if (plan_.partial()) value = value.unknown_as_null();
   if (!value.is_wholly_known()) {

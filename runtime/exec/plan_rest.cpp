@@ -6,6 +6,7 @@
 #include "ir/diagnostics/lower.h"
 #include "ir/diagnostics/runtime.h"
 #include "runtime/exec/plan_walk.h"
+#include "runtime/plan/stored_numbers.h"
 #include "runtime/plan/verify.h"
 
 namespace pravo::runtime {
@@ -277,7 +278,7 @@ void PlanWalk::run_output(TaskId id) {
     return;
   }
   PRAVOC_CHECK(!any(result.value.deep_marks() & MarkSet::Ephemeral));
-  Value after = result.value.without_deep_marks();
+  Value after = with_stored_numbers(result.value.without_deep_marks());
   OutputChange change;
   change.name = name;
   auto before = plan_.prior.outputs.find(name);

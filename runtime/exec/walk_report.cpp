@@ -11,6 +11,7 @@
 #include "runtime/exec/object_parts.h"
 #include "runtime/exec/provider_words.h"
 #include "runtime/exec/walk_ephemerals.h"
+#include "runtime/plan/stored_numbers.h"
 #include "runtime/state/object_id.h"
 
 namespace pravo::runtime {
@@ -126,7 +127,7 @@ bool Walk::evaluate_config(TaskId id, const ResourceInfo& info, const Schema& sc
     if (failed) return false;
   }
   provider::Messages messages;
-  config = coerce_config(schema.block, result.value, messages);
+  config = with_stored_numbers(coerce_config(schema.block, result.value, messages));
   failed = !messages.empty() && report(messages, body, object, info.range, where(), {&result.value, 1});
   if (!failed) secrets_.add(with_private_marks(schema.block, config));
   return !failed;

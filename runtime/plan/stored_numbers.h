@@ -1,0 +1,13 @@
+// Numbers as they come back from a provider, a saved plan or a state.
+#pragma once
+
+#include "ir/value.h"
+
+namespace pravo::runtime {
+
+// The value with each whole number replaced by one that survives being stored. `pow(2, 64)` has the precision of a
+// double, and its shortest text reads back as a different integer, so it would differ in every plan. As in the provider
+// protocol, a 64-bit integer is exact, a larger one is what its text says, and zero has no sign.
+Value with_stored_numbers(const Value& value);
+
+}  // namespace pravo::runtime
