@@ -109,11 +109,13 @@ void ApplyWalk::run_output(TaskId id) {
   const OutputInfo& info = body.outputs[task.item];
   std::string name(context_.program.text(info.name));
   std::string local = "output." + name;
-  // Where something failed that it is made of, the output stays as it was, also if its value could be had.
+  // After a failure an output is recorded if the instances that it reads were applied, and keeps its value otherwise.
+  bool after_failure = false;
   if (module.parent == nullptr) {
     NodeIndex needs = graph_.of_value(module.static_module, info.inst);
     if (!selection_.active() && !await_explicit(id, needs)) return;
-    if (needs != kNoNode && failed_node(needs)) return;
+    after_failure = needs != kNoNode && failed_node(needs);
+    if (after_failure && !info.after.empty()) return;
   }
   if (!preconditions_hold(id)) return;
   // What the plan showed is what is recorded, whatever files say by now.
@@ -121,8 +123,8 @@ void ApplyWalk::run_output(TaskId id) {
   const bool promised = module.parent == nullptr && planned != plan_.outputs.end() && planned->name == name &&
                         planned->after.is_wholly_known();
   // In a run of a part, evaluating is what waits for the operations.
-  Evaluated result = promised && !selection_.active() ? Evaluated{Slot::State::Ready, {}, 0}
-                                                      : interpreter_.evaluate(module, info.inst);
+  Evaluated result = promised && !selection_.active() && !after_failure ? Evaluated{Slot::State::Ready, {}, 0}
+                                                                        : interpreter_.evaluate(module, info.inst);
   if (promised) result.value = planned->after;
   bool failed = false;
   if (!settle(id, result, failed) || module.parent != nullptr) return;
