@@ -239,12 +239,9 @@ class Move {
     StateResource* resource = from_.find(source.resource);
     StateInstance* instance = resource == nullptr ? nullptr : resource->find(key);
     if (instance == nullptr || instance->empty()) return report_missing(from_, source_.to_string(), diags_);
-    StateInstance taken = std::move(*instance);
-    instance->current.reset();
-    instance->deposed.clear();
+    StateInstance taken{destination.key, std::exchange(instance->current, {}), std::exchange(instance->deposed, {})};
     // A resource that is made by this takes the provider along.
     StateInstance& slot = to_.get(destination.resource, resource->provider).get(destination.key);
-    taken.key = destination.key;
     slot = std::move(taken);
     from_.compact();
     moved_.push_back({source.to_string(), destination_.to_string()});
