@@ -89,7 +89,7 @@ void ApplyWalk::apply() {
         diags_.emit({}, diag::GoneFromConfig, name).address(name);
     for (const OutputChange& change : plan_.outputs)
       if (change.action == Action::Delete) result_.state.outputs.erase(change.name);
-    result_.state.checks = take_checks();
+    result_.state.checks = diags_.has_errors() || stopping() ? take_checks(plan_.checks) : take_checks();
   }
   end();
   if (stopping()) result_.interrupted = true;
@@ -215,6 +215,9 @@ void ApplyWalk::give_up(TaskId id) {
   Task task = tasks_[id];
   auto found = planned_.find(address(*task.module, task.item, task.row).to_string());
   if (found != planned_.end()) conclude(found->second, false);
+  // Preconditions that held do not make a pass of an instance that was never applied.
+  if (!task.module->body().resources[task.item].conditions.empty())
+    record_check(checked_instance(*task.module, task.item, task.row), CheckStatus::Unknown, {});
   fail_row(*task.module, task.item, task.row);
 }
 
@@ -436,12 +439,13 @@ void ApplyWalk::finish_applied(TaskId id, Planned& planned, Value value, bool th
     if (!there) take_back(change.address, destroy.deposed);
   }
   after_operation(change.address, {}, create ? Action::Create : change.action);
-  if (!good) return give_up(id);
-  if (create)
+  if (!good && !there) return give_up(id);
+  if (good && create)
     ++result_.added;
-  else if (!planned.needless)
+  else if (good && !planned.needless)
     ++result_.changed;
-  const bool holds = holds_postconditions(id, info, value);
+  // An object that a failed operation left behind is recorded, and so are the results of its conditions.
+  const bool holds = holds_postconditions(id, info, value) && good;
   conclude(planned, holds);
   if (!holds) return fail_row(module, task.item, task.row);
   finish_row(module, task.item, task.row, std::move(value), true);

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <tuple>
+#include <unordered_set>
 #include <utility>
 
 namespace pravo::runtime {
@@ -46,7 +47,14 @@ void Verdicts::add(CheckKind kind, std::string_view address, std::string object,
   if (!message.empty()) objects.back().messages.push_back(std::move(message));
 }
 
-std::vector<CheckRecord> Verdicts::take() {
+std::vector<CheckRecord> Verdicts::take(std::span<const CheckRecord> expected) {
+  for (const CheckRecord& planned : expected) {
+    std::vector<CheckObject>& objects = record(planned.kind, planned.address).objects;
+    std::unordered_set<std::string> evaluated;
+    for (const CheckObject& object : objects) evaluated.insert(object.address);
+    for (const CheckObject& object : planned.objects)
+      if (!evaluated.contains(object.address)) objects.push_back({object.address, CheckStatus::Unknown, {}});
+  }
   std::vector<CheckRecord> out = std::move(records_);
   *this = {};
   auto less = [](const auto& a, const auto& b) { return std::tie(a.kind, a.address) < std::tie(b.kind, b.address); };

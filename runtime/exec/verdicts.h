@@ -1,6 +1,7 @@
 // What the conditions of a run have found, collected for the plan and the state (`check_results`).
 #pragma once
 
+#include <span>
 #include <string>
 #include <vector>
 
@@ -17,7 +18,8 @@ class Verdicts {
   // What one condition says of one of its instances. `message` may be empty.
   void add(CheckKind kind, std::string_view address, std::string object, CheckStatus status, std::string message);
   // Records by kind and address, objects by address, each with the worst that was said of it. Nothing is left here.
-  std::vector<CheckRecord> take();
+  // Objects of `expected` that got no verdict are added as unknown.
+  std::vector<CheckRecord> take(std::span<const CheckRecord> expected = {});
 
  private:
   CheckRecord& record(CheckKind kind, std::string_view address);

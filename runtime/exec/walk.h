@@ -207,7 +207,7 @@ class Walk : public EffectSource, public TaskRunner, public ValidationSink {
   // A record for everything that has conditions, also what is never evaluated.
   void declare_checks();
   void record_check(const Checked& checked, CheckStatus status, std::string message);
-  std::vector<CheckRecord> take_checks() { return verdicts_.take(); }
+  std::vector<CheckRecord> take_checks(std::span<const CheckRecord> expected = {}) { return verdicts_.take(expected); }
 
   // --- what providers say
   // Reports a provider's messages; text in them that is marked in `secrets` is not shown. True: errors among them.
