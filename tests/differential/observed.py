@@ -206,7 +206,8 @@ def typed(value, kind):
 class Observer:
     """A directory in which a scenario runs step by step."""
 
-    def __init__(self, tool):
+    def __init__(self, tool, serial=True):
+        self.serial = serial
         self.tool = tool
         self.top = tempfile.TemporaryDirectory(prefix="pravo-scenario-")
         self.work = pathlib.Path(self.top.name, "work")
@@ -225,7 +226,7 @@ class Observer:
         environment = {name: value for name, value in os.environ.items() if not name.startswith("TF_")}
         environment.update(TF_CLI_CONFIG_FILE="/dev/null", CHECKPOINT_DISABLE="1", TF_IN_AUTOMATION="1", **(env or {}))
         if words[0] in TAKES_INPUT:
-            words = [words[0], "-input=false", "-no-color", "-parallelism=1" if words[0] != "refresh" else "-lock=true", *words[1:]]
+            words = [words[0], "-input=false", "-no-color", "-parallelism=1" if self.serial and words[0] != "refresh" else "-lock=true", *words[1:]]
         try:
             run = subprocess.run([*self.tool, *words], cwd=self.work, env=environment, stdin=subprocess.DEVNULL, capture_output=True, timeout=LIMIT)
         except subprocess.TimeoutExpired as expired:

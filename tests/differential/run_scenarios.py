@@ -60,11 +60,18 @@ def differences(step, lines, written):
 
 
 def compare(path, tool):
-    """(name, faults)"""
+    """(name, faults) of a serial run, as it was recorded, and of one at default parallelism."""
+    name, faults = compare_once(path, tool, serial=True)
+    if not faults and (faults := compare_once(path, tool, serial=False)[1]):
+        faults.insert(0, "at default parallelism:")
+    return name, faults
+
+
+def compare_once(path, tool, serial):
     story = scenario.Scenario(path)
     if not all(step.expected for step in story.steps):
         return story.name, ["there are steps without Terraform's answer: record it"]
-    observer, faults = observed.Observer(tool), []
+    observer, faults = observed.Observer(tool, serial), []
     try:
         for number, step in enumerate(story.steps, 1):
             lines, written = observer.step(step)
