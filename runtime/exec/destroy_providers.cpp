@@ -9,20 +9,29 @@ namespace pravo::runtime {
 
 namespace {
 
-bool only_credentials_unknown(const Value& value) {
-  if (value.is_wholly_known()) return true;
-  if (!value.is_compound()) return any(value.deep_marks() & MarkSet::Sensitive);
-  const bool keyed = value.kind() == ValueKind::Object || value.kind() == ValueKind::Map;
-  for (size_t i = 0; i < value.length(); ++i)
-    if (!(keyed && looks_secret(value.key(i).view(), {})) && !only_credentials_unknown(value.element(i))) return false;
+bool names_credential(std::string_view argument) {
+  return looks_secret(argument, {}) || argument.ends_with("user") || argument.ends_with("username") ||
+         argument == "client_id" || argument == "client_certificate";
+}
+
+bool same_but_for_credentials(const Value& prior, const Value& planned) {
+  if (any(planned.marks() & MarkSet::Sensitive)) return true;
+  if (!planned.is_compound()) return !planned.is_unknown() && (prior.is_unknown() || prior.equals_raw(planned));
+  const bool compared = !prior.is_unknown();
+  if (compared && (!prior.is_compound() || prior.length() != planned.length())) return false;
+  const bool keyed = planned.kind() == ValueKind::Object || planned.kind() == ValueKind::Map;
+  for (size_t i = 0; i < planned.length(); ++i) {
+    if (keyed && names_credential(planned.key(i).view())) continue;
+    if (!same_but_for_credentials(compared ? prior.element(i) : prior, planned.element(i))) return false;
+  }
   return true;
 }
 
 }  // namespace
 
-bool has_known_endpoint(const SchemaBlock& schema, const Value& config) {
-  // The value's own marks say nothing here: a cluster's address often comes out of a sensitive attribute.
-  return only_credentials_unknown(with_schema_marks(schema, config.without_deep_marks()));
+bool has_same_endpoint(const SchemaBlock& schema, const Value& prior, const Value& planned) {
+  // The values' own marks say nothing here: a cluster's address often comes out of a sensitive attribute.
+  return same_but_for_credentials(prior.without_deep_marks(), with_schema_marks(schema, planned.without_deep_marks()));
 }
 
 ProviderUse DestroyProviders::choose(const InstanceChange& change, NodeIndex resource) {
@@ -42,7 +51,7 @@ const DestroyProviders::Inputs& DestroyProviders::inputs(ConfigIndex index) {
   if (out.node == kNoNode) return out;
   out.direct = resources_behind(out.node, false);
   out.all = resources_behind(out.node, true);
-  if (!out.use_prior_values && std::ranges::count(plan_.known_endpoints, config.name) == 0)
+  if (!out.use_prior_values && std::ranges::count(plan_.same_endpoints, config.name) == 0)
     out.use_prior_values = endpoint_is_replaced(out);
   return out;
 }

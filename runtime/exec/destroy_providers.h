@@ -12,9 +12,9 @@
 
 namespace pravo::runtime {
 
-// Whether all unknown parts of a provider's planned configuration are credentials. If so, the plan has read its objects
-// from the same endpoint that the apply will use.
-bool has_known_endpoint(const SchemaBlock& schema, const Value& config);
+// Whether a provider's planned configuration differs from the one of the prior state in credentials at most. What is
+// unknown in `prior` comes from an ephemeral resource and is not compared.
+bool has_same_endpoint(const SchemaBlock& schema, const Value& prior, const Value& planned);
 
 class DestroyProviders {
  public:

@@ -89,7 +89,9 @@ void PlanWalk::found_domain(const std::string& address, Domain& domain) {
 }
 
 void PlanWalk::configuring(const ProviderConfig& config, const SchemaBlock& schema, const Value& value) {
-  if (config.inst.valid() && has_known_endpoint(schema, value)) plan_.known_endpoints.push_back(config.name);
+  if (!config.inst.valid() || graph_.of_value(config.module, config.inst) == kNoNode) return;
+  const std::optional<Value> prior = prior_provider_config(config, schema, plan_.prior);
+  if (prior && has_same_endpoint(schema, *prior, value)) plan_.same_endpoints.push_back(config.name);
 }
 
 void PlanWalk::run_instance(TaskId id) {

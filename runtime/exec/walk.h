@@ -177,6 +177,9 @@ class Walk : public EffectSource, public TaskRunner, public ValidationSink {
   ConfigIndex config_of_recorded(const ResourceAddress& address, std::string_view recorded);
   // The provider for a task, configured. Null: the task waits for it, or `failed` (which was reported).
   provider::Provider* provider_for(TaskId task, ProviderUse use, bool& failed);
+  // A configuration with the values of a state, and unknowns for ephemeral resources. Nothing where evaluation fails.
+  std::optional<Value> prior_provider_config(const ProviderConfig& config, const SchemaBlock& schema,
+                                             const State& state);
   // Someone who will need a provider, until it is released: then it may end.
   void hold_provider(ProviderUse use);
   void release_provider(ProviderUse use);

@@ -115,6 +115,20 @@ Interpreter& Walk::interpreter_of_state() {
   return *of_state_;
 }
 
+std::optional<Value> Walk::prior_provider_config(const ProviderConfig& config, const SchemaBlock& schema,
+                                                 const State& state) {
+  StateEffects effects(context_.program, pool_.registry(), state);
+  Interpreter interpreter(context_.program, effects, host_, interpreter_options(context_, applying_));
+  Evaluated result;
+  ModuleInstance* module = only_instance(interpreter, modules_, config.module, result);
+  if (module == nullptr) return std::nullopt;
+  result = interpreter.evaluate(*module, module->body().operand(config.inst, 0));
+  if (!result.ready()) return std::nullopt;
+  provider::Messages messages;
+  Value coerced = coerce_config(schema, result.value, messages);
+  return provider::has_errors(messages) ? std::nullopt : std::optional(std::move(coerced));
+}
+
 // Evaluates a configuration and starts its provider. False: the task waits for a value, or `failed` (reported).
 bool Walk::configure_provider(TaskId task, ProviderUse use, bool& failed) {
   const ProviderConfig& config = configs_[use.config];

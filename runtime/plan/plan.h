@@ -50,8 +50,8 @@ struct Plan {
   std::vector<InstanceChange> drift;  // what changed outside, as changes from the state to what was read
   std::vector<OutputChange> outputs;  // of the root module, by name
   std::vector<CheckRecord> checks;
-  std::vector<std::string> hidden_outputs;   // as in RunContext
-  std::vector<std::string> known_endpoints;  // provider configurations that satisfy has_known_endpoint()
+  std::vector<std::string> hidden_outputs;  // as in RunContext
+  std::vector<std::string> same_endpoints;  // provider configurations that satisfy has_same_endpoint()
   // Those that may come out differently at apply, as when they read files: by address of the resource or module call.
   std::map<std::string, PlannedExpansion> expansions;
   // Outputs of called modules that have a value, known or not, by the module's address. A destroy needs none.

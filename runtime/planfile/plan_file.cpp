@@ -120,7 +120,7 @@ void stream_records(const Plan& plan, StateSchemas& schemas, TextSink sink) {
     record.flag("errored", plan.errored);
     record.texts("ephemeral_given", plan.ephemeral_given);
     record.texts("hidden_outputs", plan.hidden_outputs);
-    record.texts("known_endpoints", plan.known_endpoints);
+    record.texts("same_endpoints", plan.same_endpoints);
     record.texts("ephemeral_null", plan.ephemeral_null);
   }
   for (const auto& [address, release] : plan.providers) {
@@ -295,8 +295,8 @@ class PlanParser {
         read_elements(reader_, [&] { plan_.ephemeral_given.push_back(read_text(reader_)); });
       } else if (key == "hidden_outputs") {
         read_elements(reader_, [&] { plan_.hidden_outputs.push_back(read_text(reader_)); });
-      } else if (key == "known_endpoints") {
-        read_elements(reader_, [&] { plan_.known_endpoints.push_back(read_text(reader_)); });
+      } else if (key == "same_endpoints") {
+        read_elements(reader_, [&] { plan_.same_endpoints.push_back(read_text(reader_)); });
       } else if (key == "ephemeral_null") {
         read_elements(reader_, [&] { plan_.ephemeral_null.push_back(read_text(reader_)); });
       } else {
