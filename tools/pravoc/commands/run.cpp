@@ -1,6 +1,7 @@
 // plan, apply, destroy, refresh, import: from configuration and state to a plan, and from a plan to a new state.
 #include <algorithm>
 #include <filesystem>
+#include <map>
 #include <set>
 #include <tuple>
 
@@ -101,7 +102,13 @@ void remember_backend(Run& run) {
   }
 }
 
-bool prepare(Session& session, Run& run, const RunOptions& options, std::string_view operation) {
+// Root inputs by name. They can be read only once: ephemeral ones are erased from the environment, a file may be a
+// pipe, and others were typed.
+using InputsByName = std::map<std::string, runtime::RootVariable>;
+
+// With `inputs`, none are read.
+bool prepare(Session& session, Run& run, const RunOptions& options, std::string_view operation,
+             const std::optional<InputsByName>& inputs = std::nullopt) {
   if (options.json)
     run.ui = std::make_unique<JsonUi>(session);
   else
@@ -123,6 +130,7 @@ bool prepare(Session& session, Run& run, const RunOptions& options, std::string_
   compile_options.init_directory = ".";
   compile_options.schemas = run.known.get();
   compile_options.variables = options.variables;
+  compile_options.read_variables = !inputs;
   compile_options.examine = [&](Compilation& loaded) { check_chosen_providers(loaded, *run.providers); };
   compile_options.planning = true;
   // The sources of a saved plan have passed them, and others are refused.
@@ -155,6 +163,10 @@ bool prepare(Session& session, Run& run, const RunOptions& options, std::string_
     return false;
   }
   run.context.emplace(make_context(*run.compilation, run.workspace, options));
+  if (inputs) {
+    for (const auto& [name, input] : *inputs)
+      run.context->variables.emplace_back(input).name = run.compilation->names.intern(name);
+  }
   run.context->directory = options.directory;
   run.context->observer = run.ui.get();
   run.context->log = run.log.get();
@@ -269,11 +281,13 @@ bool show_and_save(Session& session, Run& run, const RunOptions& options, const 
 
 // Writes the configuration of what is imported and not declared, so that it can be planned with, and adds it to
 // `generated`. False: it cannot.
-bool write_missing_config(const RunOptions& options, Session& session,
-                          std::vector<runtime::GeneratedConfig>& generated) {
+bool write_missing_config(const RunOptions& options, Session& session, std::vector<runtime::GeneratedConfig>& generated,
+                          InputsByName& inputs) {
   const std::string& path = options.generate_config;
   Run run;
   if (!prepare(session, run, options, kPlanOperation)) return false;
+  for (const runtime::RootVariable& input : run.context->variables)
+    inputs.emplace(run.compilation->names.text(input.name), input);
   if (std::filesystem::exists(path))
     return refuse(session, run,
                   fmt::format("`{}` exists already, and is not written over: name a new file", printable(path)));
@@ -308,9 +322,10 @@ void run_plan(const RunOptions& options, Session& session) {
   // Whatever comes of this one, nobody should take an earlier plan for it.
   if (!options.out.empty()) runtime::discard_plan(options.out);
   std::vector<runtime::GeneratedConfig> generated;
-  if (!options.generate_config.empty() && !write_missing_config(options, session, generated)) return;
+  std::optional<InputsByName> inputs;
+  if (!options.generate_config.empty() && !write_missing_config(options, session, generated, inputs.emplace())) return;
   Run run;
-  if (!prepare(session, run, options, kPlanOperation)) return;
+  if (!prepare(session, run, options, kPlanOperation, inputs)) return;
   if (std::error_code ignored; std::filesystem::equivalent(options.out, run.state_file->read_path(), ignored)) {
     refuse(session, run, fmt::format("`{}` is the state; give -out another file", printable(options.out)));
     return;
