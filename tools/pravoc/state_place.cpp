@@ -3,6 +3,7 @@
 #include <cstdlib>
 
 #include "ir/diagnostics/commands.h"
+#include "ir/diagnostics/runtime.h"
 #include "tools/pravoc/backend_record.h"
 #include "tools/pravoc/help.h"
 #include "tools/pravoc/terminal.h"
@@ -44,6 +45,14 @@ bool find_state(const Compilation* compilation, const std::string& workspace, co
   paths.write = options.state_out_path;
   paths.backup = options.backup_path;
   return true;
+}
+
+bool may_store_unencrypted(Diagnostics& diags) {
+  const char* setting = std::getenv("TF_ENCRYPTION");
+  if (setting == nullptr || std::string_view(setting).find_first_not_of(" \t\r\n") == std::string_view::npos)
+    return true;
+  diags.emit({}, diag::EncryptionNotSupported);
+  return false;
 }
 
 std::optional<std::chrono::milliseconds> parse_duration(std::string_view text) {

@@ -114,7 +114,7 @@ std::unique_ptr<StateSession> StateSession::open(Session& session, const StateOp
   std::optional<runtime::State> state;
   // What a killed run did is part of the state. Without the lock it may not be dead, and nothing is recovered.
   runtime::Recovery recovery = options.lock ? runtime::Recovery::Written : runtime::Recovery::None;
-  if (!options.lock || out->file_.lock(operation, *timeout, out->diags)) {
+  if (may_store_unencrypted(out->diags) && (!options.lock || out->file_.lock(operation, *timeout, out->diags))) {
     // To recover it all the same would make the state newer than its successor.
     if (options.lock && successor != nullptr) out->journal_ = out->file_.journal_within(*successor);
     if (out->journal_ != nullptr) recovery = runtime::Recovery::Needless;

@@ -158,7 +158,8 @@ bool prepare(Session& session, Run& run, const RunOptions& options, std::string_
     return refuse(session, run,
                   fmt::format("`{}` is no duration; write for example 30s or 2m", printable(options.lock_timeout)));
   runtime::StatePaths paths;
-  if (!find_state(run.compilation.get(), run.workspace, options, paths, run.diags)) {
+  if (!may_store_unencrypted(run.diags) ||
+      !find_state(run.compilation.get(), run.workspace, options, paths, run.diags)) {
     flush(session, run);
     return false;
   }
