@@ -140,6 +140,14 @@ struct Provisioner {
 
 enum class ResourceMode : uint8_t { Managed, Data, Ephemeral };
 
+// An `action_trigger` block, of which only the events are read. Events that are not understood count as all of them.
+struct ActionTrigger {
+  SourceRange header;
+  bool on_create = false;
+  bool on_update = false;
+  bool on_destroy = false;
+};
+
 struct Resource {
   ResourceMode mode = ResourceMode::Managed;
   Name type;
@@ -168,6 +176,7 @@ struct Resource {
   SourceRange replace_triggered_by_range;
   std::vector<CheckRule> preconditions;
   std::vector<CheckRule> postconditions;
+  std::vector<ActionTrigger> action_triggers;
 
   std::optional<Body> connection;
   std::vector<Provisioner> provisioners;

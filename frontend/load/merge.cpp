@@ -209,6 +209,7 @@ class Merge {
       base.ignore_changes = std::move(from.ignore_changes);
       base.ignore_changes_range = from.ignore_changes_range;
     }
+    base.action_triggers.insert(base.action_triggers.end(), from.action_triggers.begin(), from.action_triggers.end());
     if (from.replace_triggered_by_range.valid()) {
       base.replace_triggered_by = std::move(from.replace_triggered_by);
       base.replace_triggered_by_range = from.replace_triggered_by_range;

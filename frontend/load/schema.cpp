@@ -65,7 +65,7 @@ constexpr ArgumentRow kLifecycleArguments[] = {
     {"create_before_destroy"}, {"prevent_destroy"}, {"ignore_changes"},
     {"replace_triggered_by"},  {"destroy", Newer},  {"enabled", Newer},
 };
-constexpr BlockRow kLifecycleBlocks[] = {{"precondition"}, {"postcondition"}, {"action_trigger", {}, Newer}};
+constexpr BlockRow kLifecycleBlocks[] = {{"precondition"}, {"postcondition"}, {"action_trigger", {}, NewerRead}};
 
 constexpr ArgumentRow kProvisionerArguments[] = {{"when"}, {"on_failure"}};
 constexpr BlockRow kProvisionerBlocks[] = {{"connection"}, {"lifecycle", {}, Reserved}, {"_"}};

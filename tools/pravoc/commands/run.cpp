@@ -16,6 +16,7 @@
 #include "runtime/plugins.h"
 #include "runtime/show/generated_config.h"
 #include "runtime/state/file_io.h"
+#include "tools/pravoc/action_triggers.h"
 #include "tools/pravoc/ask.h"
 #include "tools/pravoc/backend_record.h"
 #include "tools/pravoc/chosen_providers.h"
@@ -47,6 +48,7 @@ struct Run {
   std::unique_ptr<Compilation> compilation;
   Diagnostics diags;                                              // beyond the compilation's
   std::set<std::tuple<uint32_t, std::string, std::string>> told;  // warnings of providers: where, of what, the words
+  ActionTriggers action_triggers;
   std::string workspace;
   std::unique_ptr<RunUi> ui;
   std::optional<Predictions> predictions;
@@ -151,6 +153,7 @@ bool prepare(Session& session, Run& run, const RunOptions& options, std::string_
     return refuse(
         session, run,
         "there is no configuration here; change into its directory, or use -chdir (`pravoc destroy` needs none)");
+  run.action_triggers = ActionTriggers(*run.compilation);
   release_declarations(*run.compilation);
   run.workspace = current_workspace();
   std::optional<std::chrono::milliseconds> timeout = parse_duration(options.lock_timeout);
@@ -221,6 +224,12 @@ bool has_ephemerals(const Program& program) {
   });
 }
 
+// False, after errors: applying the plan would skip a part of the configuration that pravoc does not implement.
+bool is_supported(Run& run, const Plan& plan) {
+  run.action_triggers.refuse_triggered(plan, run.diags);
+  return !run.diags.has_errors();
+}
+
 // Plans. Null when there is nothing to go on with.
 std::unique_ptr<Plan> find_plan(Session& session, Run& run, const RunOptions& options, runtime::Recovery recovery) {
   runtime::PlanOptions plan_options;
@@ -243,6 +252,10 @@ std::unique_ptr<Plan> find_plan(Session& session, Run& run, const RunOptions& op
   // Where there is no configuration, none has given up its outputs.
   if (result.plan && options.refresh_only && run.compilation->configuration.root().files.empty())
     result.plan->outputs.clear();
+  if (result.ok && !is_supported(run, *result.plan)) {
+    result.ok = false;
+    result.plan->errored = true;
+  }
   if (!result.plan || !result.ok) {
     // What could be planned helps to see what the errors are about.
     const bool some = result.plan && std::any_of(result.plan->changes.begin(), result.plan->changes.end(),
@@ -391,7 +404,8 @@ void run_apply(const RunOptions& options, Session& session) {
   std::optional<runtime::State> current;
   if (plan) current = run.state_file->read(run.diags, runtime::Recovery::Written);
   std::vector<runtime::RootVariable> variables;
-  if (!plan || !current || !runtime::check_apply(*run.context, *run.providers, *plan, *current, variables, run.diags)) {
+  if (!plan || !current || !runtime::check_apply(*run.context, *run.providers, *plan, *current, variables, run.diags) ||
+      !is_supported(run, *plan)) {
     flush(session, run);
     session.exit_code = kError;
     return;
