@@ -33,6 +33,7 @@ class ModuleReader {
     for (const std::string& name : files.tofu)
       if (!has_twin(files, name)) diags_.emit({}, diag::TofuFile, join_path(module_.directory, name));
     if (files.empty() && files.tofu.empty() && root) diags_.emit({}, diag::NoConfiguration, path_);
+    module_.tofu_files = std::move(files.tofu);
 
     std::vector<std::string> names = std::move(files.primary);
     size_t primaries = names.size();

@@ -29,6 +29,7 @@
 #include "tools/pravoc/saved_plan_options.h"
 #include "tools/pravoc/template_compiler.h"
 #include "tools/pravoc/text_ui.h"
+#include "tools/pravoc/tofu_guard.h"
 #include "tools/pravoc/workspaces.h"
 
 namespace pravo::cli {
@@ -49,6 +50,7 @@ struct Run {
   Diagnostics diags;                                              // beyond the compilation's
   std::set<std::tuple<uint32_t, std::string, std::string>> told;  // warnings of providers: where, of what, the words
   ActionTriggers action_triggers;
+  TofuGuard tofu;
   std::string workspace;
   std::unique_ptr<RunUi> ui;
   std::optional<Predictions> predictions;
@@ -142,6 +144,7 @@ bool prepare(Session& session, Run& run, const RunOptions& options, std::string_
   compile_options.ask = variable_asker(session, options.input && !options.json && options.plan_file.empty());
   run.compilation = compile(compile_options);
   drop_missing_configuration(run.compilation->diags);
+  run.tofu.check_configuration(run.compilation->configuration, run.compilation->diags);
   run.ui->report(*run.compilation, run.compilation->diags);
   if (run.compilation->diags.has_errors() || !run.compilation->program) {
     session.exit_code = kError;
@@ -227,6 +230,7 @@ bool has_ephemerals(const Program& program) {
 // False, after errors: applying the plan would skip a part of the configuration that pravoc does not implement.
 bool is_supported(Run& run, const Plan& plan) {
   run.action_triggers.refuse_triggered(plan, run.diags);
+  run.tofu.check_plan(plan, run.diags);
   return !run.diags.has_errors();
 }
 
