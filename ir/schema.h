@@ -142,6 +142,7 @@ struct ProviderSchema {
   SchemaTable data_sources;
   SchemaTable ephemeral_resources;
   std::map<std::string, SchemaFunction, std::less<>> functions;
+  std::optional<SchemaBlock> provider_meta;  // absent: the provider takes none
 };
 
 // Where schemas come from. Those of built-in providers are in ir/builtin_schemas.h; a source knows others.

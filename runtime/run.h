@@ -89,6 +89,15 @@ enum class EphemeralPolicy : uint8_t {
 
 class LeftBehind;
 
+// A module's `provider_meta` block.
+struct ProviderMetaBlock {
+  ModuleId module;
+  std::string provider;  // host/namespace/type
+  Value value;
+  SourceRange header;
+  SourceRange computed;  // valid: this argument is no constant
+};
+
 // Everything that plan and apply have in common.
 struct RunContext {
   explicit RunContext(const Program& p) : program(p) {}
@@ -97,6 +106,7 @@ struct RunContext {
   std::vector<RootVariable> variables;
   // Root outputs that modules declare sensitive, but the root does not: their values are never shown.
   std::vector<std::string> hidden_outputs;
+  std::vector<ProviderMetaBlock> provider_metas;
   std::string directory = ".";  // of the root module: where relative paths of its functions start
   std::string workspace = "default";
   std::string source_digest;  // digest_sources() of the configuration's files

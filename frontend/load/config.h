@@ -40,6 +40,7 @@ struct Module {
   std::vector<Moved> moved;
   std::vector<Removed> removed;
   std::optional<Backend> backend;
+  std::vector<ProviderMeta> provider_metas;
   std::vector<std::pair<std::string, SourceRange>> required_versions;
 
   // The address of the provider behind a local name: required_providers, else hashicorp/NAME

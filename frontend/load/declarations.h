@@ -140,6 +140,14 @@ struct Provisioner {
 
 enum class ResourceMode : uint8_t { Managed, Data, Ephemeral };
 
+// A `provider_meta` block.
+struct ProviderMeta {
+  Name provider;  // the local name
+  SourceRange header;
+  Value value;           // an object; nested blocks are tuples of objects
+  SourceRange computed;  // valid: this argument is no constant, and `value` is incomplete
+};
+
 // An `action_trigger` block, of which only the events are read. Events that are not understood count as all of them.
 struct ActionTrigger {
   SourceRange header;

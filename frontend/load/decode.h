@@ -17,7 +17,6 @@ struct Declarations {
   Module& module;
   SourceRange required_providers_block;  // the first one
   SourceRange cloud_block;
-  std::vector<std::pair<Name, SourceRange>> provider_metas;
 };
 
 void decode_file(FileContext& context, Declarations& out);

@@ -1,5 +1,6 @@
 // `terraform` blocks: versions, experiments, backend, cloud, provider requirements.
 #include <algorithm>
+#include <map>
 
 #include "frontend/load/address.h"
 #include "frontend/load/decode.h"
@@ -93,6 +94,29 @@ void decode_backend(FileContext& context, const RawBlock& block, std::string typ
   backend = Backend{std::move(type), block.header, read_open_body(context, block.body)};
 }
 
+// An argument that is no constant is left out, and `computed` becomes its location. Only a run needs the value.
+Value constant_body(FileContext& context, const Body& body, SourceRange& computed) {
+  std::map<std::string_view, Value> members;
+  for (const Attribute& attribute : body.attributes) {
+    Diagnostics ignored;
+    if (std::optional<Value> value = evaluate_constant(context.sources, attribute.value, ignored))
+      members[context.names.text(attribute.name.id)] = std::move(*value);
+    else
+      computed = attribute.value.range();
+  }
+  std::map<std::string_view, std::vector<Value>> blocks;
+  for (const Block& block : body.blocks)
+    blocks[context.names.text(block.type.id)].push_back(constant_body(context, block.body, computed));
+  for (auto& [type, values] : blocks) members[type] = Value::tuple(std::move(values));
+  std::vector<Str> keys;
+  std::vector<Value> values;
+  for (auto& [name, value] : members) {
+    keys.emplace_back(name);
+    values.push_back(std::move(value));
+  }
+  return Value::object(KeySet(std::move(keys)), std::move(values));
+}
+
 void decode_provider_meta(FileContext& context, const RawBlock& block, Declarations& out) {
   const Name& provider = block.labels[0];
   std::string_view text = context.names.text(provider.id);
@@ -100,12 +124,14 @@ void decode_provider_meta(FileContext& context, const RawBlock& block, Declarati
     context.diags.emit(block.header, diag::InvalidProviderName, text, *fault);
     return;
   }
-  for (const auto& [name, header] : out.provider_metas)
-    if (name.id == provider.id) {
-      report_repeated_block(context, block, header, fmt::format("a module for provider `{}`", text));
+  for (const ProviderMeta& other : out.module.provider_metas)
+    if (other.provider.id == provider.id) {
+      report_repeated_block(context, block, other.header, fmt::format("a module for provider `{}`", text));
       return;
     }
-  out.provider_metas.emplace_back(provider, block.header);
+  ProviderMeta meta{provider, block.header, {}, {}};
+  meta.value = constant_body(context, read_open_body(context, block.body), meta.computed);
+  out.module.provider_metas.push_back(std::move(meta));
 }
 
 // Whether a release of OpenTofu up to the last one that is known satisfies all constraints. None had more than a few

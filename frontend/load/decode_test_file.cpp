@@ -191,7 +191,7 @@ class TestFileDecoder {
 
   void add_real_provider(const RawBlock& block) {
     Module scratch;
-    Declarations declarations{scratch, {}, {}, {}};
+    Declarations declarations{scratch, {}, {}};
     decode_provider(context_, block, declarations);
     if (scratch.providers.empty()) return;
     TestProvider provider;

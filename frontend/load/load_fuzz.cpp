@@ -56,13 +56,13 @@ void decode(SourceManager& sources, Names& names, Diagnostics& diags, Configurat
   FileContext context{sources, names, diags, tree, override_file};
   Module& root = configuration.root();
   if (!override_file) {
-    Declarations declarations{root, {}, {}, {}};
+    Declarations declarations{root, {}, {}};
     decode_file(context, declarations);
     drop_duplicates(root, names, diags);
     return;
   }
   Module overriding;
-  Declarations over{overriding, {}, {}, {}};
+  Declarations over{overriding, {}, {}};
   decode_file(context, over);
   apply_override(root, over, sources, names, diags);
 }

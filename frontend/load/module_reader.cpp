@@ -61,7 +61,7 @@ class ModuleReader {
   }
 
   void decode(const std::vector<ParsedFile>& parsed, size_t primaries) {
-    Declarations declarations{module_, {}, {}, {}};
+    Declarations declarations{module_, {}, {}};
     // Growing by doubling would move them, and leave holes of the size of what was moved.
     size_t resources = 0;
     for (size_t i = 0; i < primaries; ++i)
@@ -76,7 +76,7 @@ class ModuleReader {
     for (size_t i = primaries; i < parsed.size(); ++i) {
       if (parsed[i].tree == nullptr) continue;
       Module overriding;
-      Declarations over{overriding, {}, {}, {}};
+      Declarations over{overriding, {}, {}};
       FileContext context{sources_, names_, diags_, *parsed[i].tree, true};
       decode_file(context, over);
       apply_override(module_, over, sources_, names_, diags_);

@@ -81,6 +81,7 @@ void ApplyWalk::run_destroy(TaskId id) {
   input->config = Value::null(type->block.type);
   input->planned = input->config;
   input->planned_private = change.planned_private;
+  input->provider_meta = metas_.find(change.address.resource, provider_address);
   auto output = std::make_shared<ApplyOutput>();
   call(*provider, apply_call(*provider, *intent, input, output), [this, id, output, since] {
     if (!output->called) {

@@ -70,6 +70,7 @@ void ApplyWalk::run_data(TaskId id, Planned& planned) {
   input->type = context_.program.text(info.type);
   input->schema = &type;
   input->config = config.without_deep_marks();
+  input->provider_meta = metas_.find(where.resource, info.provider_address);
   auto output = std::make_shared<DataOutput>();
   auto since = std::chrono::steady_clock::now();
   event_started(where, {}, Observer::Operation::Read, {});

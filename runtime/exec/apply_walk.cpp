@@ -57,6 +57,7 @@ ApplyWalk::ApplyWalk(const RunContext& context, provider::Registry& providers, D
 }
 
 void ApplyWalk::apply() {
+  if (!metas_.valid()) return;
   const bool changes = plan_.mode != PlanMode::RefreshOnly && changes_objects(plan_);
   if (changes && !writer_.start(diags_)) return;
   // What moved and what was imported is in the plan's prior state already.
@@ -354,6 +355,7 @@ void ApplyWalk::run_managed(TaskId id, Planned& planned) {
   const StateInstance* before = recorded(change.address);
   if (!replace && before != nullptr && before->current) input->prior_private = before->current->private_data;
   input->planned_private = change.planned_private;
+  input->provider_meta = metas_.find(change.address.resource, info.provider_address);
   input->options.ignore = info.ignore_changes;
   input->options.ignore_all = info.ignore_all_changes;
   auto output = std::make_shared<ApplyOutput>();

@@ -239,8 +239,9 @@ void PlanWalk::run_generation(TaskId task) {
   auto output = std::make_shared<ImportOutput>();
   call(
       *provider,
-      [provider, output, id = generation.id, type_name = target.resource.type, schema = type] {
-        *output = import_object(*provider, type_name, *schema, id);
+      [provider, output, id = generation.id, type_name = target.resource.type, schema = type,
+       meta = metas_.find(target.resource, address)] {
+        *output = import_object(*provider, type_name, *schema, id, meta);
       },
       [this, output, id = generation.id, target, schema = type, &info] {
         const std::string text = target.to_string();

@@ -174,6 +174,7 @@ void PlanWalk::plan_deletion(TaskId id) {
   // What becomes of an object that is forgotten is nobody's business.
   const bool refresh = options_.refresh && !orphan.forget;
   input->refresh.refresh = refresh;
+  input->refresh.provider_meta = metas_.find(orphan.address.resource, provider_address);
   const bool retyped = set_source_type(orphan.address, input->refresh);
   input->config = Value::null(type->block.type);
   auto output = std::make_shared<PlanOutput>();

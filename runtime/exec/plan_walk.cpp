@@ -20,6 +20,7 @@ PlanWalk::PlanWalk(const RunContext& context, provider::Registry& providers, Dia
 }
 
 bool PlanWalk::make() {
+  if (!metas_.valid()) return true;
   // A destroy looks at the state alone; a configuration that is broken in its values must not stand in its way.
   if (options_.import) {
     const StateInstance* there = plan_.prior.find(options_.import->address);
@@ -181,6 +182,7 @@ void PlanWalk::plan_managed(TaskId id, const ResourceInfo& info, const Schema& t
   input->refresh.schema = &type;
   input->refresh.recorded = recorded != nullptr && recorded->current ? &*recorded->current : nullptr;
   input->refresh.refresh = options_.refresh;
+  input->refresh.provider_meta = metas_.find(where.resource, info.provider_address);
   if (input->refresh.recorded != nullptr) set_source_type(where, input->refresh);
   input->config = config.without_deep_marks();
   input->options.ignore = info.ignore_changes;
@@ -479,6 +481,7 @@ void PlanWalk::plan_data(TaskId id, const ResourceInfo& info, const Schema& type
   input->type = context_.program.text(info.type);
   input->schema = &type;
   input->config = config.without_deep_marks();
+  input->provider_meta = metas_.find(where.resource, info.provider_address);
   auto output = std::make_shared<DataOutput>();
   auto since = std::chrono::steady_clock::now();
   event_started(where, {}, Observer::Operation::Read, {});

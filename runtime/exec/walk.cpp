@@ -52,6 +52,7 @@ Walk::Walk(const RunContext& context, provider::Registry& providers, Diagnostics
       diags_(diags),
       modules_(context.program),
       configs_(modules_),
+      metas_(context, modules_, providers, diags),
       graph_(modules_, configs_),
       selection_(graph_, plan.targets, plan.excludes),
       recorded_(context.program, providers, plan.prior),

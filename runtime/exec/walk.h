@@ -12,6 +12,7 @@
 #include "runtime/exec/dependencies.h"
 #include "runtime/exec/known_secrets.h"
 #include "runtime/exec/provider_configs.h"
+#include "runtime/exec/provider_metas.h"
 #include "runtime/exec/provider_pool.h"
 #include "runtime/exec/scheduler.h"
 #include "runtime/exec/selection.h"
@@ -251,6 +252,7 @@ class Walk : public EffectSource, public TaskRunner, public ValidationSink {
   Diagnostics& diags_;
   StaticModules modules_;
   ProviderConfigs configs_;
+  ProviderMetas metas_;
   DependencyGraph graph_;
   Selection selection_;
   StateEffects recorded_;  // what is not selected

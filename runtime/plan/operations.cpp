@@ -40,14 +40,15 @@ Value effective_config(const SchemaBlock& schema, const Value& prior, const Valu
 
 // One PlanResourceChange with its checks. False: it failed.
 bool plan_once(provider::Provider& provider, std::string_view type, const SchemaBlock& schema, const Value& prior,
-               const Value& config, std::string_view prior_private, provider::Messages& messages,
-               provider::PlanResponse& response) {
+               const Value& config, std::string_view prior_private, const Value& provider_meta,
+               provider::Messages& messages, provider::PlanResponse& response) {
   provider::PlanRequest request;
   request.type = type;
   request.prior = prior;
   request.config = config;
   request.proposed = proposed_new(schema, prior, config);
   request.prior_private = prior_private;
+  request.provider_meta = provider_meta;
   response = provider.plan_resource_change(request);
   bool failed = provider::has_errors(response.messages);
   append(messages, std::move(response.messages));
@@ -72,12 +73,13 @@ struct Planned {
 
 // From the object that is there to the planned one: the second call for a replacement included.
 Planned plan_change(provider::Provider& provider, std::string_view type, const SchemaBlock& schema, const Value& prior,
-                    const Value& config, std::string_view prior_private, const ChangeOptions& options,
-                    provider::Messages& messages) {
+                    const Value& config, std::string_view prior_private, const Value& provider_meta,
+                    const ChangeOptions& options, provider::Messages& messages) {
   Planned out;
   Value effective = effective_config(schema, prior, config, options);
   provider::PlanResponse response;
-  if (!plan_once(provider, type, schema, prior, effective, prior_private, messages, response)) return out;
+  if (!plan_once(provider, type, schema, prior, effective, prior_private, provider_meta, messages, response))
+    return out;
   // Such a provider may change what it was given, and with it what is to be ignored.
   if (response.legacy_type_system && !prior.is_null()) {
     if (options.ignore_all)
@@ -95,7 +97,8 @@ Planned plan_change(provider::Provider& provider, std::string_view type, const S
   } else if (replace) {
     out.action = options.create_before_destroy ? Action::CreateThenDelete : Action::DeleteThenCreate;
     std::string first_private = std::move(response.planned_private);
-    if (!plan_once(provider, type, schema, Value::null(schema.type), config, first_private, messages, response))
+    if (!plan_once(provider, type, schema, Value::null(schema.type), config, first_private, provider_meta, messages,
+                   response))
       return out;
   } else {
     out.action = response.planned.equals_raw(prior) ? Action::NoOp : Action::Update;
@@ -151,7 +154,8 @@ RefreshOutput refresh_object(provider::Provider& provider, const RefreshInput& i
   }
   out.current = out.recorded;
   if (!input.refresh) return out;
-  provider::StateResponse response = provider.read_resource({input.type, out.recorded, out.private_data});
+  provider::StateResponse response =
+      provider.read_resource({input.type, out.recorded, out.private_data, input.provider_meta});
   out.failed = provider::has_errors(response.messages);
   append(out.messages, std::move(response.messages));
   if (out.failed || refuse_deferral(out.messages, response.deferred)) {
@@ -171,7 +175,7 @@ RefreshOutput refresh_object(provider::Provider& provider, const RefreshInput& i
 }
 
 ImportOutput import_object(provider::Provider& provider, std::string_view type, const Schema& schema,
-                           std::string_view id) {
+                           std::string_view id, const Value& provider_meta) {
   ImportOutput out;
   out.failed = true;
   auto refuse = [&](std::string summary, std::string detail) {
@@ -202,6 +206,7 @@ ImportOutput import_object(provider::Provider& provider, std::string_view type, 
   read.type = type;
   read.schema = &schema;
   read.recorded = &out.object;
+  read.provider_meta = provider_meta;
   RefreshOutput current = refresh_object(provider, read);
   append(out.messages, std::move(current.messages));
   if (current.failed) return out;
@@ -225,7 +230,7 @@ PlanOutput plan_object(provider::Provider& provider, const PlanInput& input) {
   ImportOutput imported;
   out.import_id = input.import_id;
   if (!input.import_id.empty()) {
-    imported = import_object(provider, input.type, *input.schema, input.import_id);
+    imported = import_object(provider, input.type, *input.schema, input.import_id, refresh.provider_meta);
     append(out.messages, std::move(imported.messages));
     out.failed = imported.failed;
     if (out.failed) return out;
@@ -246,8 +251,9 @@ PlanOutput plan_object(provider::Provider& provider, const PlanInput& input) {
     out.planned_private = out.refreshed.private_data;
     out.action = current.is_null() ? Action::NoOp : Action::Delete;
     if (out.action == Action::NoOp || !provider.capabilities().plan_destroy) return out;
-    provider::PlanRequest request{input.type, current, Value::null(schema.type), Value::null(schema.type),
-                                  out.refreshed.private_data};
+    provider::PlanRequest request{
+        input.type,           current, Value::null(schema.type), Value::null(schema.type), out.refreshed.private_data,
+        refresh.provider_meta};
     provider::PlanResponse response = provider.plan_resource_change(request);
     out.failed = provider::has_errors(response.messages);
     append(out.messages, std::move(response.messages));
@@ -269,7 +275,8 @@ PlanOutput plan_object(provider::Provider& provider, const PlanInput& input) {
   bool tainted = input.refresh.recorded != nullptr && input.refresh.recorded->tainted && !current.is_null();
   Value prior = tainted ? Value::null(schema.type) : current;
   Planned planned = plan_change(provider, input.type, schema, prior, input.config,
-                                tainted ? std::string_view() : out.refreshed.private_data, input.options, out.messages);
+                                tainted ? std::string_view() : out.refreshed.private_data, refresh.provider_meta,
+                                input.options, out.messages);
   if (!planned.good) {
     out.failed = true;
     return out;
@@ -293,8 +300,9 @@ namespace {
 ApplyOutput destroy_object(provider::Provider& provider, const ApplyInput& input) {
   ApplyOutput out;
   const SchemaBlock& schema = input.schema->block;
-  provider::ApplyRequest request{input.type, input.before, Value::null(schema.type), Value::null(schema.type),
-                                 input.planned_private};
+  provider::ApplyRequest request{
+      input.type,         input.before, Value::null(schema.type), Value::null(schema.type), input.planned_private,
+      input.provider_meta};
   out.called = true;
   provider::ApplyResponse response = provider.apply_resource_change(request);
   out.failed = provider::has_errors(response.messages);
@@ -325,8 +333,8 @@ bool plan_again(provider::Provider& provider, const ApplyInput& input, ApplyOutp
   if (provider::has_errors(out.messages)) return false;
   ChangeOptions options = input.options;
   options.replace = ActionReason::None;
-  planned =
-      plan_change(provider, input.type, schema, input.before, input.config, input.prior_private, options, out.messages);
+  planned = plan_change(provider, input.type, schema, input.before, input.config, input.prior_private,
+                        input.provider_meta, options, out.messages);
   if (!planned.good) return false;
   bool create = input.before.is_null();
   bool as_planned =
@@ -366,7 +374,8 @@ ApplyOutput apply_object(provider::Provider& provider, const ApplyInput& input) 
     out.private_data = input.prior_private;
     return out;
   }
-  provider::ApplyRequest request{input.type, input.before, planned.planned, input.config, planned.planned_private};
+  provider::ApplyRequest request{
+      input.type, input.before, planned.planned, input.config, planned.planned_private, input.provider_meta};
   out.called = true;
   provider::ApplyResponse response = provider.apply_resource_change(request);
   out.failed = provider::has_errors(response.messages);
@@ -421,7 +430,7 @@ DataOutput read_data(provider::Provider& provider, const DataInput& input) {
     out.failed = true;
     return out;
   }
-  provider::StateResponse response = provider.read_data({input.type, input.config});
+  provider::StateResponse response = provider.read_data({input.type, input.config, input.provider_meta});
   out.failed = provider::has_errors(response.messages);
   append(out.messages, std::move(response.messages));
   if (out.failed || refuse_deferral(out.messages, response.deferred)) {

@@ -32,6 +32,7 @@ struct RefreshInput {
   // What it was before a `moved` block made it one of this type; empty: nothing else.
   std::string source_type;
   std::string source_provider;
+  Value provider_meta;  // also for planning the change
 };
 
 struct RefreshOutput {
@@ -56,7 +57,7 @@ struct ImportOutput {
   InstanceObject object;
 };
 ImportOutput import_object(provider::Provider& provider, std::string_view type, const Schema& schema,
-                           std::string_view id);
+                           std::string_view id, const Value& provider_meta);
 
 // --- planning
 
@@ -95,6 +96,7 @@ struct ApplyInput {
   std::string prior_private;
   std::string planned_private;
   ChangeOptions options;
+  Value provider_meta;
 };
 
 struct ApplyOutput {
@@ -115,6 +117,7 @@ struct DataInput {
   std::string_view type;
   const Schema* schema = nullptr;
   Value config;
+  Value provider_meta;
 };
 
 struct DataOutput {

@@ -48,6 +48,7 @@ struct Deferred {
 struct ConfigRequest {
   std::string_view type;  // of the resource, data source or ephemeral; empty for the provider's own
   Value config;
+  Value provider_meta{};  // of the module, or null; only for reading a data source
 };
 
 struct UpgradeRequest {
@@ -70,6 +71,7 @@ struct ReadRequest {
   std::string_view type;
   Value state;
   std::string_view private_data;
+  Value provider_meta{};
 };
 
 struct PlanRequest {
@@ -78,6 +80,7 @@ struct PlanRequest {
   Value proposed;
   Value config;
   std::string_view prior_private;
+  Value provider_meta{};
 };
 
 struct ApplyRequest {
@@ -86,6 +89,7 @@ struct ApplyRequest {
   Value planned;
   Value config;
   std::string_view planned_private;
+  Value provider_meta{};
 };
 
 struct ImportRequest {

@@ -128,6 +128,13 @@ runtime::RunContext make_context(const Compilation& compilation, const std::stri
     context.variables.push_back({name, input.value, input.given, insisted});
   }
   if (compilation.facts) context.hidden_outputs = hidden_outputs(compilation);
+  for (uint32_t m = 0; m < compilation.configuration.modules.size(); ++m) {
+    const load::Module& module = compilation.configuration.modules[m];
+    for (const load::ProviderMeta& meta : module.provider_metas)
+      context.provider_metas.push_back(
+          {ModuleId(m), module.provider_address(compilation.names.text(meta.provider.id), compilation.names),
+           meta.value, meta.header, meta.computed});
+  }
   context.workspace = workspace;
   context.source_digest = source_digest(compilation);
   context.parallelism = options.parallelism == 0 ? RunOptions().parallelism : options.parallelism;

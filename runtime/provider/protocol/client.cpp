@@ -22,8 +22,11 @@ void allow_write_only(Request& request) {
 
 // Modules tell some providers who they are, in `provider_meta` blocks. Those providers need at least a null there.
 template <class Request>
-void add_meta(const Plugin& plugin, Request& request) {
-  if (plugin.has_meta()) request.mutable_provider_meta()->set_msgpack("\xc0");
+void add_meta(const Plugin& plugin, const Value& meta, Request& request) {
+  if (!meta.is_null())
+    write_value(meta, plugin.schema().provider_meta->type, request.mutable_provider_meta());
+  else if (plugin.has_meta())
+    request.mutable_provider_meta()->set_msgpack("\xc0");
 }
 
 template <class T>
@@ -127,7 +130,7 @@ class Client : public Provider {
     const Schema* schema = find(this->schema().resources, in.type, out.messages);
     if (schema == nullptr) return out;
     tfplugin6::ReadResource::Request request;
-    add_meta(*plugin_, request);
+    add_meta(*plugin_, in.provider_meta, request);
     request.set_type_name(std::string(in.type));
     write_value(in.state, schema->block.type, request.mutable_current_state());
     request.set_private_(std::string(in.private_data));
@@ -146,7 +149,7 @@ class Client : public Provider {
     if (schema == nullptr) return out;
     const Type& type = schema->block.type;
     tfplugin6::PlanResourceChange::Request request;
-    add_meta(*plugin_, request);
+    add_meta(*plugin_, in.provider_meta, request);
     request.set_type_name(std::string(in.type));
     write_value(in.prior, type, request.mutable_prior_state());
     write_value(in.proposed, type, request.mutable_proposed_new_state());
@@ -169,7 +172,7 @@ class Client : public Provider {
     if (schema == nullptr) return out;
     const Type& type = schema->block.type;
     tfplugin6::ApplyResourceChange::Request request;
-    add_meta(*plugin_, request);
+    add_meta(*plugin_, in.provider_meta, request);
     request.set_type_name(std::string(in.type));
     write_value(in.prior, type, request.mutable_prior_state());
     write_value(in.planned, type, request.mutable_planned_state());
@@ -220,7 +223,7 @@ class Client : public Provider {
     const Schema* schema = find(this->schema().data_sources, in.type, out.messages);
     if (schema == nullptr) return out;
     tfplugin6::ReadDataSource::Request request;
-    add_meta(*plugin_, request);
+    add_meta(*plugin_, in.provider_meta, request);
     request.set_type_name(std::string(in.type));
     write_value(in.config, schema->block.type, request.mutable_config());
     allow_write_only(request);

@@ -140,6 +140,8 @@ std::optional<ProviderSchema> open_schemas(const std::shared_ptr<const SchemaSto
     out.provider = std::move(provider->block);
   else
     out.provider.finish();
+  if (std::optional<Schema> meta = read_schema(*store, SchemaKind::ProviderMeta, ""))
+    out.provider_meta = std::move(meta->block);
   auto table = [&store](SchemaKind kind) {
     return SchemaTable(store->names(kind),
                        [store, kind](std::string_view name) { return read_schema(*store, kind, name); });
