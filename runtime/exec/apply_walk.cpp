@@ -58,6 +58,9 @@ ApplyWalk::ApplyWalk(const RunContext& context, provider::Registry& providers, D
 
 void ApplyWalk::apply() {
   if (!metas_.valid()) return;
+  if (!plan_.files.empty() &&
+      !host_.expect(plan_.files, calls_behind_changes(plan_, modules_, graph_, pool_.registry())))
+    return;
   const bool changes = plan_.mode != PlanMode::RefreshOnly && changes_objects(plan_);
   if (changes && !writer_.start(diags_)) return;
   // What moved and what was imported is in the plan's prior state already.

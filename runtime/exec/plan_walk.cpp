@@ -77,6 +77,7 @@ bool PlanWalk::make() {
   std::sort(plan_.outputs.begin(), plan_.outputs.end(),
             [](const OutputChange& a, const OutputChange& b) { return a.name < b.name; });
   plan_.checks = take_checks();
+  if (host_.has_reads()) plan_.files = host_.read_by(calls_behind_changes(plan_, modules_, graph_, pool_.registry()));
   if (!diags_.has_errors() && !interrupted_) verify();
   report_forgotten();
   report_module_keys();

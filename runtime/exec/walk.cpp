@@ -57,15 +57,20 @@ Walk::Walk(const RunContext& context, provider::Registry& providers, Diagnostics
       selection_(graph_, plan.targets, plan.excludes),
       recorded_(context.program, providers, plan.prior),
       pool_(providers),
-      host_(host_options(context, plan, applying)),
-      interpreter_(context.program, *this, host_,
-                   [&] {
-                     InterpreterOptions options = runtime::interpreter_options(context, applying);
-                     options.validations = this;
-                     options.on_domain = std::bind_front(&Walk::evaluated_domain, this);
-                     options.on_expanded = [this](ModuleInstance& parent, uint32_t call) { expanded(parent, call); };
-                     return options;
-                   }()),
+      host_(host_options(context, plan, applying), diags),
+      interpreter_(
+          context.program, *this, host_,
+          [&] {
+            InterpreterOptions options = runtime::interpreter_options(context, applying);
+            options.validations = this;
+            options.call_file_function = [this](const ModuleInstance& module, InstId call, FunctionId function,
+                                                std::span<const Value> arguments) {
+              return host_.call({module.static_module, call.index}, module.body().range(call), function, arguments);
+            };
+            options.on_domain = std::bind_front(&Walk::evaluated_domain, this);
+            options.on_expanded = [this](ModuleInstance& parent, uint32_t call) { expanded(parent, call); };
+            return options;
+          }()),
       scheduler_(*this, context.parallelism) {
   nodes_.resize(graph_.size());
   poisoned_.assign(graph_.size(), false);

@@ -17,9 +17,9 @@
 #include "runtime/exec/scheduler.h"
 #include "runtime/exec/selection.h"
 #include "runtime/exec/state_effects.h"
+#include "runtime/exec/tracking_host.h"
 #include "runtime/exec/verdicts.h"
 #include "runtime/interp/interpreter.h"
-#include "runtime/interp/world_host.h"
 #include "runtime/moves/statement.h"
 #include "runtime/plan/operations.h"
 #include "runtime/run.h"
@@ -257,7 +257,7 @@ class Walk : public EffectSource, public TaskRunner, public ValidationSink {
   Selection selection_;
   StateEffects recorded_;  // what is not selected
   ProviderPool pool_;
-  WorldHost host_;
+  TrackingHost host_;
   Interpreter interpreter_;
   Scheduler scheduler_;
   KnownSecrets secrets_;

@@ -38,6 +38,11 @@ BinaryOp binary_op(uint32_t payload) {
   PRAVOC_UNREACHABLE();
 }
 
+bool reads_files(FunctionId function) {
+  const Purity purity = function_info(function).purity;
+  return purity == Purity::Files || purity == Purity::Template;
+}
+
 UnaryOp unary_op(uint32_t payload) {
   switch (static_cast<UnaryKind>(payload)) {
     case UnaryKind::Negate:
@@ -226,7 +231,9 @@ Result<Value> Interpreter::Machine::call(const Operands& operands) {
     const TypeId type = operands.module.body().inst(operands.module.body().operand(operands.id, 0)).type;
     if (type.valid() && !in_.program_.type(type).has_dynamic()) return ephemeral_as_null(args[0], true);
   }
-  Result<Value> result = call_function(*function, args, in_.host_);
+  const bool watched = in_.options_.call_file_function && reads_files(*function);
+  Result<Value> result = watched ? in_.options_.call_file_function(operands.module, operands.id, *function, args)
+                                 : call_function(*function, args, in_.host_);
   if (!result.ok()) {
     // Elements of an expanded list have no place of their own.
     std::unique_ptr<EvalError> error = result.take_error();

@@ -32,6 +32,16 @@ struct PlannedExpansion {
   KeySet keys;  // of a `for_each`
 };
 
+// Something that a file function read, and that went into the arguments of a planned change.
+struct PlannedFile {
+  enum class Kind : uint8_t { Contents, Existence, Listing };
+  Kind kind = Kind::Contents;
+  std::string path;     // relative to the root module, unless it is outside of it
+  std::string pattern;  // of a listing by `fileset`
+  std::string digest;
+  bool sensitive = false;  // the path is
+};
+
 enum class PlanMode : uint8_t { Normal, Destroy, RefreshOnly };
 
 struct Plan {
@@ -56,6 +66,7 @@ struct Plan {
   std::map<std::string, PlannedExpansion> expansions;
   // Outputs of called modules that have a value, known or not, by the module's address. A destroy needs none.
   std::map<std::string, std::set<std::string>> module_outputs;
+  std::vector<PlannedFile> files;
   std::vector<GeneratedConfig> generated;  // where PlanOptions ask for it
   // The prior state has what the state file has not: objects at new addresses, imported ones.
   bool is_ahead = false;

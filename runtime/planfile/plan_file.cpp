@@ -105,6 +105,19 @@ std::vector<std::string> texts(const std::vector<TargetAddress>& targets) {
   return out;
 }
 
+void append_files(std::string& out, const std::vector<PlannedFile>& files) {
+  for (const PlannedFile& file : files) {
+    out += &file == files.data() ? '[' : ',';
+    out += "{\"path\":";
+    append_json_string(out, file.path, false);
+    out += ",\"pattern\":";
+    append_json_string(out, file.pattern, false);
+    out += fmt::format(R"(,"kind":{},"digest":"{}","sensitive":{}}})", static_cast<int>(file.kind), file.digest,
+                       file.sensitive);
+  }
+  out += ']';
+}
+
 // All but the last record.
 void stream_records(const Plan& plan, StateSchemas& schemas, TextSink sink) {
   std::string out = fmt::format("{}{}}}\n", kMagic, kPlanVersion);
@@ -122,6 +135,8 @@ void stream_records(const Plan& plan, StateSchemas& schemas, TextSink sink) {
     record.texts("hidden_outputs", plan.hidden_outputs);
     record.texts("same_endpoints", plan.same_endpoints);
     record.texts("ephemeral_null", plan.ephemeral_null);
+    // A field and no record of its own, so that the format stays readable for programs that do not know it.
+    if (!plan.files.empty()) append_files(record.raw("files"), plan.files);
   }
   for (const auto& [address, release] : plan.providers) {
     Record record(out, "provider");
@@ -297,8 +312,31 @@ class PlanParser {
         read_elements(reader_, [&] { plan_.hidden_outputs.push_back(read_text(reader_)); });
       } else if (key == "same_endpoints") {
         read_elements(reader_, [&] { plan_.same_endpoints.push_back(read_text(reader_)); });
+      } else if (key == "files") {
+        read_elements(reader_, [&] { read_planned_file(); });
       } else if (key == "ephemeral_null") {
         read_elements(reader_, [&] { plan_.ephemeral_null.push_back(read_text(reader_)); });
+      } else {
+        reader_.skip_value();
+      }
+    });
+  }
+
+  void read_planned_file() {
+    PlannedFile& file = plan_.files.emplace_back();
+    read_members(reader_, [&](std::string_view key) {
+      if (key == "kind") {
+        const uint64_t kind = read_count(reader_);
+        if (kind > static_cast<uint64_t>(PlannedFile::Kind::Listing)) reader_.fail("it has an unknown kind of file");
+        file.kind = static_cast<PlannedFile::Kind>(kind);
+      } else if (key == "path") {
+        file.path = read_text(reader_);
+      } else if (key == "pattern") {
+        file.pattern = read_text(reader_);
+      } else if (key == "digest") {
+        file.digest = read_text(reader_);
+      } else if (key == "sensitive") {
+        file.sensitive = read_flag(reader_);
       } else {
         reader_.skip_value();
       }

@@ -1,0 +1,102 @@
+#!/usr/bin/env python3
+"""An apply does not use a file that has changed since its plan, unless the file is no part of the plan."""
+import shutil
+import unittest
+
+from project import Project
+
+HOST = 'resource "terraform_data" "host" {}\n'
+FILES = {"data/a.txt": "planned", "outer.tftpl": '${id} ${file("data/a.txt")}'}
+
+
+def joined(expression):
+    return HOST + 'resource "terraform_data" "b" { input = "${terraform_data.host.id} ${%s}" }\n' % expression
+
+
+class ChangedFiles(Project):
+    def plan(self, files, **variables):
+        self.write(FILES)
+        self.write(files)
+        self.pravoc("plan", "-out=p", **variables)
+
+    def test_every_way_of_reading(self):
+        for expression, changed in (
+            ('file("data/a.txt")', "a"),
+            ('file(abspath("data/a.txt"))', "a"),
+            ('filesha256("data/a.txt")', "a"),
+            ('templatefile("data/a.txt", {id = terraform_data.host.id})', "a"),
+            ('templatefile("outer.tftpl", {id = terraform_data.host.id})', "a"),
+            ('join(",", [for name in ["a"] : file("data/${name}.txt")])', "a"),
+            ('try(file("data/new.txt"), "")', "new"),
+            ('fileexists("data/new.txt")', "new"),
+            ('length(fileset("data", "*.txt"))', "new"),
+        ):
+            with self.subTest(expression):
+                self.fresh_directory()
+                self.plan(joined(expression))
+                self.write({f"data/{changed}.txt": "afterthought"})
+                self.refused("file-changed-after-plan", "apply", "p")
+                (self.path / f"data/{changed}.txt").unlink()
+                self.write(FILES)
+                self.pravoc("apply", "p")
+
+    def test_through_modules_and_outputs(self):
+        self.plan({"main.tf": HOST + """
+            module "m" {
+              source   = "./m"
+              for_each = {k = file("data/a.txt")}
+              text     = each.value
+            }
+            output "o" { value = "${terraform_data.host.id}${module.m["k"].text}" }
+            """, "m/main.tf": 'variable "text" {}\noutput "text" { value = var.text }\n'})
+        self.write({"data/a.txt": "afterthought"})
+        self.refused("file-changed-after-plan", "apply", "p")
+
+    def test_a_replaced_object_is_not_destroyed_first(self):
+        self.write({"main.tf": 'resource "terraform_data" "a" { triggers_replace = file("f") }', "f": "1"})
+        self.apply()
+        self.plan({"f": "2"})
+        self.write({"f": "3"})
+        self.refused("file-changed-after-plan", "apply", "p")
+
+    def test_the_apply_itself_changes_the_file(self):
+        self.plan("""
+            resource "terraform_data" "host" {
+              input = "data/a.txt"
+              provisioner "local-exec" { command = "echo afterthought >data/a.txt" }
+            }
+            resource "terraform_data" "b" {
+              input = "${terraform_data.host.id} ${try(file(terraform_data.host.input), "fallback")}"
+            }
+            """)
+        self.assertIn("has changed since the plan", self.pravoc("apply", "p", code=1).stderr)
+        self.assertEqual((len(self.instances("host")), self.instances("b")), (1, []))
+
+    def test_files_that_are_no_part_of_the_plan_may_change(self):
+        self.plan(joined('length(fileset(".", "*.tftpl"))') + """
+            locals { token = file("data/a.txt") }
+            resource "terraform_data" "login" {
+              provisioner "local-exec" { command = "echo ${local.token} >used" }
+            }
+            """)
+        self.assertNotIn("data/a.txt", (self.path / "p").read_text())
+        self.write({"data/a.txt": "renewed"})
+        self.pravoc("apply", "p")
+        self.assertEqual((self.path / "used").read_text(), "renewed\n")
+
+    def test_the_plan_is_applied_in_a_copy(self):
+        self.plan(joined('file(abspath("data/a.txt"))'))
+        planned = self.path
+        self.fresh_directory()
+        shutil.copytree(planned, self.path, dirs_exist_ok=True)
+        (planned / "data/a.txt").write_text("afterthought")
+        self.pravoc("apply", "p")
+
+    def test_a_sensitive_path_is_not_shown(self):
+        self.plan(joined('file(sensitive("data/a.txt"))'))
+        self.write({"data/a.txt": "afterthought"})
+        self.assertNotIn("a.txt", self.refused("file-changed-after-plan", "apply", "p").stderr)
+
+
+if __name__ == "__main__":
+    unittest.main()
