@@ -1,0 +1,67 @@
+#!/usr/bin/env python3
+"""Signals while a real provider creates an object."""
+import os
+import signal
+import subprocess
+import time
+import unittest
+
+from project import PRAVOC, Project, peers
+
+# The program runs inside the provider's read, so its file shows that the call is under way.
+WAITING = """
+resource "terraform_data" "first" {}
+data "external" "slow" {
+  program    = ["sh", "-c", "touch started; until [ -s release ]; do sleep 0.05; done; cat release"]
+  depends_on = [terraform_data.first]
+}
+"""
+
+
+class Signals(Project):
+    providers = ("time", "external")
+
+    def start(self, configuration):
+        self.write(configuration)
+        self.pravoc("init")
+        run = subprocess.Popen([PRAVOC, "apply", "-auto-approve"], cwd=self.path, env=self.environment, text=True,
+                               stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, stderr=subprocess.STDOUT,
+                               start_new_session=True, preexec_fn=lambda: signal.signal(signal.SIGHUP, signal.SIG_DFL))
+        self.addCleanup(run.kill)
+        return run
+
+    def start_waiting(self):
+        run = self.start(WAITING)
+        while not (self.path / "started").exists():
+            self.assertIsNone(run.poll())
+            time.sleep(0.02)
+        return run
+
+    def test_one_sigterm_stops_the_provider(self):
+        run = self.start_waiting()
+        run.terminate()
+        run.communicate(timeout=60)
+        self.assertEqual((run.returncode, len(self.instances("first"))), (1, 1))
+
+    def test_a_signal_to_the_group_lets_the_call_finish(self):
+        for number in (signal.SIGHUP, signal.SIGINT):
+            with self.subTest(number):
+                self.fresh_directory()
+                run = self.start_waiting()
+                os.killpg(run.pid, number)
+                time.sleep(0.2)
+                self.write({"release": '{"done": "yes"}'})
+                output = run.communicate(timeout=60)[0]
+                self.assertEqual([i["attributes"]["result"] for i in self.instances("slow")], [{"done": "yes"}], output)
+
+    def test_a_hang_up_does_not_lose_a_created_object(self):
+        run = self.start('resource "time_sleep" "slow" { create_duration = "3s" }')
+        next(line for line in run.stdout if line.startswith("time_sleep.slow: "))
+        os.killpg(run.pid, signal.SIGHUP)
+        output = run.communicate(timeout=60)[0]
+        self.assertEqual([i.get("status") for i in self.instances("slow")], [None], output)
+
+
+if __name__ == "__main__":
+    peers.environment(*Signals.providers)
+    unittest.main()
