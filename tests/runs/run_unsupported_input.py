@@ -1,0 +1,102 @@
+#!/usr/bin/env python3
+"""What a run does not implement, it refuses before it changes anything."""
+import json
+import unittest
+
+from project import Project
+
+COMMON = 'resource "terraform_data" "common" {}\n'
+TRIGGER = """
+variable "input" { default = 1 }
+variable "size" { default = 1 }
+resource "terraform_data" "a" {
+  count = var.size
+  input = var.input
+  lifecycle {
+    action_trigger {
+      events  = [%s]
+      actions = [action.local_command.x]
+    }
+  }
+}
+"""
+
+
+class Actions(Project):
+    def test_only_a_plan_that_causes_the_event_is_refused(self):
+        self.write(TRIGGER % "after_create")
+        self.refused("action-not-supported", "apply", "-auto-approve")
+        self.apply("-var=size=0")
+        self.write(TRIGGER % "before_update")
+        self.apply()
+        self.refused("action-not-supported", "apply", "-auto-approve", "-var=input=2")
+        self.write(TRIGGER % "after_create")
+        self.apply("-var=input=2")
+        self.refused("action-not-supported", "apply", "-auto-approve", "-replace=terraform_data.a[0]")
+        self.write(TRIGGER % "before_destroy")
+        self.refused("action-not-supported", "destroy", "-auto-approve")
+
+    def test_a_refused_plan_cannot_be_applied_later(self):
+        self.write({"main.tf": 'module "m" {\n  source = "./m"\n  count = 2\n}\n',
+                    "m/main.tf": TRIGGER % "before_create"})
+        self.assertIn("module.m[0].terraform_data.a[0]", self.refused("action-not-supported", "plan", "-out=p").stderr)
+        self.refused("plan-incomplete", "apply", "p")
+
+    def test_json_override(self):
+        lifecycle = {"action_trigger": {"events": ["after_create"], "actions": ["action.local_command.x"]}}
+        self.write({"main.tf": COMMON, "override.tf.json": json.dumps(
+            {"resource": {"terraform_data": {"common": {"lifecycle": lifecycle}}}})})
+        self.refused("action-not-supported", "plan")
+
+
+class Encryption(Project):
+    def test_nothing_is_written(self):
+        self.write(COMMON)
+        setting = {"TF_ENCRYPTION": "state { enforced = true }"}
+        self.refused("encryption-not-supported", "apply", "-auto-approve", **setting)
+        self.refused("encryption-not-supported", "plan", "-out=p", **setting)
+        self.assertEqual([file.name for file in self.path.iterdir()], ["main.tf"])
+        self.apply(TF_ENCRYPTION="")
+        for command in (["taint", "terraform_data.common"], ["state", "rm", "terraform_data.common"], ["refresh"],
+                        ["state", "push", "terraform.tfstate"]):
+            self.refused("encryption-not-supported", *command, **setting)
+        self.assertEqual(self.pravoc("state", "list", **setting).stdout, "terraform_data.common\n")
+
+
+class TofuFiles(Project):
+    def test_other_objects(self):
+        more = 'resource "terraform_data" "more" {}\n'
+        for files in (
+            {"main.tofu": COMMON + more},
+            {"main.tofu": ""},
+            {"extra.tofu": more},
+            {"extra.tofu.json": '{"resource": {"terraform_data": {"more": {}}}}'},
+            {"main.tofu": COMMON + 'module "m" { source = "./m" }'},
+            {"main.tofu": COMMON + "moved {\n from = terraform_data.old\n to = terraform_data.common\n}\n"},
+            {"state.tofu": "terraform {\n encryption {}\n}\n"},
+            {"state.tofu": 'terraform {\n backend "s3" {}\n}\n'},
+            {"main.tofu": "resource {{"},
+            {"call.tf": 'module "m" { source = "./m" }', "m/main.tf": "", "m/main.tofu": more},
+        ):
+            with self.subTest(files):
+                self.fresh_directory()
+                self.write({"main.tf": COMMON, **files})
+                self.refused("tofu-file-differs", "apply", "-auto-approve")
+                self.apply(PRAVO_IGNORE_TOFU_FILES="1")
+
+    def test_versions_and_layout_do_not_count(self):
+        versions = 'terraform {\n required_version = ">= %s"\n provider_meta "aws" { name = "%s" }\n}\n'
+        self.write({"main.tf": COMMON, "main.tofu": '# twin\nresource "terraform_data" "common" {\n}\n',
+                    "versions.tf": versions % ("1.5", "tf"), "versions.tofu": versions % ("1.8", "tofu")})
+        self.assertEqual(self.apply().stderr, "")
+
+    def test_other_arguments_stop_only_a_destructive_plan(self):
+        counted = 'resource "terraform_data" "a" { count = local.n }\n'
+        self.write({"main.tf": counted, "n.tf": "locals { n = 2 }", "n.tofu": "locals { n = 3 }"})
+        self.assertIn("[tofu-file-ignored]", self.apply().stderr)
+        self.write({"n.tf": "locals { n = 1 }"})
+        self.refused("tofu-file-differs", "apply", "-auto-approve")
+
+
+if __name__ == "__main__":
+    unittest.main()
