@@ -1,0 +1,130 @@
+#!/usr/bin/env python3
+"""What runs record: moved keys, dependencies, numbers, outputs and check results."""
+import json
+import random
+import unittest
+
+from project import Project
+
+LOGGED = """
+resource "terraform_data" "%s" {
+  %s
+  provisioner "local-exec" {
+    when    = destroy
+    command = "sleep %s; echo %s >>order"
+  }
+}
+"""
+ONE_FAILS = """
+variable "v" {}
+resource "terraform_data" "a" {
+  count            = 2
+  triggers_replace = var.v
+  provisioner "local-exec" { command = "test ${count.index}${var.v} != 12" }
+}
+resource "terraform_data" "checked" {
+  triggers_replace = terraform_data.a[*].id
+  lifecycle {
+    postcondition {
+      condition     = self.id != ""
+      error_message = "no id"
+    }
+  }
+}
+output "first" { value = terraform_data.a[0].id }
+"""
+
+
+def keyed(keys):
+    return f'resource "terraform_data" "a" {{ for_each = toset({json.dumps(keys)}) }}\n'
+
+
+class Keys(Project):
+    def ids(self):
+        return {i["index_key"]: i["attributes"]["id"] for i in self.instances("a")}
+
+    def test_a_renamed_key_leaves_its_neighbours_alone(self):
+        rng = random.Random(1)
+        self.write(keyed([f"{letter}0" for letter in "bdfhkmp"]))
+        self.apply()
+        for turn in range(1, 21):
+            ids = self.ids()
+            old, new = rng.choice(sorted(ids)), f"{rng.choice('acegjnz')}{turn}"
+            ids[new] = ids.pop(old)
+            source, target = (f'terraform_data.a["{key}"]' for key in (old, new))
+            if turn % 2:
+                self.write(keyed(list(ids)) + f"moved {{\n from = {source}\n to = {target}\n}}\n")
+            else:
+                self.write(keyed(list(ids)))
+                self.pravoc("state", "mv", source, target)
+            self.apply()
+            self.assertEqual(self.ids(), ids)
+
+
+class Dependencies(Project):
+    def configure(self, network, server):
+        self.write(LOGGED % ("network", network, 0, "network") + LOGGED % ("server", server, 0.3, "server"))
+
+    def test_destroy_follows_a_new_or_reversed_depends_on(self):
+        for before in ("", "depends_on = [terraform_data.server]"):
+            with self.subTest(before):
+                self.fresh_directory()
+                self.configure(before, "")
+                self.apply()
+                self.configure("", "depends_on = [terraform_data.network]")
+                self.pravoc("destroy", "-auto-approve")
+                self.assertEqual((self.path / "order").read_text().split(), ["server", "network"])
+
+    def test_refresh_merges_them(self):
+        self.configure("", "")
+        self.apply()
+        self.configure("", "depends_on = [terraform_data.network]")
+        self.pravoc("refresh")
+        self.assertEqual(self.instances("server")[0]["dependencies"], ["terraform_data.network"])
+
+
+class Values(Project):
+    def test_numbers_survive_the_state(self):
+        for number in ("0 * -1", "pow(2, 64)", "pow(10, 30)", "[-pow(2, 70), 1 / 3]"):
+            with self.subTest(number):
+                self.write(f'resource "terraform_data" "a" {{ input = {number} }}\noutput "o" {{ value = {number} }}')
+                self.apply()
+                self.assertNotRegex(self.state_text(), r"-0\b(?!\w|-)")
+                self.pravoc("plan", "-detailed-exitcode")
+
+    def test_after_a_failed_apply(self):
+        self.write(ONE_FAILS)
+        self.apply("-var=v=1")
+        self.apply("-var=v=2", code=1)
+        self.assertEqual(self.state()["outputs"]["first"]["value"], self.instances("a")[0]["attributes"]["id"])
+        self.assertEqual([check["status"] for check in self.state()["check_results"]], ["unknown"])
+
+
+class Options(Project):
+    def test_a_saved_plan_takes_its_own_options_only(self):
+        self.write(keyed(["x", "y"]))
+        for option in ("-target", "-exclude", "-replace"):
+            self.pravoc("plan", "-out=p", f'{option}=terraform_data.a["x"]')
+            self.assertIn("was not planned with",
+                          self.pravoc("apply", f'{option}=terraform_data.a["y"]', "p", code=1).stderr)
+            self.pravoc("apply", f'{option}=terraform_data.a["x"]', "p")
+
+    def test_generating_configuration_keeps_ephemeral_variables(self):
+        self.write("""
+            variable "token" {
+              ephemeral = true
+              validation {
+                condition     = var.token == "hunter2"
+                error_message = "wrong token"
+              }
+            }
+            import {
+              to = terraform_data.found
+              id = "x"
+            }
+            """)
+        self.assertIn("1 to import", self.pravoc("plan", "-generate-config-out=new.tf", TF_VAR_token="hunter2").stdout)
+
+
+if __name__ == "__main__":
+    unittest.main()
