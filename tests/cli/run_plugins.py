@@ -103,6 +103,30 @@ def check_meta(base):
     answer = place.run("apply", "-auto-approve", fault="needs-meta")
     expect("needs-meta: apply", answer.returncode == 0 and "2 added" in answer.stdout, answer)
 
+    # Each module's own block goes with the calls for its objects, and no module inherits one.
+    meta = 'terraform {\n  provider_meta "fake" {\n    %s\n  }\n}\n'
+    thing = 'resource "fake_object" "o" {}\n'
+    place = Place(base, "meta-sent", configuration=thing)
+    (place.path / "main.tf").write_text(meta % 'agent = "agent-r"' + thing + "".join(
+        f'module "{name}" {{\n  source = "./{name}"\n  count = 1\n}}\n' for name in ("own", "plain")))
+    for name, text in (("own", meta % 'agent = "agent-m"' + thing), ("plain", thing)):
+        (place.path / name).mkdir()
+        (place.path / name / "main.tf").write_text(text)
+    log = place.path / "meta.log"
+    for command, calls in (("apply", ["ApplyResourceChange", "PlanResourceChange", "PlanResourceChange"]),
+                           ("destroy", ["ApplyResourceChange", "ReadResource"])):
+        log.write_text("")
+        answer = place.run(command, "-auto-approve", fault="logs-meta")
+        found = sorted(log.read_text().splitlines())
+        expect(f"provider_meta: {command}", answer.returncode == 0, answer)
+        expect(f"provider_meta is sent: {command}",
+               found == sorted(f"{call} agent-{module}" for call in calls for module in "mr"), str(found))
+    for argument in ('other = "x"', "agent = path.module", "agent = []"):
+        (place.path / "main.tf").write_text(meta % argument + thing)
+        answer = place.run("apply", "-auto-approve", fault="logs-meta")
+        expect(f"provider_meta with {argument} is refused",
+               "[invalid-provider-meta]" in answer.stderr and not place.objects(), answer)
+
 
 def check_reattach(base):
     """Whoever starts a provider by hand wants that one to be used."""

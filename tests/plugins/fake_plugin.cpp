@@ -89,6 +89,23 @@ bool with_meta(provider::Provider& own, const std::string& method, std::string_v
   return false;
 }
 
+// A provider whose `provider_meta` has the argument `agent`. It logs each call that carries "agent-" and one letter.
+bool log_meta(provider::Provider& own, const std::string& method, std::string_view request, std::string& response) {
+  if (method.ends_with("/GetProviderSchema")) {
+    provider::answer(own, method, request, response);
+    // Field 5, a schema whose block has one optional string.
+    response.append(
+        "\x2a\x17\x12\x15\x12\x13\x0a\x05"
+        "agent"
+        "\x12\x08\"string\"\x28\x01");
+    return true;
+  }
+  if (const size_t at = request.find("agent-"); at != std::string_view::npos)
+    std::ofstream("meta.log", std::ios::app)
+        << method.substr(method.rfind('/') + 1) + " " + std::string(request.substr(at, 7)) + "\n";
+  return false;
+}
+
 }  // namespace
 
 int main() {
@@ -123,6 +140,7 @@ int main() {
       [&] { return testing::make_fake_provider(b, log); },
       [&](const std::string& called, std::string_view request, std::string& response, provider::CallStatus&) {
         if (fault == "needs-meta") return with_meta(*own, called, request, response);
+        if (fault == "logs-meta") return log_meta(*own, called, request, response);
         if (method.empty() || !called.ends_with(method)) return false;
         start_child();
         if (kind == "crash") {
