@@ -1,6 +1,7 @@
 // The walk that makes a plan.
 #pragma once
 
+#include <deque>
 #include <unordered_map>
 #include <unordered_set>
 
@@ -124,7 +125,7 @@ class PlanWalk : public Walk {
   std::unordered_map<std::string, std::vector<uint32_t>> imports_of_;  // by address without keys
   bool imported_ = false;                                              // what the options say
   std::vector<Generation> generations_;
-  std::vector<Orphan> orphans_;
+  std::deque<Orphan> orphans_;  // calls on other threads refer to its elements while it grows
   // Changes of instances, to answer replace_triggered_by: index in plan_.changes by module instance, resource, row.
   std::vector<std::vector<std::vector<uint32_t>>> change_of_;
   std::vector<std::vector<const StateResource*>> state_of_;  // by module instance, resource
