@@ -43,7 +43,7 @@ foreach(grammar IN LISTS grammars)
 endforeach()
 
 pravo_tool(pravoc
-  LIBRARIES pravo_frontend pravo_passes pravo_runtime pravo::cli11 pravo::json pravo::readline)
+  LIBRARIES pravo_frontend pravo_passes pravo_runtime pravo::cli11 pravo::json pravo::edit)
 pravo_compact_layout(pravoc)
 pravo_tool(pravoc-provider
   LIBRARIES pravo_runtime)

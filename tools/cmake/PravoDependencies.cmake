@@ -71,7 +71,24 @@ pravo_dependency(msgpack HEADER msgpack.hpp PACKAGE libmsgpack-cxx-dev)
 pravo_dependency(protobuf HEADER google/protobuf/message_lite.h PACKAGE libprotobuf-dev LIBS protobuf-lite
   LINK Threads::Threads)
 
-pravo_dependency(readline HEADER readline/readline.h PACKAGE libreadline-dev LIBS readline LINK pravo::tinfo)
+# libedit needs three objects of libbsd. The whole archive would also replace functions of the C library, getentropy
+# among them.
+find_library(PRAVO_BSD_ARCHIVE libbsd.a)
+if(NOT PRAVO_BSD_ARCHIVE)
+  message(FATAL_ERROR "libbsd.a is missing: install libbsd-dev (tools/dev build does it)")
+endif()
+set(bsd_members strlcpy.o unvis.o vis.o)
+list(TRANSFORM bsd_members PREPEND "${PROJECT_BINARY_DIR}/generated/" OUTPUT_VARIABLE bsd_objects)
+add_custom_command(
+  OUTPUT ${bsd_objects}
+  COMMAND "${CMAKE_AR}" x "${PRAVO_BSD_ARCHIVE}" ${bsd_members}
+  DEPENDS "${PRAVO_BSD_ARCHIVE}"
+  WORKING_DIRECTORY "${PROJECT_BINARY_DIR}/generated"
+  VERBATIM)
+add_library(pravo_bsd STATIC ${bsd_objects})
+set_target_properties(pravo_bsd PROPERTIES LINKER_LANGUAGE CXX)
+pravo_dependency(bsd HEADER bsd/vis.h PACKAGE libbsd-dev LINK pravo_bsd)
+pravo_dependency(edit HEADER histedit.h PACKAGE libedit-dev LIBS edit LINK pravo::tinfo pravo::bsd)
 # Only its headers: the program loads it when it first connects (docs/decisions/ssh.md).
 pravo_dependency(ssh HEADER libssh/libssh.h PACKAGE libssh-dev LINK ${CMAKE_DL_LIBS})
 pravo_dependency(cli11 HEADER CLI/CLI.hpp PACKAGE libcli11-dev)

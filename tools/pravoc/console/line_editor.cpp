@@ -1,14 +1,15 @@
 #include "tools/pravoc/console/line_editor.h"
 
+#include <histedit.h>
 #include <poll.h>
+#include <sys/ioctl.h>
+#include <unistd.h>
+#include <algorithm>
+#include <cerrno>
+#include <clocale>
 #include <csignal>
 #include <cstdio>
-#include <cstdlib>
-#include <cstring>
-
-// After <cstdio>, which it needs and does not include.
-#include <readline/history.h>
-#include <readline/readline.h>
+#include <cwchar>
 
 #include "ir/check.h"
 
@@ -16,45 +17,138 @@ namespace pravo::cli {
 
 namespace {
 
-// Readline calls back into plain functions.
+// libedit calls back into plain functions.
 struct State {
   LineEditor::Completer completer;
-  std::vector<std::string> candidates;
-  bool done = false;
-  std::optional<std::string> line;
+  locale_t utf8 = nullptr;
+  EditLine* editor = nullptr;
+  History* history = nullptr;
+  std::string prompt;
+  sigset_t waiting_mask{};
+  int tabs = 0;  // in a row
 };
 State* state = nullptr;
 
-extern "C" void take_line(char* text) {
-  state->done = true;
-  if (text != nullptr) state->line.emplace(text);
-  std::free(text);
-  rl_callback_handler_remove();
+// libedit drops what the locale cannot encode, and expressions are UTF-8 whatever the environment says.
+class Utf8Scope {
+ public:
+  Utf8Scope() : before_(::uselocale(state->utf8)) {}
+  ~Utf8Scope() { ::uselocale(before_); }
+  Utf8Scope(const Utf8Scope&) = delete;
+  Utf8Scope& operator=(const Utf8Scope&) = delete;
+
+ private:
+  locale_t before_;
+};
+
+sigset_t only_signal(int signal) {
+  sigset_t set;
+  sigemptyset(&set);
+  sigaddset(&set, signal);
+  return set;
 }
 
-extern "C" char* next_candidate(const char*, int index) {
-  auto i = static_cast<size_t>(index);
-  static size_t at = 0;
-  if (i == 0) at = 0;
-  return at < state->candidates.size() ? ::strdup(state->candidates[at++].c_str()) : nullptr;
+winsize window_size() {
+  winsize size{};
+  ::ioctl(STDOUT_FILENO, TIOCGWINSZ, &size);
+  return size;
 }
 
-extern "C" char** find_candidates(const char* word, int start, int) {
-  // Names of files are never meant, whatever is found.
-  rl_attempted_completion_over = 1;
-  rl_completion_append_character = '\0';
+extern "C" char* current_prompt(EditLine*) { return state->prompt.data(); }
+
+// Only interrupts the wait for a key.
+extern "C" void wake_line_editor(int) {}
+
+// 1 with a character; 0 at Ctrl-C and when the terminal is gone, which makes libedit give up the line.
+extern "C" int read_key(EditLine* editor, wchar_t* key) {
+  std::mbstate_t partial{};
+  while (!Interrupts::any()) {
+    const winsize before = window_size();
+    pollfd terminal{STDIN_FILENO, POLLIN, 0};
+    if (::ppoll(&terminal, 1, nullptr, &state->waiting_mask) < 0) {
+      if (errno != EINTR) return 0;
+      if (window_size().ws_col != before.ws_col) el_resize(editor);
+      continue;
+    }
+    char byte = 0;
+    const ssize_t count = ::read(STDIN_FILENO, &byte, 1);
+    if (count < 0 && (errno == EINTR || errno == EAGAIN)) continue;
+    if (count <= 0) return 0;
+    const size_t length = std::mbrtowc(key, &byte, 1, &partial);
+    if (length <= 1) {
+      state->tabs = *key == L'\t' ? state->tabs + 1 : 0;
+      return 1;
+    }
+    if (length == static_cast<size_t>(-1)) {
+      partial = {};
+      el_beep(editor);
+    }
+  }
+  return 0;
+}
+
+void list_candidates(const std::vector<std::string>& candidates) {
+  size_t width = 0;
+  for (const std::string& candidate : candidates) width = std::max(width, candidate.size() + 2);
+  const size_t screen = window_size().ws_col;
+  const size_t columns = std::max<size_t>(1, (screen == 0 ? 80 : screen) / width);
+  const size_t rows = (candidates.size() + columns - 1) / columns;
+  std::string text = "\n";
+  for (size_t row = 0; row < rows; ++row) {
+    for (size_t i = row; i < candidates.size(); i += rows) {
+      text += candidates[i];
+      if (i + rows < candidates.size()) text.append(width - candidates[i].size(), ' ');
+    }
+    text += '\n';
+  }
+  std::fputs(text.c_str(), stdout);
+}
+
+bool continues_character(char byte) { return (static_cast<unsigned char>(byte) & 0xC0U) == 0x80U; }
+
+// The tab key completes as far as the candidates agree. Pressed again it lists them, as M-? does at once.
+extern "C" unsigned char complete_at_cursor(EditLine* editor, wint_t key) {
+  const LineInfo* info = el_line(editor);
+  const std::string typed(info->buffer, info->cursor);
+  const size_t start = typed.find_last_of(" \t\n\"\\'`@$><=;|&{}()[]+*/%!?:,~") + 1;
+  const std::string word = typed.substr(start);
+
   // While reading, Ctrl-C is let in only where it is waited for, and this may take its time.
-  sigset_t interrupt;
-  sigemptyset(&interrupt);
-  sigaddset(&interrupt, SIGINT);
+  const sigset_t interrupt = only_signal(SIGINT);
   sigprocmask(SIG_UNBLOCK, &interrupt, nullptr);
-  state->candidates = state->completer({rl_line_buffer, static_cast<size_t>(start)}, word);
+  std::vector<std::string> candidates = state->completer(std::string_view(typed).substr(0, start), word);
   sigprocmask(SIG_BLOCK, &interrupt, nullptr);
-  return state->candidates.empty() ? nullptr : rl_completion_matches(word, next_candidate);
+  if (candidates.empty()) return CC_ERROR;
+  std::sort(candidates.begin(), candidates.end());
+  candidates.erase(std::unique(candidates.begin(), candidates.end()), candidates.end());
+
+  if (key != L'?') {
+    const std::string& first = candidates.front();
+    const std::string& last = candidates.back();
+    auto end = std::mismatch(first.begin(), first.end(), last.begin(), last.end()).first;
+    while (end != first.begin() && end != first.end() && continues_character(*end)) --end;
+    const std::string common(first.begin(), end);
+    // It need not start with the word: `x.` may become `x[0]`.
+    if (common.size() >= word.size() && common != word) {
+      el_deletestr(editor,
+                   static_cast<int>(word.size() - std::count_if(word.begin(), word.end(), continues_character)));
+      el_insertstr(editor, common.c_str());
+      return CC_REFRESH;
+    }
+    if (candidates.size() == 1) return CC_NORM;
+    if (state->tabs < 2) return CC_ERROR;
+  }
+  list_candidates(candidates);
+  return CC_REDISPLAY;
 }
 
-char application[] = "pravoc";
-char word_breaks[] = " \t\n\"\\'`@$><=;|&{}()[]+*/%!?:,~";
+// Keys that shells have and libedit does not bind by itself.
+constexpr const char* kLineEditorKeys[][2] = {
+    {"^I", "pravoc-complete"},     {"\\e?", "pravoc-complete"},       {"^R", "em-inc-search-prev"},
+    {"^W", "ed-delete-prev-word"}, {"^U", "vi-kill-line-prev"},       {"\\e[1~", "ed-move-to-beg"},
+    {"\\e[4~", "ed-move-to-end"},  {"\\e[3~", "ed-delete-next-char"}, {"\\e[1;5C", "em-next-word"},
+    {"\\e[1;5D", "ed-prev-word"},
+};
 
 }  // namespace
 
@@ -62,61 +156,79 @@ LineEditor::LineEditor(Interrupts& interrupts, Completer completer) : interrupts
   PRAVOC_CHECK(state == nullptr);
   state = new State;
   state->completer = std::move(completer);
-  rl_readline_name = application;
-  rl_attempted_completion_function = find_candidates;
-  rl_completer_word_break_characters = word_breaks;
-  rl_catch_signals = 0;
-  ::using_history();
-  ::stifle_history(1000);
+  state->utf8 = ::newlocale(LC_CTYPE_MASK, "C.UTF-8", nullptr);
+  if (state->utf8 == nullptr) state->utf8 = ::newlocale(LC_CTYPE_MASK, "", nullptr);
+  const Utf8Scope utf8;
+  state->history = history_init();
+  state->editor = el_init("pravoc", stdin, stdout, stderr);
+  PRAVOC_CHECK(state->history != nullptr && state->editor != nullptr);
+  HistEvent event;
+  ::history(state->history, &event, H_SETSIZE, 1000);
+  ::history(state->history, &event, H_SETUNIQUE, 1);
+  el_set(state->editor, EL_EDITOR, "emacs");
+  el_set(state->editor, EL_HIST, ::history, state->history);
+  el_set(state->editor, EL_PROMPT, current_prompt);
+  el_set(state->editor, EL_GETCFN, read_key);
+  // The wide form keeps the strings that it is given; the narrow one leaks copies of them.
+  el_wset(state->editor, EL_ADDFN, L"pravoc-complete", L"Complete the name at the cursor", complete_at_cursor);
+  for (const auto& [key, action] : kLineEditorKeys) el_set(state->editor, EL_BIND, key, action, nullptr);
+  el_source(state->editor, nullptr);
+  // ppoll wakes up in spite of SA_RESTART; other calls go on.
+  struct sigaction resize {};
+  resize.sa_handler = wake_line_editor;
+  resize.sa_flags = SA_RESTART;
+  sigaction(SIGWINCH, &resize, nullptr);
 }
 
 LineEditor::~LineEditor() {
-  ::clear_history();
+  std::signal(SIGWINCH, SIG_DFL);
+  el_end(state->editor);
+  history_end(state->history);
+  if (state->utf8 != nullptr) ::freelocale(state->utf8);
   delete state;
   state = nullptr;
 }
 
 LineEditor::Line LineEditor::read(std::string_view prompt) {
   // The signal is let in only while waiting, so that it cannot come between the look at the count and the wait.
-  sigset_t blocked;
-  sigset_t outside;
-  sigemptyset(&blocked);
-  sigaddset(&blocked, SIGINT);
-  sigprocmask(SIG_BLOCK, &blocked, &outside);
+  const sigset_t interrupt = only_signal(SIGINT);
+  sigprocmask(SIG_BLOCK, &interrupt, &state->waiting_mask);
   interrupts_.forget();
-  state->done = false;
-  state->line.reset();
+  state->prompt = prompt;
+  const Utf8Scope utf8;
+  el_resize(state->editor);
+  if (::isatty(STDOUT_FILENO) == 1) {
+    // libedit would leave line mode only after the prompt, and the terminal would echo what is typed in between.
+    el_set(state->editor, EL_PREP_TERM, 1);
+  } else {
+    // With the output redirected, libedit leaves editing to the terminal and shows no prompt.
+    std::fputs(state->prompt.c_str(), stdout);
+    std::fflush(stdout);
+  }
 
   Line out;
-  std::string shown(prompt);
-  rl_callback_handler_install(shown.c_str(), take_line);
-  while (!state->done) {
-    pollfd terminal{::fileno(rl_instream), POLLIN, 0};
-    int ready = interrupts_.any() ? 0 : ::ppoll(&terminal, 1, nullptr, &outside);
-    if (interrupts_.any()) {
-      out.kind = Line::Kind::Interrupted;
-      out.text = rl_line_buffer == nullptr ? "" : rl_line_buffer;
-      rl_free_line_state();
-      rl_callback_handler_remove();
-      std::fputs("^C\n", rl_outstream);
-      std::fflush(rl_outstream);
-      break;
-    }
-    if (ready > 0) rl_callback_read_char();
-  }
-  interrupts_.forget();
-  sigprocmask(SIG_SETMASK, &outside, nullptr);
-  if (out.kind == Line::Kind::Interrupted) return out;
-  if (state->line)
-    out.text = std::move(*state->line);
-  else
+  int length = 0;
+  const char* text = el_gets(state->editor, &length);
+  if (interrupts_.any()) {
+    out.kind = Line::Kind::Interrupted;
+    const LineInfo* info = el_line(state->editor);
+    out.text.assign(info->buffer, info->lastchar);
+    std::fputs("^C\n", stdout);
+  } else if (text == nullptr || length <= 0) {
     out.kind = Line::Kind::End;
+  } else {
+    out.text = text;
+    if (out.text.ends_with('\n')) out.text.pop_back();
+  }
+  std::fflush(stdout);
+  interrupts_.forget();
+  sigprocmask(SIG_SETMASK, &state->waiting_mask, nullptr);
   return out;
 }
 
 void LineEditor::remember(const std::string& input) {
-  const HIST_ENTRY* last = ::history_length > 0 ? ::history_get(::history_base + ::history_length - 1) : nullptr;
-  if (last == nullptr || input != last->line) ::add_history(input.c_str());
+  HistEvent event;
+  ::history(state->history, &event, H_ENTER, input.c_str());
 }
 
 }  // namespace pravo::cli
