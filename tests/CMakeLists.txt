@@ -28,7 +28,9 @@ if(PRAVO_SANITIZE)
   set(time_factor 4)
 endif()
 
-function(pravo_test_properties name labels timeout)
+# pravo_test(NAME LABELS TIMEOUT COMMAND...). The launcher reports a test that skipped a part as skipped, or as failed in CI.
+function(pravo_test name labels timeout)
+  add_test(NAME ${name} COMMAND "${Python3_EXECUTABLE}" -S "${CMAKE_CURRENT_SOURCE_DIR}/support/launch.py" ${ARGN})
   math(EXPR timeout "${timeout} * ${time_factor}")
   set_tests_properties(${name} PROPERTIES
     ENVIRONMENT "${test_environment}"
@@ -48,8 +50,7 @@ function(pravo_unit_test name program library labels)
   # Tests may look behind a layer's interface, so they get what the layer itself links.
   target_link_libraries(${program} PRIVATE ${library} pravo_doctest_main
     pravo::doctest pravo::json pravo::re2 pravo::utf8proc pravo::yaml pravo::crypto pravo::zlib)
-  add_test(NAME ${name} COMMAND ${program})
-  pravo_test_properties(${name} "${labels}" 300)
+  pravo_test(${name} "${labels}" 300 $<TARGET_FILE:${program}>)
 endfunction()
 
 get_property(units GLOBAL PROPERTY PRAVO_UNIT_TESTS)
@@ -109,13 +110,12 @@ foreach(file IN LISTS golden_files)
 endforeach()
 list(REMOVE_DUPLICATES golden_folders)
 foreach(name IN LISTS golden_folders)
-  add_test(NAME golden.${name} COMMAND pravo_golden ${golden_files_${name}})
-  pravo_test_properties(golden.${name} "golden;${name}" 300)
+  pravo_test(golden.${name} "golden;${name}" 300 $<TARGET_FILE:pravo_golden> ${golden_files_${name}})
 endforeach()
 
 # run_*.py and run_*.sh drive the program. The label is the folder they lie in, plus what a line
 #   # ctest-labels: golden soak
-# says; `# ctest-timeout: 600` sets the limit in seconds. They exit with 77 to skip.
+# says; `# ctest-timeout: 600` sets the limit in seconds. support/launch.py says how they skip.
 file(GLOB_RECURSE runners CONFIGURE_DEPENDS
   "${CMAKE_CURRENT_SOURCE_DIR}/run_*.py" "${CMAKE_CURRENT_SOURCE_DIR}/run_*.sh")
 foreach(runner IN LISTS runners)
@@ -139,26 +139,23 @@ foreach(runner IN LISTS runners)
     endif()
   endforeach()
   if(runner MATCHES "\\.py$")
-    add_test(NAME ${name} COMMAND "${Python3_EXECUTABLE}" "${runner}")
+    pravo_test(${name} "${labels}" ${timeout} "${Python3_EXECUTABLE}" "${runner}")
   else()
-    add_test(NAME ${name} COMMAND bash "${runner}")
+    pravo_test(${name} "${labels}" ${timeout} bash "${runner}")
   endif()
-  pravo_test_properties(${name} "${labels}" ${timeout})
 endforeach()
 
 # Checks of the sources themselves.
 file(GLOB checks CONFIGURE_DEPENDS "${PROJECT_SOURCE_DIR}/tools/checks/[a-z]*.py")
 foreach(check IN LISTS checks)
   get_filename_component(name "${check}" NAME_WE)
-  add_test(NAME checks.${name} COMMAND "${Python3_EXECUTABLE}" "${check}")
-  pravo_test_properties(checks.${name} checks 300)
+  pravo_test(checks.${name} checks 300 "${Python3_EXECUTABLE}" "${check}")
 endforeach()
 
 # A grammar is LL(1) exactly when its parser never asks for a prediction; that is where the parser's speed comes from.
 get_property(parsers GLOBAL PROPERTY PRAVO_GENERATED_PARSERS)
 foreach(parser IN LISTS parsers)
   get_filename_component(name "${parser}" NAME_WE)
-  add_test(NAME checks.ll1.${name} COMMAND "${CMAKE_COMMAND}" "-DPARSER=${parser}"
+  pravo_test(checks.ll1.${name} checks 60 "${CMAKE_COMMAND}" "-DPARSER=${parser}"
     -P "${PROJECT_SOURCE_DIR}/tools/cmake/CheckLl1.cmake")
-  pravo_test_properties(checks.ll1.${name} checks 60)
 endforeach()

@@ -190,7 +190,7 @@ def main():
     if terraform:
         programs.append(terraform)
     else:
-        print("there is no terraform to compare with; pravoc alone is tested")
+        print("skipped: there is no terraform to compare with; pravoc alone is tested")
     problems = []
     for program in programs:
         for case in CASES + (OURS if program == PRAVOC else []):

@@ -143,7 +143,7 @@ def copies_in_memory(pid, text):
 
 def check_memory(base):
     if b"__asan_init" in pathlib.Path(PRAVOC).read_bytes():
-        return print("skipped: memory is not searched under AddressSanitizer, whose allocator overwrites nothing")
+        return print("not applicable: memory is not searched under AddressSanitizer, whose allocator overwrites nothing")
     place = new_place(base, "memory", """
 ephemeral "lease_token" "t" {
   ttl_ms = 60000

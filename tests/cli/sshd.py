@@ -35,6 +35,8 @@ class Server:
         command = [SSHD, "-D", "-e", "-f", str(self.path / "config")]
         inside = self.with_user(command)
         self.has_passwords = subprocess.run(self.with_user(["true"]), stderr=subprocess.DEVNULL, check=False).returncode == 0
+        if not self.has_passwords:
+            print("skipped: logins by password, which need root and a mount namespace")
         (self.path / "config").write_text(f"""
 ListenAddress 127.0.0.1:{self.port}
 HostKey {self.path}/host

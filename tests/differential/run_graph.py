@@ -75,7 +75,7 @@ def edges(directory, *arguments):
 def compare_configurations(top):
     terraform = shutil.which("terraform")
     if terraform is None:
-        print("no comparison with terraform, which is not there")
+        print("skipped: the comparison with terraform, which is not there")
         return
     for name in COMPARED:
         directory = top / name.replace(" ", "_")
@@ -137,7 +137,7 @@ locals { all = length(terraform_data.a[*].id) }
 
 def main():
     if shutil.which("dot") is None:
-        print("no check by graphviz, which is not there")
+        print("skipped: the check by graphviz, which is not there")
     top = pathlib.Path(tempfile.mkdtemp(prefix="graph_"))
     compare_configurations(top)
     check_runs(top)

@@ -168,7 +168,7 @@ def body(directory):
         if plugin_mirror() and shutil.which("moto_server"):
             server = stack.enter_context(Server())
         else:
-            print("without hashicorp/aws (TF_PLUGIN_MIRROR) or moto_server: its cases are left out")
+            print("skipped: the AWS cases, which need hashicorp/aws (TF_PLUGIN_MIRROR) and moto_server")
             names = [name for name in names if not name.startswith("aws")]
         for name in names:
             check(directory, name, verbose, server)

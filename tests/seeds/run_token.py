@@ -46,7 +46,7 @@ def body(directory):
     ours = run_with(PRAVOC, "pravoc", directory)
     terraform = shutil.which("terraform")
     if terraform is None:
-        print("terraform is not here: its run is left out")
+        print("skipped: the run of terraform, which is not there")
         return
     expect("both see the same result", ours == run_with(terraform, "terraform", directory), str(ours))
 

@@ -1,0 +1,36 @@
+#!/usr/bin/env python3
+"""launch.py reports a skip as a skip, as a failure in CI, and never a failure as a skip."""
+import os
+import pathlib
+import subprocess
+import sys
+
+LAUNCH = pathlib.Path(__file__).with_name("launch.py")
+# a test as a shell script, its exit code for CTest, and the same in CI
+CASES = [
+    ("echo fine", 0, 0),
+    ("echo 'nothing was skipped: all ran'", 0, 0),
+    ("exit 3", 3, 3),
+    ("exit 77", 77, 1),
+    ("echo 'skipped: a part'; echo fine", 77, 1),
+    ("echo 'skipped: a part' >&2", 77, 1),
+    ("echo 'a_test.cpp:29: MESSAGE: skipped: no folder'", 77, 1),
+    ("echo 'skipped: a part'; exit 1", 1, 1),
+    ("echo 'skipped: a part'; kill -9 $$", 137, 137),
+    ("echo 'FAILED one part'; exit 77", 1, 1),
+]
+
+
+def main():
+    failures = 0
+    for script, *expected in CASES:
+        found = [subprocess.run([sys.executable, LAUNCH, "sh", "-c", script], env={**os.environ, "CI": ci},
+                                capture_output=True).returncode for ci in ("", "true")]
+        if found != expected:
+            print(f"FAILED {script}: {found}, not {expected}")
+            failures += 1
+    return 1 if failures else 0
+
+
+if __name__ == "__main__":
+    sys.exit(main())
