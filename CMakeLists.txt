@@ -13,6 +13,9 @@ option(PRAVO_FUZZ "build the *_fuzz.cpp entries with libFuzzer (needs clang)" OF
 option(PRAVO_TESTS "build the tests" ON)
 set(PRAVO_BATCH 8 CACHE STRING "sources compiled at a time; 1: each alone")
 
+# All that must be built before clang-tidy can read a source.
+add_custom_target(pravo_generated_headers)
+
 list(APPEND CMAKE_MODULE_PATH "${CMAKE_CURRENT_SOURCE_DIR}/tools/cmake")
 include(PravoToolchain)
 include(PravoDependencies)

@@ -57,15 +57,18 @@ pravo_dependency(crypto HEADER openssl/evp.h PACKAGE libssl-dev LIBS ssl crypto
 pravo_dependency(uuid HEADER uuid/uuid.h PACKAGE uuid-dev LIBS uuid)
 
 # The runtime's Vocabulary has const members that only GCC default-initialises. Clang, which tidy and the fuzzers need,
-# gets a copy of the headers with these members initialised; the layout is the same.
+# gets a copy of the headers with these members initialised; the layout is the same. tools/lint reads the copy in any build.
 set(PRAVO_ANTLR_INCLUDE_DIR /usr/include/antlr4-runtime CACHE PATH "headers of the ANTLR runtime")
 set(antlr_include "${PRAVO_ANTLR_INCLUDE_DIR}")
-if(CMAKE_CXX_COMPILER_ID MATCHES "Clang" AND EXISTS "${antlr_include}/Vocabulary.h")
-  set(antlr_include "${PROJECT_BINARY_DIR}/generated/antlr-runtime")
-  file(COPY "${PRAVO_ANTLR_INCLUDE_DIR}/" DESTINATION "${antlr_include}" PATTERN Vocabulary.h EXCLUDE)
+if(EXISTS "${antlr_include}/Vocabulary.h")
+  set(antlr_for_clang "${PROJECT_BINARY_DIR}/generated/antlr-runtime")
+  file(COPY "${PRAVO_ANTLR_INCLUDE_DIR}/" DESTINATION "${antlr_for_clang}" PATTERN Vocabulary.h EXCLUDE)
   file(READ "${PRAVO_ANTLR_INCLUDE_DIR}/Vocabulary.h" vocabulary)
   string(REGEX REPLACE "( const _[a-z]+Names);" "\\1{};" vocabulary "${vocabulary}")
-  file(CONFIGURE OUTPUT "${antlr_include}/Vocabulary.h" CONTENT "${vocabulary}" @ONLY)
+  file(CONFIGURE OUTPUT "${antlr_for_clang}/Vocabulary.h" CONTENT "${vocabulary}" @ONLY)
+  if(CMAKE_CXX_COMPILER_ID MATCHES "Clang")
+    set(antlr_include "${antlr_for_clang}")
+  endif()
 endif()
 pravo_dependency(antlr HEADER antlr4-runtime.h PACKAGE libantlr4-runtime-dev LIBS antlr4-runtime
   HINTS "${antlr_include}" LINK pravo::uuid Threads::Threads)

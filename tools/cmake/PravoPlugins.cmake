@@ -22,7 +22,10 @@ add_custom_command(
   DEPENDS ${protos}
   COMMENT "Generating the messages of the plugin protocols"
   VERBATIM)
+add_custom_target(pravo_protocol_headers DEPENDS ${protocol_headers})
+add_dependencies(pravo_generated_headers pravo_protocol_headers)
 add_library(pravo_protocol STATIC ${protocol_sources})
+add_dependencies(pravo_protocol pravo_protocol_headers)
 target_include_directories(pravo_protocol SYSTEM PUBLIC "${protocol_out}")
 # Most of it is never called, and optimising it takes minutes.
 target_compile_options(pravo_protocol PRIVATE -w -O1)

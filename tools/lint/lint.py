@@ -1,0 +1,110 @@
+#!/usr/bin/env python3
+"""Lints every file that exempt.txt does not list: clang-tidy, flake8, shellcheck, and mypy outside tests/.
+
+Run it as `tools/dev lint`, which installs the linters and prepares the build tree.
+"""
+import argparse
+import concurrent.futures
+import json
+import os
+import pathlib
+import re
+import shlex
+import subprocess
+import sys
+from collections.abc import Iterator
+
+HERE = pathlib.Path(__file__).resolve().parent
+sys.path.insert(0, str(HERE.parent / "checks"))
+import _sources  # noqa: E402
+
+ROOT = HERE.parents[1]
+EXEMPT = HERE / "exempt.txt"
+Command = list[str]
+
+
+def language(path: str) -> str | None:
+    suffix = pathlib.PurePath(path).suffix
+    if suffix:
+        return {".cpp": "c++", ".h": "c++", ".py": "python", ".sh": "shell"}.get(suffix)
+    with open(ROOT / path, "rb") as file:
+        interpreter = re.match(rb"#!.*\b(python|(?:ba)?sh\b)", file.readline(200))
+    if interpreter is None:
+        return None
+    return "python" if interpreter[1] == b"python" else "shell"
+
+
+def compiler_flags(build: pathlib.Path) -> list[str]:
+    """The include folders and macros of all targets. Sources are compiled in batches, so few have their own entry."""
+    # First, so that it hides the headers that Clang cannot read (PravoDependencies.cmake).
+    flags = {f"-isystem{build}/generated/antlr-runtime": None}
+    for entry in json.loads((build / "compile_commands.json").read_text()):
+        words = iter(shlex.split(entry["command"]))
+        for word in words:
+            if word == "-isystem":
+                flags[word + next(words)] = None
+            elif word.startswith(("-I", "-D", "-std=")):
+                flags[word] = None
+    return list(flags)
+
+
+def tidy_commands(files: list[str], build: pathlib.Path) -> Iterator[Command]:
+    """One run for each source, and for each header that none of them includes. Findings in other headers are hidden."""
+    sources = [path for path in files if path.endswith(".cpp")]
+    headers = [path for path in files if path.endswith(".h")]
+    included = {name for path in sources for name in re.findall(r'^#include "(.+)"', _sources.read(path), re.M)}
+    # The header filter does not hold back a finding of the analyzer whose path starts in the source; this one does.
+    reported = json.dumps([{"name": f"/{path}"} for path in files])
+    flags = compiler_flags(build)
+    for path in sources + [header for header in headers if header not in included]:
+        yield ["clang-tidy-14", "--quiet", "--header-filter=.*", f"--line-filter={reported}", str(ROOT / path),
+               "--", "-xc++", "-w", *flags]
+
+
+def commands(files: list[str], build: pathlib.Path) -> Iterator[Command]:
+    def written_in(name: str) -> list[str]:
+        return [path for path in files if language(path) == name]
+
+    if python := written_in("python"):
+        yield ["flake8", *python]
+    # One run for each folder: scripts are not packages, so names repeat. Imported exempt files are not checked.
+    typed = [path for path in python if not path.startswith("tests/")]
+    for folder in sorted({os.path.dirname(path) for path in typed}):
+        yield ["mypy", "--strict", "--follow-imports=skip", "--ignore-missing-imports", "--scripts-are-modules",
+               f"--cache-dir={os.devnull}", *(path for path in typed if os.path.dirname(path) == folder)]
+    if shell := written_in("shell"):
+        yield ["shellcheck", *shell]
+    if cpp := written_in("c++"):
+        yield from tidy_commands(cpp, build)
+
+
+def findings(command: Command) -> str:
+    """What a linter says if it fails; empty if it passes."""
+    result = subprocess.run(command, cwd=ROOT, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True)
+    return f"{result.stdout}{command[0]} exited with {result.returncode}" if result.returncode else ""
+
+
+def main() -> int:
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("--build", type=pathlib.Path, required=True, help="a build tree with the generated headers")
+    parser.add_argument("--jobs", type=int, default=os.cpu_count())
+    parser.add_argument("files", nargs="*", help="only these, relative to the repository")
+    options = parser.parse_args()
+
+    exempt = {line for line in EXEMPT.read_text().splitlines() if not line.startswith("#")}
+    gone = sorted(path for path in exempt if not (ROOT / path).is_file())
+    for path in gone:
+        print(f"{EXEMPT.relative_to(ROOT)}: {path} does not exist: write its new path, or delete the line")
+    candidates = [os.path.relpath(ROOT / path, ROOT) for path in options.files or _sources.paths()]
+    files = [path for path in candidates if path not in exempt and language(path)]
+    failed = len(gone)
+    with concurrent.futures.ThreadPoolExecutor(options.jobs) as pool:
+        for text in filter(None, pool.map(findings, commands(files, options.build.resolve()))):
+            print(text, flush=True)
+            failed += 1
+    print(f"lint: {len(files)} files, {failed} failures")
+    return 1 if failed else 0
+
+
+if __name__ == "__main__":
+    sys.exit(main())

@@ -1,0 +1,91 @@
+#!/usr/bin/env bash
+# peers.sh DIR [--all | NAME...]: installs, from conda-forge, the programs and providers that tests run pravoc with.
+# Without names it installs what the tests use. What is there already in the right version is kept.
+#   DIR/bin      the programs; none is named `terraform`, which stays the 1.11.4 on PATH
+#   DIR/mirror   a filesystem mirror of the providers
+#   DIR/env      source it to use them by hand: PATH, PEERS, and settings that keep every tool on this machine
+set -euo pipefail
+
+# name, package, version, program
+programs=(
+  "tofu opentofu 1.11.5 tofu"
+  "terraform-1.15 terraform 1.15.5 terraform"
+  "cue cue 0.16.1 cue"
+  "tflint tflint 0.62.1 tflint"
+  "terragrunt terragrunt 1.0.6 terragrunt"
+  "vault vault 2.0.1 vault"
+  "consul consul 1.7.3 consul"
+  "nvim nvim 0.12.2 nvim"
+  "conftest conftest 0.68.0 conftest"
+)
+providers=(
+  random=3.9.0 tls=4.3.0 local=2.9.0 null=3.3.0 time=0.14.0 archive=2.8.0 external=2.4.0 consul=2.23.0
+  vault=5.9.0 postgresql=1.26.0 aws=6.46.0 kubernetes=3.1.0 google=7.33.0 azurerm=4.74.0
+)
+used_by_tests=(tofu terraform-1.15 vault consul provider-{random,tls,local,null,consul,vault,postgresql})
+
+die() { printf 'peers: %s\n' "$*" >&2; exit 1; }
+
+# install_package FOLDER PACKAGE VERSION [MICROMAMBA ARGUMENTS]
+install_package() {
+  local prefix=$dir/$1 package=$2 version=$3
+  shift 3
+  # micromamba writes this record after the files, so an interrupted installation is repeated.
+  if compgen -G "$prefix/conda-meta/$package-$version-*.json" >/dev/null; then return; fi
+  command -v micromamba >/dev/null ||
+    die "micromamba is needed to install $package $version, and is not on PATH: install it (https://mamba.readthedocs.io)"
+  echo "installing $package $version"
+  rm -rf "$prefix"
+  micromamba create -q -y -p "$prefix" --override-channels -c conda-forge "$@" "$package=$version" </dev/null
+}
+
+install_program() {
+  install_package "$2" "$2" "$3"
+  ln -sf "$dir/$2/bin/$4" "$dir/bin/$1"
+}
+
+install_provider() {
+  install_package "p-$1" "terraform-provider-$1" "$2" --no-deps
+  local host
+  for host in registry.terraform.io registry.opentofu.org; do
+    mkdir -p "$dir/mirror/$host"
+    rm -rf "$dir/mirror/$host"/*/"$1"
+    cp -rlf "$dir/p-$1/plugins/registry.terraform.io/." "$dir/mirror/$host/"
+  done
+}
+
+install_named() {
+  local row fields
+  for row in "${programs[@]}"; do
+    read -ra fields <<<"$row"
+    if [[ $1 == "${fields[0]}" ]]; then install_program "${fields[@]}"; return; fi
+  done
+  for row in "${providers[@]}"; do
+    if [[ $1 == "provider-${row%=*}" ]]; then install_provider "${row%=*}" "${row#*=}"; return; fi
+  done
+  case $1 in
+    # For the AWS tests, on a machine that has neither. They stay out of bin/ and mirror/, so they hide nothing.
+    moto) install_package moto moto 5.1.22 flask flask-cors ;;
+    provider-aws-5) install_package p-aws-5 terraform-provider-aws 5.100.0 --no-deps ;;
+    *) die "unknown peer $1; there are: ${all[*]} moto provider-aws-5" ;;
+  esac
+}
+
+(( $# )) || die "usage: peers.sh DIR [--all | NAME...]"
+mkdir -p "$1"/{bin,mirror}
+dir=$(realpath "$1")
+shift
+all=("${programs[@]%% *}")
+for provider in "${providers[@]}"; do all+=("provider-${provider%=*}"); done
+if [[ ${1:-} == --all ]]; then set -- "${all[@]}"; fi
+(( $# )) || set -- "${used_by_tests[@]}"
+
+exec 9>"$dir/.lock"
+flock 9
+for name in "$@"; do install_named "$name"; done
+
+printf 'provider_installation {\n  filesystem_mirror {\n    path = "%s/mirror"\n  }\n}\n' "$dir" >"$dir/mirror.tfrc"
+cat >"$dir/env" <<ENV
+export PEERS=${dir@Q} PATH=${dir@Q}/bin:\$PATH TF_CLI_CONFIG_FILE=${dir@Q}/mirror.tfrc
+export CHECKPOINT_DISABLE=1 AWS_EC2_METADATA_DISABLED=true TFLINT_DISABLE_VERSION_CHECK=1 CUE_REGISTRY=none
+ENV
