@@ -36,11 +36,13 @@ def find_problems(page: str, cmake: str, code: str) -> list[str]:
     for name in re.findall(r"\b(?:find_package|find_library|pkg_check_modules)\(\s*(\w+)[\s)]", cmake):
         if found := FOUND_DIRECTLY.get(name, name):
             used.add(found)
+    for name in sorted(set(re.findall(r'"(lib[\w+-]+\.so[.\d]*)"', code))):
+        packages = {package for package, row in rows.items() if f"`{name}`" in row.library}
+        if not packages:
+            problems.append(f"{name} is loaded at run time, but no row names it")
+        used |= packages
     problems += [f"{package} has no row" for package in sorted(used - rows.keys())]
     problems += [f"{package} has a row, but is not used" for package in sorted(rows.keys() - used)]
-    for name in sorted(set(re.findall(r'"(lib[\w+-]+\.so[.\d]*)"', code))):
-        if not any(f"`{name}`" in row.library for row in rows.values()):
-            problems.append(f"{name} is loaded at run time, but no row names it")
     problems += [f"{package} is linked statically under {row.licence}"
                  for package, row in rows.items() if row.use == "static" and COPYLEFT.search(row.licence)]
     return [f"{PAGE}:1: {problem}" for problem in problems]
@@ -49,7 +51,8 @@ def find_problems(page: str, cmake: str, code: str) -> list[str]:
 def self_test() -> None:
     page = "| C++ | `g++` | static | GPL-3.0-or-later WITH GCC-exception-3.1 |\n| C | `libc6` | shared | LGPL-2.1 |\n"
     linked = "pravo_dependency(x HEADER x.h\n  PACKAGE libx-dev LIBS x)"
-    assert find_problems(page + "| X (`libx.so.1`) | `libx-dev` | static | MIT |", linked, '"libx.so.1"') == []
+    assert find_problems(page + "| X (`libx.so.1`) | `libx1` | shared | MIT |", "", '"libx.so.1"') == []
+    assert find_problems(page + "| X | `libx-dev` | static | MIT |", linked, "") == []
     for row, cmake, code in [
         ("", linked, ""),
         ("", "find_package(X REQUIRED)", ""),
