@@ -10,8 +10,8 @@ import subprocess
 import sys
 
 SKIP_EXIT_CODE = 77
-# The second form is doctest's MESSAGE, which follows a location.
-SKIP_LINE = re.compile(rb"(?:^\s*|: MESSAGE: )skipped: (.*)")
+# The second form is doctest's MESSAGE, which follows a location; the third is unittest's closing line.
+SKIP_LINE = re.compile(rb"(?:^\s*skipped: |: MESSAGE: skipped: |^OK \((?=skipped=))(.*)")
 # Tests collect failures and print them with this word; an exit code of 77 after that must not hide them.
 FAILURE_LINE = re.compile(rb"FAILED\b")
 

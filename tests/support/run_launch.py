@@ -15,6 +15,7 @@ CASES = [
     ("echo 'skipped: a part'; echo fine", 77, 1),
     ("echo 'skipped: a part' >&2", 77, 1),
     ("echo 'a_test.cpp:29: MESSAGE: skipped: no folder'", 77, 1),
+    ("echo 'OK (skipped=2)'", 77, 1),
     ("echo 'skipped: a part'; exit 1", 1, 1),
     ("echo 'skipped: a part'; kill -9 $$", 137, 137),
     ("echo 'FAILED one part'; exit 77", 1, 1),
