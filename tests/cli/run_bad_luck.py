@@ -313,10 +313,10 @@ def interrupts(directory):
     path = fresh(directory, "stuck", STUCK)
     process = start(path, *APPLY)
     wait_until(lambda: len(existing(path)) == 40)
-    process.send_signal(signal.SIGTERM)
+    process.send_signal(signal.SIGINT)
     time.sleep(0.3)
     expect("one interrupt waits", process.poll() is None, "the program has ended")
-    process.send_signal(signal.SIGTERM)
+    process.send_signal(signal.SIGINT)
     answer = end(process)
     expect("two interrupts", answer.returncode == 1 and "the call was cancelled" in answer.stderr
            and existing(path) == recorded(path) and len(existing(path)) == 40, answer)
