@@ -160,7 +160,7 @@ class Watch:
     def run(self, what, *arguments, environment=(), stop=None, status=None):
         self.runs += 1
         log = self.directory.parent / f"strace.{self.runs}"
-        command = ["strace", "-f", "-q", "-xx", "-y", "-s", "100000000", "-e", "trace=execve,clone,clone3,fork,vfork,"
+        command = ["strace", "-f", "--seccomp-bpf", "-q", "-xx", "-y", "-s", "100000000", "-e", "trace=execve,clone,clone3,fork,vfork,"
                    "write,writev,pwrite64,pwritev,pwritev2,sendto,sendmsg", "-e", "signal=none", "-o", str(log), PRAVOC, *arguments]
         with subprocess.Popen(command, cwd=self.directory, stdin=subprocess.DEVNULL, stdout=subprocess.PIPE,
                               stderr=subprocess.STDOUT, env={**os.environ, **dict(environment)}) as process:
