@@ -13,7 +13,7 @@ sys.path[:0] = [str(HERE.parent / "cli"), str(HERE.parent / "support")]
 import peers  # noqa: E402
 import servers  # noqa: E402
 import sshd  # noqa: E402
-from project import Project, require  # noqa: E402
+from real_project import Project, require  # noqa: E402
 from run_tunnel import switch_on_loopback  # noqa: E402
 
 SSH_PORT, CONSUL_PORT = 2222, 8500

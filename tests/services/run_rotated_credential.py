@@ -9,7 +9,7 @@ import sys
 HERE = pathlib.Path(__file__).resolve().parent
 sys.path.insert(0, str(HERE.parent / "support"))
 import servers  # noqa: E402
-from project import Project, require  # noqa: E402
+from real_project import Project, require  # noqa: E402
 
 
 def main():
