@@ -5,6 +5,7 @@ Run it as `tools/dev lint`, which installs the linters and prepares the build tr
 """
 import argparse
 import concurrent.futures
+import functools
 import json
 import os
 import pathlib
@@ -20,6 +21,7 @@ import _sources  # noqa: E402
 
 ROOT = HERE.parents[1]
 EXEMPT = HERE / "exempt.txt"
+CLANG_TIDY = "clang-tidy-14"
 Command = list[str]
 
 
@@ -53,11 +55,10 @@ def tidy_commands(files: list[str], build: pathlib.Path) -> Iterator[Command]:
     sources = [path for path in files if path.endswith(".cpp")]
     headers = [path for path in files if path.endswith(".h")]
     included = {name for path in sources for name in re.findall(r'^#include "(.+)"', _sources.read(path), re.M)}
-    # The header filter does not hold back a finding of the analyzer whose path starts in the source; this one does.
     reported = json.dumps([{"name": f"/{path}"} for path in files])
     flags = compiler_flags(build)
     for path in sources + [header for header in headers if header not in included]:
-        yield ["clang-tidy-14", "--quiet", "--header-filter=.*", f"--line-filter={reported}", str(ROOT / path),
+        yield [CLANG_TIDY, "--quiet", "--header-filter=.*", f"--line-filter={reported}", str(ROOT / path),
                "--", "-xc++", "-w", *flags]
 
 
@@ -78,10 +79,21 @@ def commands(files: list[str], build: pathlib.Path) -> Iterator[Command]:
         yield from tidy_commands(cpp, build)
 
 
-def findings(command: Command) -> str:
+def located_in(files: list[str], finding: str) -> bool:
+    """clang-tidy's filters let a finding in another file through when one of its notes is in ours."""
+    return os.path.relpath(finding.partition(":")[0], ROOT) in files
+
+
+def findings(files: list[str], command: Command) -> str:
     """What a linter says if it fails; empty if it passes."""
     result = subprocess.run(command, cwd=ROOT, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True)
-    return f"{result.stdout}{command[0]} exited with {result.returncode}" if result.returncode else ""
+    if result.returncode == 0:
+        return ""
+    text = result.stdout
+    if command[0] == CLANG_TIDY and result.returncode == 1 and "Error while processing" not in text:
+        if found := re.split(r"^(?=/.*:\d+:\d+: error: )", text, flags=re.M)[1:]:
+            return "".join(finding for finding in found if located_in(files, finding)).rstrip()
+    return f"{text}{command[0]} exited with {result.returncode}"
 
 
 def main() -> int:
@@ -99,7 +111,8 @@ def main() -> int:
     files = [path for path in candidates if path not in exempt and language(path)]
     failed = len(gone)
     with concurrent.futures.ThreadPoolExecutor(options.jobs) as pool:
-        for text in filter(None, pool.map(findings, commands(files, options.build.resolve()))):
+        results = pool.map(functools.partial(findings, files), commands(files, options.build.resolve()))
+        for text in filter(None, results):
             print(text, flush=True)
             failed += 1
     print(f"lint: {len(files)} files, {failed} failures")
