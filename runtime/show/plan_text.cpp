@@ -7,6 +7,7 @@
 #include "runtime/show/diff.h"
 #include "runtime/show/drift.h"
 #include "runtime/show/show.h"
+#include "runtime/show/visible.h"
 
 namespace pravo::runtime {
 
@@ -97,7 +98,7 @@ std::string render_change(const InstanceChange& change, const RenderOptions& opt
   // Nothing but the address changes.
   const bool only_moves = change.action == Action::NoOp && change.has_moved();
   std::string header = fmt::format("# {}", only_moves ? change.previous_address : change.address.to_string());
-  if (!change.deposed.empty()) header += fmt::format(" (deposed object {})", change.deposed);
+  if (!change.deposed.empty()) header += fmt::format(" (deposed object {})", visible_line(change.deposed));
   if (change.reason == ActionReason::ReplaceBecauseTainted) header += " is tainted, so it";
   if (only_moves)
     header += fmt::format(" has moved to {}", change.address.to_string());
@@ -108,7 +109,7 @@ std::string render_change(const InstanceChange& change, const RenderOptions& opt
   std::string reason = change.reason == ActionReason::ReplaceBecauseTainted ? "" : reason_sentence(change);
   if (!reason.empty() && change.action != Action::Forget) out += fmt::format("  # ({})\n", reason);
   if (change.is_import() && change.action != Action::NoOp)
-    out += fmt::format("  # (imported from \"{}\")\n", change.import_id);
+    out += fmt::format("  # (imported from \"{}\")\n", visible_line(change.import_id));
   if (change.has_moved() && !only_moves && change.reason != ActionReason::DeleteBecauseNoMoveTarget)
     out += fmt::format("  # (moved from {})\n", change.previous_address);
   if (!remark.empty()) out += fmt::format("  # ({})\n", remark);

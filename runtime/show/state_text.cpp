@@ -11,7 +11,7 @@ std::string render_object(const InstanceAddress& address, const InstanceObject& 
                           const Schema* schema, const RenderOptions& options) {
   std::string header = fmt::format("# {}:", address.to_string());
   if (object.tainted) header += " (tainted)";
-  if (!deposed.empty()) header += fmt::format(" (deposed object {})", deposed);
+  if (!deposed.empty()) header += fmt::format(" (deposed object {})", visible_line(deposed));
   std::string out = options.color ? fmt::format("\033[1m{}\033[0m\n", header) : header + "\n";
   std::string_view block = address.resource.mode == ResourceMode::Data ? "data" : "resource";
   out += fmt::format("{} \"{}\" \"{}\" {{\n", block, address.resource.type, address.resource.name);

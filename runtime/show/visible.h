@@ -10,4 +10,11 @@ namespace pravo::runtime {
 // breaks and tabs, also those beyond ASCII, and marks of writing direction. What is no UTF-8 is U+FFFD.
 std::string visible(std::string_view text);
 
+// The same for text that must stay on one line, such as an id: line breaks and tabs are escaped too.
+std::string visible_line(std::string_view text);
+
+// The text with those characters written as `\uXXXX`, which means the same inside a quoted string of JSON, of the
+// language or of an address. `keep_colors` leaves the sequences that only select colours (SGR).
+std::string escape_controls(std::string_view text, bool keep_colors = false);
+
 }  // namespace pravo::runtime

@@ -81,7 +81,7 @@ void InstallUi::fault(std::string_view text) {
 }
 
 void InstallUi::clear_status() {
-  if (status_) session_.out().write("\r\x1b[K");
+  if (status_) session_.out().write_verbatim("\r\x1b[K");
   status_ = false;
 }
 

@@ -54,19 +54,19 @@ void LiveArea::erase(std::string& out) {
 void LiveArea::draw(const std::vector<std::string>& lines) {
   std::string out;
   erase(out);
-  out += above_;
+  out += terminal_.escaped(above_);
   above_.clear();
   const size_t width = terminal_.size().columns;
   const size_t room = width > kSpare ? width - kSpare : 1;
   for (const std::string& line : lines) {
-    std::string text = fit_columns(line, room, Cut::Middle);
+    std::string text = fit_columns(printable(line), room, Cut::Middle);
     if (!columns_.empty()) out += '\n';
     columns_.push_back(display_width(text));
     out += terminal_.paint(Style::Faint, text);
   }
   stands_there = !columns_.empty();
   // In one piece, so that nothing flickers.
-  if (!out.empty()) terminal_.write(out);
+  if (!out.empty()) terminal_.write_verbatim(out);
 }
 
 void LiveArea::clear() { draw({}); }

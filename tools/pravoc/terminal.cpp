@@ -69,7 +69,11 @@ std::string Terminal::paint(Style style, std::string_view text) const {
   return out;
 }
 
-void Terminal::write(std::string_view text) const {
+void Terminal::write(std::string_view text) const { write_verbatim(escaped(text)); }
+
+std::string Terminal::escaped(std::string_view text) const { return runtime::escape_controls(text, color_); }
+
+void Terminal::write_verbatim(std::string_view text) const {
   std::fwrite(text.data(), 1, text.size(), stream_);
   std::fflush(stream_);
 }

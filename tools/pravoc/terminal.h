@@ -32,7 +32,12 @@ class Terminal {
   std::string wrap(std::string_view text) const;
 
   std::string paint(Style style, std::string_view text) const;
+  // Control characters are escaped, except line breaks, tabs and, with colour, what paint() adds.
   void write(std::string_view text) const;
+  // The text that write() would send.
+  std::string escaped(std::string_view text) const;
+  // For cursor movements, and for data that must keep its bytes.
+  void write_verbatim(std::string_view text) const;
 
  private:
   std::FILE* stream_;

@@ -4,6 +4,7 @@
 
 #include "ir/diagnostics/lint.h"
 #include "runtime/show/show.h"
+#include "runtime/show/visible.h"
 #include "tools/pravoc/arguments.h"
 #include "tools/pravoc/follow_ups.h"
 #include "tools/pravoc/relevant_attributes.h"
@@ -141,7 +142,7 @@ void TextUi::started(const Event& event) {
   if (event.operation == Operation::Refresh && live_.possible()) return redraw(false);
   std::string line = session_.out().paint(Style::Bold, object_label(event.address, event.deposed));
   line.append(": ").append(words(event.operation).doing);
-  if (!event.id.empty()) line += fmt::format(" [id={}]", printable(event.id));
+  if (!event.id.empty()) line += fmt::format(" [id={}]", runtime::visible_line(event.id));
   line += '\n';
   if (event.operation != Operation::Refresh) return say(line);
   // Looking changes nothing, so nothing is lost if a kill takes the last of these lines with it.
@@ -158,8 +159,9 @@ void TextUi::completed(const Event& event) {
   // That an object is still there is no news.
   if (event.operation == Operation::Refresh || event.operation == Operation::Import) return redraw(false);
   std::string label = object_label(event.address, event.deposed);
-  std::string id =
-      event.id.empty() || event.operation == Operation::Delete ? "" : fmt::format(" [id={}]", printable(event.id));
+  std::string id = event.id.empty() || event.operation == Operation::Delete
+                       ? ""
+                       : fmt::format(" [id={}]", runtime::visible_line(event.id));
   say(fmt::format("{}: {} after {}{}\n", session_.out().paint(Style::Bold, label), words(event.operation).done,
                   elapsed_text(event.elapsed), id));
 }

@@ -78,7 +78,7 @@ void run_piped(ExpressionSession& expressions, Session& session) {
     }
     last = shown(session, *answer);
   }
-  session.out().write(last + "\n");
+  session.out().write_verbatim(last + "\n");
 }
 
 // Text that may be long, up to an interrupt.

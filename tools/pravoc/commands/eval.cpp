@@ -41,7 +41,7 @@ void run_lines(const EvalOptions& options, ExpressionSession& expressions, Sessi
     if (options.json)
       session.out().write(answer_json(expressions.compilation(), answer, diags));
     else
-      session.out().write((answer ? escape_line(answer->text()) : "ERROR") + "\n");
+      session.out().write_verbatim((answer ? escape_line(shown(session, *answer)) : "ERROR") + "\n");
     if (!options.json) report_line(session, expressions.sources(), number, diags);
   }
 }
@@ -59,10 +59,10 @@ void run_through_ir(const EvalOptions& options, ExpressionSession& expressions, 
   ThroughIr result = evaluate_through_ir(expressions, lines);
   std::string out;
   for (size_t i = 0; i < lines.size(); ++i) {
-    out += (result.answers[i] ? escape_line(result.answers[i]->text()) : "ERROR") + "\n";
+    out += (result.answers[i] ? escape_line(shown(session, *result.answers[i])) : "ERROR") + "\n";
     report_line(session, expressions.sources(), i + 1, result.diags[i]);
   }
-  session.out().write(out);
+  session.out().write_verbatim(out);
   for (const std::string& fault : result.faults) {
     session.err().write(fmt::format("error: {}\n", fault));
     session.exit_code = kError;
@@ -86,7 +86,7 @@ void run_one(const EvalOptions& options, Session& session) {
     session.out().write(answer_json(expressions->compilation(), answer, diags));
   } else {
     answer = answer_one(options.scope, std::move(text), session);
-    if (answer) session.out().write(shown(session, *answer) + "\n");
+    if (answer) session.out().write_verbatim(shown(session, *answer) + "\n");
   }
   if (!answer) session.exit_code = kError;
 }

@@ -109,7 +109,7 @@ void run_output(const OutputOptions& options, Session& session) {
   if (options.raw) {
     std::optional<std::string> raw = runtime::raw_output(found->second);
     if (!raw) return fail(fmt::format("output `{}` is no string, number or bool; use -json", options.name));
-    return session.out().write(*raw);
+    return session.out().write_verbatim(*raw);
   }
   session.out().write(runtime::render_output(found->second));
 }

@@ -86,7 +86,8 @@ void run_pull(Session& session) {
   if (!read || !read->found) return;
   ProviderSchemas schemas;
   read->state.terraform_version = runtime::kTerraformVersion;
-  session.out().write(runtime::format_state(read->state, schemas.registry));
+  const std::string text = runtime::format_state(read->state, schemas.registry);
+  session.out().write_verbatim(session.out().interactive() ? session.out().escaped(text) : text);
 }
 
 void add_state_path(CLI::App& command, std::string& path) {
