@@ -8,6 +8,7 @@
 #include "ir/json_codec.h"
 #include "ir/quoted.h"
 #include "runtime/builtin/terraform/provider.h"
+#include "runtime/show/visible.h"
 
 namespace pravo::runtime {
 
@@ -32,10 +33,13 @@ std::string expression(const Value& value) {
     if (text.starts_with('{') || text.starts_with('[')) {
       Result<Value> decoded = decode_json(text);
       Result<std::string> again = decoded.ok() ? encode_json(*decoded) : fail(EvalErrorKind::Value, "");
-      if (again.ok() && *again == text) return fmt::format("jsonencode({})", builtin::encode_expression(*decoded));
+      // Well below the parser's limit on nested brackets.
+      constexpr unsigned kDeepest = 100;
+      if (again.ok() && *again == text && decoded->depth() <= kDeepest)
+        return fmt::format("jsonencode({})", builtin::encode_parsable_expression(*decoded));
     }
   }
-  return builtin::encode_expression(value);
+  return builtin::encode_parsable_expression(value);
 }
 
 bool is_configurable(const SchemaAttribute& attribute) { return !attribute.computed_only() && !attribute.deprecated; }
@@ -151,7 +155,7 @@ std::string generate_config(const ResourceAddress& address, const SchemaBlock& s
     items.insert(items.begin(), std::move(item));
   }
   write_items(out, items, 2);
-  return out + "}\n";
+  return escape_controls(out) + "}\n";
 }
 
 std::string_view generated_header() {

@@ -22,6 +22,9 @@ bool is_identifier(std::string_view text) {
 // Lines without indentation; layout() adds it.
 class Source {
  public:
+  Source() = default;
+  explicit Source(bool quote_for) : quote_for_(quote_for) {}
+
   void attribute(std::string_view name, const Value& value) {
     lines_.push_back({std::string(name), {}});
     expression(value);
@@ -62,7 +65,7 @@ class Source {
         text("{");
         for (size_t i = 0; i < value.length(); ++i) {
           std::string name;
-          if (is_identifier(value.key(i).view()))
+          if (is_identifier(value.key(i).view()) && !(quote_for_ && value.key(i).view() == "for"))
             name = value.key(i).view();
           else
             runtime::append_quoted(name, value.key(i).view());
@@ -135,12 +138,19 @@ class Source {
   }
 
   std::vector<Line> lines_;
+  bool quote_for_ = false;
 };
 
 }  // namespace
 
 std::string encode_expression(const Value& value) {
   Source source;
+  source.expression(value);
+  return source.layout();
+}
+
+std::string encode_parsable_expression(const Value& value) {
+  Source source(/*quote_for=*/true);
   source.expression(value);
   return source.layout();
 }

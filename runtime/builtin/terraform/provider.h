@@ -29,6 +29,8 @@ provider::StateResponse read_remote_state(const Value& config, const std::string
 
 // The text of an expression that gives `value`, laid out as formatted source; wholly known, without marks.
 std::string encode_expression(const Value& value);
+// The same with the key `for` in quotes. Terraform's `encode_expr` leaves it bare, where it starts a `for` expression.
+std::string encode_parsable_expression(const Value& value);
 // The attributes of an object as a variable file.
 Result<std::string> encode_variables(const Value& value);
 
