@@ -14,6 +14,7 @@
 #include "frontend/load/files.h"
 #include "frontend/load/manifest.h"
 #include "frontend/load/module_reader.h"
+#include "frontend/load/module_tree_size.h"
 #include "frontend/load/test_reader.h"
 #include "ir/diagnostics/load.h"
 
@@ -98,6 +99,7 @@ class Loader {
     }
     check_required_versions(read, diags_);
     check_call_cycles(configuration_, diags_);
+    check_module_tree_size(configuration_, diags_);
     check_places(configuration_, names_, diags_);
     check_call_arguments(configuration_, names_, diags_);
     check_providers(configuration_, names_, diags_);

@@ -106,6 +106,8 @@ void PlanWalk::run_instance(TaskId id) {
     return fail_row(module, task.item, task.row);
   }
   if (poisoned(n)) return fail_row(module, task.item, task.row);
+  // There will be no plan, and the instances within the limit would take minutes.
+  if (interpreter_.has_too_many_instances() && diags_.has_errors()) return fail_row(module, task.item, task.row);
   if (!await_explicit(id, graph_.explicit_dependencies(n)) || !await_postconditions(id)) return;
   const Schema* type = schema(info);
   if (type == nullptr) {

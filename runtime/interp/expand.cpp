@@ -139,6 +139,15 @@ void Interpreter::Machine::step_expand() {
   const bool list = v.kind() == ValueKind::List || v.kind() == ValueKind::Tuple;
   const bool import = list && !body.imports.empty() && !header_of_expand(body, id).range.valid();
   Expansion expansion = count ? count_domain(v) : for_each_domain(v, import);
+  if (expansion.refused.empty()) {
+    const BodyLayout::Repeated repeated = module.layout->repeated(id);
+    const ModuleId target = repeated.call == kNoIndex ? ModuleId() : body.calls[repeated.call].target;
+    // An `import` block makes no instances of its own.
+    const bool makes_instances = repeated.resource != kNoIndex || repeated.call != kNoIndex;
+    if (makes_instances && !in_.instance_budget_.take(in_.program_, expansion.domain.rows, target))
+      expansion =
+          refusal(fmt::format("more than {} instances of resources and modules in all", InstanceBudget::kMaxInstances));
+  }
   if (!expansion.refused.empty()) {
     SourceRange range = body.use_range(id, 0);
     std::string address = in_.address_of_expand(module, id);

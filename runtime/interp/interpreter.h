@@ -23,6 +23,7 @@
 #include "ir/functions.h"
 #include "ir/operators.h"
 #include "runtime/interp/instance.h"
+#include "runtime/interp/instance_budget.h"
 
 namespace pravo::runtime {
 
@@ -141,6 +142,7 @@ class Interpreter {
 
   const Program& program() const { return program_; }
   ModuleInstance& root() { return *modules_[0]; }
+  bool has_too_many_instances() const { return instance_budget_.exceeded(); }
   size_t module_count() const { return modules_.size(); }
   ModuleInstance& module(uint32_t index) { return *modules_[index]; }
 
@@ -227,6 +229,7 @@ class Interpreter {
     uint32_t row;
   };
   std::vector<Place> ephemeral_;  // of values with an ephemeral part, where the program has ephemeral resources
+  InstanceBudget instance_budget_;
   std::deque<Fault> faults_;
   std::vector<uint32_t> waiting_;
   uint32_t attempt_ = 0;

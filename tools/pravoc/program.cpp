@@ -23,6 +23,7 @@
 #include "tools/pravoc/commands/install_commands.h"
 #include "tools/pravoc/help.h"
 #include "tools/pravoc/json_ui.h"
+#include "tools/pravoc/out_of_memory.h"
 #include "tools/pravoc/run_flags.h"
 #include "tools/pravoc/session.h"
 
@@ -150,6 +151,7 @@ void add_commands(CLI::App& app, Session& session) {
 }  // namespace
 
 int run_program(Session& session, int argc, char** argv) {
+  exit_when_out_of_memory();
   use_large_pages();
   occupy_standard_descriptors();
   CLI::App app{std::string(kIntroduction), "pravoc"};

@@ -40,14 +40,18 @@ extern "C" void count_interrupt(int signal, siginfo_t* info, void*) {
   if (is_duplicate_signal(signal, from_process)) return;
   sent.store(from_process, std::memory_order_relaxed);
   if (interrupts.fetch_add(1, std::memory_order_relaxed) < 2) return;
-  leave_live_area();
-  left.end_commands();
-  left.tell_open(STDERR_FILENO);
+  abandon_run();
   std::signal(signal, SIG_DFL);
   std::raise(signal);
 }
 
 }  // namespace
+
+void abandon_run() {
+  leave_live_area();
+  left.end_commands();
+  left.tell_open(STDERR_FILENO);
+}
 
 const std::atomic<int>& interrupt_count() { return interrupts; }
 

@@ -78,4 +78,8 @@ std::string source_digest(const Compilation& compilation);
 runtime::RunContext make_context(const Compilation& compilation, const std::string& workspace,
                                  const RunOptions& options);
 
+// Before the program ends at once: ends the commands of provisioners, and names the ephemeral resources that stay open.
+// Safe in a signal handler.
+void abandon_run();
+
 }  // namespace pravo::cli
