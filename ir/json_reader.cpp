@@ -6,6 +6,7 @@
 #include <llvm/ADT/SmallVector.h>
 #include <llvm/Support/Endian.h>
 
+#include "ir/text_encoding.h"
 #include "ir/unicode.h"
 
 namespace pravo {
@@ -140,7 +141,9 @@ const char* scan_string(std::string_view text, size_t& at, Out& out) {
 }  // namespace
 
 bool JsonReader::fail(std::string message) {
-  if (error_.empty()) error_ = fmt::format("{} at byte {}", message, at_);
+  if (!error_.empty()) return false;
+  error_ = fmt::format("{} at byte {}", message, at_);
+  if (const auto fault = find_json_fault(text_, at_)) error_ += fmt::format(" ({})", text_fault_cause(*fault));
   return false;
 }
 

@@ -1,7 +1,5 @@
 #include "ir/text_encoding.h"
 
-#include <utility>
-
 #include "ir/check.h"
 #include "ir/unicode.h"
 
@@ -36,24 +34,32 @@ std::optional<TextFault> code_point_fault(CodePoint c) {
   return std::nullopt;
 }
 
-std::pair<std::string_view, std::string_view> cause_and_remedy(TextFault fault) {
+struct TextFaultWords {
+  std::string_view name;
+  std::string_view cause;
+  std::string_view remedy;
+};
+
+TextFaultWords words_of(TextFault fault) {
   switch (fault) {
     case TextFault::Utf16:
-      return {"it is encoded in UTF-16", "save it in UTF-8 (`>` in Windows PowerShell writes UTF-16)"};
+      return {"UTF-16", "it is encoded in UTF-16", "save it in UTF-8 (`>` in Windows PowerShell writes UTF-16)"};
     case TextFault::Utf32:
-      return {"it is encoded in UTF-32", "save it in UTF-8"};
+      return {"UTF-32", "it is encoded in UTF-32", "save it in UTF-8"};
     case TextFault::ByteOrderMark:
-      return {"it starts with a byte order mark", "save it in UTF-8 without one"};
+      return {"a byte order mark", "it starts with a byte order mark", "save it in UTF-8 without a byte order mark"};
     case TextFault::CarriageReturns:
-      return {"its lines end with a carriage return (CR) alone", "save it with LF or CRLF line ends"};
+      return {"a carriage return (CR) without a line feed", "its lines end with a carriage return (CR) alone",
+              "save it with LF or CRLF line ends"};
     case TextFault::NotUtf8:
-      return {"it is not encoded in UTF-8", "save it in UTF-8"};
+      return {"a byte that is not UTF-8", "it is not encoded in UTF-8", "save it in UTF-8"};
     case TextFault::TypographicQuote:
-      return {"it has a typographic (curly) quote", "use straight double quotes"};
+      return {"a typographic (curly) quote", "it has a typographic (curly) quote", "use straight double quotes"};
     case TextFault::NoBreakSpace:
-      return {"it has a no-break space", "use an ordinary space"};
+      return {"a no-break space", "it has a no-break space", "use an ordinary space"};
     case TextFault::UnusualSpace:
-      return {"it has an invisible character or a Unicode space", "remove it, or use an ordinary space"};
+      return {"an invisible character or a Unicode space", "it has an invisible character or a Unicode space",
+              "remove it, or use an ordinary space"};
   }
   PRAVOC_UNREACHABLE();
 }
@@ -94,6 +100,10 @@ std::optional<TextFault> character_fault(std::string_view text, size_t offset) {
   return code_point_fault(decode_utf8(text, offset));
 }
 
+bool has_typographic_quote(std::string_view text) {
+  return text.find("\u201C") != std::string_view::npos || text.find("\u201D") != std::string_view::npos;
+}
+
 std::optional<TextFault> find_text_fault(std::string_view text, size_t offset) {
   if (auto wide = wide_encoding(text)) return wide;
   if (auto fault = character_fault(text, offset)) return fault;
@@ -117,13 +127,25 @@ std::optional<TextFault> find_text_fault(std::string_view text) {
   return std::nullopt;
 }
 
-std::string_view text_fault_cause(TextFault fault) { return cause_and_remedy(fault).first; }
+std::optional<TextFault> find_json_fault(std::string_view text, size_t offset) {
+  const std::optional<TextFault> fault = find_text_fault(text, offset);
+  return fault == TextFault::CarriageReturns ? std::nullopt : fault;
+}
 
-std::string_view text_fault_remedy(TextFault fault) { return cause_and_remedy(fault).second; }
+std::optional<TextFault> encoding_fault(std::string_view text) {
+  if (auto wide = wide_encoding(text)) return wide;
+  return is_valid_utf8(text) ? std::nullopt : std::optional(TextFault::NotUtf8);
+}
+
+std::string_view text_fault_name(TextFault fault) { return words_of(fault).name; }
+
+std::string_view text_fault_cause(TextFault fault) { return words_of(fault).cause; }
+
+std::string_view text_fault_remedy(TextFault fault) { return words_of(fault).remedy; }
 
 std::string describe_text_fault(TextFault fault) {
-  const auto [cause, remedy] = cause_and_remedy(fault);
-  return std::string(cause).append("; ").append(remedy);
+  const TextFaultWords words = words_of(fault);
+  return std::string(words.cause).append("; ").append(words.remedy);
 }
 
 }  // namespace pravo

@@ -114,7 +114,12 @@ Result<Value> attribute(const Value& given, std::string_view name) {
     if (const Value* found = given.find(name)) return found->with_marks(marks);
     if (given.kind() == ValueKind::Map)
       return fail(EvalErrorKind::Missing, fmt::format("this map has no element `{}`", name), 0);
-    return fail(EvalErrorKind::Missing, fmt::format("this object has no attribute `{}`", name), 0);
+    // `csvdecode` keeps the mark of a spreadsheet's file in the first column's name.
+    const bool after_mark = !any(marks) && given.find(fmt::format("\uFEFF{}", name)) != nullptr;
+    return fail(EvalErrorKind::Missing,
+                fmt::format("this object has no attribute `{}`{}", name,
+                            after_mark ? ", but one whose name starts with a byte order mark" : ""),
+                0);
   }
   Type type = given.type();
   switch (type.kind()) {

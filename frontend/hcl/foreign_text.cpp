@@ -2,14 +2,9 @@
 
 #include <algorithm>
 
-namespace pravo::hcl {
+#include "ir/text_encoding.h"
 
-bool is_utf16(std::string_view text) {
-  if (text.starts_with("\xFF\xFE") || text.starts_with("\xFE\xFF")) return true;
-  if (text.size() < 4) return false;
-  auto zero = [&](size_t i) { return text[i] == '\0'; };
-  return (zero(1) && zero(3) && !zero(0) && !zero(2)) || (zero(0) && zero(2) && !zero(1) && !zero(3));
-}
+namespace pravo::hcl {
 
 bool is_git_crypt(std::string_view text) { return text.starts_with(std::string_view("\0GITCRYPT\0", 10)); }
 
@@ -18,7 +13,7 @@ bool is_binary(std::string_view text) {
   // Of too few bytes nothing can be said.
   constexpr size_t kLeast = 32;
   constexpr size_t kMost = 4096;
-  if (text.size() < kLeast || is_utf16(text)) return false;
+  if (text.size() < kLeast || wide_encoding(text)) return false;
   text = text.substr(0, kMost);
   auto controls = std::count_if(text.begin(), text.end(), [](char c) {
     if (c >= ' ' && c != '\x7F') [[likely]]

@@ -10,15 +10,12 @@
 
 namespace pravo::hcl {
 
-// Whether the text is UTF-16, by its byte order mark or by the zero bytes of its first characters.
-bool is_utf16(std::string_view text);
-
 // Whether git-crypt has encrypted the file, by its header.
 bool is_git_crypt(std::string_view text);
 
 // Whether the file is no text in any encoding, but encrypted, compressed or a program: whether its first bytes hold
 // many control characters that no text has. A few are a slip, and have a place that can be shown. Never where
-// is_utf16().
+// the text is UTF-16 or UTF-32.
 bool is_binary(std::string_view text);
 
 // The text with one side of every merge conflict, that above `=======`, and blanks for the rest; as long as the text

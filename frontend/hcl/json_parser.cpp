@@ -8,6 +8,7 @@
 #include "frontend/hcl/syntax_errors.h"
 #include "frontend/hcl/text_parser.h"
 #include "ir/diagnostics/syntax.h"
+#include "ir/text_encoding.h"
 
 namespace pravo::hcl {
 
@@ -221,7 +222,10 @@ class JsonParser {
       }
       bool newline = *p_ == '\n' || (*p_ == '\r' && p_[1] == '\n');
       if (p_ == end_ || (newline && closes_before_newline())) {
-        errors_.emit(begin, at(), diag::UnterminatedString).help("a newline inside of a string is written `\\n`");
+        errors_.emit(begin, at(), diag::UnterminatedString)
+            .help(has_typographic_quote(text_.substr(begin, at() - begin))
+                      ? "a typographic (curly) quote does not close a string; use a straight double quote"
+                      : "a newline inside of a string is written `\\n`");
         return leaf_string(begin, at(), at());
       }
       errors_.emit(at(), at() + 1, diag::JsonControlCharacter, static_cast<unsigned char>(*p_));
@@ -348,6 +352,7 @@ class JsonParser {
     std::string found = errors_.quoted(std::string_view(p_, length), "something else");
     if (*p_ == '"') found = "a string";
     if (*p_ == '\0') found = "a NUL byte";
+    if (const auto fault = character_fault(text_, begin)) found = text_fault_name(*fault);
     errors_.emit(begin, begin + static_cast<uint32_t>(length), diag::UnexpectedToken, wanted, found);
     if (depth_ == 0) p_ = end_;  // one report is enough for what follows the value of the file
   }

@@ -5,6 +5,7 @@
 #include "frontend/hcl/char_class.h"
 #include "frontend/hcl/syntax_errors.h"
 #include "ir/check.h"
+#include "ir/text_encoding.h"
 
 namespace pravo::hcl {
 
@@ -32,6 +33,7 @@ void Lexer::restart() {
   frames_.clear();
   mute_end_ = false;
   bare_returns_ = false;
+  return_in_comment_.reset();
   line_ = 0;
   line_seen_ = 0;
   p_ = text_.data();
@@ -166,6 +168,14 @@ const char* Lexer::scan_identifier(const char* p) const {
   }
 }
 
+const char* Lexer::skip_line_comment(const char* p) {
+  const char* end = line_end(p, end_);
+  if (return_in_comment_) return end;
+  if (const auto at = find_lone_carriage_return({p, static_cast<size_t>(end - p)}))
+    return_in_comment_ = offset(p + *at);
+  return end;
+}
+
 const char* Lexer::scan_number(const char* p) const {
   auto digits = [](const char* q) {
     while (char_class(*q) == CharClass::Digit) ++q;
@@ -257,11 +267,11 @@ Lexer::Step Lexer::scan_code() {
           return Step::Fault;
         continue;
       case '#':
-        p = line_end(p, end_);
+        p = skip_line_comment(p);
         continue;
       case '/':
         if (p[1] == '/') {
-          p = line_end(p, end_);
+          p = skip_line_comment(p);
         } else if (p[1] == '*') {
           size_t close = text_.find("*/", offset(p) + 2);
           if (close != std::string_view::npos)

@@ -12,6 +12,7 @@
 #pragma once
 
 #include <cstdint>
+#include <optional>
 #include <string_view>
 #include <vector>
 
@@ -41,6 +42,9 @@ class Lexer {
 
   // After a tolerant run: whether the token at this index was put in where the text has nothing.
   bool is_inserted(uint32_t token) const;
+
+  // The offset of the first CR inside a line comment that has more text after it: an editor shows that as a new line.
+  std::optional<uint32_t> return_in_comment() const { return return_in_comment_; }
 
  private:
   enum class FrameKind : uint8_t {
@@ -81,6 +85,7 @@ class Lexer {
   bool finish();
 
   TokenKind identifier_kind(const char* begin, const char* end);
+  const char* skip_line_comment(const char* p);
   const char* scan_number(const char* p) const;
   const char* scan_identifier(const char* p) const;
   bool scan_heredoc_marker(const char*& p);
@@ -154,12 +159,13 @@ class Lexer {
   size_t limit_ = 0;  // strict mode: how many tokens a window has
   SyntaxErrors* errors_ = nullptr;
   std::vector<Frame> frames_;
-  bool newlines_ = true;            // newlines are tokens in the innermost frame
-  bool line_start_ = false;         // in a heredoc: at the start of a line
-  bool check_utf8_ = false;         // the text is not valid throughout: look at each literal
-  bool repair_braces_ = false;      // a brace is missing: look for it by the layout of the text
-  bool mute_end_ = false;           // what is open at the end has been explained
-  bool bare_returns_ = false;       // that lines end with a carriage return has been said
+  bool newlines_ = true;        // newlines are tokens in the innermost frame
+  bool line_start_ = false;     // in a heredoc: at the start of a line
+  bool check_utf8_ = false;     // the text is not valid throughout: look at each literal
+  bool repair_braces_ = false;  // a brace is missing: look for it by the layout of the text
+  bool mute_end_ = false;       // what is open at the end has been explained
+  bool bare_returns_ = false;   // that lines end with a carriage return has been said
+  std::optional<uint32_t> return_in_comment_;
   uint32_t line_ = 0;               // the start of a line, as of indentation_at()
   uint32_t line_seen_ = 0;          // up to here there is no other line
   std::vector<uint32_t> inserted_;  // token indexes, ascending

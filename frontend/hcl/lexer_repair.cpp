@@ -10,6 +10,7 @@
 #include "frontend/hcl/lexer.h"
 #include "frontend/hcl/syntax_errors.h"
 #include "ir/diagnostics/syntax.h"
+#include "ir/text_encoding.h"
 
 namespace pravo::hcl {
 
@@ -86,8 +87,10 @@ bool Lexer::fault_character(const char*& p) {
       break;
   }
   if (is_invisible(c.point)) {
-    report(fmt::format("invisible character U+{:04X}", static_cast<uint32_t>(c.point)))
-        .fix(errors_->range(offset(begin), offset(p)), " ", "replace it by a space");
+    auto built = report(fmt::format("invisible character U+{:04X}", static_cast<uint32_t>(c.point)));
+    built.fix(errors_->range(offset(begin), offset(p)), " ", "replace it by a space");
+    if (character_fault(text_, offset(begin)) == TextFault::NoBreakSpace) built.help("it is a no-break space");
+    if (c.point == 0xFEFF) built.help("it is a byte order mark, which may stand only at the start of a file");
     return true;
   }
   // A run of them is one fault.
@@ -342,7 +345,9 @@ bool Lexer::fault_string(const char*& p) {
   const char* at = p;
   if (at > text_.data() && at[-1] == '\r') --at;
   std::string_view swallowed(text_.data() + opener.end, static_cast<size_t>(at - text_.data()) - opener.end);
-  if (swallowed.find_first_of("\"()[]{},") == std::string_view::npos)
+  if (has_typographic_quote(swallowed))
+    report.help("a typographic (curly) quote does not close a string; use a straight double quote");
+  else if (swallowed.find_first_of("\"()[]{},") == std::string_view::npos)
     report.fix(errors_->range(offset(at), offset(at)), "\"", "close the string");
   const char* line = at;
   while (line > text_.data() && line[-1] != '\n') --line;

@@ -1,6 +1,5 @@
 #include "frontend/hcl/parse.h"
 
-#include "frontend/hcl/foreign_text.h"
 #include "frontend/hcl/json_parser.h"
 #include "frontend/hcl/json_text.h"
 #include "frontend/hcl/lexer.h"
@@ -8,6 +7,7 @@
 #include "frontend/hcl/text_parser.h"
 #include "ir/check.h"
 #include "ir/diagnostics/syntax.h"
+#include "ir/text_encoding.h"
 
 namespace pravo::hcl {
 
@@ -18,8 +18,8 @@ constexpr size_t kMaxMegabytes = 256;
 
 // Whether the file can be parsed at all. Reports it otherwise.
 bool check_text(const SourceManager& sources, FileId file, Diagnostics& diags) {
-  if (is_utf16(sources.text(file))) {
-    diags.emit({file, 0, 0}, diag::Utf16);
+  if (const auto wide = wide_encoding(sources.text(file))) {
+    diags.emit({file, 0, 0}, diag::Utf16, text_fault_name(*wide));
     return false;
   }
   if (sources.text(file).size() <= kMaxMegabytes << 20) return true;

@@ -61,6 +61,8 @@ NodeId parse_text(std::string_view text, TextKind kind, TemplateForm file_form, 
     PRAVOC_CHECK(errors.count() > 0 || workspace.stacks.result.too_tall);
   }
   report_result(whole, words, workspace.stacks.result, errors);
+  if (const auto at = workspace.lexer.return_in_comment(); at && kind == TextKind::Body)
+    errors.emit(*at, *at + 1, diag::CarriageReturnInComment);
   if (workspace.tokens.capacity() > kMaxKeptTokens) workspace = Workspace();
   return root;
 }

@@ -56,7 +56,7 @@ void read_file_of_arguments(const std::string& path, bool local, SourceManager& 
   Diagnostics faults;
   hcl::SyntaxTree tree = path.ends_with(".json") ? hcl::parse_json(sources, *file, faults, hcl::JsonStrings::Literal)
                                                  : hcl::parse_native(sources, *file, faults);
-  append_without_text(diags, faults);
+  append_without_text(diags, faults, sources);
   if (faults.has_errors() || !tree.root.valid()) return;
   FileContext context{sources, names, diags, tree};
   const Body body = read_open_body(context, file_body(context));

@@ -10,6 +10,7 @@
 #include "frontend/load/address.h"
 #include "frontend/load/files.h"
 #include "frontend/load/version.h"
+#include "ir/text_encoding.h"
 
 namespace pravo::load {
 
@@ -23,7 +24,8 @@ Manifest::Manifest(const std::string& data_directory) : file_(data_directory + "
   }
   auto json = nlohmann::json::parse(text.text, nullptr, false);
   if (!json.is_object() || !json.contains("Modules") || !json["Modules"].is_array()) {
-    error_ = "it is no manifest of modules";
+    const auto fault = json.is_discarded() ? find_text_fault(without_byte_order_mark(text.text)) : std::nullopt;
+    error_ = fault ? text_fault_cause(*fault) : "it is no manifest of modules";
     return;
   }
   for (const auto& entry : json["Modules"]) {

@@ -1,38 +1,15 @@
 #include "frontend/load/parse_files.h"
 
-#include <algorithm>
-
 #include "frontend/hcl/foreign_text.h"
 #include "frontend/hcl/parse.h"
+#include "frontend/hcl/redact.h"
 #include "ir/diagnostics/load.h"
-#include "ir/diagnostics/syntax.h"
 
 namespace pravo::load {
 
-namespace {
-
-// What the parser may say of a file whose text is secret: kinds whose messages hold nothing of it.
-bool is_plain(DiagnosticKind kind) {
-  constexpr DiagnosticKind kPlain[] = {
-      diag::AttributeRedefined.kind, diag::UnclosedBracket.kind, diag::NestingTooDeep.kind, diag::InvalidUtf8.kind,
-      diag::FileTooLarge.kind,       diag::JsonRoot.kind,        diag::Utf16.kind,
-  };
-  return std::find(std::begin(kPlain), std::end(kPlain), kind) != std::end(kPlain);
-}
-
-}  // namespace
-
-void append_without_text(Diagnostics& diags, const Diagnostics& faults) {
-  for (const Diagnostic& fault : faults.all()) {
-    if (is_plain(fault.kind)) {
-      diags.add(fault);
-      continue;
-    }
-    Diagnostic hidden(fault.kind, fault.range);
-    hidden.message = "the syntax is wrong here";
-    hidden.help = "what stands there is not shown, since it may be secret";
-    diags.add(std::move(hidden));
-  }
+void append_without_text(Diagnostics& diags, const Diagnostics& faults, const SourceManager& sources) {
+  for (const Diagnostic& fault : faults.all())
+    diags.add(hcl::redact_syntax_error(fault, sources.text(fault.range.file)));
 }
 
 std::optional<FileId> add_file(FileText read, std::string name, bool secret, SourceManager& sources,

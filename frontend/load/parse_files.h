@@ -24,7 +24,7 @@ std::optional<FileId> add_file(FileText read, std::string name, bool secret, Sou
                                Diagnostics& diags);
 
 // Adds what a parser said of a text that may be secret, without a word of it.
-void append_without_text(Diagnostics& diags, const Diagnostics& faults);
+void append_without_text(Diagnostics& diags, const Diagnostics& faults, const SourceManager& sources);
 
 // The files `names` of the directory `path`, shown as files of `shown`. Those that end in `.json` are JSON.
 // `regular`: they are known to be regular files.

@@ -109,7 +109,7 @@ class ValueReader {
     hcl::SyntaxTree& tree = trees_.emplace_back();
     tree = json ? hcl::parse_json(sources_, file, faults, hcl::JsonStrings::Literal)
                 : hcl::parse_native(sources_, file, faults);
-    append_without_text(diags_, faults);
+    append_without_text(diags_, faults, sources_);
     if (!tree.root.valid()) return;
     if (json)
       read_json_values(tree, origin);
@@ -197,7 +197,7 @@ class ValueReader {
     Diagnostics faults;
     hcl::SyntaxTree& tree = trees_.emplace_back();
     tree = hcl::parse_expression(sources_, file, faults);
-    append_without_text(diags_, faults);
+    append_without_text(diags_, faults, sources_);
     if (faults.has_errors() || !tree.root.valid()) return;
     Expr expr{&tree, tree.root};
     auto value = evaluate_constant(sources_, expr, diags_, Quote::No);

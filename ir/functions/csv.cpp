@@ -4,6 +4,7 @@
 #include <fmt/format.h>
 
 #include "ir/functions/call.h"
+#include "ir/functions/misreading.h"
 #include "ir/unicode.h"
 
 namespace pravo::functions {
@@ -102,8 +103,14 @@ class CsvReader {
   std::string fault_;
 };
 
+std::string likely_cause(const Call& call) {
+  const std::optional<Misreading> misreading = find_csv_misreading(call.text(0));
+  return misreading ? fmt::format(" ({})", misreading->cause) : "";
+}
+
 std::unique_ptr<EvalError> csv_fault(const Call& call, const CsvReader& reader, std::string_view what) {
-  return call.fault(0, "this is not valid CSV", fmt::format("line {} has {}", reader.line(), what));
+  return call.fault(0, "this is not valid CSV",
+                    fmt::format("line {} has {}{}", reader.line(), what, likely_cause(call)));
 }
 
 }  // namespace
@@ -125,7 +132,7 @@ Result<Value> run_Csvdecode(const Call& call, const Type&) {
   std::vector<Str> names;
   for (size_t i : order) {
     if (!names.empty() && names.back() == header[i])
-      return call.fault(0, "two columns of the CSV text have the same name", quoted(header[i]));
+      return call.fault(0, "two columns of the CSV text have the same name", quoted(header[i]) + likely_cause(call));
     names.push_back(header[i]);
   }
   KeySet keys(std::move(names));

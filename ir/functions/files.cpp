@@ -8,6 +8,7 @@
 #include "ir/functions/bytes.h"
 #include "ir/functions/glob.h"
 #include "ir/misfit.h"
+#include "ir/text_encoding.h"
 #include "ir/unicode.h"
 
 namespace pravo::functions {
@@ -66,6 +67,12 @@ Result<Value> render(const Call& call, std::string_view text, std::string_view n
   const EvalError& error = rendered.error();
   if (error.kind == EvalErrorKind::Refused || error.kind == EvalErrorKind::Limit) return rendered;
   return call.fault(1, "the template cannot be rendered", error.message, error.kind);
+}
+
+// For the error about a file that is not UTF-8.
+std::string path_and_encoding(const Call& call, std::string_view contents) {
+  const std::optional<TextFault> wide = wide_encoding(contents);
+  return quoted(call.text(0)) + (wide ? fmt::format(" ({})", describe_text_fault(*wide)) : "");
 }
 
 }  // namespace
@@ -149,7 +156,7 @@ Result<Value> run_Pathexpand(const Call& call, const Type&) {
 Result<Value> run_File(const Call& call, const Type&) {
   PRAVO_TRY(contents, read_whole_file(call, 0));
   if (!is_valid_utf8(contents))
-    return call.fault(0, "the file is not UTF-8 text; `filebase64` reads any bytes", quoted(call.text(0)));
+    return call.fault(0, "the file is not UTF-8 text; `filebase64` reads any bytes", path_and_encoding(call, contents));
   return Value::string(normalized(std::move(contents))).with_marks(call[0].marks());
 }
 
@@ -218,7 +225,7 @@ Result<Type> type_Templatefile(const Call& call) {
 
 Result<Value> run_Templatefile(const Call& call, const Type&) {
   PRAVO_TRY(contents, read_whole_file(call, 0));
-  if (!is_valid_utf8(contents)) return call.fault(0, "the file is not UTF-8 text", quoted(call.text(0)));
+  if (!is_valid_utf8(contents)) return call.fault(0, "the file is not UTF-8 text", path_and_encoding(call, contents));
   return render(call, contents, call.text(0));
 }
 

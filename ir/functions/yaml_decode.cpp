@@ -10,7 +10,9 @@
 #include "ir/check.h"
 #include "ir/functions/bytes.h"
 #include "ir/functions/call.h"
+#include "ir/functions/misreading.h"
 #include "ir/functions/timestamps.h"
+#include "ir/text_encoding.h"
 #include "ir/unicode.h"
 
 namespace pravo::functions {
@@ -149,10 +151,10 @@ std::optional<Number> plain_number(std::string_view text) {
 
 class YamlReader {
  public:
-  YamlReader(const Call& call, std::string_view text) : call_(call) {
+  YamlReader(const Call& call, std::string_view text) : call_(call), text_(without_byte_order_mark(text)) {
     PRAVOC_CHECK(yaml_parser_initialize(&parser_) == 1);
-    yaml_parser_set_input_string(&parser_, reinterpret_cast<const unsigned char*>(text.data()), text.size());
-    // What a byte order mark says is not for text that is UTF-8 already.
+    yaml_parser_set_input_string(&parser_, reinterpret_cast<const unsigned char*>(text_.data()), text_.size());
+    // With the encoding set, libyaml would count a byte order mark as a column of indentation.
     yaml_parser_set_encoding(&parser_, YAML_UTF8_ENCODING);
   }
   YamlReader(const YamlReader&) = delete;
@@ -185,6 +187,8 @@ class YamlReader {
     auto event = std::make_unique<Event>();
     if (yaml_parser_parse(&parser_, event->get()) != 1) {
       std::string_view why = parser_.problem != nullptr ? std::string_view(parser_.problem) : "malformed";
+      if (const std::optional<Misreading> misreading = find_yaml_misreading(text_))
+        return failed(parser_.problem_mark.line + 1, fmt::format("{} ({})", why, misreading->cause));
       return failed(parser_.problem_mark.line + 1, why);
     }
     return event;
@@ -324,6 +328,7 @@ class YamlReader {
   static constexpr uint64_t kEmptySize = 48;
 
   const Call& call_;
+  std::string_view text_;
   yaml_parser_t parser_;
   SizeCount made_;
   std::unordered_map<std::string, Weighed> anchors_;

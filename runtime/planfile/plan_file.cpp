@@ -9,6 +9,7 @@
 
 #include "ir/diagnostics/runtime.h"
 #include "ir/json_codec.h"
+#include "ir/text_encoding.h"
 #include "runtime/planfile/value_text.h"
 #include "runtime/state/digest.h"
 #include "runtime/state/file_io.h"
@@ -543,10 +544,13 @@ class PlanParser {
 }  // namespace
 
 std::optional<Plan> parse_plan(std::string_view text, std::string_view name, Diagnostics& diags) {
+  constexpr std::string_view kCopyUnchanged = "copy a saved plan as a binary file, or plan again";
   if (!looks_like_plan(text)) {
     if (is_plan_of_terraform(text))
       diags.emit({}, diag::PlanDamaged, name, "it looks like a plan of Terraform")
           .help("`terraform show` and `terraform apply` read it; `pravoc plan -out=FILE` makes one for pravoc");
+    else if (const auto fault = find_json_fault(text, 0); fault && fault != TextFault::NotUtf8)
+      diags.emit({}, diag::PlanDamaged, name, text_fault_cause(*fault)).help(std::string(kCopyUnchanged));
     else
       diags.emit({}, diag::PlanDamaged, name, "it does not start like one");
     return std::nullopt;
@@ -556,7 +560,11 @@ std::optional<Plan> parse_plan(std::string_view text, std::string_view name, Dia
   if (this_version) {
     size_t end = text.rfind(kEnd);
     if (end == std::string_view::npos || text.substr(end) != last_record(sha256_hex(text.substr(0, end)))) {
-      diags.emit({}, diag::PlanDamaged, name, "its digest is not that of its contents");
+      if (text.find('\r') != std::string_view::npos)
+        diags.emit({}, diag::PlanDamaged, name, "its line ends were converted to CRLF or CR")
+            .help(std::string(kCopyUnchanged));
+      else
+        diags.emit({}, diag::PlanDamaged, name, "its digest is not that of its contents");
       return std::nullopt;
     }
   }

@@ -3,7 +3,9 @@
 #include <fmt/format.h>
 
 #include "ir/diagnostics/runtime.h"
+#include "ir/diagnostics/syntax.h"
 #include "ir/json_codec.h"
+#include "ir/text_encoding.h"
 #include "ir/unicode.h"
 #include "runtime/state/json_fields.h"
 #include "runtime/state/state_text.h"
@@ -41,6 +43,7 @@ class StateParser {
 
   uint64_t version() const { return version_; }
   const std::string& error() const { return reader_.error(); }
+  size_t offset() const { return reader_.offset(); }
 
  private:
   // An array, or null for none.
@@ -388,10 +391,15 @@ std::optional<State> parse_state(std::string_view text, std::string_view name, D
   }
   if (!good) {
     auto report = diags.emit({}, diag::StateDamaged, name, parser.error());
-    if (text[text.find_first_not_of(" \t\r\n")] != '{')
+    if (const auto fault = find_json_fault(text, parser.offset()))
+      report.help(std::string(text_fault_remedy(*fault)));
+    else if (text[text.find_first_not_of(" \t\r\n")] != '{')
       report.help("it does not begin as one does: is it another file?");
     return std::nullopt;
   }
+  if (!is_valid_utf8(text))
+    diags.emit({}, diag::MisreadFile, name, "it is not encoded in UTF-8, so some characters are read as U+FFFD")
+        .help("convert it to UTF-8 before a command writes the state");
   return state;
 }
 

@@ -82,8 +82,8 @@ def body(root):
     escaped("plan", "-detailed-exitcode")
     expect("output -raw has the value", run("output", "-raw", "key").stdout == KEY, "")
     stored = (directory / "terraform.tfstate").read_bytes().decode()
-    expect("the state has the key", KEY in [r["instances"][0].get("index_key") for r in json.loads(stored)["resources"]],
-           stored)
+    keys = [resource["instances"][0].get("index_key") for resource in json.loads(stored)["resources"]]
+    expect("the state has the key", KEY in keys, stored)
     expect("state pull has the bytes of the state", run("state", "pull").stdout == stored, stored)
     addresses = escaped("state", "list").splitlines()
     expect("there are three addresses", len(addresses) == 3, repr(addresses))

@@ -10,6 +10,8 @@
 #include "frontend/load/literal.h"
 #include "ir/diagnostics/commands.h"
 #include "ir/diagnostics/install.h"
+#include "ir/diagnostics/runtime.h"
+#include "ir/text_encoding.h"
 #include "runtime/install/modules.h"
 #include "runtime/state/file_io.h"
 #include "runtime/state/state.h"
@@ -122,6 +124,14 @@ std::optional<load::LocalBackend> settled_backend(const Compilation& compilation
   };
   const Json record = read_record();
   if (record.is_null()) {
+    // A record that cannot be read may name another state.
+    runtime::FileError error;
+    const std::string text = runtime::read_file(record_path(), error).value_or("");
+    if (const auto fault = Json::accept(text) ? std::nullopt : find_text_fault(without_byte_order_mark(text))) {
+      diags.emit({}, diag::StateDamaged, record_path(), text_fault_cause(*fault))
+          .help(std::string(text_fault_remedy(*fault)));
+      return std::nullopt;
+    }
     // Nobody has recorded it yet, so the states are where they are without a block, if there are any.
     const load::LocalBackend usual;
     if (configured == usual || !has_objects(usual, configured)) return configured;

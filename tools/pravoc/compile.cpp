@@ -13,6 +13,7 @@
 #include "ir/diagnostics/plan_only.h"
 #include "ir/large_pages.h"
 #include "passes/conditions.h"
+#include "passes/misread_files.h"
 #include "runtime/moves/statement.h"
 #include "tools/pravoc/follow_ups.h"
 #include "tools/pravoc/freed_memory.h"
@@ -183,6 +184,7 @@ std::unique_ptr<Compilation> compile(const CompileOptions& options) {
     checks.runs_next = options.planning;
     if (options.read_files) checks.files = &files;
     result->facts.emplace(passes::check(*result->program, result->sources, result->diags, checks));
+    if (options.read_files || options.planning) passes::report_misread_files(*result->program, files, result->diags);
     if (options.prove)
       result->proof.emplace(passes::prove(*result->program, result->facts->marks, checks.schemas, result->diags));
   }

@@ -96,7 +96,8 @@ bool is_syntax_error(DiagnosticKind kind) {
 #include "ir/diagnostics/syntax.def"
 #undef PRAVO_DIAG
   };
-  return std::find(std::begin(kKinds), std::end(kKinds), kind) != std::end(kKinds);
+  return diagnostic_severity(kind) == Severity::Error &&
+         std::find(std::begin(kKinds), std::end(kKinds), kind) != std::end(kKinds);
 }
 
 void drop_follow_ups(Diagnostics& diags, const SourceManager& sources) {

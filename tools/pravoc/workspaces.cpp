@@ -8,6 +8,7 @@
 #include <fmt/format.h>
 
 #include "ir/diagnostics/commands.h"
+#include "ir/text_encoding.h"
 #include "runtime/state/file_io.h"
 
 namespace pravo::cli {
@@ -40,7 +41,8 @@ std::string current_workspace() {
   if (workspace_is_overridden()) return std::getenv("TF_WORKSPACE");
   runtime::FileError ignored;
   std::optional<std::string> text = runtime::read_file(data_directory() + "/environment", ignored);
-  std::string name = text ? text->substr(0, text->find('\n')) : "";
+  const std::string_view contents = text ? without_byte_order_mark(*text) : "";
+  const std::string name(contents.substr(0, contents.find_first_of("\r\n")));
   return name.empty() ? "default" : name;
 }
 

@@ -1,0 +1,109 @@
+#include "frontend/hcl/redact.h"
+
+#include <algorithm>
+#include <array>
+#include <string>
+
+#include <fmt/format.h>
+
+#include "ir/diagnostics/syntax.h"
+#include "ir/text_encoding.h"
+
+namespace pravo::hcl {
+
+namespace {
+
+// Diagnostics whose messages, notes and help hold names at most.
+constexpr std::array kQuoteNothing = {
+    diag::AttributeRedefined.kind, diag::UnclosedBracket.kind, diag::NestingTooDeep.kind, diag::InvalidUtf8.kind,
+    diag::FileTooLarge.kind,       diag::JsonRoot.kind,        diag::Utf16.kind,          diag::ExpressionTooLong.kind,
+};
+
+struct FixedWording {
+  DiagnosticKind kind;
+  std::string_view message;
+  std::string_view help;
+};
+
+// A row whose message has no arguments.
+template <class Row>
+constexpr FixedWording own_wording(Row /*row*/) {
+  static_assert(Row::format().find('{') == std::string_view::npos);
+  return {Row::kind, Row::format(), Row::help()};
+}
+
+constexpr std::string_view kQuoteText = "text goes in straight double quotes";
+
+constexpr std::array kFixedWordings = {
+    own_wording(diag::CarriageReturnInComment),
+    own_wording(diag::MergeConflict),
+    own_wording(diag::UnterminatedString),
+    own_wording(diag::StringSpansLines),
+    own_wording(diag::UnterminatedComment),
+    own_wording(diag::QuotedArgumentName),
+    own_wording(diag::DottedArgumentName),
+    own_wording(diag::EmptyElement),
+    own_wording(diag::NumberWithDots),
+    own_wording(diag::JsonByteOrderMark),
+    own_wording(diag::JsonComment),
+    FixedWording{diag::InvalidCharacter.kind, "this character is not allowed outside a string", kQuoteText},
+    FixedWording{diag::UnknownOperator.kind, "this is not an operator", kQuoteText},
+    FixedWording{diag::WrongQuotes.kind, "the string is not in double quotes", kQuoteText},
+    FixedWording{diag::InvalidEscape.kind, "invalid escape sequence", "write a backslash as `\\\\`"},
+    FixedWording{diag::UnterminatedHeredoc.kind, "the heredoc is not closed", "its marker goes on a line of its own"},
+    FixedWording{diag::HeredocMarkerNotAlone.kind, "the closing heredoc marker is not alone on its line", ""},
+    FixedWording{diag::InvalidHeredocMarker.kind, "invalid heredoc marker",
+                 "it follows `<<` directly and ends its line"},
+    FixedWording{diag::SequenceOutsideString.kind, "an interpolation is outside a string", kQuoteText},
+    FixedWording{diag::UnknownDirective.kind, "unknown template directive", "write a literal `%{` as `%%{`"},
+    FixedWording{diag::MissingDirective.kind, "a template directive is missing", "write a literal `%{` as `%%{`"},
+    FixedWording{diag::UnexpectedBracket.kind, "this bracket closes nothing", ""},
+    FixedWording{diag::ExpectedItem.kind, "expected `name = value`", ""},
+    FixedWording{diag::IncompleteItem.kind, "expected `=` and a value after the name", ""},
+    FixedWording{diag::BlockHeader.kind, "expected `=` between the name and the value", ""},
+    FixedWording{diag::WrongAssignmentSign.kind, "a value is set with `=`", ""},
+    FixedWording{diag::MissingNewline.kind, "expected a new line after the value",
+                 "each argument has a line of its own, without a comma"},
+    FixedWording{diag::ExpectedExpression.kind, "expected a value", ""},
+    FixedWording{diag::MissingSeparator.kind, "expected a comma between the elements", ""},
+    FixedWording{diag::MissingValue.kind, "expected `=` and a value after the key", ""},
+    FixedWording{diag::JsonTrailingComma.kind, "JSON does not allow a trailing comma", "remove the comma"},
+    FixedWording{diag::JsonControlCharacter.kind, "a JSON string has a line break or a control character",
+                 "write it as an escape sequence"},
+    FixedWording{diag::JsonNumber.kind, "invalid JSON number", diag::JsonNumber.help()},
+    FixedWording{diag::JsonWord.kind, "this word is not a JSON value", kQuoteText},
+};
+
+// Errors that a character which only looks right can cause.
+constexpr std::array kAboutOneCharacter = {diag::InvalidCharacter.kind, diag::WrongQuotes.kind,
+                                           diag::UnexpectedToken.kind};
+
+}  // namespace
+
+Diagnostic redact_syntax_error(const Diagnostic& error, std::string_view text) {
+  if (std::ranges::find(kQuoteNothing, error.kind) != kQuoteNothing.end()) return error;
+  Diagnostic redacted(error.kind, error.range);
+  const auto* fixed = std::ranges::find(kFixedWordings, error.kind, &FixedWording::kind);
+  const auto fault = character_fault(text, error.range.begin);
+  if (fault && std::ranges::find(kAboutOneCharacter, error.kind) != kAboutOneCharacter.end()) {
+    redacted.message = fmt::format("{} is not allowed here", text_fault_name(*fault));
+    redacted.help = text_fault_remedy(*fault);
+  } else if (error.kind == diag::UnterminatedString.kind &&
+             has_typographic_quote(text.substr(error.range.begin, error.range.end - error.range.begin))) {
+    redacted.message = "a typographic (curly) quote does not close the string";
+    redacted.help = text_fault_remedy(TextFault::TypographicQuote);
+  } else if (fixed != kFixedWordings.end()) {
+    redacted.message = fixed->message;
+    redacted.help = fixed->help;
+  } else if (const size_t found = error.message.find(", found ");
+             error.message.starts_with("expected ") && found != std::string::npos) {
+    // What was expected comes from the grammar; only what was found comes from the text.
+    redacted.message = error.message.substr(0, found);
+  } else {
+    redacted.message = "the syntax is wrong here";
+    redacted.help = "what stands there is not shown, since it may be secret";
+  }
+  return redacted;
+}
+
+}  // namespace pravo::hcl
