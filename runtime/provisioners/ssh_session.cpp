@@ -10,7 +10,9 @@
 
 #include <fmt/format.h>
 
+#include "ir/text_encoding.h"
 #include "runtime/provisioners/command.h"
+#include "runtime/provisioners/ssh_key.h"
 #include "runtime/provisioners/ssh_library.h"
 
 namespace pravo::runtime {
@@ -99,6 +101,7 @@ class Session : public SshSession {
 
 // "ssh-ed25519 AAAA... comment": its type and its data.
 std::pair<std::string, std::string> key_fields(std::string_view text) {
+  text = without_byte_order_mark(text);
   std::string fields[2];
   size_t at = 0;
   for (std::string& field : fields) {
@@ -194,8 +197,14 @@ bool Session::knows_host(const SshTarget& target, SshFault& fault) {
 
 bool Session::use_key(const SshTarget& target, SshFault& fault) {
   ssh_key key = nullptr;
-  if (ssh_.ssh_pki_import_privkey_base64(target.private_key.c_str(), nullptr, nullptr, nullptr, &key) != SSH_OK) {
-    fault = {"the private key in its connection cannot be read; one with a passphrase has to come from an agent", true};
+  const Str text = key_for_libssh(target.private_key);
+  // Given no passphrase at all, OpenSSL would prompt for one on the terminal.
+  if (ssh_.ssh_pki_import_privkey_base64(text.view().data(), "", nullptr, nullptr, &key) != SSH_OK) {
+    const auto cause = find_text_fault(without_byte_order_mark(target.private_key));
+    fault = {
+        fmt::format("the private key in its connection cannot be read{}",
+                    cause ? ": " + describe_text_fault(*cause) : "; one with a passphrase has to come from an agent"),
+        true};
     return false;
   }
   bool good = true;
