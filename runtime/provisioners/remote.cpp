@@ -8,6 +8,7 @@
 
 #include <fmt/format.h>
 
+#include "runtime/provisioners/remote_script.h"
 #include "runtime/provisioners/ssh_session.h"
 #include "runtime/state/file_io.h"
 
@@ -28,6 +29,26 @@ std::string shell_quoted(std::string_view text) {
       out += c;
   }
   return out + "'";
+}
+
+// A path on the other machine as one word of a command: never an option, and never looked up in PATH.
+std::string remote_path(std::string_view path) {
+  if (path == "~" || path.starts_with("~/")) return "\"$HOME\"" + shell_quoted(path.substr(1));
+  return shell_quoted(fmt::format("{}{}", path.starts_with('/') || path.starts_with("./") ? "" : "./", path));
+}
+
+// In a connection an empty string means the default.
+std::string setting_or(const Value& connection, std::string_view name, std::string_view otherwise) {
+  std::string text = text_or(connection, name, "");
+  return text.empty() ? std::string(otherwise) : text;
+}
+
+// `what` is the subject of a sentence that says how it ended.
+ProvisionerResult result_of(const std::string& what, const SshSession::Outcome& outcome) {
+  if (outcome.interrupted) return {false, "it was interrupted", "", true};
+  if (!outcome.fault.empty()) return {false, outcome.fault, ""};
+  if (outcome.status != 0) return {false, fmt::format("{} ended with exit status {}", what, outcome.status), ""};
+  return {};
 }
 
 // "5m", "1m30s", "90s", "500ms".
@@ -152,13 +173,8 @@ ProvisionerResult Remote::connect() {
   }
 }
 
-// `what` is the subject of a sentence that says how it ended.
 ProvisionerResult Remote::run(const std::string& what, const std::string& command, std::string_view input) {
-  SshSession::Outcome outcome = session_->run(command, input, output_);
-  if (outcome.interrupted) return {false, "it was interrupted", "", true};
-  if (!outcome.fault.empty()) return {false, outcome.fault, ""};
-  if (outcome.status != 0) return {false, fmt::format("{} ended with exit status {}", what, outcome.status), ""};
-  return {};
+  return result_of(what, session_->run(command, input, output_));
 }
 
 ProvisionerResult Remote::put_file(std::string_view text, unsigned mode, const std::string& destination) {
@@ -168,43 +184,29 @@ ProvisionerResult Remote::put_file(std::string_view text, unsigned mode, const s
 }
 
 ProvisionerResult Remote::run_script(std::string_view text) {
-  std::string path = text_or(call_.connection, "script_path", "/tmp/pravoc_%RAND%.sh");
+  std::string path = setting_or(call_.connection, "script_path", "/tmp/pravoc_%RAND%.sh");
   constexpr std::string_view kRandom = "%RAND%";
-  if (size_t at = path.find(kRandom); at != std::string::npos)
-    path.replace(at, kRandom.size(), std::to_string(std::random_device{}()));
-  if (ProvisionerResult put = put_file(text, 0700, path); !put.ok) return put;
+  const std::string number = std::to_string(std::random_device{}());
+  for (size_t at = path.find(kRandom); at != std::string::npos; at = path.find(kRandom, at))
+    path.replace(at, kRandom.size(), number);
+  const std::string where = remote_path(path);
+  // The file gets its mode before it has contents: they may be secret.
+  const std::string upload = fmt::format("umask 077 && touch {0} && chmod 0700 {0} && cat > {0}", where);
+  if (ProvisionerResult put = run("writing its script", upload, text); !put.ok) return put;
   // One session more than needed, so that the script's end is its own and not that of the removal.
-  ProvisionerResult result = run("its script", shell_quoted(path), "");
-  if (!result.interrupted) {
-    ProvisionerResult removed = run("the removal of its script", "rm -f " + shell_quoted(path), "");
-    if (result.ok && !removed.ok) return removed;
-  }
+  ProvisionerResult result = result_of("its script", session_->run_in_terminal(where, output_));
+  if (result.interrupted) return result;
+  if (!result.ok) result.help = script_failure_hint(text);
+  const ProvisionerResult removed = run("the removal", "rm -f " + where, "");
+  if (result.ok && removed.interrupted) return removed;
+  // The work is done, and a script that reboots the machine must not taint it.
+  if (result.ok && !removed.ok) output_.line(fmt::format("The script was not removed: {}", removed.fault));
   return result;
 }
 
 ProvisionerResult Remote::run_scripts() {
   std::vector<std::string> texts;
-  if (const Value* lines = given(call_.config, "inline")) {
-    std::string text = "#!/bin/sh\n";
-    for (const Value& line : lines->elements()) {
-      if (line.is_null()) return {false, "its `inline` has a null element", ""};
-      text += std::string(line.as_string()) + "\n";
-    }
-    texts.push_back(std::move(text));
-  } else {
-    std::vector<std::string> paths;
-    if (const Value* script = given(call_.config, "script")) paths.emplace_back(script->as_string());
-    if (const Value* scripts = given(call_.config, "scripts"))
-      for (const Value& script : scripts->elements())
-        paths.push_back(script.is_null() ? "" : std::string(script.as_string()));
-    for (const std::string& path : paths) {
-      FileError error;
-      std::optional<std::string> text = read_file(path, error);
-      if (!text) return {false, "one of its scripts cannot be read", "paths are relative to the directory of the run"};
-      texts.push_back(std::move(*text));
-    }
-  }
-  if (texts.empty()) return {false, "it has no script", ""};
+  if (ProvisionerResult result = read_remote_scripts(call_.config, texts); !result.ok) return result;
   if (ProvisionerResult result = connect(); !result.ok) return result;
   for (const std::string& text : texts)
     if (ProvisionerResult result = run_script(text); !result.ok) return result;

@@ -43,6 +43,7 @@ namespace pravo::runtime {
   X(ssh_channel_free)                \
   X(ssh_channel_open_session)        \
   X(ssh_channel_open_forward)        \
+  X(ssh_channel_request_pty_size)    \
   X(ssh_channel_request_exec)        \
   X(ssh_channel_request_send_signal) \
   X(ssh_channel_read_timeout)        \

@@ -21,6 +21,9 @@ namespace {
 
 constexpr long kConnectSeconds = 10;
 constexpr int kWaitMilliseconds = 100;
+constexpr int kTerminalColumns = 80;
+constexpr int kTerminalRows = 40;
+constexpr std::chrono::seconds kFirstSilence{1};
 
 class Session;
 
@@ -81,7 +84,12 @@ class Session : public SshSession {
   Session& operator=(const Session&) = delete;
 
   bool open(const SshTarget& target, Session* through, SshFault& fault);
-  Outcome run(const std::string& command, std::string_view input, ProvisionerOutput& output) override;
+  Outcome run(const std::string& command, std::string_view input, ProvisionerOutput& output) override {
+    return execute(command, input, false, output);
+  }
+  Outcome run_in_terminal(const std::string& command, ProvisionerOutput& output) override {
+    return execute(command, "", true, output);
+  }
   ssh_session_struct* connection() override { return session_; }
 
  private:
@@ -90,7 +98,10 @@ class Session : public SshSession {
   bool authenticate(const SshTarget& target, SshFault& fault);
   bool use_key(const SshTarget& target, SshFault& fault);
   std::string error() const { return ssh_.ssh_get_error(session_); }
-  void pass(ssh_channel channel, LineCutter& lines, int timeout);
+  bool pass(ssh_channel channel, LineCutter& lines, int timeout);
+  void pass_until_end(ssh_channel channel, LineCutter& lines, bool terminal);
+  int wait_for_status(ssh_channel channel);
+  Outcome execute(const std::string& command, std::string_view input, bool terminal, ProvisionerOutput& output);
 
   const SshLibrary& ssh_;
   const ProvisionerWorld& world_;
@@ -249,17 +260,54 @@ bool Session::authenticate(const SshTarget& target, SshFault& fault) {
   return false;
 }
 
-// What has arrived of both outputs.
-void Session::pass(ssh_channel channel, LineCutter& lines, int timeout) {
+// What has arrived of both outputs. False: nothing.
+bool Session::pass(ssh_channel channel, LineCutter& lines, int timeout) {
   char buffer[16 * 1024];
+  bool any = false;
   for (int is_stderr : {0, 1}) {
     int size = is_stderr == 0 ? ssh_.ssh_channel_read_timeout(channel, buffer, sizeof buffer, 0, timeout)
                               : ssh_.ssh_channel_read_nonblocking(channel, buffer, sizeof buffer, 1);
     if (size > 0) lines.add({buffer, static_cast<size_t>(size)});
+    any |= size > 0;
+  }
+  return any;
+}
+
+void Session::pass_until_end(ssh_channel channel, LineCutter& lines, bool terminal) {
+  auto since = std::chrono::steady_clock::now();
+  std::chrono::seconds silence = kFirstSilence;
+  while (world_.stops() == 0) {
+    const bool any = pass(channel, lines, kWaitMilliseconds);
+    if (!any && (ssh_.ssh_channel_is_eof(channel) != 0 || ssh_.ssh_channel_is_closed(channel) != 0)) return;
+    const auto now = std::chrono::steady_clock::now();
+    if (any) {
+      since = now;
+      silence = kFirstSilence;
+    } else if (terminal && now - since >= silence) {
+      // The input of a terminal cannot be closed, and Ctrl-D ends only one read.
+      ssh_.ssh_channel_write(channel, "\x04", 1);
+      since = now;
+      silence *= 2;
+    }
   }
 }
 
-SshSession::Outcome Session::run(const std::string& command, std::string_view input, ProvisionerOutput& output) {
+// A command may close its outputs long before it exits, and libssh's own wait would time out. -1: it has no status.
+int Session::wait_for_status(ssh_channel channel) {
+  ssh_.ssh_set_blocking(session_, 0);
+  int status = -1;
+  while (world_.stops() == 0) {
+    status = ssh_.ssh_channel_get_exit_status(channel);
+    if (status >= 0 || ssh_.ssh_channel_is_closed(channel) != 0 || ssh_.ssh_is_connected(session_) == 0) break;
+    pollfd arrival{ssh_.ssh_get_fd(session_), POLLIN, 0};
+    ::poll(&arrival, 1, kWaitMilliseconds);
+  }
+  ssh_.ssh_set_blocking(session_, 1);
+  return status;
+}
+
+SshSession::Outcome Session::execute(const std::string& command, std::string_view input, bool terminal,
+                                     ProvisionerOutput& output) {
   Outcome out;
   out.status = -1;
   ssh_channel channel = ssh_.ssh_channel_new(session_);
@@ -269,32 +317,28 @@ SshSession::Outcome Session::run(const std::string& command, std::string_view in
     return out;
   };
   if (channel == nullptr || ssh_.ssh_channel_open_session(channel) != SSH_OK) return fail("no command can be started");
+  // A server that allows no terminal still runs the command.
+  terminal = terminal && ssh_.ssh_channel_request_pty_size(channel, "xterm", kTerminalColumns, kTerminalRows) == SSH_OK;
   if (ssh_.ssh_channel_request_exec(channel, command.c_str()) != SSH_OK) return fail("a command was refused");
   LineCutter lines(output);
   constexpr size_t kPiece = 32 * 1024;
-  bool told = false;
   while (!input.empty() && world_.stops() == 0) {
     int sent = ssh_.ssh_channel_write(channel, input.data(), static_cast<uint32_t>(std::min(kPiece, input.size())));
+    // A command that fails early does not read its input; its status says more.
+    if (sent <= 0 && ssh_.ssh_channel_is_closed(channel) != 0) break;
     if (sent <= 0) return fail("the connection broke");
     input.remove_prefix(static_cast<size_t>(sent));
     pass(channel, lines, 0);
   }
-  ssh_.ssh_channel_send_eof(channel);
-  while (ssh_.ssh_channel_is_eof(channel) == 0 && ssh_.ssh_channel_is_closed(channel) == 0) {
-    pass(channel, lines, kWaitMilliseconds);
-    if (world_.stops() > 0 && !told) {
-      // Not every server passes signals on; then the end of the connection is what the command notices.
-      ssh_.ssh_channel_request_send_signal(channel, "INT");
-      told = true;
-    }
-    if (told) break;
-  }
-  if (told || world_.stops() > 0) {
+  if (!terminal) ssh_.ssh_channel_send_eof(channel);
+  pass_until_end(channel, lines, terminal);
+  out.status = wait_for_status(channel);
+  if (world_.stops() > 0) {
+    // Not every server passes signals on; then the end of the connection is what the command notices.
+    ssh_.ssh_channel_request_send_signal(channel, "INT");
     out.interrupted = true;
-  } else {
-    pass(channel, lines, 0);
-    out.status = ssh_.ssh_channel_get_exit_status(channel);
-    if (out.status < 0) out.fault = "the connection broke, or a signal ended it";
+  } else if (out.status < 0 || (out.status == 0 && !input.empty())) {
+    out.fault = "the connection broke, or a signal ended it";
   }
   lines.flush();
   ssh_.ssh_channel_close(channel);

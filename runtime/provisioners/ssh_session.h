@@ -36,6 +36,9 @@ class SshSession {
   };
   // Runs a command with `input` on its standard input, which is then closed. Both of its outputs go to `output`.
   virtual Outcome run(const std::string& command, std::string_view input, ProvisionerOutput& output) = 0;
+  // Runs a command in a pseudo-terminal, so that it ends even if it leaves processes in the background. Nobody types:
+  // a command that waits for input reads end-of-file.
+  virtual Outcome run_in_terminal(const std::string& command, ProvisionerOutput& output) = 0;
   // For who moves bytes through the connection, and leaves run() alone meanwhile.
   virtual ssh_session_struct* connection() = 0;
 };

@@ -1,0 +1,61 @@
+#include "runtime/provisioners/remote_script.h"
+
+#include <optional>
+
+#include "ir/text_encoding.h"
+#include "runtime/state/file_io.h"
+
+namespace pravo::runtime {
+
+namespace {
+
+bool is_elf_program(std::string_view text) { return text.starts_with("\177ELF"); }
+
+ProvisionerResult add_script(std::string_view text, std::vector<std::string>& scripts) {
+  // A byte order mark would hide the `#!` line from the kernel.
+  text = without_byte_order_mark(text);
+  std::optional<TextFault> fault = wide_encoding(text);
+  // With CR line ends, a script that starts with a comment would do nothing and succeed.
+  if (!fault && text.starts_with('#') && find_lone_carriage_return(text.substr(0, text.find('\n'))))
+    fault = TextFault::CarriageReturns;
+  if (fault) return {false, "one of its scripts cannot be run: " + describe_text_fault(*fault), ""};
+  scripts.emplace_back(text.starts_with("#!") || is_elf_program(text) ? "" : "#!/bin/sh\n").append(text);
+  return {};
+}
+
+ProvisionerResult add_script_file(const Value& path, std::vector<std::string>& scripts) {
+  FileError error;
+  const std::optional<std::string> text =
+      path.is_null() ? std::nullopt : read_file(std::string(path.as_string()), error);
+  if (!text) return {false, "one of its scripts cannot be read", "paths are relative to the directory of the run"};
+  return add_script(*text, scripts);
+}
+
+}  // namespace
+
+ProvisionerResult read_remote_scripts(const Value& config, std::vector<std::string>& scripts) {
+  if (const Value* lines = given(config, "inline")) {
+    std::string text;
+    for (const Value& line : lines->elements()) {
+      if (line.is_null()) return {false, "its `inline` has a null element", ""};
+      text.append(line.as_string()).append("\n");
+    }
+    return add_script(text, scripts);
+  }
+  const Value* one = given(config, "script");
+  const Value* several = given(config, "scripts");
+  if (one == nullptr && several == nullptr) return {false, "it has no script", ""};
+  ProvisionerResult result;
+  if (one != nullptr) result = add_script_file(*one, scripts);
+  if (several != nullptr)
+    for (const Value& path : several->elements())
+      if (result.ok) result = add_script_file(path, scripts);
+  return result;
+}
+
+std::string script_failure_hint(std::string_view script) {
+  if (is_elf_program(script) || script.find("\r\n") == std::string_view::npos) return "";
+  return "the script has CRLF line ends, which Unix shells do not accept; save it with LF line ends";
+}
+
+}  // namespace pravo::runtime
