@@ -1,4 +1,5 @@
 // `remote-exec` and `file`: scripts and files on another machine, by SSH.
+#include <sys/stat.h>
 #include <unistd.h>
 #include <algorithm>
 #include <cstdlib>
@@ -178,9 +179,16 @@ ProvisionerResult Remote::run(const std::string& what, const std::string& comman
 }
 
 ProvisionerResult Remote::put_file(std::string_view text, unsigned mode, const std::string& destination) {
-  std::string where = shell_quoted(destination);
-  // The file gets its mode before it has contents: they may be secret.
-  return run("writing its file", fmt::format("umask 077 && cat > {0} && chmod {1:04o} {0}", where, mode), text);
+  // As with scp, a file that exists keeps its mode, and the umask applies to a new one (`chmod =rw` respects it). A new
+  // file is private until it is complete: its contents may be secret.
+  constexpr std::string_view kScript =
+      R"(if [ -e "$1" ]; then cat > "$1"; else (umask 077 && cat > "$1") && chmod "$2" "$1"; fi)";
+  const std::string modes = fmt::format("=rw{},go-w{}{}", (mode & S_IXUSR) != 0 ? "x" : "",
+                                        (mode & S_IRGRP) != 0 ? "" : ",g=", (mode & S_IROTH) != 0 ? "" : ",o=");
+  // The user's login shell need not be a POSIX shell.
+  return run("writing its file",
+             fmt::format("sh -c {} sh {} {}", shell_quoted(kScript), remote_path(destination), shell_quoted(modes)),
+             text);
 }
 
 ProvisionerResult Remote::run_script(std::string_view text) {
@@ -214,7 +222,7 @@ ProvisionerResult Remote::run_scripts() {
 }
 
 ProvisionerResult Remote::put_directory(const fs::path& source, const std::string& destination) {
-  if (ProvisionerResult made = run("making its directory", "mkdir -p " + shell_quoted(destination), ""); !made.ok)
+  if (ProvisionerResult made = run("making its directory", "mkdir -p " + remote_path(destination), ""); !made.ok)
     return made;
   std::vector<fs::path> names;
   std::error_code error;
@@ -240,18 +248,24 @@ ProvisionerResult Remote::run_upload() {
   std::string destination = text_or(call_.config, "destination", "");
   if (destination.empty()) return {false, "its `destination` is empty", ""};
   const Value* content = given(call_.config, "content");
-  const std::string source = text_or(call_.config, "source", "");
+  std::string source = text_or(call_.config, "source", "");
+  if (const char* home = std::getenv("HOME"); home != nullptr && (source == "~" || source.starts_with("~/")))
+    source.replace(0, 1, home);
   std::error_code error;
   if (content == nullptr && !fs::exists(source, error))
     return {false, "its `source` does not exist", "paths are relative to the directory of the run"};
   if (ProvisionerResult result = connect(); !result.ok) return result;
   if (content != nullptr) return put_file(content->as_string(), 0644, destination);
-  // As with rsync: a directory goes into the destination, of one that is named with a slash at its end the contents do.
-  const bool contents = source.ends_with('/');
-  if (fs::is_directory(source, error) ? !contents : destination.ends_with('/')) {
-    while (destination.size() > 1 && destination.ends_with('/')) destination.pop_back();
-    destination += "/" + fs::path(source).filename().string();
+  const std::string name = fs::path(source).filename().string();
+  bool inside = destination.ends_with('/');
+  if (fs::is_directory(source, error)) {
+    // As with scp, a directory goes into a destination that exists, and otherwise becomes it. Of one that is named with
+    // a trailing slash, only the contents are sent.
+    const SshSession::Outcome test = session_->run("test -d " + remote_path(destination), "", output_);
+    if (test.interrupted || !test.fault.empty()) return result_of("testing its destination", test);
+    inside = test.status == 0 && !name.empty() && name != "." && name != "..";
   }
+  if (inside) destination += (destination.ends_with('/') ? "" : "/") + name;
   return put_path(source, destination);
 }
 
