@@ -104,15 +104,16 @@ class Remote {
 
 SshTarget Remote::target(bool bastion) const {
   const Value& c = call_.connection;
-  auto port = [&](std::string_view name) {
+  auto port = [&](std::string_view name, unsigned otherwise) {
     const Value* value = given(c, name);
-    return static_cast<unsigned>(value == nullptr ? 22 : value->as_number().to_int64().value_or(0));
+    const int64_t number = value == nullptr ? 0 : value->as_number().to_int64().value_or(-1);
+    return number == 0 ? otherwise : number < 0 || number > 65535 ? 0U : static_cast<unsigned>(number);
   };
   SshTarget out;
   out.agent = flag_or(c, "agent", true);
   out.host = text_or(c, "host", "");
-  out.port = port("port");
-  out.user = text_or(c, "user", "root");
+  out.port = port("port", 22);
+  out.user = setting_or(c, "user", "root");
   out.password = text_or(c, "password", "");
   out.private_key = text_or(c, "private_key", "");
   out.certificate = text_or(c, "certificate", "");
@@ -120,11 +121,13 @@ SshTarget Remote::target(bool bastion) const {
   if (!bastion) return out;
   // What the bastion has no value of its own for is as for the machine behind it.
   out.host = text_or(c, "bastion_host", "");
-  out.port = port("bastion_port");
-  out.user = text_or(c, "bastion_user", out.user);
-  out.password = text_or(c, "bastion_password", out.password);
-  out.private_key = text_or(c, "bastion_private_key", out.private_key);
-  out.certificate = text_or(c, "bastion_certificate", "");
+  out.port = port("bastion_port", out.port);
+  out.user = setting_or(c, "bastion_user", out.user);
+  out.password = setting_or(c, "bastion_password", out.password);
+  const std::string key = setting_or(c, "bastion_private_key", out.private_key);
+  // A certificate belongs to one key.
+  out.certificate = setting_or(c, "bastion_certificate", key == out.private_key ? out.certificate : "");
+  out.private_key = key;
   out.host_key = text_or(c, "bastion_host_key", "");
   return out;
 }
@@ -134,20 +137,20 @@ ProvisionerResult Remote::connect() {
   const Value& c = call_.connection;
   if (!c.is_compound())
     return {false, "it has no `connection` block", "say where the machine is: connection { host = ... }"};
-  if (std::string type = text_or(c, "type", "ssh"); type != "ssh")
+  if (std::string type = setting_or(c, "type", "ssh"); type != "ssh")
     return {false, "connections other than `ssh` are not supported", ""};
-  if (text_or(c, "target_platform", "unix") != "unix")
+  if (setting_or(c, "target_platform", "unix") != "unix")
     return {false, "only machines with `target_platform` unix are supported", ""};
-  if (given(c, "proxy_host") != nullptr)
+  if (!text_or(c, "proxy_host", "").empty())
     return {false, "connections through a proxy are not supported", "use bastion_host"};
   const SshTarget machine = target(false);
   if (machine.host.empty()) return {false, "its connection has no host", ""};
   for (const SshTarget& t : {machine, target(true)})
-    if (t.port == 0 || t.port > 65535) return {false, "the port in its connection is none", ""};
-  std::optional<std::chrono::milliseconds> timeout = duration_of(text_or(c, "timeout", "5m"));
+    if (t.port == 0) return {false, "the port in its connection is none", ""};
+  std::optional<std::chrono::milliseconds> timeout = duration_of(setting_or(c, "timeout", "5m"));
   if (!timeout) return {false, "the timeout in its connection is no duration", "write for example 30s or 5m"};
   const Clock::time_point limit = Clock::now() + *timeout;
-  const bool has_bastion = given(c, "bastion_host") != nullptr;
+  const bool has_bastion = !text_or(c, "bastion_host", "").empty();
   output_.line("Connecting by SSH...");
   std::string told;
   while (true) {
