@@ -17,6 +17,7 @@
 #undef curl_easy_getinfo
 
 #include "runtime/install/late_library.h"
+#include "runtime/install/url.h"
 
 namespace pravo::install {
 
@@ -198,7 +199,7 @@ class CurlHttp : public Http {
   void set_up(CURL* h, Transfer& transfer, char* message) {
     const Curl& library = curl();
     const HttpRequest& request = transfer.request;
-    library.set(h, CURLOPT_URL, request.url.c_str());
+    library.set(h, CURLOPT_URL, escape_url(request.url).c_str());
     library.set(h, CURLOPT_ERRORBUFFER, message);
     library.set(h, CURLOPT_NOSIGNAL, 1L);
     library.set(h, CURLOPT_USERAGENT, "pravoc");
@@ -296,11 +297,11 @@ std::string HttpAnswer::why() const {
 std::unique_ptr<Http> make_http(const std::atomic<int>* stop) { return std::make_unique<CurlHttp>(stop); }
 
 std::string resolve_url(const std::string& base, const std::string& relative) {
-  if (relative.find("://") != std::string::npos) return relative;
+  if (!url_scheme(relative).empty()) return relative;
   const size_t host = base.find("://");
   if (host == std::string::npos) return relative;
   if (relative.starts_with("//")) return base.substr(0, host + 1) + relative;
-  const size_t path = std::min(base.find('/', host + 3), base.size());
+  const size_t path = std::min(base.find_first_of("/?#", host + 3), base.size());
   if (relative.starts_with('/')) return base.substr(0, path) + relative;
   std::string directory = base.substr(0, std::min(base.find_first_of("?#"), base.size()));
   const size_t slash = directory.rfind('/');

@@ -11,6 +11,7 @@
 #include "runtime/install/archive.h"
 #include "runtime/install/hash.h"
 #include "runtime/install/process.h"
+#include "runtime/install/url.h"
 #include "runtime/state/file_io.h"
 
 namespace pravo::install {
@@ -81,10 +82,7 @@ class Fetcher {
     if (depth.find_first_not_of("0123456789") != std::string::npos) return "`depth` is no number";
     if (std::string fault = write_key(module.parameter("sshkey")); !fault.empty()) return fault;
     // Other parameters belong to the server.
-    std::string url = module.url;
-    for (const auto& [name, value] : module.query)
-      if (name != "ref" && name != "depth" && name != "sshkey")
-        url += fmt::format("{}{}={}", url.find('?') == std::string::npos ? '?' : '&', name, value);
+    const std::string url = module.url_without({"ref", "depth", "sshkey"});
     std::string fault;
     if (depth.empty() || depth == "0") {
       fault = git({"clone", "--quiet", "--", url, place_});
@@ -144,15 +142,12 @@ class Fetcher {
   // --- web servers
 
   ModuleFetch fetch_http(const RemoteModule& module, int hops) {
-    std::string url = module.url;
+    const std::string url = module.url_without({"archive", "checksum"});
     const std::string archive = module.parameter("archive");
     const std::string checksum = module.parameter("checksum");
-    for (const auto& [name, value] : module.query)
-      if (name != "archive" && name != "checksum")
-        url += fmt::format("{}{}={}", url.find('?') == std::string::npos ? '?' : '&', name, value);
     HttpRequest request;
     request.use_netrc = true;
-    request.only_https = url.starts_with("https:") || url.starts_with("HTTPS:");
+    request.only_https = url_scheme(url) == "https";
     if (archive != "false" && (!archive.empty() || is_archive(module.url))) {
       request.url = url;
       request.body_file = place_ + ".archive";
@@ -170,7 +165,9 @@ class Fetcher {
     if (!answer.ok()) return {"", answer.why()};
     const std::string location = location_in(answer);
     if (location.empty()) return {"", "it is no archive, and the page names no place of a module (X-Terraform-Get)"};
-    const RemoteModule next = parse_remote_module(resolve_url(answer.url, location));
+    // Shorthands such as `github.com/owner/name` and `git@host:path` only look like relative URLs.
+    const bool shorthand = !location.starts_with('.') && parse_remote_module(location).getter == "git";
+    const RemoteModule next = parse_remote_module(shorthand ? location : resolve_url(answer.url, location));
     ModuleFetch result = fetch(next, hops + 1);
     if (!next.directory.empty())
       result.directory = next.directory + (result.directory.empty() ? "" : "/") + result.directory;
@@ -187,7 +184,10 @@ class Fetcher {
     const size_t content = tag.find("content=");
     if (content == std::string::npos || content + 9 > tag.size()) return {};
     const char quote = tag[content + 8];
-    return tag.substr(content + 9, tag.find(quote, content + 9) - content - 9);
+    std::string location = tag.substr(content + 9, tag.find(quote, content + 9) - content - 9);
+    for (size_t at = location.find("&amp;"); at != std::string::npos; at = location.find("&amp;", at + 1))
+      location.replace(at, 5, "&");
+    return location;
   }
 
   // `sha256:HEX`, or the digits alone, whose number says which algorithm made them.

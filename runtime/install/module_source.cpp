@@ -1,6 +1,7 @@
 #include "runtime/install/module_source.h"
 
 #include <algorithm>
+#include <utility>
 
 #include <fmt/format.h>
 
@@ -139,10 +140,19 @@ RemoteModule parse_remote_module(std::string_view source) {
   if (!query.empty()) query.remove_prefix(1);
   while (!query.empty()) {
     std::string_view pair = take(query, '&');
+    module.raw_query.emplace_back(pair);
     const std::string_view name = take(pair, '=');
     module.query.emplace_back(decode(name), decode(pair));
   }
   return module;
+}
+
+std::string RemoteModule::url_without(std::initializer_list<std::string_view> names) const {
+  std::string out = url;
+  char separator = '?';
+  for (size_t i = 0; i < query.size(); ++i)
+    if (std::ranges::find(names, query[i].first) == names.end()) out += std::exchange(separator, '&') + raw_query[i];
+  return out;
 }
 
 std::string RemoteModule::parameter(std::string_view name) const {

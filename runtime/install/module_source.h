@@ -2,6 +2,7 @@
 // installed.
 #pragma once
 
+#include <initializer_list>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -24,11 +25,14 @@ struct RemoteModule {
   std::string getter;  // "git", "http", "file"; "s3", "gcs", "hg" are known and cannot be used
   std::string url;     // without directory and query
   std::vector<std::pair<std::string, std::string>> query;  // decoded
+  std::vector<std::string> raw_query;                      // each `name=value` of `query` as it is written
   std::string directory;                                   // within the package; may be empty, its last part may be `*`
   std::string package;                                     // all but the directory, as Terraform names it
   std::string text;                                        // with it, as the manifest has it
 
   std::string parameter(std::string_view name) const;  // empty where there is none
+  // `url` with the query as it is written, less the parameters that are meant for us: signatures depend on it.
+  std::string url_without(std::initializer_list<std::string_view> names) const;
 };
 RemoteModule parse_remote_module(std::string_view source);
 
