@@ -68,6 +68,8 @@ class Fetcher {
       environment.push_back(fmt::format("GIT_SSH_COMMAND=ssh -i '{}' -o IdentitiesOnly=yes", key_file_));
     ProcessOptions options;
     options.environment = environment;
+    // In a git hook these name the user's own repository, which a checkout would overwrite.
+    options.unset = {"GIT_DIR", "GIT_WORK_TREE", "GIT_INDEX_FILE", "GIT_COMMON_DIR", "GIT_OBJECT_DIRECTORY"};
     options.directory = directory;
     options.stop = stop_;
     const ProcessResult result = run_process(arguments, options);
@@ -86,12 +88,15 @@ class Fetcher {
     std::string fault;
     if (depth.empty() || depth == "0") {
       fault = git({"clone", "--quiet", "--", url, place_});
-      if (fault.empty() && !ref.empty()) fault = git({"checkout", "--quiet", ref}, place_);
+      // Without `--`, git would also take the ref for a path.
+      if (fault.empty() && !ref.empty()) fault = git({"checkout", "--quiet", ref, "--"}, place_);
     } else if (is_commit(ref)) {
       // A commit cannot be named to `clone`.
       fault = git({"init", "--quiet", place_});
-      if (fault.empty()) fault = git({"fetch", "--quiet", "--depth=" + depth, "--", url, ref}, place_);
-      if (fault.empty()) fault = git({"checkout", "--quiet", "FETCH_HEAD"}, place_);
+      // Relative URLs of submodules start from `origin`.
+      if (fault.empty()) fault = git({"remote", "add", "--", "origin", url}, place_);
+      if (fault.empty()) fault = git({"fetch", "--quiet", "--depth=" + depth, "--", "origin", ref}, place_);
+      if (fault.empty()) fault = git({"checkout", "--quiet", "FETCH_HEAD", "--"}, place_);
     } else {
       std::vector<std::string> arguments{"clone", "--quiet", "--depth=" + depth};
       if (!ref.empty()) arguments.push_back("--branch=" + ref);

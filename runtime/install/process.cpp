@@ -46,11 +46,14 @@ struct Pipe {
 struct Prepared {
   std::vector<char*> arguments;
   std::vector<char*> variables;
-  Prepared(const std::vector<std::string>& command, const std::vector<std::string>& environment) {
+  Prepared(const std::vector<std::string>& command, const ProcessOptions& options) {
     for (const std::string& word : command) arguments.push_back(const_cast<char*>(word.c_str()));
     arguments.push_back(nullptr);
-    for (const std::string& variable : environment) variables.push_back(const_cast<char*>(variable.c_str()));
-    for (char** at = environ; *at != nullptr; ++at) variables.push_back(*at);
+    for (const std::string& variable : options.environment) variables.push_back(const_cast<char*>(variable.c_str()));
+    for (char** at = environ; *at != nullptr; ++at) {
+      const std::string_view name(*at, ::strcspn(*at, "="));
+      if (std::ranges::find(options.unset, name) == options.unset.end()) variables.push_back(*at);
+    }
     variables.push_back(nullptr);
   }
 };
@@ -125,7 +128,7 @@ ProcessResult run_process(const std::vector<std::string>& command, const Process
     result.fault = fmt::format("`{}` cannot be started: {}", command[0], runtime::error_text(errno));
     return result;
   }
-  const Prepared prepared(command, options.environment);
+  const Prepared prepared(command, options);
   // A signal must not find the new process with the handlers of this one.
   sigset_t all;
   sigset_t before;

@@ -18,6 +18,7 @@ struct ProcessResult {
 
 struct ProcessOptions {
   std::vector<std::string> environment;    // "NAME=VALUE", added to our own
+  std::vector<std::string_view> unset;     // names of our own variables that it does not get
   std::string directory;                   // to run in; empty: the current one
   std::string_view input;                  // what it can read
   bool all_errors = false;                 // keep everything that it writes to its standard error
