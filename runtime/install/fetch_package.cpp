@@ -8,6 +8,7 @@
 
 #include "runtime/install/archive.h"
 #include "runtime/install/hash.h"
+#include "runtime/install/module_fetch.h"
 #include "runtime/install/staging.h"
 
 namespace pravo::install {
@@ -38,7 +39,7 @@ class Fetch {
     if (!offer_.sha256.empty() && sum != offer_.sha256) return wrong("the registry says");
     if (fault = staging_.make("package"); !fault.empty()) return failed(std::move(fault));
     if (fault = unpack(archive, staging_.path("package"), options_.stop); !fault.empty())
-      return failed(fmt::format("{}: {}", offer_.place, fault));
+      return failed(fmt::format("{}: {}", without_secrets(offer_.place), fault));
     const std::string hash = package_hash(staging_.path("package"), options_.stop, fault);
     if (hash.empty()) return failed(std::move(fault));
     if (!check(hash, "zh:" + sum) || !has_program(staging_.path("package"))) return result_;
@@ -60,10 +61,11 @@ class Fetch {
     HttpRequest request;
     request.url = offer_.place;
     request.body_file = path;
+    request.use_netrc = true;
     request.only_https = offer_.place.starts_with("https:");
     request.progress = options_.progress;
     const HttpAnswer answer = http_.get(request);
-    return answer.ok() ? "" : fmt::format("{}: {}", offer_.place, answer.why());
+    return answer.ok() ? "" : fmt::format("{}: {}", without_secrets(offer_.place), answer.why());
   }
 
   // Against the lock file and what the source says. Archives have two checksums, and one that matches is enough.

@@ -16,7 +16,9 @@
 #undef curl_easy_setopt
 #undef curl_easy_getinfo
 
+#include "ir/text_encoding.h"
 #include "runtime/install/late_library.h"
+#include "runtime/install/netrc.h"
 #include "runtime/install/url.h"
 
 namespace pravo::install {
@@ -25,6 +27,7 @@ namespace {
 
 constexpr size_t kMostInMemory = 64 << 20;
 constexpr int kAttempts = 3;
+constexpr int kMostRedirects = 10;
 
 struct Curl {
   decltype(&::curl_global_init) global_init = nullptr;
@@ -122,16 +125,43 @@ long connect_timeout() {
   return seconds > 0 ? seconds : 10;
 }
 
+std::string origin_of(const std::string& url) { return url_scheme(url) + "://" + comparable_host(url_host(url)); }
+
+bool has_login(const std::string& url) {
+  const size_t end = url.find_first_of("@/?#", url_scheme(url).size() + 3);
+  return end != std::string::npos && url[end] == '@';
+}
+
+// Nothing: libcurl reads the environment.
+std::optional<std::string> proxy_for(const HttpRequest& request) {
+  if (request.proxy) return request.proxy;
+  if (is_loopback_host(url_host(request.url))) return "";
+  // libcurl knows this one in lower case only.
+  if (std::string proxy = environment("HTTP_PROXY"); !proxy.empty() && url_scheme(request.url) == "http") return proxy;
+  return std::nullopt;
+}
+
+// Why a token cannot go into a header, or empty. It never quotes the token.
+std::string token_fault(const std::string& token) {
+  for (size_t at = 0; at < token.size(); ++at) {
+    if (static_cast<unsigned char>(token[at]) < ' ') return "its token holds a line end or another control character";
+    if (const auto fault = character_fault(token, at))
+      return fmt::format("its token cannot be sent: {}", text_fault_cause(*fault));
+  }
+  return "";
+}
+
 class CurlHttp : public Http {
  public:
   explicit CurlHttp(const std::atomic<int>* stop) : stop_(stop) {}
 
   HttpAnswer get(const HttpRequest& request) override {
     if (!curl().fault.empty()) return failed(fmt::format("libcurl cannot be loaded: {}", curl().fault));
+    if (std::string fault = token_fault(request.token); !fault.empty()) return failed(std::move(fault));
     HttpAnswer answer;
     for (int attempt = 1;; ++attempt) {
       bool again = false;
-      answer = get_once(request, again);
+      answer = follow_redirects(request, again);
       if (!again || attempt == kAttempts) return answer;
       // Half a second, then a whole one; an interrupt ends the wait.
       for (int i = 0; i < 10 * attempt; ++i) {
@@ -149,7 +179,23 @@ class CurlHttp : public Http {
   }
   bool stopped() const { return stop_ != nullptr && *stop_ != 0; }
 
-  HttpAnswer get_once(const HttpRequest& request, bool& again) {
+  // Not left to libcurl: credentials and the proxy are chosen anew for each host.
+  HttpAnswer follow_redirects(const HttpRequest& first, bool& again) {
+    HttpRequest request = first;
+    for (int redirects = 0; redirects <= kMostRedirects; ++redirects) {
+      const bool same_origin = origin_of(request.url) == origin_of(first.url);
+      request.token = same_origin ? first.token : "";
+      const NetrcLogin login = first.use_netrc ? find_netrc_login(url_host(request.url), same_origin) : NetrcLogin{};
+      std::string next;
+      HttpAnswer answer = get_once(request, login, again, next);
+      answer.login_problem = login.problem.empty() ? first.login_problem : login.problem;
+      if (next.empty() || !answer.fault.empty()) return answer;
+      request.url = std::move(next);
+    }
+    return failed(fmt::format("the server redirects more than {} times", kMostRedirects));
+  }
+
+  HttpAnswer get_once(const HttpRequest& request, const NetrcLogin& login, bool& again, std::string& redirect) {
     const Curl& library = curl();
     Transfer transfer{request, stop_, {}, nullptr, false, 0, {}};
     std::unique_ptr<CURL, decltype(library.cleanup)> handle(library.init(), library.cleanup);
@@ -158,10 +204,12 @@ class CurlHttp : public Http {
     char message[CURL_ERROR_SIZE] = "";
     set_up(h, transfer, message);
     curl_slist* headers = library.append(nullptr, "X-Terraform-Version: 1.11.4");
-    // As a header of its own it would follow redirects to other hosts.
     if (!request.token.empty()) {
       library.set(h, CURLOPT_HTTPAUTH, CURLAUTH_BEARER);
       library.set(h, CURLOPT_XOAUTH2_BEARER, request.token.c_str());
+    } else if (login.found && !has_login(request.url)) {
+      library.set(h, CURLOPT_USERNAME, login.user.c_str());
+      library.set(h, CURLOPT_PASSWORD, login.password.c_str());
     }
     library.set(h, CURLOPT_HTTPHEADER, headers);
     if (!request.body_file.empty()) {
@@ -181,6 +229,9 @@ class CurlHttp : public Http {
     char* url = nullptr;
     library.info(h, CURLINFO_RESPONSE_CODE, &status);
     library.info(h, CURLINFO_EFFECTIVE_URL, &url);
+    char* next = nullptr;
+    library.info(h, CURLINFO_REDIRECT_URL, &next);
+    if (next != nullptr) redirect = next;
     answer.status = static_cast<int>(status);
     answer.url = url == nullptr ? request.url : url;
     if (request.certificates_only && code == CURLE_OK) answer.certificates = chain(h);
@@ -203,10 +254,7 @@ class CurlHttp : public Http {
     library.set(h, CURLOPT_ERRORBUFFER, message);
     library.set(h, CURLOPT_NOSIGNAL, 1L);
     library.set(h, CURLOPT_USERAGENT, "pravoc");
-    library.set(h, CURLOPT_FOLLOWLOCATION, 1L);
-    library.set(h, CURLOPT_MAXREDIRS, 10L);
     library.set(h, CURLOPT_PROTOCOLS_STR, request.only_https ? "https" : "https,http");
-    library.set(h, CURLOPT_REDIR_PROTOCOLS_STR, request.only_https ? "https" : "https,http");
     library.set(h, CURLOPT_ACCEPT_ENCODING, request.body_file.empty() ? "" : nullptr);
     library.set(h, CURLOPT_CONNECTTIMEOUT, connect_timeout());
     // No answer at all for a minute is none; a slow one is.
@@ -220,9 +268,8 @@ class CurlHttp : public Http {
       library.set(h, CURLOPT_SSL_VERIFYPEER, 0L);
       library.set(h, CURLOPT_SSL_VERIFYHOST, 0L);
     }
-    if (request.proxy) library.set(h, CURLOPT_PROXY, request.proxy->c_str());
+    if (const auto proxy = proxy_for(request)) library.set(h, CURLOPT_PROXY, proxy->c_str());
     if (!request.proxy_login.empty()) library.set(h, CURLOPT_PROXYUSERPWD, request.proxy_login.c_str());
-    if (request.use_netrc) library.set(h, CURLOPT_NETRC, static_cast<long>(CURL_NETRC_OPTIONAL));
     // libcurl leaves these to the programs that use it.
     const std::string file = environment("SSL_CERT_FILE");
     const std::string directory = environment("SSL_CERT_DIR");
@@ -280,13 +327,14 @@ class CurlHttp : public Http {
 
 std::string HttpAnswer::why() const {
   if (!fault.empty()) return fault;
+  const std::string problem = login_problem.empty() ? "" : "; " + login_problem;
   switch (status) {
     case 401:
-      return "the server wants a token (401)";
+      return "the server wants a token (401)" + problem;
     case 403:
-      return "the server refuses it (403)";
+      return "the server refuses it (403)" + problem;
     case 404:
-      return "the server does not have it (404)";
+      return "the server does not have it (404)" + problem;
     case 429:
       return "the server is asked too often (429)";
     default:

@@ -94,6 +94,7 @@ class MirrorWriter {
     HttpRequest request;
     request.url = offer.place;
     request.body_file = to;
+    request.use_netrc = true;
     request.only_https = offer.place.starts_with("https:");
     request.progress = [&](uint64_t received, uint64_t total) {
       observer_.on_event({InstallEvent::Kind::Fetching, address_.short_text(), version_.to_string(), "for " + platform,

@@ -77,6 +77,7 @@ class RegistrySource : public ProviderSource {
 
     HttpRequest request;
     request.url = resolve_url(from, text_of(json, "shasums_url"));
+    request.use_netrc = true;
     request.only_https = false;
     const HttpAnswer sums = services_.http().get(request);
     if (!sums.ok()) return failed(fmt::format("has no list of checksums: {}", sums.why()));
