@@ -81,7 +81,7 @@ class ModuleRegistry {
     request.url = services_.find(module.host, "modules.v1", fault);
     if (!fault.empty()) return {};
     request.url += fmt::format("{}/{}", module.path, path);
-    request.token = services_.token(module.host);
+    services_.authorize(request, module.host);
     request.only_https = request.url.starts_with("https:");
     HttpAnswer answer = services_.http().get(request);
     if (!answer.ok())

@@ -61,7 +61,7 @@ class NetworkMirror : public ProviderSource {
   Json get(const std::string& path, std::string& from, SourceFault& fault) {
     HttpRequest request;
     request.url = url_ + path;
-    request.token = services_.token(url_host(url_));
+    services_.authorize(request, url_host(url_));
     const HttpAnswer answer = services_.http().get(request);
     from = answer.url;
     if (!answer.ok()) {

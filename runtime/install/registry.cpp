@@ -137,7 +137,7 @@ class RegistrySource : public ProviderSource {
       return nullptr;
     }
     request.url += fmt::format("{}/{}/{}", address.space, address.type, path);
-    request.token = services_.token(address.host);
+    services_.authorize(request, address.host);
     request.only_https = request.url.starts_with("https:");
     const HttpAnswer answer = services_.http().get(request);
     from = answer.url;

@@ -5,6 +5,7 @@
 #include <mutex>
 #include <string>
 
+#include "runtime/install/credentials_helper.h"
 #include "runtime/install/http.h"
 #include "runtime/install/settings.h"
 
@@ -17,8 +18,8 @@ class Services {
   // The base URL of a service ("providers.v1"), with a slash at its end. Empty, with `fault`, where there is none. For
   // any thread; a host is asked once.
   std::string find(const std::string& host, const std::string& service, std::string& fault);
-  // The token for a host, also from a credentials helper; empty where there is none.
-  std::string token(const std::string& host);
+  // Gives a request the token for a host, also from a credentials helper, if there is one.
+  void authorize(HttpRequest& request, const std::string& host);
 
   Http& http() const { return http_; }
 
@@ -26,8 +27,8 @@ class Services {
   struct Host {
     std::mutex mutex;
     bool asked = false;
-    bool helped = false;
-    std::string token;
+    std::once_flag credentials_found;
+    HostCredentials credentials;
     std::string fault;
     std::map<std::string, std::string> urls;
   };

@@ -1,5 +1,7 @@
 #include "runtime/install/settings.h"
 
+#include <unistd.h>
+
 #include <algorithm>
 #include <cstdlib>
 #include <filesystem>
@@ -9,6 +11,7 @@
 
 #include "ir/diagnostics/install.h"
 #include "runtime/install/static_hcl.h"
+#include "runtime/install/url.h"
 #include "runtime/state/file_io.h"
 
 namespace pravo::install {
@@ -40,6 +43,17 @@ std::string expand_environment(std::string_view text) {
     if (braces && text.starts_with('}')) text.remove_prefix(1);
   }
   return out;
+}
+
+// The host in the name of a TF_TOKEN_ variable, where `_` stands for a dot and `__` for a dash.
+std::string host_of_variable(std::string_view name) {
+  std::string host;
+  while (!name.empty()) {
+    const bool dash = name.starts_with("__");
+    host += dash ? '-' : name[0] == '_' ? '.' : name[0];
+    name.remove_prefix(dash ? 2 : 1);
+  }
+  return comparable_host(host);
 }
 
 // Visits what is under `name "label"`, in JSON under `name` and then `label`.
@@ -89,7 +103,7 @@ class SettingsReader {
       });
     } else if (item.name == "credentials") {
       each_labelled(item, [&](const std::string& host, SourceRange, const StaticValue& body) {
-        if (const StaticItem* token = body.find("token")) read_text(*token, out_.tokens[host]);
+        if (const StaticItem* token = body.find("token")) read_text(*token, out_.tokens[comparable_host(host)]);
       });
     } else if (item.name == "credentials_helper") {
       each_labelled(item, [&](const std::string& name, SourceRange range, const StaticValue& body) {
@@ -108,7 +122,9 @@ class SettingsReader {
   void read_services(const std::string& host, SourceRange range, const StaticValue& body) {
     const StaticItem* services = body.find("services");
     if (services == nullptr || !services->value.is(Kind::Object)) return fail(range, "host", "needs `services`");
-    for (const StaticItem& service : services->value.items) read_text(service, out_.services[host][service.name]);
+    // `login.v1` is an object, and of no use here.
+    for (const StaticItem& service : services->value.items)
+      if (service.name != "login.v1") read_text(service, out_.services[comparable_host(host)][service.name]);
   }
 
   void read_installation(const StaticItem& item) {
@@ -236,16 +252,17 @@ bool InstallMethod::serves(const ProviderAddress& address) const {
 }
 
 std::string Settings::token(const std::string& host) const {
-  // Names of variables have neither dots nor dashes: `_` stands for the first, `__` for the second.
-  std::string name = "TF_TOKEN_";
-  std::string with_dashes = "TF_TOKEN_";
-  for (char c : host) {
-    name += c == '.' ? "_" : c == '-' ? "__" : std::string(1, c);
-    with_dashes += c == '.' ? '_' : c;
+  constexpr std::string_view kPrefix = "TF_TOKEN_";
+  const std::string wanted = comparable_host(host);
+  for (char** entry = environ; *entry != nullptr; ++entry) {
+    std::string_view variable = *entry;
+    if (!variable.starts_with(kPrefix)) continue;
+    variable.remove_prefix(kPrefix.size());
+    const size_t equals = std::min(variable.find('='), variable.size());
+    if (equals + 1 < variable.size() && host_of_variable(variable.substr(0, equals)) == wanted)
+      return std::string(variable.substr(equals + 1));
   }
-  for (const std::string& variable : {name, with_dashes})
-    if (std::string token = variable_text(variable.c_str()); !token.empty()) return token;
-  auto at = tokens.find(host);
+  auto at = tokens.find(wanted);
   return at == tokens.end() ? "" : at->second;
 }
 
