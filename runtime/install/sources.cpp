@@ -54,14 +54,28 @@ class ManySources : public ProviderSource {
 
   std::optional<PackageOffer> package(const ProviderAddress& address, const Version& version,
                                       const std::string& platform, SourceFault& fault) override {
-    fault = {SourceFault::Kind::Unknown, "no place has this version"};
+    SourceFault absent{SourceFault::Kind::Unknown, ""};
     for (Entry& entry : sources_) {
       if (!entry.method.serves(address)) continue;
-      const auto& versions = ask(entry, address).versions;
-      if (versions && std::any_of(versions->begin(), versions->end(),
-                                  [&](const Version& other) { return other.to_string() == version.to_string(); }))
-        return entry.source->package(address, version, platform, fault);
+      const Known& known = ask(entry, address);
+      SourceFault own = known.fault;
+      if (known.versions) {
+        if (std::ranges::none_of(*known.versions,
+                                 [&](const Version& other) { return other.to_string() == version.to_string(); }))
+          continue;
+        if (auto offer = entry.source->package(address, version, platform, own)) return offer;
+      }
+      // A source that fails is not one that lacks the package: the next one must not stand in for it.
+      if (own.kind == SourceFault::Kind::Failed) {
+        fault = std::move(own);
+        return std::nullopt;
+      }
+      if (own.kind == SourceFault::Kind::Platform) absent.kind = own.kind;
+      absent.text += (absent.text.empty() ? "" : "; ") + own.text;
     }
+    if (absent.kind == SourceFault::Kind::Unknown)
+      absent.text = "no place has this version" + (absent.text.empty() ? "" : ": " + absent.text);
+    fault = std::move(absent);
     return std::nullopt;
   }
 
