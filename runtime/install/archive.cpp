@@ -5,14 +5,18 @@
 #include <unistd.h>
 
 #include <cerrno>
+#include <clocale>
 #include <cstring>
+#include <map>
 #include <memory>
 
 #include <archive.h>
 #include <archive_entry.h>
 #include <fmt/format.h>
 
+#include "ir/unicode.h"
 #include "runtime/install/late_library.h"
+#include "runtime/install/zip_names.h"
 #include "runtime/state/file_io.h"
 
 namespace pravo::install {
@@ -76,10 +80,32 @@ bool stays_inside(const std::string& name, std::string_view target) {
   return each_part(target, [&](std::string_view part) { return (depth += part == ".." ? -1 : 1) >= 0; });
 }
 
+// libarchive converts the names of a zip to the character set of the thread's locale, and drops those that do not fit.
+class Utf8Locale {
+ public:
+  Utf8Locale() : own_(::newlocale(LC_CTYPE_MASK, "C.UTF-8", nullptr)), before_(::uselocale(own_)) {}
+  ~Utf8Locale() {
+    ::uselocale(before_);
+    if (own_ != nullptr) ::freelocale(own_);
+  }
+  Utf8Locale(const Utf8Locale&) = delete;
+  Utf8Locale& operator=(const Utf8Locale&) = delete;
+
+ private:
+  locale_t own_;
+  locale_t before_;
+};
+
 class Unpacker {
  public:
   Unpacker(const std::string& directory, archive* from, const std::atomic<int>* stop)
       : directory_(directory), from_(from), stop_(stop) {}
+
+  // Names that are to be written as they are, however libarchive spells them.
+  void keep_spelling(const std::vector<std::string>& names) {
+    for (const std::string& name : names)
+      if (!is_ascii(name)) spellings_.emplace(normalize_nfc(name), name);
+  }
 
   std::string unpack_all() {
     archive_entry* entry = nullptr;
@@ -104,8 +130,10 @@ class Unpacker {
   std::string unpack_entry(archive_entry* entry) {
     const char* given = library().archive_entry_pathname(entry);
     if (given == nullptr) given = library().archive_entry_pathname_utf8(entry);
-    if (given == nullptr) return "a file in it has no name";
-    const std::string name = given;
+    if (given == nullptr) return "a file in it has no name, or one that is not valid UTF-8";
+    std::string name = given;
+    if (const auto [first, last] = spellings_.equal_range(normalize_nfc(name)); first != last)
+      name = spellings_.extract(first).mapped();
     const bool inside = !name.starts_with('/') && each_part(name, [](std::string_view part) { return part != ".."; });
     if (!inside) return fmt::format("it holds `{}`, which leads out of the directory", name);
     std::string path;
@@ -180,6 +208,7 @@ class Unpacker {
   const std::string& directory_;
   archive* from_;
   const std::atomic<int>* stop_;
+  std::multimap<std::string, std::string> spellings_;  // by normal form
   size_t count_ = 0;
 };
 
@@ -188,6 +217,10 @@ class Unpacker {
 std::string unpack(const std::string& path, const std::string& directory, const std::atomic<int>* stop) {
   const Library& l = library();
   if (!l.fault.empty()) return fmt::format("libarchive cannot be loaded: {}", l.fault);
+  // Names in a tar archive come through unchanged only in the C locale.
+  const std::optional<std::vector<std::string>> zip_names = read_zip_names(path);
+  std::optional<Utf8Locale> locale;
+  if (zip_names) locale.emplace();
   std::unique_ptr<archive, decltype(l.archive_read_free)> from(l.archive_read_new(), l.archive_read_free);
   l.archive_read_support_filter_all(from.get());
   l.archive_read_support_format_tar(from.get());
@@ -197,7 +230,9 @@ std::string unpack(const std::string& path, const std::string& directory, const 
     const char* text = l.archive_error_string(from.get());
     return fmt::format("it is no archive that is known ({})", text == nullptr ? "no reason given" : text);
   }
-  return Unpacker(directory, from.get(), stop).unpack_all();
+  Unpacker unpacker(directory, from.get(), stop);
+  if (zip_names) unpacker.keep_spelling(*zip_names);
+  return unpacker.unpack_all();
 }
 
 }  // namespace pravo::install
