@@ -7,6 +7,7 @@
 
 #include "runtime/install/archive.h"
 #include "runtime/install/hash.h"
+#include "runtime/install/json_document.h"
 #include "runtime/install/staging.h"
 #include "runtime/state/file_io.h"
 
@@ -25,10 +26,16 @@ std::string write_json(const std::string& path, const Json& json) {
   return error.what;
 }
 
-Json read_json(const std::string& path) {
+// The object under `key` in a file that may be missing. One that cannot be read must not be overwritten: it may list
+// other packages.
+std::string read_json(const std::string& path, const char* key, Json& out) {
   runtime::FileError error;
-  Json json = Json::parse(runtime::read_file(path, error).value_or(""), nullptr, false);
-  return json.is_object() ? json : Json::object();
+  const std::string text = runtime::read_file(path, error).value_or("");
+  if (error.code != 0) return error.what;
+  const Json json = text.empty() ? Json::object() : Json::parse(text, nullptr, false);
+  out = json.is_object() ? json.value(key, Json::object()) : Json();
+  return out.is_object() ? ""
+                         : fmt::format("`{}` is not a JSON document of a mirror{}", path, json_encoding_note(text));
 }
 
 class MirrorWriter {
@@ -47,13 +54,15 @@ class MirrorWriter {
   std::string write(const std::vector<std::string>& platforms) {
     if (!staging_.fault().empty()) return staging_.fault();
     const std::string list = fmt::format("{}/{}.json", home_, version_.to_string());
-    Json archives = read_json(list).value("archives", Json::object());
+    const std::string index = home_ + "/index.json";
+    Json archives;
+    Json versions;
+    if (std::string fault = read_json(list, "archives", archives); !fault.empty()) return fault;
+    if (std::string fault = read_json(index, "versions", versions); !fault.empty()) return fault;
     for (const std::string& platform : platforms)
       if (std::string fault = add(platform, archives); !fault.empty())
         return fmt::format("{} for {}: {}", version_.to_string(), platform, fault);
     if (std::string fault = write_json(list, {{"archives", archives}}); !fault.empty()) return fault;
-    const std::string index = home_ + "/index.json";
-    Json versions = read_json(index).value("versions", Json::object());
     versions[version_.to_string()] = Json::object();
     return write_json(index, {{"versions", versions}});
   }

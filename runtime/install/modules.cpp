@@ -11,6 +11,7 @@
 
 #include "ir/diagnostics/install.h"
 #include "ir/version.h"
+#include "runtime/install/json_document.h"
 #include "runtime/install/module_fetch.h"
 #include "runtime/install/module_source.h"
 #include "runtime/install/parallel.h"
@@ -48,7 +49,8 @@ class ModuleRegistry {
     const auto json = nlohmann::json::parse(answer.body, nullptr, false);
     const nlohmann::json modules = json.is_object() ? json.value("modules", nlohmann::json::array()) : nullptr;
     if (!modules.is_array() || modules.empty() || !modules[0].is_object()) {
-      fault = fmt::format("the registry `{}` answers with something else than versions", module.host);
+      fault = fmt::format("the registry `{}` answers with something else than versions{}", module.host,
+                          json_encoding_note(answer.body));
       return found;
     }
     const nlohmann::json versions = modules[0].value("versions", nlohmann::json::array());

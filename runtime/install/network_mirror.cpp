@@ -2,6 +2,7 @@
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
 
+#include "runtime/install/json_document.h"
 #include "runtime/install/sources.h"
 
 namespace pravo::install {
@@ -73,7 +74,8 @@ class NetworkMirror : public ProviderSource {
     }
     Json json = Json::parse(answer.body, nullptr, false);
     if (json.is_object()) return json;
-    fault = {SourceFault::Kind::Failed, fmt::format("the mirror {} answers with something else than JSON", url_)};
+    fault = {SourceFault::Kind::Failed, fmt::format("the mirror {} answers with something else than JSON{}", url_,
+                                                    json_encoding_note(answer.body))};
     return nullptr;
   }
 

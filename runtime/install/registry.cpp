@@ -4,8 +4,11 @@
 #include <cctype>
 
 #include <fmt/format.h>
+#include <llvm/ADT/StringExtras.h>
 #include <nlohmann/json.hpp>
 
+#include "ir/text_encoding.h"
+#include "runtime/install/json_document.h"
 #include "runtime/install/sources.h"
 
 namespace pravo::install {
@@ -72,7 +75,7 @@ class RegistrySource : public ProviderSource {
     PackageOffer offer;
     offer.kind = PackageOffer::Kind::ArchiveUrl;
     offer.place = resolve_url(from, text_of(json, "download_url"));
-    offer.sha256 = text_of(json, "shasum");
+    offer.sha256 = llvm::StringRef(text_of(json, "shasum")).lower();
     if (offer.sha256.size() != 64 || offer.place == from) return failed("names no package, or no checksum of it");
 
     HttpRequest request;
@@ -81,8 +84,13 @@ class RegistrySource : public ProviderSource {
     request.only_https = false;
     const HttpAnswer sums = services_.http().get(request);
     if (!sums.ok()) return failed(fmt::format("has no list of checksums: {}", sums.why()));
-    if (!read_sums(sums.body, text_of(json, "filename"), offer))
+    const std::string_view list = without_byte_order_mark(sums.body);
+    if (!read_sums(list, text_of(json, "filename"), offer)) {
+      const auto cause = find_text_fault(list);
+      if (cause && cause != TextFault::CarriageReturns)
+        return failed(fmt::format("has a list of checksums that cannot be read: {}", describe_text_fault(*cause)));
       return failed("names a checksum that its list of checksums does not have");
+    }
     return offer;
   }
 
@@ -96,18 +104,18 @@ class RegistrySource : public ProviderSource {
            });
   }
 
-  // Lines of a checksum, two blanks and a file's name.
+  // Lines of a checksum, blanks and a file's name.
   static bool read_sums(std::string_view text, std::string_view filename, PackageOffer& offer) {
     bool listed = false;
     while (!text.empty()) {
-      const size_t end = std::min(text.find('\n'), text.size());
-      std::string_view line = text.substr(0, end);
+      const size_t end = std::min(text.find_first_of("\r\n"), text.size());
+      const llvm::StringRef line = llvm::StringRef(text.substr(0, end)).trim();
       text.remove_prefix(std::min(end + 1, text.size()));
-      const size_t blank = line.find(' ');
-      if (blank != 64) continue;
-      const std::string_view name = line.substr(std::min(line.find_first_not_of(" *", blank), line.size()));
-      listed |= name == filename && line.substr(0, blank) == offer.sha256;
-      offer.all_hashes.push_back(fmt::format("zh:{}", line.substr(0, blank)));
+      const std::string sum = line.take_while(llvm::isHexDigit).lower();
+      const llvm::StringRef name = line.drop_front(sum.size());
+      if (sum.size() != 64 || name.empty() || !llvm::isSpace(name[0])) continue;
+      listed |= name.ltrim(" \t*") == llvm::StringRef(filename) && sum == offer.sha256;
+      offer.all_hashes.push_back("zh:" + sum);
     }
     return listed;
   }
@@ -150,8 +158,8 @@ class RegistrySource : public ProviderSource {
     }
     Json json = Json::parse(answer.body, nullptr, false);
     if (json.is_object()) return json;
-    fault = {SourceFault::Kind::Failed,
-             fmt::format("the registry `{}` answers with something else than JSON", address.host)};
+    fault = {SourceFault::Kind::Failed, fmt::format("the registry `{}` answers with something else than JSON{}",
+                                                    address.host, json_encoding_note(answer.body))};
     return nullptr;
   }
 

@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
 
+#include "runtime/install/json_document.h"
 #include "runtime/install/url.h"
 
 namespace pravo::install {
@@ -52,7 +53,8 @@ void Services::discover(const std::string& name, Host& entry) {
   }
   auto json = nlohmann::json::parse(answer.body, nullptr, false);
   if (!json.is_object()) {
-    entry.fault = fmt::format("`{}` answers {} with something else than JSON", name, request.url);
+    entry.fault = fmt::format("`{}` answers {} with something else than JSON{}", name, request.url,
+                              json_encoding_note(answer.body));
     return;
   }
   for (const auto& [service, url] : json.items())

@@ -6,6 +6,7 @@
 #include <fmt/format.h>
 
 #include "ir/diagnostics/install.h"
+#include "ir/text_encoding.h"
 #include "ir/unicode.h"
 
 namespace pravo::install {
@@ -28,6 +29,7 @@ class Reader {
   }
 
   StaticValue read() {
+    if (const auto encoding = wide_encoding(text_)) fail(describe_text_fault(*encoding));
     skip_space();
     StaticValue root;
     root.kind = StaticValue::Kind::Object;
@@ -49,13 +51,24 @@ class Reader {
     return {file_, static_cast<uint32_t>(begin), static_cast<uint32_t>(std::max(at_, begin))};
   }
 
+  // Why the character here only looks like a quote or a space, if it does.
+  std::optional<TextFault> lookalike() const {
+    return static_cast<unsigned char>(peek()) < 0x80 ? std::nullopt : character_fault(text_, at_);
+  }
+  bool at_name() const { return starts_name(peek()) && !lookalike(); }
+  void skip_name() {
+    while (is_name_part(peek()) && !lookalike()) at_ += decode_utf8(text_, at_).length;
+  }
+
   // The first fault is told, and ends the reading: what follows it would be guesses.
   bool fail(std::string_view what) {
     if (failed_) return false;
     failed_ = true;
     const size_t begin = std::min(at_, text_.size());
-    const size_t end = begin < text_.size() ? begin + 1 : begin;
-    diags_.emit({file_, static_cast<uint32_t>(begin), static_cast<uint32_t>(end)}, diag::SettingsSyntax, what);
+    const size_t end = begin < text_.size() ? begin + decode_utf8(text_, begin).length : begin;
+    const std::optional<TextFault> cause = lookalike();
+    diags_.emit({file_, static_cast<uint32_t>(begin), static_cast<uint32_t>(end)}, diag::SettingsSyntax,
+                cause ? describe_text_fault(*cause) : std::string(what));
     return false;
   }
 
@@ -65,7 +78,7 @@ class Reader {
       if (c == ' ' || c == '\t' || c == '\r' || c == '\n') {
         ++at_;
       } else if (c == '#' || (c == '/' && peek(1) == '/')) {
-        at_ = std::min(text_.find('\n', at_), text_.size());
+        at_ = std::min(text_.find_first_of("\r\n", at_), text_.size());
       } else if (c == '/' && peek(1) == '*') {
         const size_t end = text_.find("*/", at_ + 2);
         if (end == std::string_view::npos) {
@@ -102,7 +115,7 @@ class Reader {
   bool read_item(StaticItem& item) {
     if (!read_name(item.name, item.name_range)) return false;
     skip_space();
-    while (peek() == '"' || starts_name(peek())) {
+    while (peek() == '"' || at_name()) {
       auto& [label, range] = item.labels.emplace_back();
       if (!read_name(label, range)) return false;
       skip_space();
@@ -119,8 +132,8 @@ class Reader {
     const size_t begin = at_;
     if (peek() == '"') {
       if (!read_string(name)) return false;
-    } else if (starts_name(peek())) {
-      while (is_name_part(peek())) ++at_;
+    } else if (at_name()) {
+      skip_name();
       name = text_.substr(begin, at_ - begin);
     } else {
       return fail("a name was expected");
@@ -160,7 +173,7 @@ class Reader {
 
   bool read_keyword(StaticValue& value) {
     const size_t begin = at_;
-    while (is_name_part(peek())) ++at_;
+    skip_name();
     value.text = text_.substr(begin, at_ - begin);
     if (value.text == "true" || value.text == "false") {
       value.kind = StaticValue::Kind::Bool;
@@ -191,13 +204,14 @@ class Reader {
   }
 
   bool read_string(std::string& out) {
-    const size_t begin = at_++;
+    size_t suspect = at_++;  // the opening quote, or what was meant to close it
     while (true) {
       const char c = peek();
-      if (at_ >= text_.size() || c == '\n') {
-        at_ = begin;
+      if (at_ >= text_.size() || c == '\n' || c == '\r') {
+        at_ = suspect;
         return fail("a text in quotes has no end in its line");
       }
+      if (lookalike() == TextFault::TypographicQuote) suspect = at_;
       ++at_;
       if (c == '"') return true;
       if (c != '\\')
