@@ -275,6 +275,8 @@ InstallResult install_providers(const std::vector<ProviderRequirement>& requirem
     Outcome& outcome = outcomes[i];
     if (!interrupted) report.add(requirements[i], outcome);
     result.from_registry |= outcome.from_registry;
+    for (const std::string& warning : source.warnings(requirements[i].address))
+      diags.emit(main_place(requirements[i]), diag::RegistryWarning, requirements[i].address.short_text(), warning);
     if (outcome.one_platform) result.one_platform.push_back(requirements[i].address.short_text());
     if (outcome.fault != Outcome::Fault::None) continue;
     if (outcome.own)

@@ -42,6 +42,7 @@ class RegistrySource : public ProviderSource {
     std::string from;
     const Json json = get(address, "versions", from, fault);
     if (json.is_null()) return std::nullopt;
+    keep_warnings(address, json.value("warnings", Json::array()));
     std::vector<Version> found;
     const Json versions = json.value("versions", Json::array());
     for (const Json& entry : versions)
@@ -94,7 +95,18 @@ class RegistrySource : public ProviderSource {
     return offer;
   }
 
+  std::vector<std::string> warnings(const ProviderAddress& address) override {
+    const std::lock_guard lock(mutex_);
+    return warnings_[address];
+  }
+
  private:
+  void keep_warnings(const ProviderAddress& address, const Json& list) {
+    const std::lock_guard lock(mutex_);
+    for (const Json& warning : list)
+      if (warning.is_string()) warnings_[address].push_back(warning.get<std::string>());
+  }
+
   static bool speaks_our_protocol(const Json& json) {
     const Json protocols = json.value("protocols", Json::array());
     return protocols.empty() || std::any_of(protocols.begin(), protocols.end(), [](const Json& protocol) {
@@ -164,6 +176,8 @@ class RegistrySource : public ProviderSource {
   }
 
   Services& services_;
+  std::mutex mutex_;
+  std::map<ProviderAddress, std::vector<std::string>> warnings_;
 };
 
 }  // namespace

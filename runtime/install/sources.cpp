@@ -79,6 +79,14 @@ class ManySources : public ProviderSource {
     return std::nullopt;
   }
 
+  std::vector<std::string> warnings(const ProviderAddress& address) override {
+    std::vector<std::string> all;
+    for (Entry& entry : sources_)
+      for (std::string& warning : entry.source->warnings(address))
+        if (std::ranges::find(all, warning) == all.end()) all.push_back(std::move(warning));
+    return all;
+  }
+
  private:
   // What a source answered: installing asks it for versions once more.
   struct Known {

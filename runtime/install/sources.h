@@ -42,6 +42,8 @@ class ProviderSource {
   virtual std::optional<std::vector<Version>> versions(const ProviderAddress& address, SourceFault& fault) = 0;
   virtual std::optional<PackageOffer> package(const ProviderAddress& address, const Version& version,
                                               const std::string& platform, SourceFault& fault) = 0;
+  // What a registry had to say about the provider when it was asked for versions. This asks nobody.
+  virtual std::vector<std::string> warnings(const ProviderAddress& /*address*/) { return {}; }
 };
 
 // A directory of packages, unpacked (HOST/NAMESPACE/TYPE/VERSION/OS_ARCH/) or packed
