@@ -324,11 +324,11 @@ SshSession::Outcome Session::execute(const std::string& command, std::string_vie
   constexpr size_t kPiece = 32 * 1024;
   while (!input.empty() && world_.stops() == 0) {
     int sent = ssh_.ssh_channel_write(channel, input.data(), static_cast<uint32_t>(std::min(kPiece, input.size())));
-    // A command that fails early does not read its input; its status says more.
-    if (sent <= 0 && ssh_.ssh_channel_is_closed(channel) != 0) break;
-    if (sent <= 0) return fail("the connection broke");
-    input.remove_prefix(static_cast<size_t>(sent));
     pass(channel, lines, 0);
+    // A command that fails early does not read its input; its status says more.
+    if (sent < 0 || (sent == 0 && (ssh_.ssh_channel_is_eof(channel) != 0 || ssh_.ssh_channel_is_closed(channel) != 0)))
+      break;
+    input.remove_prefix(static_cast<size_t>(sent));
   }
   if (!terminal) ssh_.ssh_channel_send_eof(channel);
   pass_until_end(channel, lines, terminal);
