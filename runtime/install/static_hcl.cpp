@@ -66,7 +66,7 @@ class Reader {
     failed_ = true;
     const size_t begin = std::min(at_, text_.size());
     const size_t end = begin < text_.size() ? begin + decode_utf8(text_, begin).length : begin;
-    const std::optional<TextFault> cause = lookalike();
+    const std::optional<TextFault> cause = wide_encoding(text_) ? std::nullopt : lookalike();
     diags_.emit({file_, static_cast<uint32_t>(begin), static_cast<uint32_t>(end)}, diag::SettingsSyntax,
                 cause ? describe_text_fault(*cause) : std::string(what));
     return false;
