@@ -4,25 +4,23 @@ namespace pravo::builtin {
 
 namespace {
 
-bool has_same_entries(const Value& a, const Value& b) {
-  if (!a.is_wholly_known() || !b.is_wholly_known()) return false;
-  auto contains = [](const Value& map, const Value& other) {
-    if (map.is_null()) return true;
-    for (size_t i = 0; i < map.length(); ++i) {
-      if (map.element(i).is_null()) continue;
-      const Value* same = other.is_null() ? nullptr : other.find(map.key(i).view());
-      if (same == nullptr || !same->equals_raw(map.element(i))) return false;
-    }
-    return true;
-  };
-  return contains(a, b) && contains(b, a);
+// An unknown map has no entries to compare, so it replaces only an object that had some.
+bool entries_changed(const Value& prior, const Value& planned) {
+  auto find = [](const Value& map, const Str& key) { return map.is_compound() ? map.find(key.view()) : nullptr; };
+  for (size_t i = 0; prior.is_compound() && i < prior.length(); ++i) {
+    const Value* now = find(planned, prior.key(i));
+    if (now == nullptr || !now->equals_raw(prior.element(i))) return true;
+  }
+  for (size_t i = 0; planned.is_compound() && i < planned.length(); ++i)
+    if (!planned.element(i).is_null() && find(prior, planned.key(i)) == nullptr) return true;
+  return false;
 }
 
 }  // namespace
 
 sdk::Attribute triggers(std::string name, std::string description) {
   sdk::Attribute out = sdk::optional(std::move(name), Type::map(Type::string()), std::move(description));
-  out.needs_new = [](const Value& prior, const Value& planned) { return !has_same_entries(prior, planned); };
+  out.needs_new = entries_changed;
   return out;
 }
 

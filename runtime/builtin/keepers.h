@@ -7,8 +7,8 @@
 
 namespace pravo::builtin {
 
-// An optional map of texts, any change of which makes a new object. Entries that are null count as absent: states of
-// providers that were built on the old SDK do not have them.
+// An optional map of strings whose change replaces the object. Adding a null entry is no change, because states written
+// by the old plugin SDK omit such entries; removing one is.
 sdk::Attribute triggers(std::string name, std::string description);
 
 }  // namespace pravo::builtin

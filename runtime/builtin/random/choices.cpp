@@ -59,7 +59,10 @@ Resource random_integer() {
   r.import_id = "`RESULT,MIN,MAX` or `RESULT,MIN,MAX,SEED`";
   r.import = [](Reading& reading, std::string_view id) {
     Object& state = reading.state;
+    state.set("id", Value::string(id.substr(0, id.find(','))));
+    bool has_seed = false;
     for (const char* name : {"result", "min", "max"}) {
+      if (id.starts_with('+') && !id.starts_with("+-")) id.remove_prefix(1);
       int64_t number = 0;
       auto [end, error] = std::from_chars(id.data(), id.data() + id.size(), number);
       const auto used = static_cast<size_t>(end - id.data());
@@ -67,10 +70,10 @@ Resource random_integer() {
       if (error != std::errc() || (used == id.size() ? !last : id[used] != ','))
         return reading.error("the id is not of the form `RESULT,MIN,MAX` or `RESULT,MIN,MAX,SEED`");
       state.set(name, Value::number(number));
+      has_seed = used < id.size();
       id.remove_prefix(std::min(used + 1, id.size()));
     }
-    if (!id.empty()) state.set("seed", Value::string(id));
-    state.set("id", Value::string(std::to_string(state.integer("result"))));
+    if (has_seed) state.set("seed", Value::string(id));
   };
   return r;
 }
@@ -81,7 +84,10 @@ Resource random_pet() {
   r.body.description = "A name of words that people can remember, such as `clever-otter`.";
   r.body.attributes = {
       keepers(),
-      optional("length", Type::number(), "How many words").whole(1, 100).defaults_to(Value::number(2)).replaces(),
+      optional("length", Type::number(), "How many words; less than 1 gives two")
+          .whole(INT64_MIN, kMostElements)
+          .defaults_to(Value::number(2))
+          .replaces(),
       optional("prefix", Type::string(), "A first word").replaces(),
       optional("separator", Type::string(), "What stands between words").defaults_to(Value::string("-")).replaces(),
       computed("id", Type::string(), "The name").constant(),
@@ -90,7 +96,8 @@ Resource random_pet() {
   r.create = [](Change& change) {
     const std::string separator = change.state.text("separator");
     const std::string prefix = change.state.text("prefix");
-    const std::string name = pet_name(change.state.integer("length"), separator);
+    const int64_t words = change.state.integer("length");
+    const std::string name = pet_name(words < 1 ? 2 : words, separator);
     change.state.set("id", Value::string(prefix.empty() ? name : prefix + separator + name));
   };
   return r;

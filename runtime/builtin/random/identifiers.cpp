@@ -34,14 +34,14 @@ std::optional<std::string> bytes_of_url_base64(std::string text) {
   return std::string(bytes->view());
 }
 
-void set_id(Object& object, std::string_view bytes) {
+// `url` is the bytes in base64 for URLs. An import keeps its spelling, whose unused last bits may be set.
+void set_id(Object& object, std::string_view bytes, const std::string& url) {
   const std::string prefix = object.text("prefix");
-  const std::string url = url_base64(bytes);
   object.set("id", Value::string(url));
   object.set("b64_url", Value::string(prefix + url));
   object.set("b64_std", Value::string(prefix + to_base64(bytes)));
   object.set("hex", Value::string(prefix + to_hex(bytes)));
-  object.set("dec", Value::string(prefix + Number::parse_int(to_hex(bytes), 16)->to_base(10)));
+  object.set("dec", Value::string(prefix + Number::parse_int("0" + to_hex(bytes), 16)->to_base(10)));
 }
 
 Resource random_id() {
@@ -54,7 +54,7 @@ Resource random_id() {
   const Type text = Type::string();
   r.body.attributes = {
       keepers(),
-      required("byte_length", Type::number(), "How many bytes are drawn").whole(1, kMostBytes).replaces(),
+      required("byte_length", Type::number(), "How many bytes are drawn").whole(0, kMostBytes).replaces(),
       optional("prefix", text, "A text in front of every spelling but `id`").replaces(),
       computed("id", text, "The bytes in base64 for URLs, without prefix").constant(),
       computed("b64_url", text, "The bytes in base64 for URLs: `-` and `_`, no padding").constant(),
@@ -64,18 +64,19 @@ Resource random_id() {
   };
   r.example = "resource \"random_id\" \"bucket\" {\n  byte_length = 8\n  prefix      = \"logs-\"\n}";
   r.create = [](Change& change) {
-    set_id(change.state, random_bytes(static_cast<size_t>(change.state.integer("byte_length"))));
+    const std::string bytes = random_bytes(static_cast<size_t>(change.state.integer("byte_length")));
+    set_id(change.state, bytes, url_base64(bytes));
   };
   r.import_id = "`b64_url` without the prefix, or `PREFIX,B64_URL`";
   r.import = [](Reading& reading, std::string_view id) {
     const size_t comma = id.rfind(',');
     const bool has_prefix = comma != std::string_view::npos && comma > 0;
-    std::optional<std::string> bytes =
-        bytes_of_url_base64(std::string(comma == std::string_view::npos ? id : id.substr(comma + 1)));
+    const std::string url(comma == std::string_view::npos ? id : id.substr(comma + 1));
+    std::optional<std::string> bytes = bytes_of_url_base64(url);
     if (!bytes || bytes->empty()) return reading.error("the id is no base64 for URLs");
     if (has_prefix) reading.state.set("prefix", Value::string(id.substr(0, comma)));
     reading.state.set("byte_length", Value::number(static_cast<int64_t>(bytes->size())));
-    set_id(reading.state, *bytes);
+    set_id(reading.state, *bytes, url);
   };
   return r;
 }
@@ -85,7 +86,7 @@ Resource random_bytes_resource() {
   r.type = "random_bytes";
   r.body.description = "Random bytes for a secret or a key, which are never shown.";
   r.body.attributes = {
-      keepers(),
+      keepers().replaces(),  // unlike other types, also for null entries
       required("length", Type::number(), "How many bytes are drawn").whole(1, kMostBytes).replaces(),
       computed("base64", Type::string(), "The bytes in standard base64").sensitive().constant(),
       computed("hex", Type::string(), "Two lower-case hexadecimal digits a byte").sensitive().constant(),
@@ -100,6 +101,7 @@ Resource random_bytes_resource() {
     if (!bytes || bytes->empty()) return reading.error("the id is no base64");
     reading.state.set("length", Value::number(static_cast<int64_t>(bytes->size())));
     set_drawn_bytes(reading.state, *bytes);
+    reading.state.set("base64", Value::string(id));
   };
   return r;
 }
@@ -134,6 +136,16 @@ bool is_uuid(std::string_view text) {
   return true;
 }
 
+// The usual spelling of a UUID that is written as a URN, in braces or without dashes.
+std::string plain_uuid(std::string_view text) {
+  if (text.starts_with("urn:uuid:")) return std::string(text.substr(9));
+  if (text.starts_with('{') && text.ends_with('}')) return std::string(text.substr(1, text.size() - 2));
+  std::string out(text);
+  if (out.size() == 32)
+    for (size_t dash : {8, 13, 18, 23}) out.insert(dash, 1, '-');
+  return out;
+}
+
 Resource random_uuid(std::string type, int version, std::string description) {
   Resource r;
   r.body.description = std::move(description);
@@ -150,9 +162,9 @@ Resource random_uuid(std::string type, int version, std::string description) {
   };
   r.create = [version, set](Change& change) { set(change.state, make_uuid(version)); };
   r.import_id = "the UUID";
-  r.import = [set](Reading& reading, std::string_view id) {
-    if (!is_uuid(id)) return reading.error("the id is no UUID");
-    std::string lower(id);
+  r.import = [version, set](Reading& reading, std::string_view id) {
+    std::string lower = version == 0 ? std::string(id) : plain_uuid(id);
+    if (!is_uuid(lower)) return reading.error("the id is no UUID");
     for (char& c : lower) c = static_cast<char>(std::tolower(static_cast<unsigned char>(c)));
     set(reading.state, lower);
   };

@@ -72,14 +72,16 @@ Value hash_of(std::string_view password) {
   return Value::string(functions::bcrypt_hash(password.substr(0, 72), 10, SecretBytes(random_bytes(16)).data()));
 }
 
-void check_text(Call& call, const Object& config) {
+// `has_number`: the schema has `number`, the old name of `numeric`.
+void check_text(Call& call, const Object& config, bool has_number) {
   int64_t least = 0;
   bool all_known = config.has("length");
   bool none = true;
   for (const KindOfCharacter& kind : kKinds) {
     least += config.integer(kind.minimum);
     all_known &= config[kind.minimum].is_known();
-    none &= config.has(kind.flag) && !config.flag(kind.flag);
+    const bool by_old_name = has_number && kind.flag == std::string_view("numeric") && config["numeric"].is_null();
+    none &= !config.flag(by_old_name ? "number" : kind.flag, true);
   }
   if (none) call.error("no kind of characters is left: `upper`, `lower`, `numeric` and `special` are all off");
   if (all_known && config.integer("length") < least)
@@ -105,12 +107,11 @@ std::vector<Attribute> text_arguments(bool fixed) {
   return out;
 }
 
-// States of old versions have an empty text where nothing was configured.
+// States of old versions have an empty text where nothing was configured. As in hashicorp/random, a value that is not
+// known yet does not replace.
 bool special_differs(const Value& prior, const Value& planned) {
-  auto is_empty = [](const Value& v) {
-    return v.is_null() || (v.kind() == ValueKind::String && v.as_string().empty());
-  };
-  return !prior.equals_raw(planned) && !(is_empty(prior) && is_empty(planned));
+  if (planned.is_unknown() || prior.equals_raw(planned)) return false;
+  return !(planned.is_null() && prior.kind() == ValueKind::String && prior.as_string().empty());
 }
 
 // `number` is the old name of `numeric`: both have what one of them says.
@@ -148,7 +149,7 @@ Resource text_resource(std::string type, bool secret) {
         computed("bcrypt_hash", Type::string(), "A bcrypt hash of the text, or of its first 72 bytes")
             .sensitive()
             .constant());
-  r.validate = check_text;
+  r.validate = [](Call& call, const Object& config) { check_text(call, config, true); };
   r.plan = plan_numeric;
   auto set = [secret](Object& object, const Value& text) {
     object.set("result", text);
@@ -156,23 +157,25 @@ Resource text_resource(std::string type, bool secret) {
     if (secret) object.set("bcrypt_hash", hash_of(text.as_string()));
   };
   r.create = [set](Change& change) { set(change.state, draw_text(change.state)); };
-  r.import_id = "the text itself; all arguments but `length` are taken to have their defaults";
+  r.import_id = "the text itself; `length` is its size in bytes, and all other arguments have their defaults";
   r.import = [set, body = r.body](Reading& reading, std::string_view id) {
     if (id.empty()) return reading.error("the id is the text itself, and cannot be empty");
     for (const Attribute& attribute : body.attributes)
       if (attribute.by_default) reading.state.set(attribute.schema.name, *attribute.by_default);
-    reading.state.set("length", Value::number(static_cast<int64_t>(characters(id).size())));
+    reading.state.set("length", Value::number(static_cast<int64_t>(id.size())));
     set(reading.state, Value::string(id));
   };
   r.upgrade = [secret](Upgrade& upgrade) {
     Object& state = upgrade.state;
     // Imported objects of old versions lack their arguments.
     if (state["length"].is_null())
-      state.set("length", Value::number(static_cast<int64_t>(characters(state.text("result")).size())));
-    if (upgrade.record.find("numeric") == nullptr) state.set("numeric", state["number"]);
-    // Version 2 had hashes that did not fit the text.
+      state.set("length", Value::number(static_cast<int64_t>(state.secret("result").size())));
+    state.set("numeric", state["number"]);
+    // Version 0 had no hash, and version 2 had hashes that did not fit the text.
     const std::string text = state.text("result").substr(0, 72);
-    if (secret && !functions::bcrypt_matches(text, state.text("bcrypt_hash"))) state.set("bcrypt_hash", hash_of(text));
+    if (secret && upgrade.version != 1 &&
+        (upgrade.version == 0 || !functions::bcrypt_matches(text, state.text("bcrypt_hash"))))
+      state.set("bcrypt_hash", hash_of(text));
   };
   return r;
 }
@@ -201,7 +204,7 @@ std::vector<Ephemeral> random_ephemerals() {
   password.body.attributes.push_back(
       computed("bcrypt_hash", Type::string(), "A bcrypt hash of the text, or of its first 72 bytes").sensitive());
   password.example = "ephemeral \"random_password\" \"database\" {\n  length = 24\n}";
-  password.validate = check_text;
+  password.validate = [](Call& call, const Object& config) { check_text(call, config, false); };
   password.open = [](Opening& opening) {
     const Value text = draw_text(opening.result);
     opening.result.set("result", text);
