@@ -7,6 +7,7 @@
 #include <fmt/format.h>
 
 #include "runtime/builtin/bytes.h"
+#include "runtime/builtin/tls/pem_arguments.h"
 #include "runtime/builtin/tls/subjects.h"
 #include "runtime/builtin/tls/tls.h"
 
@@ -188,12 +189,12 @@ bool is_due(const Object& object) {
 // One whose time has come is replaced, whether it was refreshed or not.
 void plan_renewal(Planning& planning) {
   Object& planned = planning.planned;
-  if (!planning.prior.exists())
-    planned.set("ready_for_renewal",
-                Value::boolean(planned.has("validity_period_hours") && planned.has("early_renewal_hours") &&
-                               planned.integer("early_renewal_hours") >= planned.integer("validity_period_hours")));
-  else if (planned.has("validity_end_time") && is_due(planned))
-    planned.set("ready_for_renewal", Value::unknown(Type::boolean()));
+  if (planning.prior.exists() && planned.has("validity_end_time") && planned.has("early_renewal_hours") &&
+      is_due(planned))
+    return planned.set("ready_for_renewal", Value::unknown(Type::boolean()));
+  planned.set("ready_for_renewal",
+              Value::boolean(planned.has("validity_period_hours") &&
+                             planned.integer("early_renewal_hours") >= planned.integer("validity_period_hours")));
 }
 
 void add_common_attributes(Body& body) {
@@ -223,9 +224,10 @@ void add_common_attributes(Body& body) {
       computed("validity_start_time", text, "When it begins to be valid (RFC 3339)").constant(),
       computed("validity_end_time", text, "When it ends to be valid (RFC 3339)").constant(),
       computed("ready_for_renewal", Type::boolean(), "Whether the next apply makes another one")
-          .defaults_to(Value::boolean(false))
-          .replaces(),
+          .defaults_to(Value::boolean(false)),
   };
+  // Only plan_renewal() decides: old states lack the attribute.
+  more.back().needs_new = [](const Value&, const Value& planned) { return planned.is_unknown(); };
   for (Attribute& attribute : more) body.attributes.push_back(std::move(attribute));
 }
 
@@ -233,7 +235,6 @@ Resource certificate_resource(std::string type) {
   Resource r;
   r.type = std::move(type);
   add_common_attributes(r.body);
-  r.plan = plan_renewal;
   r.read = [](Reading& reading) {
     if (is_due(reading.state)) reading.state.set("ready_for_renewal", Value::boolean(true));
   };
@@ -323,6 +324,13 @@ void create_request(Change& change) {
   state.set("id", Value::string(encoding_id(der_of<X509_REQ>(request.get(), i2d_X509_REQ))));
 }
 
+void check_key_and_names(Call& call, const Object& config) {
+  require_one_of(call, config, {"private_key_pem", "private_key_pem_wo"});
+  for (const char* name : {"ip_addresses", "uris"})
+    for (const std::string& text : config.texts(name))
+      if (text.empty()) call.error(at(name), fmt::format("`{}` has an empty element", name));
+}
+
 void append(Body& body, std::vector<Attribute> attributes) {
   for (Attribute& attribute : attributes) body.attributes.push_back(std::move(attribute));
 }
@@ -351,22 +359,22 @@ std::vector<Resource> tls_certificates() {
                      computed("key_algorithm", Type::string(), "`RSA`, `ECDSA` or `ED25519`").constant()});
   add_subject_arguments(self.body);
   self.example =
-      "ephemeral \"tls_private_key\" \"main\" {\n  algorithm = \"ED25519\"\n}\n\n"
       "resource \"tls_self_signed_cert\" \"main\" {\n"
-      "  private_key_pem_wo         = ephemeral.tls_private_key.main.private_key_pem\n"
-      "  private_key_pem_wo_version = 1\n  validity_period_hours      = 24\n"
-      "  allowed_uses               = [\"digital_signature\", \"server_auth\"]\n"
-      "  dns_names                  = [\"example.com\"]\n\n  subject {\n    common_name = \"example.com\"\n  }\n}";
-  self.validate = [](Call& call, const Object& config) {
-    require_one_of(call, config, {"private_key_pem", "private_key_pem_wo"});
+      "  private_key_pem       = tls_private_key.main.private_key_pem\n  validity_period_hours = 24\n"
+      "  allowed_uses          = [\"digital_signature\", \"server_auth\"]\n"
+      "  dns_names             = [\"example.com\"]\n\n  subject {\n    common_name = \"example.com\"\n  }\n}";
+  self.validate = check_key_and_names;
+  self.plan = [](Planning& planning) {
+    plan_renewal(planning);
+    warn_of_unreplaced_pem(planning, {"private_key_pem"});
   };
   self.create = create_self_signed;
 
   Resource local = certificate_resource("tls_locally_signed_cert");
   local.body.description = "A certificate for a request, signed by an authority whose key is at hand.";
   append(local.body, key_arguments("ca_private_key_pem", "The private key of the authority"));
-  append(local.body, {required("ca_cert_pem", Type::string(), "The certificate of the authority, in PEM").replaces(),
-                      required("cert_request_pem", Type::string(), "The request, in PEM").replaces(),
+  append(local.body, {pem_argument(required("ca_cert_pem", Type::string(), "The certificate of the authority, in PEM")),
+                      pem_argument(required("cert_request_pem", Type::string(), "The request, in PEM")),
                       computed("ca_key_algorithm", Type::string(), "`RSA`, `ECDSA` or `ED25519`").constant()});
   local.example =
       "resource \"tls_locally_signed_cert\" \"server\" {\n"
@@ -376,6 +384,10 @@ std::vector<Resource> tls_certificates() {
       "  validity_period_hours = 720\n  early_renewal_hours   = 168\n  allowed_uses          = [\"server_auth\"]\n}";
   local.validate = [](Call& call, const Object& config) {
     require_one_of(call, config, {"ca_private_key_pem", "ca_private_key_pem_wo"});
+  };
+  local.plan = [](Planning& planning) {
+    plan_renewal(planning);
+    warn_of_unreplaced_pem(planning, {"ca_private_key_pem", "ca_cert_pem", "cert_request_pem"});
   };
   local.create = create_locally_signed;
   return {std::move(self), std::move(local)};
@@ -393,9 +405,8 @@ Resource tls_cert_request() {
   r.example =
       "resource \"tls_cert_request\" \"server\" {\n  private_key_pem = tls_private_key.server.private_key_pem\n"
       "  dns_names       = [\"example.com\"]\n\n  subject {\n    common_name = \"example.com\"\n  }\n}";
-  r.validate = [](Call& call, const Object& config) {
-    require_one_of(call, config, {"private_key_pem", "private_key_pem_wo"});
-  };
+  r.validate = check_key_and_names;
+  r.plan = [](Planning& planning) { warn_of_unreplaced_pem(planning, {"private_key_pem"}); };
   r.create = create_request;
   return r;
 }

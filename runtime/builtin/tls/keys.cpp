@@ -6,6 +6,7 @@
 
 #include "runtime/builtin/bytes.h"
 #include "runtime/builtin/tls/openssl.h"
+#include "runtime/builtin/tls/pem_arguments.h"
 #include "runtime/builtin/tls/tls.h"
 
 namespace pravo::builtin {
@@ -161,6 +162,14 @@ void set_key_id(Object& object, const PrivateKey& key) {
   object.set("id", Value::string(encoding_id(der_of<EVP_PKEY>(key.get(), i2d_PUBKEY))));
 }
 
+// Not part of validation: a recorded key of another size stays usable.
+bool check_key_size(Call& call, const Object& wish) {
+  const int64_t bits = wish.integer("rsa_bits", 2048);
+  if (wish.text("algorithm") != "RSA" || (bits >= 1024 && bits <= 16384)) return true;
+  call.error(at("rsa_bits"), "`rsa_bits` is from 1024 to 16384");
+  return false;
+}
+
 PrivateKey generate(const Object& wish) {
   const std::string algorithm = wish.text("algorithm");
   if (algorithm == "RSA") return PrivateKey(EVP_RSA_gen(static_cast<unsigned>(wish.integer("rsa_bits"))));
@@ -185,8 +194,8 @@ std::vector<Attribute> private_key_attributes() {
   const Type text = Type::string();
   std::vector<Attribute> out = {
       required("algorithm", text, "The kind of key").one_of({"RSA", "ECDSA", "ED25519"}),
-      optional("rsa_bits", Type::number(), "The size of an RSA key")
-          .whole(1024, 16384)
+      optional("rsa_bits", Type::number(), "The size of an RSA key: 1024 to 16384. Other algorithms ignore it")
+          .whole()
           .defaults_to(Value::number(2048)),
       optional("ecdsa_curve", text, "The curve of an ECDSA key")
           .one_of({"P224", "P256", "P384", "P521"})
@@ -254,18 +263,15 @@ PrivateKey read_key(Call& call, const Object& config, const std::string& name) {
 
 std::vector<Attribute> key_arguments(const std::string& name, const std::string& whose) {
   Attribute key = optional(name, Type::string(), fmt::format("{}, in PEM. It is in the state", whose)).sensitive();
-  // Old states have a hash in its place, which says nothing of a change.
-  key.needs_new = [](const Value& prior, const Value& planned) {
-    return !prior.equals_raw(planned) && prior.kind() == ValueKind::String &&
-           prior.as_string().find("-----BEGIN ") != std::string_view::npos;
-  };
-  return {std::move(key),
-          optional(name + "_wo", Type::string(), fmt::format("In place of `{}`: the same, kept nowhere", name))
-              .sensitive()
-              .write_only(),
-          optional(name + "_wo_version", Type::number(),
-                   fmt::format("Any number: another one says that `{}_wo` is another key", name))
-              .replaces()};
+  return {
+      pem_argument(std::move(key)),
+      optional(name + "_wo", Type::string(),
+               fmt::format("In place of `{}`: the same, kept nowhere. Built-in provider only", name))
+          .sensitive()
+          .write_only(),
+      optional(name + "_wo_version", Type::number(),
+               fmt::format("Any number: another one says that `{}_wo` is another key. Built-in provider only", name))
+          .replaces()};
 }
 
 std::string encoding_id(std::string_view der) {
@@ -286,6 +292,9 @@ Resource tls_private_key() {
   for (Attribute& attribute : r.body.attributes)
     attribute.schema.computed_only() ? attribute.constant() : attribute.replaces();
   r.example = "resource \"tls_private_key\" \"main\" {\n  algorithm = \"ED25519\"\n}";
+  r.plan = [](Planning& planning) {
+    if (!planning.prior.exists()) check_key_size(planning, planning.planned);
+  };
   r.create = [](Change& change) {
     PrivateKey key = generate(change.state);
     if (!key) return change.error("OpenSSL has made no key");
@@ -298,9 +307,14 @@ Resource tls_private_key() {
     PrivateKey key = functions::read_private_key(upgrade.state.secret("private_key_pem"));
     if (!key) return upgrade.error(at("private_key_pem"), "the recorded key cannot be read");
     const Value pem = upgrade.state["private_key_pem"];
+    const Value openssh = upgrade.state["private_key_openssh"];
+    const bool has_openssh = !upgrade.state.secret("private_key_openssh").empty();
     set_private_key(upgrade.state, key);
+    // That format has random check bytes, so writing it again would change it.
+    if (has_openssh || ssh_type(key).empty()) upgrade.state.set("private_key_openssh", openssh);
     upgrade.state.set("private_key_pem", pem);
     set_public_key(upgrade.state, key);
+    set_key_id(upgrade.state, key);
   };
   return r;
 }
@@ -312,6 +326,7 @@ Ephemeral tls_private_key_ephemeral() {
   e.body.attributes = private_key_attributes();
   e.example = "ephemeral \"tls_private_key\" \"main\" {\n  algorithm = \"ED25519\"\n}";
   e.open = [](Opening& opening) {
+    if (!check_key_size(opening, opening.result)) return;
     PrivateKey key = generate(opening.result);
     if (!key) return opening.error("OpenSSL has made no key");
     set_private_key(opening.result, key);

@@ -6,6 +6,7 @@
 
 #include <fmt/format.h>
 
+#include "ir/unicode.h"
 #include "runtime/builtin/bytes.h"
 #include "runtime/builtin/tls/subjects.h"
 #include "runtime/builtin/tls/tls.h"
@@ -33,16 +34,31 @@ Type certificate_type() {
                        {"version", Type::number()}});
 }
 
-// As Go calls them: "SHA256-RSA", "ECDSA-SHA384".
-std::string signature_text(const X509* certificate) {
-  int digest_nid = NID_undef;
-  int key_nid = NID_undef;
+// As Go calls them: "SHA256-RSA", "ECDSA-SHA384", and "0" for what it does not know.
+std::string signature_text(X509* certificate) {
+  constexpr std::pair<int, const char*> kSignatures[] = {{NID_md5WithRSAEncryption, "MD5-RSA"},
+                                                         {NID_sha1WithRSAEncryption, "SHA1-RSA"},
+                                                         {NID_sha1WithRSA, "SHA1-RSA"},
+                                                         {NID_sha256WithRSAEncryption, "SHA256-RSA"},
+                                                         {NID_sha384WithRSAEncryption, "SHA384-RSA"},
+                                                         {NID_sha512WithRSAEncryption, "SHA512-RSA"},
+                                                         {NID_dsaWithSHA1, "DSA-SHA1"},
+                                                         {NID_dsa_with_SHA256, "DSA-SHA256"},
+                                                         {NID_ecdsa_with_SHA1, "ECDSA-SHA1"},
+                                                         {NID_ecdsa_with_SHA256, "ECDSA-SHA256"},
+                                                         {NID_ecdsa_with_SHA384, "ECDSA-SHA384"},
+                                                         {NID_ecdsa_with_SHA512, "ECDSA-SHA512"},
+                                                         {NID_ED25519, "Ed25519"}};
   const int nid = X509_get_signature_nid(certificate);
-  if (nid == NID_ED25519) return "Ed25519";
-  OBJ_find_sigid_algs(nid, &digest_nid, &key_nid);
-  const char* name = digest_nid == NID_undef ? nullptr : OBJ_nid2sn(digest_nid);
-  if (name == nullptr) return OBJ_nid2sn(nid);
-  return key_nid == NID_X9_62_id_ecPublicKey ? fmt::format("ECDSA-{}", name) : fmt::format("{}-RSA", name);
+  for (const auto& [known, text] : kSignatures)
+    if (known == nid) return text;
+  // For RSA-PSS the flag says that the digest is SHA-2, and that the mask and the salt length match it.
+  int digest_nid = NID_undef;
+  uint32_t flags = 0;
+  if (nid == NID_rsassaPss && X509_get_signature_info(certificate, &digest_nid, nullptr, nullptr, &flags) == 1 &&
+      (flags & X509_SIG_INFO_TLS) != 0)
+    return fmt::format("{}-RSAPSS", OBJ_nid2sn(digest_nid));
+  return "0";
 }
 
 std::string public_key_text(const X509* certificate) {
@@ -57,7 +73,7 @@ std::string public_key_text(const X509* certificate) {
     case EVP_PKEY_DSA:
       return "DSA";
     default:
-      return "unknown";
+      return "0";
   }
 }
 
@@ -75,8 +91,10 @@ std::string serial_text(X509* certificate) {
 }
 
 Value describe(X509* certificate, const std::string& der) {
-  const bool is_authority = X509_check_ca(certificate) == 1;
-  const long path = is_authority ? X509_get_pathlen(certificate) : -1;
+  const std::unique_ptr<BASIC_CONSTRAINTS, FreeWith<BASIC_CONSTRAINTS_free>> constraints(
+      static_cast<BASIC_CONSTRAINTS*>(X509_get_ext_d2i(certificate, NID_basic_constraints, nullptr, nullptr)));
+  const bool is_authority = constraints && constraints->ca != 0;
+  const long path = !constraints ? 0 : constraints->pathlen == nullptr ? -1 : ASN1_INTEGER_get(constraints->pathlen);
   auto text = [](const std::string& value) { return Value::string(value); };
   return Value::object({{Str("cert_pem"), certificate_pem(certificate)},
                         {Str("is_ca"), Value::boolean(is_authority)},
@@ -90,6 +108,40 @@ Value describe(X509* certificate, const std::string& der) {
                         {Str("signature_algorithm"), text(signature_text(certificate))},
                         {Str("subject"), text(name_text(X509_get_subject_name(certificate)))},
                         {Str("version"), Value::number(X509_get_version(certificate) + 1)}});
+}
+
+// The id that hashicorp/tls gives: the SHA-1 of the descriptions as Go prints a list of structures.
+std::string chain_id(const std::vector<Value>& certificates) {
+  constexpr const char* kOrder[] = {"signature_algorithm",
+                                    "public_key_algorithm",
+                                    "serial_number",
+                                    "is_ca",
+                                    "max_path_length",
+                                    "version",
+                                    "issuer",
+                                    "subject",
+                                    "not_before",
+                                    "not_after",
+                                    "sha1_fingerprint",
+                                    "cert_pem"};
+  StrBuilder text;
+  text += '[';
+  for (const Value& certificate : certificates) {
+    text += text.size() == 1 ? "{" : " {";
+    for (const char* name : kOrder) {
+      if (name != kOrder[0]) text += ' ';
+      const Value& field = *certificate.find(name);
+      if (field.kind() == ValueKind::String)
+        append_go_quoted(text, field.as_string());
+      else if (field.kind() == ValueKind::Bool)
+        text += field.as_bool() ? "true" : "false";
+      else
+        text += std::to_string(field.as_number().to_int64().value_or(0));
+    }
+    text += '}';
+  }
+  text += ']';
+  return to_hex(digest("SHA1", text.view()));
 }
 
 // The chain that a server shows, its own certificate first. Empty after an error.
@@ -136,7 +188,7 @@ DataSource tls_certificate(std::shared_ptr<const TlsProxy> proxy) {
       optional("content", Type::string(), "A certificate in PEM, in place of a server's"),
       optional("verify_chain", Type::boolean(), "Whether the server's certificates must be valid: yes, if not set"),
       computed("certificates", Type::list(certificate_type()), "The certificates, that of the server last"),
-      computed("id", Type::string(), "The SHA-1 of all of them"),
+      computed("id", Type::string(), "A SHA-1 of `certificates`"),
   };
   source.example = "data \"tls_certificate\" \"issuer\" {\n  url = \"https://example.com\"\n}";
   source.validate = check_arguments;
@@ -144,16 +196,15 @@ DataSource tls_certificate(std::shared_ptr<const TlsProxy> proxy) {
     std::vector<std::string> texts = {config.text("content")};
     if (config.has("url")) texts = ask_server(call, config, *proxy);
     std::vector<Value> certificates;
-    std::string all;
     for (const std::string& text : texts) {
       X509Owner certificate(PEM_read_bio_X509(readable(text).get(), nullptr, nullptr, nullptr));
       if (!certificate) return call.error(at("content"), "`content` is no certificate in PEM");
       const std::string der = der_of<X509>(certificate.get(), i2d_X509);
       certificates.insert(certificates.begin(), describe(certificate.get(), der));
-      all += der;
     }
+    state.set("id", Value::string(chain_id(certificates)));
+    state.set("verify_chain", Value::boolean(config.flag("verify_chain", true)));
     state.set("certificates", Value::list(certificate_type(), std::move(certificates)));
-    state.set("id", Value::string(to_hex(digest("SHA1", all))));
   };
   return source;
 }

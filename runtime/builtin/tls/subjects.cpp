@@ -33,6 +33,9 @@ constexpr NamePart kNameParts[] = {
     {"email_address", NID_pkcs9_emailAddress, "", "Email address"},
 };
 
+// Go keeps one value of these parts, the last, and omits it if it is empty.
+bool is_single(const NamePart& part) { return part.nid == NID_commonName || part.nid == NID_serialNumber; }
+
 bool is_printable(std::string_view text) {
   return std::all_of(text.begin(), text.end(), [](char c) {
     return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') ||
@@ -108,7 +111,7 @@ std::optional<Subject> read_subject(Call& call, const Object& wish) {
     for (const NamePart& part : kNameParts) {
       if (part.nid == NID_streetAddress)
         for (const std::string& line : subject.texts(part.argument)) add_name(out.name.get(), part, line);
-      else if (subject.has(part.argument))
+      else if (subject.has(part.argument) && !(is_single(part) && subject.text(part.argument).empty()))
         add_name(out.name.get(), part, subject.text(part.argument));
     }
   for (const std::string& host : wish.texts("dns_names")) add_other(out.others.get(), GEN_DNS, ascii(host));
@@ -132,6 +135,8 @@ std::string name_text(const X509_NAME* name) {
     for (int i = 0; i < X509_NAME_entry_count(name); ++i) {
       const X509_NAME_ENTRY* entry = X509_NAME_get_entry(name, i);
       if (OBJ_obj2nid(X509_NAME_ENTRY_get_object(entry)) != part.nid || *part.text == '\0') continue;
+      if (is_single(part)) text.clear();
+      if (is_single(part) && entry_text(entry).empty()) continue;
       text += fmt::format("{}{}={}", text.empty() ? "" : "+", part.text, escaped(entry_text(entry)));
     }
     if (!text.empty()) parts.insert(parts.begin(), std::move(text));

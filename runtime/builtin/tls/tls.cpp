@@ -1,5 +1,7 @@
 #include "runtime/builtin/tls/tls.h"
 
+#include <strings.h>
+
 #include "runtime/builtin/bytes.h"
 
 namespace pravo::builtin {
@@ -22,9 +24,17 @@ Block proxy_block() {
   return proxy;
 }
 
+bool is_proxy_url(std::string_view url) {
+  for (std::string_view scheme : {"http://", "https://", "socks5://"})
+    if (url.size() > scheme.size() && ::strncasecmp(url.data(), scheme.data(), scheme.size()) == 0) return true;
+  return false;
+}
+
 void check_proxy(Call& call, const Object& config) {
   for (const Object& proxy : config.objects("proxy")) {
     refuse_together(call, proxy, {"url", "from_env"});
+    if (proxy.has("url") && !is_proxy_url(proxy.secret("url")))
+      call.error("the proxy's `url` must be `http://HOST`, `https://HOST` or `socks5://HOST`");
     if (!proxy["username"].is_null() && proxy["url"].is_null()) call.error("`username` is of use with `url` only");
     if (!proxy["password"].is_null() && proxy["username"].is_null()) call.error("`password` needs a `username`");
   }
