@@ -12,6 +12,7 @@
 #include "runtime/builtin/own_providers.h"
 #include "runtime/install/hash.h"
 #include "runtime/install/installed.h"
+#include "runtime/install/opentofu.h"
 #include "runtime/provider/reattach.h"
 #include "runtime/provider/schema_cache.h"
 
@@ -80,16 +81,21 @@ Plugins find_plugins(const std::string& directory) {
     out.push_back(std::move(plugin));
   }
   for (const install::ProviderAddress& address : install::recorded_own_providers(data))
-    if (!lock.providers.contains(address)) plugins.own.insert(address.to_string());
-  // Somebody has lost the lock file, or was not through with `init`. Ours must not come in the place of what ran so
-  // far.
+    if (!install::is_pinned(lock, address)) plugins.own.insert(address.to_string());
+  // OpenTofu has pinned it, or somebody has lost the lock file, or was not through with `init`. Ours must not come in
+  // the place of what ran so far.
   for (const builtin::OwnProvider& own : builtin::own_providers()) {
     std::string address = own.address();
     const bool is_known = plugins.own.contains(address) || std::any_of(out.begin(), out.end(), [&](const auto& known) {
                             return known.address == address;
                           });
-    std::error_code ignored;
-    if (!is_known && std::filesystem::exists(fmt::format("{}/providers/{}", data, address), ignored))
+    const std::optional<install::ProviderAddress> parsed = install::parse_provider_address(address);
+    if (is_known || !parsed) continue;
+    auto is_installed = [&](const install::ProviderAddress& package) {
+      std::error_code ignored;
+      return std::filesystem::exists(fmt::format("{}/providers/{}", data, package.to_string()), ignored);
+    };
+    if (install::is_pinned(lock, *parsed) || is_installed(*parsed) || is_installed(install::opentofu_address(*parsed)))
       plugins.missing.insert(std::move(address));
   }
   return plugins;

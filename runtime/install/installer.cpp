@@ -9,6 +9,7 @@
 #include "ir/diagnostics/install.h"
 #include "runtime/install/fetch_package.h"
 #include "runtime/install/hash.h"
+#include "runtime/install/opentofu.h"
 #include "runtime/install/parallel.h"
 #include "runtime/install/staging.h"
 
@@ -96,10 +97,11 @@ class Installer {
     return true;
   }
 
-  // In place of one that cannot be had, if there is one and it is of a version that is asked for.
+  // Only if every source answered that it has no such provider, and the lock file pins none: an outage or an upgrade
+  // must not change which implementation runs.
   Outcome use_own(const ProviderRequirement& requirement, Outcome out) {
     const std::optional<Version> version = parse_version(requirement.own_version);
-    const bool found_none = out.fault == Outcome::Fault::NotFound || out.fault == Outcome::Fault::Failed;
+    const bool found_none = out.fault == Outcome::Fault::NotFound && !is_pinned(lock_, requirement.address);
     if (!found_none || !version || !accepts(requirement, *version)) return out;
     tell(Event::Own, requirement.address, requirement.own_version, out.why);
     Outcome own;
@@ -217,7 +219,7 @@ class Report {
         return;
       case Outcome::Fault::NotFound: {
         auto built = diags_.emit(place, diag::ProviderNotFound, name, outcome.why);
-        if (requirement.address.space == "hashicorp")
+        if (requirement.address.space == "hashicorp" && requirement.own_version.empty())
           built.help("a provider of somebody else is named with `source` in `required_providers`");
         note_askers(built, requirement, place, false);
         return;
@@ -243,12 +245,17 @@ class Report {
                         "compare with who wrote it, then `pravoc providers lock` adds them"
                       : "it was damaged on its way, or changed: nothing was installed");
         return;
-      case Outcome::Fault::Failed:
-        if (outcome.version.empty())
-          diags_.emit(place, diag::ProviderNotFound, name, outcome.why);
-        else
+      case Outcome::Fault::Failed: {
+        if (!outcome.version.empty()) {
           diags_.emit(place, diag::ProviderNotInstalled, name, outcome.version, outcome.why);
+          return;
+        }
+        auto built = diags_.emit(place, diag::ProviderNotFound, name, outcome.why);
+        if (!requirement.own_version.empty())
+          built.help(fmt::format("try again later, or set PRAVO_OWN_PROVIDERS={} to use the built-in provider",
+                                 requirement.address.type));
         return;
+      }
     }
   }
 
