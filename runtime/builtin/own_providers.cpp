@@ -13,11 +13,14 @@ namespace {
 
 constexpr std::string_view kPublisher = "registry.terraform.io/hashicorp/";
 
+constexpr std::string_view kExtraTlsArguments[] = {"private_key_pem_wo", "private_key_pem_wo_version",
+                                                   "ca_private_key_pem_wo", "ca_private_key_pem_wo_version"};
+
 constexpr OwnProvider kOwnProviders[] = {
     {"local", "2.9.0", &define_local},
     {"null", "3.3.1", &define_null},
     {"random", "3.9.0", &define_random},
-    {"tls", "4.2.1", &define_tls},
+    {"tls", "4.2.1", &define_tls, kExtraTlsArguments},
 };
 
 }  // namespace

@@ -1,5 +1,5 @@
-// The providers that are part of this program: written on runtime/builtin/sdk, after the public documentation of those
-// whose addresses they have.
+// The providers that are part of this program: written on runtime/builtin/sdk, to behave like the released ones
+// whose addresses they have (docs/decisions/builtin-providers.md).
 #pragma once
 
 #include <memory>
@@ -15,6 +15,8 @@ struct OwnProvider {
   std::string_view name;     // "random"
   std::string_view version;  // of the documentation that it keeps to
   sdk::Definition (*define)();
+  // Arguments of its resources that the released provider lacks.
+  std::span<const std::string_view> extra_arguments = {};
 
   std::string address() const;  // "registry.terraform.io/hashicorp/random"
   std::unique_ptr<provider::Provider> make() const { return sdk::make_provider(define()); }

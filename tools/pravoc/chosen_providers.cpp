@@ -6,7 +6,9 @@
 #include "ir/diagnostics/runtime.h"
 #include "runtime/builtin/own_providers.h"
 #include "runtime/install/lock_file.h"
+#include "runtime/install/opentofu.h"
 #include "runtime/install/settings.h"
+#include "tools/pravoc/builtin_providers.h"
 #include "tools/pravoc/requirements.h"
 #include "tools/pravoc/terminal.h"
 
@@ -14,13 +16,16 @@ namespace pravo::cli {
 
 namespace {
 
-void report_missing(const install::ProviderRequirement& requirement, const install::ProviderLock* locked,
+void report_missing(const install::ProviderRequirement& requirement, const install::LockFile& lock,
                     Diagnostics& diags) {
   const SourceRange place = install::main_place(requirement);
   auto built = diags.emit(place, diag::ProviderMissing, requirement.address.to_string());
-  if (locked != nullptr)
+  if (auto locked = lock.providers.find(requirement.address); locked != lock.providers.end())
     built.help(fmt::format("`{}` has version {}, which is not installed here: run `pravoc init`",
-                           install::kLockFileName, locked->version.to_string()));
+                           install::kLockFileName, locked->second.version.to_string()));
+  else if (install::is_pinned(lock, requirement.address))
+    built.help(fmt::format("`{}` pins it for OpenTofu only, as `{}`: run `pravoc init`", install::kLockFileName,
+                           install::opentofu_address(requirement.address).to_string()));
   else
     built.help(fmt::format("`{}` has no version of it: run `pravoc init`, which chooses one and installs it",
                            install::kLockFileName));
@@ -57,7 +62,7 @@ void check_overrides(const Compilation& compilation, const install::Settings& se
 
 }  // namespace
 
-void check_chosen_providers(Compilation& compilation, const provider::Registry& providers, bool versions) {
+void check_chosen_providers(Compilation& compilation, provider::Registry& providers, bool versions) {
   Diagnostics& diags = compilation.diags;
   const size_t errors = diags.error_count();
   const install::LockFile lock = install::read_lock_file(".", compilation.sources, diags);
@@ -78,7 +83,7 @@ void check_chosen_providers(Compilation& compilation, const provider::Registry& 
       continue;
     }
     if (!providers.has(address)) {
-      report_missing(requirement, locked, diags);
+      report_missing(requirement, lock, diags);
       continue;
     }
     const builtin::OwnProvider* own = builtin::find_own_provider(address);
@@ -88,6 +93,7 @@ void check_chosen_providers(Compilation& compilation, const provider::Registry& 
               constraints_text(requirement.constraints))
         .help(fmt::format("the one that is part of pravoc is as of {}; `pravoc init` installs others", own->version));
   }
+  if (diags.error_count() == errors) announce_builtin_providers(compilation, providers);
 }
 
 }  // namespace pravo::cli

@@ -10,8 +10,10 @@
 #include "runtime/builtin/own_providers.h"
 #include "runtime/install/installed.h"
 #include "runtime/install/module_fetch.h"
+#include "runtime/install/opentofu.h"
 #include "runtime/install/staging.h"
 #include "runtime/state/file_io.h"
+#include "tools/pravoc/builtin_providers.h"
 #include "tools/pravoc/module_install.h"
 #include "tools/pravoc/requirements.h"
 #include "tools/pravoc/workspaces.h"
@@ -98,17 +100,19 @@ void InstallSession::install_providers(Compilation& compilation, const runtime::
   Diagnostics& diags = compilation.diags;
   const size_t errors = diags.error_count();
   auto requirements = provider_requirements(compilation, state, settings_, diags);
+  const install::LockFile before = install::read_lock_file(".", compilation.sources, diags);
   std::vector<install::ProviderAddress> chosen;
   std::erase_if(requirements, [&](install::ProviderRequirement& requirement) {
-    const std::string address = requirement.address.to_string();
-    if (const builtin::OwnProvider* own = builtin::find_own_provider(address)) requirement.own_version = own->version;
-    if (!builtin::is_own_provider_chosen(address)) return false;
-    ui_.say(fmt::format("- {} {}: the one that is part of pravoc, by PRAVO_OWN_PROVIDERS",
-                        requirement.address.short_text(), requirement.own_version));
+    const builtin::OwnProvider* own = builtin::find_own_provider(requirement.address.to_string());
+    if (own == nullptr) return false;
+    requirement.own_version = own->version;
+    const std::string reason = reason_to_keep_builtin(*own, requirement, compilation, before);
+    if (reason.empty()) return false;
+    ui_.say(fmt::format("- {} {}: the one that is part of pravoc, {}", requirement.address.short_text(),
+                        requirement.own_version, reason));
     chosen.push_back(requirement.address);
     return true;
   });
-  const install::LockFile before = install::read_lock_file(".", compilation.sources, diags);
   if (diags.error_count() > errors) return;
   for (const auto& [address, directory] : settings_.dev_overrides)
     ui_.say(
@@ -150,8 +154,11 @@ void InstallSession::install_providers(Compilation& compilation, const runtime::
     diags.emit({}, diag::LockFileChanges, fmt::format("it has no version of `{}`", result.own.begin()->short_text()));
     return;
   }
-  for (const install::ProviderAddress& address : chosen)
-    if (!before.providers.contains(address)) result.own.insert(address);
+  for (const install::ProviderAddress& address : chosen) {
+    if (!install::is_pinned(before, address)) result.own.insert(address);
+    if (auto pinned = before.providers.find(install::opentofu_address(address)); pinned != before.providers.end())
+      result.lock.providers.insert(*pinned);
+  }
   if (!result.ok) return;
   write_lock(before, result, options, diags);
   if (std::string fault = install::record_own_providers(data_directory(), result.own); !fault.empty())

@@ -1,0 +1,76 @@
+#include "tools/pravoc/builtin_providers.h"
+
+#include <algorithm>
+#include <memory>
+#include <mutex>
+
+#include <fmt/format.h>
+
+#include "runtime/builtin/own_providers.h"
+#include "runtime/install/opentofu.h"
+#include "runtime/plugins.h"
+#include "tools/pravoc/requirements.h"
+#include "tools/pravoc/terminal.h"
+
+namespace pravo::cli {
+
+namespace {
+
+// The first argument in the configuration that only the built-in provider has; empty if there is none.
+std::string_view extra_argument_in_use(const builtin::OwnProvider& own, const Compilation& compilation) {
+  if (own.extra_arguments.empty()) return {};
+  const Names& names = compilation.names;
+  for (const load::Module& module : compilation.configuration.modules)
+    for (const load::Resource& resource : module.resources)
+      for (const load::Attribute& attribute : resource.config.attributes) {
+        const std::string_view name = names.text(attribute.name.id);
+        if (std::ranges::find(own.extra_arguments, name) == own.extra_arguments.end()) continue;
+        const std::string_view type = names.text(resource.type.id);
+        const std::string_view local_name =
+            resource.provider ? names.text(resource.provider->local_name.id) : type.substr(0, type.find('_'));
+        if (module.provider_address(local_name, names) == own.address()) return name;
+      }
+  return {};
+}
+
+void print_builtin_notice(const builtin::OwnProvider& own) {
+  const Terminal err(stderr, true);
+  const char* reason =
+      builtin::is_own_provider_chosen(own.address()) ? "PRAVO_OWN_PROVIDERS selects it" : "none is installed or locked";
+  err.write(err.wrap(fmt::format("note: using pravoc's built-in provider for hashicorp/{} ({})", own.name, reason)) +
+            "\n");
+}
+
+}  // namespace
+
+void announce_builtin_providers(const Compilation& compilation, provider::Registry& providers) {
+  const runtime::ProviderAddresses used = used_providers(compilation, nullptr);
+  const runtime::Plugins plugins = runtime::find_plugins(".");
+  for (const builtin::OwnProvider& own : builtin::own_providers()) {
+    const std::string address = own.address();
+    const bool is_plugin = std::ranges::any_of(
+        plugins.found, [&](const provider::PluginOptions& plugin) { return plugin.address == address; });
+    if (!providers.has(address) || (is_plugin && !builtin::is_own_provider_chosen(address))) continue;
+    if (used.contains(address)) {
+      print_builtin_notice(own);
+      continue;
+    }
+    auto make = [&own, once = std::make_shared<std::once_flag>()] {
+      std::call_once(*once, print_builtin_notice, own);
+      return own.make();
+    };
+    providers.add(address, std::move(make), providers.release(address));
+  }
+}
+
+std::string reason_to_keep_builtin(const builtin::OwnProvider& own, const install::ProviderRequirement& requirement,
+                                   const Compilation& compilation, const install::LockFile& lock) {
+  if (builtin::is_own_provider_chosen(own.address())) return "by PRAVO_OWN_PROVIDERS";
+  const std::optional<Version> version = parse_version(own.version);
+  if (install::is_pinned(lock, requirement.address) || !version || !accepts(requirement, *version)) return {};
+  const std::string_view argument = extra_argument_in_use(own, compilation);
+  if (argument.empty()) return {};
+  return fmt::format("because the configuration uses `{}`, which only the built-in provider has", argument);
+}
+
+}  // namespace pravo::cli
