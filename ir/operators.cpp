@@ -117,6 +117,20 @@ Result<Value> of_numbers(BinaryOp op, const Number& x, const Number& y, MarkSet 
   PRAVOC_UNREACHABLE();
 }
 
+// `false && x` and `true || x`, in either order, also where `x` is unknown or null. To `&&` a null is false.
+std::optional<Value> short_circuit(BinaryOp op, const Value& left, const Value& right) {
+  if (left.kind() == ValueKind::Bool && right.kind() == ValueKind::Bool) return std::nullopt;
+  const bool decisive = op == BinaryOp::Or;
+  bool is_decided = false;
+  for (const Value* side : {&left, &right}) {
+    const Result<Value> flag = convert(side->without_marks(), Type::boolean());
+    if (!flag.ok()) return std::nullopt;
+    if (flag->is_known()) is_decided |= (!flag->is_null() && flag->as_bool()) == decisive;
+  }
+  if (!is_decided) return std::nullopt;
+  return Value::boolean(decisive).with_marks(left.marks() | right.marks());
+}
+
 }  // namespace
 
 std::string_view symbol(BinaryOp op) {
@@ -168,6 +182,8 @@ Result<Value> binary(BinaryOp op, const Value& left, const Value& right) {
   bool logical = op == BinaryOp::And || op == BinaryOp::Or;
   if (!logical && left.kind() == ValueKind::Number && right.kind() == ValueKind::Number)
     return of_numbers(op, left.as_number(), right.as_number(), left.marks() | right.marks());
+  if (logical)
+    if (std::optional<Value> decided = short_circuit(op, left, right)) return *std::move(decided);
   MarkSet marks = MarkSet::None;
   Type type = logical ? Type::boolean() : Type::number();
   PRAVO_TRY(a, operand(symbol(op), 2, left, type, 0, marks));

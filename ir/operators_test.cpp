@@ -74,7 +74,8 @@ TEST_CASE("unknown operands give unknown results with what is known of them") {
   CHECK(eval("u == 5") == "unknown bool not null");
   CHECK(eval("\"a${us}\" == \"b\"") == "unknown bool not null");
   CHECK(eval("\"ab-${us}\" == \"b\"") == "false");  // the prefix rules it out
-  CHECK(eval("false && (us == \"a\")") == "unknown bool not null");
+  CHECK(eval("false && (us == \"a\")") == "false");
+  CHECK(eval("true && (us == \"a\")") == "unknown bool not null");
   CHECK(eval("length(\"ab-${us}\") > 1") == "true");
   CHECK(eval("[1, us] == [2, us]") == "false");
   CHECK(eval("{a=us, b=1} == {a=us, b=2}") == "false");
@@ -126,7 +127,8 @@ TEST_CASE("marks of operands, conditions, arms and keys join the result") {
   CHECK(marks("{for k in [s] : k => 1}") == MarkSet::Sensitive);
   CHECK(marks("true || (s == \"x\")") == MarkSet::Sensitive);
   // As in Terraform, what is not known yet is not marked yet.
-  CHECK(marks("(us == \"x\") && (s == \"x\")") == MarkSet::None);
+  CHECK(marks("(us == \"x\") && (s == \"sec\")") == MarkSet::None);
+  CHECK(marks("(us == \"x\") && (s == \"x\")") == MarkSet::Sensitive);  // the second operand decides
 }
 
 TEST_CASE("indexes and attributes") {

@@ -232,7 +232,7 @@ Value ModuleConstants::variable(InstId id) {
 }
 
 // Terraform 1.11 evaluates both operands of `&&` and `||`; later versions leave out the second where the first decides,
-// and modules rely on it: `var.x == null || var.x.size > 0`. What only the former refuses is left to plan.
+// and modules rely on it: `var.x == null || var.x.size > 0`. A run does the latter.
 ModuleConstants::Outcome ModuleConstants::binary_of(InstId id) {
   auto kind = static_cast<BinaryKind>(body_.inst(id).payload);
   if (kind == BinaryKind::And || kind == BinaryKind::Or) {

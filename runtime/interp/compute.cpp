@@ -147,6 +147,23 @@ Result<Value> Interpreter::Machine::compute(const Operands& operands) {
   PRAVOC_UNREACHABLE();
 }
 
+bool Interpreter::Machine::is_logical(const Inst& inst) {
+  const auto kind = static_cast<BinaryKind>(inst.payload);
+  return inst.kind == OpKind::Binary && (kind == BinaryKind::And || kind == BinaryKind::Or);
+}
+
+// `x != null && x.a`: the other operand decides, or it is the first and may yet turn out to.
+std::optional<Value> Interpreter::Machine::despite_fault(const Inst& inst, const Value* left, const Value* right,
+                                                         FaultIndex fault) const {
+  if ((left == nullptr) == (right == nullptr) || in_.faults_[fault].silent) return std::nullopt;
+  const Value failed = Value::unknown();
+  Result<Value> result =
+      binary(binary_op(inst.payload), left != nullptr ? *left : failed, right != nullptr ? *right : failed);
+  const bool waits = left != nullptr && left->is_unknown();
+  if (!result.ok() || (result->is_unknown() && !waits)) return std::nullopt;
+  return *std::move(result);
+}
+
 Result<Value> Interpreter::Machine::meta(ModuleInstance& module, std::string_view name) {
   if (name == "path.module") return Value::string(module.body().directory);
   if (name == "path.root") return Value::string(in_.options_.root_directory);

@@ -314,6 +314,11 @@ void Interpreter::Machine::step_operands() {
     if (ready_value(*a.module, operand, a.row) == nullptr && !note(a, demand(*a.module, operand, a.row))) return;
     if (a.again) retain(a, operand);
   }
+  if (const Activation& a = stack_.back(); a.fault != kNoIndex && !a.pending && is_logical(inst)) {
+    auto side = [&](uint32_t n) { return ready_value(*a.module, InstId(operands[n]), a.row); };
+    if (std::optional<Value> decided = despite_fault(inst, side(0), side(1), a.fault))
+      return finish_ready(std::move(*decided));
+  }
   if (finish_if_blocked()) return;
   const Activation a = stack_.back();
   llvm::SmallVector<const Value*, 8> values;

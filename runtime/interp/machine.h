@@ -150,9 +150,16 @@ class Interpreter::Machine {
     uint32_t count() const { return static_cast<uint32_t>(values.size()); }
   };
   Result<Value> compute(const Operands& operands);
+  static bool is_logical(const Inst& inst);
+  // The value of `&&` or `||` with one operand that failed (null), where that does not count.
+  std::optional<Value> despite_fault(const Inst& inst, const Value* left, const Value* right, FaultIndex fault) const;
   Result<Value> call(const Operands& operands);
+  Result<Value> redacted(Result<Value> result, ValueRefs sources) {
+    if (result.ok()) types_.redact(*result, sources);
+    return result;
+  }
   using Arguments = llvm::SmallVector<Value, 4>;
-  static Result<bool> append_expanded(const Value& list, uint32_t operand, Arguments& out);
+  Result<bool> append_expanded(const Value& list, uint32_t operand, Arguments& out);
   // try() and can(), whose arguments may have failed.
   Result<Value> lazy_call(const Inst& inst, llvm::function_ref<Result<Value>(size_t)> argument);
   Result<Value> provider_call(const Operands& operands);

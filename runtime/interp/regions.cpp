@@ -153,6 +153,14 @@ void Interpreter::Machine::run_instruction(Frame& frame, InstId id) {
   }
   const Operands operands{*frame.module, frame.row, id, inst, values};
   if (waits) return assign(frame, id, pending());
+  if (fault != kNoIndex && is_logical(inst)) {
+    auto side = [&](uint32_t n) {
+      FaultIndex own = kNoIndex;
+      return part_state(frame, body.operand(id, n), own) == Slot::State::Ready ? values[n] : nullptr;
+    };
+    if (std::optional<Value> decided = despite_fault(inst, side(0), side(1), fault))
+      return assign(frame, id, ready(std::move(*decided)));
+  }
   if (fault != kNoIndex) return assign(frame, id, faulty(fault, stand_in(frame, operands)));
   if (frame.all_ready && !element && !frame.loops.empty()) {
     frame.links[id.index - frame.first] = {&inst, static_cast<uint32_t>(frame.linked.size())};
