@@ -7,6 +7,7 @@
 
 #include "ir/check.h"
 #include "ir/misfit.h"
+#include "ir/type_shape.h"
 #include "ir/value_node.h"
 
 namespace pravo {
@@ -103,7 +104,7 @@ Value converted_unknown(const Value& v, const Type& target) {
 // The path to the part under conversion, and what kind of conversions are allowed.
 class Converter {
  public:
-  explicit Converter(bool safe) : safe_(safe) {}
+  Converter(const Value& whole, bool safe) : whole_(whole), safe_(safe) {}
 
   Result<Value> run(const Value& v, const Type& to) {
     if (to.is_dynamic()) return v;
@@ -138,8 +139,11 @@ class Converter {
   }
 
  private:
+  // The names of a marked object are in the types of what holds it, and of its neighbours.
+  bool has_secret_types() const { return secret_from_ != SIZE_MAX || has_marked_shape(whole_); }
+
   std::unique_ptr<EvalError> mismatch(const Value& v, const Type& to) {
-    if (secret_from_ != SIZE_MAX)
+    if (secret_from_ != SIZE_MAX || (!to.is_primitive() && has_shape(v.type()) && has_secret_types()))
       return error(EvalErrorKind::Type, fmt::format("this must be {}", described_constraint(to)));
     Misfit misfit = type_misfit(v.type(), to);
     return error(EvalErrorKind::Type, std::move(misfit.need), misfit.inside);
@@ -181,7 +185,7 @@ class Converter {
 
   std::unique_ptr<EvalError> different_elements(const Type& first, const Type& second) {
     std::string fact = "all elements must be of the same type";
-    if (secret_from_ == SIZE_MAX) fact += fmt::format(", but of two {}", type_difference(first, second));
+    if (!has_secret_types()) fact += fmt::format(", but of two {}", type_difference(first, second));
     return error(EvalErrorKind::Type, std::move(fact));
   }
   // Of several: the first that does not go with the one before all others.
@@ -358,6 +362,7 @@ class Converter {
     return Value::object(to.keys(), std::move(values));
   }
 
+  const Value& whole_;
   bool safe_;
   Path path_;
   size_t secret_from_ = SIZE_MAX;  // length of the path where a marked value begins
@@ -431,7 +436,7 @@ Result<Value> convert(const Value& value, const Type& target) {
     case ValueKind::Object:
       break;
   }
-  return Converter(false).run(value, target);
+  return Converter(value, false).run(value, target);
 }
 
 Result<Type> converted_type(const Type& from, const Type& to) {

@@ -1,5 +1,10 @@
 #include "ir/type_shape.h"
 
+#include <algorithm>
+#include <vector>
+
+#include "ir/with_elements.h"
+
 namespace pravo {
 
 bool has_shape(const Type& type) {
@@ -29,35 +34,28 @@ bool has_marked_shape(const Value& value) {
   return found;
 }
 
-namespace {
-
-// The type of what holds the part at the end of `path`.
-Type type_around(Type whole, std::span<const PathStep> path) {
-  for (const PathStep& step : path.first(path.size() - 1)) {
-    Type part = whole.kind() == TypeKind::Object  ? whole.elements()[whole.find(step.name)]
-                : whole.kind() == TypeKind::Tuple ? whole.elements()[step.index]
-                                                  : whole.element();
-    whole = std::move(part);
-  }
-  return whole;
-}
-
-}  // namespace
-
 Value ephemeral_as_null(const Value& value, bool shape_is_public) {
   if (!contains(value.deep_marks(), MarkSet::Ephemeral)) return value;
-  const Type whole = value.type();
-  return value.transform([&](std::span<const PathStep> path, const Value& v) {
-    if (!contains(v.marks(), MarkSet::Ephemeral)) return v;
-    Type type = v.type();
-    if (!shape_is_public && has_shape(type)) {
-      // Elements of a list have the type that the list's own says.
-      TypeKind around = path.empty() ? TypeKind::Dynamic : type_around(whole, path).kind();
-      if (around != TypeKind::List && around != TypeKind::Map && around != TypeKind::Set) type = Type::dynamic();
-    }
-    MarkSet rest = v.marks() & ~MarkSet::Ephemeral;
-    return (v.is_unknown() ? Value::unknown(type) : Value::null(type)).with_marks(rest);
-  });
+  if (contains(value.marks(), MarkSet::Ephemeral)) {
+    const Type type = shape_is_public || !has_shape(value.type()) ? value.type() : Type::dynamic();
+    return (value.is_unknown() ? Value::unknown(type) : Value::null(type))
+        .with_marks(value.marks() & ~MarkSet::Ephemeral);
+  }
+  const bool collection = value.kind() == ValueKind::List || value.kind() == ValueKind::Map;
+  std::vector<Value> parts;
+  parts.reserve(value.length());
+  for (const Value& part : value.elements()) {
+    const bool is_element = collection && contains(part.marks(), MarkSet::Ephemeral);
+    parts.push_back(ephemeral_as_null(part, shape_is_public || is_element));
+  }
+  if (!collection) return with_elements(value, std::move(parts));
+  // Elements are of one type. Where that keeps the names, the interpreter redacts them from the whole collection.
+  const Type element = parts.front().type();
+  if (!std::ranges::all_of(parts, [&](const Value& part) { return part.type() == element; }))
+    return ephemeral_as_null(value, true);
+  Value result = value.kind() == ValueKind::List ? Value::list(element, std::move(parts))
+                                                 : Value::map(element, value.keys(), std::move(parts));
+  return std::move(result).with_marks(value.marks());
 }
 
 }  // namespace pravo

@@ -75,7 +75,7 @@ Result<Value> Interpreter::Machine::compute(const Operands& operands) {
         return fail(EvalErrorKind::Refused, why->message);
       return Value::unknown(inst.type.valid() ? in_.program_.type(inst.type) : Type());
     case OpKind::Call: {
-      Result<Value> result = call(operands);
+      Result<Value> result = redacted(call(operands), operands.values);
       // What the host does not look at may be anything.
       const bool unseen = in_.options_.for_any_input && !result.ok() && result.error().kind == EvalErrorKind::Refused;
       return unseen ? Result<Value>(Value::unknown()) : std::move(result);
@@ -95,11 +95,11 @@ Result<Value> Interpreter::Machine::compute(const Operands& operands) {
     case OpKind::TemplateJoin:
       return join_strings(operands[0]);
     case OpKind::Index:
-      return index(operands[0], operands[1]);
+      return redacted(index(operands[0], operands[1]), operands.values);
     case OpKind::Attr:
-      return attribute(operands[0], in_.program_.text(NameId(inst.payload)));
+      return redacted(attribute(operands[0], in_.program_.text(NameId(inst.payload))), operands.values);
     case OpKind::Convert:
-      return convert(operands[0], in_.program_.type(inst.type));
+      return redacted(convert(operands[0], in_.program_.type(inst.type)), operands.values);
     case OpKind::Object:
       return build_object(operands);
     case OpKind::ObjectKeyed:
@@ -122,7 +122,9 @@ Result<Value> Interpreter::Machine::compute(const Operands& operands) {
       if (domain.open) return Value::unknown();
       if (domain.kind != Domain::Kind::ForEach && !domain.source.is_compound())
         return fail(EvalErrorKind::Type, "`each.value` is there only with `for_each`");
-      return domain.each_value(operands.row);
+      Value element = domain.each_value(operands.row);
+      types_.redact(element, domain.source);
+      return element;
     }
     case OpKind::Variable:
     case OpKind::Splat:
@@ -218,7 +220,10 @@ Result<bool> Interpreter::Machine::append_expanded(const Value& list, uint32_t o
                 static_cast<int>(operand));
   if (list.is_unknown()) return false;
   out.reserve(out.size() + list.length());
-  for (const Value& element : list.elements()) out.push_back(element.with_marks(list.marks()));
+  for (const Value& element : list.elements()) {
+    out.push_back(element.with_marks(list.marks()));
+    types_.redact(out.back(), list);
+  }
   return true;
 }
 

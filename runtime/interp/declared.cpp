@@ -75,6 +75,7 @@ void Interpreter::Machine::step_variable() {
   if (not_nullable && given->is_null() && !is_default) return refuse("it must not be null");
   Result<Value> converted = convert_with_defaults(*given, info.type);
   if (!converted.ok()) return refuse(converted.error().text());
+  types_.redact(*converted, *given);
   // What the type has no place for is gone, and its marks with it.
   if (any(converted->deep_marks() & MarkSet::Ephemeral) && !any(inst.marks & MarkSet::Ephemeral))
     return refuse("an ephemeral value is given to a variable that is not declared `ephemeral`");

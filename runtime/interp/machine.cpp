@@ -7,7 +7,7 @@
 
 namespace pravo::runtime {
 
-Interpreter::Machine::Machine(Interpreter& interpreter) : in_(interpreter) {
+Interpreter::Machine::Machine(Interpreter& interpreter) : in_(interpreter), types_(interpreter.program_) {
   for (const auto& body : in_.program_.bodies)
     opens_ |= std::any_of(body->resources.begin(), body->resources.end(),
                           [](const ResourceInfo& info) { return info.mode == ResourceMode::Ephemeral; });

@@ -10,6 +10,7 @@
 #include "runtime/diagnose.h"
 #include "runtime/interp/call_memo.h"
 #include "runtime/interp/interpreter.h"
+#include "runtime/interp/type_redactor.h"
 
 namespace pravo::runtime {
 
@@ -165,7 +166,7 @@ class Interpreter::Machine {
   Result<Value> provider_call(const Operands& operands);
   Result<Value> build_object(const Operands& operands);
   Result<Value> build_blocks(const Operands& operands);
-  static Result<bool> arguments(const Operands& operands, Arguments& out);
+  Result<bool> arguments(const Operands& operands, Arguments& out);
   Result<Value> meta(ModuleInstance& module, std::string_view name);
   // The row that a key names in a domain.
   struct Row {
@@ -239,6 +240,7 @@ class Interpreter::Machine {
   std::vector<Activation> stack_;
   Frame frame_;
   CallMemo calls_;
+  TypeRedactor types_;
 };
 
 }  // namespace pravo::runtime

@@ -85,12 +85,14 @@ void Interpreter::Machine::assign(Frame& frame, InstId id, Slot result) {
   const Frame::Link& link = frame.links[id.index - frame.first];
   const Frame::Loop& loop = frame.loops[link.loop];
   Slot& target = frame.at(id);
-  if (loop.over == nullptr)
+  if (loop.over == nullptr) {
     target.value = Value::unknown();
-  else if (link.inst->kind == OpKind::Key)
+  } else if (link.inst->kind == OpKind::Key) {
     target.value = loop.over->key(loop.index);
-  else
+  } else {
     target.value = loop.over->value(loop.index);
+    types_.redact(target.value, loop.over->source);
+  }
   target.state = Slot::State::Ready;
   check_marks(*frame.module, id, target.value);
 }
@@ -320,7 +322,8 @@ Slot Interpreter::Machine::run_cond(Frame& frame, InstId owner, const Value& con
   Slot& taken = arms[choice->arm == Choice::Arm::False ? 1 : 0];
   bool failed = choice->arm != Choice::Arm::Unknown && taken.state == Slot::State::Fault;
   if (failed && frame.arms == 0) return taken;
-  Result<Value> result = conditional(*choice, arms[0].value, arms[1].value);
+  const Value* both[] = {&arms[0].value, &arms[1].value};
+  Result<Value> result = redacted(conditional(*choice, arms[0].value, arms[1].value), both);
   if (failed) return faulty(taken.detail, result.ok() ? std::move(result).value() : of_either_arm());
   if (result.ok() && !in_.host_.spend(steps_to_make(*result, taken.value))) result = too_many_steps();
   if (result.ok()) return ready(std::move(result).value());

@@ -156,6 +156,12 @@ class Generator(Expressions):
                 scope.add(kind, f"{address}.input", False, True)
         return lines
 
+    def typed(self, name, scope):
+        """A resource that records a value with its type. Sensitive keys may be recorded, but are not to be shown."""
+        value = self.neighbour(scope)
+        return [Line(f'resource "terraform_data" "{name}" {{'), Line(f"  input = sensitive({value})", "  input = 1"),
+                Line("}")]
+
     def item(self, name, scope):
         repetition, inner, repeated = self.repetition(scope)
         lines = [Line(f'resource "safe_item" "{name}" {{'), *repetition,
@@ -265,7 +271,7 @@ class Generator(Expressions):
 
     def body(self, blocks, scope, depth):
         makers = [self.data_resource, self.data_resource, self.item, self.item, self.data, self.ephemeral, self.local, self.local,
-                  self.check]
+                  self.check, self.typed, self.typed]
         for i in range(self.rng.randrange(2, 5)):
             if depth < DEPTH and self.chance(0.3):
                 blocks.append(self.call(f"n{i}", scope, depth))

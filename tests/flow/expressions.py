@@ -95,6 +95,26 @@ class Expressions:
         arms = [join(SAME[kind], self.make(kind, scope, depth)) for _ in range(2)]
         return join("(%s ? %s : %s)", self.condition(scope, depth), *arms)
 
+    # --- types with secret names
+
+    def neighbour(self, scope):
+        """A null, empty or unknown value that has taken its type from an object whose keys may be secret. It is only
+        ever recorded, so it may be of any type."""
+        keyed = self.pick(lambda: join("{ (%s) = %s }", self.make("S", scope, 0), self.make("S", scope, 0)),
+                          lambda: join("{ for k, v in %s : k => v }", self.make("M", scope, 1)),
+                          lambda: join("jsondecode(jsonencode(%s))", self.make("M", scope, 0)))
+        if self.rng.random() < 0.3:
+            keyed = join(self.rng.choice(("{ a = %s }", "[%s]")), keyed)
+        lists = join("tomap({ a = [%s], b = [] })", keyed)
+        nulls = join("values(tomap({ a = %s, b = null }))", keyed)
+        value = self.pick(
+            lambda: join("%s.b", lists), lambda: join('lookup(%s, "b")', lists), lambda: join("%s[1]", nulls),
+            lambda: join('[for k, v in %s : v if k == "b"]', lists),
+            lambda: join("ephemeralasnull(%s)", self.rng.choice((lists, nulls))),
+            lambda: join("ephemeralasnull(%s ? [%s] : [])", self.condition(scope, 0), keyed),
+            lambda: join("ephemeralasnull(slice(%s, 1, 2))", nulls))
+        return Text(value, late=value.late)
+
     # --- by type
 
     def s(self, scope, depth):  # pylint: disable=too-many-locals
