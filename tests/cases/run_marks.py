@@ -18,7 +18,7 @@ import sys
 
 HERE = pathlib.Path(__file__).resolve().parent
 # Errors about the declaration itself have no way to show.
-WITHOUT_TRACE = {"ephemeral-output-plain", "ephemeral-root-output", "invalid-trigger"}
+WITHOUT_TRACE = {"ephemeral-root-output", "invalid-trigger"}
 
 
 def check(pravoc, directory):
