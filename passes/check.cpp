@@ -24,7 +24,8 @@ constexpr uint64_t kStepsBeforeRun = 2000;
 void check_values(const Program& program, const CheckOptions& options, Diagnostics& found) {
   const uint64_t loop_steps = options.runs_next ? kStepsBeforeRun : kLoopSteps;
   const ModuleIndex modules = index_modules(program);
-  report_missing_attributes(program, found);
+  // These may be in code that does not run.
+  if (!options.runs_next) report_missing_attributes(program, found);
   report_certain_failures(program, modules, found, options.files, loop_steps);
   report_failed_conditions(program, modules, found, options.runs_next ? std::optional(kStepsBeforeRun) : std::nullopt);
 }
@@ -50,7 +51,7 @@ CheckFacts check(const Program& program, const SourceManager& sources, Diagnosti
   std::set<std::pair<uint32_t, uint32_t>> refused;
   auto marks = [&] {
     facts.emplace(CheckFacts{propagate_marks(program, options.schemas, options.made_blocks)});
-    check_marks(program, facts->marks, options.schemas, sources, diags);
+    check_marks(program, facts->marks, options.schemas, sources, diags, options.runs_next);
     for (const Diagnostic& d : diags.all())
       if (d.severity == Severity::Error && d.range.valid()) refused.insert({d.range.file.index, d.range.begin});
     if (!sound) return;

@@ -15,7 +15,7 @@ namespace pravo::passes {
 struct CheckOptions {
   SchemaSource* schemas = nullptr;  // of providers that are not built in; null: nothing is known of them
   bool made_blocks = true;          // as in MarkFacts
-  bool runs_next = false;           // the values are all computed anyway: less time is spent on looking for faults
+  bool runs_next = false;           // the values are all computed anyway, and decide what is not certain
   EvalHost* files = nullptr;        // reads files that functions name; null: what is in them is not known
 };
 

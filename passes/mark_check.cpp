@@ -1,15 +1,18 @@
 #include "passes/mark_check.h"
 
+#include <algorithm>
+
 #include <fmt/format.h>
 
 #include "ir/diagnostics/passes.h"
+#include "passes/certain_marks.h"
 #include "passes/mark_sinks.h"
 
 namespace pravo::passes {
 
 void check_marks(const Program& program, MarkFacts& facts, SchemaSource* schemas, const SourceManager& sources,
-                 Diagnostics& diags) {
-  MarkChecker(program, facts, schemas, sources, diags).run();
+                 Diagnostics& diags, bool runs_next) {
+  MarkChecker(program, facts, schemas, sources, diags, runs_next).run();
 }
 
 void MarkChecker::run() {
@@ -25,6 +28,16 @@ std::string MarkChecker::phrase(MarkSet mark, const SecretSource* source) {
   if (source != nullptr && source->name.empty()) return "a value marked by `sensitive`";
   if (source != nullptr) return fmt::format("the {} `{}`", word, source->name);
   return fmt::format("{} {} value", mark == MarkSet::Ephemeral ? "an" : "a", word);
+}
+
+bool MarkChecker::left_to_run(const Leak& leak, DiagnosticKind kind) const {
+  if (!runs_next_ || leak.mark != MarkSet::Sensitive) return false;
+  // A run makes the blocks sensitive as a whole.
+  if (kind == diag::SensitiveInDynamicBlock.kind) return true;
+  const ModuleBody& body = this->body(leak.module);
+  // A called module, or an import with for_each, may have no instance.
+  if (!body.root || kind == diag::SensitiveInImport.kind) return true;
+  return !is_certainly_sensitive(program_, body, leak.inst, /*anywhere=*/kind != diag::SensitiveInForEach.kind);
 }
 
 void MarkChecker::check_body(ModuleId module) {
@@ -186,6 +199,10 @@ void MarkChecker::output(ModuleId module, InstId id) {
   if (!body.root || contains(inst.marks, MarkSet::Sensitive) || !facts_.trees.has(value, MarkSet::Sensitive)) return;
   leak.mark = MarkSet::Sensitive;
   leak.shown = fmt::format("output `{}`", name);
+  const std::vector<SecretSource> secrets =
+      explainer_.sources(leak.context, module, leak.inst, leak.demand, leak.mark, kMaxSources);
+  if (!secrets.empty() && std::ranges::all_of(secrets, [](const SecretSource& s) { return s.output || s.possible; }))
+    facts_.hidden_outputs.push_back(info.name);
   if (auto fix = declare(sources_, info.range, "sensitive", fmt::format("declare output `{}` sensitive", name)))
     leak.fixes.push_back(*fix);
   report(std::move(leak), diag::SensitiveInOutput, name);

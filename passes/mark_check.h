@@ -9,8 +9,9 @@
 
 namespace pravo::passes {
 
-// `schemas` may be null. Interns trees in `facts`, but changes none of its tables.
+// `schemas` may be null. Interns trees in `facts`, but changes none of its tables. With `runs_next`, a value that
+// is only possibly sensitive is left to the run.
 void check_marks(const Program& program, MarkFacts& facts, SchemaSource* schemas, const SourceManager& sources,
-                 Diagnostics& diags);
+                 Diagnostics& diags, bool runs_next = false);
 
 }  // namespace pravo::passes

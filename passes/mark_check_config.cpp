@@ -172,6 +172,11 @@ void MarkChecker::attribute(ModuleId module, const ResourceInfo& info, InstId co
   std::vector<Demand> places = find_places(facts_.trees, tree(module, value), MarkSet::Ephemeral, 2);
   if (places.size() == 1) attribute_path += place_text(places[0], *program_.names);
   leak.arrives = fmt::format("into attribute `{}` of `{}`", attribute_path, address);
+  if (schema == nullptr && info.mode == ResourceMode::Managed)
+    leak.help = fmt::format(
+        "the schema of `{}` is not known, so this is a guess: only names that end in `_wo` are taken to be "
+        "write-only, and some providers have others; run `pravoc init` to let the schema decide",
+        program_.text(info.type));
   if (info.mode == ResourceMode::Data)
     report(std::move(leak), diag::EphemeralInData, attribute_path);
   else

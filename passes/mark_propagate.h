@@ -31,6 +31,9 @@ struct MarkFacts {
   ModuleIndex modules;
   std::vector<std::vector<MarkTreeId>> tables;      // by module, by instruction
   std::vector<std::vector<OutputSummary>> outputs;  // by module, by row of ModuleBody::outputs
+  // From check_marks(): root outputs that are not declared sensitive and whose only secrets get a warning, not an
+  // error. A run treats them as declared.
+  std::vector<NameId> hidden_outputs;
 
   MarkTreeId at(ModuleId module, InstId inst) const { return tables[module.index][inst.index]; }
 };

@@ -17,18 +17,21 @@ namespace pravo::passes {
 class MarkChecker {
  public:
   MarkChecker(const Program& program, MarkFacts& facts, SchemaSource* schemas, const SourceManager& sources,
-              Diagnostics& diags)
+              Diagnostics& diags, bool runs_next)
       : program_(program),
         facts_(facts),
         schemas_(schemas),
         sources_(sources),
         diags_(diags),
+        runs_next_(runs_next),
         explainer_(program, facts, schemas),
         pending_(program.bodies.size()) {}
 
   void run();
 
  private:
+  static constexpr size_t kMaxSources = 8;  // of secrets, for one place
+
   // A mark that a place refuses, as it was found.
   struct Leak {
     ContextId context = kAnyCall;
@@ -40,6 +43,7 @@ class MarkChecker {
     std::string address;  // of the object that holds the place; without modules
     std::string arrives;  // the last step of the way
     std::string shown;    // the place in words, where it shows values
+    std::string help;     // in place of the row's
     std::vector<DiagnosticNote> notes;
     std::vector<FixEdit> fixes;
   };
@@ -86,6 +90,8 @@ class MarkChecker {
 
   template <class Row, class... Args>
   void report(Leak leak, Row row, const Args&... args);
+  // Whether the real values decide: every place that refuses a sensitive value does so at run time, too.
+  bool left_to_run(const Leak& leak, DiagnosticKind kind) const;
   static std::string phrase(MarkSet mark, const SecretSource* source);
 
   const ModuleBody& body(ModuleId module) const { return program_.body(module); }
@@ -97,6 +103,7 @@ class MarkChecker {
   SchemaSource* schemas_;
   const SourceManager& sources_;
   Diagnostics& diags_;
+  bool runs_next_;
   Explainer explainer_;
   std::vector<std::vector<Pending>> pending_;  // by the body that holds them
   // Holder, module, place, value and marks of each: one leak through several calls is one leak.
@@ -108,7 +115,7 @@ class MarkChecker {
 // Reports a leak once for each source of the secret; the row's first argument is the secret.
 template <class Row, class... Args>
 void MarkChecker::report(Leak leak, Row row, const Args&... args) {
-  constexpr size_t kMaxSources = 8;
+  if (left_to_run(leak, Row::kind)) return;
   std::string prefix = leak.address.empty() ? "" : explainer_.address_prefix(leak.context, leak.module);
   auto emit = [&](const SecretSource* source) {
     // Terraform accepts what only the `sensitive` of a module's output forbids, see docs/marks.md.
@@ -118,6 +125,7 @@ void MarkChecker::report(Leak leak, Row row, const Args&... args) {
         : lax && source->possible ? diags_.emit(leak.range, diag::PossiblySensitiveShown, source->name, leak.shown)
                                   : diags_.emit(leak.range, row, phrase(leak.mark, source), args...);
     if (!leak.address.empty()) builder.address(prefix + leak.address);
+    if (!leak.help.empty()) builder.help(leak.help);
     if (source != nullptr) {
       for (const TraceStep& step : source->trace) builder.step(step.range, step.message);
       builder.step(leak.range, leak.arrives);

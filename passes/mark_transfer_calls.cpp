@@ -4,6 +4,7 @@
 
 #include "ir/functions.h"
 #include "passes/mark_transfer.h"
+#include "passes/try_arguments.h"
 
 namespace pravo::passes {
 
@@ -61,10 +62,7 @@ bool cannot_fail(const ModuleBody& body, InstId id) {
 
 MarkTreeId BodyMarks::try_first(InstId id) {
   MarkTreeId result = trees_.clean();
-  for (uint32_t operand : body_.operand_indexes(id)) {
-    result = trees_.join(result, tree(InstId(operand)));
-    if (cannot_fail(body_, InstId(operand))) break;
-  }
+  for (InstId argument : possible_try_results(body_, id)) result = trees_.join(result, tree(argument));
   return result;
 }
 

@@ -8,6 +8,7 @@
 #include "passes/mark_transfer.h"
 #include "passes/mark_walk.h"
 #include "passes/moved_elements.h"
+#include "passes/try_arguments.h"
 
 namespace pravo::passes {
 
@@ -104,10 +105,7 @@ void MarkWalk::call(InstId id, const Demand& demand) {
       product(id, demand, via);
       return;
     case MarkTransfer::Try:
-      for (uint32_t operand : body.operand_indexes(id)) {
-        follow(InstId(operand), demand, via);
-        if (cannot_fail(body, InstId(operand))) return;
-      }
+      for (InstId argument : possible_try_results(body, id)) follow(argument, demand, via);
       return;
     case MarkTransfer::AddSensitive:
       follow(first, demand, {});

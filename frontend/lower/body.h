@@ -9,6 +9,7 @@
 //   roots.cpp        what the root of a traversal means
 //   faults.cpp       reports of names that mean nothing
 //   inference.cpp    types that cannot fit
+//   dormant.cpp      errors that are left to the run
 //   blocks.cpp       bodies against a schema or without, `dynamic`
 //   resources.cpp    resources, providers, provisioners
 //   modules.cpp      module calls
@@ -98,6 +99,7 @@ class BodyLowering {
   Ref json_template(hcl::NodeId key);
   bool static_key(hcl::NodeId key, NameId* name);
   static void keep_last(llvm::SmallVectorImpl<NameId>& names, Refs& values);
+  bool is_ambiguous_key(hcl::NodeId key) const;
   Ref keyed_object(hcl::NodeId n);
   Ref unary(hcl::NodeId n);
   Ref binary(hcl::NodeId n);
@@ -118,7 +120,9 @@ class BodyLowering {
   // Whether a call that cannot succeed fails when it is evaluated, if it is: try() and can() take that for any other
   // failure, and at a prompt nothing else is looked at before.
   bool fails_late() const { return lenient_ > 0 || late_at_prompt(); }
-  bool late_at_prompt() const { return evaluated_ && (arms_ > 0 || !bindings_.empty() || !splats_.empty()); }
+  bool late_at_prompt() const {
+    return left_to_run() || (evaluated_ && (arms_ > 0 || !bindings_.empty() || !splats_.empty()));
+  }
   bool check_arity(hcl::NodeId n, std::string_view name, size_t least, bool any_number, size_t given);
 
   // --- templates.cpp
@@ -181,13 +185,27 @@ class BodyLowering {
   // nothing in there is evaluated.
   template <class Row, class... Args>
   Diagnostics::Builder report(SourceRange range, Row row, const Args&... args) {
+    deferred_ = false;
     if (latent_ == 0) return report_certain(range, row, args...);
+    if (shared_.runs_next) return defer(range, row, args...);
     auto text = [&](std::string_view format) {
       return fmt::vformat(fmt::string_view(format.data(), format.size()), fmt::make_format_args(args...));
     };
     auto builder = report_certain(range, diag::LatentFault, text(Row::format()));
     if (!Row::help().empty()) builder.help(text(Row::help()));
     return builder;
+  }
+  // An error that only evaluation raises, so that `try` catches it and code that does not run is free of it. The
+  // expression must become failed_expression().
+  template <class Row, class... Args>
+  Diagnostics::Builder report_if_evaluated(SourceRange range, Row row, const Args&... args) {
+    const bool late = left_to_run() || (shared_.runs_next && lenient_ > 0);
+    return late ? defer(range, row, args...) : report(range, row, args...);
+  }
+  template <class Row, class... Args>
+  Diagnostics::Builder defer(SourceRange range, Row row, const Args&... args) {
+    deferred_ = true;
+    return deferred_errors_.emit(range, row, args...);
   }
   // What is wrong with the structure, evaluated or not.
   template <class Row, class... Args>
@@ -200,6 +218,17 @@ class BodyLowering {
   std::string resource_name(uint32_t resource) const;
   std::string suggestion(std::string_view name, const std::vector<std::string_view>& candidates,
                          std::string_view before);
+
+  // --- dormant.cpp
+  // Whether a run follows and may never evaluate this place.
+  bool left_to_run() const;
+  // The same, or the run may find the operand to be of another type than its static one.
+  bool left_to_run(Ref operand) const;
+  // Whether a value is computed from an instance of a repeated block, which may not exist.
+  bool reads_instance(Ref value) const;
+  bool is_provider_used(const load::ProviderConfig& provider) const;
+  // Stands for the expression that was just reported: an unknown, or what raises the error where it was deferred.
+  Ref failed_expression(SourceRange range, std::span<const Ref> operands = {});
 
   // --- inference.cpp
   TypeId type_of(Ref ref) const { return body_.inst(ref.id).type; }
@@ -216,7 +245,7 @@ class BodyLowering {
   // the schema whether or not they are evaluated.
   bool is_resource_path(InstId id) const;
   bool reports_types(Ref base) const {
-    return !evaluated_ && lenient_ == 0 && tested_ == 0 && (arms_ == 0 || declared(base.id));
+    return !evaluated_ && lenient_ == 0 && tested_ == 0 && (arms_ == 0 || declared(base.id)) && !left_to_run(base);
   }
   TypeId attribute_type(Ref base, std::string_view name, SourceRange step, bool* fault);
   std::string attributes_of(Ref base, std::string_view asked, std::span<const std::string_view> names) const;
@@ -286,7 +315,7 @@ class BodyLowering {
                        bool lists = false);
   void lower_provisioners(uint32_t index);
   void lower_lifecycle(uint32_t index);
-  void check_provisioner(const load::Provisioner& provisioner);
+  void check_provisioner(const load::Provisioner& provisioner, InstId config);
   std::vector<Path> lower_ignore_changes(const load::Resource& resource);
   InstId provider_of(uint32_t index);
   std::vector<InstId> lower_depends_on(const std::vector<load::Expr>& exprs, const Context& context);
@@ -303,6 +332,7 @@ class BodyLowering {
 
   // --- imports.cpp
   std::optional<std::string> object_address(load::Expr expr) const;
+  InstId imported_resource(load::Expr to) const;
   void lower_imports();
   void lower_refactorings();
 
@@ -368,6 +398,11 @@ class BodyLowering {
   unsigned arms_ = 0;       // inside an arm of a conditional
   unsigned tested_ = 0;     // inside an arm of one whose condition asks whether something fails
   unsigned latent_ = 0;     // inside the content of a dynamic block that may make no block
+  unsigned guarded_ = 0;    // inside an arm, the body of a loop or splat, or an operand of `&&` or `||`
+  bool in_provisioner_ = false;
+  bool in_provider_ = false;
+  Diagnostics deferred_errors_;  // nobody is shown these
+  bool deferred_ = false;        // the last report went there
 };
 
 // Lowers every module, called ones first, and gives the lowering of the root, which further expressions may be added

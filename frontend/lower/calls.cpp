@@ -128,13 +128,13 @@ Ref BodyLowering::convert_call(NodeId n, std::string_view called) {
   size_t given = tree_->child_count(n) - 1;
   Ref value = given > 0 ? expression(tree_->child(n, 1)) : Ref{};
   auto failing = [&]() -> Ref {
-    if (lenient_ == 0) return unknown(range);
+    if (lenient_ == 0 && !left_to_run()) return unknown(range);
     return {add(OpKind::Call, types_.any, std::initializer_list<Ref>{}, range, name(called).index), range};
   };
   if (tree_->has(n, hcl::kExpand)) {
     report(tree_->range(tree_->child(n, static_cast<uint32_t>(given))), diag::InvalidType,
            "the type that `convert` takes is written in the call, not expanded from a list");
-    return unknown(range);
+    return failed_expression(range);
   }
   if (!check_arity(n, called, 2, false, given)) return failing();
   NodeId type_node = tree_->child(n, 2);
@@ -160,9 +160,9 @@ Ref BodyLowering::provider_call(NodeId n, std::string_view called, SourceRange n
                                     : std::string_view();
   std::string_view function = called.substr(colon + 2);
   if (local_name.empty() || local_name.find(':') != std::string_view::npos) {
-    report(name_range, diag::UnknownFunction, called)
+    report_if_evaluated(name_range, diag::UnknownFunction, called)
         .help("functions of a provider are called `provider::NAME::FUNCTION`, built-in ones by their name alone");
-    return unknown(range);
+    return failed_expression(range, values);
   }
   bool required = false;
   for (const load::RequiredProvider& provider : module_.required_providers)
@@ -173,9 +173,9 @@ Ref BodyLowering::provider_call(NodeId n, std::string_view called, SourceRange n
     return {add(OpKind::ProviderCall, types_.any, values, range, name(called).index), range};
   }
   if (!required) {
-    report(name_range, diag::UnknownFunction, called)
+    report_if_evaluated(name_range, diag::UnknownFunction, called)
         .help(fmt::format("declare the provider `{}` in this module's `required_providers`", local_name));
-    return unknown(range);
+    return failed_expression(range, values);
   }
   const std::string address = provider_address(name(local_name));
   const NameId payload = name(fmt::format("{}{}::{}", kPrefix, provider_shorthand(address), function));
@@ -190,13 +190,13 @@ Ref BodyLowering::provider_call(NodeId n, std::string_view called, SourceRange n
             .help(suggestion(function, names, fmt::format("provider::{}::", local_name)));
         return {add(OpKind::ProviderCall, types_.any, values, range, payload.index), range};
       }
-      report(name_range, diag::UnknownFunction, called)
+      report_if_evaluated(name_range, diag::UnknownFunction, called)
           .help(suggestion(function, names, fmt::format("provider::{}::", local_name)));
-      return unknown(range);
+      return failed_expression(range, values);
     }
     const SchemaFunction& offered = found->second;
     if (!check_arity(n, called, offered.parameters.size(), offered.variadic.has_value(), values.size())) {
-      if (lenient_ == 0) return unknown(range);
+      if (lenient_ == 0 && !left_to_run()) return unknown(range);
       return {add(OpKind::ProviderCall, types_.any, values, range, payload.index), range};
     }
     type = types_.intern(offered.result);

@@ -13,7 +13,7 @@ namespace {
 class LoopReporter {
  public:
   LoopReporter(Shared& shared, uint32_t module, const NodeGraph& graph)
-      : shared_(shared), body_(shared.program.body(ModuleId(module))), graph_(graph) {
+      : shared_(shared), body_(shared.program.body(ModuleId(module))), facts_(shared.bodies[module]), graph_(graph) {
     for (const ResourceInfo& resource : body_.resources)
       if (resource.expand.valid()) owners_[resource.expand.index] = resource.inst;
     for (const ModuleCallInfo& call : body_.calls) {
@@ -81,6 +81,8 @@ class LoopReporter {
         if (provisioner.connection.valid()) todo.push_back(provisioner.connection);
       }
     }
+    for (const auto& [resource, expand] : facts_.imports)
+      if (resource == from) todo.push_back(expand);
     while (!todo.empty()) {
       InstId id = todo.back();
       todo.pop_back();
@@ -122,6 +124,7 @@ class LoopReporter {
 
   Shared& shared_;
   const ModuleBody& body_;
+  const BodyFacts& facts_;
   const NodeGraph& graph_;
   llvm::DenseMap<uint32_t, InstId> owners_;  // of expands and collections
 };

@@ -143,7 +143,7 @@ Ref BodyLowering::number(NodeId n) {
   std::optional<Number> value = Number::parse(text(n));
   if (!value) {
     report(tree_->range(n), diag::NumberRange);
-    return unknown(tree_->range(n));
+    return failed_expression(tree_->range(n));
   }
   return constant(Value::number(*std::move(value)), tree_->range(n), types_.number);
 }
@@ -238,6 +238,15 @@ Ref BodyLowering::object(NodeId n) {
   return object_of(names, values, tree_->range(n));
 }
 
+// Only a name with constant steps could be meant as text; with a computed step or another root it is an expression.
+bool BodyLowering::is_ambiguous_key(NodeId key) const {
+  const NodeKind kind = tree_->kind(key);
+  if (kind != NodeKind::GetAttr && kind != NodeKind::LegacyIndex) return false;
+  Steps steps;
+  if (tree_->kind(take_apart(key, &steps)) != NodeKind::Variable) return false;
+  return std::all_of(steps.begin(), steps.end(), [&](const Step& step) { return step.attribute || literal_key(step); });
+}
+
 Ref BodyLowering::keyed_object(NodeId n) {
   Refs operands;
   for (uint32_t i = 0; i < tree_->child_count(n); ++i) {
@@ -246,9 +255,10 @@ Ref BodyLowering::keyed_object(NodeId n) {
     SourceRange range = tree_->range(key);
     if (tree_->kind(key) == NodeKind::Name) {
       operands.push_back(text_constant(text(key), range));
-    } else if (NodeKind kind = tree_->kind(key); kind == NodeKind::GetAttr || kind == NodeKind::LegacyIndex) {
-      report(range, diag::AmbiguousKey, text(key)).fix(range, fmt::format("({})", text(key)), "make it a reference");
-      operands.push_back(unknown(range));
+    } else if (is_ambiguous_key(key)) {
+      report_if_evaluated(range, diag::AmbiguousKey, text(key))
+          .fix(range, fmt::format("({})", text(key)), "make it a reference");
+      operands.push_back(failed_expression(range));
     } else {
       Ref value = is_json_template(key) ? json_template(key) : expression(key);
       want(value, types_.string, "the key of an object");
@@ -280,10 +290,12 @@ Ref BodyLowering::binary(NodeId n) {
   Ref left = expression(at);
   while (!spine.empty()) {
     at = spine.pop_back_val();
-    Ref right = expression(tree_->child(at, 1));
     BinaryKind kind = binary_kind(static_cast<hcl::BinaryOp>(tree_->op(at)));
+    const bool logical = kind == BinaryKind::And || kind == BinaryKind::Or;
+    guarded_ += logical ? 1 : 0;
+    Ref right = expression(tree_->child(at, 1));
+    guarded_ -= logical ? 1 : 0;
     if (kind != BinaryKind::Equal && kind != BinaryKind::NotEqual) {
-      bool logical = kind == BinaryKind::And || kind == BinaryKind::Or;
       TypeId wanted = logical ? types_.boolean : types_.number;
       for (const Ref& operand : {left, right})
         if (type_of(operand) != wanted && type_of(operand) != types_.any)
@@ -298,7 +310,9 @@ Ref BodyLowering::binary(NodeId n) {
 Ref BodyLowering::conditional_arm(Ref owner, NodeId arm) {
   RegionId region = builder_.open_region(owner.id);
   ++arms_;
+  ++guarded_;
   Ref value = expression(arm);
+  --guarded_;
   --arms_;
   close_region(region, {value}, value.range);
   return value;
@@ -325,7 +339,9 @@ Ref BodyLowering::conditional(NodeId n) {
   else
     type = types_.conditional(type_of(arms[0]), type_of(arms[1]));
   if (!type) {
-    if (!evaluated_ && lenient_ == 0 && arms_ == 0) {
+    // An arm that fails where it is not taken has no type: `var.create ? a.x[0] : data.a.x[0]`.
+    const bool certain = !shared_.runs_next || (in_provisioner_ && !left_to_run(arms[0]) && !left_to_run(arms[1]));
+    if (!evaluated_ && lenient_ == 0 && arms_ == 0 && certain && !reads_instance(arms[0]) && !reads_instance(arms[1])) {
       SourceRange both{range.file, arms[0].range.begin, arms[1].range.end};
       const Type& first = types_.get(type_of(arms[0]));
       const Type& second = types_.get(type_of(arms[1]));
@@ -365,6 +381,7 @@ Ref BodyLowering::for_expression(NodeId n) {
   push_for_bindings(n, result.id, step, &next);
   auto child = static_cast<uint32_t>(next) + 1;
   Refs yielded;
+  ++guarded_;
   if (object) {
     Ref key = expression(tree_->child(n, child++));
     want(key, types_.string, "the key of an object");
@@ -377,6 +394,7 @@ Ref BodyLowering::for_expression(NodeId n) {
     want(condition, types_.boolean, "the condition of a `for`");
     yielded.push_back(condition);
   }
+  --guarded_;
   bindings_.resize(bound);
   close_region(region, yielded, range);
   if (!tree_->has(n, hcl::kGroup)) set_element_hint(result.id, type_of(value));
@@ -391,7 +409,9 @@ Ref BodyLowering::splat(NodeId n) {
   if (static_cast<hcl::SplatForm>(tree_->op(n)) == hcl::SplatForm::Full) body_.inst(result.id).flags |= kSplatFull;
   RegionId region = builder_.open_region(result.id);
   splats_.push_back({result.id, item});
+  ++guarded_;
   Ref value = expression(tree_->child(n, 1));
+  --guarded_;
   splats_.pop_back();
   close_region(region, {value}, range);
 

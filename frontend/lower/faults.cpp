@@ -30,9 +30,10 @@ std::string_view mode_prefix(load::ResourceMode mode) {
 // the report is a warning, since the place may never be evaluated, evaluating it must fail: nothing has such an
 // attribute.
 BodyLowering::Resolved BodyLowering::fail(NodeId root, const Steps& steps, size_t used) {
+  SourceRange range = reference_range(root, steps, steps.size());
+  if (deferred_) return {failed_expression(range), steps.size()};
   for (size_t i = used; i < steps.size(); ++i)
     if (!steps[i].attribute) expression(steps[i].operand);
-  SourceRange range = reference_range(root, steps, steps.size());
   if (latent_ == 0) return {unknown(range), steps.size()};
   Ref nothing = object_of({}, {}, range);
   return {{add(OpKind::Attr, types_.any, {nothing}, range, name(text(range)).index), range}, steps.size()};

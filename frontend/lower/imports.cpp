@@ -15,6 +15,17 @@ std::optional<std::string> BodyLowering::object_address(load::Expr expr) const {
   return target->text();
 }
 
+// The resource of this module that an import is for; invalid where there is none.
+InstId BodyLowering::imported_resource(load::Expr to) const {
+  auto reference = to ? load::as_reference(shared_.sources, to, /*computed=*/true) : std::nullopt;
+  load::TargetFault fault;
+  auto target = reference ? load::parse_target(*reference, &fault) : std::nullopt;
+  if (!target || !target->resource || !target->modules.empty()) return {};
+  auto index =
+      declarations_.resource(target->mode, shared_.names.find(target->type), shared_.names.find(target->name.name));
+  return index ? body_.resources[*index].inst : InstId();
+}
+
 void BodyLowering::lower_imports() {
   for (const load::Import& import : module_.imports) {
     ImportInfo info;
@@ -38,6 +49,8 @@ void BodyLowering::lower_imports() {
       target.expand = context.each;
       info.for_each = add(OpKind::Use, types_.any, {value}, value.range);
       body_.inst(info.for_each).flags = static_cast<uint16_t>(UseKind::ImportForEach);
+      if (InstId resource = imported_resource(import.to); resource.valid())
+        shared_.bodies[module_index_].imports.emplace_back(resource, context.each);
     }
     if (load::Expr id = import.id ? import.id : import.identity) {
       Ref value = lower(id, context);

@@ -105,7 +105,13 @@ bool BodyLowering::tests_for_faults(hcl::NodeId n) const {
 }
 
 bool BodyLowering::is_resource_path(InstId id) const {
-  while (body_.inst(id).kind == OpKind::Attr || body_.inst(id).kind == OpKind::At) id = body_.operand(id, 0);
+  for (; body_.inst(id).kind == OpKind::Attr || body_.inst(id).kind == OpKind::At; id = body_.operand(id, 0)) {
+    if (body_.inst(id).kind != OpKind::At) continue;
+    // A computed key ends the reference; what follows it is evaluated.
+    InstId key = body_.operand(id, 1);
+    if (body_.inst(key).kind == OpKind::Convert) key = body_.operand(key, 0);
+    if (body_.inst(key).kind != OpKind::Const) return false;
+  }
   OpKind kind = body_.inst(id).kind;
   return kind == OpKind::Resource || kind == OpKind::Data || kind == OpKind::Ephemeral;
 }
@@ -239,9 +245,9 @@ Value BodyLowering::abstract_value(InstId id, unsigned depth) const {
 }
 
 std::optional<std::string> BodyLowering::misfit(Ref value, const TypeConstraint& wanted) {
-  if (wanted.type.is_dynamic() || type_of(value) == types_.any || !reports_types(value)) return std::nullopt;
+  if (wanted.type.is_dynamic() || type_of(value) == types_.any) return std::nullopt;
   Result<Value> converted = convert_with_defaults(abstract_value(value.id, 0), wanted);
-  if (converted.ok()) return std::nullopt;
+  if (converted.ok() || !reports_types(value)) return std::nullopt;
   // No type and no constant here is secret: they are the source's own.
   return converted.error().text();
 }

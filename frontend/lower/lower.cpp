@@ -39,6 +39,18 @@ std::vector<uint32_t> bottom_up(const load::Configuration& configuration) {
   return order;
 }
 
+// The root, and what is called from such a module without `count` or `for_each`.
+std::vector<bool> modules_with_instance(const load::Configuration& configuration, const std::vector<uint32_t>& order) {
+  std::vector<bool> certain(order.size());
+  for (size_t i = order.size(); i-- > 0;) {
+    if (order[i] == 0) certain[0] = true;
+    if (!certain[order[i]]) continue;
+    for (const load::ModuleCall& call : configuration.modules[order[i]].calls)
+      if (call.status == load::ModuleStatus::Loaded && !call.count && !call.for_each) certain[call.target] = true;
+  }
+  return certain;
+}
+
 // The nodes of each file, in words.
 std::vector<size_t> syntax_sizes(const load::Configuration& configuration, const SourceManager& sources) {
   std::vector<size_t> sizes(sources.size());
@@ -69,7 +81,9 @@ std::unique_ptr<BodyLowering> lower_modules(Shared& shared) {
   shared.refactorings.modules.resize(configuration.modules.size());
   const std::vector<size_t> sizes = syntax_sizes(configuration, shared.sources);
   std::unique_ptr<BodyLowering> root;
-  for (uint32_t module : bottom_up(configuration)) {
+  const std::vector<uint32_t> order = bottom_up(configuration);
+  shared.has_instance = modules_with_instance(configuration, order);
+  for (uint32_t module : order) {
     size_t words = 0;
     for (FileId file : configuration.modules[module].files) words += sizes[file.index];
     reserve(shared.program.body(ModuleId(module)), words);

@@ -14,6 +14,8 @@ namespace pravo::lower {
 struct LowerOptions {
   SchemaSource* schemas = nullptr;       // of providers that are not built in; null: nothing is known of them
   Refactorings* refactorings = nullptr;  // filled, where somebody wants to know
+  // The program is about to be evaluated: errors in code that may not run are left to that.
+  bool runs_next = false;
 };
 
 // One ModuleBody per load::Module, under the same index; resources, calls, variables, outputs and checks of a body

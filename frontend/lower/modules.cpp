@@ -62,7 +62,7 @@ void BodyLowering::lower_arguments(uint32_t index, const Context& context) {
       const load::Variable& declared = target->variables[variable->second];
       // Null asks for the default.
       const bool null = body_.inst(value.id).kind == OpKind::Const && body_.constant(value.id).is_null();
-      if (null && !declared.nullable && !declared.default_value)
+      if (null && !declared.nullable && !declared.default_value && !left_to_run())
         report(value.range, diag::UnsuitableArgument, fmt::format("`{}`", text(attribute.name.id)),
                "it is null, and the variable has no default and `nullable = false`");
       want_constraint(value, declared.type, fmt::format("`{}`", text(attribute.name.id)));

@@ -98,6 +98,8 @@ void NodeGraph::add_tables(const BodyFacts& facts) {
       for (uint32_t operand : body_.operand_indexes(condition)) add_edges(output.inst.index, InstId(operand));
     add_after(output.inst.index, output.after, facts);
   }
+  // No instance is planned before it is known which are imported.
+  for (const auto& [resource, expand] : facts.imports) add_edges(resource.index, body_.operand(expand, 0));
   for (const ResourceInfo& resource : body_.resources) {
     uint32_t from = resource.inst.index;
     if (resource.expand.valid()) edges_.emplace_back(from, resource.expand.index);

@@ -60,6 +60,7 @@ void lower_removed(Shared& shared) {
     body->directory = module.directory;
     shared.program.bodies.push_back(std::move(body));
     shared.bodies.emplace_back();
+    shared.has_instance.push_back(true);
     shared.refactorings.modules.emplace_back();
     shared.refactorings.modules[block.module].removed[block.row].provisioners = ModuleId(index);
     BodyLowering(shared, index, module).run();

@@ -27,7 +27,13 @@ void BodyLowering::lower_providers() {
     InstId inst = body_.providers[i].inst;
     const ProviderSchema* known = shared_.provider_schema(body_.providers[i].address);
     const SchemaBlock* schema = known == nullptr || !known->configurable ? nullptr : &known->provider;
+    // A configuration is evaluated only if an object needs it.
+    const unsigned unused = shared_.runs_next && !is_provider_used(provider) ? 1 : 0;
+    latent_ += unused;
+    in_provider_ = true;
     Ref config = lower_body(provider.config, schema, {"provider", provider.local_name.id}, context, inst);
+    in_provider_ = false;
+    latent_ -= unused;
     set_operands(inst, {config});
   }
 }
@@ -51,6 +57,8 @@ Context BodyLowering::resource_context(uint32_t index) const {
   const ResourceInfo& info = body_.resources[index];
   if (info.expand.valid())
     (body_.inst(info.expand).kind == OpKind::ExpandCount ? context.count : context.each) = info.expand;
+  // Only the key of each recorded instance says which of the two there is.
+  if (module_.resources[index].removed != load::Resource::Removed::No) context.count = context.each = info.expand;
   return context;
 }
 
@@ -78,7 +86,8 @@ void BodyLowering::lower_expansion(InstId expand, load::Expr count, load::Expr f
       case TypeKind::Set: {
         const Type element = types_.get(type).element();
         step.value = types_.string;
-        fits = element.is_dynamic() || element == Type::string();
+        // An empty set may be of any type.
+        fits = element.is_dynamic() || element == Type::string() || shared_.runs_next;
         break;
       }
       case TypeKind::Bool:
@@ -130,7 +139,9 @@ void BodyLowering::lower_resource(uint32_t index) {
   // Its own data is what a check block looks at, so the data itself cannot.
   body_.resources[index].after = lower_depends_on(resource.depends_on, context);
   lower_lifecycle(index);
+  in_provisioner_ = true;
   lower_provisioners(index);
+  in_provisioner_ = false;
 }
 
 // The provider configuration of a resource, where it is one of this module: a block, or in the root module the
@@ -268,7 +279,7 @@ void BodyLowering::lower_provisioners(uint32_t index) {
                             {"provisioner", provisioner.type.id}, context, inst);
     use(config, UseKind::Provisioner);
     info.config = config.id;
-    check_provisioner(provisioner);
+    check_provisioner(provisioner, config.id);
     if (provisioner.connection) {
       Ref own = lower_body(*provisioner.connection, &connection_schema(), {"a connection", NameId()}, context, inst);
       use(own, UseKind::Connection);
@@ -279,7 +290,7 @@ void BodyLowering::lower_provisioners(uint32_t index) {
 }
 
 // What a schema cannot say: of these arguments there is exactly one.
-void BodyLowering::check_provisioner(const load::Provisioner& provisioner) {
+void BodyLowering::check_provisioner(const load::Provisioner& provisioner, InstId config) {
   std::vector<std::string_view> alternatives;
   std::string_view type = text(provisioner.type.id);
   if (type == "file")
@@ -288,8 +299,12 @@ void BodyLowering::check_provisioner(const load::Provisioner& provisioner) {
     alternatives = {"inline", "script", "scripts"};
   if (alternatives.empty()) return;
   size_t given = 0;
-  for (const load::Attribute& attribute : provisioner.config.attributes)
-    for (std::string_view name : alternatives) given += text(attribute.name.id) == name ? 1 : 0;
+  const std::span<const NameId> arguments = body_.fields(config);
+  for (uint32_t i = 0; i < arguments.size(); ++i) {
+    const InstId value = body_.operand(config, i);
+    if (body_.inst(value).kind == OpKind::Const && body_.constant(value).is_null()) continue;
+    for (std::string_view name : alternatives) given += text(arguments[i]) == name ? 1 : 0;
+  }
   if (given == 1) return;
   std::string list;
   for (std::string_view name : alternatives) {

@@ -77,7 +77,7 @@ BodyLowering::Resolved BodyLowering::binding_value(const Binding& binding, NodeI
       const Ref object = object_of(parts, pair, whole);
       return {{add(OpKind::Attr, types_.any, {object}, whole, name(attribute).index), whole}, 1};
     }
-    report(step_range(steps[0]), diag::UnknownMetaAttribute, text(root), attribute)
+    report_if_evaluated(step_range(steps[0]), diag::UnknownMetaAttribute, text(root), attribute)
         .help("the iterator of a `dynamic` block has the attributes `key` and `value`");
     return fail(root, steps, 1);
   }
@@ -152,7 +152,8 @@ BodyLowering::Resolved BodyLowering::resolve_module(NodeId root, const Steps& st
   // A key too many or too few fails when the value is evaluated, which `try` and `can` may be there for.
   const bool wrong_key =
       expanded ? by_attribute && !key_as_attribute : steps.size() > 1 && literal_key(steps[1]) && !output_as_key;
-  if (wrong_key && lenient_ > 0) return {{call.object, reference_range(root, steps, 1)}, 1};
+  const bool late = lenient_ > 0 || left_to_run();
+  if (wrong_key && late) return {{call.object, reference_range(root, steps, 1)}, 1};
   if (expanded) {
     if (steps.size() == 1) return {{call.object, reference_range(root, steps, 1)}, 1};
     if (wrong_key) {
@@ -176,7 +177,7 @@ BodyLowering::Resolved BodyLowering::resolve_module(NodeId root, const Steps& st
     const std::string_view output = output_as_key ? std::string_view(*output_as_key) : step_name(steps[used]);
     value = find_sorted(call.outs, shared_.names.find(output));
     if (!value.valid()) {
-      if (lenient_ > 0) {
+      if (late) {
         // Reading it fails when it is evaluated, which `try` and `can` may be there for.
         SourceRange range = reference_range(root, steps, used + 1);
         Ref object{expanded ? call.object : call_instances_[*index], reference_range(root, steps, used)};

@@ -24,6 +24,7 @@ Shared::Shared(const load::Configuration& configuration_, const SourceManager& s
       names(names_),
       diags(diags_),
       schemas(options.schemas),
+      runs_next(options.runs_next),
       program(names_),
       types(program),
       known(names_) {}

@@ -51,6 +51,7 @@ struct BodyFacts {
   uint32_t nodes_end = 0;                           // nodes are the instructions before this one
   std::vector<ProviderName> inherited;              // from the caller
   std::vector<std::vector<PassedProvider>> passed;  // by call
+  std::vector<std::pair<InstId, InstId>> imports;   // a resource, and the for_each of an import into it
 
   // Made by cycles.cpp when a caller may have a cycle through this module.
   std::shared_ptr<const NodeGraph> graph;
@@ -73,6 +74,8 @@ struct Shared {
   Names& names;
   Diagnostics& diags;
   SchemaSource* schemas;
+  bool runs_next;                  // as in LowerOptions
+  std::vector<bool> has_instance;  // by module: whatever the inputs are
   Program program;
   Types types;
   KnownNames known;

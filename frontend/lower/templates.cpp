@@ -95,12 +95,14 @@ Ref BodyLowering::template_if(NodeId n) {
   const bool tests = tests_for_faults(tree_->child(n, 0));
   tested_ += tests ? 1 : 0;
   ++arms_;
+  ++guarded_;
   RegionId then_region = builder_.open_region(result.id);
   Ref then_text = template_parts(tree_->child(n, 1));
   close_region(then_region, {then_text}, then_text.range);
   RegionId else_region = builder_.open_region(result.id);
   Ref else_text = tree_->child_count(n) > 2 ? template_parts(tree_->child(n, 2)) : text_constant("", range);
   close_region(else_region, {else_text}, else_text.range);
+  --guarded_;
   --arms_;
   tested_ -= tests ? 1 : 0;
   return result;
@@ -116,7 +118,9 @@ Ref BodyLowering::template_for(NodeId n) {
   size_t bound = bindings_.size();
   size_t next = 0;
   push_for_bindings(n, list.id, step, &next);
+  ++guarded_;
   Ref value = template_parts(tree_->child(n, source_child + 1));
+  --guarded_;
   bindings_.resize(bound);
   close_region(region, {value}, range);
   return {add(OpKind::TemplateJoin, types_.string, {list}, range), range};

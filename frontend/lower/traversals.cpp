@@ -70,7 +70,7 @@ Ref BodyLowering::apply_attribute(Ref base, const Step& step) {
   std::string_view attribute = step_name(step);
   bool fault = false;
   TypeId type = attribute_type(base, attribute, step_range(step), &fault);
-  if (fault) return unknown(range);
+  if (fault) return failed_expression(range, {&base, 1});
   return {add(OpKind::Attr, type, {base}, range, name(attribute).index), range};
 }
 
@@ -79,7 +79,7 @@ Ref BodyLowering::apply_index(Ref base, const Step& step) {
   Ref key = expression(step.operand);
   bool fault = false;
   TypeId type = index_type(base, key, step_range(step), &fault);
-  if (fault) return unknown(range);
+  if (fault) return failed_expression(range, {&base, 1});
   return {add(OpKind::Index, type, {base, key}, range), range};
 }
 

@@ -1,4 +1,5 @@
 // What each instruction without regions does with operands that are there.
+#include "ir/deferred_error.h"
 #include "ir/type_shape.h"
 #include "runtime/interp/machine.h"
 
@@ -114,7 +115,16 @@ Result<Value> Interpreter::Machine::compute(const Operands& operands) {
       return operands[0].without_marks(inst.marks);
     case OpKind::Key: {
       InstId owner = body.operand(operands.id, 0);
-      return operands.module.domains[operands.module.layout->domain_of_expand(owner)].domain.key_value(operands.row);
+      Value key =
+          operands.module.domains[operands.module.layout->domain_of_expand(owner)].domain.key_value(operands.row);
+      // Of a `removed` block nothing says how it was repeated, so both `count.index` and `each.key` may be written.
+      if (body.inst(body.operand(owner, 0)).kind != OpKind::Unknown || key.is_unknown() || !inst.type.valid())
+        return key;
+      const TypeKind wanted = in_.program_.type(inst.type).kind();
+      if (key.has_type(wanted)) return key;
+      return fail(EvalErrorKind::Missing, wanted == TypeKind::Number
+                                              ? "there is no `count.index`: the instance was not made by `count`"
+                                              : "there is no `each.key`: the instance was not made by `for_each`");
     }
     case OpKind::Each: {
       InstId owner = body.operand(operands.id, 0);
@@ -239,6 +249,9 @@ Result<bool> Interpreter::Machine::arguments(const Operands& operands, Arguments
 Result<Value> Interpreter::Machine::call(const Operands& operands) {
   const Inst& inst = operands.inst;
   std::optional<FunctionId> function = in_.function(inst);
+  if (!function && in_.program_.text(NameId(inst.payload)) == kDeferredError && operands.count() > 0 &&
+      operands[0].kind() == ValueKind::String && !any(operands[0].marks()))
+    return fail(EvalErrorKind::Call, std::string(operands[0].as_string()));
   if (!function)
     return fail(EvalErrorKind::Call, fmt::format("there is no function `{}`", in_.program_.text(NameId(inst.payload))));
   const bool memoizes = (inst.flags & kExpandLast) == 0 && !frame_.in_marked_loop();

@@ -172,6 +172,7 @@ std::unique_ptr<Compilation> compile(const CompileOptions& options) {
   }
   lower::LowerOptions lower_options;
   lower_options.schemas = options.schemas;
+  lower_options.runs_next = options.planning || options.lenient;
   lower_options.refactorings = &result->refactorings;
   result->program.emplace(
       lower::lower(result->configuration, result->sources, result->names, result->diags, lower_options));
@@ -181,7 +182,7 @@ std::unique_ptr<Compilation> compile(const CompileOptions& options) {
     passes::CheckOptions checks;
     checks.schemas = options.schemas;
     checks.made_blocks = !options.planning;
-    checks.runs_next = options.planning;
+    checks.runs_next = lower_options.runs_next;
     if (options.read_files) checks.files = &files;
     result->facts.emplace(passes::check(*result->program, result->sources, result->diags, checks));
     if (options.read_files || options.planning) passes::report_misread_files(*result->program, files, result->diags);

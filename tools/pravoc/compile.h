@@ -38,6 +38,7 @@ struct CompileOptions {
   // Looks at what was loaded before providers are asked about it. Where it reports errors, nobody is asked.
   std::function<void(Compilation&)> examine;
   bool planning = false;        // what `plan` refuses is an error, not a warning
+  bool lenient = false;         // as when planning, errors in code that may not run are not reported
   bool prove = false;           // what becomes of each secret, too
   bool files_may_come = false;  // a file that functions name and that is not there is a warning
   bool keep_syntax = true;      // false: reports and runs need no expressions once they are lowered, and have more room

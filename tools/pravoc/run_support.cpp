@@ -103,13 +103,7 @@ namespace {
 // them (declared-sensitive-shown) and refuses all others.
 std::vector<std::string> hidden_outputs(const Compilation& compilation) {
   std::vector<std::string> out;
-  const passes::MarkFacts& facts = compilation.facts->marks;
-  const ModuleBody& root = compilation.program->body(ModuleId(0));
-  for (const OutputInfo& info : root.outputs) {
-    if (any(root.inst(info.inst).marks & MarkSet::Sensitive)) continue;
-    MarkTreeId tree = facts.at(ModuleId(0), root.operand(info.inst, 0));
-    if (facts.trees.has(tree, MarkSet::Sensitive)) out.emplace_back(compilation.program->text(info.name));
-  }
+  for (NameId name : compilation.facts->marks.hidden_outputs) out.emplace_back(compilation.program->text(name));
   return out;
 }
 

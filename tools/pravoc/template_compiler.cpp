@@ -75,7 +75,8 @@ Result<std::shared_ptr<const Program>> TemplateCompiler::compile_template(std::s
   output.name = {compiled->names.intern("result"), module.anywhere};
   output.header = module.anywhere;
   output.value = load::Expr{&tree, tree.root};
-  compiled->program.emplace(lower::lower(compiled->configuration, compiled->sources, compiled->names, diags, {}));
+  compiled->program.emplace(
+      lower::lower(compiled->configuration, compiled->sources, compiled->names, diags, {.runs_next = true}));
   if (diags.has_errors()) return first_error(compiled->sources, diags, name);
   return std::shared_ptr<const Program>(compiled, &*compiled->program);
 }

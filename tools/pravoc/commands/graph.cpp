@@ -105,6 +105,7 @@ void run_graph(const GraphOptions& options, Session& session) {
   compile_options.variables = options.variables;
   compile_options.read_variables = kind != nullptr && options.plan_file.empty();
   compile_options.run_passes = kind != nullptr;
+  compile_options.lenient = true;
   std::unique_ptr<Compilation> compilation = compile(compile_options);
   if (!report(session, *compilation)) return;
   std::optional<runtime::OperationGraph> graph;
