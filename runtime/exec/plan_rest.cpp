@@ -5,6 +5,7 @@
 
 #include "ir/diagnostics/lower.h"
 #include "ir/diagnostics/runtime.h"
+#include "runtime/exec/object_parts.h"
 #include "runtime/exec/plan_walk.h"
 #include "runtime/plan/stored_numbers.h"
 #include "runtime/plan/verify.h"
@@ -196,9 +197,8 @@ void PlanWalk::plan_deletion(TaskId id) {
         const Orphan& o = orphans_[tasks_[id].item];
         auto as_recorded = [&](const Value& value) {
           if (value.is_null()) return value;
-          std::vector<PathMarks> marks =
-              o.object->value ? o.object->value->unmark_with_paths().second : o.object->sensitive;
-          Value marked = value.mark_with_paths(marks);
+          Value marked =
+              o.object->value ? with_sensitive_of(value, *o.object->value) : with_recorded_marks(value, *o.object);
           return with_schema_marks(type->block, std::move(marked));
         };
         Value before = as_recorded(output->refreshed.current);

@@ -219,7 +219,7 @@ void PlanWalk::planned(TaskId id, const InstanceAddress& where, const StateInsta
   auto as_recorded = [&](const Value& value) {
     if (value.is_null()) return value;
     if (object == nullptr) return with_schema_marks(block, value);
-    Value marked = object->value ? with_sensitive_of(value, *object->value) : value.mark_with_paths(object->sensitive);
+    Value marked = object->value ? with_sensitive_of(value, *object->value) : with_recorded_marks(value, *object);
     return with_schema_marks(block, std::move(marked));
   };
   Value before = as_recorded(output.refreshed.current);

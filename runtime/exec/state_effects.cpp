@@ -85,7 +85,7 @@ Value StateEffects::decode(const StateResource& resource, const StateInstance& i
                                    "the recorded object cannot be read with this version of its provider",
                                    "plan with a version of the provider that knows it"));
   InstanceObject upgraded = object;
-  upgraded.value = output.recorded.mark_with_paths(object.sensitive);
+  upgraded.value = with_recorded_marks(output.recorded, object);
   upgraded.attributes_json.clear();
   Result<Value> value = decode_object(upgraded, schema->block);
   return value.ok() ? std::move(*value) : Value::unknown();

@@ -156,13 +156,32 @@ std::vector<const StateResource*> State::address_order() const {
   return out;
 }
 
+// A path to an attribute that the schema has dropped marks the whole object. That is needed only if the attribute had
+// a value, which an upgrade may have moved elsewhere.
+Value with_recorded_marks(const Value& value, const InstanceObject& object) {
+  auto is_obsolete = [&](const PathMarks& marks) {
+    if (marks.path.empty() || value.kind() != ValueKind::Object) return false;
+    const std::string_view name = marks.path[0].name.view();
+    if (value.find(name) != nullptr) return false;
+    const Result<Value> record = decode_json(object.attributes_json);
+    if (!record.ok() || record->kind() != ValueKind::Object) return false;
+    const Value* old = record->find(name);
+    return old == nullptr || old->is_null();
+  };
+  if (std::none_of(object.sensitive.begin(), object.sensitive.end(), is_obsolete))
+    return value.mark_with_paths(object.sensitive);
+  std::vector<PathMarks> marks = object.sensitive;
+  std::erase_if(marks, is_obsolete);
+  return value.mark_with_paths(marks);
+}
+
 Result<Value> decode_object(const InstanceObject& object, const SchemaBlock& schema) {
   Value value;
   if (object.value) {
     value = *object.value;
   } else {
     PRAVO_TRY(decoded, decode_typed_json(object.attributes_json, schema.type));
-    value = object.sensitive.empty() ? std::move(decoded) : decoded.mark_with_paths(object.sensitive);
+    value = object.sensitive.empty() ? std::move(decoded) : with_recorded_marks(decoded, object);
   }
   return with_schema_marks(schema, std::move(value));
 }

@@ -138,6 +138,8 @@ class State {
 
 // The object's value by its schema, with the marks that the state remembers and those of the schema.
 Result<Value> decode_object(const InstanceObject& object, const SchemaBlock& schema);
+// `value`, which a provider has read or upgraded from `object`, with the sensitive paths of the record.
+Value with_recorded_marks(const Value& value, const InstanceObject& object);
 
 // A lineage: a random UUID.
 std::string new_uuid();

@@ -112,9 +112,6 @@ def compare_plans(sides, cases):
     text = LATER + "".join(resource(t, f"c{i}", changes, record["name"])
                            for i, (_, t, changes, record) in enumerate(cases))
     records = [{**case[3], "name": f"c{i}"} for i, case in enumerate(cases)]
-    # A sensitive path to an attribute that the released provider lacks causes an update that changes no value.
-    for instance in (record["instances"][0] for record in records):
-        instance["sensitive_attributes"] = [p for p in instance["sensitive_attributes"] if "_pem_wo" not in str(p)]
     plans = [side.plan(text, records) for side in sides]
     for i, (what, _, _, record) in enumerate(cases):
         changes = [plan[f"c{i}"] for plan in plans]
