@@ -170,7 +170,7 @@ Message PluginSession::explain(Method method, const CallStatus& status) {
   if (stopped_) return error(fmt::format("{} was stopped {}", provider, asked));
   if (process_ != nullptr && (status.code == CallCode::Unavailable || status.code == CallCode::Cancelled)) {
     // The connection breaks a moment before the process is known to have ended.
-    process_->wait(std::chrono::seconds(1));
+    process_->wait(std::chrono::seconds(5));
     std::string ending = frozen_ ? "it gave no sign of life for a minute, and was ended" : process_->ending();
     if (!ending.empty()) {
       Message message = error(fmt::format("{} broke down {}: {}", provider, asked, ending), process_->last_words());
