@@ -32,7 +32,7 @@ std::string verify_changes(const Plan& plan, const PlanFacts& facts, llvm::Dense
     auto violation = [&](std::string_view what) { return fmt::format("`{}` {}", change.address.to_string(), what); };
     if (previous != nullptr) {
       const auto order = std::tie(previous->address, previous->deposed) <=> std::tie(change.address, change.deposed);
-      if (order >= 0) return violation(order == 0 ? "has more than one change" : "is out of order");
+      if (std::is_gteq(order)) return violation(std::is_eq(order) ? "has more than one change" : "is out of order");
     }
     previous = &change;
     if (change.address.resource.mode != ResourceMode::Managed) continue;

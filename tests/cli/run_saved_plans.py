@@ -141,6 +141,14 @@ def instances(root):
         lost.refuses(refusal, "apply", "p", words=['`terraform_data.a["y"]`'], keeps_state=False)
 
 
+def inconsistent(root):
+    # An earlier version may have saved a wrong plan.
+    d = Directory(root, "inconsistent")
+    d.plan()
+    rewrite_plan(d, lambda record: record * 2 if record.startswith('{"change"') else record)
+    d.refuses("inconsistent-plan", "apply", "p", words=["more than one change"])
+
+
 def invariant(root):
     # Only an apply that does not evaluate the configuration can take an edited plan for it.
     for name, value, taken in (("invariant", 'upper("x")', True), ("varying", 'upper(file("keys.txt"))', False)):
@@ -286,7 +294,7 @@ def backend(root):
 
 def everything(root):
     for check in (sources, workspace, states, first_state, replacements, instances, invariant, unfinished, files, variables,
-                  data_of_checks, unwritable, backend):
+                  data_of_checks, unwritable, backend, inconsistent):
         check(root)
 
 
