@@ -319,6 +319,8 @@ Walk::ConditionOutcome Walk::evaluate_conditions(TaskId id, ModuleInstance& modu
 }
 
 EffectResult Walk::output_conditions(ModuleInstance& module, uint32_t output) {
+  // A destroy has no tasks for outputs, and conditions must not stand in its way.
+  if (on_demand_) return {EffectResult::State::Ready, {}, 0};
   auto [at, fresh] = gates_.try_emplace({module.index, output});
   Gate& gate = at->second;
   // A run of a part looks only at those outputs that it needs.
