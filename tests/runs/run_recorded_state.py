@@ -61,6 +61,18 @@ class Keys(Project):
             self.assertEqual(self.ids(), ids)
 
 
+class Types(Project):
+    def test_a_null_resource_moves_to_terraform_data(self):
+        for triggers in ("null", "{}", '{ a = "x", b = "y" }'):
+            with self.subTest(triggers):
+                self.fresh_directory()
+                self.write(f'resource "null_resource" "a" {{ triggers = {triggers} }}')
+                self.apply()
+                self.write(f'resource "terraform_data" "a" {{ triggers_replace = {triggers} }}\n'
+                           "moved {\n from = null_resource.a\n to = terraform_data.a\n}\n")
+                self.assertIn("0 added, 0 changed, 0 destroyed", self.apply().stdout)
+
+
 class Dependencies(Project):
     def configure(self, network, server):
         self.write(LOGGED % ("network", network, 0, "network") + LOGGED % ("server", server, 0.3, "server"))

@@ -73,7 +73,10 @@ class TerraformProvider : public provider::Provider {
     values[empty.keys().find("id")] = *id;
     if (const Value* triggers = source->find("triggers"); triggers != nullptr && !triggers->is_null()) {
       Result<Value> map = convert(*triggers, Type::map(Type::string()));
-      if (map.ok()) values[empty.keys().find("triggers_replace")] = std::move(*map);
+      // As in Terraform it becomes an object, which is what `triggers_replace = { ... }` is.
+      if (map.ok())
+        values[empty.keys().find("triggers_replace")] =
+            Value::object(map->keys(), {map->elements().begin(), map->elements().end()});
     }
     response.state = Value::object(empty.keys(), std::move(values));
     return response;
