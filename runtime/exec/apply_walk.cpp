@@ -337,7 +337,8 @@ void ApplyWalk::run_managed(TaskId id, Planned& planned) {
   }
   std::string name = change.address.to_string();
   if (!config.is_wholly_known()) {
-    diags_.emit(info.range, diag::ConfigUnknown, name).address(name);
+    // A file that has changed was reported, and gave an unknown.
+    if (!diags_.has_errors()) diags_.emit(info.range, diag::ConfigUnknown, name).address(name);
     return give_up(id);
   }
   const bool replace = is_replace(change.action);

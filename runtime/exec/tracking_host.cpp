@@ -1,7 +1,6 @@
 #include "runtime/exec/tracking_host.h"
 
 #include <algorithm>
-#include <array>
 #include <utility>
 
 #include "ir/diagnostics/runtime.h"
@@ -16,7 +15,7 @@ constexpr std::string_view kNoFile = "none";
 
 std::string shown_path(const PlannedFile& file) {
   if (file.sensitive) return "a file with a sensitive path";
-  std::string out = file.kind == PlannedFile::Kind::Listing ? "the set of files in " : "the file ";
+  std::string out = "the file ";
   append_quoted(out, file.path);
   return out;
 }
@@ -32,7 +31,9 @@ Result<Value> TrackingHost::call(CallSite site, SourceRange range, FunctionId fu
                                  std::span<const Value> arguments) {
   if (applying_ && !checked_sites_.contains(site)) return call_function(function, arguments, *this);
   Result<Value> result = Value();
-  std::vector<PlannedFile> reads = observe([&] { result = call_observed(function, arguments); });
+  std::vector<PlannedFile> reads = observe([&] {
+    result = function == FunctionId::Fileset ? call_fileset(arguments) : call_function(function, arguments, *this);
+  });
   MarkSet all_marks = MarkSet::None;
   for (const Value& argument : arguments) all_marks |= argument.deep_marks();
   for (PlannedFile& file : reads) {
@@ -40,15 +41,14 @@ Result<Value> TrackingHost::call(CallSite site, SourceRange range, FunctionId fu
     const bool is_template = function == FunctionId::Templatefile && &file == reads.data();
     const MarkSet marks = is_template ? arguments[0].deep_marks() : all_marks;
     if (any(marks & MarkSet::Ephemeral)) continue;
-    const Key key{file.kind, file.path, file.pattern};
     if (applying_) {
-      const auto planned = recorded_.find(key);
-      if (planned == recorded_.end() || planned->second.file.digest == file.digest) continue;
-      if (!std::exchange(planned->second.reported, true))
-        diags_.emit(range, diag::FileChangedAfterPlan, shown_path(planned->second.file));
+      Recorded* before = planned(file);
+      if (before == nullptr || before->file.digest == file.digest) continue;
+      if (!std::exchange(before->reported, true))
+        diags_.emit(range, diag::FileChangedAfterPlan, shown_path(before->file));
       return Value::unknown();  // `try` would catch an error, and its fallback would be applied
     }
-    Recorded& recorded = recorded_[key];
+    Recorded& recorded = recorded_[{file.kind, file.path, file.pattern}];
     file.sensitive = recorded.file.sensitive || any(marks & MarkSet::Sensitive);
     recorded.file = std::move(file);
     recorded.sites.insert(site);
@@ -69,21 +69,12 @@ bool TrackingHost::expect(const std::vector<PlannedFile>& files, std::set<CallSi
   bool unchanged = true;
   for (const PlannedFile& file : files) {
     recorded_[{file.kind, file.path, file.pattern}].file = file;
+    if (file.kind != PlannedFile::Kind::Contents) continue;
+    const std::vector<PlannedFile> now =
+        observe([&] { static_cast<void>(read_file(file.path, [](std::string_view) { return true; })); });
+    const std::string_view digest = now.empty() ? std::string_view() : now.front().digest;
     // On another machine the configuration may compute another absolute path, in the home directory for instance.
-    if (file.path.starts_with('/')) {
-      const Result<FileKind> kind = WorldHost::file_kind(file.path);
-      if (kind.ok() && *kind == FileKind::None) continue;
-    }
-    const std::vector<PlannedFile> now = observe([&] {
-      if (file.kind == PlannedFile::Kind::Contents)
-        static_cast<void>(read_file(file.path, [](std::string_view) { return true; }));
-      else if (file.kind == PlannedFile::Kind::Existence)
-        static_cast<void>(file_kind(file.path));
-      else
-        static_cast<void>(
-            call_observed(FunctionId::Fileset, std::array{Value::string(file.path), Value::string(file.pattern)}));
-    });
-    if (!now.empty() && now.front().digest == file.digest) continue;
+    if (digest == file.digest || (digest == kNoFile && file.path.starts_with('/'))) continue;
     diags_.emit({}, diag::FileChangedAfterPlan, shown_path(file));
     unchanged = false;
   }
@@ -93,15 +84,23 @@ bool TrackingHost::expect(const std::vector<PlannedFile>& files, std::set<CallSi
 std::vector<PlannedFile> TrackingHost::observe(llvm::function_ref<void()> action) {
   reads_.emplace();
   action();
-  return *std::exchange(reads_, std::nullopt);
+  std::vector<PlannedFile> reads = std::move(*reads_);
+  reads_.reset();
+  return reads;
 }
 
-void TrackingHost::add_read(PlannedFile::Kind kind, std::string_view path, std::string digest,
-                            std::string_view pattern) {
+PlannedFile TrackingHost::new_read(PlannedFile::Kind kind, std::string_view path) const {
   // A saved plan may be applied in a copy of the directory.
   if (!root_.empty() && path.starts_with(root_)) path.remove_prefix(root_.size());
-  if (path.empty() || std::string(path) + '/' == root_) path = ".";
-  reads_->push_back({kind, std::string(path), std::string(pattern), std::move(digest), false});
+  PlannedFile read;
+  read.kind = kind;
+  read.path = path.empty() || std::string(path) + '/' == root_ ? "." : path;
+  return read;
+}
+
+TrackingHost::Recorded* TrackingHost::planned(const PlannedFile& read) {
+  const auto found = recorded_.find({read.kind, read.path, read.pattern});
+  return applying_ && found != recorded_.end() ? &found->second : nullptr;
 }
 
 Result<bool> TrackingHost::read_file(std::string_view path, TakePart take) {
@@ -111,32 +110,43 @@ Result<bool> TrackingHost::read_file(std::string_view path, TakePart take) {
     return WorldHost::read_file(path, take);
   Sha256 hash;
   bool complete = true;
-  Result<bool> read = WorldHost::read_file(path, [&](std::string_view part) {
+  Result<bool> result = WorldHost::read_file(path, [&](std::string_view part) {
     hash.add(part);
     return complete = take(part);
   });
-  if (complete) add_read(PlannedFile::Kind::Contents, path, read.ok() ? hash.finish_hex() : std::string(kNoFile));
-  return read;
+  if (complete)
+    reads_->emplace_back(new_read(PlannedFile::Kind::Contents, path)).digest =
+        result.ok() ? hash.finish_hex() : std::string(kNoFile);
+  return result;
 }
 
 Result<EvalHost::FileKind> TrackingHost::file_kind(std::string_view path) {
   Result<FileKind> kind = WorldHost::file_kind(path);
-  if (reads_)
-    add_read(PlannedFile::Kind::Existence, path,
-             std::string(kind.ok() && *kind == FileKind::Regular ? "file" : kNoFile));
+  if (!reads_) return kind;
+  PlannedFile read = new_read(PlannedFile::Kind::Existence, path);
+  if (const Recorded* before = planned(read))
+    return before->file.digest == kNoFile ? FileKind::None : FileKind::Regular;
+  if (!kind.ok() || (*kind != FileKind::None && *kind != FileKind::Regular)) return kind;
+  if (*kind == FileKind::None) read.digest = kNoFile;
+  reads_->push_back(std::move(read));
   return kind;
 }
 
-// Only the names that match count: a run adds files of its own to the directory.
-Result<Value> TrackingHost::call_observed(FunctionId function, std::span<const Value> arguments) {
-  Result<Value> result = call_function(function, arguments, *this);
+// The listing is not compared but reused: the run itself adds files to the directory, its journal for one.
+Result<Value> TrackingHost::call_fileset(std::span<const Value> arguments) {
+  Result<Value> result = call_function(FunctionId::Fileset, arguments, *this);
   auto is_string = [](const Value& value) { return value.kind() == ValueKind::String; };
-  if (function != FunctionId::Fileset || !result.ok() || !result->is_wholly_known() ||
-      !std::all_of(arguments.begin(), arguments.end(), is_string))
-    return result;
-  Sha256 hash;
-  for (const Value& name : result->elements()) hash.add(std::string(name.as_string()) + '\0');
-  add_read(PlannedFile::Kind::Listing, arguments[0].as_string(), hash.finish_hex(), arguments[1].as_string());
+  if (!result.ok() || !std::all_of(arguments.begin(), arguments.end(), is_string)) return result;
+  PlannedFile read = new_read(PlannedFile::Kind::Listing, arguments[0].as_string());
+  read.pattern = arguments[1].as_string();
+  if (const Recorded* before = planned(read)) {
+    std::vector<Value> names;
+    names.reserve(before->file.names.size());
+    for (const std::string& name : before->file.names) names.push_back(Value::string(name));
+    return Value::set(Type::string(), std::move(names)).with_marks(result->marks());
+  }
+  for (const Value& name : result->elements()) read.names.emplace_back(name.as_string());
+  reads_->push_back(std::move(read));
   return result;
 }
 

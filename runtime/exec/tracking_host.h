@@ -16,8 +16,8 @@ class TrackingHost : public WorldHost {
  public:
   TrackingHost(const Options& options, Diagnostics& diags);
 
-  // Calls a function that reads files. A plan records what it reads; an apply reports an error if that has changed,
-  // and the result is unknown.
+  // Calls a function that reads files. A plan records what it reads. In an apply `fileset` and `fileexists` give the
+  // planned answers; contents that have changed are reported, and the result is unknown.
   Result<Value> call(CallSite site, SourceRange range, FunctionId function, std::span<const Value> arguments);
 
   // After a plan: whether anything was read, and what these calls have read.
@@ -40,8 +40,10 @@ class TrackingHost : public WorldHost {
 
   // What `action` reads.
   std::vector<PlannedFile> observe(llvm::function_ref<void()> action);
-  Result<Value> call_observed(FunctionId function, std::span<const Value> arguments);
-  void add_read(PlannedFile::Kind kind, std::string_view path, std::string digest, std::string_view pattern = {});
+  Result<Value> call_fileset(std::span<const Value> arguments);
+  PlannedFile new_read(PlannedFile::Kind kind, std::string_view path) const;
+  // What the plan has recorded for the same read; null during the plan.
+  Recorded* planned(const PlannedFile& read);
 
   Diagnostics& diags_;
   bool applying_;

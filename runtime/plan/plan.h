@@ -36,10 +36,11 @@ struct PlannedExpansion {
 struct PlannedFile {
   enum class Kind : uint8_t { Contents, Existence, Listing };
   Kind kind = Kind::Contents;
-  std::string path;     // relative to the root module, unless it is outside of it
-  std::string pattern;  // of a listing by `fileset`
-  std::string digest;
-  bool sensitive = false;  // the path is
+  std::string path;                // relative to the root module, unless it is outside of it
+  std::string pattern;             // of a listing by `fileset`
+  std::string digest;              // of the contents; "none" where there is no file
+  std::vector<std::string> names;  // of a listing
+  bool sensitive = false;          // the path is
 };
 
 enum class PlanMode : uint8_t { Normal, Destroy, RefreshOnly };

@@ -113,6 +113,12 @@ void append_files(std::string& out, const std::vector<PlannedFile>& files) {
     append_json_string(out, file.path, false);
     out += ",\"pattern\":";
     append_json_string(out, file.pattern, false);
+    out += ",\"names\":[";
+    for (const std::string& name : file.names) {
+      if (&name != file.names.data()) out += ',';
+      append_json_string(out, name, false);
+    }
+    out += ']';
     out += fmt::format(R"(,"kind":{},"digest":"{}","sensitive":{}}})", static_cast<int>(file.kind), file.digest,
                        file.sensitive);
   }
@@ -334,6 +340,8 @@ class PlanParser {
         file.path = read_text(reader_);
       } else if (key == "pattern") {
         file.pattern = read_text(reader_);
+      } else if (key == "names") {
+        read_elements(reader_, [&] { file.names.push_back(read_text(reader_)); });
       } else if (key == "digest") {
         file.digest = read_text(reader_);
       } else if (key == "sensitive") {

@@ -14,10 +14,10 @@ def joined(expression):
 
 
 class ChangedFiles(Project):
-    def plan(self, files, **variables):
+    def plan(self, files, *options):
         self.write(FILES)
         self.write(files)
-        self.pravoc("plan", "-out=p", **variables)
+        self.pravoc("plan", "-out=p", *options)
 
     def test_every_way_of_reading(self):
         for expression, changed in (
@@ -28,8 +28,6 @@ class ChangedFiles(Project):
             ('templatefile("outer.tftpl", {id = terraform_data.host.id})', "a"),
             ('join(",", [for name in ["a"] : file("data/${name}.txt")])', "a"),
             ('try(file("data/new.txt"), "")', "new"),
-            ('fileexists("data/new.txt")', "new"),
-            ('length(fileset("data", "*.txt"))', "new"),
         ):
             with self.subTest(expression):
                 self.fresh_directory()
@@ -39,6 +37,16 @@ class ChangedFiles(Project):
                 (self.path / f"data/{changed}.txt").unlink()
                 self.write(FILES)
                 self.pravoc("apply", "p")
+
+    def test_listings_stay_as_planned(self):
+        for expression, planned in (('fileexists("data/new.txt")', "false"),
+                                    ('join(",", fileset(".", "**"))', "data/a.txt,main.tf,outer.tftpl")):
+            with self.subTest(expression):
+                self.fresh_directory()
+                self.plan(joined(expression), "-lock=false")
+                self.write({"data/new.txt": "afterthought"})
+                self.pravoc("apply", "p")
+                self.assertEqual(self.instances("b")[0]["attributes"]["input"]["value"].split()[1], planned)
 
     def test_through_modules_and_outputs(self):
         self.plan({"main.tf": HOST + """
