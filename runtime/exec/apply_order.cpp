@@ -173,6 +173,7 @@ class OrderBuilder {
     if (const NodeIndex n = batch.resource->node; n != kNoNode) {
       for (NodeIndex need : graph_[n].needs) assume(need, vertex(batch.stage));
       assume(vertex(batch.stage), n);
+      if (batch.action == Action::Read) read_after_removed_resources(batch);
     }
     for_each_resource(batch.dependencies, *batch.resource, [&](const Resource& dependency) {
       for (const Batch* other : dependency.batches) {
@@ -182,6 +183,14 @@ class OrderBuilder {
           require(other->stage, batch.stage, OrderRule::ChangeAfterDependencyGone);
       }
     });
+  }
+
+  // A module that `depends_on` names includes the resources that were removed from it.
+  void read_after_removed_resources(const Batch& read) {
+    for (const std::string& module : graph_.awaited_modules(read.resource->node))
+      for (const Batch& other : batches_)
+        if (other.resource->node == kNoNode && other.resource->name.starts_with(module))
+          require(other.stage, read.stage, OrderRule::ChangeAfterDependencyGone);
   }
 
   void connect_destroys(Batch& batch) {

@@ -550,4 +550,18 @@ DependencyList DependencyGraph::recorded(NodeIndex resource) {
   return at->second;
 }
 
+std::vector<std::string> DependencyGraph::awaited_modules(NodeIndex data) const {
+  std::vector<std::string> out;
+  const std::vector<InstId>* named = &info(data).after;
+  for (uint32_t m = nodes_[data].module;; m = modules_[m].parent) {
+    const std::vector<ModuleCallInfo>& calls = modules_.body(m).calls;
+    for (InstId after : *named)
+      for (uint32_t c = 0; c < calls.size(); ++c)
+        if ((calls[c].inst == after || calls[c].object == after) && modules_[m].children[c] != UINT32_MAX)
+          out.push_back(modules_[modules_[m].children[c]].address + '.');
+    if (modules_[m].parent == UINT32_MAX) return out;
+    named = &modules_.body(modules_[m].parent).calls[modules_[m].call].after;
+  }
+}
+
 }  // namespace pravo::runtime

@@ -63,7 +63,9 @@ class DependencyGraph {
     auto found = awaited_.find(data);
     return found == awaited_.end() ? nullptr : &found->second;
   }
-  // The same for the outputs of a module.
+  // The modules that its `depends_on` names, or that of a call around it, as prefixes of addresses: `module.a.`.
+  std::vector<std::string> awaited_modules(NodeIndex data) const;
+  // As explicit_dependencies(), for the outputs of a module.
   NodeIndex scope_dependencies(uint32_t module) const { return scopes_[module]; }
 
   // The place of a resource in an order in which each comes after what it needs.

@@ -392,6 +392,14 @@ bool PlanWalk::trigger_changes(ModuleInstance& module, uint32_t row, InstId use,
 
 // Whether something that the data source waits for will change: then it is read when that is done. One with conditions
 // waits for every change that it could depend on, since that may be what makes them hold.
+bool PlanWalk::loses_objects(const std::string& address, const ModulePath* module) {
+  if (options_.mode != PlanMode::Normal) return false;
+  return pending_destroys_.any(address, module, [&](const StateResource& resource, const StateInstance& instance) {
+    return (!matched_.contains(&instance) || !instance.deposed.empty()) && !is_kept(resource.address) &&
+           is_selected({resource.address, instance.key});
+  });
+}
+
 bool PlanWalk::dependency_pending(const Task& task, bool conditions) {
   static const DependencyGraph::Awaited kNothing;
   const NodeIndex self = node(*task.module, task.item);
@@ -405,8 +413,11 @@ bool PlanWalk::dependency_pending(const Task& task, bool conditions) {
       if (instance.static_module != graph_[n].module || (same_module && &instance != task.module)) continue;
       if (graph_[n].resource < groups_[m].size() && groups_[m][graph_[n].resource].changed) return true;
     }
-    return false;
+    return is_complete(n) && loses_objects(graph_.address(n), same_module ? task.module->path.get() : nullptr);
   };
+  // These may have objects whose resources are no longer configured.
+  for (const std::string& module : graph_.awaited_modules(self))
+    if (loses_objects(module, nullptr)) return true;
   if (std::any_of(awaited->resources.begin(), awaited->resources.end(), changes)) return true;
   std::vector<NodeIndex> todo = awaited->sources;
   if (conditions) todo.insert(todo.end(), graph_[self].needs.begin(), graph_[self].needs.end());

@@ -8,6 +8,7 @@
 #include <llvm/ADT/DenseSet.h>
 
 #include "runtime/exec/merge_dependencies.h"
+#include "runtime/exec/pending_destroys.h"
 #include "runtime/exec/walk.h"
 #include "runtime/moves/apply_moves.h"
 
@@ -46,6 +47,8 @@ class PlanWalk : public Walk {
   void add_read(TaskId task, const InstanceAddress& address, ActionReason reason, Value after);
   void finish_data(TaskId task, const InstanceAddress& address, Value value);
   bool dependency_pending(const Task& task, bool conditions);
+  // As PendingDestroys::any(), once the configured instances are planned.
+  bool loses_objects(const std::string& address, const ModulePath* module);
   // Whether something that replace_triggered_by names changes. False and `waits`: not known yet.
   bool triggered(TaskId task, const ResourceInfo& info, bool& waits, bool& failed);
   bool trigger_changes(ModuleInstance& module, uint32_t row, InstId use, bool& failed);
@@ -119,6 +122,7 @@ class PlanWalk : public Walk {
 
   const PlanOptions& options_;
   Plan& plan_;
+  PendingDestroys pending_destroys_{plan_.prior};
   std::vector<MoveStatement> moves_;
   MoveRecord moved_;
   std::vector<Import> imports_;
