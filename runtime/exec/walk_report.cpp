@@ -293,7 +293,9 @@ Walk::ConditionOutcome Walk::evaluate_conditions(TaskId id, ModuleInstance& modu
     if (warn && value.failed() && interpreter_.fault_message(value.fault).empty())
       verdict = diags_.has_errors() ? Verdict{CheckStatus::Unknown, {}, {}}
                                     : Verdict{CheckStatus::Fail, "what the check reads could not be read", {}};
-    record_check(checked, verdict.status, verdict.message);
+    // A condition over something that failed was never evaluated.
+    const bool skipped = !warn && value.failed() && interpreter_.fault(value.fault).silent;
+    record_check(checked, skipped ? CheckStatus::Unknown : verdict.status, verdict.message);
     SourceRange range = body.use_range(condition, 0);
     if (verdict.status == CheckStatus::Pass || verdict.status == CheckStatus::Unknown) continue;
     all_hold &= only_looks_ && verdict.status == CheckStatus::Fail;

@@ -32,6 +32,13 @@ resource "terraform_data" "checked" {
   }
 }
 output "first" { value = terraform_data.a[0].id }
+output "guarded" {
+  value = 1
+  precondition {
+    condition     = terraform_data.checked.id != ""
+    error_message = "no id"
+  }
+}
 """
 
 
@@ -109,7 +116,7 @@ class Values(Project):
         self.apply("-var=v=1")
         self.apply("-var=v=2", code=1)
         self.assertEqual(self.state()["outputs"]["first"]["value"], self.instances("a")[0]["attributes"]["id"])
-        self.assertEqual([check["status"] for check in self.state()["check_results"]], ["unknown"])
+        self.assertEqual([check["status"] for check in self.state()["check_results"]], ["unknown", "unknown"])
 
 
 class Options(Project):
