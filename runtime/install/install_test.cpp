@@ -126,6 +126,11 @@ TEST_CASE("passwords and keys in addresses are not shown") {
   CHECK(without_secrets("git::https://user:pw@example.com/x.git") == "git::https://user:...@example.com/x.git");
   CHECK(without_secrets("git::ssh://git@example.com/x?sshkey=abc&ref=1") ==
         "git::ssh://git@example.com/x?sshkey=...&ref=1");
+  CHECK(without_secrets("git::https://token@example.com/x.git") == "git::https://...@example.com/x.git");
+  CHECK(without_secrets("https://example.com/m?X-Amz-Signature=a%2B&archive=zip&flag&t=") ==
+        "https://example.com/m?X-Amz-Signature=...&archive=zip&flag&t=...");
+  CHECK(without_secrets("cannot access 'https://example.com/?t=1': a=b") ==
+        "cannot access 'https://example.com/?t=...': a=b");
   CHECK(without_secrets("https://example.com/a@b:c") == "https://example.com/a@b:c");
 }
 

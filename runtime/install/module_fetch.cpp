@@ -237,10 +237,23 @@ std::string without_secrets(std::string url) {
     const size_t end = std::min(url.find_first_of("/ '", begin), url.size());
     const size_t name = url.rfind('@', end);
     const size_t colon = url.find(':', begin);
-    if (name != std::string::npos && name > begin && colon < name) url.replace(colon + 1, name - colon - 1, "...");
+    const bool has_login = name != std::string::npos && name > begin;
+    // Over HTTP a name without a password is a token.
+    const bool is_http = url.substr(0, at).ends_with("https") || url.substr(0, at).ends_with("http");
+    if (has_login && colon < name)
+      url.replace(colon + 1, name - colon - 1, "...");
+    else if (has_login && is_http)
+      url.replace(begin, name - begin, "...");
   }
-  if (size_t key = url.find("sshkey="); key != std::string::npos)
-    url.replace(key + 7, std::min(url.find('&', key), url.size()) - key - 7, "...");
+  // Any parameter that is not one of ours may be a token, or the signature of a link.
+  for (size_t at = url.find('?'); at != std::string::npos && at < url.size() && (url[at] == '?' || url[at] == '&');) {
+    const size_t end = std::min(url.find_first_of("& '", at + 1), url.size());
+    const size_t equals = url.find('=', at);
+    const std::string name = url.substr(at + 1, std::min(equals, end) - at - 1);
+    const bool shown = equals >= end || name == "ref" || name == "depth" || name == "archive" || name == "checksum";
+    if (!shown) url.replace(equals + 1, end - equals - 1, "...");
+    at = shown ? end : equals + 4;
+  }
   return url;
 }
 
