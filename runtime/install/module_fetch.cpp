@@ -34,6 +34,11 @@ bool is_commit(std::string_view ref) {
 // The last line that says something, as git's own report of a fault.
 std::string last_line(std::string_view text) {
   while (text.ends_with('\n')) text.remove_suffix(1);
+  // git says only this when ssh fails, after the line of ssh that has the cause.
+  if (const size_t at = text.find("\nfatal: Could not read from remote repository"); at != std::string_view::npos) {
+    text = text.substr(0, at);
+    if (text.ends_with('\r')) text.remove_suffix(1);
+  }
   // The advice that ends a failed connection comes after what failed.
   for (std::string_view word : {"fatal: ", "error: "})
     if (size_t at = text.find(word); at != std::string_view::npos) {
@@ -64,12 +69,18 @@ class Fetcher {
     arguments.insert(arguments.begin(), "git");
     // There is nobody to ask: a question would be a program that waits for ever.
     std::vector<std::string> environment{"GIT_TERMINAL_PROMPT=0"};
-    if (!key_file_.empty())
-      environment.push_back(fmt::format("GIT_SSH_COMMAND=ssh -i '{}' -o IdentitiesOnly=yes", key_file_));
+    if (!key_file_.empty()) {
+      // The user's own command keeps its options. The path is passed in a variable, so that it needs no quoting.
+      const char* own = std::getenv("GIT_SSH_COMMAND");
+      environment.push_back(fmt::format(R"(GIT_SSH_COMMAND={} -i "$PRAVO_SSH_KEY_FILE" -o IdentitiesOnly=yes)",
+                                        own != nullptr && *own != '\0' ? own : "ssh"));
+      environment.push_back("PRAVO_SSH_KEY_FILE=" + key_file_);
+    }
     ProcessOptions options;
     options.environment = environment;
     // In a git hook these name the user's own repository, which a checkout would overwrite.
     options.unset = {"GIT_DIR", "GIT_WORK_TREE", "GIT_INDEX_FILE", "GIT_COMMON_DIR", "GIT_OBJECT_DIRECTORY"};
+    if (!key_file_.empty()) options.unset.emplace_back("GIT_SSH_COMMAND");
     options.directory = directory;
     options.stop = stop_;
     const ProcessResult result = run_process(arguments, options);

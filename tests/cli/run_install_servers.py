@@ -250,6 +250,12 @@ def git_refs(root, site):
         file = project.path / ".terraform/modules/m/main.tf"
         expect(f"{ref} is checked out", file.exists() and file.read_text() == "# staging\n", ref)
     expect("the index of a hook's repository is untouched", (repository / ".git/index").read_bytes() == index, "")
+    # A stand-in for ssh, which says which key it was given and fails.
+    ssh = root / "ssh"
+    ssh.write_text('#!/bin/sh\n[ "$1 $2" = "-4 -i" ] && echo "refused $(cat "$3")" >&2\nexit 255\n')
+    ssh.chmod(0o755)
+    Project(root, site, call("git::ssh://git@127.0.0.1/x?sshkey=a2V5MQ==")).fails(
+        "sshkey is added to GIT_SSH_COMMAND, and the cause is shown", "git: refused key1", GIT_SSH_COMMAND=f"{ssh} -4")
 
 
 def archive_names(root, site):
