@@ -19,7 +19,7 @@ class FilesystemMirror : public ProviderSource {
   std::optional<std::vector<Version>> versions(const ProviderAddress& address, SourceFault& fault) override {
     std::error_code error;
     if (!fs::is_directory(directory_, error)) {
-      fault = {SourceFault::Kind::Unknown, fmt::format("the mirror `{}` is no directory", directory_)};
+      fault = {SourceFault::Kind::Unknown, fmt::format("the mirror `{}` is no directory", directory_), true};
       return std::nullopt;
     }
     std::vector<Version> found;

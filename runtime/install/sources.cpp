@@ -33,6 +33,7 @@ class ManySources : public ProviderSource {
     std::vector<Version> found;
     std::string absent;
     bool known_somewhere = false;
+    bool all_answered = true;
     for (Entry& entry : sources_) {
       if (!entry.method.serves(address)) continue;
       const Known& known = ask(entry, address);
@@ -41,13 +42,14 @@ class ManySources : public ProviderSource {
         found.insert(found.end(), known.versions->begin(), known.versions->end());
       } else if (known.fault.kind == SourceFault::Kind::Unknown) {
         absent += (absent.empty() ? "" : "; ") + known.fault.text;
+        all_answered &= !known.fault.absent_source;
       } else {
         fault = known.fault;
         return std::nullopt;
       }
     }
     if (known_somewhere) return found;
-    fault = {SourceFault::Kind::Unknown,
+    fault = {all_answered ? SourceFault::Kind::Unknown : SourceFault::Kind::Failed,
              absent.empty() ? "the CLI configuration allows no place to get it from" : std::move(absent)};
     return std::nullopt;
   }

@@ -31,7 +31,8 @@ struct SourceFault {
     Platform,  // it has the version, but not for this platform
     Failed,    // it could not be asked, or its answer is none
   } kind = Kind::Failed;
-  std::string text;  // "the registry ... cannot be asked: ..."
+  std::string text;            // "the registry ... cannot be asked: ..."
+  bool absent_source = false;  // with Unknown: the source itself is missing, so it may have the provider after all
 };
 
 // Methods are for any thread.

@@ -83,6 +83,9 @@ def check_outage(root):
         answer = side.run("init")
         expect("an outage fails init", answer.returncode == 1 and "PRAVO_OWN_PROVIDERS=tls" in answer.stderr
                and not (side.path / ".terraform/providers-of-pravoc").exists(), answer)
+        install_from(side, 'filesystem_mirror { path = "./unmounted" }')
+        answer = side.run("init")
+        expect("a missing mirror fails init", answer.returncode == 1 and "unmounted" in answer.stderr, answer)
         side = directory(root, "upgrade")
         side.must("init")
         locked = (side.path / LOCK).read_text()
