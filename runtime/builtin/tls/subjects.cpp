@@ -1,11 +1,16 @@
 #include "runtime/builtin/tls/subjects.h"
 
+#include <arpa/inet.h>
+
 #include <algorithm>
 
 #include <fmt/format.h>
+#include <llvm/ADT/StringRef.h>
 
+#include "ir/unicode.h"
 #include "runtime/builtin/bytes.h"
 #include "runtime/builtin/tls/tls.h"
+#include "runtime/install/url.h"
 
 namespace pravo::builtin {
 
@@ -66,6 +71,30 @@ ASN1_STRING* ascii(const std::string& text) {
   return out;
 }
 
+// Null for an invalid address. An IPv4 address has four bytes however it is written, or verifiers do not match it.
+ASN1_OCTET_STRING* address_bytes(const std::string& text) {
+  in6_addr address{};
+  const unsigned char* bytes = address.s6_addr;
+  int size = 4;
+  if (::inet_pton(AF_INET, text.c_str(), &address) != 1) {
+    if (::inet_pton(AF_INET6, text.c_str(), &address) != 1) return nullptr;
+    if (IN6_IS_ADDR_V4MAPPED(&address))
+      bytes += 12;
+    else
+      size = 16;
+  }
+  ASN1_OCTET_STRING* out = ASN1_OCTET_STRING_new();
+  PRAVOC_CHECK(out != nullptr && ASN1_OCTET_STRING_set(out, bytes, size) == 1);
+  return out;
+}
+
+// With the scheme in lower case, and percent-encoding for what an IA5String cannot hold.
+std::string normalized_uri(const std::string& uri) {
+  const size_t colon = uri.find(':');
+  const size_t scheme = colon != std::string::npos && colon < uri.find_first_of("/?#") ? colon : 0;
+  return install::escape_url(llvm::StringRef(uri).take_front(scheme).lower() + uri.substr(scheme));
+}
+
 std::string escaped(std::string_view text) {
   std::string out;
   for (size_t i = 0; i < text.size(); ++i) {
@@ -114,16 +143,22 @@ std::optional<Subject> read_subject(Call& call, const Object& wish) {
       else if (subject.has(part.argument) && !(is_single(part) && subject.text(part.argument).empty()))
         add_name(out.name.get(), part, subject.text(part.argument));
     }
-  for (const std::string& host : wish.texts("dns_names")) add_other(out.others.get(), GEN_DNS, ascii(host));
+  for (const std::string& host : wish.texts("dns_names")) {
+    if (!is_ascii(host)) {
+      call.error(at("dns_names"), fmt::format("`{}` is not ASCII; write it in Punycode (`xn--...`)", host));
+      return std::nullopt;
+    }
+    add_other(out.others.get(), GEN_DNS, ascii(host));
+  }
   for (const std::string& address : wish.texts("ip_addresses")) {
-    ASN1_OCTET_STRING* bytes = a2i_IPADDRESS(address.c_str());
+    ASN1_OCTET_STRING* bytes = address_bytes(address);
     if (bytes == nullptr) {
       call.error(at("ip_addresses"), fmt::format("`{}` is no IP address", address));
       return std::nullopt;
     }
     add_other(out.others.get(), GEN_IPADD, bytes);
   }
-  for (const std::string& uri : wish.texts("uris")) add_other(out.others.get(), GEN_URI, ascii(uri));
+  for (const std::string& uri : wish.texts("uris")) add_other(out.others.get(), GEN_URI, ascii(normalized_uri(uri)));
   return out;
 }
 
