@@ -22,6 +22,8 @@ CASES = [
     ("Backspace takes a whole character", f'length("až{BACKSPACE}")', "1"),
     ("Ctrl-R searches the history", "\x127*", "21"),
     ("Tab in the middle of a line", f'("A"){HOME}lowe\t{DELETE}', '"a"'),
+    ("Tab in a string", 'length("x\ty${"z\t"}")', "5"),
+    ("keys without a meaning", "30\x1b[2~\x1b[5~\x1b[15~\x1b[1;2C\x1b[3;5~+1", "31"),
     ("a line of many rows", 'length("' + "x" * 1500 + '")', "1500"),
 ]
 

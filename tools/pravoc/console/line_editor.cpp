@@ -59,6 +59,8 @@ extern "C" char* current_prompt(EditLine*) { return state->prompt.data(); }
 // Only interrupts the wait for a key.
 extern "C" void wake_line_editor(int) {}
 
+bool continues_character(char byte) { return (static_cast<unsigned char>(byte) & 0xC0U) == 0x80U; }
+
 // 1 with a character; 0 at Ctrl-C and when the terminal is gone, which makes libedit give up the line.
 extern "C" int read_key(EditLine* editor, wchar_t* key) {
   std::mbstate_t partial{};
@@ -74,6 +76,8 @@ extern "C" int read_key(EditLine* editor, wchar_t* key) {
     const ssize_t count = ::read(STDIN_FILENO, &byte, 1);
     if (count < 0 && (errno == EINTR || errno == EAGAIN)) continue;
     if (count <= 0) return 0;
+    // An incomplete character must not swallow the one after it.
+    if (!continues_character(byte)) partial = {};
     const size_t length = std::mbrtowc(key, &byte, 1, &partial);
     if (length <= 1) {
       state->tabs = *key == L'\t' ? state->tabs + 1 : 0;
@@ -104,12 +108,33 @@ void list_candidates(const std::vector<std::string>& candidates) {
   std::fputs(text.c_str(), stdout);
 }
 
-bool continues_character(char byte) { return (static_cast<unsigned char>(byte) & 0xC0U) == 0x80U; }
+// Whether the end of a line is in a quoted string, and not in an interpolation there.
+bool ends_in_string(std::string_view line) {
+  std::string open;  // `"` and `{`, innermost last
+  for (size_t i = 0; i < line.size(); ++i) {
+    if (!open.ends_with('"')) {
+      if (line[i] == '"' || line[i] == '{') open += line[i];
+      if (line[i] == '}' && !open.empty()) open.pop_back();
+    } else if (line[i] == '\\' || line.substr(i).starts_with("$$") || line.substr(i).starts_with("%%")) {
+      ++i;
+    } else if (line[i] == '"') {
+      open.pop_back();
+    } else if (line.substr(i).starts_with("${") || line.substr(i).starts_with("%{")) {
+      open += line[++i];
+    }
+  }
+  return open.ends_with('"');
+}
 
 // The tab key completes as far as the candidates agree. Pressed again it lists them, as M-? does at once.
 extern "C" unsigned char complete_at_cursor(EditLine* editor, wint_t key) {
   const LineInfo* info = el_line(editor);
   const std::string typed(info->buffer, info->cursor);
+  // Inside a quoted string there is nothing to complete, and a pasted tab is part of the text.
+  if (key == L'\t' && ends_in_string(typed)) {
+    el_insertstr(editor, "\\t");
+    return CC_REFRESH;
+  }
   const size_t start = typed.find_last_of(" \t\n\"\\'`@$><=;|&{}()[]+*/%!?:,~") + 1;
   const std::string word = typed.substr(start);
 
@@ -150,6 +175,16 @@ constexpr const char* kLineEditorKeys[][2] = {
     {"\\e[1;5D", "ed-prev-word"},
 };
 
+// libedit inserts the end of an escape sequence that it does not know: function keys, and keys with modifiers.
+void ignore_other_keys(EditLine* editor) {
+  auto ignore = [&](const std::string& key) { el_set(editor, EL_BIND, ("\\e[" + key).c_str(), "ed-ignore", nullptr); };
+  for (const char* modifier : {"", ";2", ";3", ";4", ";5", ";6", ";7", ";8"}) {
+    for (int number = 2; number <= 24; ++number) ignore(std::to_string(number) + modifier + '~');
+    if (*modifier == '\0') continue;
+    for (const char last : std::string_view("ABCDFHPQRS")) ignore(std::string("1") + modifier + last);
+  }
+}
+
 }  // namespace
 
 LineEditor::LineEditor(Interrupts& interrupts, Completer completer) : interrupts_(interrupts) {
@@ -171,6 +206,7 @@ LineEditor::LineEditor(Interrupts& interrupts, Completer completer) : interrupts
   el_set(state->editor, EL_GETCFN, read_key);
   // The wide form keeps the strings that it is given; the narrow one leaks copies of them.
   el_wset(state->editor, EL_ADDFN, L"pravoc-complete", L"Complete the name at the cursor", complete_at_cursor);
+  ignore_other_keys(state->editor);
   for (const auto& [key, action] : kLineEditorKeys) el_set(state->editor, EL_BIND, key, action, nullptr);
   el_source(state->editor, nullptr);
   // ppoll wakes up in spite of SA_RESTART; other calls go on.
