@@ -61,7 +61,9 @@ def scripts(directory, server):
         "one /tmp/pravoc_N.sh", "one /tmp/pravoc_N.sh", "two",
         "(its output is not shown, since its configuration holds sensitive or ephemeral values)"], answer)
     expect("no secret", "hunter2" not in answer.stdout + answer.stderr, answer)
-    expect("no script is left", not list(pathlib.Path("/tmp").glob("pravoc_*.sh")), answer)
+    # Other tests run scripts there at the same time.
+    left = subprocess.run("grep -lsE 'it is|hunter2' /tmp/pravoc_*.sh", shell=True, capture_output=True, text=True).stdout
+    expect("no script is left", not left, left)
 
 
 def uploads(directory, server):
