@@ -7,6 +7,7 @@
 #include <fmt/format.h>
 
 #include "ir/fields.h"
+#include "ir/functions.h"
 #include "ir/text.h"
 #include "ir/text_format.h"
 
@@ -342,6 +343,13 @@ void BodyVerifier::check_yield(InstId id, const Inst& inst) {
     report(4, id, fmt::format("a region of `{}` cannot yield {} values", op_info(owner).text, inst.operand_count));
 }
 
+bool may_draw_random(std::string_view name) {
+  const std::optional<FunctionId> function = find_function(name);
+  if (!function) return false;
+  const Purity purity = function_info(*function).purity;
+  return purity == Purity::Random || purity == Purity::Template;
+}
+
 void BodyVerifier::check_domain(InstId id, const Inst& inst) {
   if (inst.domain.valid() && (!exists(inst.domain) || !is_expand(inst.domain)))
     return report(6, id, fmt::format("the domain {} is no expand", shown(inst.domain)));
@@ -367,6 +375,10 @@ void BodyVerifier::check_domain(InstId id, const Inst& inst) {
       // One without fields may be over any: the outputs of a repeated module that has none.
       if (inst.operand_count == 0) return;
       for (uint32_t n = 0; n < inst.operand_count; ++n) join(domain_of_operand(n));
+      break;
+    case OpKind::Call:
+      for (uint32_t n = 0; n < inst.operand_count; ++n) join(domain_of_operand(n));
+      if (!wanted.valid() && may_draw_random(program_.text(NameId(inst.payload)))) return;
       break;
     case OpKind::Key:
     case OpKind::Each: {

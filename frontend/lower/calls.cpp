@@ -119,6 +119,10 @@ Ref BodyLowering::core_call(NodeId n, std::string_view called, SourceRange name_
            "an object or a map of the template's variables is required, but this is a tuple");
   InstId inst = add(OpKind::Call, type, values, range, name(called).index);
   if (expands) body_.inst(inst).flags |= kExpandLast;
+  // Each instance draws its own random numbers. A template may draw some too, which matters only to a run.
+  const bool draws = info.purity == Purity::Random || (info.purity == Purity::Template && shared_.runs_next);
+  if (draws && context_ != nullptr && !body_.inst(inst).domain.valid())
+    body_.inst(inst).domain = context_->each.valid() ? context_->each : context_->count;
   return {inst, range};
 }
 

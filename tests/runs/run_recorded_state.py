@@ -111,6 +111,26 @@ class Values(Project):
                 self.assertNotRegex(self.state_text(), r"-0\b(?!\w|-)")
                 self.pravoc("plan", "-detailed-exitcode")
 
+    def test_each_instance_draws_its_own_random_values(self):
+        drawn = '["x${uuid()}", [for i in [1] : uuid()][0], bcrypt("a", 4), templatefile("t", {}), true ? uuid() : ""]'
+        self.write({"t": "${uuid()}", "m/main.tf": 'variable "v" {}\noutput "v" { value = var.v }', "main.tf": f"""
+            locals {{ once = uuid() }}
+            resource "terraform_data" "a" {{
+              count            = 2
+              input            = {drawn}
+              triggers_replace = local.once
+            }}
+            module "m" {{
+              source   = "./m"
+              for_each = toset(["a", "b"])
+              v        = {drawn}
+            }}
+            output "all" {{ value = flatten([terraform_data.a[*].output, values(module.m)[*].v]) }}
+            """})
+        self.apply()
+        self.assertEqual(len(set(self.state()["outputs"]["all"]["value"])), 20)
+        self.assertEqual(len({i["attributes"]["triggers_replace"]["value"] for i in self.instances("a")}), 1)
+
     def test_after_a_failed_apply(self):
         self.write(ONE_FAILS)
         self.apply("-var=v=1")
