@@ -10,8 +10,10 @@
 namespace pravo::runtime {
 
 void merge_dependencies(std::span<const DependencyMerge> objects, OnCycle on_cycle) {
-  auto is_current = [](const DependencyMerge& merge) {
-    return !merge.configured || (merge.object->dependencies && *merge.object->dependencies == *merge.configured);
+  auto is_current = [&](const DependencyMerge& merge) {
+    // A recorded dependency that is no longer configured may contradict another resource's new one.
+    if (!merge.configured) return on_cycle == OnCycle::KeepRecorded;
+    return merge.object->dependencies && *merge.object->dependencies == *merge.configured;
   };
   if (std::ranges::all_of(objects, is_current)) return;
 

@@ -92,7 +92,8 @@ def run_history(options, seed):
     return history.counts, None
 
 
-def main(count, terraform=None):
+def main(count, terraform=None, regressions=()):
+    """`regressions` are further seeds, which once found a bug."""
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--first", type=int, default=0, help="the first seed")
     parser.add_argument("--count", type=int, default=count)
@@ -105,12 +106,12 @@ def main(count, terraform=None):
         parser.error("set PRAVOC, PRAVOC_WITH_TEST_PROVIDER and PRAVOC_PROVIDER, as CTest does")
     totals, failed = collections.Counter(), 0
     with concurrent.futures.ProcessPoolExecutor(options.jobs) as pool:
-        seeds = range(options.first, options.first + options.count)
+        seeds = [*range(options.first, options.first + options.count), *(regressions if options.first == 0 else ())]
         for counts, report in pool.map(functools.partial(run_history, options), seeds):
             totals.update(counts)
             if report:
                 failed += 1
                 print(report, flush=True)
     print("; ".join(f"{number} {what}" for what, number in sorted(totals.items())))
-    print(f"{options.count - failed} histories hold, {failed} do not")
+    print(f"{len(seeds) - failed} histories hold, {failed} do not")
     return 1 if failed else 0
