@@ -92,6 +92,7 @@ void PlanWalk::add_orphans(const StateResource& resource, const StateInstance& i
   InstanceAddress where{resource.address, instance.key};
   const bool forget = options_.mode == PlanMode::Normal && is_kept(resource.address);
   if (instance.current) add_orphan({where, {}, &resource, &*instance.current, reason, kNoConfig, forget});
+  if (!selects_deposed(where)) return;
   // A deposed object goes because another took its place, whatever the configuration says now.
   for (const auto& [deposed, object] : instance.deposed)
     add_orphan({where, deposed, &resource, &object, ActionReason::None, kNoConfig, forget});

@@ -297,7 +297,7 @@ void PlanWalk::planned(TaskId id, const InstanceAddress& where, const StateInsta
   rows.resize(group(module, task.item).rows.size(), UINT32_MAX);
   rows[task.row] = static_cast<uint32_t>(plan_.changes.size());
   plan_.changes.push_back(std::move(change));
-  if (recorded != nullptr)
+  if (recorded != nullptr && !recorded->deposed.empty() && selects_deposed(where))
     for (const auto& [deposed, old] : recorded->deposed)
       add_orphan({where, deposed, plan_.prior.find(where.resource), &old, ActionReason::None, kNoConfig});
   if (!holds_postconditions(id, info, value)) return fail_row(module, task.item, task.row);
@@ -395,8 +395,10 @@ bool PlanWalk::trigger_changes(ModuleInstance& module, uint32_t row, InstId use,
 bool PlanWalk::loses_objects(const std::string& address, const ModulePath* module) {
   if (options_.mode != PlanMode::Normal) return false;
   return pending_destroys_.any(address, module, [&](const StateResource& resource, const StateInstance& instance) {
-    return (!matched_.contains(&instance) || !instance.deposed.empty()) && !is_kept(resource.address) &&
-           is_selected({resource.address, instance.key});
+    const bool is_orphan = instance.current && !matched_.contains(&instance);
+    if (!is_orphan && instance.deposed.empty()) return false;
+    const InstanceAddress where{resource.address, instance.key};
+    return (is_orphan || selects_deposed(where)) && !is_kept(resource.address) && is_selected(where);
   });
 }
 

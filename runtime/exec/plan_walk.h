@@ -102,6 +102,10 @@ class PlanWalk : public Walk {
   // --- plan_rest.cpp
   void find_orphans();
   bool is_selected(const InstanceAddress& recorded);
+  // Whether the deposed objects of a selected instance are, too. A target does not need those of its dependencies gone.
+  bool selects_deposed(const InstanceAddress& instance) const {
+    return options_.mode != PlanMode::Normal || selection_.names(instance);
+  }
   ActionReason orphan_reason(const ResourceAddress& address, const InstanceKey& key, bool has_module);
   void add_orphans(const StateResource& resource, const StateInstance& instance, ActionReason reason);
   void add_orphan(Orphan orphan);

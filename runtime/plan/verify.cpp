@@ -57,7 +57,7 @@ std::string verify_coverage(const Plan& plan, const PlanFacts& facts,
     if (resource->address.mode != ResourceMode::Managed) continue;
     for (const StateInstance& instance : resource->instances) {
       bool complete = !instance.current || covered.contains(&*instance.current);
-      for (const auto& [key, object] : instance.deposed) complete &= covered.contains(&object);
+      for (const auto& [key, object] : instance.deposed) complete &= plan.partial() || covered.contains(&object);
       const InstanceAddress address{resource->address, instance.key};
       if (!complete && (!plan.partial() || facts.is_selected(address)))
         return fmt::format("`{}` is in the state but not accounted for", address.to_string());

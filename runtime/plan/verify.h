@@ -22,7 +22,7 @@ size_t count_objects(const State& state);
 
 // Reports the first violation and returns false unless:
 // - moves have neither lost nor duplicated an object;
-// - each object has at most one change, and each selected prior object has one;
+// - each object has at most one change, and each prior object has one (in a partial plan, each selected current one);
 // - an object is created only where there is none, and changed only where there is one;
 // - no object is destroyed or forgotten as an orphan while its address is configured.
 bool verify_plan(const Plan& plan, const PlanFacts& facts, Diagnostics& diags);

@@ -3,4 +3,4 @@
 import histories
 
 if __name__ == "__main__":
-    raise SystemExit(histories.main(count=8, terraform="terraform"))
+    raise SystemExit(histories.main(count=8, terraform="terraform", regressions=[96]))
