@@ -40,11 +40,22 @@ class History:
             self.counts["plans that Terraform refuses with a cycle"] += 1
             return False
         ours = actions(changes)
+        if any(option.startswith("-target") for option in step.options):
+            self.allow_inherited_order(step, ours, theirs)
         hold(ours == theirs, "Terraform plans the same actions",
              [f"{key}: {ours.get(key)} for {theirs.get(key)}" for key in {*ours, *theirs}
               if ours.get(key) != theirs.get(key)][:4])
         self.counts["plans compared"] += 1
         return True
+
+    def allow_inherited_order(self, step, ours, theirs):
+        """With -target, Terraform forgets create_before_destroy of untargeted dependents (docs/deviations.md)."""
+        inherited = {address for resource in step.configuration.resources if not resource.create_before_destroy
+                     for address in resource.labels()}
+        differing = [key for key, (action, *rest) in ours.items() if key[0] in inherited
+                     and action == "create+delete" and theirs.get(key) == ("delete+create", *rest)]
+        theirs.update({key: ours[key] for key in differing})
+        self.counts["plans that differ in inherited create_before_destroy"] += bool(differing)
 
     def run_step(self, step, terraform_applies):
         workspace = self.workspace

@@ -42,7 +42,7 @@ class Workspace:
         result = subprocess.run([program, command, "-no-color", *arguments], cwd=self.path, env=self.environment,
                                 stdin=subprocess.DEVNULL, capture_output=True, text=True, timeout=300)
         if check and result.returncode:
-            raise Violation("commands succeed", f"{os.path.basename(program)} {command}\n{result.stderr[-1500:]}")
+            raise Violation("commands succeed", f"{os.path.basename(program)} {command}\n{result.stderr[:1500]}")
         return result
 
     def plan(self, program, file, options):
