@@ -40,8 +40,9 @@ FOLDERS = """
     runtime/exec/core runtime/exec/providers runtime/exec/conditions runtime/exec/ephemeral runtime/exec/preflight
     runtime/exec/walk runtime/exec/plan runtime/exec/apply runtime/exec/graph
     runtime runtime/testing runtime/testing/providers
-    tools/driver tools/pravoc/terminal tools/pravoc/process tools/pravoc/options tools/pravoc/ui
-    tools/pravoc/console tools/pravoc/commands tools/pravoc tools/*
+    tools/driver tools/driver/check tools/driver/fix tools/driver/review tools/driver/workspace tools/driver/editor
+    tools/pravoc/terminal tools/pravoc/process tools/pravoc/options tools/pravoc/ui tools/pravoc/formats
+    tools/pravoc/lsp tools/pravoc/console tools/pravoc/commands tools/pravoc tools/*
 """.split()
 TEST = re.compile(r"^tests/|_(test|fuzz|bench)\.(cpp|h)$|/testing\.h$")
 

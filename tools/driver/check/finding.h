@@ -1,0 +1,61 @@
+// A diagnostic that is independent of its compilation, so that `check` can release each root before it reports.
+#pragma once
+
+#include <cstdint>
+#include <string>
+#include <vector>
+
+#include "ir/diagnostics/diagnostics.h"
+
+namespace pravo::driver {
+
+struct Compilation;
+
+struct FindingPosition {
+  uint32_t line = 1;
+  uint32_t column = 1;        // in grapheme clusters, as Terraform counts
+  uint32_t utf16_column = 1;  // as SARIF and editors count
+  uint32_t byte = 0;
+  bool operator==(const FindingPosition&) const = default;
+};
+
+struct FindingLocation {
+  std::string path;  // normalised; empty: the diagnostic has no location
+  FindingPosition begin;
+  FindingPosition end;
+  bool operator==(const FindingLocation&) const = default;
+};
+
+// A note, or a step of a leak's path.
+struct FindingRemark {
+  FindingLocation location;
+  std::string message;
+  bool operator==(const FindingRemark&) const = default;
+};
+
+struct FindingEdit {
+  FindingLocation location;
+  std::string replacement;
+  std::string description;
+  bool operator==(const FindingEdit&) const = default;
+};
+
+struct Finding {
+  explicit Finding(DiagnosticKind k) : kind(k), severity(k.row().severity) {}
+
+  DiagnosticKind kind;
+  Severity severity;
+  FindingLocation location;
+  std::string message;
+  std::string help;
+  std::string address;
+  std::vector<FindingRemark> notes;
+  std::vector<FindingRemark> trace;
+  std::vector<FindingEdit> fixes;  // applied together
+  bool operator==(const Finding&) const = default;
+};
+
+FindingLocation locate_finding(const Compilation& compilation, SourceRange range);
+Finding make_finding(const Compilation& compilation, const Diagnostic& diagnostic);
+
+}  // namespace pravo::driver
