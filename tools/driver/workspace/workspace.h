@@ -1,0 +1,96 @@
+// What the language server knows: folders, open documents, and the analysis of the roots that they belong to
+// (docs/internals/language-server.md). It knows no protocol. Paths are absolute and normalised.
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <memory>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include <llvm/ADT/STLFunctionalExtras.h>
+
+#include "ir/base/isolation.h"
+#include "tools/driver/check/finding.h"
+
+namespace pravo::driver {
+
+struct Compilation;
+
+// A root compiled from the editor's text, with its syntax trees and facts. Edits do not change it.
+struct Snapshot {
+  std::string root;                          // the directory
+  std::shared_ptr<Compilation> compilation;  // never null; keeps its `schemas` alive
+  bool has_syntax_errors = false;
+  std::vector<std::string> paths;  // by FileId; empty for a source that is no file
+
+  std::optional<FileId> find(const std::string& path) const;
+  const std::string& path(FileId file) const { return paths[file.index]; }
+};
+
+struct WorkspaceAnalysis {
+  // All findings of each file whose findings differ from those last returned; none clears the file. A finding without
+  // a location is listed under the first open document of its root.
+  std::map<std::string, std::vector<Finding>> changed;
+  // Internal errors, one sentence each. Such a root has no findings until it is edited again.
+  std::vector<std::string> failures;
+  bool cancelled = false;  // the next call continues
+};
+
+// One thread at a time may call it; another may set a CancelFlag. No internal error of an analysis leaves it, provided
+// that the program has called enable_crash_recovery().
+class Workspace {
+ public:
+  Workspace();
+  Workspace(const Workspace&) = delete;
+  Workspace& operator=(const Workspace&) = delete;
+  ~Workspace();
+
+  // The callers of a module are searched in the folders. Documents may lie outside them.
+  void add_folder(const std::string& directory);
+  void remove_folder(const std::string& directory);
+  const std::vector<std::string>& folders() const;
+
+  // These only record the change. A document need not exist on disk.
+  void open(const std::string& path, std::string text);
+  void change(const std::string& path, std::string text);
+  void close(const std::string& path);
+  // A file or a directory was created, written (also by a save) or deleted.
+  void changed_on_disk(const std::string& path);
+
+  bool is_open(const std::string& path) const;
+  // The editor's text, else that on disk. Null if there is neither.
+  std::shared_ptr<const std::string> text(const std::string& path) const;
+  // Grows with every change above.
+  uint64_t revision() const;
+
+  // Checks the roots of the open documents that have changed since the last call.
+  WorkspaceAnalysis analyze(const CancelFlag* cancel = nullptr);
+  // What analyze() last returned for the file.
+  const std::vector<Finding>& findings(const std::string& path) const;
+
+  // The directories through which `check FOLDER/...` checks the file, sorted: the roots that call its module or import
+  // its package, else its own directory. Empty if the file belongs to no configuration.
+  std::vector<std::string> roots_of(const std::string& path);
+  // Every root in the folders and of the open documents, sorted.
+  std::vector<std::string> roots();
+  // The files of either language (.tf, .tf.json, .tfvars, .tftest.hcl, .cue) in the folders, and the open documents.
+  std::vector<std::string> source_files();
+
+  // The current text of the root, compiled in full on the first call after a change. Null after a cancellation or an
+  // internal error, which the next analyze() reports. Only the most recently used snapshots are kept.
+  std::shared_ptr<const Snapshot> snapshot(const std::string& root, const CancelFlag* cancel = nullptr);
+  // The newest snapshot without syntax errors that is still kept, or null. It compiles nothing, and its offsets may be
+  // those of an older text.
+  std::shared_ptr<const Snapshot> last_parsed_snapshot(const std::string& root) const;
+
+  // Runs `work` so that load::read_file(), load::list_directory() and compile() see the open documents.
+  void with_documents(llvm::function_ref<void()> work) const;
+
+ private:
+  class State;
+  std::unique_ptr<State> state_;
+};
+
+}  // namespace pravo::driver
