@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -40,6 +41,21 @@ struct FindingEdit {
   bool operator==(const FindingEdit&) const = default;
 };
 
+// The source text at a finding and the rest of its lines, with secret literals masked.
+struct FindingExcerpt {
+  std::string before;
+  std::string marked;
+  std::string after;
+  std::string block;  // the header of the enclosing top-level block; only with Excerpts::Lines
+  bool operator==(const FindingExcerpt&) const = default;
+};
+
+enum class Excerpts : uint8_t {
+  None,
+  FirstLine,  // shortened if it is very long
+  Lines,      // as in the JSON output of Terraform
+};
+
 struct Finding {
   explicit Finding(DiagnosticKind k) : kind(k), severity(k.row().severity) {}
 
@@ -52,9 +68,11 @@ struct Finding {
   std::vector<FindingRemark> notes;
   std::vector<FindingRemark> trace;
   std::vector<FindingEdit> fixes;  // applied together
+  std::optional<FindingExcerpt> excerpt;
   bool operator==(const Finding&) const = default;
 };
 
+// Symbolic links are not resolved. For many diagnostics, FindingBuilder is faster.
 FindingLocation locate_finding(const Compilation& compilation, SourceRange range);
 Finding make_finding(const Compilation& compilation, const Diagnostic& diagnostic);
 

@@ -10,11 +10,11 @@
 #include "ir/verify/verify.h"
 #include "runtime/plugins.h"
 #include "tools/driver/compile.h"
+#include "tools/driver/secret_text.h"
 #include "tools/pravoc/options/arguments.h"
 #include "tools/pravoc/terminal/session.h"
 #include "tools/pravoc/ui/print_after.h"
 #include "tools/pravoc/ui/report.h"
-#include "tools/pravoc/ui/secret_text.h"
 
 namespace pravo::cli {
 
@@ -48,7 +48,7 @@ void run_print_after(const IrOptions& options, Session& session) {
     if (pass == "parse" ? !compilation->is_terraform() : !compilation->program) continue;
     session.out().write(fmt::format("; after {}\n", pass));
     session.out().write(
-        SecretText(compilation->sources).shown(print_after(pass, *compilation, options.only, session.out())));
+        driver::SecretText(compilation->sources).shown(print_after(pass, *compilation, options.only, session.out())));
   }
 }
 
@@ -91,7 +91,7 @@ void run_ir(IrOptions options, Session& session) {
       return passes::describe_marks(*compilation->program, *compilation->facts, module, inst);
     };
   std::string text = print_program(*compilation->program, print);
-  session.out().write(SecretText(compilation->sources).shown(text));
+  session.out().write(driver::SecretText(compilation->sources).shown(text));
   for (const std::string& name : missing_names(options.only, text)) {
     session.err().write(fmt::format("error: the IR has no value named `{}`\n", printable(name)));
     session.exit_code = kError;

@@ -83,7 +83,7 @@ void run_validate(const ValidateOptions& options, Session& session) {
     return;
   }
   if (options.json) {
-    session.out().write(report_json({compilation.get()}));
+    session.out().write(report_json(*compilation));
     return;
   }
   std::vector<Diagnostic> told = diags.all();

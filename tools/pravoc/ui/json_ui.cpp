@@ -137,7 +137,7 @@ void JsonUi::report(const driver::Compilation& compilation, const Diagnostics& d
   for (const Diagnostic& diagnostic : diags.all()) {
     if (is_lint(diagnostic.kind)) continue;
     const bool error = diagnostic.severity == Severity::Error;
-    const std::string message = context.secrets.shown(diagnostic).message;
+    const std::string message = context.findings.make(diagnostic).message;
     write(error ? "error" : "warn", fmt::format("{}: {}", error ? "Error" : "Warning", message), "diagnostic",
           {{"diagnostic", diagnostic_to_json(context, diagnostic)}});
   }

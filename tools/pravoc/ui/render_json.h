@@ -9,7 +9,7 @@
 #include <nlohmann/json.hpp>
 
 #include "ir/diagnostics/diagnostics.h"
-#include "tools/pravoc/ui/secret_text.h"
+#include "tools/driver/check/finding_builder.h"
 
 namespace pravo::cli {
 
@@ -18,10 +18,11 @@ struct JsonContext {
   std::string prefix;  // put before file names
   // The header of the block around a place (`resource "a" "b"`), or empty.
   std::function<std::string(SourceRange)> enclosing_block;
-  mutable SecretText secrets{sources};  // never shown
+  mutable driver::FindingBuilder findings{sources, driver::prefixed_paths(prefix), enclosing_block};
 };
 
 nlohmann::ordered_json range_to_json(const JsonContext& context, SourceRange range);
 nlohmann::ordered_json diagnostic_to_json(const JsonContext& context, const Diagnostic& diagnostic);
+nlohmann::ordered_json finding_to_json(const driver::Finding& finding);
 
 }  // namespace pravo::cli

@@ -50,43 +50,17 @@ unsigned digits(uint32_t number) {
   return count;
 }
 
-// The beginning or end of a text, cut between characters.
-std::string_view first_bytes(std::string_view text, size_t count) {
-  if (count >= text.size()) return text;
-  while (count > 0 && (static_cast<unsigned char>(text[count]) & 0xC0) == 0x80) --count;
-  return text.substr(0, count);
-}
-std::string_view last_bytes(std::string_view text, size_t count) {
-  return text.substr(first_bytes(text, text.size() - std::min(count, text.size())).size());
-}
-
 // The line of the range's start with the range marked below it. Long lines are cut around the place.
-void add_snippet(std::string& out, const RenderContext& context, SourceRange range, unsigned margin, Style style) {
-  LineColumn begin = context.sources.position(range.file, range.begin);
-  LineColumn end = context.sources.position(range.file, range.end);
-  std::string_view line = context.sources.line(range.file, begin.line);
-  std::string_view whole = context.sources.text(range.file);
-  auto line_begin = static_cast<uint32_t>(line.data() - whole.data());
-  uint32_t from = std::min<uint32_t>(range.begin - line_begin, static_cast<uint32_t>(line.size()));
-  uint32_t to = end.line == begin.line ? std::max(from, range.end - line_begin) : static_cast<uint32_t>(line.size());
-  to = std::min<uint32_t>(to, static_cast<uint32_t>(line.size()));
-
-  const Terminal& t = context.terminal;
+void add_snippet(std::string& out, const Terminal& t, const driver::Finding& finding, unsigned margin, Style style) {
+  const driver::FindingPosition& begin = finding.location.begin;
+  const driver::FindingPosition& end = finding.location.end;
   const std::string onwards = end.line > begin.line ? fmt::format(" ... to line {}", end.line) : "";
   // A line that the terminal wraps has its marks below another one.
   const size_t taken = margin + 3 + onwards.size();
   const size_t room = t.interactive() ? std::max<size_t>(30, t.width() - std::min<size_t>(taken, t.width())) : 160;
-  // What is far from the place is not looked at: a file can be one long line.
-  const size_t far = 8 * room;
-  auto piece = [&](std::string_view part) {
-    const auto first = static_cast<uint32_t>(part.data() - whole.data());
-    return part.empty()
-               ? std::string()
-               : expand_tabs(context.secrets.shown(range.file, first, first + static_cast<uint32_t>(part.size())));
-  };
-  std::string before = piece(last_bytes(line.substr(0, from), far));
-  std::string marked = piece(first_bytes(line.substr(from, to - from), far));
-  std::string after = piece(first_bytes(line.substr(to), far));
+  std::string before = expand_tabs(finding.excerpt->before);
+  std::string marked = expand_tabs(finding.excerpt->marked);
+  std::string after = expand_tabs(finding.excerpt->after);
   if (display_width(before) + display_width(marked) + display_width(after) > room) {
     marked = fit_columns(marked, room - std::min(display_width(before), room / 3), Cut::End);
     const size_t around = room - display_width(marked);
@@ -105,15 +79,20 @@ void add_snippet(std::string& out, const RenderContext& context, SourceRange ran
 
 }  // namespace
 
+std::string place_text(const driver::FindingLocation& location) {
+  if (location.path.empty()) return "";
+  return fmt::format("{}:{}:{}", printable(location.path), location.begin.line, location.begin.column);
+}
+
 std::string place_text(const RenderContext& context, SourceRange range) {
-  if (!range.valid()) return "";
-  LineColumn at = context.sources.position(range.file, range.begin);
-  return fmt::format("{}{}:{}:{}", context.prefix, printable(context.sources.name(range.file)), at.line, at.column);
+  return place_text(context.findings.locate(range));
 }
 
 std::string render_text(const RenderContext& context, const Diagnostic& diagnostic) {
-  const Diagnostic d = context.secrets.shown(diagnostic);
-  const Terminal& t = context.terminal;
+  return render_text(context.terminal, context.findings.make(diagnostic, driver::Excerpts::FirstLine));
+}
+
+std::string render_text(const Terminal& t, const driver::Finding& d) {
   Style style = severity_style(d.severity);
   const std::string_view word = severity_word(d.severity);
   const std::string id = fmt::format("[{}]", diagnostic_id(d.kind));
@@ -122,15 +101,13 @@ std::string render_text(const RenderContext& context, const Diagnostic& diagnost
   std::string out =
       t.paint(style, word) + t.paint(Style::Bold, head.substr(word.size())) + t.paint(Style::Faint, id) + "\n";
   unsigned margin = 1;
-  // Of an empty file, or one that could not be read, there is no line to show.
-  bool quoted = d.range.valid() && !context.sources.secret(d.range.file) && !context.sources.text(d.range.file).empty();
-  if (quoted) margin = digits(context.sources.position(d.range.file, d.range.begin).line);
+  if (d.excerpt) margin = digits(d.location.begin.line);
   std::string gutter(margin, ' ');
-  if (d.range.valid()) {
-    std::string where = place_text(context, d.range);
+  if (!d.location.path.empty()) {
+    std::string where = place_text(d.location);
     if (!d.address.empty()) where += ", in " + printable(d.address);
     out += fmt::format("{}{} {}\n", gutter, t.paint(Style::Place, "-->"), where);
-    if (quoted) add_snippet(out, context, d.range, margin, style);
+    if (d.excerpt) add_snippet(out, t, d, margin, style);
   } else if (!d.address.empty()) {
     out += fmt::format("{}{} in {}\n", gutter, t.paint(Style::Place, "-->"), printable(d.address));
   }
@@ -139,16 +116,17 @@ std::string render_text(const RenderContext& context, const Diagnostic& diagnost
     out += fmt::format("{} {} {}\n", gutter, mark, t.paint(Style::Bold, "trace:"));
     size_t number_width = digits(static_cast<uint32_t>(d.trace.size()));
     size_t place_width = 0;
-    for (const TraceStep& step : d.trace) place_width = std::max(place_width, place_text(context, step.range).size());
+    for (const driver::FindingRemark& step : d.trace)
+      place_width = std::max(place_width, place_text(step.location).size());
     place_width = std::min<size_t>(place_width, 40);
     for (size_t i = 0; i < d.trace.size(); ++i) {
-      const TraceStep& step = d.trace[i];
-      out += fmt::format("{}     {:>{}}. {:<{}}  {}\n", gutter, i + 1, number_width, place_text(context, step.range),
+      const driver::FindingRemark& step = d.trace[i];
+      out += fmt::format("{}     {:>{}}. {:<{}}  {}\n", gutter, i + 1, number_width, place_text(step.location),
                          place_width, printable(step.message));
     }
   }
-  for (const DiagnosticNote& note : d.notes) {
-    std::string where = place_text(context, note.range);
+  for (const driver::FindingRemark& note : d.notes) {
+    std::string where = place_text(note.location);
     std::string text = printable(note.message);
     if (!where.empty()) text = where + ": " + text;
     out += fmt::format("{} {} {}: {}\n", gutter, mark, t.paint(Style::Note, "note"),
@@ -157,16 +135,16 @@ std::string render_text(const RenderContext& context, const Diagnostic& diagnost
   if (!d.help.empty())
     out += fmt::format("{} {} {}: {}\n", gutter, mark, t.paint(Style::Note, "help"),
                        wrap_text(printable(d.help), margin + 9, t.width()));
-  for (const FixEdit& fix : d.fixes)
-    out += fmt::format("{} {} {}: {}\n", gutter, mark, t.paint(Style::Add, "fix"),
-                       wrap_text(fmt::format("{}: {}", place_text(context, fix.range), printable(fix.description)),
-                                 margin + 8, t.width()));
+  for (const driver::FindingEdit& fix : d.fixes)
+    out += fmt::format(
+        "{} {} {}: {}\n", gutter, mark, t.paint(Style::Add, "fix"),
+        wrap_text(fmt::format("{}: {}", place_text(fix.location), printable(fix.description)), margin + 8, t.width()));
   return out;
 }
 
 std::string render_compact(const RenderContext& context, const Diagnostic& diagnostic) {
-  const Diagnostic d = context.secrets.shown(diagnostic);
-  std::string where = place_text(context, d.range);
+  const driver::Finding d = context.findings.make(diagnostic);
+  std::string where = place_text(d.location);
   if (where.empty()) where = printable(d.address);
   return fmt::format("{}{} {}{}\n", context.terminal.paint(severity_style(d.severity), severity_word(d.severity)),
                      ": " + printable(d.message),
@@ -175,16 +153,20 @@ std::string render_compact(const RenderContext& context, const Diagnostic& diagn
 }
 
 std::string render_line(const RenderContext& context, const Diagnostic& diagnostic) {
-  const Diagnostic d = context.secrets.shown(diagnostic);
-  auto line = [&](SourceRange range, std::string_view word, std::string_view message) {
-    std::string where = place_text(context, range);
+  return render_line(context.findings.make(diagnostic));
+}
+
+std::string render_line(const driver::Finding& d) {
+  auto line = [&](const driver::FindingLocation& location, std::string_view word, std::string_view message) {
+    std::string where = place_text(location);
     std::string flat(message);
     std::replace(flat.begin(), flat.end(), '\n', ' ');
     return where.empty() ? fmt::format("{}: {}", word, flat) : fmt::format("{}: {}: {}", where, word, flat);
   };
-  std::string out = line(d.range, severity_word(d.severity), d.message) + fmt::format(" [{}]\n", diagnostic_id(d.kind));
-  for (const TraceStep& step : d.trace) out += line(step.range, "trace", step.message) + "\n";
-  for (const DiagnosticNote& note : d.notes) out += line(note.range, "note", note.message) + "\n";
+  std::string out =
+      line(d.location, severity_word(d.severity), d.message) + fmt::format(" [{}]\n", diagnostic_id(d.kind));
+  for (const driver::FindingRemark& step : d.trace) out += line(step.location, "trace", step.message) + "\n";
+  for (const driver::FindingRemark& note : d.notes) out += line(note.location, "note", note.message) + "\n";
   return out;
 }
 

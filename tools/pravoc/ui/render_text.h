@@ -5,8 +5,8 @@
 #include <string>
 
 #include "ir/diagnostics/diagnostics.h"
+#include "tools/driver/check/finding_builder.h"
 #include "tools/pravoc/terminal/terminal.h"
-#include "tools/pravoc/ui/secret_text.h"
 
 namespace pravo::cli {
 
@@ -14,13 +14,15 @@ struct RenderContext {
   const SourceManager& sources;
   std::string prefix;  // put before file names: the checked directory, as the user named it, with a `/`
   const Terminal& terminal;
-  mutable SecretText secrets{sources};  // never shown
+  mutable driver::FindingBuilder findings{sources, driver::prefixed_paths(prefix)};
 };
 
 // "main.tf:3:10", with the prefix.
 std::string place_text(const RenderContext& context, SourceRange range);
+std::string place_text(const driver::FindingLocation& location);
 
 std::string render_text(const RenderContext& context, const Diagnostic& diagnostic);
+std::string render_text(const Terminal& terminal, const driver::Finding& finding);
 
 // The message and its place alone, in one line.
 std::string render_compact(const RenderContext& context, const Diagnostic& diagnostic);
@@ -28,5 +30,6 @@ std::string render_compact(const RenderContext& context, const Diagnostic& diagn
 // One line a diagnostic, `file:line:column: severity: message [id]`, notes and trace as further lines: for
 // editors' error matchers and golden tests.
 std::string render_line(const RenderContext& context, const Diagnostic& diagnostic);
+std::string render_line(const driver::Finding& finding);
 
 }  // namespace pravo::cli

@@ -2,7 +2,6 @@
 #pragma once
 
 #include <string>
-#include <vector>
 
 #include "tools/driver/compile.h"
 #include "tools/pravoc/terminal/session.h"
@@ -12,9 +11,7 @@ namespace pravo::cli {
 // Writes every diagnostic to stderr, as text.
 void report_text(Session& session, const driver::Compilation& compilation);
 
-// The document of `validate -json` for one or several compilations. `unknown_providers`, by address, are those whose
-// resources were not checked against a schema.
-std::string report_json(const std::vector<const driver::Compilation*>& compilations,
-                        const std::vector<std::string>& unknown_providers = {});
+// The document of `validate -json`.
+std::string report_json(const driver::Compilation& compilation);
 
 }  // namespace pravo::cli

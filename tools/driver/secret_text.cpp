@@ -1,10 +1,10 @@
-#include "tools/pravoc/ui/secret_text.h"
+#include "tools/driver/secret_text.h"
 
 #include <algorithm>
 
 #include "tools/driver/compile.h"
 
-namespace pravo::cli {
+namespace pravo::driver {
 
 namespace {
 
@@ -21,7 +21,7 @@ void hide_text(std::string_view text, std::string& message) {
 
 const std::vector<SourceRange>& SecretText::secrets(FileId file) {
   auto [at, fresh] = found_.try_emplace(file);
-  if (fresh) at->second = driver::secret_literals(sources_, file);
+  if (fresh) at->second = secret_literals(sources_, file);
   return at->second;
 }
 
@@ -64,4 +64,4 @@ Diagnostic SecretText::shown(Diagnostic d) {
   return d;
 }
 
-}  // namespace pravo::cli
+}  // namespace pravo::driver

@@ -10,7 +10,7 @@
 #include "ir/diagnostics/diagnostics.h"
 #include "ir/diagnostics/source.h"
 
-namespace pravo::cli {
+namespace pravo::driver {
 
 // A file is searched when something of it is first shown.
 class SecretText {
@@ -32,4 +32,4 @@ class SecretText {
   std::map<FileId, std::vector<SourceRange>> found_;  // in the order of the text
 };
 
-}  // namespace pravo::cli
+}  // namespace pravo::driver

@@ -1,0 +1,40 @@
+// Checks one root module. `pravoc check` and the language server both call this, so they report the same diagnostics.
+#pragma once
+
+#include <memory>
+#include <set>
+#include <string>
+#include <vector>
+
+#include "runtime/provider/schema_file.h"
+#include "tools/driver/compile.h"
+
+namespace pravo::driver {
+
+// The base class has the directory, the file system and the caches, and reaches the front end unchanged.
+struct RootOptions : frontend::LoadOptions {
+  RootOptions() { tests = true; }
+
+  std::vector<frontend::VarArgument> variables;        // -var and -var-file, in order
+  std::vector<std::shared_ptr<SchemaSource>> schemas;  // take precedence over those that `init` has saved
+  bool prove = false;
+  bool as_module = false;    // the directory is a library, whatever it looks like
+  bool keep_syntax = false;  // for queries on the result
+};
+
+struct CheckedRoot {
+  std::string directory;
+  provider::SchemaSources schemas;
+  std::unique_ptr<Compilation> compilation;  // its diagnostics are the result
+  bool library = false;                      // checked as a module, not as a root
+};
+
+std::unique_ptr<CheckedRoot> check_root(const RootOptions& options);
+// The two halves of check_root(), for a caller that decides by the loaded configuration whether to go on.
+std::unique_ptr<CheckedRoot> load_root(const RootOptions& options);
+void check_loaded_root(CheckedRoot& root, const RootOptions& options);
+
+// The addresses of the providers that the root uses and that have no schema.
+std::set<std::string> providers_without_schema(CheckedRoot& root);
+
+}  // namespace pravo::driver

@@ -1,0 +1,46 @@
+// Checks many roots concurrently. Each compilation is released as soon as its findings are copied, so memory follows
+// the largest root.
+#pragma once
+
+#include <cstddef>
+#include <functional>
+#include <set>
+#include <string>
+#include <vector>
+
+#include "tools/driver/check/check_root.h"
+#include "tools/driver/check/find_roots.h"
+#include "tools/driver/check/finding.h"
+
+namespace pravo::driver {
+
+// The hooks may be empty. Those that take a root run on several threads at once, while its sources are available.
+struct CheckRequest {
+  RootCandidates roots;  // remove a directory from them to skip its work
+  RootOptions root;      // for every root; `directory` is replaced
+  Excerpts excerpts = Excerpts::None;
+  // May change and remove findings. On entry, findings[i] is made of `root.compilation->diags.all()[i]`.
+  std::function<void(const CheckedRoot& root, std::vector<Finding>& findings)> filter;
+  // May also see a directory that turns out to be no root; CheckResult::roots decides.
+  std::function<void(const CheckedRoot& root)> visit;
+};
+
+struct RootSummary {
+  std::string directory;
+  bool read = false;     // false: the directory is missing or has no source file
+  bool library = false;  // checked as a module
+  size_t modules = 0;
+  size_t resources = 0;
+};
+
+struct CheckResult {
+  std::vector<RootSummary> roots;
+  std::vector<Finding> findings;            // each once; by root, then by location
+  std::set<std::string> unknown_providers;  // addresses of those without a schema
+
+  size_t count(Severity severity) const;
+};
+
+CheckResult check_roots(const CheckRequest& request);
+
+}  // namespace pravo::driver

@@ -1,0 +1,67 @@
+#include "tools/driver/check/find_roots.h"
+
+#include <algorithm>
+#include <filesystem>
+#include <system_error>
+
+#include <fmt/format.h>
+
+#include "runtime/support/visible.h"
+#include "tools/driver/language.h"
+
+namespace pravo::driver {
+
+namespace {
+
+// Hidden directories (.terraform, .git) hold no configuration of the repository. Links to directories are not entered,
+// since they may form a cycle.
+void add_source_directories(const std::string& directory, std::vector<std::string>& out) {
+  bool has_terraform = false;
+  bool has_cue = false;
+  std::vector<std::string> below;
+  std::error_code error;
+  for (std::filesystem::directory_iterator it(directory, error), end; !error && it != end; it.increment(error)) {
+    const std::string& path = it->path().native();
+    const std::string_view name = std::string_view(path).substr(path.rfind('/') + 1);
+    if (name.starts_with('.') || name == "cue.mod") continue;
+    has_terraform |= name.ends_with(".tf") || name.ends_with(".tf.json");
+    has_cue |= name.ends_with(".cue");
+    std::error_code ignored;
+    if (!it->is_directory(ignored)) continue;
+    if (!it->is_symlink(ignored))
+      below.push_back(path);
+    else if (has_sources(path))
+      out.push_back(path);
+  }
+  if (has_terraform || (has_cue && has_sources(directory))) out.push_back(directory);
+  for (const std::string& path : below) add_source_directories(path, out);
+}
+
+}  // namespace
+
+RootCandidates find_roots(const std::vector<std::string>& arguments) {
+  if (arguments.empty()) return {{"."}, {"."}, false, {}};
+  RootCandidates out;
+  for (const std::string& argument : arguments) {
+    if (argument != "..." && !argument.ends_with("/...")) {
+      out.arguments.push_back(argument);
+      out.directories.push_back(argument);
+      continue;
+    }
+    std::string top = argument == "..." ? "." : argument.substr(0, argument.size() - 4);
+    if (top.empty()) top = "/";
+    std::vector<std::string> found;
+    add_source_directories(top, found);
+    if (found.empty()) {
+      out.error = fmt::format("no configuration files found in or below `{}`", printable(top));
+      return out;
+    }
+    std::sort(found.begin(), found.end());
+    out.arguments.push_back(top);
+    out.directories.insert(out.directories.end(), found.begin(), found.end());
+    out.from_pattern = true;
+  }
+  return out;
+}
+
+}  // namespace pravo::driver

@@ -1,0 +1,41 @@
+// Converts diagnostics to findings: computes positions, masks secret literals and copies source excerpts.
+#pragma once
+
+#include <functional>
+#include <map>
+#include <string>
+#include <string_view>
+
+#include "tools/driver/check/finding.h"
+#include "tools/driver/secret_text.h"
+
+namespace pravo::driver {
+
+// Gives the path to report for the name of a source file.
+using PathOfSource = std::function<std::string(std::string_view name)>;
+// Concatenates, and normalises nothing.
+PathOfSource prefixed_paths(std::string prefix);
+
+class FindingBuilder {
+ public:
+  using EnclosingBlock = std::function<std::string(SourceRange)>;
+
+  FindingBuilder(const SourceManager& sources, PathOfSource path_of, EnclosingBlock enclosing_block = {});
+  // Without `path_of`, paths are normalised lexically.
+  explicit FindingBuilder(const Compilation& compilation, PathOfSource path_of = {});
+
+  FindingLocation locate(SourceRange range);
+  Finding make(const Diagnostic& diagnostic, Excerpts excerpts = Excerpts::None);
+
+ private:
+  FindingExcerpt first_line(SourceRange range, const FindingLocation& location);
+  FindingExcerpt lines(SourceRange range, const FindingLocation& location);
+
+  const SourceManager& sources_;
+  PathOfSource path_of_;
+  EnclosingBlock enclosing_block_;
+  SecretText secrets_;
+  std::map<FileId, std::string> paths_;
+};
+
+}  // namespace pravo::driver

@@ -1,0 +1,41 @@
+// The text and JSON output of `pravoc check`.
+#pragma once
+
+#include <chrono>
+#include <cstdint>
+#include <map>
+#include <mutex>
+#include <string>
+
+#include "tools/driver/check/check_run.h"
+#include "tools/pravoc/terminal/session.h"
+
+namespace pravo::cli {
+
+enum class Listing : uint8_t {
+  Summarised,  // frequent warnings of little importance are counted
+  Full,
+  Compact,  // one line for each finding
+};
+
+class CheckReport {
+ public:
+  CheckReport(Session& session, bool json) : out_(session.out()), err_(session.err()), json_(json) {}
+
+  // Renders the result of `-prove`, which needs the compilation. Thread safe.
+  void add_proof(const driver::CheckedRoot& root);
+
+  // Findings go to standard error; proofs and the summary go to standard output.
+  void write_text(const driver::CheckResult& result, Listing listing, std::chrono::duration<double> elapsed) const;
+  // The format of `terraform validate -json`.
+  void write_json(const driver::CheckResult& result) const;
+
+ private:
+  const Terminal& out_;
+  const Terminal& err_;
+  bool json_;
+  std::mutex mutex_;
+  std::map<std::string, std::string> proofs_;  // by directory: text, or a JSON array
+};
+
+}  // namespace pravo::cli
