@@ -1,0 +1,71 @@
+#include "frontend/terraform/edit/layout.h"
+
+#include <algorithm>
+#include <string>
+
+#include "frontend/hcl/format_tokens.h"
+#include "ir/base/text_encoding.h"
+
+namespace pravo::edit {
+
+namespace {
+
+// The start of the line that has `offset`, after the byte order mark.
+size_t start_of_line(std::string_view text, size_t offset) {
+  return std::max(text.substr(0, offset).rfind('\n') + 1, text.size() - without_byte_order_mark(text).size());
+}
+
+size_t start_of_next_line(std::string_view text, size_t offset) {
+  return std::min(text.find('\n', offset), text.size() - 1) + 1;
+}
+
+std::string_view visible_between(std::string_view text, size_t begin, size_t end) {
+  constexpr std::string_view kWhiteSpace = " \t\r\n";
+  text = text.substr(begin, end - begin);
+  text.remove_prefix(std::min(text.find_first_not_of(kWhiteSpace), text.size()));
+  return text.substr(0, text.find_last_not_of(kWhiteSpace) + 1);
+}
+
+}  // namespace
+
+bool has_comment(std::string_view code) {
+  if (code.find_first_of("#/") == std::string_view::npos) return false;
+  const std::string text = std::string(code) + '\n';
+  const std::vector<hcl::FormatToken> tokens = hcl::format_tokens(text);
+  return std::any_of(tokens.begin(), tokens.end(), [](const hcl::FormatToken& token) {
+    return token.trivia == hcl::Trivia::LineComment || token.trivia == hcl::Trivia::BlockComment;
+  });
+}
+
+SourceRange removal_range(const SourceManager& sources, SourceRange item) {
+  const std::string_view text = sources.text(item.file);
+  auto range = [&](size_t begin, size_t end) {
+    return SourceRange{item.file, static_cast<uint32_t>(begin), static_cast<uint32_t>(end)};
+  };
+  const size_t begin = start_of_line(text, item.begin);
+  const size_t end = start_of_next_line(text, item.end);
+  if (!visible_between(text, item.end, end).empty()) return range(item.begin, text.find_first_not_of(" \t", item.end));
+  if (!indentation_of(sources, item)) return range(text.find_last_not_of(" \t", item.begin - 1) + 1, item.end);
+
+  const bool is_first = begin == start_of_line(text, 0);
+  const size_t previous = is_first ? begin : start_of_line(text, begin - 1);
+  const size_t next_end = start_of_next_line(text, end);
+  const std::string_view above = visible_between(text, previous, begin);
+  const std::string_view below = visible_between(text, end, next_end);
+  if (below.empty() && end < text.size() && (above.empty() || above.ends_with('{'))) return range(begin, next_end);
+  if (above.empty() && (below.empty() || below.starts_with('}'))) return range(previous, end);
+  return range(begin, end);
+}
+
+std::optional<std::string_view> indentation_of(const SourceManager& sources, SourceRange range) {
+  const std::string_view text = sources.text(range.file);
+  const size_t begin = start_of_line(text, range.begin);
+  if (!visible_between(text, begin, range.begin).empty()) return std::nullopt;
+  return text.substr(begin, range.begin - begin);
+}
+
+std::string_view line_ending(std::string_view text) {
+  return text.substr(0, text.find('\n')).ends_with('\r') ? "\r\n" : "\n";
+}
+
+}  // namespace pravo::edit

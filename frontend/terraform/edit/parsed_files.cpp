@@ -1,0 +1,70 @@
+#include "frontend/terraform/edit/parsed_files.h"
+
+#include <set>
+
+#include "frontend/hcl/char_class.h"
+#include "frontend/hcl/parse.h"
+#include "frontend/terraform/load/files.h"
+
+namespace pravo::edit {
+
+namespace {
+
+std::string_view directory_part(std::string_view path) { return path.substr(0, path.rfind('/') + 1); }
+
+bool is_editable_name(std::string_view path) {
+  path.remove_prefix(directory_part(path).size());
+  return path.ends_with(".tf") && path != "override.tf" && !path.ends_with("_override.tf");
+}
+
+}  // namespace
+
+const hcl::SyntaxTree* ParsedFiles::tree(FileId file) {
+  auto [at, fresh] = trees_.try_emplace(file);
+  if (fresh && is_editable_name(sources_.name(file))) {
+    Diagnostics diags;
+    at->second = hcl::parse_native(sources_, file, diags);
+    if (diags.has_errors()) at->second = {};
+  }
+  return at->second.root ? &at->second : nullptr;
+}
+
+const ParsedFiles::ModuleFiles& ParsedFiles::module_of(FileId file) {
+  const std::string directory(directory_part(sources_.name(file)));
+  auto [at, fresh] = modules_.try_emplace(directory);
+  ModuleFiles& module = at->second;
+  if (!fresh) return module;
+  std::set<std::string_view> loaded;
+  for (uint32_t i = 0; i < sources_.size(); ++i) {
+    const FileId other(i);
+    const std::string_view name = sources_.name(other);
+    // A test anywhere can run this module and look at its declarations.
+    const bool is_test = name.ends_with(".tftest.hcl") || name.ends_with(".tftest.json");
+    const bool is_member = directory_part(name) == directory && (name.ends_with(".tf") || name.ends_with(".tf.json"));
+    if ((!is_test && !is_member) || !loaded.insert(name).second) continue;
+    if (is_editable_name(name))
+      module.editable.push_back(other);
+    else
+      module.others.emplace_back(sources_.text(other));
+  }
+  for (const std::string& place : {directory, directory + "tests/"}) {
+    const std::string path = load::join_path(prefix_.empty() ? "." : prefix_, place.empty() ? "." : place);
+    const load::DirectoryFiles listed = load::list_directory(path);
+    for (const std::vector<std::string>* names : {&listed.tofu, &listed.tests})
+      for (const std::string& name : *names)
+        if (!loaded.contains(place + name)) module.others.push_back(load::read_file(load::join_path(path, name)).text);
+  }
+  return module;
+}
+
+bool has_word(std::string_view text, std::string_view word) {
+  for (size_t at = text.find(word); at != std::string_view::npos; at = text.find(word, at + 1)) {
+    const size_t end = at + word.size();
+    if ((at == 0 || !hcl::is_identifier_byte(text[at - 1])) &&
+        (end == text.size() || !hcl::is_identifier_byte(text[end])))
+      return true;
+  }
+  return false;
+}
+
+}  // namespace pravo::edit

@@ -1,0 +1,89 @@
+#include "frontend/terraform/edit/unused_locals.h"
+
+#include <algorithm>
+
+#include <fmt/format.h>
+
+#include "frontend/hcl/char_class.h"
+#include "frontend/terraform/edit/layout.h"
+
+namespace pravo::edit {
+
+namespace {
+
+using hcl::NodeId;
+using hcl::NodeKind;
+
+// Functions that fail only for arguments of the wrong type, so that nobody validates an input by calling them.
+constexpr std::string_view kTotalFunctions =
+    "abspath alltrue anytrue base64encode base64sha256 basename chomp compact concat contains dirname distinct "
+    "endswith flatten format formatlist join jsonencode keys length lower md5 merge pathexpand replace reverse "
+    "setintersection setsubtract setunion sha1 sha256 sha512 sort split startswith strcontains substr timestamp title "
+    "tolist tomap toset tostring trim trimprefix trimspace trimsuffix upper urlencode uuid values yamlencode";
+
+// `local.sizes[var.environment]` and `coalesce(var.a, var.b)` reject bad inputs even if nothing uses their results.
+bool may_reject_input(const SourceManager& sources, const hcl::SyntaxTree& tree, NodeId node) {
+  const uint32_t count = tree.child_count(node);
+  if (tree.kind(node) == NodeKind::Index || tree.kind(node) == NodeKind::LegacyIndex) return true;
+  if (tree.kind(node) == NodeKind::Call) {
+    const std::string_view name = sources.text(tree.range(tree.child(node, 0)));
+    if (name == "can") return false;
+    if (name == "try") return may_reject_input(sources, tree, tree.child(node, count - 1));
+    if (!has_word(kTotalFunctions, name) && (name != "lookup" || count != 4)) return true;
+  }
+  for (uint32_t i = 0; i < count; ++i)
+    if (may_reject_input(sources, tree, tree.child(node, i))) return true;
+  return false;
+}
+
+// The item of a body that covers an offset.
+NodeId item_at(const hcl::SyntaxTree& tree, NodeId body, uint32_t offset) {
+  uint32_t low = 0;
+  for (uint32_t high = tree.child_count(body); low < high;) {
+    const uint32_t middle = (low + high) / 2;
+    if (tree.range(tree.child(body, middle)).end <= offset)
+      low = middle + 1;
+    else
+      high = middle;
+  }
+  return low < tree.child_count(body) ? tree.child(body, low) : NodeId{};
+}
+
+}  // namespace
+
+// The text also has what the analysis drops: overridden arguments, code with errors, and code in comments.
+bool UnusedLocals::is_mentioned(FileId file, std::string_view name) {
+  const ParsedFiles::ModuleFiles& module = files_.module_of(file);
+  auto [names, fresh] = references_.try_emplace(&module);
+  for (size_t i = 0; fresh && i < module.editable.size(); ++i) {
+    const std::string_view text = files_.sources().text(module.editable[i]);
+    constexpr std::string_view kRoot = "local.";
+    for (size_t at = text.find(kRoot); at != std::string_view::npos; at = text.find(kRoot, at)) {
+      const size_t begin = at + kRoot.size();
+      for (at = begin; at < text.size() && hcl::is_identifier_byte(text[at]);) ++at;
+      names->second.insert(text.substr(begin, at - begin));
+    }
+  }
+  return names->second.contains(name) || std::any_of(module.others.begin(), module.others.end(),
+                                                     [&](const std::string& text) { return has_word(text, name); });
+}
+
+std::optional<FixEdit> UnusedLocals::removal(SourceRange name) {
+  const SourceManager& sources = files_.sources();
+  const hcl::SyntaxTree* tree = name.valid() ? files_.tree(name.file) : nullptr;
+  if (tree == nullptr) return std::nullopt;
+  const NodeId block = item_at(*tree, tree->root, name.begin);
+  if (!block || tree->kind(block) != NodeKind::Block) return std::nullopt;
+  const NodeId body = tree->child(block, tree->child_count(block) - 1);
+  const NodeId local = item_at(*tree, body, name.begin);
+  if (!local || tree->kind(local) != NodeKind::Attribute || tree->range(tree->child(local, 0)) != name)
+    return std::nullopt;
+  if (may_reject_input(sources, *tree, tree->child(local, 1)) || has_comment(sources.text(tree->range(local))) ||
+      is_mentioned(name.file, sources.text(name)))
+    return std::nullopt;
+  const bool whole_block = tree->child_count(body) == 1 && !has_comment(sources.text(tree->range(block)));
+  return FixEdit{removal_range(sources, tree->range(whole_block ? block : local)), "",
+                 fmt::format("remove local `{}`", sources.text(name))};
+}
+
+}  // namespace pravo::edit

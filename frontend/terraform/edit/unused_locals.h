@@ -1,0 +1,29 @@
+// The fix of `unused-local`.
+#pragma once
+
+#include <map>
+#include <optional>
+#include <set>
+#include <string_view>
+
+#include "frontend/terraform/edit/parsed_files.h"
+#include "ir/diagnostics/diagnostics.h"
+
+namespace pravo::edit {
+
+class UnusedLocals {
+ public:
+  explicit UnusedLocals(ParsedFiles& files) : files_(files) {}
+
+  // Removes the local with this name, and its block if nothing else is in it. Nothing if the local may be there to
+  // make a plan fail, if it has a comment inside, or if text that the analysis does not cover mentions it.
+  std::optional<FixEdit> removal(SourceRange name);
+
+ private:
+  bool is_mentioned(FileId file, std::string_view name);
+
+  ParsedFiles& files_;
+  std::map<const ParsedFiles::ModuleFiles*, std::set<std::string_view>> references_;
+};
+
+}  // namespace pravo::edit
