@@ -1,0 +1,26 @@
+#include "tools/driver/check/schemas.h"
+
+#include "ir/schema/builtin_schemas.h"
+#include "ir/schema/schema_index.h"
+#include "runtime/plugins.h"
+#include "runtime/provider/schema_file.h"
+#include "tools/driver/assumed_schemas.h"
+
+namespace pravo::driver {
+
+std::unique_ptr<SchemaSource> root_schemas(const std::string& directory, const Environment& environment,
+                                           const std::vector<std::shared_ptr<SchemaSource>>& given) {
+  auto all = std::make_unique<provider::SchemaSources>();
+  for (const std::shared_ptr<SchemaSource>& source : given) all->add(source);
+  all->add(runtime::kept_schemas(directory, environment));
+  return all;
+}
+
+const ProviderSchema* best_known_schema(SchemaSource* exact, std::string_view address) {
+  const ProviderSchema* schema = find_builtin_provider(address);
+  if (schema == nullptr && exact != nullptr) schema = exact->find(address);
+  if (schema == nullptr) schema = own_provider_schema(address);
+  return schema != nullptr ? schema : find_indexed_provider(address);
+}
+
+}  // namespace pravo::driver

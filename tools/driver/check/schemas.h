@@ -1,0 +1,25 @@
+// What `check` and the editor know of the providers of a root, without starting one. In order of precedence:
+//   1. files given with `-schemas`, and installed providers: exact, so arguments are checked against them;
+//   2. the built-in providers (tools/driver/assumed_schemas.h): they only tell which values are sensitive;
+//   3. the index (ir/schema/schema_index.h): partial, so it causes warnings only.
+// A caller passes the first to compile_loaded(), which applies the other two.
+#pragma once
+
+#include <memory>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "ir/base/environment.h"
+#include "ir/schema/schema.h"
+
+namespace pravo::driver {
+
+// For CompileOptions::schemas. Not thread safe, and it remembers its answers: make a new one after `init`.
+std::unique_ptr<SchemaSource> root_schemas(const std::string& directory, const Environment& environment,
+                                           const std::vector<std::shared_ptr<SchemaSource>>& given = {});
+
+// For completion and hover, never for errors: the best that any of the three knows, or null. `exact` may be null.
+const ProviderSchema* best_known_schema(SchemaSource* exact, std::string_view address);
+
+}  // namespace pravo::driver
