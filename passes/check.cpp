@@ -3,6 +3,7 @@
 #include <optional>
 #include <set>
 
+#include "ir/base/isolation.h"
 #include "ir/base/side_by_side.h"
 #include "passes/analysis/module_index.h"
 #include "passes/fold/conditions.h"
@@ -58,7 +59,8 @@ CheckFacts check(const Program& program, const SourceManager& sources, Diagnosti
     advise(program, facts->marks, options.schemas, sources, diags);
     report_unused(program, diags);
   };
-  side_by_side(inst_count(program) >= kWorthAThread, marks, [&] { check_values(program, options, values); });
+  side_by_side(inst_count(program) >= kWorthAThread && !is_isolated(), marks,
+               [&] { check_values(program, options, values); });
   for (size_t i = before; i < values.all().size(); ++i) {
     const Diagnostic& d = values.all()[i];
     if (d.severity != Severity::Error || !refused.contains({d.range.file.index, d.range.begin})) diags.add(d);

@@ -4,6 +4,8 @@
 #include <cstdlib>
 #include <cstring>
 
+#include "ir/base/isolation.h"
+
 namespace pravo {
 
 void check_failed(const char* condition, const char* file, int line) {
@@ -26,6 +28,7 @@ void check_failed(const char* condition, const char* file, int line) {
   put(":");
   put(digits + at);
   put(")\nThis is a bug in pravo, not an error in the configuration; please report it.\n");
+  note_failed_check(condition, file, line);
   std::abort();
 }
 

@@ -2,6 +2,7 @@
 
 #include <fmt/format.h>
 
+#include "ir/base/isolation.h"
 #include "ir/cue/encode.h"
 
 namespace pravo::cue {
@@ -27,6 +28,7 @@ size_t shallow_bytes(const Data& value) {
 }  // namespace
 
 void Context::check_limits(SourceRange range) {
+  cancellation_point();
   if (range.valid()) last_range = range;
   if (arena.bytes() + other_bytes_ > kMaxEvaluationBytes)
     throw LimitExceeded{range, "the evaluation needs more than 1 GiB of memory"};

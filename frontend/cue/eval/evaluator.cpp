@@ -1,14 +1,12 @@
 #include "frontend/cue/eval/evaluator.h"
 
-#include <exception>
 #include <set>
 
 #include "frontend/cue/eval/closedness.h"
 #include "frontend/cue/eval/references.h"
 #include "frontend/cue/eval/schedule.h"
+#include "ir/base/isolation.h"
 #include "ir/diagnostics/cue_eval.h"
-
-#include <llvm/Support/thread.h>
 
 namespace pravo::cue {
 
@@ -70,8 +68,7 @@ Evaluator::Evaluator(Packages& packages) : packages_(packages), cx_(packages.are
 
 bool Evaluator::run(Diagnostics& diags, llvm::function_ref<void()> work) {
   bool finished = false;
-  std::exception_ptr escaped;
-  llvm::thread(llvm::Optional<unsigned>(kEvaluationStackBytes), [&] {
+  run_on_stack(kEvaluationStackBytes, [&] {
     cx_.stack_limit =
         reinterpret_cast<uintptr_t>(__builtin_frame_address(0)) - (kEvaluationStackBytes - kStackReserveBytes);
     try {
@@ -79,11 +76,8 @@ bool Evaluator::run(Diagnostics& diags, llvm::function_ref<void()> work) {
       finished = true;
     } catch (const LimitExceeded& limit) {
       diags.emit(limit.range.valid() ? limit.range : cx_.last_range, diag::CueLimit, limit.message);
-    } catch (...) {
-      escaped = std::current_exception();
     }
-  }).join();
-  if (escaped) std::rethrow_exception(escaped);
+  });
   return finished;
 }
 
