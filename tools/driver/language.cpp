@@ -9,6 +9,7 @@
 #include "frontend/cue/frontend.h"
 #include "frontend/cue/load/package.h"
 #include "frontend/terraform/frontend.h"
+#include "frontend/terraform/load/file_system.h"
 #include "frontend/terraform/load/files.h"
 #include "ir/diagnostics/commands.h"
 #include "runtime/support/visible.h"
@@ -28,8 +29,8 @@ FirstSources first_sources(const std::string& directory) {
   FirstSources first;
   std::vector<std::string> cue_files;
   std::error_code error;
-  for (std::filesystem::directory_iterator it(directory, error), end; !error && it != end; it.increment(error)) {
-    const std::string name = it->path().filename().string();
+  for (const load::DirectoryEntry& entry : load::directory_entries(directory, error)) {
+    const std::string& name = entry.name;
     if (name.starts_with('.')) continue;
     if (name.ends_with(".cue")) cue_files.push_back(name);
     const bool terraform = name.ends_with(".tf") || name.ends_with(".tf.json");
@@ -40,7 +41,8 @@ FirstSources first_sources(const std::string& directory) {
   // None does if the import is in another package.
   const auto importing = std::ranges::find_if(cue_files, [&](const std::string& name) {
     const std::string path = load::join_path(directory, name);
-    return std::filesystem::is_regular_file(path, error) && cue::mentions(load::read_file(path).text, "\"pravo.dev/");
+    return load::file_kind(path) == load::FileKind::Regular &&
+           cue::mentions(load::read_file(path).text, "\"pravo.dev/");
   });
   first.specification = importing == cue_files.end() ? cue_files.front() : *importing;
   return first;

@@ -7,6 +7,7 @@
 #include <string_view>
 #include <system_error>
 
+#include "frontend/cue/load/package.h"
 #include "frontend/terraform/load/files.h"
 #include "ir/diagnostics/commands.h"
 #include "runtime/support/visible.h"

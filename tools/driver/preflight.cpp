@@ -3,6 +3,7 @@
 #include <filesystem>
 
 #include "frontend/settings/preflight_settings.h"
+#include "frontend/terraform/load/file_system.h"
 #include "frontend/terraform/load/files.h"
 #include "ir/diagnostics/load.h"
 #include "runtime/preflight/constant_duplicates.h"
@@ -15,7 +16,8 @@ namespace {
 
 std::optional<FileId> add_settings_file(Compilation& c, const std::string& directory) {
   const std::string path = c.environment.resolve(load::join_path(directory, settings::kSettingsFileName));
-  if (std::error_code ignored; !std::filesystem::exists(std::filesystem::symlink_status(path, ignored)))
+  if (std::error_code ignored;
+      load::file_kind(path) == load::FileKind::Missing && !std::filesystem::is_symlink(path, ignored))
     return std::nullopt;
   load::FileText file = load::read_file(path);
   if (file.error.empty()) return c.sources.add(std::string(settings::kSettingsFileName), std::move(file.text));

@@ -6,6 +6,7 @@
 
 #include "frontend/settings/backend_settings.h"
 #include "frontend/settings/preflight_settings.h"
+#include "frontend/terraform/load/file_system.h"
 #include "frontend/terraform/load/files.h"
 #include "ir/diagnostics/commands.h"
 #include "ir/diagnostics/install.h"
@@ -23,7 +24,8 @@ namespace {
 std::optional<FileId> add_backend_settings(Compilation& c, Diagnostics& diags) {
   const std::string name(settings::kSettingsFileName);
   const std::string path = c.environment.resolve(c.prefix + name);
-  if (std::error_code ignored; !std::filesystem::exists(std::filesystem::symlink_status(path, ignored)))
+  if (std::error_code ignored;
+      load::file_kind(path) == load::FileKind::Missing && !std::filesystem::is_symlink(path, ignored))
     return std::nullopt;
   load::FileText file = load::read_file(path);
   if (!file.error.empty() && c.is_specification()) diags.emit({}, diag::FileUnreadable, c.prefix + name, file.error);

@@ -4,6 +4,7 @@
 #include <system_error>
 
 #include "frontend/cue/syntax/parse.h"
+#include "frontend/terraform/load/file_system.h"
 #include "frontend/terraform/load/files.h"
 #include "ir/diagnostics/cue_load.h"
 #include "ir/diagnostics/load.h"
@@ -13,8 +14,7 @@ namespace pravo::cue {
 namespace {
 
 bool directory_exists(const std::filesystem::path& path) {
-  std::error_code ignored;
-  return std::filesystem::is_directory(path, ignored);
+  return load::file_kind(path.string()) == load::FileKind::Directory;
 }
 
 bool is_package_file_name(std::string_view name) {
@@ -68,7 +68,7 @@ Module::Module(Path directory, SourceManager& sources, Diagnostics& diags)
 
 void Module::read_manifest() {
   const Path manifest = root_ / "cue.mod/module.cue";
-  if (std::error_code ignored; !std::filesystem::exists(manifest, ignored)) return;
+  if (load::file_kind(manifest.string()) == load::FileKind::Missing) return;
   const std::optional<FileId> id = read(manifest);
   SyntaxArena arena;
   const std::optional<File> file = id ? parse_file(sources_, *id, {}, arena, diags_) : std::nullopt;
@@ -105,10 +105,12 @@ const std::vector<File>& Module::headers(const Path& directory) {
   if (!is_new) return entry->second;
   std::vector<Path> paths;
   std::error_code error;
-  for (std::filesystem::directory_iterator at(directory, error), end; !error && at != end; at.increment(error)) {
-    if (!is_package_file_name(at->path().filename().string())) continue;
+  for (const load::DirectoryEntry& listed : load::directory_entries(directory.string(), error)) {
+    if (!is_package_file_name(listed.name)) continue;
+    Path path = directory / listed.name;
     // Reading a pipe could wait forever. A dangling link is reported when it is read.
-    if (std::error_code ignored; at->is_regular_file(ignored) || !at->exists(ignored)) paths.push_back(at->path());
+    const load::FileKind kind = listed.kind == load::FileKind::Other ? load::file_kind(path.string()) : listed.kind;
+    if (kind == load::FileKind::Regular || kind == load::FileKind::Missing) paths.push_back(std::move(path));
   }
   if (error) diags_.emit({}, diag::DirectoryUnreadable, directory.string(), load::system_error(error.value()));
   std::sort(paths.begin(), paths.end());

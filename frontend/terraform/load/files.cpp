@@ -4,31 +4,26 @@
 #include <atomic>
 #include <cerrno>
 #include <filesystem>
-#include <memory>
 #include <system_error>
 #include <thread>
 
-#include <dirent.h>
 #include <fcntl.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
 #include <llvm/ADT/SmallVector.h>
 
+#include "frontend/terraform/load/file_system.h"
+#include "ir/base/isolation.h"
 #include "ir/base/side_by_side.h"
 
 namespace pravo::load {
 
 namespace {
 
-// Places are 32-bit offsets, and a configuration file beyond this is a mistake.
-constexpr off_t kMaxFileBytes = off_t{1} << 30;
+constexpr off_t kMaxFileBytes = kMaxSourceBytes;
 // A pipe or a device may never end.
 constexpr size_t kMaxStreamBytes = size_t{64} << 20;
-
-struct CloseDirectory {
-  void operator()(DIR* directory) const { closedir(directory); }
-};
 
 // Why a file cannot be opened. That one is missing says nothing to who sees its name in the directory.
 std::string open_error(const std::string& path, int error) {
@@ -98,27 +93,19 @@ std::string system_error(int error) {
 
 DirectoryFiles list_directory(const std::string& path) {
   DirectoryFiles files;
-  std::unique_ptr<DIR, CloseDirectory> directory(opendir(path.c_str()));
-  if (!directory) {
-    files.error = system_error(errno);
-    return files;
+  std::error_code error;
+  for (const DirectoryEntry& entry : directory_entries(path, error)) {
+    if (entry.kind == FileKind::Directory) continue;
+    if (sort_into(files, entry.name) && entry.kind != FileKind::Regular) files.all_regular = false;
   }
-  while (true) {
-    errno = 0;
-    const dirent* entry = readdir(directory.get());
-    if (entry == nullptr) {
-      if (errno != 0) files.error = system_error(errno);
-      break;
-    }
-    if (entry->d_type == DT_DIR) continue;
-    if (sort_into(files, entry->d_name) && entry->d_type != DT_REG) files.all_regular = false;
-  }
+  if (error) files.error = system_error(error.value());
   for (auto* list : {&files.primary, &files.overrides, &files.tofu, &files.tests, &files.mocks, &files.tfvars})
     std::sort(list->begin(), list->end());
   return files;
 }
 
 FileText read_file(const std::string& path) {
+  if (std::optional<std::string> text = read_scoped_file(path)) return {std::move(*text), {}};
   FileText result;
   // Opening a named pipe must not wait for its other end.
   FileDescriptor file(open(path.c_str(), O_RDONLY | O_CLOEXEC | O_NONBLOCK));
@@ -174,6 +161,7 @@ FileText read_file(const std::string& path) {
 }
 
 FileText read_regular_file(const std::string& path) {
+  if (scoped_file_system() != nullptr) return read_file(path);
   // One that fits is read at once, and less than was asked for is its end.
   constexpr size_t kSmall = 16 * 1024;
   char buffer[kSmall];
@@ -198,8 +186,11 @@ void parallel_for(size_t count, unsigned threads, llvm::function_ref<void(size_t
   if (threads == 0) threads = std::max(1u, std::thread::hardware_concurrency());
   // A thread costs more than a few small files.
   size_t workers = std::min<size_t>(threads, (count + 3) / 4);
-  if (workers <= 1) {
-    for (size_t i = 0; i < count; ++i) f(i);
+  if (workers <= 1 || is_isolated() || scoped_file_system() != nullptr) {
+    for (size_t i = 0; i < count; ++i) {
+      cancellation_point();
+      f(i);
+    }
     return;
   }
   std::atomic<size_t> next{0};

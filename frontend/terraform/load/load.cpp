@@ -6,11 +6,10 @@
 #include <memory>
 #include <unordered_map>
 
-#include <sys/stat.h>
-
 #include "frontend/terraform/load/address.h"
 #include "frontend/terraform/load/checks.h"
 #include "frontend/terraform/load/config.h"
+#include "frontend/terraform/load/file_system.h"
 #include "frontend/terraform/load/files.h"
 #include "frontend/terraform/load/manifest.h"
 #include "frontend/terraform/load/module_reader.h"
@@ -24,18 +23,10 @@ namespace pravo::load {
 
 namespace {
 
-// The path without symbolic links, or nothing with errno.
-std::optional<std::string> real_path(const std::string& path) {
-  std::unique_ptr<char, decltype(&std::free)> real(realpath(path.c_str(), nullptr), &std::free);
-  if (!real) return std::nullopt;
-  return std::string(real.get());
-}
-
-// The same of a directory.
+// The path of a directory without symbolic links, or nothing with errno.
 std::optional<std::string> real_directory(const std::string& path) {
   auto canonical = real_path(path);
-  struct stat info {};
-  if (canonical && stat(canonical->c_str(), &info) == 0 && !S_ISDIR(info.st_mode)) {
+  if (canonical && file_kind(*canonical) != FileKind::Directory) {
     errno = ENOTDIR;
     canonical.reset();
   }

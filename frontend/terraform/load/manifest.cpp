@@ -1,13 +1,12 @@
 #include "frontend/terraform/load/manifest.h"
 
-#include <sys/stat.h>
-
 #include <utility>
 
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
 
 #include "frontend/terraform/load/address.h"
+#include "frontend/terraform/load/file_system.h"
 #include "frontend/terraform/load/files.h"
 #include "frontend/terraform/load/version.h"
 #include "ir/base/text_encoding.h"
@@ -15,8 +14,7 @@
 namespace pravo::load {
 
 Manifest::Manifest(const std::string& data_directory) : file_(data_directory + "/modules/modules.json") {
-  struct stat info {};
-  if (stat(file_.c_str(), &info) != 0) return;
+  if (file_kind(file_) == FileKind::Missing) return;
   FileText text = read_file(file_);
   if (!text.error.empty()) {
     error_ = text.error;

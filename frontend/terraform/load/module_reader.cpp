@@ -7,6 +7,7 @@
 #include "frontend/terraform/load/files.h"
 #include "frontend/terraform/load/merge.h"
 #include "frontend/terraform/load/parse_files.h"
+#include "ir/base/isolation.h"
 #include "ir/diagnostics/load.h"
 
 namespace pravo::load {
@@ -74,6 +75,7 @@ class ModuleReader {
     module_.resources.reserve(resources);
     for (size_t i = 0; i < primaries; ++i)
       if (parsed[i].tree != nullptr) {
+        cancellation_point();
         FileContext context{sources_, names_, diags_, *parsed[i].tree, false};
         decode_file(context, declarations);
       }

@@ -6,10 +6,9 @@
 #include <deque>
 #include <unordered_map>
 
-#include <unistd.h>
-
 #include "frontend/hcl/parse.h"
 #include "frontend/terraform/load/checks.h"
+#include "frontend/terraform/load/file_system.h"
 #include "frontend/terraform/load/files.h"
 #include "frontend/terraform/load/literal.h"
 #include "frontend/terraform/load/parse_files.h"
@@ -90,7 +89,7 @@ class ValueReader {
     const std::string& directory = options_.directory;
     for (std::string_view name : {"terraform.tfvars", "terraform.tfvars.json"}) {
       std::string path = join_path(directory, name);
-      if (access(path.c_str(), F_OK) == 0)
+      if (file_kind(path) != FileKind::Missing)
         read_file_of_values(path, std::string(name), VariableOrigin::TerraformTfvars);
     }
     for (const std::string& name : configuration_.root_tfvars)

@@ -1,0 +1,106 @@
+#include "frontend/terraform/load/file_system.h"
+
+#include <cerrno>
+#include <cstdlib>
+#include <memory>
+#include <string_view>
+#include <utility>
+
+#include <dirent.h>
+#include <sys/stat.h>
+
+#include <llvm/ADT/SmallString.h>
+#include <llvm/Support/MemoryBuffer.h>
+#include <llvm/Support/Path.h>
+#include <llvm/Support/VirtualFileSystem.h>
+
+#include "ir/base/isolation.h"
+
+namespace pravo::load {
+
+namespace {
+
+thread_local llvm::vfs::FileSystem* thread_file_system = nullptr;
+
+FileKind kind_of_type(llvm::sys::fs::file_type type) {
+  if (type == llvm::sys::fs::file_type::regular_file) return FileKind::Regular;
+  return type == llvm::sys::fs::file_type::directory_file ? FileKind::Directory : FileKind::Other;
+}
+
+struct CloseDirectory {
+  void operator()(DIR* directory) const { closedir(directory); }
+};
+
+std::vector<DirectoryEntry> entries_on_disk(const std::string& path, std::error_code& error) {
+  std::vector<DirectoryEntry> entries;
+  const std::unique_ptr<DIR, CloseDirectory> directory(opendir(path.c_str()));
+  while (directory) {
+    errno = 0;
+    const dirent* entry = readdir(directory.get());
+    if (entry == nullptr) break;
+    const std::string_view name = entry->d_name;
+    if (name == "." || name == "..") continue;
+    FileKind kind = FileKind::Other;
+    if (entry->d_type == DT_REG) kind = FileKind::Regular;
+    if (entry->d_type == DT_DIR) kind = FileKind::Directory;
+    entries.push_back({std::string(name), kind});
+  }
+  error.assign(errno, std::generic_category());
+  return entries;
+}
+
+}  // namespace
+
+ScopedFileSystem::ScopedFileSystem(llvm::vfs::FileSystem* files)
+    : previous_(std::exchange(thread_file_system, files)) {}
+
+ScopedFileSystem::~ScopedFileSystem() { thread_file_system = previous_; }
+
+llvm::vfs::FileSystem* scoped_file_system() { return thread_file_system; }
+
+FileKind file_kind(const std::string& path) {
+  if (thread_file_system != nullptr) {
+    const auto status = thread_file_system->status(path);
+    return status ? kind_of_type(status->getType()) : FileKind::Missing;
+  }
+  struct stat info {};
+  if (stat(path.c_str(), &info) != 0) return FileKind::Missing;
+  if (S_ISREG(info.st_mode)) return FileKind::Regular;
+  return S_ISDIR(info.st_mode) ? FileKind::Directory : FileKind::Other;
+}
+
+std::optional<std::string> real_path(const std::string& path) {
+  if (thread_file_system != nullptr) {
+    llvm::SmallString<256> real;
+    const std::error_code error = thread_file_system->getRealPath(path, real);
+    if (!error) return std::string(real);
+    errno = error.value();
+    return std::nullopt;
+  }
+  const std::unique_ptr<char, decltype(&std::free)> real(realpath(path.c_str(), nullptr), &std::free);
+  if (!real) return std::nullopt;
+  return std::string(real.get());
+}
+
+std::vector<DirectoryEntry> directory_entries(const std::string& path, std::error_code& error) {
+  if (thread_file_system == nullptr) return entries_on_disk(path, error);
+  cancellation_point();
+  std::vector<DirectoryEntry> entries;
+  for (llvm::vfs::directory_iterator at = thread_file_system->dir_begin(path, error), end; !error && at != end;
+       at.increment(error))
+    entries.push_back({llvm::sys::path::filename(at->path()).str(), kind_of_type(at->type())});
+  return entries;
+}
+
+std::optional<std::string> read_scoped_file(const std::string& path) {
+  if (thread_file_system == nullptr) return std::nullopt;
+  cancellation_point();
+  const auto status = thread_file_system->status(path);
+  if (!status || !status->isRegularFile() || status->getSize() > kMaxSourceBytes) return std::nullopt;
+  // Volatile: a mapped file that another program truncates would fault.
+  const auto buffer = thread_file_system->getBufferForFile(path, -1, false, true);
+  if (!buffer) return std::nullopt;
+  return (*buffer)->getBuffer().str();
+}
+
+}  // namespace pravo::load
