@@ -1,0 +1,54 @@
+// The text of open documents, and a file system that shows it in place of the files on disk.
+#pragma once
+
+#include <map>
+#include <memory>
+#include <set>
+#include <string>
+#include <string_view>
+#include <unordered_map>
+
+#include <llvm/Support/VirtualFileSystem.h>
+
+namespace pravo::driver {
+
+using SharedText = std::shared_ptr<const std::string>;
+
+// By resolved path, so that every symbolic link to a file sees the editor's text.
+using DocumentTexts = std::map<std::string, SharedText>;
+
+// Resolves the symbolic links of the longest prefix that exists.
+std::string resolved_path(const std::string& path);
+
+std::string parent_directory(std::string_view path);
+bool is_at_or_below(std::string_view path, std::string_view directory);
+
+// Everything that was asked of a file system, by resolved path, whether it existed or not.
+struct FileAccesses {
+  std::set<std::string> files;
+  std::set<std::string> listed;
+
+  bool may_depend_on(const std::string& path) const {
+    return files.contains(path) || listed.contains(parent_directory(path));
+  }
+};
+
+// Remembers how paths resolve, so it must not outlive one analysis.
+class DocumentFileSystem : public llvm::vfs::ProxyFileSystem {
+ public:
+  explicit DocumentFileSystem(const DocumentTexts& documents);
+
+  llvm::ErrorOr<llvm::vfs::Status> status(const llvm::Twine& path) override;
+  llvm::ErrorOr<std::unique_ptr<llvm::vfs::File>> openFileForRead(const llvm::Twine& path) override;
+  llvm::vfs::directory_iterator dir_begin(const llvm::Twine& path, std::error_code& error) override;
+
+  const std::string& resolve(const std::string& path);
+  const FileAccesses& accesses() const { return accesses_; }
+
+ private:
+  DocumentTexts documents_;  // owns the bytes that the overlay refers to
+  std::unordered_map<std::string, std::string> resolved_;
+  FileAccesses accesses_;
+};
+
+}  // namespace pravo::driver
