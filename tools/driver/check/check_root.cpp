@@ -2,6 +2,8 @@
 
 #include "ir/schema/builtin_schemas.h"
 #include "runtime/plugins.h"
+#include "tools/driver/check/library.h"
+#include "tools/driver/check/uninstalled_modules.h"
 #include "tools/driver/preflight.h"
 
 namespace pravo::driver {
@@ -29,6 +31,12 @@ std::unique_ptr<CheckedRoot> load_root(const RootOptions& options) {
   for (const auto& source : options.schemas) root->schemas.add(source);
   root->schemas.add(runtime::kept_schemas(options.directory, options.environment));
   root->compilation = load_sources(root_compile_options(options, *root));
+  if (root->compilation->configuration->readable() && root->compilation->is_terraform()) {
+    root->library = options.as_module || (options.variables.empty() && looks_like_library(*root->compilation));
+    // Now, since the passes give no advice after an error.
+    if (root->library) relax_root_errors(*root->compilation, options.as_module);
+    merge_uninstalled_modules(*root->compilation);
+  }
   return root;
 }
 
@@ -38,6 +46,7 @@ void check_loaded_root(CheckedRoot& root, const RootOptions& options) {
   // The inputs of a specification are in the environment of a run, which a check need not have.
   compile_options.read_variables = !compilation.is_specification();
   compile_loaded(compilation, compile_options);
+  if (root.library) relax_root_errors(compilation, options.as_module);
   check_preflight(compilation, options.directory);
 }
 

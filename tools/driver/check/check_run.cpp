@@ -1,61 +1,190 @@
 #include "tools/driver/check/check_run.h"
 
 #include <algorithm>
-#include <map>
-#include <tuple>
-#include <unordered_set>
+#include <atomic>
+#include <cstdint>
+#include <thread>
+#include <unordered_map>
 #include <utility>
+
+#include <fmt/format.h>
 
 #include "frontend/terraform/load/files.h"
 #include "tools/driver/check/finding_builder.h"
+#include "tools/driver/check/finding_classes.h"
 #include "tools/driver/check/real_paths.h"
+#include "tools/driver/check/unique_findings.h"
 #include "tools/driver/check/used_directories.h"
 
 namespace pravo::driver {
 
 namespace {
 
-// What remains of a root once its compilation is released.
-struct RootOutcome {
+// A directory that is a root unless another one uses it.
+struct RootCandidate {
+  enum class State : uint8_t { Waiting, Checked, Skipped };
+
+  State state = State::Waiting;
+  std::vector<size_t> likely_callees;
+  size_t waiting_callers = 0;  // that have this among their likely callees
+  size_t users = 0;            // checked candidates that do use it
+  // What remains once the compilation is released.
+  std::vector<size_t> used;
   RootSummary summary;
-  std::string real;
   std::vector<Finding> findings;
   std::set<std::string> unknown_providers;
-  std::vector<std::string> used;
 };
 
-std::vector<Finding> root_findings(const Compilation& compilation, const ReportedPaths& paths, Excerpts excerpts) {
-  FindingBuilder builder(compilation, [&](std::string_view name) {
-    const std::string lexical = load::join_path(compilation.prefix.empty() ? "." : compilation.prefix, name);
-    const std::string real = resolve_links(lexical);
-    return real.empty() ? lexical : paths.of(real);
-  });
-  std::vector<Finding> out;
-  out.reserve(compilation.diags.all().size());
-  for (const Diagnostic& diagnostic : compilation.diags.all()) out.push_back(builder.make(diagnostic, excerpts));
-  return out;
+// Unlike load::parallel_for(), for tasks that are each worth a thread.
+void for_each_concurrently(size_t count, const std::function<void(size_t)>& task) {
+  std::atomic<size_t> next{0};
+  const auto work = [&] {
+    for (size_t i = next++; i < count; i = next++) task(i);
+  };
+  std::vector<std::thread> threads;
+  for (size_t i = 1; i < std::min<size_t>(count, std::thread::hardware_concurrency()); ++i) threads.emplace_back(work);
+  work();
+  for (std::thread& thread : threads) thread.join();
 }
 
-void check_candidate(const CheckRequest& request, const ReportedPaths& paths, bool alone, RootOutcome& out) {
-  RootOptions options = request.root;
-  options.directory = out.summary.directory;
-  // With several roots, they are the parallelism.
-  if (!alone) options.threads = 1;
-  const std::unique_ptr<CheckedRoot> root = check_root(options);
-  const Compilation& compilation = *root->compilation;
-  const frontend::Configuration& configuration = *compilation.configuration;
-  out.used = used_directories(compilation);
-  out.unknown_providers = providers_without_schema(*root);
-  out.summary.library = root->library;
-  out.summary.read = configuration.readable() && (!compilation.diags.has_errors() || configuration.has_files());
-  if (out.summary.read) {
-    out.summary.modules = configuration.module_count();
-    out.summary.resources = configuration.resource_count();
+class CheckRun {
+ public:
+  explicit CheckRun(const CheckRequest& request) : request_(request), paths_(request.roots.arguments) {}
+
+  CheckResult run() {
+    add_candidates();
+    if (request_.roots.from_pattern && candidates_.size() > 1) guess_calls();
+    // Callers come first, so that a directory that is called is not compiled as a root, too.
+    for (std::vector<size_t> wave = next_wave(); !wave.empty(); wave = next_wave()) {
+      for_each_concurrently(wave.size(), [&](size_t i) { check(candidates_[wave[i]], wave.size() == 1); });
+      for (const size_t i : wave) settle(i, RootCandidate::State::Checked);
+      for (const size_t i : wave) {
+        for (const size_t used : candidates_[i].used) {
+          ++candidates_[used].users;
+          if (candidates_[used].state == RootCandidate::State::Waiting) settle(used, RootCandidate::State::Skipped);
+        }
+      }
+    }
+    return collect();
   }
-  out.findings = root_findings(compilation, paths, request.excerpts);
-  if (request.filter) request.filter(*root, out.findings);
-  if (request.visit) request.visit(*root);
-}
+
+ private:
+  // Each directory once, and by its own name if a link to it is a candidate, too.
+  void add_candidates() {
+    for (const std::string& directory : request_.roots.directories) {
+      const LinkResolver::Resolved resolved = links_.resolve(directory);
+      size_t index = candidates_.size();
+      if (!resolved.real.empty()) index = by_real_path_.try_emplace(resolved.real, index).first->second;
+      if (index == candidates_.size())
+        candidates_.emplace_back().summary.directory = directory;
+      else if (std::string& known = candidates_[index].summary.directory; links_.resolve(known).is_link)
+        known = directory;
+    }
+  }
+
+  void guess_calls() {
+    for_each_concurrently(candidates_.size(), [&](size_t i) {
+      const std::string& directory = candidates_[i].summary.directory;
+      for (const std::string& source : guess_local_sources(directory)) {
+        const auto callee = by_real_path_.find(links_.resolve(load::join_path(directory, source)).real);
+        if (callee != by_real_path_.end() && callee->second != i)
+          candidates_[i].likely_callees.push_back(callee->second);
+      }
+    });
+    for (const RootCandidate& candidate : candidates_)
+      for (const size_t callee : candidate.likely_callees) ++candidates_[callee].waiting_callers;
+  }
+
+  std::vector<size_t> next_wave() const {
+    std::vector<size_t> ready;
+    std::vector<size_t> blocked;
+    for (size_t i = 0; i < candidates_.size(); ++i)
+      if (candidates_[i].state == RootCandidate::State::Waiting)
+        (candidates_[i].waiting_callers == 0 ? ready : blocked).push_back(i);
+    // The calls form a cycle.
+    if (ready.empty() && !blocked.empty()) ready.push_back(blocked.front());
+    return ready;
+  }
+
+  void settle(size_t index, RootCandidate::State state) {
+    candidates_[index].state = state;
+    for (const size_t callee : candidates_[index].likely_callees) --candidates_[callee].waiting_callers;
+  }
+
+  void check(RootCandidate& candidate, bool alone) {
+    RootOptions options = request_.root;
+    options.directory = candidate.summary.directory;
+    // With several roots, they are the parallelism.
+    if (!alone) options.threads = 1;
+    const std::unique_ptr<CheckedRoot> root = check_root(options);
+    const Compilation& compilation = *root->compilation;
+    const frontend::Configuration& configuration = *compilation.configuration;
+    if (request_.roots.from_pattern)
+      for (const std::string& directory : used_directories(compilation))
+        if (const auto used = by_real_path_.find(directory); used != by_real_path_.end())
+          candidate.used.push_back(used->second);
+    candidate.unknown_providers = providers_without_schema(*root);
+    RootSummary& summary = candidate.summary;
+    summary.library = root->library;
+    summary.read = configuration.readable() && (!compilation.diags.has_errors() || configuration.has_files());
+    if (summary.read) {
+      summary.modules = configuration.module_count();
+      summary.resources = configuration.resource_count();
+    }
+    candidate.findings = findings_of(compilation);
+    if (request_.filter) request_.filter(*root, candidate.findings);
+    if (request_.visit) request_.visit(*root);
+  }
+
+  std::vector<Finding> findings_of(const Compilation& compilation) {
+    const auto path_of = [&](std::string_view name) {
+      return load::join_path(compilation.prefix.empty() ? "." : compilation.prefix, name);
+    };
+    FindingBuilder builder(compilation, [&](std::string_view name) {
+      const std::string real = links_.resolve(path_of(name)).real;
+      return real.empty() ? path_of(name) : paths_.of(real);
+    });
+    std::vector<Finding> out;
+    out.reserve(compilation.diags.all().size());
+    for (const Diagnostic& diagnostic : compilation.diags.all()) {
+      const std::string path = diagnostic.range.valid() ? path_of(compilation.sources.name(diagnostic.range.file)) : "";
+      const bool linked = links_.resolve(path).is_link;
+      // The syntax of a file is known only by the name of the link, so add_missing_excerpts() could not mask it.
+      const bool deferred = request_.excerpts == Excerpts::FirstLine && is_bulk_warning(diagnostic.kind) && !linked;
+      Finding& finding = out.emplace_back(builder.make(diagnostic, deferred ? Excerpts::None : request_.excerpts));
+      if (!linked) continue;
+      // The file may be a part of several modules, and the finding may hold for only one of them.
+      finding.notes.push_back({{}, fmt::format("the file is read through the link `{}`", path)});
+      if (is_unused_declaration(finding.kind)) finding.fixes.clear();
+    }
+    return out;
+  }
+
+  CheckResult collect() {
+    CheckResult result;
+    UniqueFindings findings;
+    for (RootCandidate& candidate : candidates_) {
+      if (candidate.state != RootCandidate::State::Checked) continue;
+      // The guess missed a call or an import. Of directories that use each other, the last one remains.
+      if (candidate.users > 0) {
+        for (const size_t used : candidate.used) --candidates_[used].users;
+        continue;
+      }
+      for (Finding& finding : std::exchange(candidate.findings, {}))
+        findings.add(std::move(finding), candidate.summary.directory);
+      result.unknown_providers.merge(candidate.unknown_providers);
+      result.roots.push_back(std::move(candidate.summary));
+    }
+    result.findings = findings.take();
+    return result;
+  }
+
+  const CheckRequest& request_;
+  const ReportedPaths paths_;
+  LinkResolver links_;
+  std::vector<RootCandidate> candidates_;
+  std::unordered_map<std::string, size_t> by_real_path_;
+};
 
 }  // namespace
 
@@ -63,28 +192,6 @@ size_t CheckResult::count(Severity severity) const {
   return static_cast<size_t>(std::ranges::count(findings, severity, &Finding::severity));
 }
 
-CheckResult check_roots(const CheckRequest& request) {
-  std::vector<RootOutcome> outcomes;
-  for (const std::string& directory : request.roots.directories) {
-    RootOutcome& outcome = outcomes.emplace_back();
-    outcome.summary.directory = directory;
-    outcome.real = resolve_links(directory);
-  }
-  const ReportedPaths paths(request.roots.arguments);
-  load::parallel_for(outcomes.size(), 0,
-                     [&](size_t i) { check_candidate(request, paths, outcomes.size() == 1, outcomes[i]); });
-
-  std::unordered_set<std::string> used;
-  if (request.roots.from_pattern)
-    for (const RootOutcome& outcome : outcomes) used.insert(outcome.used.begin(), outcome.used.end());
-  CheckResult result;
-  for (RootOutcome& outcome : outcomes) {
-    if (used.contains(outcome.real)) continue;
-    result.roots.push_back(std::move(outcome.summary));
-    result.unknown_providers.merge(outcome.unknown_providers);
-    for (Finding& finding : outcome.findings) result.findings.push_back(std::move(finding));
-  }
-  return result;
-}
+CheckResult check_roots(const CheckRequest& request) { return CheckRun(request).run(); }
 
 }  // namespace pravo::driver

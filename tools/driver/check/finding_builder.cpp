@@ -1,9 +1,12 @@
 #include "tools/driver/check/finding_builder.h"
 
 #include <algorithm>
+#include <filesystem>
+#include <system_error>
 #include <utility>
 
 #include "frontend/terraform/load/files.h"
+#include "tools/driver/check/finding_classes.h"
 #include "tools/driver/compile.h"
 
 namespace pravo::driver {
@@ -62,7 +65,8 @@ FindingLocation FindingBuilder::locate(SourceRange range) {
 }
 
 Finding FindingBuilder::make(const Diagnostic& diagnostic, Excerpts excerpts) {
-  Diagnostic masked = secrets_.shown(diagnostic);
+  // Finding the secrets of a file parses it again, which these messages do not need.
+  Diagnostic masked = is_bulk_warning(diagnostic.kind) ? diagnostic : secrets_.shown(diagnostic);
   const SourceRange range = masked.range;
   Finding out(masked.kind);
   out.severity = masked.severity;
@@ -78,6 +82,24 @@ Finding FindingBuilder::make(const Diagnostic& diagnostic, Excerpts excerpts) {
   if (excerpts != Excerpts::None && range.valid() && !sources_.secret(range.file) && !sources_.text(range.file).empty())
     out.excerpt = excerpts == Excerpts::Lines ? lines(range, out.location) : first_line(range, out.location);
   return out;
+}
+
+void add_missing_excerpts(const std::vector<Finding*>& findings) {
+  std::map<std::string_view, std::vector<Finding*>> by_path;
+  for (Finding* finding : findings)
+    if (!finding->excerpt && is_bulk_warning(finding->kind)) by_path[finding->location.path].push_back(finding);
+  for (const auto& [path, in_file] : by_path) {
+    if (std::error_code ignored; !std::filesystem::is_regular_file(path, ignored)) continue;
+    SourceManager sources;
+    const FileId file = sources.add(std::string(path), load::read_file(std::string(path)).text);
+    FindingBuilder builder(sources, prefixed_paths(""));
+    for (Finding* finding : in_file) {
+      const SourceRange range{file, finding->location.begin.byte, finding->location.end.byte};
+      // The file may have changed.
+      if (range.end > sources.text(file).size() || builder.locate(range) != finding->location) continue;
+      finding->excerpt = builder.make(Diagnostic(finding->kind, range), Excerpts::FirstLine).excerpt;
+    }
+  }
 }
 
 FindingExcerpt FindingBuilder::first_line(SourceRange range, const FindingLocation& location) {

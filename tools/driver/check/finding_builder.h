@@ -5,6 +5,7 @@
 #include <map>
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "tools/driver/check/finding.h"
 #include "tools/driver/secret_text.h"
@@ -37,5 +38,8 @@ class FindingBuilder {
   SecretText secrets_;
   std::map<FileId, std::string> paths_;
 };
+
+// A run copies no first lines for bulk warnings, since few of them are listed. This reads their files again.
+void add_missing_excerpts(const std::vector<Finding*>& findings);
 
 }  // namespace pravo::driver

@@ -3,8 +3,10 @@
 #include <filesystem>
 #include <iterator>
 #include <set>
+#include <string_view>
 #include <system_error>
 
+#include "frontend/terraform/load/files.h"
 #include "tools/driver/check/real_paths.h"
 
 namespace pravo::driver {
@@ -30,7 +32,32 @@ std::vector<std::string> imported_directories(const Compilation& compilation) {
   return out;
 }
 
+// Finds `source = "./x"`, `source = "../x"` and their JSON forms, by the slash, which is their rarest character.
+void add_local_sources(std::string_view text, std::vector<std::string>& out) {
+  for (size_t slash = text.find('/'); slash != std::string_view::npos; slash = text.find('/', slash + 1)) {
+    std::string_view before = text.substr(0, slash);
+    if (!before.ends_with("\".") && !before.ends_with("\"..")) continue;
+    const size_t begin = before.rfind('"') + 1;
+    before = before.substr(0, before.find_last_not_of("\"=: \t", begin - 1) + 1);
+    if (before.ends_with("source")) out.emplace_back(text.substr(begin, text.find_first_of("\"\n", begin) - begin));
+  }
+}
+
 }  // namespace
+
+std::vector<std::string> guess_local_sources(const std::string& directory) {
+  std::vector<std::string> out;
+  const load::DirectoryFiles files = load::list_directory(directory);
+  for (const auto* names : {&files.primary, &files.overrides}) {
+    for (const std::string& name : *names) {
+      const std::string path = directory + "/" + name;
+      // A pipe can be read only once.
+      if (std::error_code ignored; files.all_regular || std::filesystem::is_regular_file(path, ignored))
+        add_local_sources(load::read_regular_file(path).text, out);
+    }
+  }
+  return out;
+}
 
 std::vector<std::string> used_directories(const Compilation& compilation) {
   if (!compilation.configuration->readable()) return {};

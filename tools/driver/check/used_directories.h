@@ -12,4 +12,8 @@ namespace pravo::driver {
 // Real paths, without that of the root itself.
 std::vector<std::string> used_directories(const Compilation& compilation);
 
+// The local module sources that the files of a directory seem to name, found without parsing. A guess, good for
+// deciding which directories to check first.
+std::vector<std::string> guess_local_sources(const std::string& directory);
+
 }  // namespace pravo::driver

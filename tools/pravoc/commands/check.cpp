@@ -24,6 +24,7 @@ struct CheckFlags {
   driver::RootOptions root;
   bool json = false;
   bool compact = false;
+  bool all = false;
   bool strict = false;
   bool no_tests = false;
   std::vector<std::string> schema_files;
@@ -62,6 +63,12 @@ std::optional<driver::CheckRequest> make_check_request(const CheckFlags& flags, 
   return request;
 }
 
+Listing check_listing(const CheckFlags& flags) {
+  if (flags.compact) return Listing::Compact;
+  // With -strict, each warning is a reason for the failure.
+  return flags.all || flags.strict ? Listing::Full : Listing::Summarised;
+}
+
 void run_check(const CheckFlags& flags, Session& session) {
   const auto start = std::chrono::steady_clock::now();
   std::optional<driver::CheckRequest> request = make_check_request(flags, session);
@@ -74,7 +81,7 @@ void run_check(const CheckFlags& flags, Session& session) {
   if (result.count(Severity::Error) > 0 || (flags.strict && result.count(Severity::Warning) > 0))
     session.exit_code = kError;
   if (flags.json) return report.write_json(result);
-  report.write_text(result, flags.compact ? Listing::Compact : Listing::Full, std::chrono::steady_clock::now() - start);
+  report.write_text(result, check_listing(flags), std::chrono::steady_clock::now() - start);
 }
 
 }  // namespace
@@ -89,6 +96,9 @@ void add_check_command(CLI::App& app, Session& session) {
       "Directories to check (default: the current directory); DIR/... selects every root module in and below DIR");
   command->add_flag("--json", options->json, "Print the result in the format of `terraform validate -json`");
   command->add_flag("--compact", options->compact, "Print one line per diagnostic, for editors and scripts");
+  command->add_flag("--all", options->all, "List every finding; by default, frequent minor warnings are only counted");
+  command->add_flag("--as-module", options->root.as_module,
+                    "Check the directories as modules that another configuration calls, not as root modules");
   command->add_flag("--prove", options->root.prove,
                     "List every location that each secret can reach, and the parties trusted with it");
   command->add_flag("--strict", options->strict, "Exit with an error if there are warnings");

@@ -1,5 +1,8 @@
 #include "tools/pravoc/ui/check_report.h"
 
+#include <algorithm>
+#include <set>
+#include <string_view>
 #include <utility>
 #include <vector>
 
@@ -7,6 +10,8 @@
 #include <nlohmann/json.hpp>
 
 #include "ir/schema/builtin_schemas.h"
+#include "tools/driver/check/finding_builder.h"
+#include "tools/driver/check/finding_classes.h"
 #include "tools/pravoc/ui/proof.h"
 #include "tools/pravoc/ui/render_json.h"
 #include "tools/pravoc/ui/render_text.h"
@@ -22,6 +27,77 @@ std::string plural(size_t count, std::string_view noun) {
 // Source text may be invalid UTF-8, which JSON cannot carry.
 std::string dump_check_json(const nlohmann::ordered_json& json) {
   return json.dump(2, ' ', false, nlohmann::ordered_json::error_handler_t::replace);
+}
+
+using FindingsByKind = std::map<DiagnosticKind, std::vector<const driver::Finding*>>;
+
+// The kinds of minor findings that are too many to list.
+FindingsByKind frequent_findings(const std::vector<driver::Finding>& findings) {
+  constexpr size_t kMostListed = 10;
+  FindingsByKind out;
+  for (const driver::Finding& finding : findings)
+    if (driver::importance(finding) >= driver::Importance::Other) out[finding.kind].push_back(&finding);
+  std::erase_if(out, [](const FindingsByKind::value_type& kind) { return kind.second.size() <= kMostListed; });
+  return out;
+}
+
+std::string frequent_findings_text(const FindingsByKind& frequent, const Terminal& terminal) {
+  if (frequent.empty()) return {};
+  std::vector<const std::vector<const driver::Finding*>*> kinds;
+  size_t id_width = 0;
+  for (const auto& [kind, findings] : frequent) {
+    kinds.push_back(&findings);
+    id_width = std::max(id_width, diagnostic_id(kind).size());
+  }
+  std::stable_sort(kinds.begin(), kinds.end(), [](const auto* a, const auto* b) { return a->size() > b->size(); });
+  std::string out = terminal.paint(Style::Bold, "Frequent findings, not listed above (`-all` lists them):") + "\n";
+  for (const auto* findings : kinds) {
+    std::set<std::string_view> files;
+    for (const driver::Finding* finding : *findings) files.insert(finding->location.path);
+    const driver::Finding& first = *findings->front();
+    out += fmt::format("{:>7}  {:<{}}", findings->size(), diagnostic_id(first.kind), id_width);
+    if (!first.location.path.empty())
+      out += fmt::format("  in {}, first at {}", plural(files.size(), "file"), place_text(first.location));
+    out += '\n';
+  }
+  return out + "\n";
+}
+
+std::string findings_text(const std::vector<driver::Finding>& findings, Listing listing, const Terminal& terminal) {
+  const FindingsByKind frequent = listing == Listing::Summarised ? frequent_findings(findings) : FindingsByKind();
+  std::vector<driver::Finding> listed;
+  for (const driver::Finding& finding : findings)
+    if (driver::importance(finding) < driver::Importance::Other || !frequent.contains(finding.kind))
+      listed.push_back(finding);
+  std::vector<driver::Finding*> order;
+  order.reserve(listed.size());
+  for (driver::Finding& finding : listed) order.push_back(&finding);
+  std::stable_sort(order.begin(), order.end(),
+                   [](const auto* a, const auto* b) { return driver::importance(*a) < driver::importance(*b); });
+  driver::add_missing_excerpts(order);
+  std::string out;
+  for (const driver::Finding* finding : order) out += render_text(terminal, *finding) + "\n";
+  return out + frequent_findings_text(frequent, terminal);
+}
+
+std::vector<std::string> library_directories(const driver::CheckResult& result) {
+  std::vector<std::string> out;
+  for (const driver::RootSummary& root : result.roots)
+    if (root.library && root.read) out.push_back(root.directory);
+  return out;
+}
+
+std::string libraries_text(const driver::CheckResult& result, Listing listing) {
+  constexpr size_t kMostNamed = 3;
+  std::vector<std::string> names = library_directories(result);
+  if (names.empty()) return {};
+  const char* what = names.size() == 1 ? "a library module, not as a root" : "library modules, not as roots";
+  std::string rest;
+  if (listing == Listing::Summarised && names.size() > kMostNamed) {
+    rest = fmt::format(" and {} more", names.size() - kMostNamed);
+    names.resize(kMostNamed);
+  }
+  return fmt::format("Treated as {}: {}{}\n", what, printable(fmt::format("{}", fmt::join(names, ", "))), rest);
 }
 
 std::string check_summary(const driver::CheckResult& result, double milliseconds, const Terminal& terminal) {
@@ -63,11 +139,15 @@ void CheckReport::add_proof(const driver::CheckedRoot& root) {
 
 void CheckReport::write_text(const driver::CheckResult& result, Listing listing,
                              std::chrono::duration<double> elapsed) const {
-  for (const driver::Finding& finding : result.findings)
-    err_.write(listing == Listing::Compact ? render_line(finding) : render_text(err_, finding) + "\n");
+  std::string text;
+  if (listing == Listing::Compact)
+    for (const driver::Finding& finding : result.findings) text += render_line(finding);
+  else
+    text = findings_text(result.findings, listing, err_);
+  err_.write(text);
   for (const driver::RootSummary& root : result.roots)
     if (const auto proof = proofs_.find(root.directory); proof != proofs_.end()) out_.write(proof->second);
-  out_.write(check_summary(result, elapsed.count() * 1000, out_));
+  out_.write(check_summary(result, elapsed.count() * 1000, out_) + libraries_text(result, listing));
 }
 
 void CheckReport::write_json(const driver::CheckResult& result) const {
@@ -86,6 +166,7 @@ void CheckReport::write_json(const driver::CheckResult& result) const {
     for (Json& secret : Json::parse(proof->second)) out["secrets"].push_back(std::move(secret));
   }
   if (!result.unknown_providers.empty()) out["unknown_providers"] = result.unknown_providers;
+  if (const auto libraries = library_directories(result); !libraries.empty()) out["libraries"] = libraries;
   out_.write(dump_check_json(out) + "\n");
 }
 

@@ -1,0 +1,59 @@
+#include "tools/driver/check/uninstalled_modules.h"
+
+#include <algorithm>
+#include <utility>
+#include <vector>
+
+#include <fmt/format.h>
+
+#include "ir/diagnostics/load.h"
+
+namespace pravo::driver {
+
+namespace {
+
+// The source of the root's call that leads to the module with this file. Invalid for a file of the root or of a test.
+SourceRange call_leading_to(const load::Configuration& configuration, FileId file) {
+  const auto& modules = configuration.modules;
+  // A module comes after its first caller.
+  std::vector<SourceRange> first_call(modules.size());
+  for (size_t i = 0; i < modules.size(); ++i) {
+    if (std::ranges::count(modules[i].files, file) > 0) return first_call[i];
+    for (const load::ModuleCall& call : modules[i].calls)
+      if (call.status == load::ModuleStatus::Loaded && call.target > i && !first_call[call.target].valid())
+        first_call[call.target] = i == 0 ? call.source_range : first_call[i];
+  }
+  return {};
+}
+
+}  // namespace
+
+void merge_uninstalled_modules(Compilation& compilation) {
+  if (std::ranges::count(compilation.diags.all(), diag::ModuleNotInstalled.kind, &Diagnostic::kind) == 0) return;
+  // In the order of loading, which starts with the root.
+  std::vector<const Diagnostic*> calls;
+  Diagnostics others;
+  for (const Diagnostic& diagnostic : compilation.diags.all()) {
+    if (diagnostic.kind == diag::ModuleNotInstalled.kind)
+      calls.push_back(&diagnostic);
+    else
+      others.add(diagnostic);
+  }
+  Diagnostic merged = *calls.front();
+  if (const SourceRange call = call_leading_to(compilation.terraform(), merged.range.file); call.valid()) {
+    merged.notes.push_back({merged.range, "it is called here"});
+    merged.range = call;
+  }
+  if (calls.size() > 1) {
+    merged.message += fmt::format("; the same holds for {} more", calls.size() - 1);
+    merged.help = "run `pravoc init` to install them";
+  }
+  for (size_t i = 1; i < calls.size(); ++i) {
+    const std::string& message = calls[i]->message;
+    merged.notes.push_back({calls[i]->range, message.substr(0, message.rfind(", so "))});
+  }
+  others.add(std::move(merged));
+  compilation.diags = std::move(others);
+}
+
+}  // namespace pravo::driver

@@ -1,0 +1,11 @@
+// One `init` installs all modules of a root, so they are one finding.
+#pragma once
+
+#include "tools/driver/compile.h"
+
+namespace pravo::driver {
+
+// Of a readable Terraform configuration. The finding is in the root module itself, and has a note for each other call.
+void merge_uninstalled_modules(Compilation& compilation);
+
+}  // namespace pravo::driver

@@ -1,0 +1,46 @@
+#include "tools/driver/check/unique_findings.h"
+
+#include <utility>
+
+#include <fmt/format.h>
+
+#include "ir/diagnostics/load.h"
+#include "ir/diagnostics/passes.h"
+
+namespace pravo::driver {
+
+namespace {
+
+// These messages have a path that is relative to the root, so they differ between the callers of one module.
+bool quotes_relative_path(DiagnosticKind kind) {
+  return kind == diag::ModuleDirectoryMissing.kind || kind == diag::MissingFile.kind ||
+         kind == diag::FileUnreadable.kind || kind == diag::FileNotText.kind;
+}
+
+std::string finding_identity(const Finding& finding, const std::string& root) {
+  const FindingLocation& at = finding.location;
+  if (at.path.empty()) return fmt::format("{}\n{}\n{}", diagnostic_id(finding.kind), root, finding.message);
+  std::string out = fmt::format("{}\n{}\n{}-{}\n", diagnostic_id(finding.kind), at.path, at.begin.byte, at.end.byte);
+  if (!quotes_relative_path(finding.kind)) out += finding.message;
+  // Two secrets of one name that reach the same argument are two leaks.
+  if (!finding.trace.empty())
+    out += fmt::format("\n{}\n{}", finding.trace.front().location.path, finding.trace.front().location.begin.byte);
+  return out;
+}
+
+}  // namespace
+
+void UniqueFindings::add(Finding finding, const std::string& root) {
+  const auto [at, added] = index_.try_emplace(finding_identity(finding, root), findings_.size());
+  if (added)
+    findings_.push_back(std::move(finding));
+  else if (finding.severity < findings_[at->second].severity)
+    findings_[at->second] = std::move(finding);
+}
+
+std::vector<Finding> UniqueFindings::take() {
+  index_.clear();
+  return std::exchange(findings_, {});
+}
+
+}  // namespace pravo::driver
