@@ -111,6 +111,7 @@ void add_commands(CLI::App& app, Session& session) {
   add_functions_command(app, session);
   add_ir_command(app, session);
   add_explain_command(app, session);
+  add_lsp_command(app, session);
   add_version_command(app, session);
 
   app.add_subcommand("help", "Show help for a command, for example `pravoc help plan`");

@@ -1,0 +1,20 @@
+// `pravoc lsp`.
+#include <CLI/CLI.hpp>
+
+#include "tools/pravoc/lsp/transport.h"
+#include "tools/pravoc/process/secrecy.h"
+#include "tools/pravoc/terminal/session.h"
+
+namespace pravo::cli {
+
+void add_lsp_command(CLI::App& app, Session& /*session*/) {
+  auto* command = app.add_subcommand("lsp", "Run the language server for an editor, on standard input and output");
+  command->add_flag("--stdio")->description("Ignored; accepted because editors pass it");
+  command->callback([] {
+    // The server holds the text of variable files.
+    forbid_core_dumps();
+    lsp::serve_stdio();
+  });
+}
+
+}  // namespace pravo::cli

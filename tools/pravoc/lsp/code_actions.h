@@ -1,0 +1,11 @@
+// `textDocument/codeAction`: the fixes of findings, and comments that ignore them.
+#pragma once
+
+#include "tools/pravoc/lsp/documents.h"
+
+namespace pravo::lsp {
+
+// The workspace's findings must be those of the current text.
+Json code_actions(const Json& params, const Documents& documents);
+
+}  // namespace pravo::lsp
