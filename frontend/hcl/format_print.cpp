@@ -24,14 +24,17 @@ int nesting_change(TokenKind kind) {
   return is_one_of(kind, {RightBrace, RightBracket, RightParen, SequenceEnd}) ? -1 : 0;
 }
 
-// How many more brackets the tokens open than close, up to the first heredoc if `past_heredoc` is false.
-int nesting_change(FormatSpan tokens, bool past_heredoc) {
+// How many more brackets the tokens open than close.
+int nesting_change(FormatSpan tokens) {
   int change = 0;
-  for (const FormatToken& token : tokens) {
-    if (token.kind == TokenKind::HeredocOpen && !past_heredoc) break;
-    change += nesting_change(token.kind);
-  }
+  for (const FormatToken& token : tokens) change += nesting_change(token.kind);
   return change;
+}
+
+// The tokens before the first one of this kind.
+FormatSpan tokens_before(FormatSpan tokens, TokenKind kind) {
+  return {tokens.begin(),
+          std::find_if(tokens.begin(), tokens.end(), [&](const FormatToken& token) { return token.kind == kind; })};
 }
 
 bool precedes_negation(TokenKind kind) {
@@ -76,11 +79,9 @@ FormatLine split_cells(FormatSpan tokens) {
     line[kCommentCell] = tokens.last(1);
     tokens = tokens.first(tokens.size() - 1);
   }
-  const auto sign = std::find_if(tokens.begin() + 1, tokens.end(),
-                                 [](const FormatToken& token) { return token.kind == TokenKind::Assign; });
+  const FormatSpan value = tokens.subspan(1 + tokens_before(tokens.subspan(1), TokenKind::Assign).size());
   // A value that continues on the next line is not aligned.
-  if (const FormatSpan value = tokens.subspan(sign - tokens.begin()); nesting_change(value, false) == 0)
-    line[kValueCell] = value;
+  if (nesting_change(value) == 0) line[kValueCell] = value;
   line[kLeadCell] = tokens.first(tokens.size() - line[kValueCell].size());
   return line;
 }
@@ -90,7 +91,7 @@ class Indentation {
  public:
   size_t level_of(const FormatLine& line) {
     if (line[kLeadCell][0].trivia == Trivia::Newline) return 0;
-    int change = nesting_change(line[kLeadCell], false) + nesting_change(line[kValueCell], true);
+    int change = nesting_change(tokens_before(line[kLeadCell], TokenKind::HeredocOpen));
     if (change > 0) {
       open_.push_back(change);
       return open_.size() - 1;

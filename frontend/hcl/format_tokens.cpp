@@ -2,7 +2,6 @@
 
 #include <algorithm>
 
-#include "frontend/hcl/lexer.h"
 #include "ir/base/check.h"
 #include "ir/base/text_encoding.h"
 
@@ -15,10 +14,10 @@ class FormatTokenizer {
   explicit FormatTokenizer(std::string_view text)
       : text_(text), done_(text.size() - without_byte_order_mark(text).size()) {}
 
-  std::vector<FormatToken> run() {
+  std::vector<FormatToken> run(TextKind kind) {
     Lexer lexer;
     TokenList window;
-    lexer.start(text_, TextKind::Body, window);
+    lexer.start(text_, kind, window);
     tokens_.reserve(text_.size() / 4);
     do {
       const bool valid = lexer.next_window();
@@ -78,6 +77,6 @@ class FormatTokenizer {
 
 }  // namespace
 
-std::vector<FormatToken> format_tokens(std::string_view text) { return FormatTokenizer(text).run(); }
+std::vector<FormatToken> format_tokens(std::string_view text, TextKind kind) { return FormatTokenizer(text).run(kind); }
 
 }  // namespace pravo::hcl

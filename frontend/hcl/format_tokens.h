@@ -6,6 +6,7 @@
 #include <string_view>
 #include <vector>
 
+#include "frontend/hcl/lexer.h"
 #include "frontend/hcl/token.h"
 
 namespace pravo::hcl {
@@ -27,7 +28,7 @@ struct FormatToken {
 };
 
 // `text` must be free of syntax errors and followed by NUL. The tokens point into it.
-std::vector<FormatToken> format_tokens(std::string_view text);
+std::vector<FormatToken> format_tokens(std::string_view text, TextKind kind = TextKind::Body);
 
 // Prints the tokens with canonical indentation, spacing and alignment. Line breaks stay where they are.
 std::string print_tokens(const std::vector<FormatToken>& tokens);

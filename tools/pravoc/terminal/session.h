@@ -57,6 +57,7 @@ void add_console_command(CLI::App& app, Session& session);
 void add_cue_commands(CLI::App& app, Session& session);  // cue export, eval, vet
 void add_eval_command(CLI::App& app, Session& session);
 void add_explain_command(CLI::App& app, Session& session);
+void add_fmt_command(CLI::App& app, Session& session);
 void add_functions_command(CLI::App& app, Session& session);
 void add_graph_command(CLI::App& app, Session& session);
 void add_init_command(CLI::App& app, Session& session);
