@@ -1,6 +1,7 @@
 #include <algorithm>
 
 #include <fmt/format.h>
+#include <llvm/ADT/StringExtras.h>
 
 #include "ir/base/check.h"
 #include "ir/value/json_shapes.h"
@@ -70,7 +71,43 @@ std::string node_label(const OperationNode& node) {
   return fmt::format("{}\n{}{}", operation_kind_text(node.kind), local, deposed);
 }
 
+// Even inside quotes, Mermaid interprets Markdown, HTML, formulas, icons and directives. So only characters that are
+// known to be inert stay, and the others become entity codes.
+std::string mermaid_string(std::string_view text) {
+  auto is_word = [&](size_t i) { return i < text.size() && llvm::isAlnum(text[i]); };
+  std::string out = "\"";
+  for (size_t i = 0; i < text.size(); ++i) {
+    const char c = text[i];
+    const bool in_word = i > 0 && is_word(i - 1) && is_word(i + 1);
+    const bool starts_link = text.substr(0, i).ends_with("www");
+    if (c == '\n')
+      out += "<br>";
+    else if (is_word(i) || !llvm::isASCII(c) || c == '[' || c == ']' || (c == '.' && !starts_link) ||
+             ((c == '_' || c == '-') && in_word))
+      out += c;
+    else
+      out += fmt::format("#{};", static_cast<int>(c));
+  }
+  return out + '"';
+}
+
 }  // namespace
+
+std::string graph_mermaid(const OperationGraph& graph) {
+  std::string out = "flowchart RL\n";
+  const std::vector<OperationNode>& nodes = graph.nodes;
+  for (size_t i = 0; i < nodes.size(); ++i) {
+    const bool inside = !nodes[i].module.empty();
+    if (inside && (i == 0 || nodes[i - 1].module != nodes[i].module))
+      out += fmt::format("  subgraph m{}[{}]\n", i, mermaid_string(nodes[i].module));
+    out += fmt::format("{}n{}", inside ? "    " : "  ", i);
+    out += nodes[i].kind == Kind::Group ? "((\"all\"))\n" : fmt::format("[{}]\n", mermaid_string(node_label(nodes[i])));
+    if (inside && (i + 1 == nodes.size() || nodes[i + 1].module != nodes[i].module)) out += "  end\n";
+  }
+  for (size_t i = 0; i < nodes.size(); ++i)
+    for (uint32_t need : nodes[i].needs) out += fmt::format("  n{} --> n{}\n", i, need);
+  return out;
+}
 
 std::string graph_dot(const OperationGraph& graph) {
   std::string out = "digraph G {\n  rankdir = \"RL\";\n  node [shape = rect, fontname = \"sans-serif\"];\n";

@@ -156,7 +156,7 @@ std::string lifetimes_json(const OperationGraph& graph) {
 }
 
 // The graph without what no ephemeral resource has to do with.
-std::string lifetimes_dot(const OperationGraph& graph) {
+OperationGraph lifetimes_graph(const OperationGraph& graph) {
   std::vector<bool> kept(graph.nodes.size(), false);
   for (uint32_t end = 0; end < graph.nodes.size(); ++end) {
     if (graph.nodes[end].kind != Kind::Close) continue;
@@ -180,7 +180,7 @@ std::string lifetimes_dot(const OperationGraph& graph) {
       if (kept[need]) inner.push_back(index[need]);
     node.needs = std::move(inner);
   }
-  return graph_dot(out);
+  return out;
 }
 
 }  // namespace pravo::runtime

@@ -22,8 +22,8 @@ std::vector<Lifetime> lifetimes(const OperationGraph& graph);
 
 // For people: a paragraph of its own for each. Empty where nothing is opened.
 std::string lifetimes_text(const OperationGraph& graph);
-// For graphviz: each ephemeral resource between what it is opened for and closed after.
-std::string lifetimes_dot(const OperationGraph& graph);
+// For drawing: each ephemeral resource between what it is opened for and closed after.
+OperationGraph lifetimes_graph(const OperationGraph& graph);
 // {"format_version", "lifetimes": [{"address", "opened_before", "closed_after", "held_by"}]}, each a list of
 // {"kind", "address", "deposed"}.
 std::string lifetimes_json(const OperationGraph& graph);

@@ -50,6 +50,8 @@ OperationGraph applying_graph(const RunContext& context, provider::Registry& pro
 
 // For graphviz: modules are boxes around their nodes.
 std::string graph_dot(const OperationGraph& graph);
+// The same as a Mermaid flowchart.
+std::string graph_mermaid(const OperationGraph& graph);
 // {"format_version", "nodes": [{"id", "kind", "address", "module", "deposed", "needs": [id]}]}
 std::string graph_json(const OperationGraph& graph);
 

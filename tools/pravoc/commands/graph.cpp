@@ -1,4 +1,4 @@
-// graph: what depends on what, as dot or JSON. Of the configuration, or of the operations of a run.
+// graph: what depends on what, as dot, Mermaid or JSON. Of the configuration, or of the operations of a run.
 #include <algorithm>
 
 #include <fmt/format.h>
@@ -9,6 +9,7 @@
 #include "runtime/plan/plan_file.h"
 #include "runtime/plugins.h"
 #include "tools/driver/chosen_providers.h"
+#include "tools/driver/review/planned_variables.h"
 #include "tools/driver/specification_help.h"
 #include "tools/driver/template_compiler.h"
 #include "tools/driver/workspaces.h"
@@ -23,6 +24,7 @@ namespace {
 
 struct GraphOptions : RunOptions {
   std::string type;
+  std::string format;
   bool lifetimes = false;
   bool draw_cycles = false;  // a configuration with a cycle is an error that shows it
 };
@@ -52,16 +54,6 @@ bool report(Session& session, driver::Compilation& compilation, const Diagnostic
   return good;
 }
 
-// The variables that a saved plan was made with. Ephemeral ones are not in it, and not known here.
-void take_variables(const runtime::Plan& plan, driver::Compilation& compilation, runtime::RunContext& context) {
-  context.variables.clear();
-  for (const runtime::PlanVariable& variable : plan.variables)
-    context.variables.push_back({compilation.names.intern(variable.name), variable.value, std::nullopt, false});
-  for (const std::string& name : plan.ephemeral_given)
-    context.variables.push_back(
-        {compilation.names.intern(name), Value::unknown().with_marks(MarkSet::Ephemeral), std::nullopt, false});
-}
-
 // `plan` and `diags` are the result of reading the file of -plan.
 std::optional<runtime::OperationGraph> planned_graph(const GraphOptions& options, const PlannedKind& kind,
                                                      driver::Compilation& compilation, provider::Registry& providers,
@@ -73,7 +65,7 @@ std::optional<runtime::OperationGraph> planned_graph(const GraphOptions& options
   context.compiler = &templates;
   if (!options.plan_file.empty()) {
     if (plan && driver::planned_sources(*plan) != context.source_digest) diags.emit({}, diag::PlanOfOtherSources);
-    if (plan) take_variables(*plan, compilation, context);
+    if (plan) driver::use_planned_variables(*plan, compilation, context);
   } else {
     // The compilation has the variables that the encryption settings may use.
     std::optional<runtime::State> state;
@@ -150,16 +142,16 @@ void run_graph(const GraphOptions& options, Session& session) {
     graph = planned_graph(options, *kind, *compilation, providers, templates, std::move(saved), std::move(of_saved),
                           session);
   if (!graph) return;
-  if (options.lifetimes)
-    session.out().write(options.json ? runtime::lifetimes_json(*graph) : runtime::lifetimes_dot(*graph));
-  else
-    session.out().write(options.json ? runtime::graph_json(*graph) : runtime::graph_dot(*graph));
+  if (options.json || options.format == "json")
+    return session.out().write(options.lifetimes ? runtime::lifetimes_json(*graph) : runtime::graph_json(*graph));
+  if (options.lifetimes) graph = runtime::lifetimes_graph(*graph);
+  session.out().write(options.format == "mermaid" ? runtime::graph_mermaid(*graph) : runtime::graph_dot(*graph));
 }
 
 }  // namespace
 
 void add_graph_command(CLI::App& app, Session& session) {
-  auto* command = app.add_subcommand("graph", "Print the dependency graph in Graphviz DOT format");
+  auto* command = app.add_subcommand("graph", "Print the dependency graph for Graphviz or Mermaid");
   auto options = std::make_shared<GraphOptions>();
   command
       ->add_option("--type", options->type,
@@ -171,6 +163,9 @@ void add_graph_command(CLI::App& app, Session& session) {
       ->type_name("FILE");
   command->add_flag("--lifetimes", options->lifetimes,
                     "Show when ephemeral resources are open and which operations use them; -type defaults to `apply`");
+  command->add_option("--format", options->format, "Output format: `dot` (the default), `mermaid` or `json`")
+      ->check(CLI::IsMember({"dot", "mermaid", "json"}))
+      ->type_name("FORMAT");
   command->add_flag("--json", options->json, "Print the nodes and their dependencies as JSON");
   command->add_flag("--draw-cycles", options->draw_cycles,
                     "Ignored; a dependency cycle is always reported as an error");
@@ -184,6 +179,8 @@ void add_graph_command(CLI::App& app, Session& session) {
       throw CLI::ValidationError("-lifetimes cannot be used with -type=configuration");
     if (!options->plan_file.empty() && options->type == "configuration")
       throw CLI::ValidationError("-plan cannot be used with -type=configuration");
+    if (options->json && !options->format.empty() && options->format != "json")
+      throw CLI::ValidationError("-json cannot be used with -format=" + options->format);
     run_graph(*options, session);
   });
 }
