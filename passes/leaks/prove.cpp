@@ -46,7 +46,8 @@ class Prover {
   Prover(const Program& program, MarkFacts& facts, SchemaSource* schemas)
       : program_(program), facts_(facts), schemas_(schemas), explainer_(program, facts, schemas) {}
 
-  Proof run(const Diagnostics& diags) {
+  Proof run(const Diagnostics& diags, const PathVisitor& visit = {}) {
+    visit_ = visit;
     for (ModuleId module : facts_.modules.bottom_up) {
       declared(module);
       for (ContextId context : contexts(module)) {
@@ -131,6 +132,7 @@ class Prover {
         return other.kind == place.kind && other.range == place.range && other.name == place.name;
       });
       if (!known) found.places.push_back(place);
+      if (!known && visit_) visit_(found, place, source.trace);
     }
   }
   void takes(ModuleId module, InstId inst, const SecretPlace& place) {
@@ -294,12 +296,18 @@ class Prover {
   ContextId context_ = kAnyCall;  // in which call of its module a body is looked at
   bool complete_ = true;
   Proof proof_;
+  PathVisitor visit_;
 };
 
 }  // namespace
 
 Proof prove(const Program& program, MarkFacts& facts, SchemaSource* schemas, const Diagnostics& diags) {
   return Prover(program, facts, schemas).run(diags);
+}
+
+Proof prove_with_paths(const Program& program, MarkFacts& facts, SchemaSource* schemas, const Diagnostics& diags,
+                       const PathVisitor& visit) {
+  return Prover(program, facts, schemas).run(diags, visit);
 }
 
 }  // namespace pravo::passes

@@ -2,6 +2,7 @@
 // this lists those that do take it, and who is trusted there: together they are every place that it can reach.
 #pragma once
 
+#include <functional>
 #include <string>
 #include <vector>
 
@@ -46,5 +47,10 @@ struct Proof {
 
 // `diags` holds what check_marks() reported. `schemas` may be null.
 Proof prove(const Program& program, MarkFacts& facts, SchemaSource* schemas, const Diagnostics& diags);
+
+// The same, and `visit` gets a shortest path from each secret to each of its places; the place is not a step of it.
+using PathVisitor = std::function<void(const Secret&, const SecretPlace&, const std::vector<TraceStep>&)>;
+Proof prove_with_paths(const Program& program, MarkFacts& facts, SchemaSource* schemas, const Diagnostics& diags,
+                       const PathVisitor& visit);
 
 }  // namespace pravo::passes

@@ -121,6 +121,21 @@ class Auditor {
     return std::move(found_);
   }
 
+  // Secrets that the plan no longer records can still have copies.
+  void former(const Value& value) {
+    for_each_secret(value,
+                    [&](std::span<const PathStep>, const Value& secret) { add_texts(secret, "a former value"); });
+  }
+
+  // After finish().
+  bool holds_secret(std::string_view text) const {
+    bool found = false;
+    if (!texts_.empty() && text.size() >= kShortestWord)
+      for_each_reading(text, words_.empty() ? kShortestCopy : kShortestWord,
+                       [&](const Reading& reading) { found = found || secret_in(reading.text) != nullptr; });
+    return found;
+  }
+
  private:
   struct Recorded {
     std::string address;
@@ -262,6 +277,61 @@ void add_state(Auditor& auditor, const State& state, provider::Registry& provide
     auditor.other(fmt::format("output.{}", name), output.value, output.sensitive);
 }
 
+void add_plan(Auditor& auditor, const Plan& plan, provider::Registry& providers) {
+  for (const PlanVariable& variable : plan.variables)
+    auditor.other(fmt::format("var.{}", variable.name), variable.value, false);
+  for (const InstanceChange& change : plan.changes)
+    auditor.object(change.address, change.deposed, change.provider, change.after);
+  for (const OutputChange& change : plan.outputs)
+    auditor.other(fmt::format("output.{}", change.name), change.after, change.sensitive);
+  add_state(auditor, plan.prior, providers);
+}
+
+class Concealer {
+ public:
+  explicit Concealer(const Auditor& auditor) : auditor_(auditor) {}
+
+  void text(std::string& text) {
+    if (!auditor_.holds_secret(text)) return;
+    text = SecretFilter::kShown;
+    ++copies;
+  }
+
+  // The attribute names of a resource come from its schema; other keys may come from values.
+  void value(Value& value, bool is_resource) {
+    std::vector<PathMarks> found;
+    value.walk([&](std::span<const PathStep> path, const Value& part) {
+      if (any(part.marks())) return false;
+      if ((is_resource && path.empty()) || !is_copy(part)) return true;
+      found.push_back({Path(path.begin(), path.end()), MarkSet::Sensitive});
+      return false;
+    });
+    if (!found.empty()) value = value.mark_with_paths(found);
+    copies += found.size();
+  }
+
+  void change(InstanceChange& change) {
+    if (change.is_import() && auditor_.holds_secret(change.import.text())) {
+      change.import = {std::string(SecretFilter::kShown), Value()};
+      ++copies;
+    }
+    value(change.before, true);
+    value(change.after, true);
+  }
+
+  size_t copies = 0;
+
+ private:
+  bool is_copy(const Value& part) const {
+    if (part.kind() == ValueKind::String) return auditor_.holds_secret(part.as_string());
+    if (part.kind() == ValueKind::Number) return auditor_.holds_secret(part.as_number().to_string());
+    if (part.kind() != ValueKind::Map && part.kind() != ValueKind::Object) return false;
+    return std::ranges::any_of(part.keys().all(), [&](const Str& key) { return auditor_.holds_secret(key.view()); });
+  }
+
+  const Auditor& auditor_;
+};
+
 }  // namespace
 
 std::vector<RecordedSecret> audit_state(const State& state, provider::Registry& providers) {
@@ -272,14 +342,34 @@ std::vector<RecordedSecret> audit_state(const State& state, provider::Registry& 
 
 std::vector<RecordedSecret> audit_plan(const Plan& plan, provider::Registry& providers) {
   Auditor auditor(providers);
-  for (const PlanVariable& variable : plan.variables)
-    auditor.other(fmt::format("var.{}", variable.name), variable.value, false);
-  for (const InstanceChange& change : plan.changes)
-    auditor.object(change.address, change.deposed, change.provider, change.after);
-  for (const OutputChange& change : plan.outputs)
-    auditor.other(fmt::format("output.{}", change.name), change.after, change.sensitive);
-  add_state(auditor, plan.prior, providers);
+  add_plan(auditor, plan, providers);
   return auditor.finish();
+}
+
+ConcealedPlan conceal_secret_copies(Plan& plan, provider::Registry& providers) {
+  Auditor auditor(providers);
+  add_plan(auditor, plan, providers);
+  for (const InstanceChange& change : plan.drift) auditor.former(change.before);
+  std::vector<RecordedSecret> secrets = auditor.finish();
+  Concealer conceal(auditor);
+  for (InstanceChange& change : plan.changes)
+    if (change.is_news()) conceal.change(change);
+  for (InstanceChange& change : plan.drift) conceal.change(change);
+  for (OutputChange& change : plan.outputs) {
+    if (change.sensitive || change.action == Action::NoOp) continue;
+    conceal.value(change.before, false);
+    conceal.value(change.after, false);
+  }
+  for (PreflightResult& result : plan.preflight.checks) conceal.text(result.message);
+  for (CheckRecord& check : plan.checks)
+    for (CheckObject& object : check.objects)
+      for (std::string& message : object.messages) conceal.text(message);
+  // A path can lead through a key that is a copy.
+  for (RecordedSecret& secret : secrets) {
+    if (auditor.holds_secret(secret.place)) secret.place.clear();
+    if (auditor.holds_secret(secret.copy_of)) secret.copy_of = "another secret";
+  }
+  return {std::move(secrets), conceal.copies};
 }
 
 }  // namespace pravo::runtime

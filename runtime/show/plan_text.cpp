@@ -5,6 +5,7 @@
 
 #include "ir/base/unicode.h"
 #include "runtime/plan/rules.h"
+#include "runtime/show/change_text.h"
 #include "runtime/show/cue_text.h"
 #include "runtime/show/diff.h"
 #include "runtime/show/drift.h"
@@ -43,6 +44,8 @@ ActionLook look(Action action) {
   }
   PRAVOC_UNREACHABLE();
 }
+
+}  // namespace
 
 std::string reason_sentence(const InstanceChange& change) {
   const InstanceAddress& address = change.address;
@@ -87,11 +90,12 @@ std::string reason_sentence(const InstanceChange& change) {
   PRAVOC_UNREACHABLE();
 }
 
-// Whether only what is sensitive changes.
 bool only_marks_change(const InstanceChange& change) {
   return change.action == Action::Update &&
          change.before.without_deep_marks().equals_raw(change.after.without_deep_marks());
 }
+
+namespace {
 
 // `remark`: what else is to be known of it.
 std::string render_change(const InstanceChange& change, const RenderOptions& options, std::string_view remark = {}) {
@@ -120,6 +124,48 @@ std::string render_change(const InstanceChange& change, const RenderOptions& opt
   if (!remark.empty()) out += fmt::format("  # ({})\n", remark);
   if (only_marks_change(change)) out += "  # (only sensitivity changes; the values are unchanged)\n";
 
+  return out + change_diff(change, options);
+}
+
+std::string render_outputs_change(const std::vector<OutputChange>& outputs, const RenderOptions& options) {
+  TextTree tree(0, options.color, options.syntax);
+  DiffOptions diff_options;
+  diff_options.width = options.width;
+  Diff diff(tree, diff_options);
+  size_t width = 0;
+  for (const OutputChange& change : outputs)
+    if (change.action != Action::NoOp) width = std::max(width, change.name.size());
+  if (width == 0) return {};
+  for (const OutputChange& change : outputs) {
+    if (change.action == Action::NoOp) continue;
+    Mark mark = change.action == Action::Create   ? Mark::Create
+                : change.action == Action::Delete ? Mark::Delete
+                                                  : Mark::Update;
+    tree.line(1, mark);
+    tree.text(change.name);
+    // A specification's lines read `name: value`, as in the list of outputs.
+    diff.assign(tree.is_cue() ? 0 : width - count_code_points(change.name));
+    MarkSet marks = change.sensitive ? MarkSet::Sensitive : MarkSet::None;
+    auto [before, after] = hide_alike(change.before.with_marks(marks), change.after.with_marks(marks));
+    if (mark == Mark::Create) {
+      diff.value(after, 1, mark);
+    } else if (mark == Mark::Update) {
+      diff.change(before, after, 1);
+    } else {
+      diff.value(before, 1, mark);
+      tree.arrow();
+      tree.text("null");
+    }
+  }
+  return std::move(tree).take();
+}
+
+}  // namespace
+
+std::string change_diff(const InstanceChange& change, const RenderOptions& options) {
+  const ActionLook how = look(change.action);
+  const bool cue = options.syntax == Syntax::Cue;
+  std::string out;
   std::string_view block = change.address.resource.mode == ResourceMode::Data ? "data" : "resource";
   std::string symbol(how.symbol);
   if (options.color) symbol = fmt::format("{}{}\033[0m", how.color, how.symbol);
@@ -158,40 +204,9 @@ std::string render_change(const InstanceChange& change, const RenderOptions& opt
   return out;
 }
 
-std::string render_outputs_change(const std::vector<OutputChange>& outputs, const RenderOptions& options) {
-  TextTree tree(0, options.color, options.syntax);
-  DiffOptions diff_options;
-  diff_options.width = options.width;
-  Diff diff(tree, diff_options);
-  size_t width = 0;
-  for (const OutputChange& change : outputs)
-    if (change.action != Action::NoOp) width = std::max(width, change.name.size());
-  if (width == 0) return {};
-  for (const OutputChange& change : outputs) {
-    if (change.action == Action::NoOp) continue;
-    Mark mark = change.action == Action::Create   ? Mark::Create
-                : change.action == Action::Delete ? Mark::Delete
-                                                  : Mark::Update;
-    tree.line(1, mark);
-    tree.text(change.name);
-    // A specification's lines read `name: value`, as in the list of outputs.
-    diff.assign(tree.is_cue() ? 0 : width - count_code_points(change.name));
-    MarkSet marks = change.sensitive ? MarkSet::Sensitive : MarkSet::None;
-    auto [before, after] = hide_alike(change.before.with_marks(marks), change.after.with_marks(marks));
-    if (mark == Mark::Create) {
-      diff.value(after, 1, mark);
-    } else if (mark == Mark::Update) {
-      diff.change(before, after, 1);
-    } else {
-      diff.value(before, 1, mark);
-      tree.arrow();
-      tree.text("null");
-    }
-  }
-  return std::move(tree).take();
+std::string output_diff(const OutputChange& change, const RenderOptions& options) {
+  return render_outputs_change({change}, options);
 }
-
-}  // namespace
 
 std::string plan_summary(const Plan& plan) {
   PlanCounts counts = count_changes(plan);

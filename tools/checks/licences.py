@@ -14,6 +14,8 @@ FOUND_DIRECTLY = {
     "Python3": None, "Threads": "libc6", "benchmark": "libbenchmark-dev",
     "PRAVO_MIMALLOC_LIB": "libmimalloc-dev", "PRAVO_BSD_ARCHIVE": "libbsd-dev",
 }
+# The packages whose code is in a file that the build embeds.
+BUNDLED = {"PRAVO_DAGRE": {"node-dagre-layout", "node-graphlibrary", "node-lodash"}}
 
 
 class Row(NamedTuple):
@@ -36,6 +38,8 @@ def find_problems(page: str, cmake: str, code: str) -> list[str]:
     for name in re.findall(r"\b(?:find_package|find_library|pkg_check_modules)\(\s*(\w+)[\s)]", cmake):
         if found := FOUND_DIRECTLY.get(name, name):
             used.add(found)
+    for name in re.findall(r"\bfind_file\(\s*(\w+)", cmake):
+        used |= BUNDLED.get(name, {name})
     for name in sorted(set(re.findall(r'"(lib[\w+-]+\.so[.\d]*)"', code))):
         packages = {package for package, row in rows.items() if f"`{name}`" in row.library}
         if not packages:

@@ -7,6 +7,7 @@
 #include "runtime/show/show.h"
 #include "runtime/support/file_io.h"
 #include "tools/driver/plan_sources.h"
+#include "tools/driver/review/review.h"
 #include "tools/pravoc/commands/state_session.h"
 #include "tools/pravoc/ui/show_plan.h"
 
@@ -17,6 +18,8 @@ namespace {
 struct ShowOptions {
   std::string path;
   bool json = false;
+  bool html = false;
+  bool markdown = false;
 };
 
 // What the sources say, for programs that read plans. Empty where they are not those of the plan any more.
@@ -31,11 +34,26 @@ runtime::PlanSources text_of_sources(const runtime::Plan& plan, ProviderSchemas&
   return {};
 }
 
+void show_review(runtime::Plan plan, const ShowOptions& options, ProviderSchemas& schemas, Session& session) {
+  if (session.add_providers) session.add_providers(schemas.providers);
+  driver::Review review = driver::review_plan(plan, schemas.registry);
+  if (options.markdown) return session.out().write_verbatim(driver::review_markdown(review));
+  driver::add_review_sources(review, plan, schemas.providers);
+  if (!review.missing_sources.empty()) session.err().write(fmt::format("warning: {}\n", review.missing_sources));
+  session.out().write_verbatim(driver::review_html(review));
+}
+
 void run_show(const ShowOptions& options, Session& session) {
   Diagnostics diags;
   ProviderSchemas schemas;
   runtime::RenderOptions render{session.out().color(), session.out().width(), &schemas.registry};
   std::optional<runtime::State> state;
+  const bool review = options.html || options.markdown;
+  auto refuse_review = [&] {
+    session.err().write(fmt::format("error: -{} needs a saved plan; create one with `pravoc plan -out=FILE`\n",
+                                    options.html ? "html" : "markdown"));
+    session.exit_code = kError;
+  };
   if (!options.path.empty() && !driver::is_state_directory(options.path)) {
     runtime::FileError error;
     std::optional<std::string> text = runtime::read_file(options.path, error);
@@ -51,6 +69,7 @@ void run_show(const ShowOptions& options, Session& session) {
       std::optional<runtime::Plan> plan = runtime::parse_plan(*text, options.path, diags);
       report_faults(session, diags);
       if (!plan) return;
+      if (review) return show_review(std::move(*plan), options, schemas, session);
       if (options.json)
         session.out().write(runtime::plan_json(*plan, schemas.registry, text_of_sources(*plan, schemas, session)));
       else
@@ -59,8 +78,11 @@ void run_show(const ShowOptions& options, Session& session) {
         session.err().write("\nwarning: this plan is incomplete because planning failed; it cannot be applied\n");
       return;
     }
+    if (review) return refuse_review();
     // Read once: a pipe gives its text but once.
     state = parse_any_state(*text, options.path, diags);
+  } else if (review) {
+    return refuse_review();
   } else if (std::optional<ReadState> read = read_state(session, options.path)) {
     state = std::move(read->state);
   }
@@ -129,7 +151,13 @@ void add_show_commands(CLI::App& app, Session& session) {
     auto options = std::make_shared<ShowOptions>();
     command->add_option("PATH", options->path, "Saved plan or state file (default: the current state)");
     command->add_flag("--json", options->json, "Print the result in Terraform's JSON format; reveals sensitive values");
-    command->callback([options, &session] { run_show(*options, session); });
+    command->add_flag("--html", options->html, "Print a saved plan as a self-contained page for review");
+    command->add_flag("--markdown", options->markdown, "Print a saved plan as a pull request comment");
+    command->callback([options, &session] {
+      if (options->json + options->html + options->markdown > 1)
+        throw CLI::ValidationError("-json, -html and -markdown are mutually exclusive");
+      run_show(*options, session);
+    });
   }
   auto* command = app.add_subcommand("output", "Show the output values in the state");
   auto options = std::make_shared<OutputOptions>();

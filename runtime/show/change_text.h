@@ -1,0 +1,20 @@
+// The parts of a plan's text, for formats that arrange them differently. They are defined in plan_text.cpp.
+#pragma once
+
+#include <string>
+
+#include "runtime/plan/change.h"
+#include "runtime/show/show.h"
+
+namespace pravo::runtime {
+
+// Empty if the values explain the action.
+std::string reason_sentence(const InstanceChange& change);
+// Whether only the sensitivity of values changes.
+bool only_marks_change(const InstanceChange& change);
+
+// The block of a resource with its marks, without the comments above it.
+std::string change_diff(const InstanceChange& change, const RenderOptions& options);
+std::string output_diff(const OutputChange& change, const RenderOptions& options);
+
+}  // namespace pravo::runtime

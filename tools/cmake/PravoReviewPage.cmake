@@ -1,0 +1,38 @@
+# review_page.inc: the sources of the page that `show -html` writes, and its layout library, as string constants.
+find_file(PRAVO_DAGRE dagre.min.js PATHS /usr/share/nodejs/dagre/dist DOC "the browser bundle of dagre 0.8")
+if(NOT PRAVO_DAGRE)
+  message(FATAL_ERROR "dagre.min.js is missing: install node-dagre-layout (tools/dev build does it)")
+endif()
+
+function(pravo_review_page)
+  set(page "${PROJECT_SOURCE_DIR}/tools/driver/review/page")
+  set(inc "")
+  # embed(CONSTANT FILE...)
+  function(embed constant)
+    set(text "")
+    foreach(file IN LISTS ARGN)
+      file(READ "${file}" part)
+      string(APPEND text "${part}")
+    endforeach()
+    # Browsers hash a script after they have normalised its line endings.
+    string(REPLACE "\r" "" text "${text}")
+    if(constant STREQUAL "kReviewScript")
+      # The modules become one, so their top-level names must differ.
+      string(REGEX REPLACE "\nimport {[^}]*} from '[^']*';" "" text "${text}")
+    endif()
+    string(LENGTH "${text}" length)
+    set(inc "${inc}constexpr std::string_view ${constant}{R\"pravo(${text})pravo\", ${length}};\n" PARENT_SCOPE)
+    set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${ARGN})
+  endfunction()
+
+  # Each module follows those that it imports.
+  set(modules data dom changes secrets preflight graph_tree graph_layout graph_view main)
+  list(TRANSFORM modules REPLACE ".+" "${page}/\\0.js")
+  embed(kReviewScript ${modules})
+  embed(kReviewTemplate "${page}/page.html")
+  embed(kReviewStyle "${page}/page.css")
+  embed(kReviewLicences "${page}/licences.txt")
+  embed(kReviewLayoutLibrary "${PRAVO_DAGRE}")
+  file(CONFIGURE OUTPUT "${PRAVO_GENERATED_DIR}/review_page.inc" CONTENT "@inc@" @ONLY)
+endfunction()
+pravo_review_page()

@@ -1,0 +1,37 @@
+// Reads the embedded data and builds the page.
+import {ChangeLists} from './changes.js';
+import {byId, element, plural} from './dom.js';
+import {GraphView} from './graph_view.js';
+import {renderPreflight} from './preflight.js';
+import {renderSecrets} from './secrets.js';
+
+/** @import {Review} from './data.js' */
+
+/** @param {Review} review */
+function renderHeader(review) {
+  byId('about').append('Workspace ', element('code', '', review.workspace),
+    ` · planned at ${review.created} · ${plural(review.unchanged, 'unchanged resource')}`);
+  /** @param {...(Node|string)} parts */
+  const warn = (...parts) => byId('warnings').append(element('li', '', ...parts));
+  for (const {sentence, detail} of review.warnings) warn(`${sentence} `, element('code', '', detail));
+  if (review.preflight.results.some(({status}) => status === 'failed' || status === 'warned'))
+    warn(Object.assign(element('a', '', 'Pre-flight'), {href: '#preflight'}), `: ${review.preflightSummary}.`);
+  if (review.missingSources) warn(`${review.missingSources[0].toUpperCase()}${review.missingSources.slice(1)}.`);
+}
+
+/** @param {Review} review */
+function renderPage(review) {
+  renderHeader(review);
+  renderSecrets(review);
+  renderPreflight(review);
+  const lists = new ChangeLists(review.changes);
+  byId('fallback').remove();
+  byId('page').hidden = false;
+  const graph = new GraphView(review, (block) => {
+    lists.showBlock(block);
+    byId('changes').querySelector('summary')?.focus();
+  });
+  lists.onLocate = (block) => graph.locate(block);
+}
+
+renderPage(JSON.parse(byId('data').textContent ?? ''));

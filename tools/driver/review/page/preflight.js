@@ -1,0 +1,20 @@
+// The results of the pre-flight checks that the plan recorded.
+import {badge, byId, element, pagedList} from './dom.js';
+
+/** @import {PreflightResult, Review} from './data.js' */
+
+/** @param {PreflightResult} result */
+function preflightRow(result) {
+  const note = [`rule ${result.rule}`, result.message].filter(Boolean).join(': ');
+  return element('div', 'row plain', badge(result.status, result.status.replace('_', ' ')),
+    element('span', 'label', element('code', 'address', result.address), element('span', 'note', note)));
+}
+
+/** @param {Review} review */
+export function renderPreflight(review) {
+  const {mode, results} = review.preflight;
+  const summary = results.length > 0 ? `${review.preflightSummary}, with -preflight=${mode}.`
+    : 'No results were recorded: no rule applied, the checks were off, or an older pravoc made this plan.';
+  byId('preflight').append(element('div', 'heading', element('h2', '', 'Pre-flight checks')),
+    element('p', 'muted', summary), pagedList(results, preflightRow, 10));
+}

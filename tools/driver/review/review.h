@@ -1,0 +1,107 @@
+// A saved plan as reviewers read it, independently of the output format. It holds no marked value, and its strings hold
+// no control characters.
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "runtime/plan/plan.h"
+#include "runtime/state/registry_schemas.h"
+
+namespace pravo::driver {
+
+// In the order of presentation.
+enum class ReviewKind : uint8_t { Destroy, Replace, Forget, Update, Create, Import, Move, Read, Output, Drift };
+std::string_view review_kind_text(ReviewKind kind);
+
+struct ReviewLine {
+  char mark = ' ';    // `+`, `-`, `~` or a space
+  size_t column = 0;  // of the mark in `text`
+  std::string text;
+};
+
+struct ReviewChange {
+  ReviewKind kind = ReviewKind::Update;
+  std::string address;
+  std::string block;  // the address of its node in the graph; empty for an output
+  std::string type;   // of the resource, if the address does not contain it
+  bool imported = false;
+  bool moved = false;
+  std::vector<std::string> reasons;
+  std::vector<ReviewLine> diff;
+
+  bool destroys() const { return kind == ReviewKind::Destroy || kind == ReviewKind::Replace; }
+};
+
+struct ReviewWarning {
+  std::string sentence;  // our own words
+  std::string detail;    // may hold the user's
+};
+
+// A resource block with all its instances.
+struct ReviewNode {
+  std::string address;
+  std::string type;
+  std::vector<std::string> modules;  // that contain it, outermost first; in a specification, structs and lists
+  std::vector<uint32_t> needs;
+};
+
+struct ReviewStep {
+  std::string location;
+  std::string message;
+};
+
+struct ReviewDestination {
+  std::string_view kind;  // passes::place_kind_text()
+  std::string name;
+  std::string trusted;
+  std::vector<ReviewStep> path;
+};
+
+struct ReviewSecret {
+  std::string name;
+  std::string location;
+  bool ephemeral = false;
+  std::vector<std::string> lifetime;
+  std::vector<ReviewDestination> destinations;
+};
+
+// A secret that the saved plan or the state holds in plain text.
+struct ReviewStoredSecret {
+  std::string address;
+  std::string reason;
+};
+
+struct Review {
+  std::string summary;  // "Plan: 1 to add, 0 to change, 0 to destroy."
+  std::string workspace;
+  std::string created;
+  bool specification = false;
+  size_t unchanged = 0;
+  size_t hidden_copies = 0;
+  std::vector<ReviewWarning> warnings;
+  std::vector<ReviewChange> changes;    // by kind, then address
+  runtime::PreflightResults preflight;  // findings first
+  std::vector<ReviewStoredSecret> stored;
+
+  // From add_review_sources().
+  std::vector<ReviewNode> nodes;
+  std::vector<ReviewSecret> secrets;
+  bool all_paths = true;        // false: the analysis did not follow every path of the secrets
+  std::string missing_sources;  // why there are no secrets and the graph comes from the state
+
+  size_t count(ReviewKind kind) const;
+};
+
+// Changes `plan` as runtime::conceal_secret_copies() does.
+Review review_plan(runtime::Plan& plan, runtime::RegistrySchemas& schemas);
+// Compiles the working directory, since a saved plan holds no source.
+void add_review_sources(Review& review, const runtime::Plan& plan, provider::Registry& providers);
+
+std::string review_html(const Review& review);
+std::string review_markdown(const Review& review);
+
+}  // namespace pravo::driver
