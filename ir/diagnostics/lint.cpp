@@ -30,6 +30,7 @@ constexpr DiagnosticKind kLint[] = {
     diag::LatentFault.kind,
     // Where secrets go, as the text alone shows it.
     diag::CouldBeEphemeral.kind,
+    diag::SecretInState.kind,
     diag::EphemeralOutputPlain.kind,
     diag::EphemeralInMessage.kind,
     diag::SensitiveInMessage.kind,

@@ -14,4 +14,17 @@ const SchemaBlock* find_schema(const Program& program, const ResourceInfo& info,
 // The convention for write-only arguments.
 inline bool is_write_only_name(std::string_view name) { return name.ends_with("_wo"); }
 
+// Whether only its name says that an argument is write-only. `schema` may be null, or that of another release, which
+// lacks the argument.
+inline bool is_assumed_write_only(const SchemaBlock* schema, std::string_view name) {
+  return is_write_only_name(name) &&
+         (schema == nullptr || (schema->attribute(name) == nullptr && schema->block(name) == nullptr));
+}
+
+// By the schema, or else by its name.
+inline bool is_write_only(const SchemaBlock* schema, std::string_view name) {
+  const SchemaAttribute* attribute = schema == nullptr ? nullptr : schema->attribute(name);
+  return attribute != nullptr ? attribute->write_only : is_assumed_write_only(schema, name);
+}
+
 }  // namespace pravo::passes

@@ -97,9 +97,8 @@ bool MarkChecker::makes_only_write_only(ModuleId module, InstId use) {
   std::vector<std::string> assumed;
   auto look = [&](InstId object, uint32_t field, const SchemaBlock* schema, const std::string& path) {
     std::string_view name = program_.text(body.fields(object)[field]);
-    const SchemaAttribute* attribute = schema == nullptr ? nullptr : schema->attribute(name);
-    only &= schema == nullptr ? is_write_only_name(name) : attribute != nullptr && attribute->write_only;
-    if (schema == nullptr) assumed.push_back(fmt::format("{}{}", path, name));
+    only &= is_write_only(schema, name);
+    if (is_assumed_write_only(schema, name)) assumed.push_back(fmt::format("{}{}", path, name));
   };
   only &= for_each_argument(
       program_, body, made->content, made->schema, [](InstId) { return true; }, look, made->path);
@@ -163,9 +162,8 @@ void MarkChecker::attribute(ModuleId module, const ResourceInfo& info, InstId co
   leak.range = body.use_range(config, field);
   leak.address = address;
   std::string attribute_path = fmt::format("{}{}", path, name);
-  if (schema != nullptr) {
-    if (accepted(tree(module, value), *schema, name)) return;
-  } else if (is_write_only_name(name)) {
+  if (schema != nullptr && accepted(tree(module, value), *schema, name)) return;
+  if (is_assumed_write_only(schema, name)) {
     diags_.emit(leak.range, diag::AssumedWriteOnly, attribute_path, program_.text(info.type))
         .address(explainer_.address_prefix(kAnyCall, module) + address);
     return;

@@ -1,12 +1,16 @@
 #include "passes/leaks/prove.h"
 
 #include <algorithm>
+#include <optional>
+#include <set>
 #include <tuple>
 
 #include <fmt/format.h>
 
 #include "ir/functions/functions.h"
 #include "ir/program/cue_addresses.h"
+#include "ir/schema/builtin_schemas.h"
+#include "ir/schema/schema_index.h"
 #include "passes/analysis/config_walk.h"
 #include "passes/analysis/resource_schemas.h"
 #include "passes/trace/mark_explain.h"
@@ -31,6 +35,8 @@ std::string_view place_kind_text(PlaceKind kind) {
       return "declassified";
     case PlaceKind::Recorded:
       return "recorded";
+    case PlaceKind::Unseen:
+      return "unseen";
   }
   PRAVOC_UNREACHABLE();
 }
@@ -50,7 +56,9 @@ class Prover {
     visit_ = visit;
     for (ModuleId module : facts_.modules.bottom_up) {
       declared(module);
-      for (ContextId context : contexts(module)) {
+      const std::vector<ContextId> contexts = explainer_.contexts(module, kMaxContexts);
+      complete_ &= contexts.size() < kMaxContexts;
+      for (ContextId context : contexts) {
         context_ = context;
         for (uint32_t i = 0; i < program_.body(module).insts.size(); ++i) place(module, InstId(i));
       }
@@ -72,21 +80,6 @@ class Prover {
   }
 
  private:
-  // Every chain of calls that leads to a body: each brings secrets of its own.
-  std::vector<ContextId> contexts(ModuleId module) {
-    if (program_.body(module).root) return {kAnyCall};
-    std::vector<ContextId> out;
-    for (auto [caller, call] : facts_.modules[module].callers)
-      for (ContextId parent : contexts(caller)) {
-        if (out.size() == kMaxContexts) {
-          complete_ = false;
-          return out;
-        }
-        out.push_back(explainer_.context(parent, caller, call));
-      }
-    return out;
-  }
-
   bool marked(ModuleId module, InstId inst, MarkSet mark) {
     return facts_.trees.has(explainer_.concrete(context_, facts_.at(module, inst)), mark);
   }
@@ -103,7 +96,7 @@ class Prover {
     const ModuleBody& body = program_.body(module);
     for (const VariableInfo& variable : body.variables) {
       MarkSet marks = body.inst(variable.inst).marks;
-      if (!body.root || !any(marks)) continue;
+      if (module.index != 0 || !any(marks)) continue;
       secret(node_name(program_, module, variable.inst),
              contains(marks, MarkSet::Ephemeral) ? MarkSet::Ephemeral : MarkSet::Sensitive, variable.range);
     }
@@ -164,7 +157,7 @@ class Prover {
               {PlaceKind::Condition, "the result of a condition", "", body.use_range(id, 0)});
         return;
       case OpKind::Output:
-        if (!body.root) return;
+        if (module.index != 0) return;
         arrives(module, body.operand(id, 0), MarkSet::Sensitive,
                 {PlaceKind::Recorded, fmt::format("output `{}`", program_.text(NameId(inst.payload))), "",
                  body.use_range(id, 0)});
@@ -178,6 +171,9 @@ class Prover {
       case OpKind::ProviderCall:
         provider_function(module, id);
         return;
+      case OpKind::ModuleArg:
+        module_argument(module, id);
+        return;
       case PRAVO_OPS_IN(Data):
       case OpKind::Local:
       case OpKind::Binary:
@@ -189,12 +185,22 @@ class Prover {
       case PRAVO_OPS_IN(Structure):
       case PRAVO_OPS_IN(Region):
       case PRAVO_OPS_IN(Repeat):
-      case PRAVO_OPS_IN(Module):
+      case OpKind::ModuleInstance:
+      case OpKind::ModuleOut:
       case OpKind::Check:
       case OpKind::MarkAdd:
         return;
     }
     PRAVOC_UNREACHABLE();
+  }
+
+  void module_argument(ModuleId module, InstId id) {
+    const ModuleBody& body = program_.body(module);
+    const ModuleCallInfo& call = body.calls[body.inst(body.operand(id, 1)).payload];
+    if (call.target.valid()) return;
+    const std::string callee = address(module, address_of(program_, NameKind::ModuleCall, call.name));
+    const std::string name = fmt::format("argument `{}` of {}", program_.text(NameId(body.inst(id).payload)), callee);
+    takes(module, body.operand(id, 0), {PlaceKind::Unseen, name, callee, body.use_range(id, 0)});
   }
 
   void provider(ModuleId module, InstId id) {
@@ -222,24 +228,23 @@ class Prover {
     auto wanted = [&](InstId value) {
       return marked(module, value, MarkSet::Ephemeral) || marked(module, value, MarkSet::Sensitive);
     };
-    for_each_argument(program_, body, config, find_schema(program_, info, schemas_), wanted,
-                      [&](InstId object, uint32_t field, const SchemaBlock* schema, const std::string& path) {
-                        std::string_view argument = program_.text(body.fields(object)[field]);
-                        const SchemaAttribute* attribute = schema == nullptr ? nullptr : schema->attribute(argument);
-                        InstId value = body.operand(object, field);
-                        SecretPlace place{PlaceKind::Recorded,
-                                          address(module, fmt::format("{}.{}{}", name, path, argument)), provider,
-                                          body.use_range(object, field)};
-                        bool write_only = attribute != nullptr ? attribute->write_only || holds_write_only(*attribute)
-                                                               : schema == nullptr && is_write_only_name(argument);
-                        if (!write_only) {
-                          arrives(module, value, MarkSet::Sensitive, place);
-                          return;
-                        }
-                        place.kind = PlaceKind::WriteOnly;
-                        place.assumed = schema == nullptr;
-                        takes(module, value, place);
-                      });
+    for_each_argument(
+        program_, body, config, find_schema(program_, info, schemas_), wanted,
+        [&](InstId object, uint32_t field, const SchemaBlock* schema, const std::string& path) {
+          std::string_view argument = program_.text(body.fields(object)[field]);
+          const SchemaAttribute* attribute = schema == nullptr ? nullptr : schema->attribute(argument);
+          InstId value = body.operand(object, field);
+          SecretPlace place{PlaceKind::Recorded, address(module, fmt::format("{}.{}{}", name, path, argument)),
+                            provider, body.use_range(object, field)};
+          bool write_only = is_write_only(schema, argument) || (attribute != nullptr && holds_write_only(*attribute));
+          if (!write_only) {
+            arrives(module, value, MarkSet::Sensitive, place);
+            return;
+          }
+          place.kind = PlaceKind::WriteOnly;
+          place.assumed = attribute == nullptr;
+          takes(module, value, place);
+        });
   }
 
   static bool holds_write_only(const SchemaAttribute& attribute) {
@@ -299,10 +304,40 @@ class Prover {
   PathVisitor visit_;
 };
 
+std::vector<ProofGap> find_gaps(const Program& program, IndexedSchemas& schemas) {
+  std::set<ProofGap> gaps;
+  for (const auto& body : program.bodies) {
+    for (const ModuleCallInfo& call : body->calls)
+      if (!call.target.valid())
+        gaps.insert({ProofGap::Kind::Module, address_of(program, NameKind::ModuleCall, call.name), ""});
+    for (const ResourceInfo& info : body->resources) {
+      const std::string& provider = info.provider_address;
+      if (provider.empty() || find_builtin_provider(provider) != nullptr) continue;
+      if (schemas.find(provider) == nullptr) {
+        gaps.insert({ProofGap::Kind::Provider, provider, ""});
+        continue;
+      }
+      if (std::string release = schemas.release(provider); !release.empty())
+        gaps.insert({ProofGap::Kind::Indexed, provider, std::move(release)});
+      if (find_schema(program, info, &schemas) == nullptr)
+        gaps.insert({ProofGap::Kind::Type, std::string(program.text(info.type)), ""});
+    }
+  }
+  return {gaps.begin(), gaps.end()};
+}
+
 }  // namespace
 
 Proof prove(const Program& program, MarkFacts& facts, SchemaSource* schemas, const Diagnostics& diags) {
-  return Prover(program, facts, schemas).run(diags);
+  IndexedSchemas indexed(schemas);
+  std::vector<ProofGap> gaps = find_gaps(program, indexed);
+  // The marks that decide errors know nothing of the index.
+  std::optional<MarkFacts> indexed_facts;
+  if (std::any_of(gaps.begin(), gaps.end(), [](const ProofGap& gap) { return gap.kind == ProofGap::Kind::Indexed; }))
+    indexed_facts.emplace(propagate_marks(program, &indexed, facts.made_blocks));
+  Proof proof = Prover(program, indexed_facts ? *indexed_facts : facts, &indexed).run(diags);
+  proof.gaps = std::move(gaps);
+  return proof;
 }
 
 Proof prove_with_paths(const Program& program, MarkFacts& facts, SchemaSource* schemas, const Diagnostics& diags,

@@ -20,6 +20,7 @@ enum class PlaceKind : uint8_t {
   Condition,    // decides whether a condition holds, which is recorded
   Removed,      // `ephemeralasnull` or `nonsensitive`: the author says that what comes out is no secret
   Recorded,     // stored in state and plans; sensitive values only
+  Unseen,       // an argument of a module that is not installed
 };
 std::string_view place_kind_text(PlaceKind kind);  // "provider", "write-only", ...
 
@@ -40,12 +41,27 @@ struct Secret {
   std::vector<SecretPlace> places;  // in the order of the source
 };
 
+// A part of the configuration that the proof could not look into.
+struct ProofGap {
+  enum class Kind : uint8_t {
+    Provider,  // no schema: its sensitive attributes are unknown
+    Indexed,   // a provider that only the index describes
+    Type,      // a type that the indexed or built-in release of its provider lacks
+    Module,    // not installed
+  } kind;
+  std::string name;     // a provider's address, a type, or a module call
+  std::string release;  // Indexed: "hashicorp/aws 6.46.0"
+  auto operator<=>(const ProofGap&) const = default;
+};
+
 struct Proof {
+  std::vector<ProofGap> gaps;   // sorted
   std::vector<Secret> secrets;  // ephemeral ones first, then in the order of the source
   bool complete = true;         // false: the program has so many ways that not all were followed
 };
 
-// `diags` holds what check_marks() reported. `schemas` may be null.
+// `diags` holds what check_marks() reported. `schemas` may be null; the index stands in for the providers that it
+// lacks.
 Proof prove(const Program& program, MarkFacts& facts, SchemaSource* schemas, const Diagnostics& diags);
 
 // The same, and `visit` gets a shortest path from each secret to each of its places; the place is not a step of it.

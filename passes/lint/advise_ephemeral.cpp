@@ -165,9 +165,7 @@ class ReachWalk {
         program_, body, id, schema, [](InstId) { return true; },
         [&](InstId object, uint32_t field, const SchemaBlock* inner, const std::string&) {
           std::string_view name = program_.text(body.fields(object)[field]);
-          const SchemaAttribute* attribute = inner == nullptr ? nullptr : inner->attribute(name);
-          bool write_only = inner == nullptr ? is_write_only_name(name) : attribute != nullptr && attribute->write_only;
-          (write_only ? ephemeral_ : stored_).push_back(body.operand(object, field));
+          (is_write_only(inner, name) ? ephemeral_ : stored_).push_back(body.operand(object, field));
         });
     if (!whole) stored_.push_back(id);
   }

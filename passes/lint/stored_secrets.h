@@ -24,6 +24,7 @@ struct ReplaceableArgument {
   bool string_version = false;   // `version` takes a string, not a number
   bool same_type = true;         // false: the expression does not fit `write_only` as it is
   bool already_written = false;  // the block sets `write_only` too
+  bool read_back = false;        // an expression reads `name` from the resource, and would get null instead
   SourceRange range;             // of the argument's expression
   std::string known_for;         // "hashicorp/aws 6.46.0" if the index says so; empty: the provider's own schema does
 };
@@ -48,6 +49,10 @@ struct SecretUse {
   std::string name;         // as part of a sentence: "`aws_instance.web.user_data`"
   std::string attribute;    // of the origin; empty: the whole of it
 };
+
+inline bool refuses_ephemeral(const SecretUse& use) {
+  return use.kind == SecretUseKind::Exported || use.kind == SecretUseKind::Stored || use.kind == SecretUseKind::Other;
+}
 
 enum class SecretOriginKind : uint8_t { Generated, DataSource, Variable };
 

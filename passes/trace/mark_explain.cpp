@@ -1,5 +1,6 @@
 #include "passes/trace/mark_explain.h"
 
+#include <algorithm>
 #include <tuple>
 
 #include <fmt/format.h>
@@ -24,6 +25,50 @@ ContextId Explainer::context(ContextId parent, ModuleId caller, CallId call) {
                                               ContextId(static_cast<uint32_t>(contexts_.size())));
   if (fresh) contexts_.push_back({parent, caller, call, {}, {}});
   return it->second;
+}
+
+std::vector<ContextId> Explainer::contexts(ModuleId module, size_t limit) {
+  if (module.index == 0) return {kAnyCall};
+  std::vector<ContextId> out;
+  for (auto [caller, call] : facts_.modules[module].callers)
+    for (ContextId parent : contexts(caller, limit)) {
+      if (out.size() == limit) return out;
+      out.push_back(context(parent, caller, call));
+    }
+  return out;
+}
+
+std::shared_ptr<ModuleConstants> Explainer::constants(ContextId context, ModuleId module) {
+  std::shared_ptr<ModuleConstants>& entry = constants_[{context, module}];
+  if (entry != nullptr) return entry;
+  if (context == kAnyCall) return entry = std::make_shared<ModuleConstants>(program_, module, budget_);
+  const Context& call = contexts_[context.index];
+  return entry = std::make_shared<ModuleConstants>(constants(call.parent, call.caller),
+                                                   program_.body(call.caller).calls[call.call.index]);
+}
+
+const Value* Explainer::constant(ContextId context, ModuleId module, InstId inst) {
+  const ModuleBody& body = program_.body(module);
+  // Inside a loop the evaluator remembers the last element only.
+  const bool in_loop = std::any_of(body.regions.begin(), body.regions.end(), [&](const Region& region) {
+    return !(inst < region.begin) && inst < region.end && body.inst(region.owner).kind != OpKind::Cond;
+  });
+  if (in_loop) return nullptr;
+  const ModuleConstants::Outcome& outcome = constants(context, module)->evaluate(inst);
+  return outcome.failed() || outcome.value.is_unknown() ? nullptr : &outcome.value;
+}
+
+bool Explainer::has_no_instance(ContextId context, ModuleId module, InstId expand) {
+  if (const Value* value =
+          expand.valid() ? constant(context, module, program_.body(module).operand(expand, 0)) : nullptr) {
+    const ValueKind kind = value->kind();
+    if (kind == ValueKind::Number && value->as_number().sign() == 0) return true;
+    if ((kind == ValueKind::Map || kind == ValueKind::Object || kind == ValueKind::Set) && value->length() == 0)
+      return true;
+  }
+  if (context == kAnyCall) return false;
+  const Context& call = contexts_[context.index];
+  return has_no_instance(call.parent, call.caller, program_.body(call.caller).calls[call.call.index].expand);
 }
 
 std::string Explainer::address_prefix(ContextId context, ModuleId module) const {
@@ -74,8 +119,8 @@ MarkTreeId Explainer::concrete(ContextId context, MarkTreeId tree) {
 }
 
 std::vector<SecretSource> Explainer::sources(ContextId context, ModuleId module, InstId inst, const Demand& demand,
-                                             MarkSet mark, size_t limit) {
-  return MarkWalk(*this, mark).run(context, module, inst, demand, limit);
+                                             MarkSet mark, size_t limit, Tracing tracing) {
+  return MarkWalk(*this, mark, tracing).run(context, module, inst, demand, limit);
 }
 
 std::string node_name(const Program& program, ModuleId module, InstId id) {

@@ -51,6 +51,26 @@ bool MarkWalk::follow(InstId operand, Demand demand, Via via) {
   return follow_in(current_.context, current_.module, operand, std::move(demand), std::move(via), bound);
 }
 
+void MarkWalk::follow_choice(InstId operand, Via via) {
+  if (tracing_ != Tracing::Values) follow(operand, Demand::anywhere(), std::move(via));
+}
+
+bool MarkWalk::loses_value() {
+  const Inst& inst = body().inst(current_.inst);
+  if (inst.kind == OpKind::Binary || inst.kind == OpKind::Unary) return true;
+  if (inst.kind == OpKind::Variable) {
+    const Value* value = explainer_.constant(current_.context, current_.module, current_.inst);
+    return value != nullptr && (value->is_null() || (value->kind() == ValueKind::String && value->as_string().empty()));
+  }
+  if (inst.kind == OpKind::Resource || inst.kind == OpKind::Data)
+    return explainer_.has_no_instance(current_.context, current_.module, body().resources[inst.payload].expand);
+  if (inst.kind != OpKind::Call && inst.kind != OpKind::Cue) return false;
+  if (inst.type.valid() && program_.type(inst.type).kind() == TypeKind::Bool) return true;
+  constexpr std::string_view kOneWay[] = {"base64sha256", "base64sha512", "bcrypt", "keys",   "length",
+                                          "md5",          "sha1",         "sha256", "sha512", "uuidv5"};
+  return std::find(std::begin(kOneWay), std::end(kOneWay), program_.text(NameId(inst.payload))) != std::end(kOneWay);
+}
+
 bool MarkWalk::follow_converted(InstId operand, const Demand& demand, const Via& via) {
   if (follow(operand, demand, via)) return true;
   for (size_t length = demand.path.size() + 1; length-- > 0;) {
@@ -61,10 +81,15 @@ bool MarkWalk::follow_converted(InstId operand, const Demand& demand, const Via&
   return false;
 }
 
-void MarkWalk::source(std::string name, SourceRange range, std::string what, bool possible) {
+void MarkWalk::source(std::string name, SourceRange range, std::string what, bool possible, std::string attribute,
+                      bool read_back) {
   for (const SecretSource& known : found_)
-    if (known.module == current_.module && known.inst == current_.inst) return;
+    if (known.module == current_.module && known.inst == current_.inst &&
+        (tracing_ == Tracing::Marks || (known.attribute == attribute && known.read_back == read_back)))
+      return;
   SecretSource found;
+  found.attribute = std::move(attribute);
+  found.read_back = read_back;
   found.module = current_.module;
   found.inst = current_.inst;
   found.name = std::move(name);
@@ -138,6 +163,7 @@ void MarkWalk::expand(uint32_t index) {
   const Demand demand = current_.demand;
   const ModuleBody& body = this->body();
   const Inst& inst = body.inst(id);
+  if (tracing_ == Tracing::Values && loses_value()) return;
   switch (inst.kind) {
     case OpKind::Const:
     case OpKind::Unknown:
@@ -194,7 +220,7 @@ void MarkWalk::expand(uint32_t index) {
     case OpKind::Index: {
       InstId key = body.operand(id, 1);
       follow(body.operand(id, 0), demand.of_parent(chosen(key)), {});
-      if (demand.wants_own()) follow(key, Demand::anywhere(), here("selected by the key"));
+      if (demand.wants_own()) follow_choice(key, here("selected by the key"));
       return;
     }
     case OpKind::Attr:
@@ -300,8 +326,12 @@ void MarkWalk::blocks(InstId id, const Demand& demand) {
 }
 
 void MarkWalk::conditional(InstId id, const Demand& demand) {
-  if (demand.wants_own()) follow(body().operand(id, 0), Demand::anywhere(), here("selected by the condition"));
+  if (demand.wants_own()) follow_choice(body().operand(id, 0), here("selected by the condition"));
+  const Value* decided = tracing_ == Tracing::Values
+                             ? explainer_.constant(current_.context, current_.module, body().operand(id, 0))
+                             : nullptr;
   for (uint32_t arm = 0; arm < 2; ++arm) {
+    if (decided != nullptr && decided->kind() == ValueKind::Bool && decided->as_bool() != (arm == 0)) continue;
     InstId yield = body().region(RegionId(body().inst(id).payload + arm)).yield;
     follow_converted(body().operand(yield, 0), demand,
                      text("as a result of the conditional", body().use_range(yield, 0)));

@@ -24,8 +24,8 @@ struct Via {
 
 class MarkWalk {
  public:
-  MarkWalk(Explainer& explainer, MarkSet mark)
-      : explainer_(explainer), program_(explainer.program_), facts_(explainer.facts_), mark_(mark) {}
+  MarkWalk(Explainer& explainer, MarkSet mark, Tracing tracing)
+      : explainer_(explainer), program_(explainer.program_), facts_(explainer.facts_), mark_(mark), tracing_(tracing) {}
 
   std::vector<SecretSource> run(ContextId context, ModuleId module, InstId inst, const Demand& demand, size_t limit);
 
@@ -63,9 +63,14 @@ class MarkWalk {
   // Follows the demand into an operand, if the mark is there. Returns whether it is.
   bool follow(InstId operand, Demand demand, Via via);
   bool follow_in(ContextId context, ModuleId module, InstId inst, Demand demand, Via via, uint32_t bound = kNoRow);
+  // Into an operand that decides what the value is, without being part of it.
+  void follow_choice(InstId operand, Via via);
+  // Whether the current instruction is known not to hold the secret that it is marked for.
+  bool loses_value();
   // Where a conversion lies between: the place, or what a set has swallowed.
   bool follow_converted(InstId operand, const Demand& demand, const Via& via);
-  void source(std::string name, SourceRange range, std::string what, bool possible = false);
+  void source(std::string name, SourceRange range, std::string what, bool possible = false, std::string attribute = "",
+              bool read_back = false);
   std::vector<TraceStep> trace(uint32_t index, SourceRange range, std::string what) const;
 
   // --- mark_walk_loops.cpp
@@ -126,6 +131,7 @@ class MarkWalk {
   const Program& program_;
   MarkFacts& facts_;
   const MarkSet mark_;
+  const Tracing tracing_;
   std::deque<Step> steps_;
   std::deque<Bound> bounds_;
   std::map<std::array<uint32_t, 5>, uint32_t> bound_rows_;  // by owner, source, result, index, outer

@@ -74,7 +74,7 @@ void MarkWalk::call(InstId id, const Demand& demand) {
       if (inst.operand_count > 1) {
         InstId selector = body.operand(id, 1);
         key = chosen(selector);
-        if (demand.wants_own()) follow(selector, Demand::anywhere(), via);
+        if (demand.wants_own()) follow_choice(selector, via);
       }
       follow(first, demand.of_parent(key), via);
       for (uint32_t i = 2; i < inst.operand_count; ++i) follow(body.operand(id, i), demand, via);

@@ -54,7 +54,7 @@ void MarkWalk::loop(InstId id, const Demand& demand) {
                : text(fmt::format("iterated over by `{}`", word), body().use_range(id, 0)));
     if (keyed) follow(body().operand(yield, 0), Demand::anywhere(), here("as a key of the `for` expression"));
     if (body().inst(yield).operand_count > value + 1)
-      follow(body().operand(yield, value + 1), Demand::anywhere(), here("in the `if` clause of the `for` expression"));
+      follow_choice(body().operand(yield, value + 1), here("in the `if` clause of the `for` expression"));
   }
   if (!demand.path.empty() || demand.deep) loop_values(id, demand);
 }
@@ -109,7 +109,7 @@ void MarkWalk::instances(InstId id, const Demand& demand) {
       follow_part(std::move(*part), demand);
     else
       follow(target, demand, {});
-    if (demand.wants_own()) follow(key, Demand::anywhere(), here("selected by the key"));
+    if (demand.wants_own()) follow_choice(key, here("selected by the key"));
     return;
   }
   if (demand.path.empty() && !demand.deep) return;

@@ -107,18 +107,25 @@ void MarkWalk::resource(InstId id, const Demand& demand) {
     block.path.insert(block.path.begin() + 1, std::nullopt);
     places.push_back(block);
   }
-  for (const Demand& place : places)
-    if (follow(config, place, via)) return;
+  const bool whole = demand.path.empty() || !demand.path[0];
+  const std::string attribute =
+      whole || demand.path[0]->is_index() ? "" : std::string(program_.text(demand.path[0]->name()));
+  for (const Demand& place : places) {
+    if (!follow(config, place, via)) continue;
+    if (tracing_ == Tracing::Marks) return;
+    source(address, info.range, "", false, attribute, /*read_back=*/true);
+    if (!whole) return;
+    break;
+  }
   if (schema != nullptr && schema->any_sensitive) {
     std::string name = address;
     if (!demand.path.empty() && demand.path[0]) name += key_text(*demand.path[0], *program_.names);
-    const bool whole = demand.path.empty() || !demand.path[0];
     const bool possible = whole && !certainly_has_secret(program_, body, *schema, config);
     source(name, info.range,
            possible ? fmt::format("a `dynamic` block of `{}` may produce a value that the provider marks as sensitive",
                                   address)
                     : fmt::format("the provider marks it as sensitive in `{}`", address),
-           possible);
+           possible, attribute);
     return;
   }
   follow_converted(config, demand, via);

@@ -11,8 +11,10 @@
 #include "ir/diagnostics/plan_only.h"
 #include "passes/fold/conditions.h"
 #include "passes/fold/misread_files.h"
+#include "passes/lint/stored_secrets.h"
 #include "passes/order/statement.h"
 #include "runtime/run.h"
+#include "tools/driver/assumed_schemas.h"
 #include "tools/driver/empty_configuration.h"
 #include "tools/driver/follow_ups.h"
 #include "tools/driver/source_files.h"
@@ -93,12 +95,15 @@ void judge_values(Compilation& compilation) {
 void run_passes(Compilation& c, const CompileOptions& options, bool runs_next) {
   SourceFiles files(options.directory, options.environment);
   passes::CheckOptions checks;
-  checks.schemas = options.schemas;
+  const std::unique_ptr<SchemaSource> schemas =
+      options.schemas == nullptr ? nullptr : with_builtin_schemas(*options.schemas, c, options.directory);
+  checks.schemas = schemas.get();
   checks.made_blocks = !options.planning;
   checks.runs_next = runs_next;
   checks.leaks = options.specification_leaks || !c.is_specification();
   if (options.read_files) checks.files = &files;
   c.facts.emplace(passes::check(*c.program, c.sources, c.diags, checks));
+  if (!runs_next) passes::report_stored_secrets(*c.program, options.schemas, c.diags);
   if (options.read_files || options.planning) passes::report_misread_files(*c.program, files, c.diags);
   if (options.prove) c.proof.emplace(passes::prove(*c.program, c.facts->marks, checks.schemas, c.diags));
 }

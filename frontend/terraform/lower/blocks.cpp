@@ -40,6 +40,11 @@ bool BodyLowering::is_something(InstId id) const {
          inst.kind == OpKind::Binary || inst.kind == OpKind::Unary;
 }
 
+// A reference is an operand, not an instruction, so without a user the name that it refers to would look unused.
+void BodyLowering::discard(Ref value) {
+  if (body_.inst(value.id).kind != OpKind::Const) add(OpKind::Tuple, types_.any, {value}, value.range);
+}
+
 std::string BodyLowering::shown(Subject subject) const {
   if (!subject.name.valid()) return std::string(subject.kind);
   return fmt::format("{} `{}`", subject.kind, text(subject.name));
@@ -96,6 +101,7 @@ void BodyLowering::add_attribute(BodyBuild& build, const load::Attribute& attrib
     if (known->computed_only()) {
       // Null is no value. In a block that may not be there providers look at it only then.
       if (!null && (latent_ == 0 || is_something(value.id))) report_certain(value.range, diag::ReadOnlyArgument, name);
+      discard(value);
       return;
     }
     if (known->required && null) report_certain(value.range, diag::MissingArgument, name, shown(build.subject));
@@ -238,7 +244,7 @@ void BodyLowering::add_dynamic(BodyBuild& build, const load::Block& block) {
     } else if (keyed) {
       yielded.push_back(lower({expr.tree, expr.tree->child(expr.node, 0)}, build.context));
     } else {
-      lower(expr, build.context);
+      discard(lower(expr, build.context));
     }
   }
   yielded.push_back(lower_body(content->body, schema == nullptr ? nullptr : &schema->block, {"block", type.id},

@@ -292,6 +292,7 @@ class BodyLowering {
                  InstId user);
   std::string shown(Subject subject) const;
   bool is_something(InstId id) const;
+  void discard(Ref value);
   void add_attribute(BodyBuild& build, const load::Attribute& attribute);
   void add_block(BodyBuild& build, const load::Block& block);
   void add_dynamic(BodyBuild& build, const load::Block& block);

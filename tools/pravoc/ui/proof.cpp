@@ -4,6 +4,7 @@
 
 #include <fmt/format.h>
 
+#include "ir/schema/builtin_schemas.h"
 #include "tools/pravoc/ui/render_json.h"
 #include "tools/pravoc/ui/render_text.h"
 
@@ -12,6 +13,7 @@ namespace pravo::cli {
 namespace {
 
 using passes::PlaceKind;
+using passes::ProofGap;
 using passes::Secret;
 using passes::SecretPlace;
 
@@ -31,6 +33,8 @@ std::string_view explanation(const SecretPlace& place) {
       return ": the result is explicitly declassified";
     case PlaceKind::Recorded:
       return ", stored in state";
+    case PlaceKind::Unseen:
+      return ", which is not installed";
     case PlaceKind::Provider:
     case PlaceKind::Ephemeral:
     case PlaceKind::Provisioner:
@@ -40,10 +44,43 @@ std::string_view explanation(const SecretPlace& place) {
   PRAVOC_UNREACHABLE();
 }
 
+bool reaches_unseen_module(const Secret& secret) {
+  return std::any_of(secret.places.begin(), secret.places.end(),
+                     [](const SecretPlace& place) { return place.kind == PlaceKind::Unseen; });
+}
+
+struct GapText {
+  std::string_view kind;
+  std::string description;
+};
+
+GapText describe_gap(const ProofGap& gap) {
+  switch (gap.kind) {
+    case ProofGap::Kind::Provider:
+      return {"provider", fmt::format("provider `{}`: no schema, so its sensitive attributes are unknown",
+                                      provider_shorthand(gap.name))};
+    case ProofGap::Kind::Indexed:
+      return {"indexed", fmt::format("provider `{}`: no schema; the index of {} was used", provider_shorthand(gap.name),
+                                     gap.release)};
+    case ProofGap::Kind::Type:
+      return {"type", fmt::format("type `{}`: not in the known release of its provider", gap.name)};
+    case ProofGap::Kind::Module:
+      return {"module", fmt::format("`{}`: not installed", gap.name)};
+  }
+  PRAVOC_UNREACHABLE();
+}
+
+std::string gaps_text(const passes::Proof& proof) {
+  if (proof.gaps.empty()) return {};
+  std::string out = "The proof could not see the following; run `pravoc init` to include it:\n";
+  for (const ProofGap& gap : proof.gaps) out += fmt::format("  - {}\n", printable(describe_gap(gap).description));
+  return out + '\n';
+}
+
 std::string verdict(const passes::Proof& proof, const Secret& secret) {
   if (secret.leaks) return "is not proved safe: it reaches a location that does not allow it; see the errors";
   if (secret.places.empty()) return proof.complete ? "reaches nothing" : "reaches no location that was analyzed";
-  if (!proof.complete) return "reaches, among others:";
+  if (!proof.complete || reaches_unseen_module(secret)) return "reaches, among others:";
   return "reaches only:";
 }
 
@@ -52,7 +89,9 @@ std::string verdict(const passes::Proof& proof, const Secret& secret) {
 std::string proof_text(const driver::Compilation& compilation, const Terminal& terminal) {
   if (!compilation.proof) return {};
   const passes::Proof& proof = *compilation.proof;
-  if (proof.secrets.empty()) return "This configuration has no ephemeral or sensitive values.\n\n";
+  if (proof.secrets.empty() && proof.gaps.empty())
+    return "This configuration has no ephemeral or sensitive values.\n\n";
+  if (proof.secrets.empty()) return "No ephemeral or sensitive values were found.\n\n" + gaps_text(proof);
   RenderContext context{compilation.sources, compilation.prefix, terminal};
   std::string out;
   for (const Secret& secret : proof.secrets) {
@@ -73,7 +112,7 @@ std::string proof_text(const driver::Compilation& compilation, const Terminal& t
     out += '\n';
   }
   if (!proof.complete) out += "The configuration has too many paths to analyze; secrets may reach other locations.\n\n";
-  return out;
+  return out + gaps_text(proof);
 }
 
 void add_secrets(const driver::Compilation& compilation, nlohmann::ordered_json& secrets) {
@@ -91,8 +130,17 @@ void add_secrets(const driver::Compilation& compilation, nlohmann::ordered_json&
     secrets.push_back({{"name", secret.name},
                        {"mark", mark_word(secret)},
                        {"range", range_to_json(context, secret.range)},
-                       {"proved", !secret.leaks && compilation.proof->complete},
+                       {"proved", !secret.leaks && compilation.proof->complete && !reaches_unseen_module(secret)},
                        {"places", std::move(places)}});
+  }
+}
+
+void add_proof_gaps(const driver::Compilation& compilation, nlohmann::ordered_json& gaps) {
+  if (!compilation.proof) return;
+  for (const ProofGap& gap : compilation.proof->gaps) {
+    nlohmann::ordered_json item{{"kind", describe_gap(gap).kind}, {"name", gap.name}};
+    if (!gap.release.empty()) item["release"] = gap.release;
+    gaps.push_back(std::move(item));
   }
 }
 

@@ -17,4 +17,7 @@ std::string proof_text(const driver::Compilation& compilation, const Terminal& t
 //   {name, mark, range, proved, places: [{kind, name, trusted, range, assumed}]}
 void add_secrets(const driver::Compilation& compilation, nlohmann::ordered_json& secrets);
 
+// The elements of `unseen` in that document: {kind, name, release}
+void add_proof_gaps(const driver::Compilation& compilation, nlohmann::ordered_json& gaps);
+
 }  // namespace pravo::cli

@@ -1,0 +1,229 @@
+#include "passes/lint/secret_sinks.h"
+
+#include <algorithm>
+#include <span>
+#include <utility>
+
+#include <fmt/format.h>
+
+#include "ir/functions/functions.h"
+#include "passes/analysis/config_walk.h"
+#include "passes/analysis/resource_schemas.h"
+#include "passes/analysis/slice.h"
+
+namespace pravo::passes {
+
+namespace {
+
+// The argument whose change makes the provider send a write-only one again. Most have their own; some share one.
+const SchemaAttribute* version_argument(const SchemaBlock& schema, const std::string& write_only) {
+  for (std::string_view suffix : {"_version", "_revision"})
+    if (const SchemaAttribute* own = schema.attribute(fmt::format("{}{}", write_only, suffix))) return own;
+  for (const SchemaAttribute& attribute : schema.attributes)
+    if (attribute.name.ends_with("_wo_version") &&
+        schema.attribute(attribute.name.substr(0, attribute.name.rfind('_'))) == nullptr)
+      return &attribute;
+  return nullptr;
+}
+
+class SinkFinder {
+ public:
+  SinkFinder(const Program& program, const ModuleIndex& modules, ModuleId module, IndexedSchemas& schemas,
+             const std::function<bool(InstId)>& wanted)
+      : program_(program),
+        modules_(modules),
+        module_(module),
+        body_(program.body(module)),
+        schemas_(schemas),
+        wanted_(wanted) {}
+
+  std::vector<SecretSink> run() {
+    for (uint32_t i = 0; i < body_.insts.size(); ++i) {
+      const InstId id(i);
+      if (body_.inst(id).operand_count > 0 && wanted_(body_.operand(id, 0))) instruction(id);
+    }
+    return std::move(sinks_);
+  }
+
+ private:
+  SecretSink& add(SecretUseKind kind, InstId user, uint32_t operand, std::string name) {
+    SecretSink& sink = sinks_.emplace_back();
+    sink.use = {kind, module_, body_.use_range(user, operand), {}, std::move(name), ""};
+    sink.value = body_.operand(user, operand);
+    return sink;
+  }
+
+  void instruction(InstId id) {
+    const Inst& inst = body_.inst(id);
+    if (inst.kind == OpKind::Resource || inst.kind == OpKind::Data) {
+      const ResourceInfo& info = body_.resources[inst.payload];
+      block(info, body_.operand(id, 0), find_schema(program_, info, &schemas_), "");
+    } else if (inst.kind == OpKind::Ephemeral) {
+      add(SecretUseKind::Transient, id, 0,
+          fmt::format("`{}`", resource_address(program_, body_.resources[inst.payload])));
+    } else if (inst.kind == OpKind::Provider) {
+      provider(id);
+    } else if (inst.kind == OpKind::Output) {
+      output(id);
+    } else if (inst.kind == OpKind::ModuleArg) {
+      module_argument(id);
+    } else if (inst.kind == OpKind::Use) {
+      use(id);
+    } else if (inst.kind == OpKind::Condition) {
+      add(SecretUseKind::Transient, id, 0, "a condition");
+    } else if (inst.kind == OpKind::ExpandCount) {
+      add(SecretUseKind::Other, id, 0, "`count`");
+    } else if (inst.kind == OpKind::ExpandForEach) {
+      add(SecretUseKind::Other, id, 0, "`for_each`").demand = Demand::own();
+    } else if (inst.kind == OpKind::MarkRemove ||
+               (inst.kind == OpKind::Call &&
+                find_function(program_.text(NameId(inst.payload))) == FunctionId::Nonsensitive)) {
+      // The marks end here, so where the value goes next is not known.
+      add(SecretUseKind::Other, id, 0, "`nonsensitive`");
+    }
+  }
+
+  void provider(InstId id) {
+    const InstId config = body_.operand(id, 0);
+    const std::string name = fmt::format("provider `{}`", program_.text(NameId(body_.inst(id).payload)));
+    auto argument = [&](InstId object, uint32_t field, const SchemaBlock*, const std::string&) {
+      add(SecretUseKind::Transient, object, field, name).needs_stable_value = true;
+    };
+    if (!for_each_argument(program_, body_, config, nullptr, wanted_, argument)) argument(id, 0, nullptr, "");
+  }
+
+  void output(InstId id) {
+    const NameId name(body_.inst(id).payload);
+    const SecretUseKind kind = module_.index == 0 ? SecretUseKind::Exported : passing(SecretUseKind::Output, body_, id);
+    add(kind, id, 0, fmt::format("output `{}`", program_.text(name))).use.declaration =
+        body_.outputs[modules_[module_].output(name)].range;
+  }
+
+  void module_argument(InstId id) {
+    const ModuleCallInfo& call = body_.calls[body_.inst(body_.operand(id, 1)).payload];
+    const NameId name(body_.inst(id).payload);
+    SecretUse& use = add(SecretUseKind::Other, id, 0,
+                         fmt::format("variable `{}` of {}", program_.text(name), call_text(program_, call)))
+                         .use;
+    const uint32_t row = call.target.valid() ? modules_[call.target].variable(name) : kNoRow;
+    if (row == kNoRow) return;
+    const ModuleBody& target = program_.body(call.target);
+    use.kind = passing(SecretUseKind::Variable, target, target.variables[row].inst);
+    use.declaration = target.variables[row].range;
+  }
+
+  // A variable or output passes an ephemeral value if it is declared ephemeral, or the user can declare it so.
+  static SecretUseKind passing(SecretUseKind kind, const ModuleBody& body, InstId declaration) {
+    return is_own_code(body) || contains(body.inst(declaration).marks, MarkSet::Ephemeral) ? kind
+                                                                                           : SecretUseKind::Other;
+  }
+
+  void use(InstId id) {
+    const InstId target(body_.inst(id).payload);
+    switch (static_cast<UseKind>(body_.inst(id).flags)) {
+      case UseKind::Provisioner:
+        add(SecretUseKind::Transient, id, 0, "a provisioner").needs_stable_value = true;
+        return;
+      case UseKind::Connection:
+        add(SecretUseKind::Transient, id, 0, "a connection").needs_stable_value = true;
+        return;
+      case UseKind::DependsOn:
+        return;
+      case UseKind::ReplaceTrigger:
+        add(SecretUseKind::Other, id, 0, "`replace_triggered_by`");
+        return;
+      case UseKind::ImportId:
+      case UseKind::ImportForEach:
+        add(SecretUseKind::Other, id, 0, "an import");
+        return;
+      case UseKind::BlockExpand: {
+        const OpKind user = target.valid() ? body_.inst(target).kind : OpKind::Resource;
+        if (user == OpKind::Resource || user == OpKind::Data)
+          add(SecretUseKind::Other, id, 0, "the `for_each` of a dynamic block").demand = Demand::own();
+        return;
+      }
+    }
+    PRAVOC_UNREACHABLE();
+  }
+
+  void block(const ResourceInfo& info, InstId config, const SchemaBlock* schema, const std::string& path) {
+    auto visit = [&](InstId object, uint32_t field, const SchemaBlock* inner, const std::string& inner_path) {
+      if (!nested_objects(info, object, field, inner, inner_path)) argument(info, object, field, inner, inner_path);
+    };
+    if (!for_each_argument(program_, body_, config, schema, wanted_, visit, path))
+      add(SecretUseKind::Stored, info.inst, 0, fmt::format("`{}`", resource_address(program_, info))).resource = &info;
+  }
+
+  // Nested attributes, and the blocks of a specification without schemas, are written as objects or lists of them.
+  bool nested_objects(const ResourceInfo& info, InstId object, uint32_t field, const SchemaBlock* schema,
+                      const std::string& path) {
+    if (schema == nullptr) return false;
+    const std::string_view name = program_.text(body_.fields(object)[field]);
+    const SchemaBlock* inner = nullptr;
+    if (const SchemaNestedBlock* nested = schema->block(name); nested != nullptr && nested->nesting != NestingMode::Map)
+      inner = &nested->block;
+    if (const SchemaAttribute* attribute = schema->attribute(name);
+        attribute != nullptr && attribute->nested != nullptr && attribute->nested->nesting != NestingMode::Map)
+      inner = &attribute->nested->block;
+    if (inner == nullptr || !inner->any_write_only) return false;
+    const InstId value = body_.operand(object, field);
+    std::vector<InstId> objects;
+    if (body_.inst(value).kind != OpKind::Tuple)
+      objects.push_back(value);
+    else
+      for (uint32_t element : body_.operand_indexes(value)) objects.emplace_back(element);
+    if (std::any_of(objects.begin(), objects.end(), [&](InstId id) { return body_.inst(id).kind != OpKind::Object; }))
+      return false;
+    for (InstId id : objects) block(info, id, inner, fmt::format("{}{}.", path, name));
+    return true;
+  }
+
+  void argument(const ResourceInfo& info, InstId object, uint32_t field, const SchemaBlock* schema,
+                const std::string& path) {
+    const std::string_view name = program_.text(body_.fields(object)[field]);
+    const bool managed = info.mode == ResourceMode::Managed;
+    SecretSink& sink = add(managed && is_write_only(schema, name) ? SecretUseKind::WriteOnly : SecretUseKind::Stored,
+                           object, field, fmt::format("`{}.{}{}`", resource_address(program_, info), path, name));
+    sink.resource = &info;
+    const SchemaAttribute* stored = schema == nullptr ? nullptr : schema->attribute(name);
+    if (stored == nullptr || !managed || stored->write_only) return;
+    sink.sensitive = stored->sensitive;
+    const SchemaAttribute* write_only = schema->attribute(fmt::format("{}_wo", name));
+    if (write_only == nullptr || !write_only->write_only) return;
+
+    sink.use.kind = SecretUseKind::Replaceable;
+    ReplaceableArgument& argument = sink.argument.emplace();
+    argument.module = module_;
+    argument.resource = body_.inst(info.inst).payload;
+    argument.path = path;
+    argument.name = name;
+    argument.write_only = write_only->name;
+    if (const SchemaAttribute* version = version_argument(*schema, write_only->name)) {
+      argument.version = version->name;
+      argument.string_version = version->type.kind() == TypeKind::String;
+    }
+    argument.same_type = stored->type == write_only->type;
+    const std::span<const NameId> written = body_.fields(object);
+    argument.already_written =
+        std::any_of(written.begin(), written.end(), [&](NameId id) { return program_.text(id) == write_only->name; });
+    argument.range = sink.use.range;
+    argument.known_for = schemas_.release(info.provider_address);
+  }
+
+  const Program& program_;
+  const ModuleIndex& modules_;
+  ModuleId module_;
+  const ModuleBody& body_;
+  IndexedSchemas& schemas_;
+  const std::function<bool(InstId)>& wanted_;
+  std::vector<SecretSink> sinks_;
+};
+
+}  // namespace
+
+std::vector<SecretSink> find_secret_sinks(const Program& program, const ModuleIndex& modules, ModuleId module,
+                                          IndexedSchemas& schemas, const std::function<bool(InstId)>& wanted) {
+  return SinkFinder(program, modules, module, schemas, wanted).run();
+}
+
+}  // namespace pravo::passes

@@ -1,0 +1,238 @@
+#include "passes/lint/stored_secrets.h"
+
+#include <algorithm>
+#include <map>
+#include <set>
+#include <tuple>
+#include <utility>
+
+#include <fmt/format.h>
+
+#include "passes/analysis/slice.h"
+#include "passes/lint/secret_origins.h"
+#include "passes/lint/secret_sinks.h"
+#include "passes/trace/mark_explain.h"
+
+namespace pravo::passes {
+
+namespace {
+
+// Of the origins of one value, and of the chains of calls to one module.
+constexpr size_t kMaxTraced = 1000;
+
+auto source_order(SourceRange range) { return std::tuple(range.file.index, range.begin, range.end); }
+
+class StoredSecretSearch {
+ public:
+  StoredSecretSearch(const Program& program, IndexedSchemas& schemas, SecretOrigins& origins)
+      : program_(program),
+        schemas_(schemas),
+        origins_(origins),
+        facts_(propagate_marks(program, &origins)),
+        explainer_(program, facts_, &origins),
+        tracked_(origins.all().size()) {
+    result_.origins = origins.all();
+    for (const auto& body : program.bodies)
+      if (!is_own_code(*body))
+        for (SourceRange range : body->ranges) foreign_files_.insert(range.file.index);
+  }
+
+  StoredSecrets run() {
+    for (uint32_t m = 0; m < program_.bodies.size(); ++m) trace_module(ModuleId(m));
+    complete_ &= !explainer_.exhausted();
+    for (uint32_t row = 0; row < tracked_.size(); ++row) finish_origin(row);
+    for (const Flow& flow : flows_)
+      if (!tracked_[flow.origin].stays) add_argument(flow);
+    for (uint32_t row = 0; row < tracked_.size(); ++row) add_block(row);
+    std::stable_sort(result_.findings.begin(), result_.findings.end(),
+                     [](const auto& a, const auto& b) { return source_order(a.range) < source_order(b.range); });
+    return std::move(result_);
+  }
+
+ private:
+  // A secret itself arrives at an argument that has a write-only alternative.
+  struct Flow {
+    uint32_t origin;
+    ReplaceableArgument argument;
+    std::string address;
+    std::vector<TraceStep> trace;
+  };
+
+  struct Tracked {
+    bool stays = false;  // in the state, whatever is done with the arguments that can be replaced
+    bool needs_stable_value = false;
+    std::vector<TraceStep> trace;  // to the first use that could take an ephemeral value
+    std::set<std::tuple<uint32_t, uint32_t, uint32_t, std::string, std::string>> uses;
+  };
+
+  void trace_module(ModuleId module) {
+    const std::vector<SecretSink> sinks = find_secret_sinks(program_, facts_.modules, module, schemas_, [&](InstId id) {
+      return !facts_.trees.is_clean(facts_.at(module, id));
+    });
+    if (sinks.empty()) return;
+    const std::vector<ContextId> contexts = explainer_.contexts(module, kMaxTraced);
+    complete_ &= contexts.size() < kMaxTraced;
+    for (ContextId context : contexts)
+      for (const SecretSink& sink : sinks) {
+        if (!facts_.trees.has(explainer_.concrete(context, facts_.at(module, sink.value)), MarkSet::Sensitive))
+          continue;
+        if (trace_uses(context, sink)) trace_values(context, sink);
+      }
+  }
+
+  std::vector<SecretSource> sources(ContextId context, const SecretSink& sink, Tracing tracing) {
+    std::vector<SecretSource> found =
+        explainer_.sources(context, sink.use.module, sink.value, sink.demand, MarkSet::Sensitive, kMaxTraced, tracing);
+    complete_ &= found.size() < kMaxTraced;
+    return found;
+  }
+
+  // Returns whether an origin reaches the sink.
+  bool trace_uses(ContextId context, const SecretSink& sink) {
+    bool reached = false;
+    for (const SecretSource& source : sources(context, sink, Tracing::Uses)) {
+      if (source.read_back) read_back_.emplace(source.module, source.inst, source.attribute);
+      const uint32_t row = origins_.row(source.module, source.inst);
+      if (row == kNoRow || source.read_back) continue;
+      reached = true;
+      const SourceRange range = sink.use.range;
+      if (!tracked_[row].uses.emplace(range.file.index, range.begin, range.end, sink.use.name, source.attribute).second)
+        continue;
+      tracked_[row].needs_stable_value |= sink.needs_stable_value;
+      SecretOrigin& origin = result_.origins[row];
+      origin.uses.emplace_back(sink.use).attribute = source.attribute;
+      if (!origins_.is_supported(row, source.attribute)) origin.unsupported.push_back(source.attribute);
+    }
+    return reached;
+  }
+
+  void trace_values(ContextId context, const SecretSink& sink) {
+    if (sink.resource == nullptr && sink.use.kind != SecretUseKind::Transient) return;
+    if (explainer_.has_no_instance(context, sink.use.module,
+                                   sink.resource == nullptr ? InstId() : sink.resource->expand))
+      return;
+    for (SecretSource& source : sources(context, sink, Tracing::Values)) {
+      const uint32_t row = origins_.row(source.module, source.inst);
+      if (row == kNoRow || source.read_back) continue;
+      const SecretOrigin& origin = result_.origins[row];
+      Tracked& tracked = tracked_[row];
+      const bool secret = origins_.is_secret(row, source.attribute);
+      if (sink.use.kind == SecretUseKind::Stored) {
+        // The provider has no other way to take this secret, or the public half of a key has to be kept.
+        tracked.stays |= secret ? sink.sensitive : type_of(origin) == "tls_private_key";
+        continue;
+      }
+      if (!secret || !looks_secret(origin, sink, source)) continue;
+      if (origin.kind != SecretOriginKind::Variable)
+        source.trace.front().message = fmt::format("`{}` is {} here and stored in state", source.name,
+                                                   origin.kind == SecretOriginKind::Generated ? "generated" : "read");
+      source.trace.push_back({sink.use.range, fmt::format("into {}", sink.use.name)});
+      if (sink.argument) {
+        flows_.push_back(
+            {row, *sink.argument,
+             explainer_.address_prefix(context, sink.use.module) + resource_address(program_, *sink.resource),
+             std::move(source.trace)});
+      } else if (tracked.trace.empty()) {
+        tracked.trace = std::move(source.trace);
+      }
+    }
+  }
+
+  std::string_view type_of(const SecretOrigin& origin) const {
+    if (origin.kind == SecretOriginKind::Variable) return {};
+    const ModuleBody& body = program_.body(origin.module);
+    return program_.text(body.resources[body.inst(origin.inst).payload].type);
+  }
+
+  // Two types produce names and settings as often as secrets, so there the names on the way have to say which it is.
+  bool looks_secret(const SecretOrigin& origin, const SecretSink& sink, const SecretSource& source) const {
+    auto names_password = [](std::string_view text) { return text.find("password") != std::string_view::npos; };
+    if (type_of(origin) == "random_string")
+      return names_password(sink.use.name.substr(sink.use.name.rfind('.') + 1)) ||
+             std::any_of(source.trace.begin(), source.trace.end(),
+                         [&](const TraceStep& step) { return names_password(step.message); });
+    if (type_of(origin) != "aws_ssm_parameter" || !sink.argument ||
+        program_.text(sink.resource->type) != "aws_ssm_parameter")
+      return true;
+    return !literal_prefix(program_, program_.body(sink.use.module), *sink.resource, "type").starts_with("String");
+  }
+
+  void finish_origin(uint32_t row) {
+    SecretOrigin& origin = result_.origins[row];
+    std::stable_sort(origin.uses.begin(), origin.uses.end(),
+                     [](const auto& a, const auto& b) { return source_order(a.range) < source_order(b.range); });
+    std::sort(origin.unsupported.begin(), origin.unsupported.end());
+    origin.unsupported.erase(std::unique(origin.unsupported.begin(), origin.unsupported.end()),
+                             origin.unsupported.end());
+    const bool has_form = origin.kind == SecretOriginKind::Variable || !origin.ephemeral_type.empty();
+    origin.can_be_ephemeral = complete_ && has_form && is_own_code(program_.body(origin.module)) &&
+                              origin.unsupported.empty() &&
+                              !(origin.kind == SecretOriginKind::Generated && tracked_[row].needs_stable_value) &&
+                              std::none_of(origin.uses.begin(), origin.uses.end(), refuses_ephemeral);
+  }
+
+  bool is_read_back(const ReplaceableArgument& argument) const {
+    const InstId resource = program_.body(argument.module).resources[argument.resource].inst;
+    const std::string first = argument.path.empty() ? argument.name : argument.path.substr(0, argument.path.find('.'));
+    return read_back_.contains({argument.module, resource, first}) ||
+           read_back_.contains({argument.module, resource, ""});
+  }
+
+  void add_argument(const Flow& flow) {
+    const SecretOrigin& origin = result_.origins[flow.origin];
+    // A module that offers both arguments leaves the choice to its caller.
+    if (flow.argument.already_written && origin.kind == SecretOriginKind::Variable &&
+        origin.module == flow.argument.module && origin.module.index == 0)
+      return;
+    // In an installed module there is nothing to edit: the finding is where the secret leaves the user's code.
+    const auto own = std::find_if(flow.trace.rbegin(), flow.trace.rend(), [&](const TraceStep& step) {
+      return !foreign_files_.contains(step.range.file.index);
+    });
+    if (own == flow.trace.rend()) return;
+    const auto [at, fresh] = finding_rows_.try_emplace(source_order(own->range), result_.findings.size());
+    if (fresh) {
+      result_.findings.push_back({own->range, flow.address, flow.argument, {}, flow.trace});
+      result_.findings.back().argument->read_back = is_read_back(flow.argument);
+    }
+    std::vector<uint32_t>& rows = result_.findings[at->second].origins;
+    if (std::find(rows.begin(), rows.end(), flow.origin) == rows.end()) rows.push_back(flow.origin);
+  }
+
+  // A variable is in no state by itself; `could-be-ephemeral` reports that case.
+  void add_block(uint32_t row) {
+    const SecretOrigin& origin = result_.origins[row];
+    if (origin.kind == SecretOriginKind::Variable || !origin.can_be_ephemeral || tracked_[row].trace.empty()) return;
+    if (std::any_of(origin.uses.begin(), origin.uses.end(),
+                    [](const SecretUse& use) { return use.kind == SecretUseKind::Replaceable; }))
+      return;
+    result_.findings.push_back({origin.range,
+                                explainer_.address_prefix(kAnyCall, origin.module) + origin.name,
+                                std::nullopt,
+                                {row},
+                                std::move(tracked_[row].trace)});
+  }
+
+  const Program& program_;
+  IndexedSchemas& schemas_;
+  SecretOrigins& origins_;
+  MarkFacts facts_;
+  Explainer explainer_;
+  StoredSecrets result_;
+  std::vector<Tracked> tracked_;  // by origin
+  std::vector<Flow> flows_;
+  std::set<std::tuple<ModuleId, InstId, std::string>> read_back_;  // resource, attribute
+  std::set<uint32_t> foreign_files_;                               // of installed modules
+  std::map<std::tuple<uint32_t, uint32_t, uint32_t>, size_t> finding_rows_;
+  bool complete_ = true;  // false: some uses may be missing
+};
+
+}  // namespace
+
+StoredSecrets find_stored_secrets(const Program& program, SchemaSource* schemas) {
+  IndexedSchemas indexed(schemas);
+  SecretOrigins origins(program, indexed);
+  if (origins.all().empty()) return {};
+  return StoredSecretSearch(program, indexed, origins).run();
+}
+
+}  // namespace pravo::passes
