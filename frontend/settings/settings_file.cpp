@@ -21,6 +21,7 @@ constexpr auto kRequired = load::Presence::Required;
 
 constexpr std::string_view kNameLabel[] = {"name"};
 constexpr load::BlockRow kSettingsBlocks[] = {{"preflight"},
+                                              {"check"},
                                               {"backend", kNameLabel},
                                               {"location", kNameLabel},
                                               {"read_errors", kNameLabel},
@@ -144,6 +145,8 @@ void read_rule(BlockReader& block, PreflightRule& rule) {
 
 }  // namespace
 
+const load::BodySchema& settings_file_schema() { return kSettingsBody; }
+
 SettingsFile read_settings_file(const SourceManager& sources, FileId file, Names& names, Diagnostics& diags,
                                 llvm::function_ref<bool(std::string_view)> wanted) {
   SettingsFile out;
@@ -154,7 +157,7 @@ SettingsFile read_settings_file(const SourceManager& sources, FileId file, Names
   std::map<std::string, SourceRange> declared;
   for (const load::RawBlock& raw : load::read_body(context, load::file_body(context), kSettingsBody).blocks) {
     const std::string_view type = raw.row->name;
-    if (type == "backend") continue;  // see backend_settings.h
+    if (type == "backend" || type == "check") continue;  // see backend_settings.h and check_settings.h
     const std::string name(raw.labels.empty() ? type : names.text(raw.labels[0].id));
     const std::string_view what = type == "preflight" ? "block" : type.starts_with("must_") ? "rule" : type;
     const std::string subject = fmt::format("{} `{}`", what, name);

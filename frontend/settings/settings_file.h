@@ -11,6 +11,7 @@
 
 #include <llvm/ADT/STLFunctionalExtras.h>
 
+#include "frontend/terraform/load/schema.h"
 #include "ir/base/names.h"
 #include "ir/diagnostics/diagnostics.h"
 #include "ir/program/preflight_rules.h"
@@ -27,6 +28,8 @@ struct SettingsFile {
   std::map<std::string, LocationRule, std::less<>> locations;
   std::map<std::string, std::string, std::less<>> late_errors;
 };
+
+const load::BodySchema& settings_file_schema();
 
 // Rules without a target whose type is `wanted` are left out, which saves compiling them. The rules refer to `names`.
 SettingsFile read_settings_file(const SourceManager& sources, FileId file, Names& names, Diagnostics& diags,

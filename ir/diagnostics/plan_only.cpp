@@ -21,4 +21,8 @@ bool is_refused_by_plan(DiagnosticKind kind) {
   return std::find(std::begin(kRefusedByPlan), std::end(kRefusedByPlan), kind) != std::end(kRefusedByPlan);
 }
 
+bool is_refused_by_plan(std::string_view id) {
+  return std::ranges::any_of(kRefusedByPlan, [&](DiagnosticKind kind) { return diagnostic_id(kind) == id; });
+}
+
 }  // namespace pravo

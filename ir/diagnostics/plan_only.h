@@ -8,5 +8,6 @@ namespace pravo {
 // Whether a diagnostic is about a configuration that `validate` of Terraform takes and `plan` refuses: `check` and
 // `validate` warn of it, for commands that plan it is an error.
 bool is_refused_by_plan(DiagnosticKind kind);
+bool is_refused_by_plan(std::string_view id);
 
 }  // namespace pravo

@@ -187,7 +187,7 @@ bool names_backend_place(std::string_view argument, std::string_view text) {
 std::vector<SourceRange> find_secrets(const SourceManager& sources, FileId file) {
   std::vector<SourceRange> out;
   const std::string_view name = sources.name(file);
-  if (!name.ends_with(".tf") && !name.ends_with(".tf.json") && name != "pravoc.hcl") return out;
+  if (!name.ends_with(".tf") && !name.ends_with(".tf.json") && !name.ends_with("pravoc.hcl")) return out;
   Diagnostics reported_before;
   const hcl::SyntaxTree tree = name.ends_with(".json") ? hcl::parse_json(sources, file, reported_before)
                                                        : hcl::parse_native(sources, file, reported_before);

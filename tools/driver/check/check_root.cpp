@@ -3,6 +3,7 @@
 #include "ir/schema/builtin_schemas.h"
 #include "runtime/plugins.h"
 #include "tools/driver/check/library.h"
+#include "tools/driver/check/suppress.h"
 #include "tools/driver/check/uninstalled_modules.h"
 #include "tools/driver/preflight.h"
 
@@ -48,6 +49,7 @@ void check_loaded_root(CheckedRoot& root, const RootOptions& options) {
   compile_loaded(compilation, compile_options);
   if (root.library) relax_root_errors(compilation, options.as_module);
   check_preflight(compilation, options.directory);
+  root.suppressed = apply_suppressions(compilation, options.directory);
 }
 
 std::unique_ptr<CheckedRoot> check_root(const RootOptions& options) {

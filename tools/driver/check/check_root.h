@@ -27,6 +27,7 @@ struct CheckedRoot {
   provider::SchemaSources schemas;
   std::unique_ptr<Compilation> compilation;  // its diagnostics are the result
   bool library = false;                      // checked as a module, not as a root
+  std::vector<std::string> suppressed;       // see apply_suppressions()
 };
 
 std::unique_ptr<CheckedRoot> check_root(const RootOptions& options);

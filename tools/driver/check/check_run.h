@@ -37,6 +37,7 @@ struct CheckResult {
   std::vector<RootSummary> roots;
   std::vector<Finding> findings;            // each once; by root, then by location
   std::set<std::string> unknown_providers;  // addresses of those without a schema
+  size_t suppressed = 0;                    // by comments, settings and a baseline; set by the caller
 
   size_t count(Severity severity) const;
 };

@@ -56,6 +56,13 @@ enum class Excerpts : uint8_t {
   Lines,      // as in the JSON output of Terraform
 };
 
+// Stays the same when lines move (fingerprint.h).
+struct FindingIdentity {
+  std::string directory;  // the real path of the file's directory, or of the root if there is no location
+  std::string anchor;     // the enclosing blocks and argument, such as `resource.aws_db_instance.main.password`
+  bool operator==(const FindingIdentity&) const = default;
+};
+
 struct Finding {
   explicit Finding(DiagnosticKind k) : kind(k), severity(k.row().severity) {}
 
@@ -69,6 +76,7 @@ struct Finding {
   std::vector<FindingRemark> trace;
   std::vector<FindingEdit> fixes;  // applied together
   std::optional<FindingExcerpt> excerpt;
+  FindingIdentity identity;  // empty unless identify_findings() was called
   bool operator==(const Finding&) const = default;
 };
 

@@ -11,6 +11,7 @@
 #include "runtime/provider/schema_file.h"
 #include "tools/driver/check/check_run.h"
 #include "tools/driver/check/find_roots.h"
+#include "tools/pravoc/formats/check_output.h"
 #include "tools/pravoc/options/arguments.h"
 #include "tools/pravoc/terminal/session.h"
 #include "tools/pravoc/ui/check_report.h"
@@ -22,6 +23,7 @@ namespace {
 struct CheckFlags {
   std::vector<std::string> directories;
   driver::RootOptions root;
+  CheckOutputFlags output;
   bool json = false;
   bool compact = false;
   bool all = false;
@@ -72,15 +74,21 @@ Listing check_listing(const CheckFlags& flags) {
 void run_check(const CheckFlags& flags, Session& session) {
   const auto start = std::chrono::steady_clock::now();
   std::optional<driver::CheckRequest> request = make_check_request(flags, session);
-  if (!request) return;
+  CheckOutput output(flags.output, session);
+  if (!request || !output.prepare(*request, flags.directories)) return;
   CheckReport report(session, flags.json);
   request->visit = [&](const driver::CheckedRoot& root) { report.add_proof(root); };
 
-  const driver::CheckResult result = driver::check_roots(*request);
+  driver::CheckResult result = driver::check_roots(*request);
+  output.suppress(result);
 
   if (result.count(Severity::Error) > 0 || (flags.strict && result.count(Severity::Warning) > 0))
     session.exit_code = kError;
   if (flags.json) return report.write_json(result);
+  if (output.is_for_ci()) {
+    output.write_for_ci(result);
+    return report.write_summary_as_log(result, std::chrono::steady_clock::now() - start);
+  }
   report.write_text(result, check_listing(flags), std::chrono::steady_clock::now() - start);
 }
 
@@ -95,6 +103,13 @@ void add_check_command(CLI::App& app, Session& session) {
       "DIR", options->directories,
       "Directories to check (default: the current directory); DIR/... selects every root module in and below DIR");
   command->add_flag("--json", options->json, "Print the result in the format of `terraform validate -json`");
+  auto* format = command->add_option("--format", options->output.format, "Output format (default: text)")
+                     ->check(CLI::IsMember({"text", "json", "sarif", "github", "junit"}))
+                     ->type_name("FORMAT");
+  command->add_option("--baseline", options->output.baseline, "Suppress the findings that are recorded in this file")
+      ->type_name("FILE");
+  command->add_flag("--update-baseline", options->output.update_baseline,
+                    "Record the current findings in the file of -baseline, and remove those that are fixed");
   command->add_flag("--compact", options->compact, "Print one line per diagnostic, for editors and scripts");
   command->add_flag("--all", options->all, "List every finding; by default, frequent minor warnings are only counted");
   command->add_flag("--as-module", options->root.as_module,
@@ -114,7 +129,10 @@ void add_check_command(CLI::App& app, Session& session) {
       ->type_name("DIR");
   add_tag_option(*command, options->root.tags);
   VariableOptions variables(*command);
-  command->callback([options, variables, &session] {
+  command->callback([options, variables, format, &session] {
+    if (options->json && format->count() > 0 && options->output.format != "json")
+      throw CLI::ValidationError("-json cannot be used with another -format");
+    options->json = options->json || options->output.format == "json";
     options->root.variables = variables.values();
     run_check(*options, session);
   });

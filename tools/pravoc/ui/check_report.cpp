@@ -115,9 +115,10 @@ std::string check_summary(const driver::CheckResult& result, double milliseconds
   std::string what = fmt::format("{}, {}", plural(modules, "module"), plural(resources, "resource"));
   if (configurations > 1) what = fmt::format("{}, {}", plural(configurations, "configuration"), what);
   std::string out = fmt::format(
-      "Checked {} in {:.{}f} ms: {}, {}.\n", what, milliseconds, milliseconds < 100 ? 1 : 0,
+      "Checked {} in {:.{}f} ms: {}, {}{}.\n", what, milliseconds, milliseconds < 100 ? 1 : 0,
       errors > 0 ? terminal.paint(Style::Error, plural(errors, "error")) : terminal.paint(Style::Add, "no errors"),
-      warnings == 0 ? "no warnings" : plural(warnings, "warning"));
+      warnings == 0 ? "no warnings" : plural(warnings, "warning"),
+      result.suppressed == 0 ? "" : fmt::format(", {} suppressed", result.suppressed));
   if (result.unknown_providers.empty()) return out;
   std::string names;
   for (const std::string& address : result.unknown_providers)
@@ -150,6 +151,10 @@ void CheckReport::write_text(const driver::CheckResult& result, Listing listing,
   out_.write(check_summary(result, elapsed.count() * 1000, out_) + libraries_text(result, listing));
 }
 
+void CheckReport::write_summary_as_log(const driver::CheckResult& result, std::chrono::duration<double> elapsed) const {
+  err_.write(check_summary(result, elapsed.count() * 1000, err_));
+}
+
 void CheckReport::write_json(const driver::CheckResult& result) const {
   using Json = nlohmann::ordered_json;
   const size_t errors = result.count(Severity::Error);
@@ -165,6 +170,7 @@ void CheckReport::write_json(const driver::CheckResult& result) const {
     if (!out.contains("secrets")) out["secrets"] = Json::array();
     for (Json& secret : Json::parse(proof->second)) out["secrets"].push_back(std::move(secret));
   }
+  if (result.suppressed > 0) out["suppressed_count"] = result.suppressed;
   if (!result.unknown_providers.empty()) out["unknown_providers"] = result.unknown_providers;
   if (const auto libraries = library_directories(result); !libraries.empty()) out["libraries"] = libraries;
   out_.write(dump_check_json(out) + "\n");

@@ -27,6 +27,8 @@ class CheckReport {
 
   // Findings go to standard error; proofs and the summary go to standard output.
   void write_text(const driver::CheckResult& result, Listing listing, std::chrono::duration<double> elapsed) const;
+  // The summary alone, on standard error, for formats that take standard output.
+  void write_summary_as_log(const driver::CheckResult& result, std::chrono::duration<double> elapsed) const;
   // The format of `terraform validate -json`.
   void write_json(const driver::CheckResult& result) const;
 

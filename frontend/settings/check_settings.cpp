@@ -1,0 +1,128 @@
+#include "frontend/settings/check_settings.h"
+
+#include <algorithm>
+#include <utility>
+
+#include <fmt/format.h>
+
+#include "frontend/hcl/parse.h"
+#include "frontend/settings/settings_file.h"
+#include "frontend/terraform/load/body.h"
+#include "frontend/terraform/load/files.h"
+#include "frontend/terraform/load/literal.h"
+#include "ir/diagnostics/commands.h"
+#include "ir/diagnostics/load.h"
+#include "ir/diagnostics/suppressible.h"
+#include "ir/functions/glob.h"
+
+namespace pravo::settings {
+
+namespace {
+
+constexpr load::ArgumentRow kCheckSettingsArguments[] = {{"exclude"}, {"severity"}};
+constexpr load::BodySchema kCheckSettingsBody{"the `check` block", kCheckSettingsArguments};
+
+constexpr std::pair<std::string_view, std::optional<Severity>> kSeverityNames[] = {
+    {"error", Severity::Error}, {"warning", Severity::Warning}, {"note", Severity::Note}, {"off", std::nullopt}};
+
+void read_exclude_patterns(load::FileContext& context, load::Expr list, CheckSettings& out) {
+  const hcl::SyntaxTree& tree = context.tree;
+  if (tree.kind(list.node) != hcl::NodeKind::Tuple) {
+    context.diags.emit(list.range(), diag::InvalidCheckSetting, "`exclude` must be a list of paths");
+    return;
+  }
+  for (uint32_t i = 0; i < tree.child_count(list.node); ++i) {
+    const load::Expr element{&tree, tree.child(list.node, i)};
+    const std::optional<std::string> written = load::constant_string(context.sources, element, context.diags);
+    if (!written) continue;
+    std::string pattern = load::join_path(".", *written);
+    std::string_view problem;
+    if (written->empty())
+      problem = "the pattern is empty";
+    else if (written->starts_with('/') || pattern == ".." || pattern.starts_with("../"))
+      problem = "a pattern must be relative to the directory of this file, and stay inside it";
+    else if (written->starts_with('!'))
+      problem = "a pattern cannot be negated";
+    else if (pattern == "..." || pattern.ends_with("/..."))
+      problem = "a pattern takes no `...`; a directory excludes everything below it";
+    else if (functions::glob_match(pattern, "") == functions::GlobMatch::Malformed)
+      problem = "the pattern has an invalid `[...]`, `{...}` or `\\`";
+    if (problem.empty())
+      out.exclude.push_back(std::move(pattern));
+    else
+      context.diags.emit(element.range(), diag::InvalidCheckSetting, problem);
+  }
+}
+
+void read_severity_entry(load::FileContext& context, load::Expr key, load::Expr value, CheckSettings& out) {
+  Diagnostics& diags = context.diags;
+  std::string id;
+  if (!hcl::literal_text(context.sources, context.tree, key.node, &id)) {
+    diags.emit(key.range(), diag::InvalidCheckSetting, "a key of `severity` must be the id of a diagnostic");
+    return;
+  }
+  const DiagnosticRow* row = find_diagnostic(id);
+  if (row == nullptr) {
+    diags.emit(key.range(), diag::InvalidCheckSetting, fmt::format("there is no diagnostic `{}`", id))
+        .help(unknown_diagnostic_help(id));
+    return;
+  }
+  const std::optional<std::string> name = load::constant_string(context.sources, value, diags);
+  if (!name) return;
+  const auto* found = std::ranges::find_if(kSeverityNames, [&](const auto& entry) { return entry.first == *name; });
+  if (found == std::end(kSeverityNames))
+    diags.emit(value.range(), diag::InvalidCheckSetting, R"(a severity must be "error", "warning", "note" or "off")");
+  else if (found->second != Severity::Error && !is_suppressible(*row))
+    diags.emit(value.range(), diag::InvalidCheckSetting,
+               fmt::format("`{}` stops a plan, so its severity cannot be lowered", id));
+  else if (!out.severities.emplace(id, found->second).second)
+    diags.emit(key.range(), diag::InvalidCheckSetting, fmt::format("the severity of `{}` is set twice", id));
+}
+
+void read_severity_map(load::FileContext& context, load::Expr map, CheckSettings& out) {
+  const hcl::SyntaxTree& tree = context.tree;
+  if (tree.kind(map.node) != hcl::NodeKind::Object) {
+    context.diags.emit(map.range(), diag::InvalidCheckSetting, "`severity` must map ids to severities")
+        .help(R"(for example, `severity = { unused-variable = "off" }`)");
+    return;
+  }
+  for (uint32_t i = 0; i < tree.child_count(map.node); ++i) {
+    const hcl::NodeId item = tree.child(map.node, i);
+    read_severity_entry(context, {&tree, tree.child(item, 0)}, {&tree, tree.child(item, 1)}, out);
+  }
+}
+
+}  // namespace
+
+bool CheckSettings::excludes(std::string_view path) const {
+  return std::ranges::any_of(exclude, [&](const std::string& pattern) {
+    return pattern == "." || functions::glob_match(pattern + "/**", path) == functions::GlobMatch::Yes;
+  });
+}
+
+CheckSettings read_check_settings(const SourceManager& sources, FileId file, Names& names, Diagnostics& diags,
+                                  Diagnostics& file_diags) {
+  const auto count_errors = [&] { return diags.error_count() + file_diags.error_count(); };
+  const size_t errors = count_errors();
+  hcl::SyntaxTree tree = hcl::parse_native(sources, file, file_diags);
+  if (count_errors() > errors) return {};
+  load::FileContext of_file{sources, names, file_diags, tree};
+  load::FileContext context{sources, names, diags, tree};
+  CheckSettings out;
+  SourceRange first;
+  for (const load::RawBlock& raw : load::read_body(of_file, load::file_body(of_file), settings_file_schema()).blocks) {
+    if (raw.row->name != "check") continue;
+    if (first.valid()) {
+      diags.emit(raw.header, diag::DuplicateDeclaration, "block", "check").note(first, "first declared here");
+      continue;
+    }
+    first = raw.header;
+    const load::Content content = load::read_body(context, raw.body, kCheckSettingsBody);
+    if (const load::Expr list = content.value("exclude")) read_exclude_patterns(context, list, out);
+    if (const load::Expr map = content.value("severity")) read_severity_map(context, map, out);
+  }
+  if (count_errors() > errors) return {};
+  return out;
+}
+
+}  // namespace pravo::settings

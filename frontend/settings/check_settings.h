@@ -1,0 +1,28 @@
+// The `check` block of `pravoc.hcl`: severities and excluded paths.
+#pragma once
+
+#include <map>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "ir/base/names.h"
+#include "ir/diagnostics/diagnostics.h"
+
+namespace pravo::settings {
+
+struct CheckSettings {
+  std::map<std::string, std::optional<Severity>, std::less<>> severities;  // by id; nothing: "off"
+  std::vector<std::string> exclude;
+
+  // Whether a pattern matches `path`, which is relative to the settings file, or a directory above it.
+  bool excludes(std::string_view path) const;
+};
+
+// Errors in the `check` block go to `diags`, and those in the syntax and block types of the file to `file_diags`. After
+// any error the result is empty.
+CheckSettings read_check_settings(const SourceManager& sources, FileId file, Names& names, Diagnostics& diags,
+                                  Diagnostics& file_diags);
+
+}  // namespace pravo::settings

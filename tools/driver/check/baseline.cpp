@@ -1,0 +1,139 @@
+#include "tools/driver/check/baseline.h"
+
+#include <algorithm>
+#include <filesystem>
+#include <optional>
+#include <string_view>
+#include <system_error>
+#include <utility>
+
+#include <fmt/format.h>
+
+#include "frontend/terraform/load/files.h"
+#include "ir/diagnostics/suppressible.h"
+#include "runtime/support/file_io.h"
+#include "runtime/support/visible.h"
+#include "tools/driver/check/fingerprint.h"
+#include "tools/driver/compile.h"
+
+namespace pravo::driver {
+
+namespace {
+
+bool is_in_tree(const std::string& directory, const std::string& top) {
+  return (directory + "/").starts_with(top == "/" ? top : top + "/");
+}
+
+size_t total_count(const BaselineCounts& counts) {
+  size_t total = 0;
+  for (const auto& entry : counts) total += entry.second;
+  return total;
+}
+
+}  // namespace
+
+Baseline::Baseline(std::string path, const std::vector<std::string>& arguments)
+    : path_(std::move(path)), base_(real_directory(runtime::directory_of(path_))) {
+  // Through a symbolic link, entries stay relative to the file itself.
+  if (std::error_code ignored; std::filesystem::is_regular_file(path_, ignored))
+    base_ = runtime::directory_of(real_directory(path_));
+  for (const std::string& argument : arguments)
+    if (argument == "..." || argument.ends_with("/..."))
+      trees_.push_back(real_directory(argument.substr(0, argument.size() - 3)));
+}
+
+std::string Baseline::read(bool may_be_missing) {
+  runtime::FileError error;
+  const std::optional<std::string> text = runtime::read_file(path_, error);
+  if (error.code != 0) return fmt::format("cannot read the baseline `{}`: {}", path_, runtime::error_text(error.code));
+  if (may_be_missing && (!text || text->empty())) return {};
+  if (!text) return fmt::format("the baseline `{}` does not exist; create it with `-update-baseline`", path_);
+  std::string problem;
+  std::optional<BaselineCounts> counts = parse_baseline(*text, problem);
+  if (!counts) return fmt::format("`{}` is not a valid baseline: {}", path_, problem);
+  counts_ = std::move(*counts);
+  return {};
+}
+
+std::string Baseline::write() const {
+  runtime::FileError error;
+  runtime::WriteOptions options;
+  options.new_mode = 0644;
+  if (runtime::write_file_atomic(path_, print_baseline(counts_), options, error)) return {};
+  return fmt::format("cannot write the baseline `{}`: {}", path_, runtime::error_text(error.code));
+}
+
+// A module outside the root may have other callers, which find other things in it.
+void Baseline::add_checked(const Compilation& compilation) {
+  std::set<std::string> names = {"."};
+  for (uint32_t file = 0; file < compilation.sources.size(); ++file)
+    names.insert(runtime::directory_of(std::string(compilation.sources.name(FileId(file)))));
+  const std::string root = real_directory(compilation.prefix);
+  for (const std::string& name : names) {
+    std::string directory = real_directory(load::join_path(root, name));
+    if (!is_in_tree(directory, root)) continue;
+    const std::lock_guard lock(mutex_);
+    checked_.insert(std::move(directory));
+  }
+}
+
+// JSON cannot hold invalid UTF-8, so names are compared in their printable form.
+BaselineKey Baseline::key_of(const Finding& finding) const {
+  return {printable(std::filesystem::path(finding.identity.directory).lexically_relative(base_).native()),
+          std::string(diagnostic_id(finding.kind)), printable(finding.identity.anchor)};
+}
+
+BaselineCounts Baseline::count(const std::vector<Finding>& findings) const {
+  BaselineCounts counts;
+  for (const Finding& finding : findings)
+    if (is_suppressible(finding.kind, finding.severity)) ++counts[key_of(finding)];
+  return counts;
+}
+
+bool Baseline::is_checked(const std::string& directory) const {
+  const std::string path = load::join_path(base_, directory);
+  std::error_code error;
+  return checked_.contains(path) ||
+         std::ranges::any_of(trees_, [&](const auto& top) { return is_in_tree(path, top); }) ||
+         (!std::filesystem::exists(path, error) && !error);
+}
+
+BaselineCounts Baseline::without_fixed(const std::vector<Finding>& findings) const {
+  const auto may_hide_findings = [](const Finding& finding) {
+    return finding.severity == Severity::Error && finding.kind.row().severity == Severity::Error &&
+           !is_suppressible(finding.kind.row());
+  };
+  if (std::ranges::any_of(findings, may_hide_findings)) return counts_;
+  BaselineCounts found = count(findings);
+  BaselineCounts kept;
+  for (const auto& [key, recorded] : counts_) {
+    const size_t present = found[key];
+    const size_t left = present < recorded && is_checked(key.directory) ? present : recorded;
+    if (left > 0) kept.emplace(key, left);
+  }
+  return kept;
+}
+
+void Baseline::update(const std::vector<Finding>& findings) {
+  counts_ = without_fixed(findings);
+  for (const auto& [key, present] : count(findings)) counts_[key] = std::max(counts_[key], present);
+}
+
+size_t Baseline::stale(const std::vector<Finding>& findings) const {
+  return size() - total_count(without_fixed(findings));
+}
+
+size_t Baseline::suppress(std::vector<Finding>& findings) const {
+  BaselineCounts left = counts_;
+  return std::erase_if(findings, [&](const Finding& finding) {
+    if (!is_suppressible(finding.kind, finding.severity)) return false;
+    const auto entry = left.find(key_of(finding));
+    if (entry == left.end() || entry->second == 0) return false;
+    --entry->second;
+    return true;
+  });
+}
+
+size_t Baseline::size() const { return total_count(counts_); }
+
+}  // namespace pravo::driver

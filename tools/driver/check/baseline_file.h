@@ -1,0 +1,30 @@
+// The file format of a baseline (docs/guide/suppressing.md).
+#pragma once
+
+#include <cstddef>
+#include <map>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <tuple>
+
+namespace pravo::driver {
+
+struct BaselineKey {
+  std::string directory;  // relative to the baseline file
+  std::string id;
+  std::string anchor;
+
+  bool operator<(const BaselineKey& other) const {
+    return std::tie(directory, id, anchor) < std::tie(other.directory, other.id, other.anchor);
+  }
+};
+
+using BaselineCounts = std::map<BaselineKey, size_t>;
+
+// After an error, `problem` gives its line and cause.
+std::optional<BaselineCounts> parse_baseline(std::string_view text, std::string& problem);
+// Sorted, with one entry on each line, so that changes merge and review well.
+std::string print_baseline(const BaselineCounts& counts);
+
+}  // namespace pravo::driver

@@ -1,0 +1,55 @@
+#include "tools/driver/check/lint_settings.h"
+
+#include <filesystem>
+
+#include "frontend/settings/preflight_settings.h"
+#include "frontend/terraform/load/file_system.h"
+#include "frontend/terraform/load/files.h"
+#include "ir/base/trim.h"
+#include "ir/diagnostics/load.h"
+#include "runtime/support/file_io.h"
+
+namespace pravo::driver {
+
+bool LintSettings::is_excluded(const std::string& directory, const std::string& name) {
+  const std::string path = directory + "/" + name;
+  for (const Level* level = &level_of(directory); level != nullptr; level = level->parent)
+    if (level->settings.excludes(trim(std::string_view(path).substr(level->directory_length), "/"))) return true;
+  return false;
+}
+
+std::optional<Severity> LintSettings::severity(const std::string& directory, std::string_view id, Severity otherwise) {
+  for (const Level* level = &level_of(directory); level != nullptr; level = level->parent)
+    if (const auto found = level->settings.severities.find(id); found != level->settings.severities.end())
+      return found->second;
+  return otherwise;
+}
+
+const LintSettings::Level& LintSettings::level_of(const std::string& directory) {
+  const auto [entry, added] = levels_.try_emplace(directory);
+  Level& level = entry->second;
+  if (!added) return level;
+  level.directory_length = directory.size();
+  const std::string path = load::join_path(directory, settings::kSettingsFileName);
+  if (load::file_kind(path) != load::FileKind::Missing) level.settings = read_file(path);
+  if (directory != "/" && load::file_kind(directory + "/.git") == load::FileKind::Missing)
+    level.parent = &level_of(runtime::directory_of(directory));
+  return level;
+}
+
+settings::CheckSettings LintSettings::read_file(const std::string& path) {
+  std::string name = std::filesystem::path(path).lexically_relative(root_);
+  load::FileText file = load::read_file(path);
+  // The root's own file has been read for its other blocks, and errors in its structure have been reported.
+  for (uint32_t i = 0; file.error.empty() && i < sources_.size(); ++i) {
+    if (sources_.name(FileId(i)) != name || sources_.text(FileId(i)) != file.text) continue;
+    Diagnostics reported_before;
+    return settings::read_check_settings(sources_, FileId(i), names_, diags_, reported_before);
+  }
+  const FileId id = sources_.add(std::move(name), std::move(file.text));
+  if (file.error.empty()) return settings::read_check_settings(sources_, id, names_, diags_, diags_);
+  diags_.emit({id, 0, 0}, diag::FileUnreadable, settings::kSettingsFileName, file.error);
+  return {};
+}
+
+}  // namespace pravo::driver

@@ -1,0 +1,144 @@
+#include "tools/driver/check/suppress.h"
+
+#include <algorithm>
+#include <filesystem>
+#include <map>
+#include <optional>
+#include <utility>
+
+#include <fmt/format.h>
+
+#include "frontend/terraform/load/file_system.h"
+#include "frontend/terraform/load/files.h"
+#include "ir/diagnostics/suppressible.h"
+#include "runtime/support/file_io.h"
+#include "tools/driver/check/lint_settings.h"
+#include "tools/driver/check/suppress_directives.h"
+#include "tools/driver/compile.h"
+
+namespace pravo::driver {
+
+namespace {
+
+class Suppressor {
+ public:
+  // `root` is a real path.
+  Suppressor(Compilation& compilation, const std::string& root)
+      : compilation_(compilation),
+        root_(root),
+        installed_(load::join_path(root, compilation.environment.get("TF_DATA_DIR", ".terraform")) + "/"),
+        settings_(root, compilation.sources, compilation.names, added_) {}
+
+  std::vector<std::string> run() {
+    settings_.load(root_);
+    read_comments();
+    std::vector<std::optional<Severity>> severities;
+    bool changed = false;
+    for (const Diagnostic& diagnostic : compilation_.diags.all()) {
+      severities.push_back(decide(diagnostic));
+      changed |= severities.back() != diagnostic.severity;
+    }
+    if (!changed && added_.empty() && !needs_sort_) return {};
+
+    std::vector<std::string> suppressed;
+    for (size_t i = 0; i < severities.size(); ++i) {
+      Diagnostic diagnostic = compilation_.diags.all()[i];
+      diagnostic.severity = severities[i].value_or(diagnostic.severity);
+      if (severities[i])
+        added_.add(std::move(diagnostic));
+      else
+        suppressed.push_back(key_of(diagnostic));
+    }
+    compilation_.diags = std::move(added_);
+    compilation_.diags.sort(compilation_.sources);
+    return suppressed;
+  }
+
+ private:
+  struct Place {
+    std::string directory;  // whose settings apply
+    std::string path;
+    bool excluded = false;
+  };
+
+  // A module that `init` has installed is somebody else's code, whose `pravoc.hcl` does not count.
+  bool is_installed(FileId file) const {
+    return load::join_path(root_, compilation_.sources.name(file)).starts_with(installed_);
+  }
+
+  void read_comments() {
+    for (uint32_t i = 0; i < compilation_.sources.size(); ++i) {
+      Diagnostics invalid;
+      std::vector<IgnoredRange> ranges = read_ignore_comments(compilation_.sources, FileId(i), invalid);
+      if (!ranges.empty()) ignored_.emplace(FileId(i), std::move(ranges));
+      if (invalid.empty() || is_installed(FileId(i))) continue;
+      compilation_.diags.append(std::move(invalid));
+      needs_sort_ = true;
+    }
+  }
+
+  // Settings go by the file, not by the root, so a shared module has one result for all its callers.
+  const Place& place_of(FileId file) {
+    const auto [entry, added] = places_.try_emplace(file);
+    if (!added) return entry->second;
+    if (!file.valid()) return entry->second = {root_, root_, settings_.is_excluded(root_, "")};
+    const std::string lexical = load::join_path(root_, compilation_.sources.name(file));
+    if (is_installed(file))
+      return entry->second = {root_, lexical,
+                              settings_.is_excluded(root_, std::filesystem::path(lexical).lexically_relative(root_))};
+    const std::string path = load::real_path(lexical).value_or(lexical);
+    const std::string directory = runtime::directory_of(path);
+    return entry->second = {directory, path, settings_.is_excluded(directory, runtime::base_name_of(path))};
+  }
+
+  bool is_ignored(const Diagnostic& diagnostic) const {
+    const auto ranges = ignored_.find(diagnostic.range.file);
+    return ranges != ignored_.end() && std::ranges::any_of(ranges->second, [&](const IgnoredRange& range) {
+             return range.begin <= diagnostic.range.begin && diagnostic.range.begin < range.end &&
+                    range.id == diagnostic_id(diagnostic.kind);
+           });
+  }
+
+  // Nothing: the diagnostic is suppressed.
+  std::optional<Severity> decide(const Diagnostic& diagnostic) {
+    if (diagnostic.severity == Severity::Error) return Severity::Error;
+    const Place& place = place_of(diagnostic.range.file);
+    if (is_suppressible(diagnostic.kind.row()) && (place.excluded || is_ignored(diagnostic))) return std::nullopt;
+    return settings_.severity(place.directory, diagnostic_id(diagnostic.kind), diagnostic.severity);
+  }
+
+  std::string key_of(const Diagnostic& diagnostic) {
+    return fmt::format("{}:{}:{}", diagnostic_id(diagnostic.kind), diagnostic.range.begin,
+                       place_of(diagnostic.range.file).path);
+  }
+
+  Compilation& compilation_;
+  std::string root_;
+  std::string installed_;
+  Diagnostics added_;  // errors in settings files
+  LintSettings settings_;
+  std::map<FileId, std::vector<IgnoredRange>> ignored_;
+  std::map<FileId, Place> places_;
+  bool needs_sort_ = false;
+};
+
+}  // namespace
+
+std::vector<std::string> apply_suppressions(Compilation& compilation, const std::string& directory) {
+  const std::optional<std::string> root = load::real_path(compilation.environment.resolve(directory));
+  if (!root) return {};
+  return Suppressor(compilation, *root).run();
+}
+
+void drop_excluded(std::vector<std::string>& directories, const std::vector<std::string>& named) {
+  SourceManager sources;
+  Names names;
+  Diagnostics reported_later;
+  LintSettings settings("/", sources, names, reported_later);
+  std::erase_if(directories, [&](const std::string& directory) {
+    const std::optional<std::string> real = load::real_path(directory);
+    return real && settings.is_excluded(*real, "") && std::ranges::count(named, directory) == 0;
+  });
+}
+
+}  // namespace pravo::driver

@@ -1,0 +1,78 @@
+#include "tools/pravoc/formats/check_output.h"
+
+#include <set>
+#include <string_view>
+
+#include <fmt/format.h>
+
+#include "runtime/support/visible.h"
+#include "tools/driver/check/fingerprint.h"
+#include "tools/driver/check/suppress.h"
+#include "tools/pravoc/formats/github.h"
+#include "tools/pravoc/formats/junit.h"
+#include "tools/pravoc/formats/sarif.h"
+
+namespace pravo::cli {
+
+bool CheckOutput::fail(const std::string& problem) const {
+  session_.err().write(fmt::format("error: {}\n", printable(problem)));
+  session_.exit_code = kError;
+  return false;
+}
+
+bool CheckOutput::prepare(driver::CheckRequest& request, const std::vector<std::string>& arguments) {
+  if (is_for_ci() && request.root.prove) return fail("`-prove` needs `-format text` or `-format json`");
+  if (flags_.update_baseline && !flags_.baseline) return fail("`-update-baseline` needs `-baseline FILE`");
+  if (flags_.baseline) {
+    if (flags_.baseline->empty()) return fail("`-baseline` needs the name of a file");
+    baseline_.emplace(*flags_.baseline, arguments);
+    if (const std::string problem = baseline_->read(flags_.update_baseline); !problem.empty()) return fail(problem);
+  }
+  first_argument_ = request.roots.arguments.front();
+  if (request.roots.from_pattern) driver::drop_excluded(request.roots.directories, arguments);
+  if (request.roots.directories.empty())
+    session_.err().write("Nothing to check: `pravoc.hcl` excludes every directory.\n");
+  if (is_for_ci()) request.excerpts = driver::Excerpts::None;
+  request.filter = [this](const driver::CheckedRoot& root, std::vector<driver::Finding>& findings) {
+    if (baseline_ || is_for_ci()) driver::identify_findings(*root.compilation, findings);
+    if (baseline_) baseline_->add_checked(*root.compilation);
+    if (root.suppressed.empty()) return;
+    const std::lock_guard lock(mutex_);
+    suppressed_[root.directory] = root.suppressed;
+  };
+  return true;
+}
+
+void CheckOutput::suppress(driver::CheckResult& result) {
+  std::set<std::string_view> unique;
+  for (const driver::RootSummary& root : result.roots)
+    if (const auto keys = suppressed_.find(root.directory); keys != suppressed_.end())
+      unique.insert(keys->second.begin(), keys->second.end());
+  result.suppressed = unique.size();
+  if (!baseline_) return;
+
+  const size_t stale = baseline_->stale(result.findings);
+  if (flags_.update_baseline) {
+    const size_t kept = baseline_->size() - stale;
+    baseline_->update(result.findings);
+    if (const std::string problem = baseline_->write(); !problem.empty()) {
+      fail(problem);
+      return;
+    }
+    session_.err().write(fmt::format("Updated the baseline `{}`: {} added, {} removed, {} kept.\n",
+                                     printable(*flags_.baseline), baseline_->size() - kept, stale, kept));
+  } else if (stale > 0) {
+    session_.err().write(fmt::format("{} of the baseline no longer {}; `-update-baseline` removes {}.\n",
+                                     stale == 1 ? "1 finding" : fmt::format("{} findings", stale),
+                                     stale == 1 ? "occurs" : "occur", stale == 1 ? "it" : "them"));
+  }
+  result.suppressed += baseline_->suppress(result.findings);
+}
+
+void CheckOutput::write_for_ci(const driver::CheckResult& result) const {
+  RepositoryPaths paths(first_argument_);
+  const auto render = flags_.format == "sarif" ? render_sarif : flags_.format == "junit" ? render_junit : render_github;
+  session_.out().write(render(result.findings, paths));
+}
+
+}  // namespace pravo::cli

@@ -1,0 +1,80 @@
+#include "tools/pravoc/formats/ci_report.h"
+
+#include <filesystem>
+#include <optional>
+#include <system_error>
+
+#include <fmt/format.h>
+
+#include "ir/base/environment.h"
+#include "runtime/support/paths.h"
+#include "runtime/support/visible.h"
+#include "tools/driver/check/fingerprint.h"
+
+namespace pravo::cli {
+
+namespace {
+
+// `.git` is a file in a worktree or a submodule.
+std::optional<std::string> git_top_of(std::filesystem::path directory) {
+  for (std::error_code ignored; !std::filesystem::exists(directory / ".git", ignored);
+       directory = directory.parent_path())
+    if (!directory.has_relative_path()) return std::nullopt;
+  return directory;
+}
+
+std::string repository_top(const std::string& checked) {
+  std::string working = driver::real_directory(".");
+  if (const auto top = git_top_of(working); top && runtime::lies_in(checked, *top)) return *top;
+  if (const auto top = git_top_of(checked)) return *top;
+  for (const std::string_view variable : {"GITHUB_WORKSPACE", "CI_PROJECT_DIR"})
+    if (const std::string top = Environment().get(variable); !top.empty() && runtime::lies_in(checked, top))
+      return driver::real_directory(top);
+  return working;
+}
+
+std::string remark_line(const driver::FindingRemark& remark, RepositoryPaths& paths) {
+  const driver::FindingLocation& at = remark.location;
+  if (at.path.empty()) return remark.message;
+  return fmt::format("{}:{}:{}: {}", paths.of(at.path), at.begin.line, at.begin.column, remark.message);
+}
+
+}  // namespace
+
+RepositoryPaths::RepositoryPaths(const std::string& checked) : top_(repository_top(driver::real_directory(checked))) {}
+
+const std::string& RepositoryPaths::of(const std::string& path) {
+  const auto [entry, added] = known_.try_emplace(path);
+  if (!added) return entry->second;
+  const std::filesystem::path real = driver::real_directory(path);
+  const std::filesystem::path relative = real.lexically_relative(top_);
+  return entry->second = relative.empty() || *relative.begin() == ".." ? real : relative;
+}
+
+const std::string& RepositoryPaths::of(const driver::Finding& finding) {
+  return of(finding.location.path.empty() ? finding.identity.directory : finding.location.path);
+}
+
+std::string_view severity_word(Severity severity) {
+  switch (severity) {
+    case Severity::Error:
+      return "error";
+    case Severity::Warning:
+      return "warning";
+    case Severity::Note:
+      return "note";
+  }
+  return "";
+}
+
+std::string finding_details(const driver::Finding& finding, RepositoryPaths& paths) {
+  std::string out = runtime::visible_line(finding.message);
+  const auto add_line = [&](const std::string& line) { out.append("\n").append(runtime::visible_line(line)); };
+  for (size_t i = 0; i < finding.trace.size(); ++i)
+    add_line(fmt::format("{}. {}", i + 1, remark_line(finding.trace[i], paths)));
+  for (const driver::FindingRemark& note : finding.notes) add_line("note: " + remark_line(note, paths));
+  if (!finding.help.empty()) add_line("help: " + finding.help);
+  return out;
+}
+
+}  // namespace pravo::cli

@@ -1,0 +1,56 @@
+#include "tools/pravoc/formats/github.h"
+
+#include <algorithm>
+#include <string_view>
+#include <utility>
+
+#include <fmt/format.h>
+
+#include "runtime/support/visible.h"
+#include "tools/driver/check/finding_classes.h"
+
+namespace pravo::cli {
+
+namespace {
+
+// The runner decodes `%`, CR and LF in a message, and also `:` and `,` in a property.
+std::string escape_workflow_text(std::string_view text, std::string_view special) {
+  std::string out;
+  for (const char c : text) {
+    if (special.find(c) == std::string_view::npos)
+      out += c;
+    else
+      out += fmt::format("%{:02X}", static_cast<unsigned>(c));
+  }
+  return out;
+}
+
+std::string workflow_command(const driver::Finding& finding, RepositoryPaths& paths) {
+  std::string out =
+      fmt::format("::{} ", finding.severity == Severity::Note ? "notice" : severity_word(finding.severity));
+  if (const driver::FindingLocation& at = finding.location; !at.path.empty()) {
+    out += fmt::format("file={},line={},endLine={},", escape_workflow_text(printable(paths.of(at.path)), "%\r\n:,"),
+                       at.begin.line, at.end.line);
+    // GitHub allows columns only within one line.
+    if (at.begin.line == at.end.line) out += fmt::format("col={},endColumn={},", at.begin.column, at.end.column);
+  }
+  return out + fmt::format("title={}::{}\n", diagnostic_id(finding.kind),
+                           escape_workflow_text(finding_details(finding, paths), "%\r\n"));
+}
+
+}  // namespace
+
+std::string render_github(const std::vector<driver::Finding>& findings, RepositoryPaths& paths) {
+  // GitHub shows only the first annotations of a step, so the important ones come first.
+  std::vector<const driver::Finding*> ordered;
+  ordered.reserve(findings.size());
+  for (const driver::Finding& finding : findings) ordered.push_back(&finding);
+  std::stable_sort(ordered.begin(), ordered.end(), [](const driver::Finding* a, const driver::Finding* b) {
+    return std::pair(a->severity, driver::importance(*a)) < std::pair(b->severity, driver::importance(*b));
+  });
+  std::string out;
+  for (const driver::Finding* finding : ordered) out += workflow_command(*finding, paths);
+  return out;
+}
+
+}  // namespace pravo::cli

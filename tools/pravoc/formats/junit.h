@@ -1,0 +1,14 @@
+// Findings as a JUnit XML report: a suite for each file, and a test case for each finding.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "tools/pravoc/formats/ci_report.h"
+
+namespace pravo::cli {
+
+// The findings need their identity.
+std::string render_junit(const std::vector<driver::Finding>& findings, RepositoryPaths& paths);
+
+}  // namespace pravo::cli

@@ -1,0 +1,14 @@
+// Findings as a log in SARIF 2.1.0, the format of code scanning services.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "tools/pravoc/formats/ci_report.h"
+
+namespace pravo::cli {
+
+// The findings need their identity.
+std::string render_sarif(const std::vector<driver::Finding>& findings, RepositoryPaths& paths);
+
+}  // namespace pravo::cli
