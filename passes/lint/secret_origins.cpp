@@ -13,7 +13,7 @@ namespace {
 // The ephemeral type that generates the same value. Other managed resources stand for real objects, which an ephemeral
 // resource of the same name only reads.
 std::string_view ephemeral_generator(std::string_view type) {
-  if (type == "random_string") return "random_password";
+  if (type == "random_string" || type == "random_id") return "random_password";
   return type == "random_password" || type == "random_bytes" || type == "tls_private_key" ? type : "";
 }
 
@@ -85,7 +85,8 @@ void SecretOrigins::add_block(ModuleId module, const ResourceInfo& info) {
   attributes.ephemeral = ephemeral == nullptr ? nullptr : &ephemeral->block;
   for (const SchemaAttribute& attribute : schema->attributes) {
     const SchemaAttribute* other = ephemeral == nullptr ? nullptr : ephemeral->block.attribute(attribute.name);
-    const bool sensitive = attribute.sensitive || (other != nullptr && other->sensitive);
+    // Each attribute that `random_id` computes is an encoding of the same bytes.
+    const bool sensitive = attribute.sensitive || (other != nullptr && other->sensitive) || type == "random_id";
     if (sensitive && attribute.computed && !find_block_argument(program_, body, info, attribute.name).valid())
       attributes.secret.insert(attribute.name);
   }

@@ -87,7 +87,9 @@ class SinkFinder {
     const InstId config = body_.operand(id, 0);
     const std::string name = fmt::format("provider `{}`", program_.text(NameId(body_.inst(id).payload)));
     auto argument = [&](InstId object, uint32_t field, const SchemaBlock*, const std::string&) {
-      add(SecretUseKind::Transient, object, field, name).needs_stable_value = true;
+      SecretSink& sink = add(SecretUseKind::Transient, object, field, name);
+      sink.needs_stable_value = true;
+      if (object != id) sink.argument_name = program_.text(body_.fields(object)[field]);
     };
     if (!for_each_argument(program_, body_, config, nullptr, wanted_, argument)) argument(id, 0, nullptr, "");
   }
@@ -185,6 +187,7 @@ class SinkFinder {
     SecretSink& sink = add(managed && is_write_only(schema, name) ? SecretUseKind::WriteOnly : SecretUseKind::Stored,
                            object, field, fmt::format("`{}.{}{}`", resource_address(program_, info), path, name));
     sink.resource = &info;
+    sink.argument_name = name;
     const SchemaAttribute* stored = schema == nullptr ? nullptr : schema->attribute(name);
     if (stored == nullptr || !managed || stored->write_only) return;
     sink.sensitive = stored->sensitive;

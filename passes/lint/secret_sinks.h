@@ -3,7 +3,7 @@
 
 #include <functional>
 #include <optional>
-#include <string>
+#include <string_view>
 #include <vector>
 
 #include "ir/schema/schema_index.h"
@@ -16,6 +16,7 @@ namespace pravo::passes {
 struct SecretSink {
   SecretUse use;  // without `attribute`
   InstId value;
+  std::string_view argument_name;  // of a resource or a provider, without the blocks around it
   Demand demand = Demand::anywhere();
   const ResourceInfo* resource = nullptr;       // whose argument it is
   bool sensitive = false;                       // that argument is, by the schema

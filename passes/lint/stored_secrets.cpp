@@ -1,6 +1,7 @@
 #include "passes/lint/stored_secrets.h"
 
 #include <algorithm>
+#include <initializer_list>
 #include <map>
 #include <set>
 #include <tuple>
@@ -21,6 +22,20 @@ namespace {
 constexpr size_t kMaxTraced = 1000;
 
 auto source_order(SourceRange range) { return std::tuple(range.file.index, range.begin, range.end); }
+
+bool names_password(std::string_view text) { return text.find("password") != std::string_view::npos; }
+
+bool ends_with_word(std::string_view name, std::initializer_list<std::string_view> words) {
+  const std::string_view last = name.substr(name.find_last_of("._-") + 1);
+  return std::find(words.begin(), words.end(), last) != words.end();
+}
+
+bool names_credential(std::string_view name) {
+  return names_password(name) ||
+         ends_with_word(name, {"auth", "credentials", "key", "pass", "passphrase", "pem", "pwd", "secret", "token"});
+}
+
+bool names_identifier(std::string_view name) { return ends_with_word(name, {"arn", "id", "name", "region"}); }
 
 class StoredSecretSearch {
  public:
@@ -61,6 +76,7 @@ class StoredSecretSearch {
   struct Tracked {
     bool stays = false;  // in the state, whatever is done with the arguments that can be replaced
     bool needs_stable_value = false;
+    bool uses_allow_ephemeral = false;
     std::vector<TraceStep> trace;  // to the first use that could take an ephemeral value
     std::set<std::tuple<uint32_t, uint32_t, uint32_t, std::string, std::string>> uses;
   };
@@ -144,16 +160,19 @@ class StoredSecretSearch {
     return program_.text(body.resources[body.inst(origin.inst).payload].type);
   }
 
-  // Two types produce names and settings as often as secrets, so there the names on the way have to say which it is.
+  // Some types produce names and settings as often as secrets. There the names on the way have to say which it is.
   bool looks_secret(const SecretOrigin& origin, const SecretSink& sink, const SecretSource& source) const {
-    auto names_password = [](std::string_view text) { return text.find("password") != std::string_view::npos; };
-    if (type_of(origin) == "random_string")
-      return names_password(sink.use.name.substr(sink.use.name.rfind('.') + 1)) ||
+    const std::string_view type = type_of(origin);
+    if (type == "random_string" || type == "random_id")
+      return names_password(sink.argument_name) ||
              std::any_of(source.trace.begin(), source.trace.end(),
-                         [&](const TraceStep& step) { return names_password(step.message); });
-    if (type_of(origin) != "aws_ssm_parameter" || !sink.argument ||
-        program_.text(sink.resource->type) != "aws_ssm_parameter")
-      return true;
+                         [](const TraceStep& step) { return names_password(step.message); });
+    if (origin.kind != SecretOriginKind::DataSource) return true;
+    if (sink.resource == nullptr) {
+      if (names_identifier(sink.argument_name)) return false;
+      return type != "aws_ssm_parameter" || names_credential(sink.argument_name) || names_credential(origin.name);
+    }
+    if (type != "aws_ssm_parameter" || program_.text(sink.resource->type) != type) return true;
     return !literal_prefix(program_, program_.body(sink.use.module), *sink.resource, "type").starts_with("String");
   }
 
@@ -165,10 +184,11 @@ class StoredSecretSearch {
     origin.unsupported.erase(std::unique(origin.unsupported.begin(), origin.unsupported.end()),
                              origin.unsupported.end());
     const bool has_form = origin.kind == SecretOriginKind::Variable || !origin.ephemeral_type.empty();
-    origin.can_be_ephemeral = complete_ && has_form && is_own_code(program_.body(origin.module)) &&
-                              origin.unsupported.empty() &&
-                              !(origin.kind == SecretOriginKind::Generated && tracked_[row].needs_stable_value) &&
-                              std::none_of(origin.uses.begin(), origin.uses.end(), refuses_ephemeral);
+    tracked_[row].uses_allow_ephemeral =
+        complete_ && has_form && is_own_code(program_.body(origin.module)) &&
+        !(origin.kind == SecretOriginKind::Generated && tracked_[row].needs_stable_value) &&
+        std::none_of(origin.uses.begin(), origin.uses.end(), refuses_ephemeral);
+    origin.can_be_ephemeral = tracked_[row].uses_allow_ephemeral && origin.unsupported.empty();
   }
 
   bool is_read_back(const ReplaceableArgument& argument) const {
@@ -201,7 +221,8 @@ class StoredSecretSearch {
   // A variable is in no state by itself; `could-be-ephemeral` reports that case.
   void add_block(uint32_t row) {
     const SecretOrigin& origin = result_.origins[row];
-    if (origin.kind == SecretOriginKind::Variable || !origin.can_be_ephemeral || tracked_[row].trace.empty()) return;
+    if (origin.kind == SecretOriginKind::Variable || !tracked_[row].uses_allow_ephemeral || tracked_[row].trace.empty())
+      return;
     if (std::any_of(origin.uses.begin(), origin.uses.end(),
                     [](const SecretUse& use) { return use.kind == SecretUseKind::Replaceable; }))
       return;

@@ -46,9 +46,8 @@ std::string origin_remedy(const Program& program, const SecretOrigin& origin) {
   if (origin.kind == SecretOriginKind::Variable)
     return fmt::format("declare `{}` ephemeral to keep it out of saved plans", origin.name);
   if (origin.ephemeral_type.empty())
-    return fmt::format(
-        "replace `{}`, which stores it too: its provider has no ephemeral resource for it in this release",
-        origin.name);
+    return fmt::format("replace `{}`, which stores it too, with an ephemeral resource of a newer provider release",
+                       origin.name);
   const std::string block = is_cue(*program.addresses) ? fmt::format("`#Ephemeral.{}`", origin.ephemeral_type)
                                                        : fmt::format("`ephemeral \"{}\"`", origin.ephemeral_type);
   return fmt::format("replace `{}` with {}{}", origin.name, block, release_phrase(origin.known_for));
@@ -67,7 +66,8 @@ std::vector<DiagnosticNote> obstacles(const SecretOrigin& origin) {
     if (refuses_ephemeral(use))
       add(use.range,
           fmt::format("`{}` also reaches {}, which does not accept an ephemeral value", origin.name, use.name));
-    else if (use.kind == SecretUseKind::Transient && origin.kind == SecretOriginKind::Generated)
+    else if (use.kind == SecretUseKind::Transient && origin.kind == SecretOriginKind::Generated &&
+             !origin.can_be_ephemeral)
       add(use.range,
           fmt::format("`{}` also reaches {}, which would get a new value in every run", origin.name, use.name));
   }
@@ -84,25 +84,30 @@ void report_stored_secret(const Program& program, const StoredSecrets& all, cons
   auto warning = diags.emit(finding.range, diag::SecretInState, origin_phrase(first), keeper);
   warning.address(finding.address);
   for (const TraceStep& step : finding.trace) warning.step(step.range, step.message);
-  std::string help = origin_remedy(program, first);
-  if (finding.argument) help = fmt::format("{}, and {}", argument_remedy(program, *finding.argument), help);
-  if (first.kind == SecretOriginKind::Generated) help += "; this generates a new secret";
-  warning.help(std::move(help));
 
   std::vector<DiagnosticNote> notes;
   if (finding.argument && finding.argument->read_back)
-    notes.push_back({program.body(finding.argument->module).resources[finding.argument->resource].range,
-                     fmt::format("an expression reads `{}` from this resource; a write-only argument cannot be read",
-                                 finding.argument->name)});
+    notes.push_back(
+        {program.body(finding.argument->module).resources[finding.argument->resource].range,
+         fmt::format(
+             "an expression reads this resource's `{}`, or the whole resource; a write-only argument cannot be read",
+             finding.argument->name)});
+  for (uint32_t row : finding.origins)
+    for (DiagnosticNote& note : obstacles(all.origins[row])) notes.push_back(std::move(note));
+
+  std::string help = origin_remedy(program, first);
+  if (finding.argument) help = fmt::format("{}, and {}", argument_remedy(program, *finding.argument), help);
+  if (first.kind == SecretOriginKind::Generated) help += "; this generates a new secret";
+  if (!notes.empty()) help += "; the notes show what else has to change";
+  warning.help(std::move(help));
+
   for (size_t i = 1; i < finding.origins.size(); ++i) {
     const SecretOrigin& other = all.origins[finding.origins[i]];
     notes.push_back({other.range, fmt::format("{} reaches the same argument", origin_phrase(other))});
   }
-  if (finding.argument)
-    for (DiagnosticNote& note : obstacles(first)) notes.push_back(std::move(note));
   if (notes.size() > kMaxStoredSecretNotes) {
     notes[kMaxStoredSecretNotes - 1].message +=
-        fmt::format(" (and {} more like it)", notes.size() - kMaxStoredSecretNotes);
+        fmt::format(" (and {} more notes)", notes.size() - kMaxStoredSecretNotes);
     notes.resize(kMaxStoredSecretNotes);
   }
   for (DiagnosticNote& note : notes) warning.note(note.range, std::move(note.message));

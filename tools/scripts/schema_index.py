@@ -24,7 +24,7 @@ PROVIDERS = ["aws", "azurerm", "google", "kubernetes", "random", "tls", "vault"]
 INDEX = pathlib.Path(__file__).resolve().parents[2] / "ir/schema/index"
 KINDS = {"d": "data_source_schemas", "e": "ephemeral_resource_schemas", "r": "resource_schemas"}
 NESTING = {"single": "o", "group": "g", "list": "l", "set": "s", "map": "m"}
-REPLACED_BY = {"random_string": "random_password"}
+REPLACED_BY = {"random_id": "random_password", "random_string": "random_password"}
 
 Json = dict[str, Any]
 

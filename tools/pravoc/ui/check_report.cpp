@@ -131,9 +131,7 @@ std::string check_summary(const driver::CheckResult& result, double milliseconds
 
 void CheckReport::add_proof(const driver::CheckedRoot& root) {
   if (!root.compilation->proof) return;
-  auto secrets = nlohmann::ordered_json::array();
-  if (json_) add_secrets(*root.compilation, secrets);
-  std::string rendered = json_ ? dump_check_json(secrets) : proof_text(*root.compilation, out_);
+  std::string rendered = json_ ? dump_check_json(proof_json(*root.compilation)) : proof_text(*root.compilation, out_);
   const std::lock_guard lock(mutex_);
   proofs_[root.directory] = std::move(rendered);
 }
@@ -167,8 +165,11 @@ void CheckReport::write_json(const driver::CheckResult& result) const {
   for (const driver::RootSummary& root : result.roots) {
     const auto proof = proofs_.find(root.directory);
     if (proof == proofs_.end()) continue;
-    if (!out.contains("secrets")) out["secrets"] = Json::array();
-    for (Json& secret : Json::parse(proof->second)) out["secrets"].push_back(std::move(secret));
+    Json lists = Json::parse(proof->second);
+    for (const char* key : {"secrets", "unseen"}) {
+      if (!out.contains(key)) out[key] = Json::array();
+      for (Json& item : lists[key]) out[key].push_back(std::move(item));
+    }
   }
   if (result.suppressed > 0) out["suppressed_count"] = result.suppressed;
   if (!result.unknown_providers.empty()) out["unknown_providers"] = result.unknown_providers;

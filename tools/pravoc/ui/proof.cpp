@@ -115,8 +115,8 @@ std::string proof_text(const driver::Compilation& compilation, const Terminal& t
   return out + gaps_text(proof);
 }
 
-void add_secrets(const driver::Compilation& compilation, nlohmann::ordered_json& secrets) {
-  if (!compilation.proof) return;
+nlohmann::ordered_json proof_json(const driver::Compilation& compilation) {
+  auto secrets = nlohmann::ordered_json::array();
   JsonContext context{compilation.sources, compilation.prefix, {}};
   for (const Secret& secret : compilation.proof->secrets) {
     auto places = nlohmann::ordered_json::array();
@@ -133,15 +133,13 @@ void add_secrets(const driver::Compilation& compilation, nlohmann::ordered_json&
                        {"proved", !secret.leaks && compilation.proof->complete && !reaches_unseen_module(secret)},
                        {"places", std::move(places)}});
   }
-}
-
-void add_proof_gaps(const driver::Compilation& compilation, nlohmann::ordered_json& gaps) {
-  if (!compilation.proof) return;
+  auto gaps = nlohmann::ordered_json::array();
   for (const ProofGap& gap : compilation.proof->gaps) {
     nlohmann::ordered_json item{{"kind", describe_gap(gap).kind}, {"name", gap.name}};
     if (!gap.release.empty()) item["release"] = gap.release;
     gaps.push_back(std::move(item));
   }
+  return {{"secrets", std::move(secrets)}, {"unseen", std::move(gaps)}};
 }
 
 }  // namespace pravo::cli

@@ -13,11 +13,9 @@ namespace pravo::cli {
 // Each secret with the places that it reaches, and who is trusted with it.
 std::string proof_text(const driver::Compilation& compilation, const Terminal& terminal);
 
-// The elements of `secrets` in the document of `check -json`:
-//   {name, mark, range, proved, places: [{kind, name, trusted, range, assumed}]}
-void add_secrets(const driver::Compilation& compilation, nlohmann::ordered_json& secrets);
-
-// The elements of `unseen` in that document: {kind, name, release}
-void add_proof_gaps(const driver::Compilation& compilation, nlohmann::ordered_json& gaps);
+// What a compilation with a proof adds to the document of `check -json`:
+//   {secrets: [{name, mark, range, proved, places: [{kind, name, trusted, range, assumed}]}],
+//    unseen: [{kind, name, release}]}
+nlohmann::ordered_json proof_json(const driver::Compilation& compilation);
 
 }  // namespace pravo::cli
