@@ -284,6 +284,13 @@ void Workspace::changed_on_disk(const std::string& path) {
 
 bool Workspace::is_open(const std::string& path) const { return state_->documents.contains(path); }
 
+std::vector<std::string> Workspace::open_documents() const {
+  std::vector<std::string> paths;
+  paths.reserve(state_->documents.size());
+  for (const auto& [path, document] : state_->documents) paths.push_back(path);
+  return paths;
+}
+
 std::shared_ptr<const std::string> Workspace::text(const std::string& path) const {
   const auto document = state_->documents.find(path);
   const auto open =

@@ -60,6 +60,7 @@ class Workspace {
   void changed_on_disk(const std::string& path);
 
   bool is_open(const std::string& path) const;
+  std::vector<std::string> open_documents() const;
   // The editor's text, else that on disk. Null if there is neither.
   std::shared_ptr<const std::string> text(const std::string& path) const;
   // Grows with every change above.

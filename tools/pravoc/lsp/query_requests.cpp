@@ -205,8 +205,7 @@ Json workspace_symbols(const Json& params, const Documents& documents, Languages
 
 Languages make_languages(driver::Workspace& workspace) {
   Languages languages;
-  // Add editor::terraform_queries(workspace) here.
-  static_cast<void>(workspace);
+  languages.push_back(editor::terraform_queries(workspace));
   return languages;
 }
 

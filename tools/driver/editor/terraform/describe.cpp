@@ -1,0 +1,227 @@
+#include "tools/driver/editor/terraform/describe.h"
+
+#include <utility>
+
+#include <fmt/format.h>
+
+#include "tools/driver/editor/terraform/functions.h"
+#include "tools/driver/editor/terraform/keywords.h"
+#include "tools/driver/editor/terraform/markdown.h"
+#include "tools/driver/editor/terraform/occurrences.h"
+
+namespace pravo::driver::editor::terraform {
+
+namespace {
+
+using Kind = Shape::Kind;
+
+constexpr std::pair<MarkSet, std::string_view> kMarkNames[] = {{MarkSet::Ephemeral, "ephemeral"},
+                                                               {MarkSet::Sensitive, "sensitive"}};
+
+std::string schema_text(const std::string& description, bool is_markdown) {
+  return is_markdown ? description : plain_text(description);
+}
+
+std::string attribute_flags(const SchemaAttribute& attribute) {
+  std::string flags = attribute.required ? "Required" : attribute.optional ? "Optional" : "Read-only";
+  if (attribute.optional && attribute.computed) flags += ", computed";
+  if (attribute.sensitive) flags += ", sensitive";
+  if (attribute.write_only) flags += ", write-only";
+  if (attribute.deprecated) flags += ", deprecated";
+  return flags + ".";
+}
+
+std::string block_flags(const SchemaNestedBlock& nested) {
+  std::string flags = nested.min_items > 0 ? "Required block" : "Optional block";
+  if (nested.max_items > 0) flags += fmt::format(", at most {}", nested.max_items);
+  if (nested.block.deprecated) flags += ", deprecated";
+  return flags + ".";
+}
+
+const SchemaBlock* schema_of(const Shape& shape) { return shape.element ? schema_of(*shape.element) : shape.block; }
+
+std::string declaration_text(Resolver& resolver, const Member& member) {
+  const Symbol& symbol = member.symbol;
+  std::string text;
+  if (symbol.kind == Declared::Variable) text = is_required(member) ? "Required." : "Optional.";
+  if (symbol.kind == Declared::Variable || symbol.kind == Declared::Output) {
+    if (const auto description = symbol.module->literal(symbol.kind, symbol.name, "description"))
+      add_paragraph(text, plain_text(description->text));
+  } else if (symbol.kind == Declared::Call) {
+    const Module* callee = resolver.project().callee(*symbol.module, symbol.name);
+    text = callee ? fmt::format("The module in {}.", code_span(resolver.project().relative(callee->directory)))
+                  : "The module is not installed.";
+  } else if (symbol.kind == Declared::Provider) {
+    const auto& addresses = symbol.module->provider_addresses;
+    if (const auto at = addresses.find(symbol.name.substr(0, symbol.name.find('.'))); at != addresses.end())
+      text = code_span(at->second);
+  } else if (const SchemaBlock* block = symbol.kind == Declared::Local ? nullptr : schema_of(member.shape)) {
+    text = schema_text(block->description, block->markdown);
+  }
+  return text;
+}
+
+std::string marks_text(Facts& facts, const Document& document, Span value) {
+  const ValueMarks marks = facts.marks(document, value);
+  std::string text;
+  for (const auto& [mark, name] : kMarkNames) {
+    if (!contains(marks.anywhere, mark)) continue;
+    const MarkOrigins origins = facts.origins(document, value, mark);
+    std::string line = fmt::format("**{}**", name);
+    for (size_t i = 0; i < origins.parts.size() && !contains(marks.whole, mark); ++i)
+      line += (i == 0 ? " in " : ", ") + code_span(origins.parts[i]);
+    for (size_t i = 0; i < origins.sources.size(); ++i) {
+      const auto& [source, place] = origins.sources[i];
+      line += fmt::format("{}{} ({})", i == 0 ? ", from " : ", ", code_span(source.empty() ? "sensitive()" : source),
+                          plain_text(place));
+    }
+    add_paragraph(text, line);
+  }
+  return text;
+}
+
+std::string marks_label(ValueMarks marks) {
+  std::string label;
+  for (const auto& [mark, name] : kMarkNames)
+    if (contains(marks.anywhere, mark))
+      label += fmt::format("{}{}{}", label.empty() ? "" : ", ", contains(marks.whole, mark) ? "" : "partly ", name);
+  return label;
+}
+
+bool has_value(const Shape& shape) {
+  return shape.kind == Kind::Value || shape.kind == Kind::Expression || shape.is_collection();
+}
+
+// The first line of a hover: `var.region: string`.
+std::string heading(Resolver& resolver, const Occurrence& occurrence) {
+  const Member& member = occurrence.member;
+  const Declared kind = member.symbol.kind;
+  std::string name = kind == Declared::None ? member.name : member.symbol.address();
+  if (member.kind == SymbolKind::Resource || member.kind == SymbolKind::Module) {
+    if (!member.shape.is_collection()) return name;
+    return name + (member.shape.kind == Kind::List ? ": list of instances" : ": map of instances");
+  }
+  if (!has_value(member.shape) || kind == Declared::Provider || occurrence.role == Role::Label) return name;
+  Type type = type_of(resolver, member.shape);
+  if (type.has_dynamic() && occurrence.value != Span())
+    if (Type inferred = resolver.facts()->type(*occurrence.document, occurrence.value); !inferred.is_dynamic())
+      type = std::move(inferred);
+  const bool is_named_value = kind == Declared::Variable || kind == Declared::Local || kind == Declared::Output;
+  return type.is_dynamic() && !is_named_value ? name : name + ": " + long_type(type);
+}
+
+std::string hover_text(Resolver& resolver, const Occurrence& occurrence) {
+  const Member& member = occurrence.member;
+  const Declared kind = member.symbol.kind;
+  if (member.symbol.declarations() == nullptr && kind != Declared::None && kind != Declared::Binding) return "";
+  std::string title;
+  std::string text;
+  if (occurrence.role == Role::Function) {
+    const auto signature = function_signature(resolver, occurrence.owner.module, member.name);
+    if (!signature) return "";
+    title = signature->label;
+    text = signature->documentation;
+  } else {
+    title = heading(resolver, occurrence);
+    text = documentation(resolver, occurrence.owner, member);
+  }
+  const std::string marks =
+      occurrence.value == Span() ? "" : marks_text(*resolver.facts(), *occurrence.document, occurrence.value);
+  if (title == member.name && text.empty() && marks.empty() && kind == Declared::None) return "";
+  std::string markdown = code_block(title);
+  add_paragraph(markdown, marks);
+  add_paragraph(markdown, text);
+  return markdown;
+}
+
+void add_hints(Facts& facts, const Document& document, const std::vector<Item>& items, Span range,
+               std::vector<InlayHint>& hints) {
+  for (const Item& item : items) {
+    if (item.span.end < range.begin || item.span.begin > range.end) continue;
+    add_hints(facts, document, item.items, range, hints);
+    Span value = item.header;
+    uint32_t offset = item.header.end;
+    if (!item.is_block()) {
+      value = document.span(item.value);
+      // On the first line, where the name is.
+      offset = document.text(value).find('\n') == std::string_view::npos ? value.end : item.name.span.end;
+    } else if (item.name.text != "variable" || item.argument("sensitive") || item.argument("ephemeral")) {
+      continue;
+    }
+    if (!range.touches(offset)) continue;
+    if (std::string label = marks_label(facts.marks(document, value)); !label.empty())
+      hints.push_back({offset, std::move(label), marks_text(facts, document, value)});
+  }
+}
+
+}  // namespace
+
+Type type_of(Resolver& resolver, const Shape& shape) {
+  if (!shape.is_collection() || !shape.type.is_dynamic()) return resolver.known(shape).type;
+  Type element = type_of(resolver, *shape.element);
+  if (element.depth() >= kMaxDepth) return {};
+  return shape.kind == Kind::List ? Type::list(std::move(element)) : Type::map(std::move(element));
+}
+
+bool is_required(const Member& member) {
+  if (member.attribute != nullptr) return member.attribute->required;
+  if (member.nested != nullptr) return member.nested->min_items > 0;
+  if (member.argument_row != nullptr) return member.argument_row->presence == load::Presence::Required;
+  const Symbol& symbol = member.symbol;
+  return symbol.kind == Declared::Variable && symbol.module != nullptr &&
+         symbol.module->argument(symbol.kind, symbol.name, "default").item == nullptr;
+}
+
+bool is_deprecated(const Member& member) {
+  return (member.attribute && member.attribute->deprecated) || (member.nested && member.nested->block.deprecated);
+}
+
+std::string documentation(Resolver& resolver, const Shape& owner, const Member& member) {
+  std::string text;
+  if (member.attribute != nullptr) {
+    text = attribute_flags(*member.attribute);
+    add_paragraph(text, schema_text(member.attribute->description, member.attribute->markdown));
+  } else if (member.nested != nullptr) {
+    text = block_flags(*member.nested);
+    add_paragraph(text, schema_text(member.nested->block.description, member.nested->block.markdown));
+  } else if (member.symbol.declarations() != nullptr) {
+    text = declaration_text(resolver, member);
+  } else if (member.shape.kind == Kind::Declarations && !member.shape.prefix.empty()) {
+    if (const SchemaBlock* block = resolver.resource(owner.module, member.shape.declared, member.name, "").block) {
+      text = member.shape.declared == Declared::Data ? "A data source" : "A resource type";
+      text += block->deprecated ? ", deprecated." : ".";
+      add_paragraph(text, schema_text(block->description, block->markdown));
+    }
+  } else if (member.argument_row != nullptr || member.block_row != nullptr) {
+    text = body_keyword_text(member.name);
+  } else if (member.kind == SymbolKind::Keyword) {
+    text = scope_keyword_text(member.name);
+  }
+  return text;
+}
+
+std::optional<Hover> hover(Resolver& resolver, const Document& document, uint32_t offset) {
+  const std::optional<Occurrence> occurrence = occurrence_at(resolver, document, offset);
+  if (!occurrence || occurrence->role == Role::Source) return std::nullopt;
+  std::string markdown = hover_text(resolver, *occurrence);
+  if (markdown.empty()) return std::nullopt;
+  return Hover{occurrence->span, std::move(markdown)};
+}
+
+std::vector<InlayHint> inlay_hints(Resolver& resolver, const Document& document, Span span) {
+  std::vector<InlayHint> hints;
+  if (document.kind == FileKind::Configuration) add_hints(*resolver.facts(), document, document.items, span, hints);
+  if (document.kind != FileKind::Variables) return hints;
+  const Module& module = resolver.project().owner(document);
+  for (const Item& item : document.items) {
+    const auto* declarations = module.find(Declared::Variable, item.name.text);
+    if (declarations == nullptr || !span.touches(item.name.span.end)) continue;
+    const Declaration& variable = declarations->front();
+    if (std::string label = marks_label(resolver.facts()->marks(*variable.document, variable.item->header));
+        !label.empty())
+      hints.push_back({item.name.span.end, std::move(label), ""});
+  }
+  return hints;
+}
+
+}  // namespace pravo::driver::editor::terraform

@@ -1,0 +1,202 @@
+#include "tools/driver/editor/terraform/facts.h"
+
+#include <algorithm>
+#include <map>
+#include <optional>
+#include <utility>
+
+#include <fmt/format.h>
+#include <llvm/ADT/DenseMap.h>
+
+#include "passes/trace/mark_explain.h"
+#include "tools/driver/check/schemas.h"
+#include "tools/driver/compile.h"
+#include "tools/driver/workspace/workspace.h"
+
+namespace pravo::driver::editor::terraform {
+
+namespace {
+
+// Each root costs a compilation, and each chain of calls a substitution.
+constexpr size_t kMaxRoots = 4;
+constexpr size_t kMaxCallChains = 64;
+constexpr size_t kMaxOrigins = 8;
+
+template <class T>
+void add_origin(std::vector<T>& list, T entry) {
+  if (list.size() < kMaxOrigins && std::ranges::count(list, entry) == 0) list.push_back(std::move(entry));
+}
+
+// These have the range of an operand without being its value.
+bool borrows_range(OpKind kind) {
+  return kind == OpKind::Yield || kind == OpKind::ExpandCount || kind == OpKind::ExpandForEach || kind == OpKind::Use ||
+         kind == OpKind::Condition || kind == OpKind::ModuleInstance || kind == OpKind::ModuleOut;
+}
+
+// The expression inside parentheses or `"${...}"`, which have no instruction of their own.
+std::optional<Span> unwrapped(const Document& document, Span span) {
+  const std::string_view text = document.text(span);
+  const uint32_t open = text.starts_with('(') && text.ends_with(')') ? 1 : 3;
+  if (open == 3 && !(text.starts_with("\"${") && text.ends_with("}\""))) return std::nullopt;
+  const size_t first = text.find_first_not_of(" \t\r\n", open);
+  const size_t last = text.find_last_not_of(" \t\r\n", text.size() - (open == 1 ? 2 : 3));
+  if (first > last) return std::nullopt;
+  return Span{span.begin + static_cast<uint32_t>(first), span.begin + static_cast<uint32_t>(last) + 1};
+}
+
+}  // namespace
+
+class Facts::Root {
+ public:
+  struct Found {
+    ModuleId module;
+    InstId inst;
+  };
+
+  explicit Root(std::shared_ptr<const Snapshot> compiled) : snapshot(std::move(compiled)) {
+    Compilation& compilation = *snapshot->compilation;
+    if (compilation.facts) explainer.emplace(program(), compilation.facts->marks, compilation.schemas);
+  }
+
+  const Program& program() const { return *snapshot->compilation->program; }
+  passes::MarkFacts& marks() const { return snapshot->compilation->facts->marks; }
+
+  std::optional<Found> find(const Document& document, Span span) {
+    const auto file = snapshot->find(document.path);
+    if (!file) return std::nullopt;
+    if (by_range_.empty()) index_ranges();
+    const uint32_t shift = document.inserted.end - document.inserted.begin;
+    auto original = [&](uint32_t offset) { return offset >= document.inserted.end ? offset - shift : offset; };
+    for (std::optional<Span> at = span; at; at = unwrapped(document, *at))
+      if (auto it = by_range_.find(key({*file, original(at->begin), original(at->end)})); it != by_range_.end())
+        return it->second;
+    return std::nullopt;
+  }
+
+  // The chains of calls that lead from the root to a module.
+  const std::vector<passes::ContextId>& chains(ModuleId module) {
+    auto [at, fresh] = chains_.try_emplace(module.index);
+    if (!fresh) return at->second;
+    std::vector<passes::ContextId> result;
+    for (const auto& [caller, call] : marks().modules[module].callers)
+      for (const passes::ContextId outer : chains(caller))
+        if (result.size() < kMaxCallChains) result.push_back(explainer->context(outer, caller, call));
+    if (result.empty()) result.push_back(passes::kAnyCall);
+    return at->second = std::move(result);
+  }
+
+  MarkTreeId tree(passes::ContextId chain, Found value) {
+    return explainer->concrete(chain, marks().at(value.module, value.inst));
+  }
+
+  std::shared_ptr<const Snapshot> snapshot;
+  std::optional<passes::Explainer> explainer;
+
+ private:
+  using Key = std::pair<uint32_t, uint64_t>;
+  static Key key(SourceRange range) { return {range.file.index, uint64_t{range.begin} << 32 | range.end}; }
+
+  void index_ranges() {
+    for (uint32_t m = 0; m < program().bodies.size(); ++m) {
+      const ModuleBody& body = *program().bodies[m];
+      auto add = [&](SourceRange range, InstId inst) {
+        if (range.valid() && inst.valid()) by_range_.try_emplace(key(range), Found{ModuleId(m), inst});
+      };
+      for (const OperandUse& use : body.operand_uses) add(use.range, InstId(body.operand_pool[use.operand]));
+      for (const ModuleCallInfo& call : body.calls) add(call.range, call.object);
+      for (uint32_t i = 0; i < body.ranges.size(); ++i)
+        if (!borrows_range(body.inst(InstId(i)).kind)) add(body.ranges[i], InstId(i));
+    }
+  }
+
+  llvm::DenseMap<Key, Found> by_range_;
+  std::map<uint32_t, std::vector<passes::ContextId>> chains_;
+};
+
+Facts::Facts(Project& project, std::string path) : project_(project), path_(std::move(path)) {}
+Facts::~Facts() = default;
+
+const std::vector<std::string>& Facts::directories() {
+  if (directories_) return *directories_;
+  const Module& owner = project_.owner(project_.document(path_));
+  directories_.emplace();
+  if (!owner.files.empty()) *directories_ = project_.workspace().roots_of(owner.files.front()->path);
+  if (directories_->size() > kMaxRoots) directories_->resize(kMaxRoots);
+  return *directories_;
+}
+
+// Null if it has no program.
+Facts::Root* Facts::root(size_t index) {
+  while (roots_.size() <= index) {
+    auto snapshot = project_.workspace().snapshot(directories()[roots_.size()]);
+    roots_.push_back(snapshot && snapshot->compilation->program ? std::make_unique<Root>(std::move(snapshot))
+                                                                : nullptr);
+  }
+  return roots_[index].get();
+}
+
+const ProviderSchema* Facts::provider(const std::string& address) {
+  if (!schemas_) {
+    std::shared_ptr<const Snapshot> snapshot;
+    if (!directories().empty()) {
+      // Schemas do not depend on the text, so an older compilation will do while code is being typed.
+      if (project_.document(path_).first_error)
+        snapshot = project_.workspace().last_parsed_snapshot(directories().front());
+      if (!snapshot) snapshot = project_.workspace().snapshot(directories().front());
+    }
+    schemas_ = snapshot ? snapshot->compilation->schemas : nullptr;
+    schemas_owner_ = snapshot;
+  }
+  return best_known_schema(*schemas_, address);
+}
+
+Type Facts::type(const Document& document, Span span) {
+  Root* first = directories().empty() ? nullptr : root(0);
+  const auto value = first ? first->find(document, span) : std::nullopt;
+  if (!value) return {};
+  const TypeId id = first->program().body(value->module).inst(value->inst).type;
+  return id.valid() ? first->program().type(id) : Type();
+}
+
+ValueMarks Facts::marks(const Document& document, Span span) {
+  ValueMarks result;
+  for (size_t i = 0; i < directories().size(); ++i) {
+    Root* compiled = root(i);
+    const auto value = compiled && compiled->explainer ? compiled->find(document, span) : std::nullopt;
+    if (!value) continue;
+    for (const passes::ContextId chain : compiled->chains(value->module)) {
+      const passes::MarkNode& node = compiled->marks().trees[compiled->tree(chain, *value)];
+      result.whole |= node.whole;
+      result.anywhere |= node.deep;
+    }
+  }
+  return result;
+}
+
+MarkOrigins Facts::origins(const Document& document, Span span, MarkSet mark) {
+  MarkOrigins result;
+  for (size_t i = 0; i < directories().size(); ++i) {
+    Root* compiled = root(i);
+    const auto value = compiled && compiled->explainer ? compiled->find(document, span) : std::nullopt;
+    if (!value) continue;
+    const Compilation& compilation = *compiled->snapshot->compilation;
+    for (const passes::ContextId chain : compiled->chains(value->module)) {
+      const MarkTreeId tree = compiled->tree(chain, *value);
+      if (!compiled->marks().trees.has(tree, mark)) continue;
+      for (const passes::Demand& part : passes::find_places(compiled->marks().trees, tree, mark, kMaxOrigins))
+        if (!part.path.empty()) add_origin(result.parts, passes::place_text(part, compilation.names));
+      for (const passes::SecretSource& source : compiled->explainer->sources(
+               chain, value->module, value->inst, passes::Demand::anywhere(), mark, kMaxOrigins)) {
+        const SourceRange range =
+            source.trace.empty() ? compiled->program().body(source.module).range(source.inst) : source.trace[0].range;
+        if (!range.valid()) continue;
+        add_origin(result.sources,
+                   {source.name, fmt::format("{}:{}", project_.relative(compiled->snapshot->path(range.file)),
+                                             compilation.sources.position(range.file, range.begin).line)});
+      }
+    }
+  }
+  return result;
+}
+
+}  // namespace pravo::driver::editor::terraform

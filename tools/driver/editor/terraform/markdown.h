@@ -1,0 +1,22 @@
+// Pieces of the Markdown that hover and completion show. Names and descriptions from source files stay text.
+#pragma once
+
+#include <string>
+#include <string_view>
+
+#include "ir/value/type.h"
+
+namespace pravo::driver::editor::terraform {
+
+std::string plain_text(std::string_view text);
+std::string code_span(std::string_view text);
+std::string code_block(std::string_view text);
+// Nothing is added for an empty paragraph.
+void add_paragraph(std::string& markdown, std::string_view paragraph);
+
+// On one short line.
+std::string short_type(const Type& type);
+// On several lines if it is long, and cut if it is very long.
+std::string long_type(const Type& type);
+
+}  // namespace pravo::driver::editor::terraform

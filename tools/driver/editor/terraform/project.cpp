@@ -1,0 +1,392 @@
+#include "tools/driver/editor/terraform/project.h"
+
+#include <algorithm>
+#include <filesystem>
+#include <set>
+#include <system_error>
+
+#include <fmt/format.h>
+
+#include "frontend/terraform/load/address.h"
+#include "frontend/terraform/load/files.h"
+#include "frontend/terraform/load/manifest.h"
+#include "tools/driver/workspace/documents.h"
+#include "tools/driver/workspace/workspace.h"
+
+namespace pravo::driver::editor::terraform {
+
+namespace {
+
+constexpr uint64_t kRequestsToKeep = 200;
+// How far below its module a variable or test file may lie.
+constexpr int kMaxOwnerDistance = 4;
+
+template <class Visit>
+void each_entry(const std::string& directory, const Visit& visit) {
+  std::error_code error;
+  for (std::filesystem::directory_iterator at(directory, error), end; !error && at != end; at.increment(error))
+    visit(*at);
+}
+
+void add_requirement(Module& module, const Document& document, const Item& entry) {
+  const hcl::SyntaxTree& tree = document.tree;
+  module.provider_addresses.try_emplace(entry.name.text, load::implied_provider_address(entry.name.text));
+  module.declarations[{Declared::Provider, entry.name.text}].push_back({&document, &entry, entry.name.span});
+  if (entry.is_block() || tree.kind(entry.value) != hcl::NodeKind::Object) return;
+  for (uint32_t i = 0; i < tree.child_count(entry.value); ++i) {
+    const hcl::NodeId pair = tree.child(entry.value, i);
+    if (tree.kind(pair) != hcl::NodeKind::ObjectItem) continue;
+    const std::string key = document.word(tree.child(pair, 0)).value_or(Word()).text;
+    const hcl::NodeId value = tree.child(pair, 1);
+    if (auto source = document.word(value); source && key == "source")
+      module.provider_addresses[entry.name.text] = load::parse_provider_source(source->text).address;
+    for (uint32_t n = 0; key == "configuration_aliases" && n < tree.child_count(value); ++n) {
+      const Span span = document.span(tree.child(value, n));
+      const Word alias = document.word(tree.child(value, n)).value_or(Word{std::string(document.text(span)), span});
+      module.declarations[{Declared::Provider, alias.text}].push_back({&document, &entry, alias.span});
+    }
+  }
+}
+
+void add_declarations(Module& module, const Document& document, const Item& block) {
+  if (auto key = declared_by(document, block); key.first != Declared::None) {
+    const auto alias = key.first == Declared::Provider ? document.literal(block, "alias") : std::nullopt;
+    module.declarations[key].push_back({&document, &block, alias ? alias->span : block.labels.back().span});
+  }
+  for (const Item& item : block.items) {
+    if (block.name.text == "locals" && !item.is_block())
+      module.declarations[{Declared::Local, item.name.text}].push_back({&document, &item, item.name.span});
+    if (block.name.text == "check" && item.is_block("data")) add_declarations(module, document, item);
+    if (block.name.text == "terraform" && item.is_block("required_providers"))
+      for (const Item& entry : item.items) add_requirement(module, document, entry);
+  }
+}
+
+void add_once(Modules& modules, const Module* module) {
+  if (module != nullptr && std::ranges::count(modules, module) == 0) modules.push_back(module);
+}
+
+}  // namespace
+
+std::pair<Declared, std::string> declared_by(const Document& document, const Item& block) {
+  const std::string& type = block.name.text;
+  if (block.labels.size() == 1) {
+    const std::string& name = block.labels[0].text;
+    if (type == "variable") return {Declared::Variable, name};
+    if (type == "output") return {Declared::Output, name};
+    if (type == "module") return {Declared::Call, name};
+    if (type == "provider") {
+      const auto alias = document.literal(block, "alias");
+      return {Declared::Provider, alias ? name + "." + alias->text : name};
+    }
+  } else if (block.labels.size() == 2) {
+    const std::string name = block.labels[0].text + "." + block.labels[1].text;
+    if (type == "resource") return {Declared::Resource, name};
+    if (type == "data") return {Declared::Data, name};
+    if (type == "ephemeral") return {Declared::Ephemeral, name};
+  }
+  return {};
+}
+
+std::string Symbol::address() const {
+  switch (kind) {
+    case Declared::Variable:
+      return "var." + name;
+    case Declared::Local:
+      return "local." + name;
+    case Declared::Output:
+    case Declared::RemoteOutput:
+      return "output." + name;
+    case Declared::Data:
+      return "data." + name;
+    case Declared::Ephemeral:
+      return "ephemeral." + name;
+    case Declared::Call:
+      return "module." + name;
+    case Declared::Provider:
+      return "provider." + name;
+    case Declared::None:
+    case Declared::Resource:
+    case Declared::Binding:
+      break;
+  }
+  return name;
+}
+
+const std::vector<Declaration>* Module::find(Declared kind, const std::string& name) const {
+  const auto at = declarations.find({kind, name});
+  return at == declarations.end() ? nullptr : &at->second;
+}
+
+std::vector<std::string> Module::names(Declared kind, const std::string& prefix) const {
+  std::vector<std::string> result;
+  for (auto at = declarations.lower_bound({kind, prefix});
+       at != declarations.end() && at->first.first == kind && at->first.second.starts_with(prefix); ++at)
+    result.push_back(at->first.second.substr(prefix.size()));
+  return result;
+}
+
+Declaration Module::argument(Declared kind, const std::string& name, std::string_view wanted) const {
+  Declaration result;
+  if (const auto* found = find(kind, name))
+    for (const Declaration& declaration : *found)
+      if (const Item* item = declaration.item->argument(wanted)) result = {declaration.document, item, item->name.span};
+  return result;
+}
+
+std::optional<Word> Module::literal(Declared kind, const std::string& name, std::string_view wanted) const {
+  const Declaration found = argument(kind, name, wanted);
+  if (found.item == nullptr || found.document->tree.kind(found.item->value) != hcl::NodeKind::Template)
+    return std::nullopt;
+  return found.document->word(found.item->value);
+}
+
+void Project::begin_request(const std::string& path) {
+  ++request_;
+  auto is_old = [&](const auto& entry) { return entry.second.request + kRequestsToKeep < request_; };
+  std::erase_if(modules_, is_old);
+  std::erase_if(documents_, is_old);
+  path_ = path;
+  real_directory_ = resolved_path(parent_directory(path));
+  folders_.clear();
+  for (const std::string& folder : workspace_.folders()) folders_.emplace_back(folder, resolved_path(folder));
+  if (const std::string own = parent_directory(path); folders_.empty() && !path.empty())
+    folders_.emplace_back(own, resolved_path(own));
+  open_.clear();
+  for (const std::string& open : workspace_.open_documents())
+    if (file_kind(open) != FileKind::Other) open_[canonical(parent_directory(open))].emplace_back(file_name(open));
+  spellings_.clear();
+  consumers_.clear();
+  installed_.clear();
+  scan_.reset();
+  all_.reset();
+}
+
+std::shared_ptr<const Document> Project::load(const std::string& path) {
+  auto& entry = documents_[path];
+  if (entry.value && entry.request == request_) return entry.value;
+  const std::shared_ptr<const std::string> text = workspace_.text(path);
+  if (!entry.value || !text || text->empty() || entry.value->text() != *text) {
+    auto document = std::make_shared<Document>(path, text ? *text : "");
+    if (!text) document->first_error = 0;
+    entry.value = std::move(document);
+  }
+  entry.request = request_;
+  return entry.value;
+}
+
+// One spelling for each directory, and if possible the client's, since it keys its open documents by that.
+std::string Project::canonical(const std::string& directory) const {
+  std::string real = resolved_path(directory);
+  if (!path_.empty() && real == real_directory_) return parent_directory(path_);
+  for (const auto& [spelled, real_folder] : folders_)
+    if (is_at_or_below(real, real_folder)) return spelled + real.substr(real_folder.size());
+  return real;
+}
+
+void Project::list(Module& module, std::vector<std::string>& configuration) {
+  std::set<std::string> paths;
+  module.links.clear();
+  each_entry(module.directory, [&](const std::filesystem::directory_entry& entry) {
+    std::error_code error;
+    if (file_kind(entry.path().native()) == FileKind::Other || !entry.is_regular_file(error)) return;
+    paths.insert(entry.path().string());
+    if (entry.is_symlink(error)) module.links.push_back(entry.path().string());
+  });
+  if (const auto open = open_.find(module.directory); open != open_.end())
+    for (const std::string& name : open->second) paths.insert(load::join_path(module.directory, name));
+  module.other_files.clear();
+  for (const std::string& path : paths)
+    (file_kind(path) == FileKind::Configuration ? configuration : module.other_files).push_back(path);
+}
+
+const Module& Project::module(const std::string& directory) {
+  const Module*& known = spellings_[directory];
+  if (known != nullptr) return *known;
+  std::string key = canonical(directory);
+  auto& entry = modules_[key];
+  Module& result = entry.value;
+  known = &result;
+  if (entry.request == request_) return result;
+  result.directory = std::move(key);
+  std::vector<std::string> paths;
+  list(result, paths);
+  std::vector<std::shared_ptr<const Document>> files;
+  files.reserve(paths.size());
+  for (const std::string& path : paths) files.push_back(load(path));
+  std::stable_partition(files.begin(), files.end(), [](const auto& file) { return !file->is_override(); });
+  if (files != result.files) {
+    result.declarations.clear();
+    result.provider_addresses.clear();
+    for (const auto& file : files)
+      for (const Item& item : file->items) add_declarations(result, *file, item);
+    result.files = std::move(files);
+  }
+  entry.request = request_;
+  return result;
+}
+
+const Module& Project::owner(const Document& document) {
+  const std::string own = parent_directory(document.path);
+  if (document.kind == FileKind::Configuration) return module(own);
+  // Terraform runs `tests/*.tftest.hcl` from the directory above, whatever else lies beside them.
+  if (document.kind == FileKind::Test && file_name(own) == "tests" && !module(parent_directory(own)).files.empty())
+    return module(parent_directory(own));
+  std::string directory = own;
+  for (int i = 0; i <= kMaxOwnerDistance; ++i, directory = parent_directory(directory))
+    if (!module(directory).files.empty()) return module(directory);
+  return module(own);
+}
+
+const Modules& Project::consumers(const Document& document) {
+  auto [at, fresh] = consumers_.try_emplace(document.path);
+  Modules& result = at->second;
+  if (!fresh) return result;
+  const Module& root = owner(document);
+  if (document.kind == FileKind::Test) {
+    for (const Item& item : document.items)
+      if (item.is_block("run")) add_once(result, run_module(document, item));
+    if (result.empty()) result.push_back(&root);
+    return result;
+  }
+  result.push_back(&root);
+  if (document.kind == FileKind::Configuration || document.kind == FileKind::Foreign) return result;
+  for (const Module* holder : {&root, &module(root.directory + "/tests")})
+    for (const std::string& path : holder->other_files)
+      if (file_kind(path) == FileKind::Test)
+        for (const Module* tested : consumers(this->document(path))) add_once(result, tested);
+  return result;
+}
+
+const Module* Project::local_module(const Module& base, const std::optional<Word>& source) {
+  if (!source) return nullptr;
+  const load::ModuleSource parsed = load::parse_module_source(source->text, false);
+  std::string directory;
+  if (source->text.starts_with('/'))
+    directory = source->text;
+  else if (parsed.kind == load::ModuleSource::Kind::Local)
+    directory = load::join_path(base.directory, parsed.path);
+  else
+    return nullptr;
+  const Module& found = module(directory);
+  return found.files.empty() ? nullptr : &found;
+}
+
+const Module* Project::local_callee(const Module& caller, const std::string& call) {
+  return local_module(caller, caller.literal(Declared::Call, call, "source"));
+}
+
+const Module* Project::run_module(const Document& test, const Item& run) {
+  for (const Item& item : run.items)
+    if (item.is_block("module")) return local_module(owner(test), test.literal(item, "source"));
+  return &owner(test);
+}
+
+void Project::find_installed(const Module& root) {
+  auto [at, fresh] = installed_.try_emplace(&root);
+  if (!fresh) return;
+  const load::Manifest manifest(root.directory + "/.terraform");
+  std::vector<std::pair<const Module*, std::string>> queue = {{&root, ""}};
+  std::set<const Module*> seen = {&root};
+  for (size_t i = 0; i < queue.size(); ++i) {
+    const auto [caller, prefix] = queue[i];
+    for (const std::string& call : caller->names(Declared::Call)) {
+      const load::InstalledModule* entry = manifest.find(prefix + call);
+      if (entry == nullptr) continue;
+      const Module& called = module(load::join_path(root.directory, entry->directory));
+      if (!called.is_installed() && local_callee(*caller, call) != &called) continue;  // the manifest is outdated
+      if (!called.files.empty()) at->second[{caller, call}] = &called;
+      if (seen.insert(&called).second) queue.emplace_back(&called, prefix + call + ".");
+    }
+  }
+}
+
+const Module* Project::callee(const Module& caller, const std::string& call) {
+  if (const Module* local = local_callee(caller, call)) return local;
+  if (caller.find(Declared::Call, call) == nullptr) return nullptr;
+  auto installed_by = [&](const std::string& directory) -> const Module* {
+    const Module& root = module(directory);
+    find_installed(root);
+    const auto at = installed_[&root].find({&caller, call});
+    return at == installed_[&root].end() ? nullptr : at->second;
+  };
+  if (const Module* found = installed_by(caller.directory.substr(0, caller.directory.find("/.terraform/"))))
+    return found;
+  for (const std::string& root : scan().initialised)
+    if (const Module* found = installed_by(root)) return found;
+  return nullptr;
+}
+
+// The disk is listed anew each time: a client may not report changes, and a rename must see every caller.
+const Project::Scan& Project::scan() {
+  if (scan_) return *scan_;
+  Scan result;
+  std::vector<std::string> queue;
+  for (const auto& folder : folders_) queue.push_back(folder.first);
+  while (!queue.empty()) {
+    const std::string directory = std::move(queue.back());
+    queue.pop_back();
+    bool has_sources = false;
+    each_entry(directory, [&](const std::filesystem::directory_entry& entry) {
+      std::error_code error;
+      const std::string_view name = file_name(entry.path().native());
+      has_sources |= file_kind(name) != FileKind::Other;
+      if (name == ".terraform")
+        result.initialised.push_back(directory);
+      else if (name != ".git" && name != ".terragrunt-cache" && name != "node_modules" && !entry.is_symlink(error) &&
+               entry.is_directory(error))
+        queue.push_back(entry.path().string());
+    });
+    if (has_sources) result.directories.push_back(directory);
+  }
+  std::sort(result.directories.begin(), result.directories.end());
+  std::sort(result.initialised.begin(), result.initialised.end());
+  return scan_.emplace(std::move(result));
+}
+
+const Modules& Project::all_modules() {
+  if (all_) return *all_;
+  Modules result;
+  std::set<const Module*> seen;
+  auto add = [&](const Module* found) {
+    if (found != nullptr && seen.insert(found).second) result.push_back(found);
+  };
+  for (const std::string& directory : scan().directories) add(&module(directory));
+  for (const auto& open : open_) add(&module(open.first));
+  for (size_t i = 0; i < result.size(); ++i) {
+    const Module& caller = *result[i];
+    for (const std::string& call : caller.names(Declared::Call)) add(local_callee(caller, call));
+    if (!caller.files.empty() && !in_folders(caller.directory)) add(&module(caller.directory + "/tests"));
+  }
+  return all_.emplace(std::move(result));
+}
+
+Modules Project::callers(const Module& called, bool transitive) {
+  std::multimap<const Module*, const Module*> edges;
+  for (const Module* caller : all_modules())
+    for (const std::string& call : caller->names(Declared::Call))
+      edges.emplace(called.is_installed() ? callee(*caller, call) : local_callee(*caller, call), caller);
+  Modules result = {&called};
+  for (size_t i = 0; i < (transitive ? result.size() : 1); ++i)
+    for (auto at = edges.lower_bound(result[i]); at != edges.end() && at->first == result[i]; ++at)
+      add_once(result, at->second);
+  result.erase(result.begin());
+  return result;
+}
+
+bool Project::in_folders(const std::string& directory) const {
+  return std::ranges::any_of(folders_, [&](const auto& folder) { return is_at_or_below(directory, folder.first); });
+}
+
+std::string Project::relative(const std::string& path) const {
+  for (const auto& folder : folders_)
+    if (is_at_or_below(path, folder.first))
+      return std::filesystem::path(path).lexically_relative(folder.first).string();
+  return path;
+}
+
+std::string Project::place(const Document& document, uint32_t offset) const {
+  return fmt::format("{}:{}", relative(document.path), document.line(offset));
+}
+
+}  // namespace pravo::driver::editor::terraform
