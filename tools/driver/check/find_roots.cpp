@@ -48,8 +48,8 @@ RootCandidates find_roots(const std::vector<std::string>& arguments) {
       out.directories.push_back(argument);
       continue;
     }
-    std::string top = argument == "..." ? "." : argument.substr(0, argument.size() - 4);
-    if (top.empty()) top = "/";
+    const size_t length = argument == "/..." || argument == "..." ? 1 : argument.size() - 4;
+    const std::string top = argument.substr(0, length);
     std::vector<std::string> found;
     add_source_directories(top, found);
     if (found.empty()) {

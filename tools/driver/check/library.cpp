@@ -90,9 +90,9 @@ void relax_root_errors(Compilation& compilation, bool certain) {
     if (is_root_error(diagnostic, root)) {
       if (certain) continue;
       diagnostic.severity = Severity::Warning;
-      diagnostic.notes.push_back({{},
-                                  "this is an error only in a root module, and the directory looks like a library; "
-                                  "if it is one, `-as-module` removes this warning"});
+      diagnostic.notes.emplace_back().message =
+          "this is an error only in a root module, and the directory looks like a library; "
+          "if it is one, `-as-module` removes this warning";
     }
     relaxed.add(std::move(diagnostic));
   }

@@ -53,7 +53,7 @@ std::set<std::string> called_directories(const std::string& directory) {
   Diagnostics ignored;
   load::Configuration configuration;
   load::Module& module = configuration.modules.emplace_back();
-  module.directory = ".";
+  module.directory = std::string(".");
   load::read_module(directory, false, 1, configuration, module, sources, names, ignored);
   std::set<std::string> called;
   for (const load::ModuleCall& call : module.calls) {
