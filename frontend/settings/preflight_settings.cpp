@@ -21,12 +21,12 @@ constexpr Catalogue kCatalogues[] = {
 #include "catalogues.inc"
 };
 
-void add_catalogue(const Catalogue& catalogue, const std::set<std::string_view>& types, Names& names,
+void add_catalogue(const Catalogue& catalogue, llvm::function_ref<bool(std::string_view)> wanted, Names& names,
                    PreflightSettings& out, std::vector<std::string>& rule_names) {
   SourceManager sources;
   Diagnostics diags;
   const FileId id = sources.add(std::string(catalogue.prefix), std::string(catalogue.text));
-  SettingsFile file = read_settings_file(sources, id, names, diags, [&](auto type) { return types.contains(type); });
+  SettingsFile file = read_settings_file(sources, id, names, diags, wanted);
   PRAVOC_CHECK(!diags.has_errors());
   for (PreflightRule& rule : file.rules) {
     rule.built_in = true;
@@ -80,7 +80,8 @@ PreflightSettings load_preflight_settings(const SourceManager& sources, std::opt
   for (const Catalogue& catalogue : kCatalogues) {
     const auto first = types.lower_bound(catalogue.prefix);
     if (!own.skip.empty() || (first != types.end() && first->starts_with(catalogue.prefix)))
-      add_catalogue(catalogue, types, names, out, own.rule_names);
+      add_catalogue(
+          catalogue, [&](std::string_view type) { return types.contains(type); }, names, out, own.rule_names);
   }
   for (PreflightRule& rule : own.rules) {
     std::erase_if(out.rules, [&](const PreflightRule& other) { return other.name == rule.name; });
@@ -93,6 +94,15 @@ PreflightSettings load_preflight_settings(const SourceManager& sources, std::opt
   out.mode = own.mode.value_or(out.mode);
   out.timeout = own.timeout.value_or(out.timeout);
   out.request_timeout = own.request_timeout.value_or(out.request_timeout);
+  return out;
+}
+
+PreflightSettings load_catalogues(Names& names) {
+  PreflightSettings out;
+  std::vector<std::string> rule_names;
+  for (const Catalogue& catalogue : kCatalogues)
+    add_catalogue(
+        catalogue, [](std::string_view /*type*/) { return true; }, names, out, rule_names);
   return out;
 }
 

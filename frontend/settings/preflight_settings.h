@@ -16,4 +16,7 @@ inline constexpr std::string_view kSettingsFileName = "pravoc.hcl";
 PreflightSettings load_preflight_settings(const SourceManager& sources, std::optional<FileId> file,
                                           const std::set<std::string_view>& types, Names& names, Diagnostics& diags);
 
+// The built-in rules for all resource types.
+PreflightSettings load_catalogues(Names& names);
+
 }  // namespace pravo::settings
