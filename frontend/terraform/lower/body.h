@@ -191,7 +191,10 @@ class BodyLowering {
     auto text = [&](std::string_view format) {
       return fmt::vformat(fmt::string_view(format.data(), format.size()), fmt::make_format_args(args...));
     };
-    auto builder = report_certain(range, diag::LatentFault, text(Row::format()));
+    auto builder =
+        report_certain(range, diag::LatentFault, text(Row::format()),
+                       in_provider_ && !used_provider_ ? "the provider configuration will fail when something uses it"
+                                                       : "the `dynamic` block will fail when it generates a block");
     if (!Row::help().empty()) builder.help(text(Row::help()));
     return builder;
   }
@@ -402,6 +405,7 @@ class BodyLowering {
   unsigned guarded_ = 0;    // inside an arm, the body of a loop or splat, or an operand of `&&` or `||`
   bool in_provisioner_ = false;
   bool in_provider_ = false;
+  bool used_provider_ = true;    // false: inside a provider configuration whose errors are latent
   Diagnostics deferred_errors_;  // nobody is shown these
   bool deferred_ = false;        // the last report went there
 };

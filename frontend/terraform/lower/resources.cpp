@@ -27,8 +27,9 @@ void BodyLowering::lower_providers() {
     InstId inst = body_.providers[i].inst;
     const ProviderSchema* known = shared_.provider_schema(body_.providers[i].address);
     const SchemaBlock* schema = known == nullptr || !known->configurable ? nullptr : &known->provider;
-    // A configuration is evaluated only if an object needs it.
-    const unsigned unused = shared_.runs_next && !is_provider_used(provider) ? 1 : 0;
+    // A configuration is evaluated only if an object needs it. A default one is needed as soon as a resource is added.
+    used_provider_ = !(shared_.runs_next || provider.alias.valid()) || is_provider_used(provider);
+    const unsigned unused = used_provider_ ? 0 : 1;
     latent_ += unused;
     in_provider_ = true;
     Ref config = lower_body(provider.config, schema, {"provider", provider.local_name.id}, context, inst);
