@@ -150,7 +150,7 @@ void CheckReport::write_text(const driver::CheckResult& result, Listing listing,
 }
 
 void CheckReport::write_summary_as_log(const driver::CheckResult& result, std::chrono::duration<double> elapsed) const {
-  err_.write(check_summary(result, elapsed.count() * 1000, err_));
+  err_.write(check_summary(result, elapsed.count() * 1000, err_) + libraries_text(result, Listing::Summarised));
 }
 
 void CheckReport::write_json(const driver::CheckResult& result) const {
