@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Lints every file that exempt.txt does not list: clang-tidy, flake8, shellcheck, and mypy outside tests/.
+"""Lints every file that exempt.txt does not list: clang-tidy, flake8, shellcheck, ESLint; mypy and tsc outside tests.
 
 Run it as `tools/dev lint`, which installs the linters and prepares the build tree.
 """
@@ -17,6 +17,8 @@ import sys
 import tempfile
 from collections.abc import Iterator
 
+import javascript
+
 HERE = pathlib.Path(__file__).resolve().parent
 sys.path.insert(0, str(HERE.parent / "checks"))
 import _sources  # noqa: E402
@@ -31,7 +33,8 @@ Command = list[str]
 def language(path: str) -> str | None:
     suffix = pathlib.PurePath(path).suffix
     if suffix:
-        return {".cpp": "c++", ".h": "c++", ".py": "python", ".sh": "shell"}.get(suffix)
+        return {".cpp": "c++", ".h": "c++", ".py": "python", ".sh": "shell",
+                ".js": "javascript", ".cjs": "javascript", ".mjs": "javascript"}.get(suffix)
     with open(ROOT / path, "rb") as file:
         interpreter = re.match(rb"#!.*\b(python|(?:ba)?sh\b)", file.readline(200))
     if interpreter is None:
@@ -88,7 +91,7 @@ def tidy(files: list[str], flags: list[str], batch: list[str]) -> str:
     return "".join(finding for finding in found if located_in(files, finding)).rstrip()
 
 
-def commands(files: list[str]) -> Iterator[Command]:
+def commands(files: list[str], node_packages: pathlib.Path) -> Iterator[Command]:
     def written_in(name: str) -> list[str]:
         return [path for path in files if language(path) == name]
 
@@ -101,6 +104,7 @@ def commands(files: list[str]) -> Iterator[Command]:
                f"--cache-dir={os.devnull}", *(path for path in typed if os.path.dirname(path) == folder)]
     if shell := written_in("shell"):
         yield ["shellcheck", *shell]
+    yield from javascript.commands(written_in("javascript"), node_packages)
 
 
 def located_in(files: list[str], finding: str) -> bool:
@@ -120,6 +124,7 @@ def failure(result: subprocess.CompletedProcess[str]) -> str:
 def main() -> int:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--build", type=pathlib.Path, required=True, help="a build tree with the generated headers")
+    parser.add_argument("--node", type=pathlib.Path, required=True, help="where package.json is installed")
     parser.add_argument("--jobs", type=int, default=os.cpu_count())
     parser.add_argument("files", nargs="*", help="only these, relative to the repository")
     options = parser.parse_args()
@@ -132,7 +137,7 @@ def main() -> int:
     files = [path for path in candidates if path not in exempt and language(path)]
     failed = len(gone)
     with concurrent.futures.ThreadPoolExecutor(options.jobs) as pool:
-        others = pool.map(lambda command: failure(run(command)), commands(files))
+        others = pool.map(lambda command: failure(run(command)), commands(files, options.node.resolve()))
         cpp = [path for path in files if language(path) == "c++"]
         flags = compiler_flags(options.build.resolve()) if cpp else []
         tidied = pool.map(functools.partial(tidy, cpp, flags), tidy_batches(cpp))

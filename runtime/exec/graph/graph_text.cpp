@@ -6,6 +6,7 @@
 #include "ir/base/check.h"
 #include "ir/value/json_shapes.h"
 #include "runtime/exec/graph/operation_graph.h"
+#include "runtime/support/visible.h"
 
 namespace pravo::runtime {
 
@@ -73,7 +74,9 @@ std::string node_label(const OperationNode& node) {
 
 // Even inside quotes, Mermaid interprets Markdown, HTML, formulas, icons and directives. So only characters that are
 // known to be inert stay, and the others become entity codes.
-std::string mermaid_string(std::string_view text) {
+std::string mermaid_string(std::string_view label) {
+  const std::string escaped = escape_controls(label);
+  const std::string_view text = escaped;
   auto is_word = [&](size_t i) { return i < text.size() && llvm::isAlnum(text[i]); };
   std::string out = "\"";
   for (size_t i = 0; i < text.size(); ++i) {
@@ -87,6 +90,9 @@ std::string mermaid_string(std::string_view text) {
       out += c;
     else
       out += fmt::format("#{};", static_cast<int>(c));
+    // Mermaid looks for `\n`, `$$` and icons after it has decoded the entities. A word joiner is invisible.
+    const std::string_view rest = text.substr(i);
+    if (rest.starts_with("\\n") || rest.starts_with("$$") || rest.starts_with(":fa-")) out += "#8288;";
   }
   return out + '"';
 }

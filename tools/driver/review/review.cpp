@@ -130,6 +130,18 @@ ReviewChange review_change(const runtime::Plan& plan, const runtime::InstanceCha
   return out;
 }
 
+// Many providers read back an empty value for an argument that was not set. Nobody changed anything then.
+bool only_emptiness_changes(const runtime::InstanceChange& change) {
+  auto normalized = [](const Value& value) {
+    return value.without_deep_marks().transform([](std::span<const PathStep>, const Value& part) {
+      const bool empty =
+          part.kind() == ValueKind::String ? part.as_string().empty() : part.is_compound() && part.length() == 0;
+      return empty ? Value::null(part.type()) : part;
+    });
+  };
+  return change.action == runtime::Action::Update && normalized(change.before).equals_raw(normalized(change.after));
+}
+
 void add_review_changes(Review& review, const runtime::Plan& plan, runtime::RegistrySchemas& schemas) {
   runtime::RenderOptions options;
   options.color = true;
@@ -142,6 +154,7 @@ void add_review_changes(Review& review, const runtime::Plan& plan, runtime::Regi
       if (plan.mode == runtime::PlanMode::RefreshOnly) review.changes.push_back(review_change(plan, change, options));
       continue;
     }
+    if (plan.mode != runtime::PlanMode::RefreshOnly && only_emptiness_changes(change)) continue;
     ReviewChange& drift = review.changes.emplace_back(review_change(plan, change, options));
     const bool deleted = change.action == runtime::Action::Delete;
     drift.kind = ReviewKind::Drift;

@@ -5,6 +5,7 @@
 #include <string>
 #include <unordered_map>
 #include <unordered_set>
+#include <utility>
 
 #include "ir/program/cue_addresses.h"
 #include "runtime/support/visible.h"
@@ -53,6 +54,40 @@ void drop_indirect_needs(std::vector<ReviewNode>& nodes, size_t first_recorded) 
   for (size_t n = first_recorded; n < nodes.size(); ++n) nodes[n].needs = std::move(direct[n]);
 }
 
+// Published modules switch most of their blocks off with `count = 0`. These are left out, and the edges that led
+// through them are joined.
+std::vector<runtime::OperationNode> instantiated_blocks(const runtime::Plan& plan,
+                                                        const std::vector<runtime::OperationNode>& blocks) {
+  if (is_cue(plan.addresses()) || plan.errored || plan.partial()) return blocks;
+  std::unordered_set<std::string> instantiated;
+  for (const runtime::InstanceChange& change : plan.changes) instantiated.insert(change.address.resource.static_text());
+  plan.prior.for_each(
+      [&](const runtime::StateResource& resource) { instantiated.insert(resource.address.static_text()); });
+  constexpr uint32_t kLeftOut = UINT32_MAX;
+  std::vector<uint32_t> new_index(blocks.size(), kLeftOut);
+  std::vector<runtime::OperationNode> out;
+  for (size_t n = 0; n < blocks.size(); ++n) {
+    const runtime::OperationNode& block = blocks[n];
+    if (!instantiated.contains(block.address) && !block.address.starts_with(in_scope(block.module, "ephemeral.")))
+      continue;
+    new_index[n] = static_cast<uint32_t>(out.size());
+    out.push_back(block);
+  }
+  std::vector<const runtime::OperationNode*> seen_for(blocks.size(), nullptr);
+  for (runtime::OperationNode& block : out) {
+    std::vector<uint32_t> todo = std::exchange(block.needs, {});
+    for (size_t i = 0; i < todo.size(); ++i) {
+      const uint32_t need = todo[i];
+      if (std::exchange(seen_for[need], &block) == &block) continue;
+      if (new_index[need] != kLeftOut)
+        block.needs.push_back(new_index[need]);
+      else
+        todo.insert(todo.end(), blocks[need].needs.begin(), blocks[need].needs.end());
+    }
+  }
+  return out;
+}
+
 }  // namespace
 
 std::vector<ReviewNode> review_graph(const runtime::Plan& plan, const runtime::OperationGraph& configuration) {
@@ -65,7 +100,7 @@ std::vector<ReviewNode> review_graph(const runtime::Plan& plan, const runtime::O
     node.modules = is_cue(plan.addresses()) ? enclosing_cue_paths(address) : enclosing_modules(module);
     for (std::string& name : node.modules) name = runtime::visible_line(name);
   };
-  for (const runtime::OperationNode& node : configuration.nodes) {
+  for (const runtime::OperationNode& node : instantiated_blocks(plan, configuration.nodes)) {
     add(node.address, node.module);
     nodes.back().needs = node.needs;
   }

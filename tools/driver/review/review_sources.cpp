@@ -38,7 +38,7 @@ std::string operation_list(const runtime::OperationGraph& graph, const std::vect
   std::string out;
   for (size_t i = 0; i < std::min(operations.size(), kMostNames); ++i) {
     const runtime::OperationNode& node = graph.nodes[operations[i]];
-    out += fmt::format("{}{} {}", i > 0 ? ", " : "", runtime::operation_kind_text(node.kind), node.address);
+    out += fmt::format("{}`{} {}`", i > 0 ? ", " : "", runtime::operation_kind_text(node.kind), node.address);
   }
   if (operations.size() > kMostNames) out += fmt::format(" and {} more", operations.size() - kMostNames);
   return out;
@@ -60,9 +60,12 @@ LifetimesByDeclaration ephemeral_lifetimes(const runtime::RunContext& context, p
     for (const runtime::Lifetime& lifetime : runtime::lifetimes(graph)) {
       const auto declaration = declarations.find(lifetime.address);
       if (declaration == declarations.end() || lifetime.first.empty()) continue;
-      out[declaration->second].push_back(runtime::visible_line(
-          fmt::format("{} is opened before {}, and closed after {}.", lifetime.address,
-                      operation_list(graph, lifetime.first), operation_list(graph, lifetime.last))));
+      const std::string first = operation_list(graph, lifetime.first);
+      const std::string span =
+          lifetime.first == lifetime.last
+              ? "open only during " + first
+              : fmt::format("opened before {}, and closed after {}", first, operation_list(graph, lifetime.last));
+      out[declaration->second].push_back(runtime::visible_line(fmt::format("`{}` is {}.", lifetime.address, span)));
     }
   }
   for (auto& [declaration, sentences] : out)
@@ -79,14 +82,20 @@ std::vector<std::string> secret_lifetime(const passes::Secret& secret, const Lif
     return sentences;
   }
   if (secret.mark == MarkSet::Ephemeral) return {"It is in memory for one run, and never stored."};
-  auto is_own = [&](const ReviewStoredSecret& stored) { return stored.address.starts_with(secret.name); };
-  const bool variable = !review.specification && secret.name.starts_with("var.");
-  if (std::ranges::count(secret.places, passes::PlaceKind::Recorded, &passes::SecretPlace::kind) > 0)
-    return {"It is stored in saved plans and in the state while its destinations exist, and stays in older states."};
-  if (variable)
-    return {std::ranges::any_of(review.stored, is_own) ? "It is stored in this saved plan, and not in the state."
-                                                       : "It is not stored in the state."};
-  return {"It is in memory for one run. If it is an attribute, the state stores it as long as its resource."};
+  auto reaches = [&](passes::PlaceKind kind) {
+    return std::ranges::count(secret.places, kind, &passes::SecretPlace::kind) > 0;
+  };
+  std::vector<std::string> sentences;
+  if (reaches(passes::PlaceKind::Recorded))
+    sentences.emplace_back(
+        "It is stored in plans and in the state while its destinations exist, and stays in older states.");
+  else if (!review.specification && secret.name.starts_with("var."))
+    sentences.emplace_back("Saved plans store the values of root variables. No stored argument or output receives it.");
+  else
+    sentences.emplace_back(
+        "If it is an attribute, it is stored as long as its resource. No stored argument or output receives it.");
+  if (reaches(passes::PlaceKind::Removed)) sentences.emplace_back("Its declassified values are not tracked.");
+  return sentences;
 }
 
 void add_review_secrets(Review& review, Compilation& compilation, const LifetimesByDeclaration& lifetimes) {

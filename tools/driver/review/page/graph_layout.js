@@ -30,12 +30,14 @@ function connectedComponents(boxes) {
 }
 
 /**
- * The edges to draw. In a dense component, an edge is left out if its target is reached without it.
+ * The edges to draw. An edge is left out if its target is reached without it. A path through a container may not
+ * connect the same blocks, so among containers this is done only if there are too many edges.
  * @param {Box[]} boxes
  */
 function drawnEdges(boxes) {
   const edges = new Map(boxes.map((box) => [box, new Set(box.edges)]));
-  if (boxes.reduce((sum, box) => sum + box.edges.size, 0) <= Math.min(MOST_EDGES, 3 * boxes.length)) return edges;
+  const dense = boxes.reduce((sum, box) => sum + box.edges.size, 0) > Math.min(MOST_EDGES, 3 * boxes.length);
+  if (!dense && boxes.some((box) => !box.block)) return edges;
   for (const [from, targets] of edges) {
     for (const to of [...targets]) {
       targets.delete(to);
@@ -48,6 +50,22 @@ function drawnEdges(boxes) {
     }
   }
   return edges;
+}
+
+/**
+ * dagre aims an edge at the centres of its boxes, so a steep one passes behind their neighbours. This one leaves and
+ * enters through the facing sides.
+ * @param {Point & Size} from With its centre.
+ * @param {Point & Size} to
+ * @param {Point[]} points
+ */
+function betweenSides(from, to, points) {
+  /** @type {(box: Point & Size, direction: number) => Point} */
+  const beside = (box, direction) => ({x: box.x + direction * box.width / 2, y: box.y});
+  const direction = Math.sign(to.x - from.x);
+  const [first, last] = [points[1], points[points.length - 2]];
+  return [beside(from, direction), {x: first.x, y: from.y}, ...(first === last ? [] : points.slice(1, -1)),
+    {x: last.x, y: to.y}, beside(to, -direction)];
 }
 
 /**
@@ -65,7 +83,7 @@ function layOutComponent(boxes, sizeOf) {
   const id = (box) => ids.get(box) ?? '';
   const edges = [...drawnEdges(boxes)].flatMap(([from, targets]) => [...targets].map((to) => ({from, to})));
   const graph = new dagre.graphlib.Graph();
-  graph.setGraph({rankdir: 'RL', nodesep: GAP, edgesep: 8, ranksep: 36});
+  graph.setGraph({rankdir: 'RL', nodesep: GAP, edgesep: 8, ranksep: 44});
   for (const box of boxes) graph.setNode(id(box), {...sizeOf(box)});
   for (const {from, to} of edges) graph.setEdge(id(from), id(to), {});
   dagre.layout(graph);
@@ -76,7 +94,8 @@ function layOutComponent(boxes, sizeOf) {
       const {x, y, width, height} = graph.node(id(box));
       return {box, x: x - width / 2, y: y - height / 2, width, height};
     }),
-    routes: edges.map(({from, to}) => ({from, to, points: graph.edge(id(from), id(to)).points})),
+    routes: edges.map(({from, to}) => ({from, to,
+      points: betweenSides(graph.node(id(from)), graph.node(id(to)), graph.edge(id(from), id(to)).points)})),
   };
 }
 

@@ -4,7 +4,7 @@
 
 // The time of a layout grows faster than its size, so a box with more children is divided into groups.
 const MOST_CHILDREN = 80;
-const MOST_BOXES_AT_FIRST = 50;
+const MOST_BOXES_AT_FIRST = 30;
 
 export class Box {
   /**
@@ -65,7 +65,11 @@ function divide(box) {
     if (!byType.has(type)) byType.set(type, []);
     byType.get(type)?.push(child);
   }
-  if (byType.size > 1) box.children = [...byType].map(([type, members]) => groupOf(type, members));
+  const modulesFit = byType.size + (byType.get('modules')?.length ?? 0) <= MOST_CHILDREN;
+  if (byType.size > 1) {
+    box.children = [...byType].flatMap(([type, members]) =>
+      type === 'modules' && modulesFit ? members : groupOf(type, members));
+  }
   if (box.children.length <= MOST_CHILDREN) return;
   const order = new Intl.Collator('en', {numeric: true});
   const all = box.children.sort((a, b) => order.compare(a.label, b.label));
@@ -128,7 +132,7 @@ function expandInitially(root) {
 export function buildTree(review, changesOnly) {
   const all = review.nodes.map((block) => new Box(block.address, block));
   const blocks = new Map(all.map((box) => [box.address, box]));
-  for (const change of review.changes) {
+  for (const change of review.changes.filter(({kind}) => kind !== 'drift')) {
     const counts = blocks.get(change.block)?.counts;
     counts?.set(change.kind, (counts.get(change.kind) ?? 0) + 1);
   }

@@ -12,6 +12,7 @@ import {buildTree} from './graph_tree.js';
 const CHARACTER_WIDTH = 7.3;
 const BOX_HEIGHT = 42;
 const PADDING = 12;
+const BEND_RADIUS = 16;
 const LONGEST_LINE = 40;
 const SMALLEST_READABLE_ZOOM = 0.6;
 const MOST_NEIGHBOURS = 12;
@@ -40,12 +41,18 @@ function captionOf(box) {
 function arrowPath(points) {
   let path = `M${points[0].x},${points[0].y}`;
   for (let i = 1; i < points.length - 1; i++) {
-    const [bend, next] = [points[i], points[i + 1]];
-    path += `Q${bend.x},${bend.y} ${(bend.x + next.x) / 2},${(bend.y + next.y) / 2}`;
+    const bend = points[i];
+    /** @param {Point} other */
+    const towards = (other) => {
+      const share = Math.min(0.5, BEND_RADIUS / Math.hypot(other.x - bend.x, other.y - bend.y));
+      return `${bend.x + share * (other.x - bend.x)},${bend.y + share * (other.y - bend.y)}`;
+    };
+    path += `L${towards(points[i - 1])}Q${bend.x},${bend.y} ${towards(points[i + 1])}`;
   }
   const [before, tip] = points.slice(-2);
   const angle = Math.atan2(before.y - tip.y, before.x - tip.x);
-  const [left, right] = [-0.45, 0.45].map((turn) => `${tip.x + 7 * Math.cos(angle + turn)},${tip.y + 7 * Math.sin(angle + turn)}`);
+  const [left, right] = [-0.45, 0.45].map((turn) =>
+    `${tip.x + 7 * Math.cos(angle + turn)},${tip.y + 7 * Math.sin(angle + turn)}`);
   return `${path}L${tip.x},${tip.y}M${left}L${tip.x},${tip.y}L${right}`;
 }
 
@@ -230,7 +237,6 @@ export class GraphView {
       element('span', '', subtitle), ...counts.map(({kind, text}) => element('b', kind, text))));
     const changes = kindsOf(box).map((kind) => `${formatCount(box.counts.get(kind) ?? 0)} ${kind}`);
     control.title = `${box.address || box.label}: ${changes.join(', ') || 'no changes'}`;
-    control.setAttribute('aria-label', control.title);
     if (!box.block) control.setAttribute('aria-expanded', String(box.expanded));
     this.buttons.set(box, control);
     return control;

@@ -40,7 +40,7 @@ function secretRow(secret, open) {
   const label = element('span', 'label', element('code', 'address', secret.name),
     element('span', 'note', note.filter(Boolean).join(' · ')));
   return disclosure([badge(secret.ephemeral ? 'ephemeral' : 'sensitive'), label], () => [
-    element('div', 'body', element('p', '', element('b', '', 'Lifetime: '), secret.lifetime.join(' ')),
+    element('div', 'body', element('p', '', element('b', '', 'Lifetime: '), withCode(secret.lifetime.join(' '))),
       pagedList(secret.destinations, destinationPath, 5)),
   ], open);
 }

@@ -1,0 +1,126 @@
+#!/usr/bin/env python3
+"""`show -markdown`, as GitHub's renderer cmark-gfm reads it."""
+import html.parser
+import json
+import re
+import subprocess
+import tempfile
+import unittest
+
+import plans
+from plans import peers
+
+GITHUB_LIMIT = 65_536
+TAGS = {"h3", "h4", "blockquote", "p", "strong", "em", "b", "ul", "li", "code", "pre", "details", "summary"}
+
+
+class Comment(html.parser.HTMLParser):
+    def __init__(self, source):
+        super().__init__()
+        self.source, self.stack, self.tags, self.code, self.prose = source, [], [], [], ""
+        extensions = "-e autolink -e table -e strikethrough -e tasklist -e footnotes".split()
+        self.feed(subprocess.run([peers.program("cmark-gfm"), "--unsafe", *extensions], input=source.encode(),
+                                 stdout=subprocess.PIPE, check=True).stdout.decode())
+        assert not self.stack, self.stack
+        assert set(self.tags) <= TAGS, set(self.tags) - TAGS
+        assert len(source.encode()) < GITHUB_LIMIT
+
+    def handle_starttag(self, tag, attrs):
+        self.stack.append(tag)
+        self.tags.append(tag)
+
+    def handle_endtag(self, tag):
+        assert self.stack.pop() == tag
+
+    def handle_data(self, data):
+        if "code" in self.stack:
+            self.code.append(data)
+        else:
+            self.prose += data
+
+
+class Markdown(unittest.TestCase):
+    def setUp(self):
+        base = tempfile.TemporaryDirectory()
+        self.addCleanup(base.cleanup)
+        self.base = base.name
+
+    def test_every_kind_of_change(self):
+        comment = Comment(plans.every_kind(self.base).show("-markdown"))
+        self.assertRegex(comment.source,
+                         r"^### Plan: 1 to import, 5 to add, 3 to change, 2 to destroy.\n\n> \[!CAUTION\]")
+        self.assertEqual(list(dict.fromkeys(re.findall(r"^- \*\*(\w+)\*\*", comment.source, re.M))),
+                         "destroy replace warned forget update create import move output drift".split())
+        self.assertEqual(comment.tags.count("pre"), 15)
+        self.assertRegex(comment.source, r"\n   +- first\n   +\+ second\n  - +old line\n  \+ +new line\n")
+        self.assertNotIn("Left out", comment.source)
+        self.assertEqual(plans.leaked(comment.source), [])
+
+    def test_text_stays_in_code(self):
+        comment = Comment(plans.hostile(self.base).show("-markdown"))
+        count = 2 * len(plans.hostile_strings(1))
+        self.assertEqual([comment.tags.count(tag) for tag in ("h3", "h4", "pre", "li")], [1, 2, count, count + 4])
+        self.assertNotRegex(comment.prose, r"[@#<>`|\\~*_]|example|heading|smile|team")
+        self.assertIn('terraform_data.each["` @team `"]', comment.code)
+        self.assertNotRegex(comment.source, "[\x00-\x08\x0b-\x1f\u202e]|not-shown")
+
+    def test_specification(self):
+        work = plans.specification(self.base)
+        self.assertIn("- **replace** `name` (`random_pet`): `because length cannot be updated in place`",
+                      Comment(work.show("-markdown")).source)
+
+    def test_what_does_not_fit_is_counted(self):
+        work = plans.large(self.base)
+        comment = Comment(work.show("-markdown"))
+        self.assertEqual(len(re.findall(r"^- \*\*(?:destroy|replace)\*\*.*\n  <details>", comment.source, re.M)), 11)
+        self.assertIn(f"{1989 - comment.source.count('- **update**')} of 1989 other changes", comment.prose)
+        comment = Comment(work.plan("-destroy").show("-markdown"))
+        self.assertIn("This plan destroys 2000 objects", comment.prose[:200])
+        self.assertIn(f"{2000 - comment.source.count('- **destroy**')} of 2000 destroys and replacements",
+                      comment.prose)
+
+    def test_long_values_are_cut(self):
+        work = plans.Directory(self.base, "long")
+        work.write(plans.data("line", f'for_each = toset(["{"é" * 50_000}"])', "input = each.key") +
+                   plans.data("lines", f"input = {json.dumps(list(range(9000)))}"))
+        source = Comment(work.plan().show("-markdown")).source
+        self.assertRegex(source, r"é \[\d+ more bytes\]")
+        self.assertRegex(source, r"# \d+ more lines are left out")
+
+    def test_a_secret_import_id_is_hidden(self):
+        work = plans.Directory(self.base, "import")
+        work.write(f'import {{\n  to = random_password.a\n  id = "{plans.CANARIES["old"]}"\n}}\n'
+                   'resource "random_password" "a" { length = 15 }\n')
+        source = work.plan().show("-markdown")
+        self.assertIn("imported from (sensitive value)", source)
+        self.assertEqual(plans.leaked(source), [])
+
+    def test_an_empty_value_for_null_is_no_drift(self):
+        work = plans.Directory(self.base, "drift", plans.plugin_environment(self.base, "depot", "PRAVOC_PROVIDER"))
+        work.write("".join(f'resource "depot_item" "{name}" {{ name = "{name}" }}\n' for name in "ab"))
+        work.run("init")
+        work.apply()
+        state = json.loads((work.path / "terraform.tfstate").read_text())
+        for resource in state["resources"]:
+            resource["instances"][0]["attributes"]["contents"] = None
+        work.write(json.dumps(state), "terraform.tfstate")
+        work.write("", "depot/main/item/a")
+        work.write("edited", "depot/main/item/b")
+        for arguments, drifted in [((), ["b"]), (("-refresh-only",), ["a", "b"])]:
+            source = work.plan(*arguments).show("-markdown")
+            self.assertEqual(re.findall(r"\*\*drift\*\* `depot_item.(\w)`", source), drifted)
+
+    def test_only_a_plan_is_accepted(self):
+        work = plans.Directory(self.base, "usage")
+        work.write(plans.data("a"))
+        work.apply()
+        self.assertIn("No changes.", work.plan().show("-markdown"))
+        for flag in ("-markdown", "-html"):
+            for rest, message in [((), "needs a saved plan"), (("terraform.tfstate",), "needs a saved plan"),
+                                  (("absent",), "does not exist"), (("-json", "saved.plan"), "mutually exclusive")]:
+                self.assertEqual(work.run("show", flag, *rest, code=1), "")
+                self.assertIn(message, work.stderr)
+
+
+if __name__ == "__main__":
+    unittest.main()
