@@ -2,6 +2,7 @@
 
 #include <filesystem>
 #include <optional>
+#include <string_view>
 #include <system_error>
 
 #include <fmt/format.h>
@@ -53,18 +54,6 @@ const std::string& RepositoryPaths::of(const std::string& path) {
 
 const std::string& RepositoryPaths::of(const driver::Finding& finding) {
   return of(finding.location.path.empty() ? finding.identity.directory : finding.location.path);
-}
-
-std::string_view severity_word(Severity severity) {
-  switch (severity) {
-    case Severity::Error:
-      return "error";
-    case Severity::Warning:
-      return "warning";
-    case Severity::Note:
-      return "note";
-  }
-  return "";
 }
 
 std::string finding_details(const driver::Finding& finding, RepositoryPaths& paths) {

@@ -3,7 +3,6 @@
 
 #include <map>
 #include <string>
-#include <string_view>
 
 #include "tools/driver/check/finding.h"
 
@@ -25,9 +24,6 @@ class RepositoryPaths {
   std::string top_;
   std::map<std::string, std::string> known_;
 };
-
-// "error", "warning" or "note".
-std::string_view severity_word(Severity severity);
 
 // The message, then the trace, the notes and the help on lines of their own. It is valid UTF-8 and has no control
 // characters but those line breaks.

@@ -8,6 +8,7 @@
 
 #include "runtime/support/visible.h"
 #include "tools/driver/check/finding_classes.h"
+#include "tools/pravoc/ui/render_text.h"
 
 namespace pravo::cli {
 

@@ -6,6 +6,7 @@
 #include <fmt/format.h>
 
 #include "runtime/support/visible.h"
+#include "tools/pravoc/ui/render_text.h"
 
 namespace pravo::cli {
 

@@ -14,6 +14,7 @@
 #include "tools/driver/check/fingerprint.h"
 #include "tools/driver/check/fixes.h"
 #include "tools/pravoc/ui/diagnostic_pages.h"
+#include "tools/pravoc/ui/render_text.h"
 
 namespace pravo::cli {
 

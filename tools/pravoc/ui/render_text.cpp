@@ -9,18 +9,6 @@ namespace pravo::cli {
 
 namespace {
 
-std::string_view severity_word(Severity severity) {
-  switch (severity) {
-    case Severity::Error:
-      return "error";
-    case Severity::Warning:
-      return "warning";
-    case Severity::Note:
-      return "note";
-  }
-  return "";
-}
-
 Style severity_style(Severity severity) {
   switch (severity) {
     case Severity::Error:
@@ -78,6 +66,18 @@ void add_snippet(std::string& out, const Terminal& t, const driver::Finding& fin
 }
 
 }  // namespace
+
+std::string_view severity_word(Severity severity) {
+  switch (severity) {
+    case Severity::Error:
+      return "error";
+    case Severity::Warning:
+      return "warning";
+    case Severity::Note:
+      return "note";
+  }
+  return "";
+}
 
 std::string place_text(const driver::FindingLocation& location) {
   if (location.path.empty()) return "";

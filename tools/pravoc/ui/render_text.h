@@ -3,6 +3,7 @@
 #pragma once
 
 #include <string>
+#include <string_view>
 
 #include "ir/diagnostics/diagnostics.h"
 #include "tools/driver/check/finding_builder.h"
@@ -16,6 +17,8 @@ struct RenderContext {
   const Terminal& terminal;
   mutable driver::FindingBuilder findings{sources, driver::prefixed_paths(prefix)};
 };
+
+std::string_view severity_word(Severity severity);
 
 // "main.tf:3:10", with the prefix.
 std::string place_text(const RenderContext& context, SourceRange range);
