@@ -113,6 +113,12 @@ def comments(top):
         "c.tf": variables("c")})
     expect("a whole file", repository.findings() == [("unused-variable", "c.tf", 1)], str(repository.findings()))
 
+    two = STORED_PASSWORD.replace("= random_password.db.result", '= "${random_password.db.result}${var.pepper}"')
+    two += 'variable "pepper" {\n  sensitive = true\n}\n'
+    reported = len(Repository(top, {"main.tf": two}).findings())
+    report = Repository(top, {"main.tf": two, "pravoc.hcl": 'check {\n  exclude = ["."]\n}\n'}).report()
+    expect("as many are suppressed as would be reported", report["suppressed_count"] == reported, json.dumps(report))
+
     ignored = STORED_PASSWORD.replace(".result", ".result # pravoc:ignore secret-in-state the state is encrypted")
     for text, count in ((STORED_PASSWORD, 1), (ignored, 0)):
         found = Repository(top, {"main.tf": text}).findings()

@@ -4,12 +4,14 @@
 #include <filesystem>
 #include <map>
 #include <optional>
+#include <string_view>
 #include <utility>
 
 #include <fmt/format.h>
 
 #include "frontend/terraform/load/file_system.h"
 #include "frontend/terraform/load/files.h"
+#include "ir/diagnostics/passes.h"
 #include "ir/diagnostics/suppressible.h"
 #include "runtime/support/file_io.h"
 #include "tools/driver/check/lint_settings.h"
@@ -108,8 +110,11 @@ class Suppressor {
   }
 
   std::string key_of(const Diagnostic& diagnostic) {
-    return fmt::format("{}:{}:{}", diagnostic_id(diagnostic.kind), diagnostic.range.begin,
-                       place_of(diagnostic.range.file).path);
+    // The message of a missing file has a path that is relative to the root.
+    const std::string_view message =
+        diagnostic.kind == diag::MissingFile.kind ? std::string_view() : diagnostic.message;
+    return fmt::format("{}\n{}\n{}\n{}", diagnostic_id(diagnostic.kind), place_of(diagnostic.range.file).path,
+                       diagnostic.range.begin, message);
   }
 
   Compilation& compilation_;
