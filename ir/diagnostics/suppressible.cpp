@@ -1,9 +1,11 @@
 #include "ir/diagnostics/suppressible.h"
 
+#include <algorithm>
 #include <vector>
 
 #include <fmt/format.h>
 
+#include "ir/diagnostics/load.h"
 #include "ir/diagnostics/passes.h"
 #include "ir/diagnostics/plan_only.h"
 #include "ir/diagnostics/preflight.h"
@@ -12,13 +14,19 @@ namespace pravo {
 
 bool is_suppressible(const DiagnosticRow& row) {
   if (is_refused_by_plan(row.id) || row.id == diag::MissingInstance.row.id) return false;
-  // `check` lowers these two to warnings: a file may be generated before the plan, and an object imported twice.
-  return row.severity != Severity::Error || row.id == diag::MissingFile.row.id ||
-         row.id == diag::DuplicateIdentity.row.id;
+  // In `check` a missing file is a warning, since it may be generated before the plan.
+  return row.severity != Severity::Error || row.id == diag::MissingFile.row.id;
+}
+
+bool is_sometimes_warning(const DiagnosticRow& row) {
+  // An object may be imported twice. The others are errors in a root, and warnings in what looks like a library.
+  constexpr std::string_view kIds[] = {diag::DuplicateIdentity.row.id, diag::SensitiveInOutput.row.id,
+                                       diag::EphemeralRootOutput.row.id, diag::ProviderNotConfigured.row.id};
+  return std::ranges::count(kIds, row.id) > 0;
 }
 
 bool is_suppressible(DiagnosticKind kind, Severity severity) {
-  return is_suppressible(kind.row()) && (kind != diag::DuplicateIdentity.kind || severity != Severity::Error);
+  return is_suppressible(kind.row()) || (severity != Severity::Error && is_sometimes_warning(kind.row()));
 }
 
 std::string unknown_diagnostic_help(std::string_view id) {

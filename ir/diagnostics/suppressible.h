@@ -8,8 +8,10 @@
 
 namespace pravo {
 
-// Whether any finding of this kind can be suppressed.
+// Whether every finding of this kind can be suppressed.
 bool is_suppressible(const DiagnosticRow& row);
+// Whether this error is lowered to a warning in some places. Only those findings can be suppressed.
+bool is_sometimes_warning(const DiagnosticRow& row);
 // A warning that a setting has raised to an error stays suppressible.
 bool is_suppressible(DiagnosticKind kind, Severity severity);
 

@@ -173,6 +173,18 @@ def errors_stay(top):
         expect(f"a baseline and an exclusion of {code}", codes == [code], str(codes))
 
 
+def errors_of_roots_only(top):
+    output = 'variable "a" {\n  sensitive = true\n}\noutput "a" {\n  value = var.a\n}\n'
+    ignored = output.replace("output", "# pravoc:ignore sensitive-in-output\noutput")
+    repository = Repository(top, {"modules/a/main.tf": output, "modules/b/main.tf": ignored, "root/main.tf": ignored})
+    expect("a warning in a library", len(repository.findings("modules/a")) == 1, "")
+    found = repository.findings("-baseline=b.json", "-update-baseline", "./...")
+    expect("only a library's finding is suppressed", [(code, file) for code, file, _ in found]
+           == [("sensitive-in-output", "root/main.tf")], str(found))
+    codes = [code for code, _, _ in repository.findings("root")]
+    expect("the comment in a root is reported", codes == ["invalid-ignore-comment", "sensitive-in-output"], str(codes))
+
+
 def settings(top):
     repository = Repository(top, {
         "pravoc.hcl": """check {
@@ -258,7 +270,8 @@ def like_tflint(top):
 
 
 def body(top):
-    for part in (comments, malformed_comments, specifications, errors_stay, settings, invalid_settings, like_tflint):
+    for part in (comments, malformed_comments, specifications, errors_stay, errors_of_roots_only, settings,
+                 invalid_settings, like_tflint):
         part(top)
 
 

@@ -11,6 +11,7 @@
 
 #include "frontend/terraform/load/file_system.h"
 #include "frontend/terraform/load/files.h"
+#include "ir/diagnostics/commands.h"
 #include "ir/diagnostics/passes.h"
 #include "ir/diagnostics/suppressible.h"
 #include "runtime/support/file_io.h"
@@ -93,19 +94,29 @@ class Suppressor {
     return entry->second = {directory, path, settings_.is_excluded(directory, runtime::base_name_of(path))};
   }
 
-  bool is_ignored(const Diagnostic& diagnostic) const {
+  // Null if no comment covers the diagnostic.
+  const IgnoredRange* find_ignore(const Diagnostic& diagnostic) const {
     const auto ranges = ignored_.find(diagnostic.range.file);
-    return ranges != ignored_.end() && std::ranges::any_of(ranges->second, [&](const IgnoredRange& range) {
-             return range.begin <= diagnostic.range.begin && diagnostic.range.begin < range.end &&
-                    range.id == diagnostic_id(diagnostic.kind);
-           });
+    if (ranges == ignored_.end()) return nullptr;
+    for (const IgnoredRange& range : ranges->second)
+      if (range.begin <= diagnostic.range.begin && diagnostic.range.begin < range.end &&
+          range.id == diagnostic_id(diagnostic.kind))
+        return &range;
+    return nullptr;
   }
 
   // Nothing: the diagnostic is suppressed.
   std::optional<Severity> decide(const Diagnostic& diagnostic) {
-    if (diagnostic.severity == Severity::Error) return Severity::Error;
+    const IgnoredRange* ignore = find_ignore(diagnostic);
+    if (diagnostic.severity == Severity::Error) {
+      if (ignore != nullptr)
+        added_.emit(ignore->comment, diag::InvalidIgnoreComment,
+                    fmt::format("`{}` stops a plan here and cannot be ignored", ignore->id));
+      return Severity::Error;
+    }
     const Place& place = place_of(diagnostic.range.file);
-    if (is_suppressible(diagnostic.kind.row()) && (place.excluded || is_ignored(diagnostic))) return std::nullopt;
+    if (is_suppressible(diagnostic.kind, diagnostic.severity) && (place.excluded || ignore != nullptr))
+      return std::nullopt;
     return settings_.severity(place.directory, diagnostic_id(diagnostic.kind), diagnostic.severity);
   }
 
@@ -120,7 +131,7 @@ class Suppressor {
   Compilation& compilation_;
   std::string root_;
   std::string installed_;
-  Diagnostics added_;  // errors in settings files
+  Diagnostics added_;  // about settings and comments
   LintSettings settings_;
   std::map<FileId, std::vector<IgnoredRange>> ignored_;
   std::map<FileId, Place> places_;

@@ -99,7 +99,7 @@ class DirectiveReader {
       return report("no code follows it in this block",
                     "put the comment above the code, or at the end of its first line");
     for (const std::string_view id : read_ids(rest))
-      out_.push_back({id, whole_file ? 0 : subject.begin, whole_file ? UINT32_MAX : subject.end});
+      out_.push_back({id, whole_file ? 0 : subject.begin, whole_file ? UINT32_MAX : subject.end, comment_});
   }
 
  private:
@@ -137,7 +137,7 @@ class DirectiveReader {
 
   const DiagnosticRow* find_suppressible(std::string_view id) {
     const DiagnosticRow* row = find_diagnostic(id);
-    if (row != nullptr && is_suppressible(*row)) return row;
+    if (row != nullptr && (is_suppressible(*row) || is_sometimes_warning(*row))) return row;
     if (row != nullptr)
       report(fmt::format("`{}` stops a plan and cannot be ignored", id), "fix the error, and remove the comment");
     else

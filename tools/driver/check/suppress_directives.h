@@ -14,6 +14,7 @@ struct IgnoredRange {
   std::string_view id;
   uint32_t begin = 0;
   uint32_t end = 0;
+  SourceRange comment = {};  // invalid for an annotation of tflint
 };
 
 // Reports invalid `pravoc:` comments. Those of tflint are left for tflint to validate.
