@@ -54,10 +54,10 @@ uint32_t end_of_line(std::string_view text, uint32_t offset) {
 }
 
 // Only the top-level item at the cursor, at its original offset: the tolerant parser is slow on large files.
-std::string repaired_text(const Document& document, uint32_t offset, Span name, const Repair& repair) {
+std::string repaired_text(const Document& document, uint32_t offset, Span name, const Repair& repair, bool truncate) {
   const std::string_view text = document.text();
-  const uint32_t line_end = end_of_line(text, offset);
-  Span kept{0, static_cast<uint32_t>(text.size())};
+  const uint32_t line_end = truncate ? name.end : end_of_line(text, offset);
+  Span kept{0, truncate ? name.end : static_cast<uint32_t>(text.size())};
   for (const Item& item : document.items) {
     if (item.span.begin <= name.begin) kept.begin = item.span.begin;
     if (item.span.begin > line_end) kept.end = std::min(kept.end, item.span.begin);
@@ -162,14 +162,18 @@ Completions complete(Resolver& resolver, const Document& document, uint32_t offs
   const Span name = name_at(document.text(), offset);
   const bool is_number = name.begin < name.end && hcl::char_class(document.text()[name.begin]) == hcl::CharClass::Digit;
   if (document.tree.json || is_number) return {name, {}};
-  for (const Repair& repair : kRepairs) {
-    Document repaired(document.path, repaired_text(document, offset, name, repair));
-    const size_t added = kPlaceholder.size() + repair.after_name.size() + repair.after_line.size();
-    repaired.inserted = {offset, offset + static_cast<uint32_t>(added)};
-    const std::optional<Occurrence> at = occurrence_at(resolver, repaired, offset + 1);
-    if (!at || at->role == Role::Source) continue;
-    if (at->role == Role::Declaration && at->owner.declared != Declared::Provider) break;
-    return Completer(resolver, document, *at, name).run();
+  // Without the text after the cursor, no later bracket can be mistaken for the end of an open one.
+  for (const bool truncate : {false, true}) {
+    for (const Repair& repair : kRepairs) {
+      Document repaired(document.path, repaired_text(document, offset, name, repair, truncate));
+      const size_t added = kPlaceholder.size() + repair.after_name.size() + repair.after_line.size();
+      repaired.inserted = {offset, offset + static_cast<uint32_t>(added)};
+      const std::optional<Occurrence> at = occurrence_at(resolver, repaired, offset + 1);
+      if (!at) continue;
+      if (at->role == Role::Source || (at->role == Role::Declaration && at->owner.declared != Declared::Provider))
+        return {name, {}};
+      return Completer(resolver, document, *at, name).run();
+    }
   }
   return {name, {}};
 }

@@ -282,6 +282,10 @@ void ExpressionWalk::reference(NodeId node, const Shape& root) {
 void ExpressionWalk::provider_reference(NodeId node, const Module* module) {
   const Span span = document_.span(node);
   if (tree_.kind(node) == NodeKind::Error) return;
+  if (tree_.kind(node) == NodeKind::Index) {  // an instance of a provider, in OpenTofu
+    provider_reference(tree_.child(node, 0), module);
+    return use(tree_.child(node, 1));
+  }
   name(Role::Use, Shape(Kind::Declarations, module, Declared::Provider),
        document_.word(node).value_or(Word{std::string(document_.text(span)), span}));
 }

@@ -9,6 +9,7 @@
 #include <llvm/ADT/DenseMap.h>
 
 #include "passes/trace/mark_explain.h"
+#include "tools/driver/assumed_schemas.h"
 #include "tools/driver/check/schemas.h"
 #include "tools/driver/compile.h"
 #include "tools/driver/workspace/workspace.h"
@@ -55,7 +56,10 @@ class Facts::Root {
 
   explicit Root(std::shared_ptr<const Snapshot> compiled) : snapshot(std::move(compiled)) {
     Compilation& compilation = *snapshot->compilation;
-    if (compilation.facts) explainer.emplace(program(), compilation.facts->marks, compilation.schemas);
+    // The marks were inferred with these.
+    if (compilation.schemas != nullptr)
+      schemas = with_builtin_schemas(*compilation.schemas, compilation, snapshot->root);
+    if (compilation.facts) explainer.emplace(program(), compilation.facts->marks, schemas.get());
   }
 
   const Program& program() const { return *snapshot->compilation->program; }
@@ -90,6 +94,7 @@ class Facts::Root {
   }
 
   std::shared_ptr<const Snapshot> snapshot;
+  std::unique_ptr<SchemaSource> schemas;
   std::optional<passes::Explainer> explainer;
 
  private:

@@ -77,7 +77,8 @@ std::vector<const Document*> files_in_reach(Project& project, const Symbol& symb
   return files;
 }
 
-std::vector<Location> definition(Resolver& resolver, const Document& document, uint32_t offset) {
+std::vector<Location> definition(Project& project, const Document& document, uint32_t offset) {
+  Resolver resolver(project);
   const std::optional<Occurrence> at = occurrence_at(resolver, document, offset);
   if (!at) return {};
   const Module* callee = at->role == Role::Source ? at->member.shape.module : nullptr;

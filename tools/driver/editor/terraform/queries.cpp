@@ -56,11 +56,8 @@ class TerraformQueries final : public Queries {
   }
 
   std::vector<Location> definition(const std::string& path, uint32_t offset) override {
-    TerraformRequest request(project_, path, offset);
-    terraform::Resolver symbols_only(project_);
-    std::vector<Location> found = terraform::definition(symbols_only, request.document, request.offset);
-    // An output may be read through a local value.
-    return found.empty() ? terraform::definition(request.resolver, request.document, request.offset) : found;
+    const TerraformRequest request(project_, path, offset);
+    return terraform::definition(project_, request.document, request.offset);
   }
 
   std::vector<Location> references(const std::string& path, uint32_t offset, bool with_declaration) override {

@@ -71,12 +71,12 @@ std::string target_refusal(Project& project, const Occurrence& at) {
 std::string name_refusal(const Symbol& symbol, const std::string& name) {
   if (!load::is_identifier(name))
     return "a name must start with a letter or `_`, and may contain only letters, digits, `_` and `-`";
-  auto is_among = [&](std::initializer_list<std::string_view> names) { return std::ranges::count(names, name) > 0; };
-  const bool is_reserved =
-      symbol.kind == Declared::Variable
-          ? is_among({"source", "version", "providers", "provider", "count", "for_each", "lifecycle", "depends_on",
-                      "locals"})
-          : symbol.kind == Declared::Binding && is_among({"true", "false", "null", "for", "in", "if"});
+  constexpr std::string_view kKeywords[] = {"true", "false", "null", "for", "in", "if"};
+  const load::BodySchema& call = load::schema::kModule;
+  const bool is_reserved = symbol.kind == Declared::Variable
+                               ? find_block_row(&call, name) != nullptr ||
+                                     std::ranges::count(call.arguments, name, &load::ArgumentRow::name) > 0
+                               : symbol.kind == Declared::Binding && std::ranges::count(kKeywords, name) > 0;
   return is_reserved ? fmt::format("`{}` is a reserved name", name) : "";
 }
 

@@ -163,7 +163,7 @@ Shape Resolver::element(const Shape& collection) {
 }
 
 Shape Resolver::follow(const Module& module, const Declaration& argument) {
-  if (facts_ == nullptr || argument.item == nullptr || depth > kMaxFollowDepth) return {};
+  if (argument.item == nullptr || depth > kMaxFollowDepth) return {};
   // The placeholder ends cycles.
   auto [at, fresh] = followed_.try_emplace(argument.item);
   if (fresh) at->second = shape_of_expression(*this, module, *argument.document, argument.item->value);
