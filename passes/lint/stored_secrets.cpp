@@ -1,6 +1,7 @@
 #include "passes/lint/stored_secrets.h"
 
 #include <algorithm>
+#include <deque>
 #include <initializer_list>
 #include <map>
 #include <set>
@@ -53,7 +54,16 @@ class StoredSecretSearch {
   }
 
   StoredSecrets run() {
-    for (uint32_t m = 0; m < program_.bodies.size(); ++m) trace_module(ModuleId(m));
+    for (uint32_t m = 0; m < program_.bodies.size(); ++m) add_sinks(ModuleId(m));
+    // Few sinks can be part of a remedy, so most programs are done after these.
+    for (const auto& [context, sink] : reached_)
+      if (sink->argument || sink->use.kind == SecretUseKind::WriteOnly || sink->use.kind == SecretUseKind::Transient)
+        trace_values(context, *sink);
+    if (flows_.empty() &&
+        std::all_of(tracked_.begin(), tracked_.end(), [](const Tracked& t) { return t.trace.empty(); }))
+      return {};
+    for (const auto& [context, sink] : reached_)
+      if (trace_uses(context, *sink) && sink->use.kind == SecretUseKind::Stored) trace_values(context, *sink);
     complete_ &= !explainer_.exhausted();
     for (uint32_t row = 0; row < tracked_.size(); ++row) finish_origin(row);
     for (const Flow& flow : flows_)
@@ -81,19 +91,17 @@ class StoredSecretSearch {
     std::set<std::tuple<uint32_t, uint32_t, uint32_t, std::string, std::string>> uses;
   };
 
-  void trace_module(ModuleId module) {
-    const std::vector<SecretSink> sinks = find_secret_sinks(program_, facts_.modules, module, schemas_, [&](InstId id) {
-      return !facts_.trees.is_clean(facts_.at(module, id));
-    });
+  void add_sinks(ModuleId module) {
+    auto marked = [&](InstId id) { return !facts_.trees.is_clean(facts_.at(module, id)); };
+    const std::vector<SecretSink>& sinks =
+        sinks_.emplace_back(find_secret_sinks(program_, facts_.modules, module, schemas_, marked));
     if (sinks.empty()) return;
     const std::vector<ContextId> contexts = explainer_.contexts(module, kMaxTraced);
     complete_ &= contexts.size() < kMaxTraced;
     for (ContextId context : contexts)
-      for (const SecretSink& sink : sinks) {
-        if (!facts_.trees.has(explainer_.concrete(context, facts_.at(module, sink.value)), MarkSet::Sensitive))
-          continue;
-        if (trace_uses(context, sink)) trace_values(context, sink);
-      }
+      for (const SecretSink& sink : sinks)
+        if (facts_.trees.has(explainer_.concrete(context, facts_.at(module, sink.value)), MarkSet::Sensitive))
+          reached_.emplace_back(context, &sink);
   }
 
   std::vector<SecretSource> sources(ContextId context, const SecretSink& sink, Tracing tracing) {
@@ -123,7 +131,6 @@ class StoredSecretSearch {
   }
 
   void trace_values(ContextId context, const SecretSink& sink) {
-    if (sink.resource == nullptr && sink.use.kind != SecretUseKind::Transient) return;
     if (explainer_.has_no_instance(context, sink.use.module,
                                    sink.resource == nullptr ? InstId() : sink.resource->expand))
       return;
@@ -239,7 +246,9 @@ class StoredSecretSearch {
   MarkFacts facts_;
   Explainer explainer_;
   StoredSecrets result_;
-  std::vector<Tracked> tracked_;  // by origin
+  std::vector<Tracked> tracked_;                                  // by origin
+  std::deque<std::vector<SecretSink>> sinks_;                     // by module
+  std::vector<std::pair<ContextId, const SecretSink*>> reached_;  // by a sensitive value
   std::vector<Flow> flows_;
   std::set<std::tuple<ModuleId, InstId, std::string>> read_back_;  // resource, attribute
   std::set<uint32_t> foreign_files_;                               // of installed modules
@@ -247,12 +256,25 @@ class StoredSecretSearch {
   bool complete_ = true;  // false: some uses may be missing
 };
 
+// A variable needs a write-only argument; a block may only need to become ephemeral.
+bool may_have_remedy(const Program& program, IndexedSchemas& schemas, const SecretOrigins& origins) {
+  const std::vector<SecretOrigin>& all = origins.all();
+  if (all.empty()) return false;
+  if (std::any_of(all.begin(), all.end(), [](const auto& origin) { return origin.kind != SecretOriginKind::Variable; }))
+    return true;
+  for (const auto& body : program.bodies)
+    for (const ResourceInfo& info : body->resources)
+      if (const SchemaBlock* schema = find_schema(program, info, &schemas); schema != nullptr && schema->any_write_only)
+        return true;
+  return false;
+}
+
 }  // namespace
 
 StoredSecrets find_stored_secrets(const Program& program, SchemaSource* schemas) {
   IndexedSchemas indexed(schemas);
   SecretOrigins origins(program, indexed);
-  if (origins.all().empty()) return {};
+  if (!may_have_remedy(program, indexed, origins)) return {};
   return StoredSecretSearch(program, indexed, origins).run();
 }
 

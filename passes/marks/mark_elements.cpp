@@ -28,7 +28,6 @@ Value other_than(const std::vector<Value>& strings) {
 
 }  // namespace
 
-// Whether the value of an instruction is one value here, and not that of a loop's last element.
 bool ElementConstants::is_visible(InstId id) {
   if (regions_.empty()) regions_ = regions_by_inst(body_);
   for (RegionId region = regions_[id.index]; region.valid();) {

@@ -39,6 +39,8 @@ class ElementConstants {
   // A value that is the same in every run, or null. In regions and domains only where their elements are bound. Valid
   // until the next call.
   const Value* constant(InstId id);
+  // Whether an instruction has one value here, and not one for each element of a loop that is not bound.
+  bool is_visible(InstId id);
   // The child that a constant chooses.
   std::optional<FieldKey> key(InstId id);
 
@@ -64,7 +66,6 @@ class ElementConstants {
   bool is_key_of(InstId id, InstId loop) const;
   // Of a condition: also where an operand of `&&` or `||` alone decides.
   std::optional<bool> decide(InstId condition);
-  bool is_visible(InstId id);
   LoopPart with_key(Value key) const;
   // Fills in what the `if` and the keys of the loop make of the parts. A list has the elements of a `sequence` where
   // that has them; those of a map are counted, whatever their keys are.

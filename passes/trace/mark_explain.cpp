@@ -1,6 +1,5 @@
 #include "passes/trace/mark_explain.h"
 
-#include <algorithm>
 #include <tuple>
 
 #include <fmt/format.h>
@@ -48,12 +47,8 @@ std::shared_ptr<ModuleConstants> Explainer::constants(ContextId context, ModuleI
 }
 
 const Value* Explainer::constant(ContextId context, ModuleId module, InstId inst) {
-  const ModuleBody& body = program_.body(module);
   // Inside a loop the evaluator remembers the last element only.
-  const bool in_loop = std::any_of(body.regions.begin(), body.regions.end(), [&](const Region& region) {
-    return !(inst < region.begin) && inst < region.end && body.inst(region.owner).kind != OpKind::Cond;
-  });
-  if (in_loop) return nullptr;
+  if (!elements(module).is_visible(inst)) return nullptr;
   const ModuleConstants::Outcome& outcome = constants(context, module)->evaluate(inst);
   return outcome.failed() || outcome.value.is_unknown() ? nullptr : &outcome.value;
 }
