@@ -10,6 +10,7 @@
 
 #include <fmt/format.h>
 
+#include "ir/base/isolation.h"
 #include "passes/analysis/slice.h"
 #include "passes/lint/secret_origins.h"
 #include "passes/lint/secret_sinks.h"
@@ -105,6 +106,7 @@ class StoredSecretSearch {
   }
 
   std::vector<SecretSource> sources(ContextId context, const SecretSink& sink, Tracing tracing) {
+    cancellation_point();
     std::vector<SecretSource> found =
         explainer_.sources(context, sink.use.module, sink.value, sink.demand, MarkSet::Sensitive, kMaxTraced, tracing);
     complete_ &= found.size() < kMaxTraced;

@@ -82,7 +82,7 @@ struct StoredSecret {
 };
 
 struct StoredSecrets {
-  std::vector<SecretOrigin> origins;
+  std::vector<SecretOrigin> origins;  // also some that no finding names
   std::vector<StoredSecret> findings;
 };
 

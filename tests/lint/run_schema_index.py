@@ -11,5 +11,6 @@ import peers  # noqa: E402
 PROVIDERS = ["aws", "random", "tls", "vault"]
 
 if __name__ == "__main__":
-    command = [sys.executable, ROOT / "tools/scripts/schema_index.py", "--check", "--terraform", peers.program("terraform-1.15")]
+    command = [sys.executable, ROOT / "tools/scripts/schema_index.py", "--check",
+               "--terraform", peers.program("terraform-1.15")]
     sys.exit(subprocess.run([*command, *PROVIDERS], env=peers.environment(*PROVIDERS)).returncode)

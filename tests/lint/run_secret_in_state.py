@@ -33,7 +33,8 @@ CASES = {
          "`random_password.p` with `ephemeral \"random_password\"` (known for hashicorp/random 3.", "a new secret")]),
     "a data source": (STORED + database(f"jsondecode({READ}).password"), [
         ("aws_db_instance.db", "passed through `jsondecode`", '`ephemeral "aws_secretsmanager_secret_version"`')]),
-    "a sensitive variable": (SECRET_VARIABLE + database("var.secret"), [("aws_db_instance.db", "`var.secret` ephemeral")]),
+    "a sensitive variable": (SECRET_VARIABLE + database("var.secret"),
+                             [("aws_db_instance.db", "`var.secret` ephemeral")]),
     "a random string that is a password": (
         block('resource "random_string" "s"', length=9) + database("random_string.s.result"),
         [("aws_db_instance.db", '`ephemeral "random_password"`')]),
@@ -78,7 +79,8 @@ CASES = {
 
     "no write-only argument": (PASSWORD + block('resource "aws_mq_broker" "b"', description=RESULT), []),
     "a second argument has no alternative": (
-        PASSWORD + secret_version(RESULT) + block('resource "aws_elasticache_replication_group" "g"', auth_token=RESULT), []),
+        PASSWORD + secret_version(RESULT) +
+        block('resource "aws_elasticache_replication_group" "g"', auth_token=RESULT), []),
     "no ephemeral source": (block('resource "aws_iam_access_key" "k"', user='"u"') +
                             secret_version("aws_iam_access_key.k.secret"), []),
     "a key whose public half is stored": (
@@ -86,13 +88,15 @@ CASES = {
         block('resource "aws_key_pair" "p"', public_key="tls_private_key.k.public_key_openssh"), []),
     "a public attribute": (KEY + secret_version("tls_private_key.k.public_key_pem"), []),
     "a data source whose attribute is stored": (
-        'data "google_client_config" "c" {}\n' + block('provider "kubernetes"', token="data.google_client_config.c.access_token") +
+        'data "google_client_config" "c" {}\n' +
+        block('provider "kubernetes"', token="data.google_client_config.c.access_token") +
         block('resource "google_compute_network" "n"', project="data.google_client_config.c.project"), []),
     "a generated login": (PASSWORD + database(RESULT, argument="password_wo") +
                           block('provider "postgresql"', password=RESULT), []),
     "only a choice": (SECRET_VARIABLE + database('var.secret == "" ? "a" : "b"'), []),
     "only a hash": (PASSWORD + secret_version(f"sha256({RESULT})"), []),
-    "another attribute of an object": (PASSWORD + "locals {\n  o = { p = %s, q = 1 }\n}\n" % RESULT + database("local.o.q"), []),
+    "another attribute of an object": (
+        PASSWORD + "locals {\n  o = { p = %s, q = 1 }\n}\n" % RESULT + database("local.o.q"), []),
     "no instance": (PASSWORD + database(RESULT, count=0), []),
     "a variable that no caller sets": ({"main.tf": call(), "m/main.tf": CHILD}, []),
     "an arm that the caller turns off": (
@@ -102,7 +106,8 @@ CASES = {
         block('resource "random_string" "s"', length=9) + secret_version("random_string.s.result"), []),
     "a parameter that is a setting": (
         PARAMETER % ("p", "/account") + block('provider "auth0"', domain="data.aws_ssm_parameter.p.value"), []),
-    "a public parameter": (PARAMETER % ("p", "/aws/service/ami") + secret_version("data.aws_ssm_parameter.p.value"), []),
+    "a public parameter": (
+        PARAMETER % ("p", "/aws/service/ami") + secret_version("data.aws_ssm_parameter.p.value"), []),
     "the finished migration": (PASSWORD.replace("resource", "ephemeral") +
                                database("ephemeral." + RESULT, argument="password_wo"), []),
 }
@@ -126,7 +131,8 @@ def cases(parent):
 
 def one_warning_for_a_variable(parent):
     for argument, code in ("password", CODE), ("password_wo", "could-be-ephemeral"):
-        codes = [d["code"] for d in Checkout(parent, SECRET_VARIABLE + database("var.secret", argument=argument)).check()["diagnostics"]]
+        report = Checkout(parent, SECRET_VARIABLE + database("var.secret", argument=argument)).check()
+        codes = [d["code"] for d in report["diagnostics"]]
         expect(f"a variable in `{argument}`", codes == [code], str(codes))
 
 
@@ -140,9 +146,11 @@ def given_schemas(parent):
     found = work.diagnostics(CODE, "-schemas", "s.json")
     expect("its schema gives one", len(found) == 1 and "`password_wo`, and" in said(found[0]), str(found))
 
-    old = schema_file("registry.terraform.io/hashicorp/aws", resource={"aws_db_instance": {"attributes": {"password": text}}})
+    old = schema_file("registry.terraform.io/hashicorp/aws",
+                      resource={"aws_db_instance": {"attributes": {"password": text}}})
     work = Checkout(parent, {"main.tf": PASSWORD + database(RESULT), "s.json": old})
-    expect("a schema wins over the index", work.diagnostics(CODE) and not work.diagnostics(CODE, "-schemas", "s.json"), "")
+    expect("a schema wins over the index",
+           work.diagnostics(CODE) and not work.diagnostics(CODE, "-schemas", "s.json"), "")
 
 
 def specification(parent):
@@ -165,7 +173,8 @@ files: $aws.#Resource.aws_fsx_windows_file_system & {self_managed_active_directo
 
 
 def runs_are_silent(parent):
-    work = Checkout(parent, KEY + block('ephemeral "tls_public_key" "p"', private_key_pem="tls_private_key.k.private_key_pem"))
+    user = block('ephemeral "tls_public_key" "p"', private_key_pem="tls_private_key.k.private_key_pem")
+    work = Checkout(parent, KEY + user)
     expect("check reports it", len(work.diagnostics(CODE)) == 1, json.dumps(work.check()))
     plan = work.run("plan")
     expect("plan does not", plan.returncode == 0 and CODE not in plan.stdout + plan.stderr, plan)
@@ -175,8 +184,9 @@ def runs_are_silent(parent):
 STEPS = [('"a${X}"', True), ("upper(X)", True), ('{ a = X, b = "n" }.a', True), ('{ a = X, b = "n" }.b', False),
          ('["n", X][1]', True), ('["n", X][0]', False), ('(terraform.workspace == "a" ? X : "n")', True),
          ('(X == "a" ? "m" : "n")', False), ('(false ? X : "n")', False), ("jsonencode({ k = X })", True),
-         ("md5(X)", False), ('join("", [for v in [X] : v])', True), ('try(X, "n")', True), ("tostring(length(X))", False),
-         ('merge({ a = "n" }, { b = X }).b', True), ('lookup({ a = "n" }, X, "m")', False)]
+         ("md5(X)", False), ('join("", [for v in [X] : v])', True), ('try(X, "n")', True),
+         ("tostring(length(X))", False), ('merge({ a = "n" }, { b = X }).b', True),
+         ('lookup({ a = "n" }, X, "m")', False)]
 
 
 def generated_flows(parent):

@@ -18,8 +18,9 @@ def errors(parent, files):
 def builtin_providers(parent):
     expect("a built-in provider's secret", errors(parent, LEAK) == ["sensitive-in-output"], "")
     requires = 'terraform {\n  required_providers {\n    random = { source = "%s/random", version = "%s" }\n  }\n}\n'
-    for owner, version, known in [("hashicorp", "3.5.1", True), ("hashicorp", ">= 2", True), ("hashicorp", "~> 2.3", False),
-                                  ("hashicorp", ">= 4", False), ("other", ">= 3", False)]:
+    for owner, version, known in [("hashicorp", "3.5.1", True), ("hashicorp", ">= 2", True),
+                                  ("hashicorp", "~> 2.3", False), ("hashicorp", ">= 4", False),
+                                  ("other", ">= 3", False)]:
         found = errors(parent, requires % (owner, version) + LEAK)
         expect(f"{owner}/random {version}", bool(found) == known, str(found))
     for version, known in ("3.6.0", True), ("2.3.1", False):
@@ -43,13 +44,15 @@ def proofs(parent):
                     'resource "aws_novelty" "n" {}\n' + block('module "m"', source='"a/b/aws"', token="var.secret"))
     report = work.check("-prove")
     secrets = {s["name"]: (s["proved"], [p["kind"] for p in s["places"]]) for s in report["secrets"]}
-    expect("secrets of a proof", secrets == {READ: (True, ["recorded"]), "var.secret": (False, ["unseen"])}, str(secrets))
+    expect("secrets of a proof",
+           secrets == {READ: (True, ["recorded"]), "var.secret": (False, ["unseen"])}, str(secrets))
     unseen = [(gap["kind"], gap["name"].split("/")[-1]) for gap in report["unseen"]]
-    expect("what a proof could not see",
-           unseen == [("provider", "shop"), ("indexed", "aws"), ("type", "aws_novelty"), ("module", "module.m")], str(unseen))
+    wanted = [("provider", "shop"), ("indexed", "aws"), ("type", "aws_novelty"), ("module", "module.m")]
+    expect("what a proof could not see", unseen == wanted, str(unseen))
     said = work.run("check", "-prove")
     expect("the same as text", all(part in said.stdout for part in (
-        "provider `shop`: no schema", "the index of hashicorp/aws", "`module.m`: not installed", "reaches, among others")), said)
+        "provider `shop`: no schema", "the index of hashicorp/aws", "`module.m`: not installed",
+        "reaches, among others")), said)
     said = Checkout(parent, 'resource "shop_item" "i" {}\n').run("check", "-prove")
     expect("no claim without a schema", "has no ephemeral" not in said.stdout and "could not see" in said.stdout, said)
     said = Checkout(parent, 'resource "terraform_data" "d" {}\n').run("check", "-prove")
@@ -59,7 +62,8 @@ def proofs(parent):
 def discarded_values(parent):
     """A schema makes the lowering drop some values; the names in them are used all the same."""
     network = {"nesting_mode": "list", "block": {"attributes": {"range": {"type": "string", "computed": True}}}}
-    schemas = schema_file("registry.terraform.io/hashicorp/shop", resource={"shop_cluster": {"block_types": {"network": network}}})
+    schemas = schema_file("registry.terraform.io/hashicorp/shop",
+                          resource={"shop_cluster": {"block_types": {"network": network}}})
     report = Checkout(parent, {"s.json": schemas, "main.tf": """
 variable "networks" { default = [] }
 variable "range" { default = null }

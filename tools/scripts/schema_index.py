@@ -31,8 +31,8 @@ Json = dict[str, Any]
 
 def flags(attribute: Json) -> str:
     named = {"s": "sensitive", "w": "write_only", "c": "computed"}
-    kind = attribute.get("type")
-    return "".join(f for f, key in named.items() if attribute.get(key)) + {"string": "t", "number": "n"}.get(str(kind), "")
+    kind = {"string": "t", "number": "n"}.get(str(attribute.get("type")), "")
+    return "".join(f for f, key in named.items() if attribute.get(key)) + kind
 
 
 def concerns_secrets(name: str, attributes: Json) -> bool:
