@@ -1,30 +1,14 @@
 #!/usr/bin/env python3
 """The options, output and exit codes of `fmt` against Terraform's, and how it treats files."""
 import os
-import pathlib
 import subprocess
 import sys
-import tempfile
 
-sys.path[:0] = [str(pathlib.Path(__file__).resolve().parents[1] / folder) for folder in ("cli", "support")]
-import peers  # noqa: E402
-from expectations import PRAVOC, expect, main  # noqa: E402
+from projects import PRAVOC, contents, expect, main, peers, project
 
 UNTIDY = "a=1\n" + "# same\n" * 7 + 'b="${c}"\n\nblock x {\nd=2\n}'
 NAMES = ["a.tf", "b.tfvars", "c.tftest.hcl", "d.tfmock.hcl", "f.hcl", "g.tf.json", ".h.tf", "i.tf~", "#j.tf#", "k.tofu",
          "sub/a.tf", "sub/deep/a.tf", ".terraform/a.tf", "z.tf/a.tf"]
-
-
-def project(root, files):
-    directory = pathlib.Path(tempfile.mkdtemp(dir=root))
-    for name, text in files.items():
-        (directory / name).parent.mkdir(parents=True, exist_ok=True)
-        (directory / name).write_text(text)
-    return directory
-
-
-def contents(directory):
-    return {str(path.relative_to(directory)): path.read_bytes() for path in directory.rglob("*") if path.is_file()}
 
 
 def fmt(directory, *arguments, program=PRAVOC, text=UNTIDY):
@@ -65,14 +49,14 @@ def files_are_kept(root):
            answer)
     expect("a formatted file is not written", (directory / "tidy.tf").stat().st_ino == tidy.st_ino, answer)
     expect("only valid files change, and none is added", contents(directory) == {
-        **before, **dict.fromkeys(["a.tf", "real/a.tf", "b.tfvars"], b"a = 1\n"), "q.tfquery.hcl": b"a = 1"}, answer)
+        **before, **dict.fromkeys(["a.tf", "real/a.tf", "b.tfvars"], "a = 1\n"), "q.tfquery.hcl": "a = 1"}, answer)
     expect("an error has its location, and no value",
            answer.returncode == 2 and "bad.tfvars:1:5" in answer.stderr and "hunter2" not in answer.stderr, answer)
     if os.geteuid() != 0:
         directory = project(root, {"a.tf": "a=1\n"})
         (directory / "a.tf").chmod(0o444)
         answer = fmt(directory)
-        expect("a read-only file stays", answer.returncode == 2 and contents(directory) == {"a.tf": b"a=1\n"}, answer)
+        expect("a read-only file stays", answer.returncode == 2 and contents(directory) == {"a.tf": "a=1\n"}, answer)
 
 
 def nothing_is_broken(root):

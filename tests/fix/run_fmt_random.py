@@ -6,12 +6,12 @@ import re
 import subprocess
 import sys
 
+from projects import PRAVOC, expect, main, peers
+from random_hcl import random_file
+
 ROOT = pathlib.Path(__file__).resolve().parents[2]
-sys.path[:0] = [str(ROOT / folder) for folder in ("tests/cli", "tests/support", "tools/scripts")]
-import peers  # noqa: E402
+sys.path.append(str(ROOT / "tools/scripts"))
 from compare_fmt import formatted, scramble  # noqa: E402
-from expectations import PRAVOC, expect, main  # noqa: E402
-from random_hcl import random_file  # noqa: E402
 
 
 def first_difference(ours, theirs):

@@ -6,6 +6,7 @@
 #include <string>
 #include <string_view>
 
+#include "ir/base/version.h"
 #include "ir/schema/schema.h"
 
 namespace pravo::driver {
@@ -19,5 +20,8 @@ const ProviderSchema* own_provider_schema(std::string_view address);
 // changes what is sensitive only in a major release. `exact` and `compilation` must outlive the result.
 std::unique_ptr<SchemaSource> with_builtin_schemas(SchemaSource& exact, const Compilation& compilation,
                                                    std::string directory);
+
+// Whether the root has this release of a provider or a later one in its lock file or, if it has none there, allows it.
+bool may_use_release(const Compilation& compilation, const std::string& address, const Version& release);
 
 }  // namespace pravo::driver

@@ -1,7 +1,10 @@
 #include "frontend/terraform/edit/layout.h"
 
 #include <algorithm>
+#include <optional>
 #include <string>
+
+#include <fmt/format.h>
 
 #include "frontend/hcl/format_tokens.h"
 #include "ir/base/text_encoding.h"
@@ -24,6 +27,14 @@ std::string_view visible_between(std::string_view text, size_t begin, size_t end
   text = text.substr(begin, end - begin);
   text.remove_prefix(std::min(text.find_first_not_of(kWhiteSpace), text.size()));
   return text.substr(0, text.find_last_not_of(kWhiteSpace) + 1);
+}
+
+// The white space before `range`, or nothing if it is not the first thing on its line.
+std::optional<std::string_view> indentation_of(const SourceManager& sources, SourceRange range) {
+  const std::string_view text = sources.text(range.file);
+  const size_t begin = start_of_line(text, range.begin);
+  if (!visible_between(text, begin, range.begin).empty()) return std::nullopt;
+  return text.substr(begin, range.begin - begin);
 }
 
 }  // namespace
@@ -57,11 +68,31 @@ SourceRange removal_range(const SourceManager& sources, SourceRange item) {
   return range(begin, end);
 }
 
-std::optional<std::string_view> indentation_of(const SourceManager& sources, SourceRange range) {
-  const std::string_view text = sources.text(range.file);
-  const size_t begin = start_of_line(text, range.begin);
-  if (!visible_between(text, begin, range.begin).empty()) return std::nullopt;
-  return text.substr(begin, range.begin - begin);
+SourceRange end_of_item(const SourceManager& sources, SourceRange item) {
+  const std::string_view text = sources.text(item.file);
+  size_t at = item.end;
+  while (true) {
+    at = std::min(text.find_first_not_of(" \t", at), text.size());
+    if (!text.substr(at).starts_with("/*")) break;
+    at = text.find("*/", at + 2) + 2;
+  }
+  at = std::min(text.find('\n', at), text.size());
+  const auto end = static_cast<uint32_t>(text[at - 1] == '\r' ? at - 1 : at);
+  return {item.file, end, end};
+}
+
+std::vector<FixEdit> insert_argument(const SourceManager& sources, const hcl::SyntaxTree& tree, hcl::NodeId block,
+                                     hcl::NodeId after, std::string_view code) {
+  const std::string_view text = sources.text(tree.file);
+  const SourceRange previous = tree.range(after);
+  const SourceRange end = end_of_item(sources, previous);
+  const uint32_t brace = tree.range(block).end - 1;
+  if (end.end < brace)
+    return {{end, fmt::format("\n{}{}", indentation_of(sources, previous).value_or("  "), code), ""}};
+  auto spaces_before = [&](uint32_t at) {
+    return SourceRange{tree.file, static_cast<uint32_t>(text.find_last_not_of(" \t", at - 1) + 1), at};
+  };
+  return {{spaces_before(previous.begin), "\n  ", ""}, {spaces_before(brace), fmt::format("\n  {}\n", code), ""}};
 }
 
 std::string_view line_ending(std::string_view text) {

@@ -57,6 +57,20 @@ const ParsedFiles::ModuleFiles& ParsedFiles::module_of(FileId file) {
   return module;
 }
 
+hcl::NodeId item_at(const hcl::SyntaxTree& tree, hcl::NodeId body, uint32_t offset) {
+  for (uint32_t low = 0, high = tree.child_count(body); low < high;) {
+    const uint32_t middle = (low + high) / 2;
+    const SourceRange range = tree.range(tree.child(body, middle));
+    if (range.end <= offset)
+      low = middle + 1;
+    else if (range.begin > offset)
+      high = middle;
+    else
+      return tree.child(body, middle);
+  }
+  return {};
+}
+
 bool has_word(std::string_view text, std::string_view word) {
   for (size_t at = text.find(word); at != std::string_view::npos; at = text.find(word, at + 1)) {
     const size_t end = at + word.size();

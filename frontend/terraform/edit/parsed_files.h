@@ -36,6 +36,9 @@ class ParsedFiles {
   std::map<std::string, ModuleFiles, std::less<>> modules_;  // by directory
 };
 
+// The argument or block of a body that covers an offset; invalid if there is none.
+hcl::NodeId item_at(const hcl::SyntaxTree& tree, hcl::NodeId body, uint32_t offset);
+
 // Whether `word` occurs in `text` other than as a part of a longer identifier.
 bool has_word(std::string_view text, std::string_view word);
 

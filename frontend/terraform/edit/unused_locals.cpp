@@ -36,19 +36,6 @@ bool may_reject_input(const SourceManager& sources, const hcl::SyntaxTree& tree,
   return false;
 }
 
-// The item of a body that covers an offset.
-NodeId item_at(const hcl::SyntaxTree& tree, NodeId body, uint32_t offset) {
-  uint32_t low = 0;
-  for (uint32_t high = tree.child_count(body); low < high;) {
-    const uint32_t middle = (low + high) / 2;
-    if (tree.range(tree.child(body, middle)).end <= offset)
-      low = middle + 1;
-    else
-      high = middle;
-  }
-  return low < tree.child_count(body) ? tree.child(body, low) : NodeId{};
-}
-
 }  // namespace
 
 // The text also has what the analysis drops: overridden arguments, code with errors, and code in comments.
@@ -68,7 +55,7 @@ bool UnusedLocals::is_mentioned(FileId file, std::string_view name) {
                                                      [&](const std::string& text) { return has_word(text, name); });
 }
 
-std::optional<FixEdit> UnusedLocals::removal(SourceRange name) {
+std::optional<FixEdit> UnusedLocals::removal(SourceRange name, std::string& obstacle) {
   const SourceManager& sources = files_.sources();
   const hcl::SyntaxTree* tree = name.valid() ? files_.tree(name.file) : nullptr;
   if (tree == nullptr) return std::nullopt;
@@ -78,9 +65,13 @@ std::optional<FixEdit> UnusedLocals::removal(SourceRange name) {
   const NodeId local = item_at(*tree, body, name.begin);
   if (!local || tree->kind(local) != NodeKind::Attribute || tree->range(tree->child(local, 0)) != name)
     return std::nullopt;
-  if (may_reject_input(sources, *tree, tree->child(local, 1)) || has_comment(sources.text(tree->range(local))) ||
-      is_mentioned(name.file, sources.text(name)))
-    return std::nullopt;
+  if (may_reject_input(sources, *tree, tree->child(local, 1)))
+    obstacle = "evaluating it can fail, which may be meant to stop a plan";
+  else if (has_comment(sources.text(tree->range(local))))
+    obstacle = "it contains a comment";
+  else if (is_mentioned(name.file, sources.text(name)))
+    obstacle = "a comment, or a JSON, override, `.tofu` or test file, mentions it";
+  if (!obstacle.empty()) return std::nullopt;
   const bool whole_block = tree->child_count(body) == 1 && !has_comment(sources.text(tree->range(block)));
   return FixEdit{removal_range(sources, tree->range(whole_block ? block : local)), "",
                  fmt::format("remove local `{}`", sources.text(name))};

@@ -4,6 +4,7 @@
 #include <map>
 #include <optional>
 #include <set>
+#include <string>
 #include <string_view>
 
 #include "frontend/terraform/edit/parsed_files.h"
@@ -15,9 +16,8 @@ class UnusedLocals {
  public:
   explicit UnusedLocals(ParsedFiles& files) : files_(files) {}
 
-  // Removes the local with this name, and its block if nothing else is in it. Nothing if the local may be there to
-  // make a plan fail, if it has a comment inside, or if text that the analysis does not cover mentions it.
-  std::optional<FixEdit> removal(SourceRange name);
+  // Removes the local with this name, and its block if nothing else is in it. Or says why that is not safe.
+  std::optional<FixEdit> removal(SourceRange name, std::string& obstacle);
 
  private:
   bool is_mentioned(FileId file, std::string_view name);

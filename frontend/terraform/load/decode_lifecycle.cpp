@@ -91,7 +91,10 @@ class LifecycleDecoder {
     if (!elements) return;
     for (Expr element : *elements) {
       if (auto text = as_quoted_text(context_.sources, element); text && *text == "*") {
-        context_.diags.emit(whole.range(), diag::IgnoreChangesWildcard).fix(whole.range(), "all", "write `all`");
+        auto report = context_.diags.emit(whole.range(), diag::IgnoreChangesWildcard);
+        // The fix replaces the whole list, and would delete a comment in it.
+        if (context_.sources.text(whole.range()).find_first_of("#/") == std::string_view::npos)
+          report.fix(whole.range(), context_.tree.json ? "\"all\"" : "all", "write `all`");
         continue;
       }
       Expr view = reference_element(context_, element, RefersTo::Object);

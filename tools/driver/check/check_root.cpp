@@ -50,6 +50,7 @@ void check_loaded_root(CheckedRoot& root, const RootOptions& options) {
   if (root.library) relax_root_errors(compilation, options.as_module);
   check_preflight(compilation, options.directory);
   root.suppressed = apply_suppressions(compilation, options.directory);
+  attach_fixes(compilation, options.fixes);
 }
 
 std::unique_ptr<CheckedRoot> check_root(const RootOptions& options) {

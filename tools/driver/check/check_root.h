@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "runtime/provider/schema_file.h"
+#include "tools/driver/check/fixes.h"
 #include "tools/driver/compile.h"
 
 namespace pravo::driver {
@@ -20,6 +21,7 @@ struct RootOptions : frontend::LoadOptions {
   bool prove = false;
   bool as_module = false;    // the directory is a library, whatever it looks like
   bool keep_syntax = false;  // for queries on the result
+  FixDetail fixes = FixDetail::Edits;
 };
 
 struct CheckedRoot {

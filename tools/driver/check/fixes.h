@@ -21,9 +21,17 @@ FixSafety fix_safety(DiagnosticKind kind);
 // One sentence on the consequences of a `ById` fix; empty for other kinds.
 std::string_view fix_caveat(DiagnosticKind kind);
 
+enum class FixDetail : uint8_t {
+  None,  // only the fixes that cost nothing, which the diagnostics have anyway
+  Edits,
+  Explained,  // a finding that is left without its fix gets the reason as its last note, after kNotFixed
+};
+
+inline constexpr std::string_view kNotFixed = "not fixed: ";
+
 // Adds the fixes that need both the syntax and the analysis to the diagnostics of a finished compilation. Call it
-// before `make_finding`. It does not need `keep_syntax`. The edits of one diagnostic can span files, and several
+// after suppression. It does not need `keep_syntax`. The edits of one diagnostic can span files, and several
 // diagnostics can carry the same edits.
-void attach_fixes(Compilation& compilation);
+void attach_fixes(Compilation& compilation, FixDetail detail);
 
 }  // namespace pravo::driver

@@ -6,6 +6,7 @@
 #include <vector>
 
 #include <fmt/format.h>
+#include <llvm/ADT/ScopeExit.h>
 #include <CLI/CLI.hpp>
 
 #include "runtime/provider/schema_file.h"
@@ -15,6 +16,7 @@
 #include "tools/pravoc/options/arguments.h"
 #include "tools/pravoc/terminal/session.h"
 #include "tools/pravoc/ui/check_report.h"
+#include "tools/pravoc/ui/fix_report.h"
 
 namespace pravo::cli {
 
@@ -24,6 +26,7 @@ struct CheckFlags {
   std::vector<std::string> directories;
   driver::RootOptions root;
   CheckOutputFlags output;
+  FixFlags fix;
   bool json = false;
   bool compact = false;
   bool all = false;
@@ -52,6 +55,7 @@ std::optional<driver::CheckRequest> make_check_request(const CheckFlags& flags, 
   driver::CheckRequest request;
   request.root = flags.root;
   request.root.tests = !flags.no_tests;
+  if (flags.output.format == "text" && !flags.json) request.root.fixes = driver::FixDetail::None;
   if (!read_schema_files(flags, request.root.schemas, session)) return std::nullopt;
   request.roots = driver::find_roots(flags.directories);
   if (!request.roots.error.empty()) {
@@ -76,6 +80,9 @@ void run_check(const CheckFlags& flags, Session& session) {
   std::optional<driver::CheckRequest> request = make_check_request(flags, session);
   CheckOutput output(flags.output, session);
   if (!request || !output.prepare(*request, flags.directories)) return;
+  FixReport fixes(flags.fix, session);
+  if (!fixes.fix(*request, [&](std::vector<driver::Finding>& findings) { output.drop_baselined(findings); })) return;
+  const auto report_fixes = llvm::make_scope_exit([&] { fixes.write(); });
   CheckReport report(session, flags.json);
   request->visit = [&](const driver::CheckedRoot& root) { report.add_proof(root); };
 
@@ -110,6 +117,9 @@ void add_check_command(CLI::App& app, Session& session) {
       ->type_name("FILE");
   command->add_flag("--update-baseline", options->output.update_baseline,
                     "Record the current findings in the file of -baseline, and remove those that are fixed");
+  command->add_flag("--fix", options->fix.values,
+                    "Apply the safe fixes; -fix=ID,... applies those of these diagnostics instead, even if not safe");
+  command->add_flag("--diff", options->fix.diff, "Print what -fix would change, and write nothing");
   command->add_flag("--compact", options->compact, "Print one line per diagnostic, for editors and scripts");
   command->add_flag("--all", options->all, "List every finding; by default, frequent minor warnings are only counted");
   command->add_flag("--as-module", options->root.as_module,
@@ -133,6 +143,8 @@ void add_check_command(CLI::App& app, Session& session) {
     if (options->json && format->count() > 0 && options->output.format != "json")
       throw CLI::ValidationError("-json cannot be used with another -format");
     options->json = options->json || options->output.format == "json";
+    if (options->fix.diff && (options->json || options->output.format != "text"))
+      throw CLI::ValidationError("-diff needs `-format text`");
     options->root.variables = variables.values();
     run_check(*options, session);
   });

@@ -28,6 +28,10 @@ class CheckOutput {
   bool prepare(driver::CheckRequest& request, const std::vector<std::string>& arguments);
   // Updates and applies the baseline, and counts the suppressed findings.
   void suppress(driver::CheckResult& result);
+  // Only applies the baseline. Thread safe.
+  void drop_baselined(std::vector<driver::Finding>& findings) const {
+    if (baseline_) baseline_->suppress(findings);
+  }
 
   bool is_for_ci() const { return flags_.format != "text" && flags_.format != "json"; }
   void write_for_ci(const driver::CheckResult& result) const;

@@ -1,0 +1,224 @@
+#!/usr/bin/env python3
+"""`check -fix` and `-diff` with the safe fixes: what they change, and what they must leave alone."""
+import json
+import os
+import random
+import re
+import subprocess
+import sys
+import threading
+
+from projects import PRAVOC, check, contents, expect, main, peers, project
+
+UNUSED = 'locals {\n  spare = "x"\n}\n'
+QUOTED = 'resource "terraform_data" "a" {}\nresource "terraform_data" "b" {\n  depends_on = ["terraform_data.a"]\n}\n'
+BEFORE = '''# Header
+
+locals {
+  # About used
+  used        = 1 # one
+  only_by_far = 2
+  far         = local.only_by_far # stays
+
+  alone = <<-EOT
+    text
+  EOT
+
+  last = [
+    1,
+  ]
+}
+
+locals {
+  a = 1
+  b = 2
+
+  c = 3
+}
+
+resource "terraform_data" "a" {
+  input = local.used
+  lifecycle {
+    ignore_changes = ["input"] # why
+  }
+  provisioner "local-exec" {
+    when    = "destroy"
+    command = "true"
+  }
+}
+'''
+AFTER = '''# Header
+
+locals {
+  # About used
+  used = 1 # one
+  # stays
+}
+
+''' + BEFORE[BEFORE.index("resource"):].replace('"input"', "input").replace('"destroy"', "destroy")
+
+
+def fixes_to(root, what, before, after, *arguments):
+    directory = project(root, before)
+    answer = check(directory, *(arguments or ["-fix"]))
+    expect(what, contents(directory) == {**before, **after}, f"{contents(directory)}\n{answer.stderr}")
+    return directory, answer
+
+
+def stays(root, what, files, phrase, *arguments):
+    _, answer = fixes_to(root, what, files, {}, *arguments)
+    expect(f"{what}: the reason", phrase in answer.stderr, answer)
+
+
+def safe_fixes(root):
+    for name, change in [("LF", str), ("CRLF", lambda text: text.replace("\n", "\r\n")), ("BOM", "\ufeff{}".format)]:
+        directory, answer = fixes_to(root, name, {"main.tf": change(BEFORE)}, {"main.tf": change(AFTER)})
+        expect(f"{name}: the summary", answer.returncode == 0 and "no warnings" in answer.stdout and
+               "Fixed 2 quoted-reference, 7 unused-local in 1 file." in answer.stderr, answer)
+        answer = check(directory, "-fix")
+        expect(f"{name}: a second run does nothing", "No fix to apply." in answer.stderr, answer)
+    untidy = QUOTED.replace("  depends_on = ", "\tdepends_on=")
+    fixes_to(root, "other layouts stay", {"main.tf": "locals { a = 1 }\n\n" + untidy},
+             {"main.tf": untidy.replace('"terraform_data.a"', "terraform_data.a")})
+    fixes_to(root, "an id selects", {"a.tf": UNUSED, "b.tf": QUOTED}, {"a.tf": ""}, "-fix=unused-local")
+    fixes_to(root, "-fix=false", {"a.tf": UNUSED}, {}, "-fix", "-fix=false")
+    old = 'variable "v" {\n  type = %s\n}\nresource "terraform_data" "a" {}\nresource "terraform_data" "b" {\n' \
+          '  input      = var.v\n  depends_on = [terraform_data.a%s]\n  lifecycle {\n    ignore_changes = %s\n  }\n}\n'
+    _, answer = fixes_to(root, "outdated forms", {"main.tf": old % ('"list"', ".id", '["*"]')},
+                         {"main.tf": old % ("list(string)", "", "all")})
+    expect("the exit code is that of the fixed files", answer.returncode == 0, answer)
+    in_json = '{"resource": {"terraform_data": {"a": {"lifecycle": {"ignore_changes": %s}}}}}'
+    fixes_to(root, "JSON", {"main.tf.json": in_json % '["*"]'}, {"main.tf.json": in_json % '"all"'})
+    call = 'module "m" {\n  source = "../m"\n}\n'
+    _, answer = fixes_to(root, "a shared module", {"a/main.tf": call, "b/main.tf": call, "m/main.tf": UNUSED},
+                         {"m/main.tf": ""}, "-fix", "./...")
+    expect("it is fixed once", "Fixed 1 unused-local" in answer.stderr, answer)
+
+
+def unsafe_fixes(root):
+    output = 'variable "v" {\n  default   = "a"\n  sensitive = true\n}\noutput "o" {\n%s  value%s = var.v\n}\n'
+    guesses = {"a/main.tf": 'variable "name" {}\noutput "o" {\n  value = var.nane\n}\n', "b/main.tf": output % ("", ""),
+               "c/main.tf": 'variable "spare" {}\ndata "terraform_remote_state" "r" {\n  backend = "local"\n}\n'}
+    stays(root, "guesses and interfaces", guesses, "No fix to apply.", "-fix", "./...")
+    _, answer = fixes_to(root, "by id", {"main.tf": (output % ("", "")).replace("\n", "\r\n")},
+                         {"main.tf": (output % ("  sensitive = true\n", "    ")).replace("\n", "\r\n")},
+                         "-fix=sensitive-in-output")
+    expect("it says what follows", "warning: The output is hidden" in answer.stderr, answer)
+    stays(root, "an unknown id", {"main.tf": UNUSED}, "unknown diagnostic `nope`", "-fix=unused-local,nope")
+    stays(root, "an id without a fix", {"main.tf": UNUSED}, "has no fix", "-fix=unused-variable")
+
+
+def locals_that_stay(root):
+    for value in ["{ dev = 1 }[terraform.workspace]", 'coalesce(terraform.workspace, "")']:
+        stays(root, value, {"main.tf": f"locals {{\n  a = {value}\n}}\n"}, "may be meant to stop a plan")
+    stays(root, "a comment inside", {"main.tf": "locals {\n  a = [\n    1, # why\n  ]\n}\n"}, "contains a comment")
+    test = 'run "a" {\n  assert {\n    condition     = local.spare == "x"\n    error_message = "no"\n  }\n}\n'
+    for name, text in [("tests/a.tftest.hcl", test), ("x.tofu", 'output "o" {\n  value = local.spare\n}\n'),
+                       ("override.tf", UNUSED), ("b.tf", "# value = local.spare\n")]:
+        fixes_to(root, f"a use in {name}", {"main.tf": UNUSED, name: text}, {}, "-fix", "-no-tests")
+    for argument in ("a", "b", "./..."):
+        directory = project(root, {"a/shared.tf": UNUSED, "b/main.tf": "", "c/main.tf": "# uses it\n"})
+        for other in "bc":
+            (directory / other / "shared.tf").symlink_to("../a/shared.tf")
+        answer = check(directory, "-fix", argument)
+        expect(f"a linked file, from {argument}", contents(directory)["a/shared.tf"] == UNUSED, answer)
+
+
+def files_that_stay(root):
+    call = 'module "m" {\n  source = "%s"\n}\n'
+    for data in (".terraform", "data"):
+        manifest = json.dumps({"Modules": [{"Key": "m", "Source": "git::https://example.com/m.git",
+                                            "Dir": f"{data}/modules/m"}]})
+        files = {"main.tf": call % "git::https://example.com/m.git", f"{data}/modules/modules.json": manifest,
+                 f"{data}/modules/m/main.tf": QUOTED}
+        for argument in (".", f"{data}/modules/m"):
+            directory = project(root, files)
+            answer = check(directory, "-fix", argument, TF_DATA_DIR=data)
+            expect(f"{data} from {argument}", contents(directory) == files and "installed" in answer.stderr, answer)
+    stays(root, "another directory", {"a/main.tf": call % "../m", "m/main.tf": QUOTED}, "outside of", "-fix", "a")
+    for comment in ("pravoc:ignore unused-local needed", "tflint-ignore: terraform_unused_declarations"):
+        stays(root, comment, {"main.tf": UNUSED.replace("  spare", f"  # {comment}\n  spare")}, "No fix")
+    directory = project(root, {"a.tf": UNUSED})
+    check(directory, "-baseline", "known.json", "-update-baseline")
+    (directory / "b.tf").write_text(UNUSED.replace("spare", "new"))
+    answer = check(directory, "-baseline", "known.json", "-fix")
+    expect("the baseline", [contents(directory)[name] for name in ("a.tf", "b.tf")] == [UNUSED, ""], answer)
+    # Without its quotes, this name starts a `for` expression.
+    breaking = 'resource "a_b" "c" {\n  lifecycle {\n    ignore_changes = ["for"]\n  }\n}\n'
+    _, answer = fixes_to(root, "a new error", {"a.tf": breaking, "b.tf": QUOTED}, {})
+    expect("a new error is told", answer.returncode == 1 and "no file was changed" in answer.stderr, answer)
+
+
+def changed_meanwhile(root):
+    """The variable file is a pipe, which holds each check until the test has had its turn."""
+    directory = project(root, {"a.tf": UNUSED, "b.tf": QUOTED})
+    pipe = directory / "values.tfvars"
+    os.mkfifo(pipe)
+
+    def serve():
+        for _ in range(2):
+            with open(pipe, "w"):
+                # The next check opens a new pipe, so it cannot be confused with this one.
+                os.mkfifo(directory / "next")
+                os.replace(directory / "next", pipe)
+                (directory / "b.tf").write_text(QUOTED + "# edited\n")
+
+    threading.Thread(target=serve, daemon=True).start()
+    answer = check(directory, "-fix", "-var-file=values.tfvars")
+    expect("a file that changes is not overwritten, nor any other", answer.returncode == 1 and
+           "has changed" in answer.stderr and contents(directory) == {"a.tf": UNUSED, "b.tf": QUOTED + "# edited\n"},
+           answer)
+
+
+def previews(root):
+    directory, answer = fixes_to(root, "-diff writes nothing", {"main.tf": BEFORE}, {}, "-fix", "-diff")
+    expect("-diff alone is the same", check(directory, "-diff").stdout.split("---")[1] == answer.stdout.split("---")[1]
+           and "Would fix" in answer.stderr, answer)
+    subprocess.run([peers.program("patch"), "-sp1"], cwd=directory, input=answer.stdout, text=True, check=True)
+    expect("the diff is the fix", contents(directory) == {"main.tf": AFTER}, answer)
+    secrets = 'variable "v" { default = "x" }\nlocals {\n  db_password = "hunter2"\n  spare = sensitive(<<E\nhunter3\n' \
+              'E\n)\n  other = "zq8Xw3Lp0"\n  shown = "plain"\n}\nprovider "aws" { secret_key = "hunter4" }\n'
+    answer = check(project(root, {"main.tf": secrets}), "-diff")
+    expect("secret literals are masked", '-  shown = "plain"' in answer.stdout and 'secret_key = "..."' in answer.stdout
+           and not re.search("hunter|zq8", answer.stdout), answer)
+    directory = project(root, {"main.tf": UNUSED})
+    expect("-diff is text", check(directory, "-diff", "-json").returncode == 1, "")
+    sarif = json.loads(check(directory, "-format", "sarif").stdout)
+    expect("SARIF has the fix", "remove local" in sarif["runs"][0]["results"][0]["fixes"][0]["description"]["text"], "")
+    expect("JSON stays valid", json.loads(check(directory, "-fix", "-json").stdout)["warning_count"] == 0, "")
+
+
+def random_locals(root):
+    """Exactly the locals that no output needs go; comments, the format and the plan stay."""
+    for seed in range(25):
+        chance = random.Random(seed)
+        lines, uses = ["locals {"], []
+        for i in range(chance.randint(1, 30)):
+            uses.append(chance.sample(range(i), min(i, chance.randint(0, 2))))
+            items = [f"local.n{j}" for j in uses[i]] + [str(i)]
+            lines += chance.choice([[], [], [""], [f"# above {i}"], ["}", "", "locals {"] if i else []])
+            lines.append(f"n{i} = [" + chance.choice([", ", ",\n"]).join(items) + chance.choice(["]", "]", f"] # at {i}"]))
+        needed = set(chance.sample(range(len(uses)), min(len(uses), 2)))
+        lines += ["}", "", 'output "o" {', "value = [" + ", ".join(f"local.n{i}" for i in needed) + "]", "}", ""]
+        for i in reversed(range(len(uses))):
+            needed |= set(uses[i]) if i in needed else set()
+        directory = project(root, {"main.tf": "\n".join(lines)})
+
+        def run(*arguments):
+            return subprocess.run([PRAVOC, *arguments], cwd=directory, capture_output=True, text=True)
+
+        run("fmt")
+        before, plan = contents(directory)["main.tf"], run("plan").stdout
+        answer = check(directory, "-fix")
+        after = contents(directory)["main.tf"]
+        expect(f"seed {seed}", set(map(int, re.findall(r"n(\d+) +=", after))) == needed and "\n\n\n" not in after and
+               re.findall("#.*", before) == re.findall("#.*", after) and run("fmt", "-check").returncode == 0 and
+               "{\n}" not in after and "o = " in plan and run("plan").stdout == plan, f"{before}\n{after}\n{answer.stderr}")
+
+
+def body(root):
+    for part in (safe_fixes, unsafe_fixes, locals_that_stay, files_that_stay, changed_meanwhile, previews, random_locals):
+        part(root)
+
+
+sys.exit(main(body))

@@ -1,0 +1,65 @@
+#!/usr/bin/env python3
+"""Applies before and after the migration of `secret-in-state`, with each kind of source, on moto_server."""
+import json
+import urllib.request
+
+from on_moto import aws_project, generated_password, migrate, require, state
+
+GIVEN, STORED = "given-canary-4817", "stored-canary-9253"
+CONFIGURATION = '''
+resource "random_password" "db" {
+  length  = 24
+  special = false
+}
+
+variable "token" {
+  type      = string
+  sensitive = true
+}
+
+data "aws_secretsmanager_secret_version" "existing" {
+  secret_id = "existing"
+}
+
+resource "aws_secretsmanager_secret" "token" {}
+
+resource "aws_secretsmanager_secret_version" "token" {
+  secret_id     = aws_secretsmanager_secret.token.id
+  secret_string = var.token
+}
+
+resource "terraform_data" "dependent" {
+  triggers_replace = [aws_ssm_parameter.first.arn, aws_secretsmanager_secret_version.token.version_id]
+}
+''' + "".join(f'''
+resource "aws_ssm_parameter" "{name}" {{
+  name  = "{name}"
+  type  = "SecureString"
+  value = {value}
+}}
+''' for name, value in [("first", "random_password.db.result"), ("second", "random_password.db.result"),
+                        ("copy", "data.aws_secretsmanager_secret_version.existing.secret_string")])
+
+
+def call(server, service, target, **request):
+    headers = {"X-Amz-Target": target, "Content-Type": "application/x-amz-json-1.1",
+               "Authorization": f"AWS4-HMAC-SHA256 Credential=x/20250101/eu-west-1/{service}/aws4_request"}
+    with urllib.request.urlopen(urllib.request.Request(server.url, json.dumps(request).encode(), headers)) as answer:
+        return json.load(answer)
+
+
+with aws_project(CONFIGURATION) as (project, server):
+    project.environment["TF_VAR_token"] = GIVEN
+    call(server, "secretsmanager", "secretsmanager.CreateSecret", Name="existing", SecretString=STORED)
+    project.run("apply", "-auto-approve")
+    old = generated_password(project)
+    require("the state has the secrets at first", GIVEN in state(project) and STORED in state(project))
+    project.record.clear()
+    migrate(project, ["aws_secretsmanager_secret_version.token"] +
+            [f"aws_ssm_parameter.{name}" for name in ("first", "second", "copy")])
+    first, second, copy = (call(server, "ssm", "AmazonSSM.GetParameter", Name=name, WithDecryption=True)
+                           ["Parameter"]["Value"] for name in ("first", "second", "copy"))
+    require("both consumers have the same new password", first == second != old and len(first) == 24)
+    require("a secret that is read stays the same", copy == STORED)
+    require("the secrets have left the state", not any(secret in state(project) for secret in (old, GIVEN, STORED)))
+    require("the new password was never stored", not project.places_of(first), project.places_of(first))

@@ -1,0 +1,323 @@
+#include "tools/driver/fix/fix_plan.h"
+
+#include <algorithm>
+#include <memory>
+#include <mutex>
+#include <optional>
+#include <tuple>
+#include <utility>
+
+#include <fmt/format.h>
+
+#include "frontend/hcl/format.h"
+#include "frontend/terraform/load/file_system.h"
+#include "frontend/terraform/load/files.h"
+#include "ir/base/text_encoding.h"
+#include "ir/diagnostics/passes.h"
+#include "tools/driver/check/fixes.h"
+#include "tools/driver/check/real_paths.h"
+#include "tools/driver/fix/fix_scope.h"
+#include "tools/driver/fix/replace_file.h"
+#include "tools/driver/workspace/documents.h"
+
+namespace pravo::driver {
+
+namespace {
+
+// What remains of checking a root. Files are named by their real paths.
+struct RootToFix {
+  std::vector<Finding> selected;
+  std::vector<Finding> errors;
+  std::set<std::string> files;
+  DocumentTexts texts;  // of the files that the selected findings edit, as they were read
+};
+using RootsToFix = std::map<std::string, RootToFix>;  // by directory
+
+// The edits of one round in one file, by their start.
+struct FileEdits {
+  std::string path;
+  SharedText text;
+  std::map<uint32_t, const FindingEdit*> edits;
+
+  // Deletions also conflict across white space, since each one decides which blank lines go with it.
+  bool conflicts(const FindingEdit& edit) const {
+    auto touch = [&](const FindingEdit& first, const FindingEdit& second) {
+      const size_t end = first.location.end.byte;
+      const bool deletions = first.replacement.empty() && second.replacement.empty();
+      return (deletions ? text->find_first_not_of(" \t\r\n", end) : end) >= second.location.begin.byte;
+    };
+    const auto next = edits.lower_bound(edit.location.begin.byte);
+    return (next != edits.end() && touch(edit, *next->second)) ||
+           (next != edits.begin() && touch(*std::prev(next)->second, edit));
+  }
+
+  // A file that was formatted stays so: a longer or a missing name changes the alignment of its neighbours.
+  std::string result() const {
+    std::string out;
+    size_t done = 0;
+    for (const auto& [begin, edit] : edits) {
+      out.append(*text, done, begin - done).append(edit->replacement);
+      done = edit->location.end.byte;
+    }
+    out.append(*text, done);
+    const std::string_view plain = without_byte_order_mark(*text);
+    if (!hcl::is_formattable(path) || hcl::format_text(plain) != plain) return out;
+    const size_t mark = text->size() - plain.size();
+    const std::optional<std::string> aligned = hcl::format_text(std::string_view(out).substr(mark));
+    return aligned ? out.substr(0, mark) + *aligned : out;
+  }
+};
+
+struct FixRound {
+  std::map<std::string, FileEdits> files;
+  std::map<DiagnosticKind, size_t> fixed;
+};
+
+// Survives edits elsewhere in the file.
+std::string fix_key(const Finding& finding) {
+  return fmt::format("{}\n{}\n{}\n{}", diagnostic_id(finding.kind), finding.location.path, finding.address,
+                     finding.message);
+}
+
+void add_new_errors(const RootToFix& before, const RootToFix& after, std::vector<Finding>& out) {
+  std::multiset<std::string> known;
+  for (const Finding& error : before.errors) known.insert(fix_key(error));
+  for (const Finding& error : after.errors)
+    if (known.extract(fix_key(error)).empty()) out.push_back(error);
+}
+
+class FixPlanner {
+ public:
+  explicit FixPlanner(const FixRequest& request)
+      : request_(request), scope_(request.check.roots.arguments, request.check.root.environment.get("TF_DATA_DIR")) {}
+
+  FixPlan run() {
+    roots_ = check(request_.check.roots, {});
+    while (true) {
+      if (const FixRound round = safe_round(); !round.files.empty()) {
+        if (std::vector<Finding> errors = attempt(round); !errors.empty()) return {{}, {}, {}, std::move(errors)};
+      } else if (!attempt_next_by_id()) {
+        break;
+      }
+    }
+    for (auto& [real, file] : originals_) {
+      file.after = *texts_.at(real);
+      plan_.files.push_back(std::move(file));
+    }
+    list_unfixed();
+    return std::move(plan_);
+  }
+
+ private:
+  std::string real(const FindingEdit& edit) { return links_.resolve(edit.location.path).real; }
+
+  bool is_selected(DiagnosticKind kind) const {
+    return (request_.safe && fix_safety(kind) == FixSafety::Safe) ||
+           request_.ids.contains(std::string(diagnostic_id(kind)));
+  }
+
+  RootToFix summarise(const Compilation& compilation, const std::vector<Finding>& findings,
+                      const DocumentTexts& overlay) {
+    RootToFix out;
+    std::vector<Finding> reported = findings;
+    if (request_.suppress) request_.suppress(reported);
+    auto sharing = [](const std::vector<Finding>& list, const Finding& finding) {
+      return std::count_if(list.begin(), list.end(),
+                           [&](const Finding& other) { return other.fixes == finding.fixes; });
+    };
+    std::set<std::string> edited;
+    for (const Finding& finding : findings)
+      if (finding.severity == Severity::Error) out.errors.push_back(finding);
+    for (const Finding& finding : reported) {
+      if (!is_selected(finding.kind)) continue;
+      Finding& kept = out.selected.emplace_back(finding);
+      if (finding.fixes.size() > 1 && sharing(reported, finding) < sharing(findings, finding)) {
+        kept.fixes.clear();
+        kept.notes.push_back(
+            {{}, fmt::format("{}another finding about the same secret is in the baseline", kNotFixed)});
+      }
+      for (const FindingEdit& edit : kept.fixes) edited.insert(real(edit));
+    }
+    for (uint32_t i = 0; i < compilation.sources.size(); ++i) {
+      const std::string path = load::join_path(compilation.prefix + ".", compilation.sources.name(FileId(i)));
+      const std::string& file = *out.files.insert(links_.resolve(path).real).first;
+      PRAVOC_CHECK(!overlay.contains(file) || *overlay.at(file) == compilation.sources.text(FileId(i)));
+      if (edited.contains(file))
+        out.texts.try_emplace(file, std::make_shared<std::string>(compilation.sources.text(FileId(i))));
+    }
+    return out;
+  }
+
+  RootsToFix check(const RootCandidates& candidates, const DocumentTexts& overlay) {
+    CheckRequest request = request_.check;
+    request.roots = candidates;
+    request.root.fixes = FixDetail::Explained;
+    request.root.prove = false;
+    request.excerpts = Excerpts::None;
+    request.visit = nullptr;
+    RootsToFix seen;
+    std::mutex mutex;
+    request.filter = [&](const CheckedRoot& root, std::vector<Finding>& findings) {
+      if (request_.check.filter) request_.check.filter(root, findings);
+      RootToFix summary = summarise(*root.compilation, findings, overlay);
+      findings.clear();
+      const std::lock_guard lock(mutex);
+      seen[root.directory] = std::move(summary);
+    };
+    RootsToFix roots;
+    for (const RootSummary& root : check_roots(request).roots) roots.insert(seen.extract(root.directory));
+    return roots;
+  }
+
+  std::vector<std::string> readers_of(const std::set<std::string>& files) const {
+    std::vector<std::string> directories;
+    for (const auto& root : roots_)
+      if (std::any_of(files.begin(), files.end(), [&](const auto& file) { return root.second.files.contains(file); }))
+        directories.push_back(root.first);
+    return directories;
+  }
+
+  // Checks the roots that read an edited file, and keeps the edits unless they cause errors, which it returns.
+  std::vector<Finding> attempt(const FixRound& round) {
+    DocumentTexts texts = texts_;
+    std::set<std::string> edited;
+    for (const auto& [file, edits] : round.files) {
+      texts[file] = std::make_shared<std::string>(edits.result());
+      edited.insert(file);
+    }
+    const std::vector<std::string> directories = readers_of(edited);
+    std::vector<RootToFix> checked(directories.size());
+    load::parallel_for(directories.size(), 0, [&](size_t i) {
+      DocumentFileSystem overlay(texts);
+      // It holds for this thread only, on which check_roots() checks a single root.
+      const load::ScopedFileSystem scope(&overlay);
+      checked[i] =
+          std::move(check({request_.check.roots.arguments, {directories[i]}, false, ""}, texts).at(directories[i]));
+    });
+    std::vector<Finding> errors;
+    for (size_t i = 0; i < checked.size(); ++i) add_new_errors(roots_.at(directories[i]), checked[i], errors);
+    if (!errors.empty()) return errors;
+    for (size_t i = 0; i < checked.size(); ++i) roots_[directories[i]] = std::move(checked[i]);
+    for (const auto& [file, edits] : round.files) originals_.try_emplace(file, FixedFile{edits.path, *edits.text, ""});
+    for (const auto& [kind, count] : round.fixed) plan_.fixed[kind] += count;
+    texts_ = std::move(texts);
+    return {};
+  }
+
+  // Empty if the finding has a fix that may be tried.
+  std::string obstacle(const Finding& finding) {
+    if (finding.fixes.empty()) {
+      for (const FindingRemark& note : finding.notes)
+        if (note.message.starts_with(kNotFixed)) return note.message.substr(kNotFixed.size());
+      return "no edit is known that is certain to be right";
+    }
+    if (const auto refused = refused_.find(fix_key(finding)); refused != refused_.end()) return refused->second;
+    const bool depends_on_module =
+        finding.kind == diag::UnusedLocal.kind || fix_safety(finding.kind) != FixSafety::Safe;
+    std::set<std::string> files;
+    std::set<std::string> modules;
+    for (const FindingEdit& edit : finding.fixes) {
+      const std::string& file = *files.insert(real(edit)).first;
+      modules.insert(parent_directory(file));
+      if (std::string reason = scope_.obstacle(file); !reason.empty()) return reason;
+      if (depends_on_module && scope_.is_linked(file))
+        return fmt::format("a symbolic link makes `{}` a part of another module", edit.location.path);
+    }
+    if (modules.size() > 1 && readers_of(files).size() > 1)
+      return "it would change the interface of a module that several root modules call";
+    return {};
+  }
+
+  // A fix that conflicts with another one is left for a later round, which has its new position.
+  bool add(FixRound& round, const RootToFix& root, const Finding& finding) {
+    for (const FindingEdit& edit : finding.fixes) {
+      const auto text = root.texts.find(real(edit));
+      const auto file = round.files.find(real(edit));
+      if (text == root.texts.end()) return false;
+      if (file != round.files.end() && (*file->second.text != *text->second || file->second.conflicts(edit)))
+        return false;
+    }
+    for (const FindingEdit& edit : finding.fixes) {
+      FileEdits& file = round.files[real(edit)];
+      file.path = edit.location.path;
+      file.text = root.texts.at(real(edit));
+      file.edits.emplace(edit.location.begin.byte, &edit);
+    }
+    return true;
+  }
+
+  FixRound safe_round() {
+    FixRound round;
+    for (const auto& [directory, root] : roots_)
+      for (const Finding& finding : root.selected)
+        if (fix_safety(finding.kind) == FixSafety::Safe && obstacle(finding).empty() && add(round, root, finding))
+          ++round.fixed[finding.kind];
+    return round;
+  }
+
+  // These are tried one by one, so that an error can be attributed. False if none is left.
+  bool attempt_next_by_id() {
+    for (const auto& entry : roots_) {
+      const RootToFix& root = entry.second;
+      for (const Finding& finding : root.selected) {
+        FixRound round;
+        if (fix_safety(finding.kind) != FixSafety::ById || !obstacle(finding).empty() || !add(round, root, finding))
+          continue;
+        std::vector<std::string> keys;
+        for (const Finding& other : root.selected)
+          if (other.fixes == finding.fixes) keys.push_back(fix_key(other));
+        round.fixed[finding.kind] = keys.size();
+        // On success, `root` is replaced.
+        const std::vector<Finding> errors = attempt(round);
+        for (size_t i = 0; !errors.empty() && i < keys.size(); ++i)
+          refused_[keys[i]] = fmt::format("the edit would cause an error in `{}`: {} [{}]", errors[0].location.path,
+                                          errors[0].message, diagnostic_id(errors[0].kind));
+        return true;
+      }
+    }
+    return false;
+  }
+
+  void list_unfixed() {
+    std::set<std::tuple<std::string, uint32_t, DiagnosticKind>> listed;
+    for (const auto& [directory, root] : roots_)
+      for (const Finding& finding : root.selected) {
+        // Most errors of a kind have no fix, and `check` reports them anyway.
+        if (finding.severity == Severity::Error && finding.fixes.empty()) continue;
+        if (listed.emplace(finding.location.path, finding.location.begin.byte, finding.kind).second)
+          plan_.unfixed.push_back({finding.kind, finding.location, obstacle(finding)});
+      }
+  }
+
+  const FixRequest& request_;
+  FixScope scope_;
+  LinkResolver links_;
+  RootsToFix roots_;
+  DocumentTexts texts_;  // of the edited files
+  std::map<std::string, FixedFile> originals_;
+  std::map<std::string, std::string> refused_;  // by fix_key()
+  FixPlan plan_;
+};
+
+}  // namespace
+
+FixPlan plan_fixes(const FixRequest& request) { return FixPlanner(request).run(); }
+
+std::string write_fixes(const FixPlan& plan) {
+  for (const FixedFile& file : plan.files)
+    if (const std::string obstacle = obstacle_to_replacing(file.path, file.before); !obstacle.empty())
+      return fmt::format("cannot write `{}`: {}; no file was changed", file.path, obstacle);
+  for (auto file = plan.files.begin(); file != plan.files.end(); ++file) {
+    const std::string fault = replace_file(file->path, file->before, file->after);
+    if (fault.empty()) continue;
+    // A fix can span files, and half of it is worse than none.
+    std::string left;
+    for (auto written = plan.files.begin(); written != file; ++written)
+      if (!replace_file(written->path, written->after, written->before).empty())
+        left += fmt::format("; `{}` was changed and could not be restored", written->path);
+    return fmt::format("cannot write `{}`: {}{}", file->path, fault, left.empty() ? "; no file was changed" : left);
+  }
+  return {};
+}
+
+}  // namespace pravo::driver

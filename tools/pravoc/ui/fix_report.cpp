@@ -1,0 +1,84 @@
+#include "tools/pravoc/ui/fix_report.h"
+
+#include <sstream>
+#include <utility>
+
+#include <fmt/format.h>
+
+#include "tools/driver/check/fixes.h"
+#include "tools/driver/fix/masked_diff.h"
+#include "tools/pravoc/ui/render_text.h"
+
+namespace pravo::cli {
+
+bool FixReport::fail(const std::string& problem) const {
+  session_.err().write(fmt::format("error: {}\n", printable(problem)));
+  session_.exit_code = kError;
+  return false;
+}
+
+bool FixReport::select(driver::FixRequest& request) const {
+  request.safe = flags_.diff && flags_.values.empty();
+  for (const std::string& value : flags_.values) {
+    if (value == "true" || value == "false") {
+      request.safe = value == "true";
+      continue;
+    }
+    std::istringstream ids(value);
+    for (std::string id; std::getline(ids, id, ',');) {
+      const DiagnosticRow* row = find_diagnostic(id);
+      if (row == nullptr) return fail(fmt::format("unknown diagnostic `{}` in `-fix`; `pravoc explain` lists all", id));
+      if (driver::fix_safety(DiagnosticKind(row)) == driver::FixSafety::Suggestion)
+        return fail(fmt::format("`{}` has no fix that `-fix` can apply", id));
+      request.ids.insert(id);
+    }
+  }
+  return true;
+}
+
+bool FixReport::fix(const driver::CheckRequest& check, std::function<void(std::vector<driver::Finding>&)> suppress) {
+  if (flags_.values.empty() && !flags_.diff) return true;
+  driver::FixRequest request{check, false, {}, std::move(suppress)};
+  if (!select(request)) return false;
+  if (!request.safe && request.ids.empty()) return true;
+  plan_ = driver::plan_fixes(request);
+  if (!plan_.new_errors.empty()) {
+    fail("no file was changed, because there would be new errors after the fixes:");
+    for (const driver::Finding& error : plan_.new_errors) session_.err().write(render_line(error));
+    return false;
+  }
+  has_run_ = true;
+  const std::string fault = flags_.diff ? "" : driver::write_fixes(plan_);
+  return fault.empty() || fail(fault);
+}
+
+void FixReport::write() const {
+  if (!has_run_) return;
+  Terminal& out = session_.out();
+  Terminal& err = session_.err();
+  for (const driver::FixedFile& file : plan_.files) {
+    if (!flags_.diff)
+      err.write(fmt::format("{}: fixed\n", printable(file.path)));
+    else if (out.interactive())
+      out.write(driver::masked_diff(file));
+    else
+      out.write_verbatim(driver::masked_diff(file));
+  }
+  for (const driver::UnfixedFinding& left : plan_.unfixed)
+    err.write(fmt::format("{}: {}{} [{}]\n", place_text(left.location), driver::kNotFixed, printable(left.reason),
+                          diagnostic_id(left.kind)));
+  std::string counts;
+  for (const auto& [kind, count] : plan_.fixed)
+    counts += fmt::format("{}{} {}", counts.empty() ? "" : ", ", count, diagnostic_id(kind));
+  const size_t files = plan_.files.size();
+  err.write(files == 0 ? "No fix to apply.\n"
+                       : fmt::format("{} {} in {} file{}.\n", flags_.diff ? "Would fix" : "Fixed", counts, files,
+                                     files == 1 ? "" : "s"));
+  for (const auto& [kind, count] : plan_.fixed)
+    if (const std::string_view caveat = driver::fix_caveat(kind); !caveat.empty())
+      err.write(err.wrap(fmt::format("{} {} Review the plan before you apply it. [{}]",
+                                     err.paint(Style::Warning, "warning:"), caveat, diagnostic_id(kind))) +
+                "\n");
+}
+
+}  // namespace pravo::cli
