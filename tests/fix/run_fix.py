@@ -176,8 +176,8 @@ def previews(root):
            and "Would fix" in answer.stderr, answer)
     subprocess.run([peers.program("patch"), "-sp1"], cwd=directory, input=answer.stdout, text=True, check=True)
     expect("the diff is the fix", contents(directory) == {"main.tf": AFTER}, answer)
-    secrets = 'variable "v" { default = "x" }\nlocals {\n  db_password = "hunter2"\n  spare = sensitive(<<E\nhunter3\n' \
-              'E\n)\n  other = "zq8Xw3Lp0"\n  shown = "plain"\n}\nprovider "aws" { secret_key = "hunter4" }\n'
+    secrets = 'variable "v" { default = "x" }\nlocals {\n  db_password = "hunter2"\n  spare = sensitive(<<E\n' \
+              'hunter3\nE\n)\n  other = "zq8Xw3Lp0"\n  shown = "plain"\n}\nprovider "aws" { secret_key = "hunter4" }\n'
     answer = check(project(root, {"main.tf": secrets}), "-diff")
     expect("secret literals are masked", '-  shown = "plain"' in answer.stdout and 'secret_key = "..."' in answer.stdout
            and not re.search("hunter|zq8", answer.stdout), answer)
@@ -197,7 +197,8 @@ def random_locals(root):
             uses.append(chance.sample(range(i), min(i, chance.randint(0, 2))))
             items = [f"local.n{j}" for j in uses[i]] + [str(i)]
             lines += chance.choice([[], [], [""], [f"# above {i}"], ["}", "", "locals {"] if i else []])
-            lines.append(f"n{i} = [" + chance.choice([", ", ",\n"]).join(items) + chance.choice(["]", "]", f"] # at {i}"]))
+            end = chance.choice(["]", "]", f"] # at {i}"])
+            lines.append(f"n{i} = [" + chance.choice([", ", ",\n"]).join(items) + end)
         needed = set(chance.sample(range(len(uses)), min(len(uses), 2)))
         lines += ["}", "", 'output "o" {', "value = [" + ", ".join(f"local.n{i}" for i in needed) + "]", "}", ""]
         for i in reversed(range(len(uses))):
@@ -213,11 +214,13 @@ def random_locals(root):
         after = contents(directory)["main.tf"]
         expect(f"seed {seed}", set(map(int, re.findall(r"n(\d+) +=", after))) == needed and "\n\n\n" not in after and
                re.findall("#.*", before) == re.findall("#.*", after) and run("fmt", "-check").returncode == 0 and
-               "{\n}" not in after and "o = " in plan and run("plan").stdout == plan, f"{before}\n{after}\n{answer.stderr}")
+               "{\n}" not in after and "o = " in plan and run("plan").stdout == plan,
+               f"{before}\n{after}\n{answer.stderr}")
 
 
 def body(root):
-    for part in (safe_fixes, unsafe_fixes, locals_that_stay, files_that_stay, changed_meanwhile, previews, random_locals):
+    for part in (safe_fixes, unsafe_fixes, locals_that_stay, files_that_stay, changed_meanwhile, previews,
+                 random_locals):
         part(root)
 
 

@@ -51,8 +51,9 @@ def migrations(root):
              {"a.tf": ephemeral(VARIABLE), "b.tf": migrated("var.pw")})
     migrates(root, "blocks on one line",
              {"main.tf": 'variable "pw" { sensitive = true }\nresource "aws_db_instance" "a" { password = var.pw }\n'},
-             {"main.tf": 'variable "pw" {\n  sensitive = true\n  ephemeral = true\n}\nresource "aws_db_instance" "a" {\n'
-                         '  password_wo         = var.pw\n  password_wo_version = 1\n}\n'})
+             {"main.tf": 'variable "pw" {\n  sensitive = true\n  ephemeral = true\n}\n'
+                         'resource "aws_db_instance" "a" {\n  password_wo         = var.pw\n'
+                         '  password_wo_version = 1\n}\n'})
     source = 'data "aws_secretsmanager_secret_version" "s" {\n  secret_id = "s"\n}\n' \
              "locals {\n  pw = jsondecode(data.aws_secretsmanager_secret_version.s.secret_string).pw\n}\n"
     migrates(root, "a data source", {"a.tf": source, "b.tf": database("local.pw")},
@@ -96,7 +97,8 @@ def obstacles(root):
         ("replaces the resource", both + version % RESULT),
         ("may replace the resource", PASSWORD + block('resource "aws_kms_ciphertext" "c"', f"plaintext = {RESULT}")),
         ("before version 6.46.0", {"main.tf": VARIABLE + version % "var.pw", ".terraform.lock.hcl": lock}),
-        ("`aws_ssm_parameter.p.version`", PASSWORD + parameter + other("triggers_replace = aws_ssm_parameter.p.version")),
+        ("`aws_ssm_parameter.p.version`",
+         PASSWORD + parameter + other("triggers_replace = aws_ssm_parameter.p.version")),
         ("a data source or a module depends", both + block('data "aws_db_instance" "d"', "id = aws_db_instance.a.id")),
         ("a data source or a module depends", {"m/main.tf": both, "main.tf": block('module "m"', 'source = "./m"') +
                                                block('data "aws_vpc" "d"', "depends_on = [module.m]")}),
@@ -110,14 +112,16 @@ def obstacles(root):
         ("other arguments", block('data "aws_ssm_parameter" "p"', 'name = "p"') +
          database("data.aws_ssm_parameter.p.value")),
         ("override", {"main.tf": both, "override.tf": block('resource "aws_db_instance" "a"', "port = 1")}),
-        ("is suppressed", both + database(name="b").replace("  password", "  # pravoc:ignore secret-in-state x\n  password")),
+        ("is suppressed",
+         both + database(name="b").replace("  password", "  # pravoc:ignore secret-in-state x\n  password")),
         ("several calls", {"main.tf": PASSWORD + call("a") + call("b", "null"), "m/main.tf": module}),
         ("cannot share a version", {"main.tf": both + call("a"), "m/main.tf": module}),
         ("several root modules", {"main.tf": PASSWORD + call("a"), "m/main.tf": module,
                                   "b/main.tf": call("a", "null").replace("./m", "../m")}),
         ("would cause an error", {
             "main.tf": PASSWORD + call("a", f'{{ name = "n", secret = {RESULT} }}'),
-            "m/main.tf": 'variable "pw" {\n  type = any\n}\n' + database("var.pw.secret", "  db_name = var.pw.name\n")}),
+            "m/main.tf": 'variable "pw" {\n  type = any\n}\n' +
+                         database("var.pw.secret", "  db_name = var.pw.name\n")}),
     ]:
         files = files if isinstance(files, dict) else {"main.tf": files}
         directory = project(root, files)
