@@ -37,11 +37,11 @@
  */
 
 /**
- * The most serious kind comes first. The symbols tell them apart without colour.
+ * The most serious kind comes first. The symbols tell them apart without colour; a small `~` would look like `−`.
  * @type {Record<Kind, string>}
  */
 export const SYMBOLS = {
-  destroy: '−', replace: '±', forget: '⊘', update: '~', create: '+',
+  destroy: '−', replace: '±', forget: '⊘', update: 'Δ', create: '+',
   import: '↓', move: '→', read: '≤', output: '=', drift: '≠',
 };
 export const KINDS = /** @type {Kind[]} */ (Object.keys(SYMBOLS));
