@@ -25,7 +25,7 @@ std::string clipped_line(std::string_view text) {
   return fmt::format("{} [{} more bytes]", text.substr(0, end), text.size() - end);
 }
 
-std::string code_span(std::string_view text) {
+std::string comment_code(std::string_view text) {
   // Renderers limit the length of a delimiter, so a longer run of backticks is interrupted.
   constexpr size_t kLongestRun = 16;
   std::string content;
@@ -103,9 +103,9 @@ struct CommentSection {
 };
 
 std::string change_entry(const ReviewChange& change) {
-  std::string out = fmt::format("- **{}** {}", review_kind_text(change.kind), code_span(change.address));
-  if (!change.type.empty()) out += fmt::format(" ({})", code_span(change.type));
-  if (!change.reasons.empty()) out += ": " + code_span(fmt::format("{}", fmt::join(change.reasons, "; ")));
+  std::string out = fmt::format("- **{}** {}", review_kind_text(change.kind), comment_code(change.address));
+  if (!change.type.empty()) out += fmt::format(" ({})", comment_code(change.type));
+  if (!change.reasons.empty()) out += ": " + comment_code(fmt::format("{}", fmt::join(change.reasons, "; ")));
   return out + "\n";
 }
 
@@ -129,7 +129,7 @@ std::string comment_footer(const Review& review, const std::vector<std::string>&
     out += fmt::format("Unmarked values that are hidden because they contain a secret: {}.\n\n", review.hidden_copies);
   return out + fmt::format("Pre-flight: {}. Workspace {}, planned at {}.\n",
                            review.preflight.checks.empty() ? "no results were recorded" : review.preflight.summary(),
-                           code_span(review.workspace), code_span(review.created));
+                           comment_code(review.workspace), comment_code(review.created));
 }
 
 }  // namespace
@@ -143,8 +143,8 @@ std::string review_markdown(const Review& review) {
   CommentSection drift{"Changed outside of this configuration", "outside changes"};
   CommentSection stored{"Secrets stored in the plan or the state", "stored secrets"};
   for (const ReviewWarning& warning : review.warnings)
-    warnings.entries.push_back(
-        fmt::format("- **{}**{}\n", warning.sentence, warning.detail.empty() ? "" : " " + code_span(warning.detail)));
+    warnings.entries.push_back(fmt::format("- **{}**{}\n", warning.sentence,
+                                           warning.detail.empty() ? "" : " " + comment_code(warning.detail)));
   for (const ReviewChange& change : review.changes) {
     CommentSection& section = change.destroys()                   ? destroys
                               : change.kind == ReviewKind::Output ? outputs
@@ -156,9 +156,9 @@ std::string review_markdown(const Review& review) {
   for (const runtime::PreflightResult& result : review.preflight.checks)
     if (result.status != runtime::PreflightStatus::Passed && result.status != runtime::PreflightStatus::Waiting)
       findings.entries.push_back(fmt::format("- **{}** {}: {}\n", runtime::preflight_status_text(result.status),
-                                             code_span(result.address), code_span(result.message)));
+                                             comment_code(result.address), comment_code(result.message)));
   for (const ReviewStoredSecret& secret : review.stored)
-    stored.entries.push_back(fmt::format("- {}: {}\n", code_span(secret.address), code_span(secret.reason)));
+    stored.entries.push_back(fmt::format("- {}: {}\n", comment_code(secret.address), comment_code(secret.reason)));
 
   // In the order of importance. Except for the list of destroys, no part may take all the room on its first turn.
   size_t room = kCommentEntryBytes;
