@@ -138,6 +138,7 @@ def specification(base):
     work.environment["TOKEN"] = CANARIES["token"]
     head = ('package estate\n\nimport (\n\t"pravo.dev/pravo"\n\t"pravo.dev/providers/hashicorp/random"\n)\n\n'
             '$random: random.#Provider\ntoken: pravo.#SecretEnv & {name: "TOKEN"}\n'
+            'session: $random.#Ephemeral.random_password & {length: 8, override_special: token.value}\n'
             'site: password: $random.#Resource.random_password & {length: 12}\n'
             'site: "<b>a.b": $random.#Resource.random_pet & {keepers: password: site.password.result}\n')
     work.write(head + 'old: $random.#Resource.random_pet\nname: $random.#Resource.random_pet & {length: 2}\n',

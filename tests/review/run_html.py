@@ -194,6 +194,8 @@ class Page(unittest.TestCase):
         self.open_all()
         self.assertIn("length: 2 -> 3 # forces replacement", self.text(".forces"))
         self.assertRegex(self.text("#secrets"), r'site.password.*Path to site."<b>a.b".keepers')
+        self.assertRegex(self.text("#secrets"), r"token.*never stored.*Path to the configuration of session")
+        self.assertRegex(self.text("#secrets"), r"session.*No operation of this plan needs it")
         self.click(box('site."<b>a.b"'))
         self.assertIn("Depends on: site.password", self.text("#graph-details"))
         self.click(box("site"))
