@@ -9,7 +9,10 @@
 #include <llvm/ADT/STLExtras.h>
 #include <llvm/ADT/StringExtras.h>
 
+#include "ir/base/text_encoding.h"
+#include "ir/diagnostics/suppressible.h"
 #include "tools/driver/check/fixes.h"
+#include "tools/driver/check/suppress_directives.h"
 #include "tools/pravoc/lsp/diagnostics.h"
 
 namespace pravo::lsp {
@@ -43,6 +46,38 @@ std::string fix_title(const driver::Finding& finding) {
   return caveat.empty() ? title : fmt::format("{} ({})", title, caveat);
 }
 
+// Whether the text has a comment that ignores the id at the offset.
+bool ignores_at(const std::string& path, std::string text, std::string_view id, size_t offset) {
+  SourceManager sources;
+  Diagnostics unused;
+  const FileId file = sources.add(path, std::move(text));
+  return llvm::any_of(driver::read_ignore_comments(sources, file, unused), [&](const driver::IgnoredRange& range) {
+    return range.id == id && range.begin <= offset && offset < range.end;
+  });
+}
+
+// A comment above the finding's line. Within a multi-line string it would be text, so it moves up until it works.
+std::optional<editor::TextEdit> ignore_comment(std::string_view text, const driver::Finding& finding) {
+  constexpr int kMaxLines = 500;
+  const std::string& path = finding.location.path;
+  const size_t offset = finding.location.begin.byte;
+  if (path.empty() || path.ends_with(".json") || offset > text.size() || !is_suppressible(finding.kind.row()))
+    return std::nullopt;
+  const size_t first = text.size() - without_byte_order_mark(text).size();
+  const std::string_view id = finding.kind.row().id;
+  const std::string directive = fmt::format("{} pravoc:ignore {}{}", path.ends_with(".cue") ? "//" : "#", id,
+                                            text.find("\r\n") != std::string_view::npos ? "\r\n" : "\n");
+  size_t at = offset;
+  for (int tried = 0; tried < kMaxLines; ++tried, --at) {
+    at = std::max(first, text.substr(0, at).rfind('\n') + 1);
+    const std::string comment = std::string(text.substr(at, text.find_first_not_of(" \t", at) - at)) + directive;
+    if (ignores_at(path, std::string(text).insert(at, comment), id, offset + comment.size()))
+      return editor::TextEdit{{path, {static_cast<uint32_t>(at), static_cast<uint32_t>(at)}}, comment};
+    if (at == first) break;
+  }
+  return std::nullopt;
+}
+
 bool edits_overlap(const editor::TextEdit& a, const editor::TextEdit& b) {
   const editor::Span x = a.location.span;
   const editor::Span y = b.location.span;
@@ -65,7 +100,10 @@ std::vector<editor::TextEdit> safe_edits(const std::vector<driver::Finding>& fin
 
 Json quick_fixes(Locator& locator, const std::string& path, editor::Span span,
                  const std::vector<driver::Finding>& findings) {
+  // Each takes a pass over the file, and nobody reads a longer menu.
+  constexpr size_t kMaxIgnores = 20;
   Json fixes = Json::array();
+  Json ignores = Json::array();
   for (const driver::Finding& finding : findings) {
     if (finding.location.end.byte < span.begin || span.end < finding.location.begin.byte) continue;
     const auto action = [&](const std::string& title, std::span<const editor::TextEdit> edits, bool preferred) {
@@ -79,7 +117,11 @@ Json quick_fixes(Locator& locator, const std::string& path, editor::Span span,
     if (!finding.fixes.empty())
       fixes.push_back(action(fix_title(finding), edits_of_fix(finding),
                              driver::fix_safety(finding.kind) == driver::FixSafety::Safe));
+    if (ignores.size() == kMaxIgnores) continue;
+    if (const std::optional<editor::TextEdit> comment = ignore_comment(locator.text(path), finding))
+      ignores.push_back(action(fmt::format("Ignore `{}` here", finding.kind.row().id), {&*comment, 1}, false));
   }
+  fixes.insert(fixes.end(), ignores.begin(), ignores.end());
   return fixes;
 }
 
