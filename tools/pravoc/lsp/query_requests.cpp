@@ -6,6 +6,7 @@
 
 #include <fmt/format.h>
 
+#include "tools/driver/editor/cue_queries.h"
 #include "tools/driver/editor/terraform_queries.h"
 
 namespace pravo::lsp {
@@ -206,6 +207,7 @@ Json workspace_symbols(const Json& params, const Documents& documents, Languages
 Languages make_languages(driver::Workspace& workspace) {
   Languages languages;
   languages.push_back(editor::terraform_queries(workspace));
+  languages.push_back(editor::cue_queries(workspace));
   return languages;
 }
 
