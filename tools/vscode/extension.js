@@ -1,0 +1,48 @@
+// Starts `pravoc lsp`. One server serves all folders of the window.
+"use strict";
+
+const os = require("os");
+const vscode = require("vscode");
+const { LanguageClient } = require("vscode-languageclient/node");
+
+// By file name, because other extensions give these files different language ids.
+const documentSelector = [
+  { scheme: "file", pattern: "**/*.{tf,tfvars,cue,tf.json,tfvars.json,tftest.hcl}" },
+  { scheme: "file", pattern: "**/pravoc.hcl" },
+  { scheme: "untitled", language: "terraform" },
+];
+
+let client;
+
+async function stop() {
+  const stopping = client;
+  client = undefined;
+  if (stopping?.isRunning()) await stopping.dispose();
+}
+
+async function start(outputChannel) {
+  await stop();
+  const command = vscode.workspace.getConfiguration("pravoc").get("path");
+  // The default is the workspace, in which a relative path could name a program of an untrusted repository.
+  const options = { cwd: os.homedir() };
+  client = new LanguageClient("pravoc", "pravoc", { command, args: ["lsp"], options }, { documentSelector, outputChannel });
+  try {
+    await client.start();
+  } catch {
+    vscode.window.showErrorMessage(`Cannot run \`${command} lsp\`. Install pravoc, or set \`pravoc.path\`.`);
+  }
+}
+
+function activate(context) {
+  const outputChannel = vscode.window.createOutputChannel("pravoc");
+  let started = Promise.resolve();
+  const restart = () => (started = started.then(() => start(outputChannel)));
+  context.subscriptions.push(
+    outputChannel,
+    vscode.commands.registerCommand("pravoc.restart", restart),
+    vscode.workspace.onDidChangeConfiguration((change) => change.affectsConfiguration("pravoc.path") && restart()),
+  );
+  return restart();
+}
+
+module.exports = { activate, deactivate: stop };
