@@ -24,6 +24,7 @@ constexpr uint64_t kStepsBeforeRun = 2000;
 // starts with what was reported before, since one fault is reported once.
 void check_values(const Program& program, const CheckOptions& options, Diagnostics& found) {
   const uint64_t loop_steps = options.runs_next ? kStepsBeforeRun : kLoopSteps;
+  cancellation_point();
   const ModuleIndex modules = index_modules(program);
   // These may be in code that does not run.
   if (!options.runs_next) report_missing_attributes(program, found);
@@ -52,6 +53,7 @@ CheckFacts check(const Program& program, const SourceManager& sources, Diagnosti
   std::set<std::pair<uint32_t, uint32_t>> refused;
   auto marks = [&] {
     facts.emplace(CheckFacts{propagate_marks(program, options.schemas, options.made_blocks)});
+    cancellation_point();
     if (options.leaks) check_marks(program, facts->marks, options.schemas, sources, diags, options.runs_next);
     for (const Diagnostic& d : diags.all())
       if (d.severity == Severity::Error && d.range.valid()) refused.insert({d.range.file.index, d.range.begin});

@@ -70,7 +70,8 @@ class DuplicateSearch {
     });
   }
 
-  void run() {
+  void run(std::vector<std::pair<SourceRange, std::string>>* listed = nullptr) {
+    listed_ = listed;
     configs_.emplace(modules_.emplace(program_));
     visit(std::make_shared<ModuleConstants>(program_, ModuleId(0), budget_), 0, program_.addresses->root());
   }
@@ -141,6 +142,11 @@ class DuplicateSearch {
     if (rules.schema != nullptr) mark_sensitive_arguments(rules.schema->block, subject.planned);
     const std::optional<Claim> claim = claim_of(rule, subject).claim;
     if (!claim || !claim->known) return;
+    if (listed_ != nullptr) {
+      const std::string provider = config == passes::kNoConfig ? "" : (*configs_)[config].name;
+      listed_->emplace_back(info.range, provider + '\n' + claim->key + '\n' + claim->location);
+      return;
+    }
     const auto [first, fresh] = claims_.try_emplace({config, claim->key, claim->location}, Claimant{address, range});
     if (fresh || !reported_.emplace(range.file.index, range.begin).second) return;
     Diagnostic d = Finding{rule, subject, address, claim->name.value, range}.duplicate(
@@ -175,6 +181,7 @@ class DuplicateSearch {
   std::optional<passes::ProviderConfigs> configs_;
   passes::ConstantBudget budget_;
   size_t instances_ = 0;
+  std::vector<std::pair<SourceRange, std::string>>* listed_ = nullptr;  // not null: nothing is reported
   std::map<std::tuple<passes::ConfigIndex, std::string, std::string>, Claimant> claims_;
   std::set<std::pair<uint32_t, uint32_t>> reported_;
 };
@@ -185,6 +192,16 @@ void report_constant_duplicates(const PreflightSettings& settings, const Program
                                 const Refactorings& refactorings, SchemaSource& schemas, Diagnostics& diags) {
   DuplicateSearch search(settings, program, refactorings, schemas, diags);
   if (settings.mode != PreflightMode::Off && search.has_candidates()) search.run();
+}
+
+std::vector<std::pair<SourceRange, std::string>> list_constant_claims(const PreflightSettings& settings,
+                                                                      const Program& program, SchemaSource& schemas) {
+  const Refactorings none;
+  Diagnostics ignored;
+  DuplicateSearch search(settings, program, none, schemas, ignored);
+  std::vector<std::pair<SourceRange, std::string>> out;
+  if (settings.mode != PreflightMode::Off && search.has_candidates()) search.run(&out);
+  return out;
 }
 
 }  // namespace pravo::preflight

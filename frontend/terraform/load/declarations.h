@@ -54,6 +54,9 @@ struct Body {
       if (a.name.id == name) return &a;
     return nullptr;
   }
+  // The language server leaves out bodies that an edit cannot affect. Such a body lacks no required argument.
+  void omit() { range = {}; }
+  bool is_omitted() const { return !range.valid(); }
 };
 struct Block {
   Name type;

@@ -2,6 +2,7 @@
 #include "frontend/terraform/lower/body.h"
 
 #include "frontend/terraform/load/static_expr.h"
+#include "ir/base/isolation.h"
 #include "ir/base/unicode.h"
 #include "ir/diagnostics/lower.h"
 #include "ir/schema/builtin_schemas.h"
@@ -112,9 +113,10 @@ void BodyLowering::lower_expansion(InstId expand, load::Expr count, load::Expr f
 }
 
 void BodyLowering::lower_resource(uint32_t index) {
+  cancellation_point();
   const load::Resource& resource = module_.resources[index];
   const ResourceType& type = resource_type(resource);
-  const SchemaBlock* schema = type.schema == nullptr ? nullptr : &type.schema->block;
+  const SchemaBlock* schema = type.schema == nullptr || resource.config.is_omitted() ? nullptr : &type.schema->block;
   Context context = resource_context(index);
   InstId inst = body_.resources[index].inst;
   if (type.unknown_type) {

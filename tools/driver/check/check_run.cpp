@@ -7,8 +7,6 @@
 #include <unordered_map>
 #include <utility>
 
-#include <fmt/format.h>
-
 #include "frontend/terraform/load/files.h"
 #include "tools/driver/check/finding_builder.h"
 #include "tools/driver/check/finding_classes.h"
@@ -152,10 +150,7 @@ class CheckRun {
       // The syntax of a file is known only by the name of the link, so add_missing_excerpts() could not mask it.
       const bool deferred = request_.excerpts == Excerpts::FirstLine && is_bulk_warning(diagnostic.kind) && !linked;
       Finding& finding = out.emplace_back(builder.make(diagnostic, deferred ? Excerpts::None : request_.excerpts));
-      if (!linked) continue;
-      // The file may be a part of several modules, and the finding may hold for only one of them.
-      finding.notes.push_back({{}, fmt::format("the file is read through the link `{}`", path)});
-      if (is_unused_declaration(finding.kind)) finding.fixes.clear();
+      if (linked) note_linked_file(finding, path);
     }
     return out;
   }

@@ -84,6 +84,11 @@ Finding FindingBuilder::make(const Diagnostic& diagnostic, Excerpts excerpts) {
   return out;
 }
 
+void note_linked_file(Finding& finding, const std::string& link) {
+  finding.notes.push_back({{}, "the file is read through the link `" + link + "`"});
+  if (is_unused_declaration(finding.kind)) finding.fixes.clear();
+}
+
 void add_missing_excerpts(const std::vector<Finding*>& findings) {
   std::map<std::string_view, std::vector<Finding*>> by_path;
   for (Finding* finding : findings)

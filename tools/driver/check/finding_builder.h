@@ -39,6 +39,9 @@ class FindingBuilder {
   std::map<FileId, std::string> paths_;
 };
 
+// The file may be a part of several modules, and the finding may hold for only one of them.
+void note_linked_file(Finding& finding, const std::string& link);
+
 // A run copies no first lines for bulk warnings, since few of them are listed. This reads their files again.
 void add_missing_excerpts(const std::vector<Finding*>& findings);
 

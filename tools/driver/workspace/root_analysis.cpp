@@ -2,10 +2,10 @@
 
 #include <utility>
 
+#include <llvm/Support/BuryPointer.h>
+
 #include "frontend/terraform/load/file_system.h"
-#include "frontend/terraform/load/files.h"
-#include "tools/driver/check/check_root.h"
-#include "tools/driver/check/finding_builder.h"
+#include "tools/driver/workspace/incremental_check.h"
 
 namespace pravo::driver {
 
@@ -21,42 +21,64 @@ void RootAnalysis::replaced(const std::string& path) {
   if (failed_ || inputs_.may_depend_on(path)) stale_ = true;
 }
 
-void RootAnalysis::update(const DocumentTexts& documents, std::set<std::string>& touched) {
-  check_in_full(documents, touched);
+bool RootAnalysis::update(const DocumentTexts& documents, std::set<std::string>& touched) {
+  const bool sliced = !stale_ && incremental_ != nullptr && check_incrementally(documents, touched);
+  if (!sliced) check_in_full(documents, touched);
   edited_.clear();
   stale_ = failed_ = false;
+  return sliced;
 }
 
 void RootAnalysis::give_up(std::set<std::string>& touched) {
-  replace_findings({}, touched);
+  // The error may have left them half updated, so even their destructors must not run.
+  llvm::BuryPointer(std::move(incremental_));
+  llvm::BuryPointer(std::make_unique<FindingsByFile>(std::exchange(findings_, {})));
+  touched.insert(inputs_.files.begin(), inputs_.files.end());
   edited_.clear();
   stale_ = false;
   failed_ = true;
 }
 
+bool RootAnalysis::check_incrementally(const DocumentTexts& documents, std::set<std::string>& touched) {
+  for (const std::string& path : edited_)
+    if (!incremental_->edit(path, *documents.at(path), findings_, touched)) return false;
+  return incremental_->update(documents, findings_, touched);
+}
+
 void RootAnalysis::check_in_full(const DocumentTexts& documents, std::set<std::string>& touched) {
+  // In case it is cancelled.
+  stale_ = true;
   DocumentFileSystem files(documents);
   const load::ScopedFileSystem scope(&files);
   RootOptions options;
   options.directory = target_.root;
   if (!target_.var_file.empty()) options.variables.push_back({true, target_.var_file});
-  const std::unique_ptr<CheckedRoot> root = check_root(options);
-  FindingBuilder builder(*root->compilation,
-                         [&](std::string_view name) { return files.resolve(load::join_path(target_.root, name)); });
+  incremental::ObservedCheck check = incremental::observe_check(options);
+
   FindingsByFile found;
-  for (const Diagnostic& diagnostic : root->compilation->diags.all()) {
+  RootFindings builder(*check.root->compilation, target_.root, files);
+  for (const Diagnostic& diagnostic : check.root->compilation->diags.all()) {
     Finding finding = builder.make(diagnostic);
-    if (target_.var_file.empty() || finding.location.path == target_.var_file)
-      found[finding.location.path].push_back(std::move(finding));
+    found[finding.location.path].push_back(std::move(finding));
   }
+  add_files_with_findings(touched);
+  findings_ = std::move(found);
+  add_files_with_findings(touched);
   inputs_ = files.accesses();
-  replace_findings(std::move(found), touched);
+  incremental_ = incremental::IncrementalCheck::start(options, std::move(check), files, std::move(incremental_));
 }
 
-void RootAnalysis::replace_findings(FindingsByFile findings, std::set<std::string>& touched) {
-  for (const auto& [path, list] : findings_) touched.insert(path);
-  findings_ = std::move(findings);
-  for (const auto& [path, list] : findings_) touched.insert(path);
+std::vector<Finding> RootAnalysis::findings(const std::string& path) const {
+  const auto found = findings_.find(path);
+  if (found == findings_.end() || (!target_.var_file.empty() && path != target_.var_file)) return {};
+  std::vector<Finding> out = found->second;
+  if (incremental_ != nullptr && incremental_->hides_advice())
+    std::erase_if(out, [](const Finding& finding) { return incremental::is_advice(finding.kind); });
+  return out;
+}
+
+void RootAnalysis::add_files_with_findings(std::set<std::string>& out) const {
+  for (const auto& [path, list] : findings_) out.insert(path);
 }
 
 }  // namespace pravo::driver

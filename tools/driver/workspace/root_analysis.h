@@ -1,27 +1,19 @@
 // The findings of one root, kept up to date with the editor's text.
 #pragma once
 
-#include <map>
 #include <memory>
 #include <set>
 #include <string>
 #include <vector>
 
-#include "tools/driver/check/finding.h"
 #include "tools/driver/workspace/documents.h"
+#include "tools/driver/workspace/findings_by_file.h"
 
 namespace pravo::driver {
 
-// By resolved path. The empty path has those without a location.
-using FindingsByFile = std::map<std::string, std::vector<Finding>>;
-
-template <class AnyFinding, class Visit>
-void for_each_location(AnyFinding& finding, Visit visit) {
-  visit(finding.location);
-  for (auto& note : finding.notes) visit(note.location);
-  for (auto& step : finding.trace) visit(step.location);
-  for (auto& fix : finding.fixes) visit(fix.location);
-}
+namespace incremental {
+class IncrementalCheck;
+}  // namespace incremental
 
 struct AnalysisTarget {
   std::string root;
@@ -46,20 +38,24 @@ class RootAnalysis {
   void invalidate() { stale_ = true; }
   bool is_current() const { return !stale_ && edited_.empty(); }
 
-  // Adds the files whose findings may have changed. May be cancelled and called again.
-  void update(const DocumentTexts& documents, std::set<std::string>& touched);
+  // Adds the files whose findings may have changed, and returns whether a slice sufficed. May be cancelled and called
+  // again.
+  bool update(const DocumentTexts& documents, std::set<std::string>& touched);
   // After an internal error in update(): no findings, until the next change.
   void give_up(std::set<std::string>& touched);
 
-  const FindingsByFile& findings() const { return findings_; }
+  // The empty path has those without a location.
+  std::vector<Finding> findings(const std::string& path) const;
+  void add_files_with_findings(std::set<std::string>& out) const;
 
  private:
   void check_in_full(const DocumentTexts& documents, std::set<std::string>& touched);
-  void replace_findings(FindingsByFile findings, std::set<std::string>& touched);
+  bool check_incrementally(const DocumentTexts& documents, std::set<std::string>& touched);
 
   AnalysisTarget target_;
   FindingsByFile findings_;
   FileAccesses inputs_;
+  std::unique_ptr<incremental::IncrementalCheck> incremental_;  // null: every change needs a full check
   std::set<std::string> edited_;
   bool stale_ = true;
   bool failed_ = false;

@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <set>
-#include <tuple>
 #include <utility>
 
 #include <fmt/format.h>
@@ -10,6 +9,7 @@
 #include "frontend/settings/preflight_settings.h"
 #include "frontend/terraform/load/file_system.h"
 #include "frontend/terraform/load/files.h"
+#include "tools/driver/check/unique_findings.h"
 #include "tools/driver/workspace/documents.h"
 #include "tools/driver/workspace/root_analysis.h"
 #include "tools/driver/workspace/root_index.h"
@@ -138,7 +138,7 @@ class Workspace::State {
         ++at;
         continue;
       }
-      for (const auto& [path, list] : at->second.findings()) touched.insert(path);
+      at->second.add_files_with_findings(touched);
       at = analyses.erase(at);
     }
     for (const AnalysisTarget& target : wanted) analyses.try_emplace(target, target);
@@ -150,12 +150,12 @@ class Workspace::State {
     unlocated.clear();
     touched.erase("");
     for (const auto& [target, analysis] : analyses) {
-      const auto found = analysis.findings().find("");
-      if (found == analysis.findings().end()) continue;
+      const std::vector<Finding> found = analysis.findings("");
+      if (found.empty()) continue;
       for (const auto& [path, document] : documents) {
         if (!std::binary_search(document.targets.begin(), document.targets.end(), target)) continue;
         std::vector<Finding>& list = unlocated[document.resolved];
-        list.insert(list.end(), found->second.begin(), found->second.end());
+        list.insert(list.end(), found.begin(), found.end());
         touched.insert(document.resolved);
         break;
       }
@@ -164,17 +164,12 @@ class Workspace::State {
 
   // Roots that share a module report most of its findings alike.
   std::vector<Finding> merged_findings(const std::string& resolved) const {
-    std::vector<Finding> out;
-    std::set<std::tuple<DiagnosticKind, uint32_t, uint32_t, std::string_view>> seen;
-    const auto add = [&](const FindingsByFile& from) {
-      const auto found = from.find(resolved);
-      if (found == from.end()) return;
-      for (const Finding& finding : found->second)
-        if (seen.emplace(finding.kind, finding.location.begin.byte, finding.location.end.byte, finding.message).second)
-          out.push_back(finding);
-    };
-    add(unlocated);
-    for (const auto& [target, analysis] : analyses) add(analysis.findings());
+    UniqueFindings unique;
+    if (const auto found = unlocated.find(resolved); found != unlocated.end())
+      for (const Finding& finding : found->second) unique.add(finding, "");
+    for (const auto& [target, analysis] : analyses)
+      for (Finding& finding : analysis.findings(resolved)) unique.add(std::move(finding), target.root);
+    std::vector<Finding> out = unique.take();
     for (Finding& finding : out)
       for_each_location(finding, [&](FindingLocation& location) {
         if (!location.path.empty()) location.path = editor_path(location.path);
@@ -210,6 +205,7 @@ class Workspace::State {
   std::map<std::string, Document> documents;        // by the editor's path
   DocumentTexts texts;
   uint64_t revision = 0;
+  CheckCounts counts;
 
   RootIndex index;
   SnapshotCache snapshots;
@@ -303,6 +299,8 @@ std::shared_ptr<const std::string> Workspace::text(const std::string& path) cons
 
 uint64_t Workspace::revision() const { return state_->revision; }
 
+CheckCounts Workspace::check_counts() const { return state_->counts; }
+
 WorkspaceAnalysis Workspace::analyze(const CancelFlag* cancel) {
   State& state = *state_;
   WorkspaceAnalysis out;
@@ -312,7 +310,8 @@ WorkspaceAnalysis Workspace::analyze(const CancelFlag* cancel) {
     RootAnalysis& analysis = at->second;
     if (analysis.is_current()) continue;
     out.cancelled = !state.isolate(
-        state.editor_path(at->first.root), cancel, [&] { analysis.update(state.texts, state.touched); },
+        state.editor_path(at->first.root), cancel,
+        [&] { ++(analysis.update(state.texts, state.touched) ? state.counts.sliced : state.counts.full); },
         [&] { analysis.give_up(state.touched); });
   }
   // The roots that were not reached have positions in an older text.

@@ -38,6 +38,12 @@ struct WorkspaceAnalysis {
   bool cancelled = false;  // the next call continues
 };
 
+// How often a root was checked in each way.
+struct CheckCounts {
+  uint64_t full = 0;
+  uint64_t sliced = 0;
+};
+
 // One thread at a time may call it; another may set a CancelFlag. No internal error of an analysis leaves it, provided
 // that the program has called enable_crash_recovery().
 class Workspace {
@@ -68,6 +74,7 @@ class Workspace {
 
   // Checks the roots of the open documents that have changed since the last call.
   WorkspaceAnalysis analyze(const CancelFlag* cancel = nullptr);
+  CheckCounts check_counts() const;
   // What analyze() last returned for the file.
   const std::vector<Finding>& findings(const std::string& path) const;
 

@@ -1,0 +1,32 @@
+// Runs check_root(), and notes what the incremental check must know beside the findings.
+#pragma once
+
+#include <memory>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include <llvm/ADT/STLFunctionalExtras.h>
+
+#include "tools/driver/check/check_root.h"
+
+namespace pravo::driver::incremental {
+
+// The passes give these only if loading and lowering found no error, wherever it is.
+bool is_advice(DiagnosticKind kind);
+
+struct ObservedCheck {
+  std::unique_ptr<CheckedRoot> root;
+  // The rest is empty for a specification. Ranges other than those of errors are the headers of blocks.
+  std::vector<SourceRange> early_errors;  // of loading and lowering
+  bool structural_error = false;          // a cycle or an unreadable file, whose effects are not local
+  std::vector<SourceRange> marked;        // resources that may hold a sensitive or ephemeral value
+  std::vector<SourceRange> origins;       // of secrets
+  // The remote objects that resources name by constants. Empty after an early error.
+  std::vector<std::pair<SourceRange, std::string>> claims;
+};
+
+// `adjust` (may be empty) can change the configuration between loading and lowering.
+ObservedCheck observe_check(RootOptions options, llvm::function_ref<void(Compilation&)> adjust = {});
+
+}  // namespace pravo::driver::incremental
