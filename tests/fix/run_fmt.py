@@ -52,6 +52,9 @@ def files_are_kept(root):
         **before, **dict.fromkeys(["a.tf", "real/a.tf", "b.tfvars"], "a = 1\n"), "q.tfquery.hcl": "a = 1"}, answer)
     expect("an error has its location, and no value",
            answer.returncode == 2 and "bad.tfvars:1:5" in answer.stderr and "hunter2" not in answer.stderr, answer)
+    answer = fmt(directory, "-", text=before["bad.tfvars"])
+    expect("so has one in standard input",
+           answer.returncode == 2 and "<stdin>:1:5" in answer.stderr and "hunter2" not in answer.stderr, answer)
     if os.geteuid() != 0:
         directory = project(root, {"a.tf": "a=1\n"})
         (directory / "a.tf").chmod(0o444)

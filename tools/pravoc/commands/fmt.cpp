@@ -126,7 +126,8 @@ class FormatCommand {
 
   void format_source(const Path& path, const std::string& name, std::string source) {
     SourceManager sources;
-    const FileId file = sources.add(name, std::move(source), name.ends_with(".tfvars"));
+    // Standard input may be a variable file, of which no excerpt is shown.
+    const FileId file = sources.add(name, std::move(source), path.empty() || name.ends_with(".tfvars"));
     const std::string_view text = sources.text(file);
     Diagnostics diags;
     const std::optional<std::string> formatted = hcl::format_file(sources, file, diags);
