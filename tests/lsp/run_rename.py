@@ -163,6 +163,16 @@ class Rename(WorkspaceTest):
                 self.refuses(reason, files, *name)
         self.refuses("outside the workspace", {**OUTPUT, "root/main.tf": ""}, folders=["root"])
 
+    def test_byte_order_mark_and_linked_folder(self):
+        client = self.start({"real/main.tf": '\ufeffvariable "a" {}\n', "real/x/main.tf": ""}, folders=())
+        (self.directory / "link").symlink_to("real")
+        client.notify("workspace/didChangeWorkspaceFolders",
+                      {"event": {"added": [{"uri": client.uri("link"), "name": "link"}], "removed": []}})
+        client.open("link/x/main.tf", 'module "m" {\n  source = "../../real"\n  a = 1\n}\n')
+        client.apply(client.ask("rename", "link/x/main.tf", "|a = 1", newName="b"))
+        self.assertEqual(client.texts, {"link/main.tf": 'variable "b" {}\n',
+                                        "link/x/main.tf": 'module "m" {\n  source = "../../real"\n  b = 1\n}\n'})
+
     def test_linked_file(self):
         client = self.start({"a/variables.tf": 'variable "a" {}\n', "b/main.tf": local("var.a")})
         (self.directory / "b/shared.tf").symlink_to("../a/variables.tf")

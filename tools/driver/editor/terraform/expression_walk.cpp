@@ -65,7 +65,7 @@ void ExpressionWalk::declare(const Word& word, const Shape& shape) {
 }
 
 void ExpressionWalk::use(NodeId node) {
-  if (visit_) escape(evaluate(node), node);
+  if (visit_ && !skips(document_.span(node))) escape(evaluate(node), node);
 }
 
 void ExpressionWalk::use_children(NodeId node, uint32_t first) {

@@ -2,6 +2,8 @@
 // reads an output, also through loops, splats and functions.
 #pragma once
 
+#include <cstdint>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -40,7 +42,10 @@ class ExpressionWalk {
   void bind(const std::string& bound, Shape shape, Span declared = {});
   void declare(const Word& word, const Shape& shape);
 
+  bool skips(Span span) const { return focus && !span.touches(*focus); }
+
   Shape scope;
+  std::optional<uint32_t> focus;
   Occurrence position;  // gives each occurrence its document, items and `ambiguous`
 
  private:

@@ -141,18 +141,14 @@ Facts::Root* Facts::root(size_t index) {
 }
 
 const ProviderSchema* Facts::provider(const std::string& address) {
-  if (!schemas_) {
-    std::shared_ptr<const Snapshot> snapshot;
-    if (!directories().empty()) {
-      // Schemas do not depend on the text, so an older compilation will do while code is being typed.
-      if (project_.document(path_).first_error)
-        snapshot = project_.workspace().last_parsed_snapshot(directories().front());
-      if (!snapshot) snapshot = project_.workspace().snapshot(directories().front());
-    }
-    schemas_ = snapshot ? snapshot->compilation->schemas : nullptr;
-    schemas_owner_ = snapshot;
+  if (schemas_.empty()) {
+    for (const std::string& directory : directories()) schemas_.push_back(root_schemas(directory, Environment()));
+    // A module may have been initialised on its own.
+    schemas_.push_back(root_schemas(project_.owner(project_.document(path_)).directory, Environment()));
   }
-  return best_known_schema(*schemas_, address);
+  for (const auto& source : schemas_)
+    if (source->find(address) != nullptr) return best_known_schema(source.get(), address);
+  return best_known_schema(nullptr, address);
 }
 
 Type Facts::type(const Document& document, Span span) {

@@ -50,8 +50,7 @@ class Facts {
   std::string path_;
   std::optional<std::vector<std::string>> directories_;
   std::vector<std::unique_ptr<Root>> roots_;
-  std::shared_ptr<const void> schemas_owner_;
-  std::optional<SchemaSource*> schemas_;
+  std::vector<std::unique_ptr<SchemaSource>> schemas_;
 };
 
 }  // namespace pravo::driver::editor::terraform

@@ -56,7 +56,7 @@ std::vector<const Document*> files_in_reach(Project& project, const Symbol& symb
   Modules modules = {symbol.module};
   if (symbol.kind != Declared::Local) {
     // Addresses lead through any number of calls, as do the targets of `override_module`.
-    const Modules callers = project.callers(*symbol.module, true);
+    const Modules callers = project.callers(*symbol.module);
     modules.insert(modules.end(), callers.begin(), callers.end());
   }
   std::vector<const Document*> files;

@@ -28,8 +28,9 @@ class BlockWalk {
         project_(resolver.project()),
         document_(document),
         module_(project_.owner(document)),
-        focus_(focus),
-        walk_(resolver, document, &module_, visit) {}
+        walk_(resolver, document, &module_, visit) {
+    walk_.focus = focus;
+  }
 
   void run() {
     Shape top(Kind::Body);
@@ -57,7 +58,7 @@ class BlockWalk {
 
   void body(const std::vector<Item>& items, const Item* parent, const Shape& owner) {
     for (const Item& item : items) {
-      if (focus_ && !item.span.touches(*focus_)) continue;
+      if (walk_.skips(item.span)) continue;
       if (parent == nullptr) walk_.position.top = &item;
       walk_.position.parent = parent;
       walk_.position.item = &item;
@@ -194,6 +195,7 @@ class BlockWalk {
 
     Shape inner(Kind::Body);
     inner.language = nested_schema(owner.language, type);
+    inner.indexed = owner.indexed && member.block_row == nullptr;
     if (member.block_row == nullptr) {
       const SchemaNestedBlock* nested = owner.block ? owner.block->block_or_form(type) : nullptr;
       inner.block = nested ? &nested->block : nullptr;
@@ -286,6 +288,7 @@ class BlockWalk {
     const Item* provider = item.argument("provider");
     self_ = resolver_.resource(&module_, mode, types.prefix, provider ? provider_local_name(document_, *provider) : "");
     inner.block = self_.block;
+    inner.indexed = self_.indexed;
   }
 
   static Shape iterator(Shape value, Type key) {
@@ -312,6 +315,7 @@ class BlockWalk {
   void dynamic_block(const Item& item, const Shape& owner) {
     Shape content(Kind::Body);
     content.expandable = true;
+    content.indexed = owner.indexed;
     std::optional<Word> name;
     if (!item.labels.empty()) {
       name = item.labels[0];
@@ -339,7 +343,7 @@ class BlockWalk {
     Shape own(Kind::Body);
     own.language = &schema::kDynamic;
     for (const Item& part : item.items) {
-      if (focus_ && !part.span.touches(*focus_)) continue;
+      if (walk_.skips(part.span)) continue;
       walk_.scope = part.name.text == "for_each" ? outside : inside;
       walk_.position.parent = &item;
       walk_.position.item = &part;
@@ -356,7 +360,6 @@ class BlockWalk {
   Project& project_;
   const Document& document_;
   const Module& module_;
-  std::optional<uint32_t> focus_;
   ExpressionWalk walk_;
   Shape self_;  // the value that the enclosing block declares
 };

@@ -37,7 +37,7 @@ struct Occurrence {
 };
 using OccurrenceVisitor = llvm::function_ref<void(const Occurrence&)>;
 
-// With a focus, blocks and arguments that do not touch that offset are skipped.
+// With a focus, names that do not touch that offset may be skipped.
 void each_occurrence(Resolver& resolver, const Document& document, OccurrenceVisitor visit,
                      std::optional<uint32_t> focus = std::nullopt);
 std::optional<Occurrence> occurrence_at(Resolver& resolver, const Document& document, uint32_t offset);

@@ -322,6 +322,7 @@ const Project::Scan& Project::scan() {
   if (scan_) return *scan_;
   Scan result;
   std::vector<std::string> queue;
+  queue.reserve(folders_.size());
   for (const auto& folder : folders_) queue.push_back(folder.first);
   while (!queue.empty()) {
     const std::string directory = std::move(queue.back());
@@ -361,13 +362,13 @@ const Modules& Project::all_modules() {
   return all_.emplace(std::move(result));
 }
 
-Modules Project::callers(const Module& called, bool transitive) {
+Modules Project::callers(const Module& called) {
   std::multimap<const Module*, const Module*> edges;
   for (const Module* caller : all_modules())
     for (const std::string& call : caller->names(Declared::Call))
       edges.emplace(called.is_installed() ? callee(*caller, call) : local_callee(*caller, call), caller);
   Modules result = {&called};
-  for (size_t i = 0; i < (transitive ? result.size() : 1); ++i)
+  for (size_t i = 0; i < result.size(); ++i)
     for (auto at = edges.lower_bound(result[i]); at != edges.end() && at->first == result[i]; ++at)
       add_once(result, at->second);
   result.erase(result.begin());

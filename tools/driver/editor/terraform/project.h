@@ -96,7 +96,8 @@ class Project {
 
   // Every directory of the workspace's folders that has source files, and the modules that these call by path.
   const Modules& all_modules();
-  Modules callers(const Module& called, bool transitive);
+  // Direct and indirect.
+  Modules callers(const Module& called);
   bool in_folders(const std::string& directory) const;
   // For messages: `modules/db/main.tf:3`.
   std::string place(const Document& document, uint32_t offset) const;

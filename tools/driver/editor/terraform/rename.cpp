@@ -39,6 +39,14 @@ bool mentions(const Module& module, std::string_view word) {
   return std::ranges::any_of(module.files, [&](const auto& file) { return mentions(*file, word); });
 }
 
+bool has_backend(const Module& module) {
+  for (const auto& file : module.files)
+    for (const Item& block : file->items)
+      for (const Item& item : block.items)
+        if (block.is_block("terraform") && (item.is_block("backend") || item.is_block("cloud"))) return true;
+  return false;
+}
+
 std::string syntax_error(const Project& project, const Document& file) {
   if (file.text().empty()) return fmt::format("{} cannot be read", project.relative(file.path));
   return fmt::format("{} has a syntax error, which may hide a use", project.place(file, *file.first_error));
@@ -172,7 +180,7 @@ class Renamer {
   // Files that may use the module although nothing in them shows it for certain.
   void check_other_files() {
     const bool is_interface = old_.kind == Declared::Variable || old_.kind == Declared::Output;
-    const bool is_root = is_interface && project_.callers(*old_.module, false).empty();
+    const bool is_root = is_interface && (has_backend(*old_.module) || project_.callers(*old_.module).empty());
     for (const Module* module : project_.all_modules()) {
       if (module == old_.module || module->is_installed()) continue;
       check_hidden_calls(*module);

@@ -7,6 +7,7 @@
 #include "frontend/terraform/load/address.h"
 #include "frontend/terraform/load/typeexpr.h"
 #include "ir/schema/builtin_schemas.h"
+#include "ir/schema/schema_index.h"
 #include "tools/driver/editor/terraform/occurrences.h"
 
 namespace pravo::driver::editor::terraform {
@@ -24,6 +25,13 @@ const SchemaTable& schema_table(const ProviderSchema& provider, Declared mode) {
 
 std::string implied_provider(const std::string& type) { return type.substr(0, type.find('_')); }
 
+std::string provider_address(const Module* module, const std::string& local_name) {
+  if (module != nullptr)
+    if (auto at = module->provider_addresses.find(local_name); at != module->provider_addresses.end())
+      return at->second;
+  return load::implied_provider_address(local_name);
+}
+
 // The first word of the names of resources.
 std::set<std::string> used_types(const Module* module, Declared mode) {
   std::set<std::string> types;
@@ -32,8 +40,9 @@ std::set<std::string> used_types(const Module* module, Declared mode) {
   return types;
 }
 
-Shape nested_shape(const SchemaBlock& block, NestingMode nesting, const Type& type) {
+Shape nested_shape(const SchemaBlock& block, NestingMode nesting, const Type& type, bool indexed) {
   Shape one = Shape::value(block.type, &block);
+  one.indexed = indexed;
   if (nesting == NestingMode::Single || nesting == NestingMode::Group) return one;
   Shape all = Shape::holding(nesting == NestingMode::Map ? Kind::Map : Kind::List, std::move(one));
   all.type = type;
@@ -116,11 +125,7 @@ const Shape* Shape::outputs() const {
 }
 
 const ProviderSchema* Resolver::provider(const Module* module, const std::string& local_name) {
-  if (facts_ == nullptr || local_name.empty()) return nullptr;
-  if (module != nullptr)
-    if (auto at = module->provider_addresses.find(local_name); at != module->provider_addresses.end())
-      return facts_->provider(at->second);
-  return facts_->provider(load::implied_provider_address(local_name));
+  return facts_ == nullptr || local_name.empty() ? nullptr : facts_->provider(provider_address(module, local_name));
 }
 
 std::vector<std::string> Resolver::provider_names(const Module* module) {
@@ -135,9 +140,11 @@ std::vector<std::string> Resolver::provider_names(const Module* module) {
 
 Shape Resolver::resource(const Module* module, Declared mode, const std::string& type,
                          const std::string& provider_name) {
-  const ProviderSchema* schemas = provider(module, provider_name.empty() ? implied_provider(type) : provider_name);
+  const std::string local_name = provider_name.empty() ? implied_provider(type) : provider_name;
+  const ProviderSchema* schemas = provider(module, local_name);
   const Schema* schema = schemas ? schema_table(*schemas, mode).find(type) : nullptr;
   Shape shape = schema ? Shape::value(schema->block.type, &schema->block) : Shape();
+  shape.indexed = schema != nullptr && schemas == find_indexed_provider(provider_address(module, local_name));
   if (mode == Declared::Data && type == "terraform_remote_state") shape.kind = Kind::RemoteState;
   return shape;
 }
@@ -270,11 +277,11 @@ Member Resolver::value_member(const Shape& value, const std::string& name) {
     result.nested = value.block->block(name);
   }
   if (const SchemaAttribute* attribute = result.attribute) {
-    result.shape = attribute->nested
-                       ? nested_shape(attribute->nested->block, attribute->nested->nesting, attribute->type)
-                       : Shape::value(attribute->type);
+    result.shape = attribute->nested ? nested_shape(attribute->nested->block, attribute->nested->nesting,
+                                                    attribute->type, value.indexed)
+                                     : Shape::value(attribute->type);
   } else if (result.nested != nullptr) {
-    result.shape = nested_shape(result.nested->block, result.nested->nesting, result.nested->type);
+    result.shape = nested_shape(result.nested->block, result.nested->nesting, result.nested->type, value.indexed);
   } else if (value.type.kind() == TypeKind::Map) {
     result.shape = Shape::value(value.type.element());
   } else if (value.type.kind() == TypeKind::Object && value.type.find(name) != Type::npos) {

@@ -49,6 +49,7 @@ struct Shape {
   Kind kind = Kind::Value;
   Declared declared = Declared::None;
   bool expandable = false;  // a Body that may have `dynamic` blocks
+  bool indexed = false;     // `block` is from the schema index, which does not know what is required
   bool in_address = false;  // Declarations that an Address leads to
   const Module* module = nullptr;
   // In tests and variable files: the modules that may declare a variable, if `module` does not.
@@ -100,12 +101,12 @@ class Resolver {
   const ProviderSchema* provider(const Module* module, const std::string& local_name);
   // One instance of a resource. An empty `provider_name` is the one that the type implies.
   Shape resource(const Module* module, Declared mode, const std::string& type, const std::string& provider_name);
-  std::vector<std::string> provider_names(const Module* module);
 
   // Of the expression walk in progress, which follows local values and outputs only while it is shallow.
   uint32_t depth = 0;
 
  private:
+  std::vector<std::string> provider_names(const Module* module);
   Member scope_member(const Shape& scope, const std::string& name);
   Member body_member(const Shape& body, const std::string& name);
   Member value_member(const Shape& value, const std::string& name);
