@@ -73,7 +73,7 @@ class Runs:
         if answer.returncode not in (0, 1) or VIOLATION.search(text):
             raise Fault(f"{what}: exit {answer.returncode}: {text[-3000:]}")
         self.search(f"{what}: the output", output, IN_EPHEMERALS)
-        if "show" not in arguments:
+        if "show" not in arguments or "-html" in arguments:
             self.search(f"{what}: the output", output, IN_SENSITIVES)
         for file in self.directory.rglob("*"):
             if file.is_file() and file.suffix not in (".tf", ".tfvars"):
@@ -95,6 +95,8 @@ class Runs:
             if number == 0:
                 if self.run("plan", "-no-color", "-out=saved.tfplan", given):
                     self.run("show", "-json", "saved.tfplan")
+                    if not self.run("show", "-html", "saved.tfplan"):
+                        raise Fault("show -html fails")
                     self.good += self.run("apply", "-no-color", given, "saved.tfplan")
             else:
                 more = {1: ["-json"], 2: ["-eager-ephemeral"], 3: ["-lazy-ephemeral"]}.get(number, [])

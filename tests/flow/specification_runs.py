@@ -39,7 +39,7 @@ class Directory:
         what, output = " ".join(arguments), answer.stdout + answer.stderr
         if answer.returncode not in (0, 1) or b"internal error" in output:
             raise Fault(f"{what}: exit {answer.returncode}: {output[-3000:].decode(errors='replace')}")
-        if arguments[0] != "show":
+        if arguments[0] != "show" or "-html" in arguments:
             Runs.search(f"{what}: the output", output, IN_SENSITIVES)
         files = {file.relative_to(self.path): file.read_bytes() for file in self.path.rglob("*") if file.is_file()}
         for place, data in {"the output": output, **files}.items():
@@ -65,6 +65,9 @@ class Directory:
         if not self.succeeds("plan", "-out=saved.plan"):
             return False, {}
         plan = json.loads(self.run("show", "-json", "saved.plan").stdout)
+        page = self.run("show", "-html", "saved.plan")
+        if page.returncode != 0 or page.stderr:
+            raise Fault(f"show -html: {page.stderr.decode(errors='replace')}")
         recorded = {part: plan.get(part) for part in ("planned_values", "resource_changes", "output_changes")}
         succeeded = self.succeeds("apply", *options, "saved.plan")
         state = self.path / "pravo.state"
