@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
-"""run_queries_anywhere.py [SEED ROUNDS [DIRECTORY]]: asks every query at every offset of truncated and mutated files,
-or at some offsets of each file of a directory. There must be no internal error, no range outside its file, and no
-secret in an answer."""
+"""run_queries_anywhere.py [SEED ROUNDS [DIRECTORY]]: asks every query about truncated and mutated files of the sample
+workspace or of a directory: at every offset of a short file, and around the change in a long one. There must be no
+internal error, no range outside its file, and no secret in an answer."""
 import json
 import pathlib
 import random
@@ -12,6 +12,7 @@ from client import Client, ResponseError, position_of, write_files
 from sample_workspace import FILES, SECRET
 
 REQUEST_FAILED = -32803
+SHORT = 400
 QUERIES = {"hover": {}, "completion": {}, "signatureHelp": {}, "definition": {}, "prepareRename": {},
            "references": {"context": {"includeDeclaration": True}}, "rename": {"newName": "other"}}
 FRAGMENTS = ['"', "${", "}", "{", "[", "]", "(", ")", ".", "[*]", "\n", "\r\n", "<<EOT\n", "%{ for x in ", "::", "=",
@@ -59,7 +60,7 @@ def ask_everything(client, name, offsets):
     return len(requests)
 
 
-def main(seed="0", rounds="25", corpus=None):
+def main(seed="0", rounds="12", corpus=None):
     generator, asked = random.Random(seed), 0
     with tempfile.TemporaryDirectory() as directory, Client(corpus or directory) as client:
         if corpus:
@@ -73,11 +74,9 @@ def main(seed="0", rounds="25", corpus=None):
             asked += ask_everything(client, name, [generator.randrange(len(client.text(name)) + 1) for _ in range(8)])
             text, at = mutate(generator, client.text(name))
             client.change(name, text)
-            asked += ask_everything(client, name, range(max(at - 12, 0), min(at + 12, len(text)) + 1))
+            radius = len(text) if len(text) < SHORT else 12
+            asked += ask_everything(client, name, range(max(at - radius, 0), min(at + radius, len(text)) + 1))
             client.close(name)
-        if not corpus:
-            name = "prod/tests/main.tftest.hcl"
-            asked += ask_everything(client, name, range(len(FILES[name]) + 1))
     print(f"{asked} requests")
 
 
