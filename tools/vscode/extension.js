@@ -12,6 +12,7 @@ const documentSelector = [
   { scheme: "untitled", language: "terraform" },
 ];
 
+/** @type {LanguageClient | undefined} */
 let client;
 
 async function stop() {
@@ -20,6 +21,7 @@ async function stop() {
   if (stopping?.isRunning()) await stopping.dispose();
 }
 
+/** @param {vscode.OutputChannel} outputChannel */
 async function start(outputChannel) {
   await stop();
   const command = vscode.workspace.getConfiguration("pravoc").get("path");
@@ -33,6 +35,7 @@ async function start(outputChannel) {
   }
 }
 
+/** @param {vscode.ExtensionContext} context */
 function activate(context) {
   const outputChannel = vscode.window.createOutputChannel("pravoc");
   let started = Promise.resolve();
