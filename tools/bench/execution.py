@@ -22,8 +22,8 @@ class Run:
         self.wall, self.cpu, self.rss, self.over = wall, cpu, rss, over
 
 
-def execute(command, cwd, env, timeout):
-    """Runs a command to its end or to the time limit. Raises Failed where it does not succeed."""
+def execute(command, cwd, env, timeout, codes=(0,)):
+    """Runs a command to its end or to the time limit. Raises Failed if its exit code is not among `codes`."""
     with tempfile.TemporaryFile() as errors:
         start = time.perf_counter()
         process = subprocess.Popen(
@@ -52,7 +52,7 @@ def execute(command, cwd, env, timeout):
             signal.signal(signal.SIGALRM, previous)
             process.returncode = 0  # reaped above; Popen must not look for it
         code = os.waitstatus_to_exitcode(status)
-        if code != 0 and not expired:
+        if code not in codes and not expired:
             errors.seek(0)
             lines = errors.read().decode(errors="replace").strip().splitlines()
             text = " ".join(filter(None, (re.sub(r"\x1b\[[0-9;]*m", "", line).strip(" │╷╵") for line in lines)))
@@ -66,17 +66,17 @@ def complete(command, cwd, env, timeout):
         raise Failed(f"`{command[1]}` took over {timeout:g} s")
 
 
-def measure(command, cwd, env, timeout, again):
+def measure(command, cwd, env, timeout, again, codes=(0,)):
     """execute(), with a peak memory that is the command's own.
 
     The kernel counts what a process had before exec, here this interpreter, into its peak. Where that could matter
     the memory comes from a second run below time(1), which is small; `again` restores what the first one changed.
     """
-    run = execute(command, cwd, env, timeout)
+    run = execute(command, cwd, env, timeout, codes)
     own = resource.getrusage(resource.RUSAGE_SELF).ru_maxrss / 1024
     if run.rss <= own * 1.3 and MEASURE_SMALL and not run.over:
         again()
         with tempfile.NamedTemporaryFile("r") as report:
-            execute([MEASURE_SMALL, "-f", "%M", "-o", report.name, *command], cwd, env, timeout + 1)
+            execute([MEASURE_SMALL, "-f", "%M", "-o", report.name, *command], cwd, env, timeout + 1, codes)
             run.rss = int(report.read().split()[-1]) / 1024
     return run
