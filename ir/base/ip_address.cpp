@@ -43,7 +43,7 @@ std::optional<IpNumber> parse_ipv6(std::string_view text) {
   }
   while (!text.empty()) {
     if (groups.size() >= 8) return std::nullopt;
-    size_t end = std::min(text.find(':'), text.size());
+    size_t end = static_cast<size_t>(std::find(text.begin(), text.end(), ':') - text.begin());
     std::string_view part = text.substr(0, end);
     if (part.find('.') != std::string_view::npos) {
       std::optional<uint64_t> v4 = parse_ipv4(part);
