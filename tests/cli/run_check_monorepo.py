@@ -90,6 +90,15 @@ def paths(top):
     tree.finds([("unknown-module-argument", "a/main.tf"), ("unknown-module-argument", "b/main.tf")], "./...")
 
 
+def copies(top):
+    """Equal files are parsed once, but each has its own findings, syntax errors too."""
+    tree = Tree(top, "copies", {f"r{i}/{name}": text for i in range(6) for name, text in
+                                [(f"a{n}.tf", f"# {n}\n") for n in range(i)] + [("main.tf", UNUSED)]})
+    tree.finds([("unused-local", f"r{i}/main.tf") for i in range(6)], "./...")
+    tree = Tree(top, "broken copies", {f"r{i}/main.tf": "locals {\n  a = \n}\n" for i in range(6)})
+    expect("each copy has its syntax error", tree.json("./...")["error_count"] == 6, tree.run("./..."))
+
+
 def roots(top):
     tree = Tree(top, "cycle", {"a/main.tf": call("../b"), "b/main.tf": call("../a")})
     expect("directories that call each other are checked", tree.run("./...").returncode == 1, tree.run("./..."))
@@ -254,7 +263,7 @@ def memory(top):
 
 
 def all_cases(top):
-    for case in (paths, roots, generated, uninstalled, libraries, listing, unused_provider, memory):
+    for case in (paths, copies, roots, generated, uninstalled, libraries, listing, unused_provider, memory):
         case(top)
 
 

@@ -3,6 +3,7 @@
 #include "frontend/hcl/foreign_text.h"
 #include "frontend/hcl/parse.h"
 #include "frontend/hcl/redact.h"
+#include "frontend/terraform/load/syntax_cache.h"
 #include "ir/diagnostics/load.h"
 
 namespace pravo::load {
@@ -46,11 +47,13 @@ std::vector<ParsedFile> parse_files(const std::string& path, const std::string& 
   }
 
   std::vector<Diagnostics> faults(names.size());
+  SyntaxCache* cache = ScopedSyntaxCache::current();
   parallel_for(names.size(), threads, [&](size_t i) {
     if (parsed[i].tree == nullptr) return;
     bool json = std::string_view(names[i]).ends_with(".json");
-    *parsed[i].tree = json ? hcl::parse_json(sources, parsed[i].file, faults[i])
-                           : hcl::parse_native(sources, parsed[i].file, faults[i]);
+    *parsed[i].tree = json               ? hcl::parse_json(sources, parsed[i].file, faults[i])
+                      : cache != nullptr ? cache->parse(sources, parsed[i].file, faults[i])
+                                         : hcl::parse_native(sources, parsed[i].file, faults[i]);
   });
   for (Diagnostics& file : faults) diags.append(std::move(file));
   return parsed;

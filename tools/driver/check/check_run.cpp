@@ -8,6 +8,7 @@
 #include <utility>
 
 #include "frontend/terraform/load/files.h"
+#include "frontend/terraform/load/syntax_cache.h"
 #include "tools/driver/check/finding_builder.h"
 #include "tools/driver/check/finding_classes.h"
 #include "tools/driver/check/real_paths.h"
@@ -17,6 +18,9 @@
 namespace pravo::driver {
 
 namespace {
+
+// Enough for the modules that neighbouring roots share.
+constexpr size_t kSyntaxCacheBytes = size_t{6} << 20;
 
 // A directory that is a root unless another one uses it.
 struct RootCandidate {
@@ -114,6 +118,7 @@ class CheckRun {
     options.directory = candidate.summary.directory;
     // With several roots, they are the parallelism.
     if (!alone) options.threads = 1;
+    const load::ScopedSyntaxCache cache(candidates_.size() > 1 ? &syntax_ : nullptr);
     const std::unique_ptr<CheckedRoot> root = check_root(options);
     const Compilation& compilation = *root->compilation;
     const frontend::Configuration& configuration = *compilation.configuration;
@@ -177,6 +182,7 @@ class CheckRun {
   const CheckRequest& request_;
   const ReportedPaths paths_;
   LinkResolver links_;
+  load::SyntaxCache syntax_{kSyntaxCacheBytes};
   std::vector<RootCandidate> candidates_;
   std::unordered_map<std::string, size_t> by_real_path_;
 };
