@@ -50,6 +50,9 @@ def values(directory):
         expect(f"{source} is {value}", answer.returncode == 0 and json.loads(answer.stdout) == value, answer)
     directory.write("a.cue", "".join(f"a{i}: a{i + 1} + 1\n" for i in range(20000)) + "a20000: 0\n")
     directory.says("cue export -e a0 a.cue", "20000")
+    directory.write("a.cue", "package p\n_x: {y: 1}\n")
+    directory.write("b.cue", "package p\n_x\n")
+    directory.says("cue export -e y", "1")
 
 
 def errors(directory):

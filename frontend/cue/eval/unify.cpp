@@ -97,7 +97,9 @@ bool forces_struct(const Node& declaration) {
 
 void insert_struct(Context& cx, Vertex& vertex, Conjunct conjunct) {
   const std::vector<Node*>& declarations = conjunct.expression->as<syntax::Struct>().declarations;
-  if (declarations.size() == 1 && is_embedding(*declarations[0]))
+  // A file needs its scope all the same, since references to the fields of other files are bound to it.
+  const bool is_file = conjunct.env != nullptr && conjunct.env->up == nullptr && !conjunct.env->scope->range.valid();
+  if (declarations.size() == 1 && is_embedding(*declarations[0]) && !is_file)
     return insert(cx, vertex, conjunct.with(declarations[0]));
   const auto may_embed = [](const Node* node) { return is_embedding(*node) || node->kind == NodeKind::Comprehension; };
   if (std::any_of(declarations.begin(), declarations.end(), may_embed))
