@@ -38,6 +38,11 @@ bool is_at_or_below(std::string_view path, std::string_view directory) {
          (path.size() == directory.size() || directory == "/" || path[directory.size()] == '/');
 }
 
+bool FileAccesses::may_depend_on(const std::string& path) const {
+  return files.contains(path) || listed.contains(parent_directory(path)) ||
+         std::ranges::any_of(missing, [&](const std::string& directory) { return is_at_or_below(path, directory); });
+}
+
 DocumentFileSystem::DocumentFileSystem(const DocumentTexts& documents)
     : ProxyFileSystem(overlay_of(documents)), documents_(documents) {}
 
@@ -54,7 +59,17 @@ const std::string& DocumentFileSystem::resolve(const std::string& path) {
 }
 
 llvm::ErrorOr<llvm::vfs::Status> DocumentFileSystem::status(const llvm::Twine& path) {
-  return ProxyFileSystem::status(*accesses_.files.insert(resolve(path.str())).first);
+  const std::string& resolved = *accesses_.files.insert(resolve(path.str())).first;
+  llvm::ErrorOr<llvm::vfs::Status> found = ProxyFileSystem::status(resolved);
+  if (!found) accesses_.missing.insert(resolved);
+  return found;
+}
+
+std::error_code DocumentFileSystem::getRealPath(const llvm::Twine& path, llvm::SmallVectorImpl<char>& out) const {
+  const std::string resolved = resolved_path(path.str());
+  const std::error_code error = ProxyFileSystem::getRealPath(resolved, out);
+  if (error) accesses_.missing.insert(resolved);
+  return error;
 }
 
 llvm::ErrorOr<std::unique_ptr<llvm::vfs::File>> DocumentFileSystem::openFileForRead(const llvm::Twine& path) {

@@ -27,10 +27,9 @@ bool is_at_or_below(std::string_view path, std::string_view directory);
 struct FileAccesses {
   std::set<std::string> files;
   std::set<std::string> listed;
+  std::set<std::string> missing;  // a document may create a directory
 
-  bool may_depend_on(const std::string& path) const {
-    return files.contains(path) || listed.contains(parent_directory(path));
-  }
+  bool may_depend_on(const std::string& path) const;
 };
 
 // Remembers how paths resolve, so it must not outlive one analysis.
@@ -41,6 +40,7 @@ class DocumentFileSystem : public llvm::vfs::ProxyFileSystem {
   llvm::ErrorOr<llvm::vfs::Status> status(const llvm::Twine& path) override;
   llvm::ErrorOr<std::unique_ptr<llvm::vfs::File>> openFileForRead(const llvm::Twine& path) override;
   llvm::vfs::directory_iterator dir_begin(const llvm::Twine& path, std::error_code& error) override;
+  std::error_code getRealPath(const llvm::Twine& path, llvm::SmallVectorImpl<char>& out) const override;
 
   const std::string& resolve(const std::string& path);
   const FileAccesses& accesses() const { return accesses_; }
@@ -48,7 +48,7 @@ class DocumentFileSystem : public llvm::vfs::ProxyFileSystem {
  private:
   DocumentTexts documents_;  // owns the bytes that the overlay refers to
   std::unordered_map<std::string, std::string> resolved_;
-  FileAccesses accesses_;
+  mutable FileAccesses accesses_;
 };
 
 }  // namespace pravo::driver

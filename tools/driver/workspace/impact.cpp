@@ -15,6 +15,7 @@ class ImpactSearch {
     out_.secret_flow = secret_flow(graph_);
     out_.provider_inputs = provider_inputs(graph_);
     out_.usage = changes.usage;
+    for (const ModuleFile* file : changes.files) check_file(*file);
     for (Symbol* symbol : changes.redeclared) redeclare(*symbol);
     for (Symbol* symbol : changes.rewritten) rewrite(*symbol);
     for (Symbol* symbol : changes.recheck) check(*symbol);
@@ -34,6 +35,11 @@ class ImpactSearch {
 
   void check(Symbol& symbol) {
     if (out_.checked.insert(&symbol).second) pending_.emplace_back(&ImpactSearch::check_related, &symbol);
+  }
+
+  void check_file(const ModuleFile& file) {
+    if (!out_.files.insert(&file).second) return;
+    for (const Item& item : file.outline->items) check(file.module->at(item.key));
   }
 
   void rewrite(Symbol& symbol) {
@@ -88,6 +94,9 @@ class ImpactSearch {
   // Some findings are about a group of symbols, which is checked as a whole.
   void check_related(Symbol& symbol) {
     if (symbol.kind == ItemKind::Refactoring) possible_ = false;
+    // A comment that tries to ignore an error is reported itself.
+    for (const Item* item : symbol.declarations)
+      if (item->file->has_directives) check_file(*graph_.file(item->file->path));
     if (in_secret_flow(symbol)) check_secret_flow(symbol);
     // `data-through-ephemeral-provider` is reported at the first data source of a provider, and lists the others.
     if ((symbol.kind == ItemKind::Data || symbol.kind == ItemKind::Settings) && graph_.has_ephemeral_variables() &&

@@ -20,8 +20,9 @@ struct Changes {
 };
 
 struct Impact {
-  SymbolSet checked;  // whose findings the slice replaces, except those about unused declarations
-  SymbolSet usage;    // for which it replaces those
+  SymbolSet checked;                  // whose findings the slice replaces, except those about unused declarations
+  SymbolSet usage;                    // for which it replaces those
+  std::set<const ModuleFile*> files;  // for which it replaces those between blocks
   SymbolSet secret_flow;
   SymbolSet provider_inputs;
 

@@ -176,8 +176,7 @@ bool IncrementalCheck::update(const DocumentTexts& documents, FindingsByFile& fi
   // A larger slice saves too little. Small roots are sliced all the same, so that every user exercises this code.
   constexpr size_t kAlwaysSliced = 400;
   constexpr int kMaxRounds = 4;
-  SliceOptions options{
-      std::max(kAlwaysSliced, graph_.item_count() / 4), !variable_files_.empty(), changes_.values, changes_.files, {}};
+  SliceOptions options{std::max(kAlwaysSliced, graph_.item_count() / 4), !variable_files_.empty(), changes_.values, {}};
   for (int round = 0; round < kMaxRounds; ++round) {
     std::optional<Impact> impact = find_impact(graph_, changes_, options.limit);
     std::optional<Slice> slice = impact ? select_slice(graph_, *impact, options) : std::nullopt;
@@ -214,8 +213,9 @@ void IncrementalCheck::prepare_slice(Compilation& compilation, const SliceFileSy
     configuration.root().required_providers.push_back({unwritable, required.address, {required.constraints}, {}, {}});
 }
 
-bool IncrementalCheck::is_trusted(const CheckedSlice& slice, Owner owner) const {
-  return owner.symbol != nullptr ? slice.impact.checked.contains(owner.symbol) : changes_.files.contains(owner.file);
+bool IncrementalCheck::is_trusted(const CheckedSlice& slice, Owner owner) {
+  return owner.symbol != nullptr ? slice.impact.checked.contains(owner.symbol)
+                                 : slice.impact.files.contains(owner.file);
 }
 
 void IncrementalCheck::check_slice(const DocumentTexts& documents, CheckedSlice& out) {
@@ -280,7 +280,7 @@ bool IncrementalCheck::learn_missing_users(const CheckedSlice& slice, SliceOptio
 
 bool IncrementalCheck::replace_errors(const CheckedSlice& slice) {
   for (Symbol* symbol : slice.impact.checked) errors_in_symbols_.erase(symbol);
-  for (const ModuleFile* file : changes_.files) errors_in_files_.erase(file);
+  for (const ModuleFile* file : slice.impact.files) errors_in_files_.erase(file);
   for (const SourceRange range : slice.check.early_errors)
     if (const Owner owner = owner_of(slice.table, range); is_trusted(slice, owner))
       ++(owner.symbol != nullptr ? errors_in_symbols_[owner.symbol] : errors_in_files_[owner.file]);

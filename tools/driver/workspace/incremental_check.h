@@ -45,6 +45,7 @@ class IncrementalCheck {
 
   static Owner owner_of(const FileTable& table, SourceRange range);
 
+  static bool is_trusted(const CheckedSlice& slice, Owner owner);
   static bool has_provider_error(const ObservedCheck& check, const FileTable& table);
 
   bool build_graph(const Compilation& compilation, DocumentFileSystem& files, IncrementalCheck* previous,
@@ -54,7 +55,6 @@ class IncrementalCheck {
   void check_slice(const DocumentTexts& documents, CheckedSlice& out);
   bool learn_marks(const CheckedSlice& slice);
   bool learn_missing_users(const CheckedSlice& slice, SliceOptions& options);
-  bool is_trusted(const CheckedSlice& slice, Owner owner) const;
   bool replace_errors(const CheckedSlice& slice);
   bool replace_claims(const CheckedSlice& slice);
   void replace_findings(CheckedSlice& slice, FindingsByFile& findings, std::set<std::string>& touched);

@@ -77,6 +77,8 @@ bool is_advice(DiagnosticKind kind) {
 
 ObservedCheck observe_check(RootOptions options, llvm::function_ref<void(Compilation&)> adjust) {
   options.keep_syntax = true;
+  // The other fixes depend on all files of a module; they come from a snapshot.
+  options.fixes = FixDetail::None;
   ObservedCheck out;
   out.root = load_root(options);
   Compilation& compilation = *out.root->compilation;

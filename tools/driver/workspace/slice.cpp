@@ -20,7 +20,7 @@ class SliceSelector {
 
   std::optional<Slice> run() {
     add_module(graph_.modules().front());
-    for (const ModuleFile* file : options_.files) add_file(*file, Extent::Full);
+    for (const ModuleFile* file : impact_.files) add_file(*file, Extent::Full);
     if (options_.values_changed) add_root_variables();
     for (Symbol* symbol : impact_.checked) add_checked(*symbol);
     for (Symbol* symbol : impact_.usage) add_with_comments(*symbol);
@@ -72,7 +72,7 @@ class SliceSelector {
   }
 
   void add_checked(Symbol& symbol) {
-    add_with_comments(symbol);
+    add(&symbol);
     if (symbol.kind == ItemKind::Variable && symbol.module == &graph_.modules().front() && options_.has_variable_files)
       add_root_variables();
     if (symbol.kind == ItemKind::Argument && symbol.declared() && variable_of_argument(symbol) == nullptr)

@@ -29,11 +29,10 @@ struct Slice {
 };
 
 struct SliceOptions {
-  size_t limit = 0;                   // of symbols
-  bool has_variable_files = false;    // they are checked if a root variable is
-  bool values_changed = false;        // then they are checked anyway
-  std::set<const ModuleFile*> files;  // needed in full
-  SymbolSet with_all_users;           // otherwise one user stands for all
+  size_t limit = 0;                 // of symbols
+  bool has_variable_files = false;  // they are checked if a root variable is
+  bool values_changed = false;      // then they are checked anyway
+  SymbolSet with_all_users;         // otherwise one user stands for all
 };
 
 // Nothing if it would exceed the limit.

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <set>
+#include <tuple>
 #include <utility>
 
 #include <fmt/format.h>
@@ -9,7 +10,9 @@
 #include "frontend/settings/preflight_settings.h"
 #include "frontend/terraform/load/file_system.h"
 #include "frontend/terraform/load/files.h"
+#include "tools/driver/check/fixes.h"
 #include "tools/driver/check/unique_findings.h"
+#include "tools/driver/compile.h"
 #include "tools/driver/workspace/documents.h"
 #include "tools/driver/workspace/root_analysis.h"
 #include "tools/driver/workspace/root_index.h"
@@ -86,6 +89,12 @@ class Workspace::State {
     std::sort(paths.begin(), paths.end());
     paths.erase(std::unique(paths.begin(), paths.end()), paths.end());
     return paths;
+  }
+
+  void use_editor_paths(Finding& finding) const {
+    for_each_location(finding, [&](FindingLocation& location) {
+      if (!location.path.empty()) location.path = editor_path(location.path);
+    });
   }
 
   // False if it was cancelled.
@@ -170,10 +179,7 @@ class Workspace::State {
     for (const auto& [target, analysis] : analyses)
       for (Finding& finding : analysis.findings(resolved)) unique.add(std::move(finding), target.root);
     std::vector<Finding> out = unique.take();
-    for (Finding& finding : out)
-      for_each_location(finding, [&](FindingLocation& location) {
-        if (!location.path.empty()) location.path = editor_path(location.path);
-      });
+    for (Finding& finding : out) use_editor_paths(finding);
     return out;
   }
 
@@ -324,6 +330,34 @@ const std::vector<Finding>& Workspace::findings(const std::string& path) const {
   static const std::vector<Finding> kNone;
   const auto found = state_->published.find(path);
   return found == state_->published.end() ? kNone : found->second;
+}
+
+std::vector<Finding> Workspace::findings_with_fixes(const std::string& path, uint32_t begin, uint32_t end) {
+  std::vector<Finding> out;
+  std::map<std::tuple<DiagnosticKind, uint32_t, std::string>, size_t> wanted;
+  for (const Finding& finding : findings(path)) {
+    if (finding.location.end.byte < begin || end < finding.location.begin.byte) continue;
+    if (!finding.fixes.empty() || fix_safety(finding.kind) != FixSafety::Suggestion)
+      wanted.try_emplace({finding.kind, finding.location.begin.byte, finding.message}, out.size());
+    out.push_back(finding);
+  }
+  if (wanted.empty()) return out;
+  for (const std::string& root : roots_of(path)) {
+    const std::shared_ptr<const Snapshot> compiled = wanted.empty() ? nullptr : snapshot(root);
+    const std::optional<FileId> file = compiled == nullptr ? std::nullopt : compiled->find(path);
+    if (!file) continue;
+    DocumentFileSystem files(state_->texts);
+    RootFindings builder(*compiled->compilation, resolved_path(root), files);
+    for (const Diagnostic& diagnostic : compiled->compilation->diags.all()) {
+      if (diagnostic.range.file != *file) continue;
+      Finding made = builder.make(diagnostic);
+      const auto match = wanted.extract({made.kind, made.location.begin.byte, made.message});
+      if (match.empty()) continue;
+      state_->use_editor_paths(made);
+      out[match.mapped()].fixes = std::move(made.fixes);
+    }
+  }
+  return out;
 }
 
 std::vector<std::string> Workspace::roots_of(const std::string& path) {

@@ -77,6 +77,8 @@ class Workspace {
   CheckCounts check_counts() const;
   // What analyze() last returned for the file.
   const std::vector<Finding>& findings(const std::string& path) const;
+  // Those of them that touch the bytes [begin, end], with the fixes that only a snapshot has. Call analyze() first.
+  std::vector<Finding> findings_with_fixes(const std::string& path, uint32_t begin, uint32_t end);
 
   // The directories through which `check FOLDER/...` checks the file, sorted: the roots that call its module or import
   // its package, else its own directory. Empty if the file belongs to no configuration.

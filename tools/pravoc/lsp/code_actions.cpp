@@ -133,10 +133,12 @@ Json code_actions(const Json& params, const Documents& documents) {
   const editor::Span span = locator.span(path, member(params, "range"));
   Json actions = Json::array();
   if (!is_file_name(path)) return actions;
-  const std::vector<driver::Finding>& findings = documents.workspace().findings(path);
+  driver::Workspace& workspace = documents.workspace();
   const Json& only = member(params, "context.only");
-  if (only.empty() || asks_for_kind(only, kQuickFix)) actions = quick_fixes(locator, path, span, findings);
+  if (only.empty() || asks_for_kind(only, kQuickFix))
+    actions = quick_fixes(locator, path, span, workspace.findings_with_fixes(path, span.begin, span.end));
   if (!asks_for_kind(only, kFixAll)) return actions;
+  const std::vector<driver::Finding> findings = workspace.findings_with_fixes(path, 0, UINT32_MAX);
   if (const std::vector<editor::TextEdit> edits = safe_edits(findings); !edits.empty())
     actions.push_back({{"title", "Apply all safe fixes"}, {"kind", kFixAll}, {"edit", locator.workspace_edit(edits)}});
   return actions;
