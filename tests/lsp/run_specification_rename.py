@@ -130,5 +130,23 @@ def refusals(directory):
         assert "$from" in json.dumps(client.ask("rename", "main.cue", "a: $", newName="b"))
 
 
+def users_elsewhere(directory):
+    header = 'package estate\n\nimport "pravo.dev/pravo"\n\n'
+    write_files(directory, {
+        **FILES, "base/main.cue": header + "zone: pravo.#Output & {value: 1}\nspare: pravo.#Output & {value: 2}\n",
+        "app/main.cue": header + 'base: pravo.#RemoteOutputs & {state: path: "../base"}\n_a: base.outputs.zone\n'})
+    for folder, name, where, reason in [("lib", "lib/site.cue", "inner", "as a workspace folder"),
+                                        ("live", "live/main.cue", "words", "as a workspace folder"),
+                                        ("live", "live/main.cue", "single", None),
+                                        (".", "base/main.cue", "zone", "may read the output `zone`"),
+                                        (".", "base/main.cue", "spare", None)]:
+        with Client(directory, folders=[folder]) as client:
+            client.open(name)
+            try:
+                assert client.ask("rename", name, where, newName="renamed")["documentChanges"] and not reason, where
+            except ResponseError as error:
+                assert reason and reason in str(error), (where, error)
+
+
 if __name__ == "__main__":
-    cases.run([every_name, layout_of_from, refusals])
+    cases.run([every_name, layout_of_from, refusals, users_elsewhere])

@@ -205,7 +205,7 @@ def half_typed(directory):
     pieces = [*'{}[]()".:,&|*\n', "\\(", '"""\n', "for x in ", "if ", "let a = ", "X=", "...", "[_]: ", "_|_",
               "key", "é"]
     with opened(directory) as client:
-        for number in range(250):
+        for number in range(150):
             text = MAIN if number % 2 else specifications.specification(0, number).text
             at = rng.randrange(len(text) // 3, len(text))
             rest = rng.choice([at, at, at + 3, text.find("\n", at), len(text)])

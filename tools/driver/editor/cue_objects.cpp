@@ -118,6 +118,7 @@ std::optional<std::vector<CueObject>> cue_objects(CueModel& model, const std::ve
     for (const cue::Object& object : llvm::make_pointee_range(declared)) {
       const std::optional<cue::Data> from = cue::constant_setting(evaluator, *object.vertex, "$from", errors);
       out.push_back({object.address, object.kind() == cue::ObjectKind::Resource,
+                     object.kind() == cue::ObjectKind::Output,
                      CueContentWriter(model.context(), objects, numbers).write(object),
                      from ? normalize_cue_path(from->text()) : std::nullopt, literal_of_object(model, object)});
     }

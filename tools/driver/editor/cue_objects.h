@@ -12,6 +12,7 @@ namespace pravo::driver::editor {
 struct CueObject {
   std::string address;
   bool is_managed = false;
+  bool is_output = false;
   // Its type, provider and arguments, except `$from`. Other objects stand in it by their position in the list, so it
   // does not depend on any address. It holds values, and must not be shown.
   std::string content;

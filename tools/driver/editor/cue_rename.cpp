@@ -1,6 +1,8 @@
 #include "tools/driver/editor/cue_rename.h"
 
 #include <algorithm>
+#include <map>
+#include <set>
 #include <tuple>
 #include <utility>
 
@@ -8,9 +10,11 @@
 
 #include "frontend/cue/gen/schema_writer.h"
 #include "frontend/cue/syntax/lexer.h"
+#include "frontend/terraform/load/file_system.h"
 #include "ir/program/cue_addresses.h"
 #include "tools/driver/editor/cue_objects.h"
 #include "tools/driver/editor/cue_values.h"
+#include "tools/driver/workspace/documents.h"
 
 namespace pravo::driver::editor {
 
@@ -130,6 +134,11 @@ class CueRenameCheck {
     if (std::string refusal = compare(renames); !refusal.empty()) return refusal;
     renamed_ = after_;
     if (std::string refusal = check_bindings(renames); !refusal.empty()) return refusal;
+    if (std::string refusal = check_importers(); !refusal.empty()) return refusal;
+    if (std::string refusal = check_output_readers(); !refusal.empty()) return refusal;
+    std::map<std::string_view, std::string_view> moved_from;
+    for (const CueObject& object : before_)
+      if (object.from) moved_from[*object.from] = object.address;
     std::vector<size_t> moved;
     for (size_t i = 0; i < before_.size(); ++i) {
       if (!before_[i].is_managed || before_[i].address == after_[i].address) continue;
@@ -137,9 +146,8 @@ class CueRenameCheck {
       if (before_[i].from)
         return fmt::format("`{}` has a `$from` already: apply that move and remove the field first",
                            before_[i].address);
-      for (const CueObject& other : before_)
-        if (other.from == after_[i].address)
-          return fmt::format("the `$from` of `{}` names `{}`", other.address, after_[i].address);
+      if (const auto other = moved_from.find(after_[i].address); other != moved_from.end())
+        return fmt::format("the `$from` of `{}` names `{}`", other->second, other->first);
       moved.push_back(i);
     }
     if (moved.empty()) return {};
@@ -182,6 +190,45 @@ class CueRenameCheck {
     return {};
   }
 
+  // The resources of a specification outside the workspace would move without a `$from`.
+  std::string check_importers() const {
+    const std::string& root = cursor_.model->root();
+    const auto is_shared = [&](const CueName* name) {
+      return name->role == CueName::Role::Field &&
+             (before_.empty() || parent_directory(cursor_.model->location(name->range).path) != root);
+    };
+    if (llvm::none_of(cue_occurrences(*cursor_.index, *cursor_.name), is_shared)) return {};
+    std::string module = root;
+    for (; load::file_kind(module + "/cue.mod") != load::FileKind::Directory; module = parent_directory(module))
+      if (module == "/") return {};
+    const auto covers = [&](const std::string& folder) { return is_at_or_below(module, folder); };
+    if (llvm::any_of(workspace_.folders(), covers)) return {};
+    return fmt::format("other specifications may use this field: open {} as a workspace folder", module);
+  }
+
+  // Another root reads an output from the state, so its edit would have to wait for the next apply of this one.
+  std::string check_output_readers() const {
+    size_t output = 0;
+    while (output < before_.size() &&
+           !(before_[output].is_output && before_[output].address != renamed_[output].address))
+      ++output;
+    if (output == before_.size()) return {};
+    const std::string_view name = cursor_.model->sources().text(cursor_.name->range);
+    std::set<std::string> read_states;
+    std::set<std::string> mention_name;
+    for (const std::string& path : workspace_.source_files()) {
+      const std::shared_ptr<const std::string> text = workspace_.text(path);
+      if (text == nullptr || path.find("/cue.mod/") != std::string::npos) continue;
+      if (cue::mentions(*text, "#RemoteOutputs") || cue::mentions(*text, "terraform_remote_state"))
+        read_states.insert(parent_directory(path));
+      if (text->find(name) != std::string::npos) mention_name.insert(parent_directory(path));
+    }
+    for (const std::string& directory : read_states)
+      if (directory != cursor_.model->root() && mention_name.contains(directory))
+        return fmt::format("{} may read the output `{}` from the state", directory, before_[output].address);
+    return {};
+  }
+
   // The new name must neither capture a reference nor be unified with a field that has it already.
   std::string check_bindings(const std::vector<TextEdit>& renames) {
     CueModel edited(workspace_, cursor_.model->root(), edited_cue_texts(workspace_, renames));
@@ -202,12 +249,12 @@ class CueRenameCheck {
   std::vector<TextEdit> moves(const std::vector<size_t>& moved, bool in_literals) const {
     std::vector<TextEdit> edits;
     std::string appended;
+    std::map<std::pair<std::string_view, uint32_t>, int> users;
+    for (const CueObject& object : before_)
+      if (object.literal) ++users[{object.literal->path, object.literal->span.begin}];
     for (const size_t i : moved) {
       const std::optional<Location>& literal = before_[i].literal;
-      const auto shares_literal = [&](const CueObject& other) {
-        return &other != &before_[i] && other.literal == literal;
-      };
-      if (in_literals && literal && llvm::none_of(before_, shares_literal))
+      if (in_literals && literal && users[{literal->path, literal->span.begin}] == 1)
         edits.push_back(last_field(*literal, from_field(before_[i])));
       else if (const std::string labels = labels_of_address(renamed_[i].address); !labels.empty())
         appended += fmt::format("{}{}\n", labels, from_field(before_[i]));
