@@ -24,7 +24,7 @@ async function stop() {
 /** @param {vscode.OutputChannel} outputChannel */
 async function start(outputChannel) {
   await stop();
-  const command = vscode.workspace.getConfiguration("pravoc").get("path");
+  const command = vscode.workspace.getConfiguration("pravoc").get("path", "pravoc");
   // The default is the workspace, in which a relative path could name a program of an untrusted repository.
   const options = { cwd: os.homedir() };
   client = new LanguageClient("pravoc", "pravoc", { command, args: ["lsp"], options }, { documentSelector, outputChannel });

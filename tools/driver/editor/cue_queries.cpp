@@ -103,7 +103,8 @@ void add_cue_symbols(const std::string& path, const std::vector<DocumentSymbol>&
     const bool is_notable = container.empty() || symbol.kind == SymbolKind::Type || !symbol.detail.empty();
     if (is_notable && has_letters_in_order(symbol.name, query))
       out.push_back({symbol.name, container, symbol.kind, {path, symbol.selection}});
-    add_cue_symbols(path, symbol.children, container.empty() ? symbol.name : container + "." + symbol.name, query, out);
+    add_cue_symbols(path, symbol.children, fmt::format("{}{}{}", container, container.empty() ? "" : ".", symbol.name),
+                    query, out);
   }
 }
 
