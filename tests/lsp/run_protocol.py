@@ -4,6 +4,7 @@ import json
 import os
 import random
 import subprocess
+import time
 
 import cases
 from cases import same
@@ -186,17 +187,24 @@ def watched_files(directory):
 
 
 def cancellation(directory):
-    """The evaluation of this specification takes minutes, so no answer can come from waiting for it."""
+    """The evaluation of this specification takes long and ends with an error, which must never be published."""
     slow = ('package a\n\nimport ("list", "pravo.dev/pravo")\n\n_n: list.Range(0, 900, 1)\n'
             "_m: [for a in _n for b in _n for c in _n if c < 0 {a}]\no: pravo.#Output & {value: _m}\n")
     write_files(directory, {"main.cue": slow})
     with Client(directory) as client:
         client.open("main.cue")
+        time.sleep(0.2)
+        # A request does not wait for the analysis that has started meanwhile.
+        same(client.ask("signatureHelp", "main.cue", "0, 900")["activeParameter"], 0)
+        same(client.diagnostics, {})
+        client.replace("main.cue", "_m:", "_m: ")
+        time.sleep(0.2)
         params = {**client.document("main.cue"), "range": client.range("main.cue"), "context": {}}
         running, waiting = [client.send("textDocument/codeAction", params) for _ in range(2)]
         for request in (waiting, 12345, running):
             client.notify("$/cancelRequest", {"id": request})
         same([error_code(client.result, request) for request in (running, waiting)], [-32800] * 2)
+        same(client.diagnostics, {})
         client.replace("main.cue", "900", "901")
         client.replace("main.cue", "901", "absent")
         same([one["code"] for one in client.wait_for_version("main.cue")], ["cue-undeclared"])

@@ -145,7 +145,7 @@ def start(**params):
 
 
 def dead_clients(directory):
-    # An analysis that takes minutes must not keep the server alive.
+    # A long analysis must not keep the server alive.
     text = ('package a\nimport ("list", "pravo.dev/pravo")\n_n: list.Range(0, 900, 1)\n'
             "o: pravo.#Output & {value: [for a in _n for b in _n for c in _n if c < 0 {a}]}\n")
     busy = frame({"method": "textDocument/didOpen",

@@ -18,24 +18,45 @@ void cancel_job(Job& job, ErrorCode reason) {
 
 }  // namespace
 
+bool waits_for_analysis(const Message& request) {
+  return request.method == "textDocument/codeAction" || request.method == "textDocument/inlayHint" ||
+         request.method == "textDocument/documentSymbol";
+}
+
+void Inbox::interrupt_for(Job& job) {
+  if (std::exchange(job.interrupts, true)) return;
+  ++interrupting_;
+  interrupted_ = true;
+}
+
+// An interrupted analysis starts again, so a stream of requests could keep it from ever finishing.
+void Inbox::interrupt_once_for(Job& request) {
+  if (std::exchange(request_may_interrupt_, false)) interrupt_for(request);
+}
+
 void Inbox::push(Message message) {
   const std::lock_guard lock(mutex_);
   if (message.kind == Message::Kind::Notification && message.method == "$/cancelRequest") {
     const Json& id = member(message.params, "id");
     if (current_ != nullptr && current_->message.id == id) cancel_job(*current_, ErrorCode::RequestCancelled);
-    for (const std::shared_ptr<Job>& job : waiting_)
-      if (job->message.id == id) cancel_job(*job, ErrorCode::RequestCancelled);
+    for (const std::shared_ptr<Job>& job : waiting_) {
+      if (job->message.id != id) continue;
+      cancel_job(*job, ErrorCode::RequestCancelled);
+      interrupt_once_for(*job);
+    }
     return;
   }
-  if (supersedes_analysis(message)) {
-    ++superseding_;
-    superseded_ = true;
+  Job& job = *waiting_.emplace_back(std::make_shared<Job>());
+  job.message = std::move(message);
+  request_may_interrupt_ |= job.message.kind == Message::Kind::Notification;
+  if (supersedes_analysis(job.message)) {
+    interrupt_for(job);
     // Editors ask for hints after each keystroke. They take a full compilation, which would delay the diagnostics.
     if (current_ != nullptr && current_->message.method == "textDocument/inlayHint")
       cancel_job(*current_, ErrorCode::ContentModified);
+  } else if (job.message.kind == Message::Kind::Request && !waits_for_analysis(job.message)) {
+    interrupt_once_for(job);
   }
-  waiting_.push_back(std::make_shared<Job>());
-  waiting_.back()->message = std::move(message);
   changed_.notify_one();
 }
 
@@ -52,7 +73,7 @@ std::shared_ptr<Job> Inbox::take(bool wait) {
   if (waiting_.empty()) return nullptr;
   current_ = std::move(waiting_.front());
   waiting_.pop_front();
-  if (supersedes_analysis(current_->message)) superseded_ = --superseding_ > 0;
+  if (current_->interrupts) interrupted_ = --interrupting_ > 0;
   return current_;
 }
 

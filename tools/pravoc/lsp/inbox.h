@@ -16,7 +16,11 @@ struct Job {
   Message message;
   CancelFlag cancelled{false};
   ErrorCode reason = ErrorCode::RequestCancelled;  // read it only after `cancelled` is set
+  bool interrupts = false;                         // no analysis should run while it waits
 };
+
+// Editors send these unprompted. They need the findings or matter less, so they are answered after the analysis.
+bool waits_for_analysis(const Message& request);
 
 class Inbox {
  public:
@@ -26,16 +30,20 @@ class Inbox {
 
   // Null if no message waits and either `wait` is false or the inbox is closed.
   std::shared_ptr<Job> take(bool wait);
-  // Set while a message waits that makes an analysis obsolete.
-  const CancelFlag& superseded() const { return superseded_; }
+  // Set while a message waits that makes an analysis obsolete, or should be answered before it.
+  const CancelFlag& interrupted() const { return interrupted_; }
 
  private:
+  void interrupt_for(Job& job);
+  void interrupt_once_for(Job& request);
+
   std::mutex mutex_;
   std::condition_variable changed_;
   std::deque<std::shared_ptr<Job>> waiting_;
   std::shared_ptr<Job> current_;
-  size_t superseding_ = 0;
-  CancelFlag superseded_{false};
+  size_t interrupting_ = 0;
+  CancelFlag interrupted_{false};
+  bool request_may_interrupt_ = false;
   bool closed_ = false;
 };
 

@@ -28,7 +28,7 @@ class LanguageServer {
       const bool has_work = stale_ && phase_ == Phase::Running;
       const std::shared_ptr<Job> job = inbox_.take(!has_work);
       if (job == nullptr && has_work)
-        analyze(inbox_.superseded());
+        analyze(inbox_.interrupted());
       else if (job == nullptr || job->message.method == "exit")
         return phase_ == Phase::ShutDown ? 0 : 1;
       else
@@ -82,10 +82,9 @@ class LanguageServer {
     // A change of phase cannot be undone.
     const bool cancellable = request.method != "initialize" && request.method != "shutdown";
     const auto is_cancelled = [&] { return cancellable && job.cancelled; };
-    // Actions come from the findings. Editors ask for the other two unprompted, and diagnostics matter more.
-    if (request.method == "textDocument/codeAction") analyze(job.cancelled);
-    if (request.method == "textDocument/inlayHint" || request.method == "textDocument/documentSymbol")
-      analyze(inbox_.superseded());
+    // Code actions need the findings of this very text.
+    if (waits_for_analysis(request) && !is_cancelled())
+      analyze(request.method == "textDocument/codeAction" ? job.cancelled : inbox_.interrupted());
     std::string response;
     std::optional<RpcError> error;
     if (!is_cancelled())
