@@ -1,9 +1,12 @@
 #include "tools/driver/workspace/findings_by_file.h"
 
 #include <algorithm>
+#include <filesystem>
+#include <system_error>
 #include <utility>
 
 #include "frontend/terraform/load/files.h"
+#include "ir/diagnostics/load.h"
 #include "tools/driver/compile.h"
 
 namespace pravo::driver {
@@ -19,7 +22,9 @@ Finding RootFindings::make(const Diagnostic& diagnostic) {
   if (!diagnostic.range.valid()) return finding;
   const std::string path = load::join_path(root_, sources_.name(diagnostic.range.file));
   const std::string name = path.substr(path.rfind('/') + 1);
-  if (finding.location.path != load::join_path(files_.resolve(parent_directory(path)), name))
+  std::error_code ignored;
+  const bool dangling = finding.kind == diag::FileUnreadable.kind && std::filesystem::is_symlink(path, ignored);
+  if (dangling || finding.location.path != load::join_path(files_.resolve(parent_directory(path)), name))
     note_linked_file(finding, path);
   return finding;
 }

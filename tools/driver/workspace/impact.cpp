@@ -20,7 +20,7 @@ class ImpactSearch {
     for (Symbol* symbol : changes.rewritten) rewrite(*symbol);
     for (Symbol* symbol : changes.recheck) check(*symbol);
     if (changes.values)
-      for (Symbol* variable : graph_.modules().front().all("var.")) check(*variable);
+      for (Symbol* variable : graph_.modules().front().all("var.")) revalue(*variable);
     while (!pending_.empty() && possible_ && out_.checked.size() <= limit_) {
       const auto [step, symbol] = pending_.back();
       pending_.pop_back();
@@ -52,6 +52,26 @@ class ImpactSearch {
     if (redeclared_.insert(&symbol).second) pending_.emplace_back(&ImpactSearch::visit_users, &symbol);
   }
 
+  // The values of variable files reach validations, preconditions and the arguments of calls, but no resource.
+  void revalue(Symbol& symbol) {
+    if (symbol.kind == ItemKind::Resource || symbol.kind == ItemKind::Data) return;
+    check(symbol);
+    if (revalued_.insert(&symbol).second) pending_.emplace_back(&ImpactSearch::pass_value, &symbol);
+  }
+
+  void pass_value(Symbol& symbol) {
+    check_callers(symbol);
+    for_each_reader(symbol, [&](const SymbolUser& user) { revalue(*user.symbol); });
+  }
+
+  // What a variable refuses is reported at its argument, or at the call if there is none.
+  void check_callers(Symbol& symbol) {
+    if (symbol.kind == ItemKind::Argument) check(call_of_argument(symbol));
+    if (symbol.kind != ItemKind::Variable) return;
+    for_each_argument(symbol, [&](Symbol& argument) { check(argument); });
+    for (Symbol* call : symbol.module->callers) check(*call);
+  }
+
   void affect(const SymbolUser& user) {
     // `provider-from-resource` follows the `depends_on` of a data source.
     if (user.use->ordering && user.symbol->kind != ItemKind::Data && user.symbol->module->ephemeral_outputs == 0)
@@ -70,16 +90,12 @@ class ImpactSearch {
   void visit_readers(Symbol& symbol) {
     // The instances of a whole module may have changed.
     if (symbol.kind == ItemKind::Call) possible_ = false;
-    if (symbol.kind == ItemKind::Argument) check(call_of_argument(symbol));
-    if (symbol.kind == ItemKind::Variable) {
-      for_each_argument(symbol, [&](Symbol& argument) { check(argument); });
-      for (Symbol* call : symbol.module->callers) check(*call);
-      // An unknown argument suggests the closest variable.
-      if (redeclared_.contains(&symbol))
-        for (Symbol* call : symbol.module->callers)
-          for (const Item* item : call->declarations)
-            for (uint32_t i = 1; i <= item->part_count; ++i) check(call->module->at(item[i].key));
-    }
+    check_callers(symbol);
+    // An unknown argument suggests the closest variable.
+    if (symbol.kind == ItemKind::Variable && redeclared_.contains(&symbol))
+      for (Symbol* call : symbol.module->callers)
+        for (const Item* item : call->declarations)
+          for (uint32_t i = 1; i <= item->part_count; ++i) check(call->module->at(item[i].key));
     const bool opaque = out_.is_opaque(symbol);
     if (opaque && !echoes_types(symbol)) return;
     for_each_reader(symbol, [&](const SymbolUser& user) {
@@ -123,6 +139,7 @@ class ImpactSearch {
   Impact out_;
   SymbolSet rewritten_;
   SymbolSet redeclared_;
+  SymbolSet revalued_;
   std::vector<std::pair<Step, Symbol*>> pending_;
   bool data_checked_ = false;
   bool possible_ = true;

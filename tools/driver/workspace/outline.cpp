@@ -219,7 +219,8 @@ class OutlineBuilder {
   void member(Item& item, NodeId node, Use context) {
     if (is_block(node)) return nested_block(item, node, context);
     const NodeId value = tree_.child(node, 1);
-    context.ordering = name_of(node) == "depends_on";
+    // In a nested block it is an argument like any other.
+    context.ordering = depth_ == 0 && name_of(node) == "depends_on";
     const NodeKind kind = tree_.kind(value);
     const bool text_of_parts = kind == NodeKind::Template && tree_.child_count(value) > 1;
     context.direct = !text_of_parts && kind != NodeKind::Object && kind != NodeKind::Tuple && kind != NodeKind::Binary;
@@ -234,12 +235,14 @@ class OutlineBuilder {
       for (const NodeId node : nodes)
         if (!is_block(node) && name_of(node) == "iterator") iterator = text(tree_.child(node, 1));
     }
+    ++depth_;
     for (const NodeId node : nodes) {
       const bool in_scope = name_of(node) == "content";
       if (in_scope) iterators_.push_back(iterator);
       member(item, node, context);
       if (in_scope) iterators_.pop_back();
     }
+    --depth_;
   }
 
   // The steps of a traversal: the name of an attribute, or nothing for an index. Returns what it starts at.
@@ -298,6 +301,7 @@ class OutlineBuilder {
   const hcl::SyntaxTree& tree_;
   std::vector<std::string_view> bound_;  // by `for`
   std::vector<std::string> iterators_;
+  int depth_ = 0;  // of nested blocks
 };
 
 }  // namespace

@@ -6,11 +6,13 @@
 #include <utility>
 
 #include "frontend/hcl/parse.h"
+#include "frontend/settings/preflight_settings.h"
 #include "frontend/terraform/load/address.h"
 #include "frontend/terraform/load/file_system.h"
 #include "frontend/terraform/load/files.h"
 #include "frontend/terraform/load/module_reader.h"
 #include "tools/driver/check/check_root.h"
+#include "tools/driver/check/suppress.h"
 #include "tools/driver/check/used_directories.h"
 #include "tools/driver/language.h"
 
@@ -108,6 +110,7 @@ void RootIndex::changed(const std::string& path) {
 
 void RootIndex::apply_edit(const std::string& path, const std::string& text) {
   if (path.ends_with(".cue") || path.ends_with(".tf.json")) return changed(path);
+  if (path.ends_with("/" + std::string(settings::kSettingsFileName))) current_ = false;
   if (!path.ends_with(".tf")) return;
   std::string signature = call_signature(text);
   if (const auto known = call_signatures_.find(path); known != call_signatures_.end() && known->second == signature)
@@ -182,8 +185,10 @@ const RootIndex::Directory& RootIndex::scan(const std::string& directory) {
 }
 
 void RootIndex::link() {
-  candidates_ = found_;
-  candidates_.insert(extra_.begin(), extra_.end());
+  std::vector<std::string> included(found_.begin(), found_.end());
+  included.insert(included.end(), extra_.begin(), extra_.end());
+  drop_excluded(included, {});
+  candidates_ = {included.begin(), included.end()};
   used_.clear();
   readers_.clear();
   std::set<std::string> reached = candidates_;
@@ -200,6 +205,8 @@ void RootIndex::link() {
       if (reached.insert(used).second) pending.push_back(used);
     }
   }
+  // An excluded directory is no caller, but its open documents are checked.
+  for (const std::string& path : extra_) scan(*reached.insert(path).first);
   std::erase_if(scanned_, [&](const auto& entry) { return !reached.contains(entry.first); });
 }
 

@@ -85,6 +85,12 @@ TEST_CASE("a module is checked through the roots that call it") {
   CHECK(editor.ids("b/main.tf").empty());
 }
 
+TEST_CASE("an excluded root is no caller") {
+  EditorSession editor({{"a/main.tf", kCallsShared}, {"b/main.tf", kCallsShared}, {"shared/main.tf", ""}});
+  editor.workspace.open(editor.path("pravoc.hcl"), "check {\n  exclude = [\"b\"]\n}\n");
+  CHECK(editor.workspace.roots_of(editor.path("shared/main.tf")) == std::vector{editor.path("a")});
+}
+
 TEST_CASE("documents need not exist on disk") {
   EditorSession editor(
       FileTexts{{"main.tf", "module \"m\" {\n  source = \"./new\"\n}\nvariable \"n\" {\n  type = number\n}\n"}});
@@ -122,6 +128,16 @@ TEST_CASE("a cancelled analysis is continued") {
   CHECK(cancelled.cancelled);
   CHECK(cancelled.changed.empty());
   CHECK(editor.ids("main.tf") == Ids{"undeclared-variable"});
+}
+
+TEST_CASE("a variable file reaches the validations of called modules") {
+  EditorSession editor({{"main.tf", "variable \"v\" {}\nmodule \"m\" {\n  source = \"./m\"\n  n = var.v\n}\n"},
+                        {"m/main.tf",
+                         "variable \"n\" {\n  validation {\n    condition = var.n < 5\n"
+                         "    error_message = \"small\"\n  }\n}\n"},
+                        {"terraform.tfvars", "v = 1\n"}});
+  CHECK(editor.replace("terraform.tfvars", "1", "9"));
+  CHECK(editor.ids("main.tf") == Ids{"argument-refused"});
 }
 
 TEST_CASE("fixes come from the whole root") {
