@@ -2,10 +2,12 @@
 
 #include <pthread.h>
 
+#include <condition_variable>
 #include <csignal>
 #include <cstring>
 #include <exception>
 #include <memory>
+#include <mutex>
 #include <system_error>
 #include <typeinfo>
 
@@ -81,22 +83,63 @@ struct StackJob {
 };
 
 // Unlike llvm::thread, this reports a failure to start instead of aborting, and sets the size of the guard.
-void run_job(size_t stack_bytes, StackJob job) {
+pthread_t start_with_stack(size_t stack_bytes, void* (*start)(void*), void* argument) {
   pthread_attr_t attributes;
   ::pthread_attr_init(&attributes);
   ::pthread_attr_setstacksize(&attributes, stack_bytes);
   ::pthread_attr_setguardsize(&attributes, kStackGuardBytes);
-  const auto start = [](void* argument) -> void* {
-    static_cast<StackJob*>(argument)->run();
-    return nullptr;
-  };
   pthread_t thread{};
-  const int error = ::pthread_create(&thread, &attributes, start, &job);
+  const int error = ::pthread_create(&thread, &attributes, start, argument);
   ::pthread_attr_destroy(&attributes);
   if (error != 0) throw std::system_error(error, std::generic_category(), "cannot start a thread");
-  ::pthread_join(thread, nullptr);
-  if (job.escaped) std::rethrow_exception(job.escaped);
+  return thread;
 }
+
+// A thread that runs one job after the other. A new thread for each would spend more time in the allocator, taking
+// over the memory of its predecessors, than on the check of a slice.
+class JobThread {
+ public:
+  explicit JobThread(size_t stack_bytes) : thread_(start_with_stack(stack_bytes, serve, this)) {}
+  JobThread(const JobThread&) = delete;
+  JobThread& operator=(const JobThread&) = delete;
+  ~JobThread() {
+    {
+      const std::lock_guard lock(mutex_);
+      stopping_ = true;
+    }
+    changed_.notify_all();
+    ::pthread_join(thread_, nullptr);
+  }
+
+  void run(StackJob job) {
+    std::unique_lock lock(mutex_);
+    job_ = &job;
+    changed_.notify_all();
+    changed_.wait(lock, [this] { return job_ == nullptr; });
+    if (job.escaped) std::rethrow_exception(job.escaped);
+  }
+
+ private:
+  static void* serve(void* argument) {
+    auto& self = *static_cast<JobThread*>(argument);
+    std::unique_lock lock(self.mutex_);
+    while (true) {
+      self.changed_.wait(lock, [&] { return self.job_ != nullptr || self.stopping_; });
+      if (self.stopping_) return nullptr;
+      self.job_->run();
+      self.job_ = nullptr;
+      self.changed_.notify_all();
+    }
+  }
+
+  std::mutex mutex_;
+  std::condition_variable changed_;
+  StackJob* job_ = nullptr;
+  bool stopping_ = false;
+  const pthread_t thread_;  // last, since it starts at once
+};
+
+thread_local std::unique_ptr<JobThread> isolated_thread;
 
 }  // namespace
 
@@ -112,11 +155,14 @@ IsolatedResult run_isolated(llvm::function_ref<void()> work, const CancelFlag* c
   using Kind = IsolatedResult::Kind;
   Isolation isolation{cancel, current_isolation};
   try {
-    run_job(kIsolatedStackBytes, {work, &isolation, {}});
+    if (isolated_thread == nullptr) isolated_thread = std::make_unique<JobThread>(kIsolatedStackBytes);
+    isolated_thread->run({work, &isolation, {}});
     return {};
   } catch (const WorkCancelled&) {
     return {Kind::Cancelled, {}};
   } catch (const WorkCrashed& crash) {
+    // Its thread-local variables may refer to frames that are gone.
+    isolated_thread = nullptr;
     if (isolation.failed_condition == nullptr) return {Kind::Failed, ::strsignal(crash.signal)};
     return {Kind::Failed,
             fmt::format("{} ({}:{})", isolation.failed_condition, isolation.failed_file, isolation.failed_line)};
@@ -128,7 +174,9 @@ IsolatedResult run_isolated(llvm::function_ref<void()> work, const CancelFlag* c
   }
 }
 
-void run_on_stack(size_t bytes, llvm::function_ref<void()> work) { run_job(bytes, {work, current_isolation, {}}); }
+void run_on_stack(size_t bytes, llvm::function_ref<void()> work) {
+  JobThread(bytes).run({work, current_isolation, {}});
+}
 
 bool is_isolated() { return current_isolation != nullptr; }
 
