@@ -16,9 +16,13 @@ bool may_be_unused(const Symbol& symbol) {
   return symbol.kind == ItemKind::Variable || symbol.kind == ItemKind::Local || symbol.kind == ItemKind::Data;
 }
 
-bool have_same_uses(const Item& a, const Item& b) {
-  return std::equal(a.uses.begin(), a.uses.end(), b.uses.begin(), b.uses.end(), [](const Use& x, const Use& y) {
-    return x.key == y.key && x.member == y.member && x.indexed == y.indexed && x.address == y.address;
+// Only a new dependency can close a cycle. Which output of a call is read matters, too.
+bool has_new_dependency(const Item& before, const Item& after) {
+  return std::ranges::any_of(after.uses, [&](const Use& use) {
+    return use.target->declared() && std::ranges::none_of(before.uses, [&](const Use& old) {
+             return old.key == use.key &&
+                    (use.target->kind != ItemKind::Call || (old.member == use.member && old.indexed == use.indexed));
+           });
   });
 }
 
@@ -106,7 +110,7 @@ class FileEdit {
           if (Symbol* used = module_.find(use.key); used != nullptr && may_be_unused(*used))
             changes_.usage.insert(used);
 
-    const bool rewired = !in_place || !have_same_uses(*versions.before[0], *versions.after[0]);
+    const bool rewired = !same_interface || has_new_dependency(*versions.before[0], *versions.after[0]);
     if (rewired && !versions.after.empty() && !out_.needs_full_check && may_be_in_cycle(symbol))
       out_.needs_full_check = true;
   }

@@ -35,15 +35,18 @@ struct ByteRange {
   uint32_t end = 0;
 };
 
+struct Symbol;
+
 struct Use {
   std::string key;
-  std::string member;      // the attribute or output that is selected; empty: none, or it cannot be told
-  bool indexed = false;    // an index or a splat precedes `member`
-  bool in_header = false;  // in `count`, `for_each` or `provider`
-  bool ordering = false;   // in `depends_on`
-  bool address = false;    // `from` or `to` of a refactoring
-  bool direct = false;     // the enclosing argument may have the very type of what is referred to
-  bool iterator = false;   // the name is probably that of a `dynamic` block
+  std::string member;                // the attribute or output that is selected; empty: none, or it cannot be told
+  bool indexed = false;              // an index or a splat precedes `member`
+  bool in_header = false;            // in `count`, `for_each` or `provider`
+  bool ordering = false;             // in `depends_on`
+  bool address = false;              // `from` or `to` of a refactoring
+  bool direct = false;               // the enclosing argument may have the very type of what is referred to
+  bool iterator = false;             // the name is probably that of a `dynamic` block
+  mutable Symbol* target = nullptr;  // set by the graph that has the file
 };
 
 struct Outline;

@@ -57,7 +57,10 @@ void SymbolGraph::link(const ModuleFile& file) {
   for (const Item& item : file.outline->items) {
     Symbol& symbol = module.at(item.key);
     symbol.declarations.push_back(&item);
-    for (const Use& use : item.uses) module.at(use.key).users.push_back({&symbol, &item, &use});
+    for (const Use& use : item.uses) {
+      use.target = &module.at(use.key);
+      use.target->users.push_back({&symbol, &item, &use});
+    }
     if (symbol.kind == ItemKind::Refactoring) addressed_.insert(item.members.begin(), item.members.end());
     if (item.ephemeral) ++(symbol.kind == ItemKind::Output ? module.ephemeral_outputs : ephemeral_variables_);
   }
@@ -70,7 +73,7 @@ void SymbolGraph::unlink(const ModuleFile& file) {
   std::set<Symbol*> symbols;
   for (const Item& item : outline->items) {
     Symbol& symbol = **symbols.insert(&module.at(item.key)).first;
-    for (const Use& use : item.uses) symbols.insert(&module.at(use.key));
+    for (const Use& use : item.uses) symbols.insert(use.target);
     if (symbol.kind == ItemKind::Refactoring)
       for (const std::string& name : item.members) addressed_.erase(addressed_.find(name));
     if (item.ephemeral) --(symbol.kind == ItemKind::Output ? module.ephemeral_outputs : ephemeral_variables_);

@@ -18,7 +18,6 @@
 namespace pravo::driver::incremental {
 
 struct ModuleSymbols;
-struct Symbol;
 
 struct SymbolUser {
   Symbol* symbol;

@@ -17,6 +17,7 @@ bool selects_member(const Use& use, const Item& declaration) {
 
 // In its own module, with each call as one node, as the first stage of report_cycles() sees it.
 bool reaches_itself(Symbol& start) {
+  if (start.users.empty()) return false;
   ModuleSymbols& module = *start.module;
   SymbolSet seen;
   std::vector<Symbol*> pending{&start};
@@ -30,8 +31,7 @@ bool reaches_itself(Symbol& start) {
     for (const Item* declaration : symbol.declarations)
       for (const Item* item = declaration; item <= declaration + declaration->part_count; ++item)
         for (const Use& use : item->uses)
-          if (!use.address && (symbol.kind != ItemKind::Variable || use.key != symbol.key))
-            follow(module.find(use.key));
+          if (!use.address && (symbol.kind != ItemKind::Variable || use.target != &symbol)) follow(use.target);
     // A resource also depends on its provider and its imports.
     if (implicit ||
         (symbol.kind != ItemKind::Resource && symbol.kind != ItemKind::Data && symbol.kind != ItemKind::Call))
