@@ -16,17 +16,14 @@
 #include "tools/driver/editor/cue_rename.h"
 #include "tools/driver/editor/cue_symbols.h"
 #include "tools/driver/editor/cue_values.h"
+#include "tools/driver/editor/markdown_text.h"
 #include "tools/driver/workspace/documents.h"
 
 namespace pravo::driver::editor {
 
 namespace {
 
-std::string cue_code_block(std::string_view line) {
-  std::string fence = "```";
-  while (line.find(fence) != std::string_view::npos) fence += '`';
-  return fmt::format("{0}cue\n{1}\n{0}", fence, line);
-}
+std::string cue_code_block(std::string_view line) { return code_block(line, "cue"); }
 
 std::string cue_marks_markdown(const std::vector<CueMark>& marks) {
   constexpr size_t kMaxSources = 5;
@@ -43,8 +40,7 @@ std::string cue_value_markdown(CueModel& model, std::string_view name, cue::Vert
   const CueSchema schema = cue_schema(model, view);
   if (view.is_object && !cue::object_definition(view).provider.empty()) {
     const cue::SpecDefinition& definition = cue::object_definition(view);
-    parts.push_back(
-        fmt::format("{}, from {}", cue::object_kind_text(definition.kind), cue_code_span(definition.provider)));
+    parts.push_back(fmt::format("{}, from {}", cue::object_kind_text(definition.kind), code_span(definition.provider)));
   }
   if (schema.is_attribute) parts.push_back(cue_attribute_flags(*schema.attribute));
   parts.push_back(cue_marks_markdown(cue_marks(model, value, CueMarksOf::ValueAndPlace)));

@@ -13,6 +13,7 @@
 #include "frontend/cue/eval/schedule.h"
 #include "frontend/cue/gen/schema_writer.h"
 #include "frontend/cue/spec/objects.h"
+#include "tools/driver/editor/markdown_text.h"
 
 namespace pravo::driver::editor {
 
@@ -115,10 +116,10 @@ class CueMarkFinder {
   }
 
   void add(MarkSet mark, const cue::Vertex& source, std::string_view reason) {
-    std::string origin = fmt::format("{} {}", cue_code_span(cx_.path(source)), reason);
+    std::string origin = fmt::format("{} {}", code_span(cx_.path(source)), reason);
     if (const SourceRange range = cue::position_of(source); range.valid()) {
       const uint32_t line = model_.sources().position(range.file, range.begin).line;
-      origin += fmt::format(" ({})", cue_code_span(fmt::format("{}:{}", model_.sources().name(range.file), line)));
+      origin += fmt::format(" ({})", code_span(fmt::format("{}:{}", model_.sources().name(range.file), line)));
     }
     if (llvm::none_of(found, [&](const CueMark& known) { return known.origin == origin; }))
       found.push_back({mark, std::move(origin)});
@@ -211,24 +212,7 @@ std::vector<CueMark> cue_marks(CueModel& model, cue::Vertex& vertex, CueMarksOf 
   return std::move(finder.found);
 }
 
-std::string cue_code_span(std::string_view text) {
-  std::string fence = "`";
-  while (text.find(fence) != std::string_view::npos) fence += '`';
-  std::string line(text);
-  std::replace_if(
-      line.begin(), line.end(), [](char c) { return c == '\n' || c == '\r'; }, ' ');
-  return fmt::format("{0}{1}{2}{1}{0}", fence, fence.size() > 1 ? " " : "", line);
-}
-
-std::string cue_description(const std::string& text, bool is_markdown) {
-  if (is_markdown) return text;
-  std::string out;
-  for (const char c : text) {
-    if (llvm::StringRef("\\`*_[]<>#&").contains(c)) out += '\\';
-    out += c;
-  }
-  return out;
-}
+std::string cue_description(const std::string& text, bool is_markdown) { return is_markdown ? text : plain_text(text); }
 
 std::string cue_attribute_flags(const SchemaAttribute& attribute) {
   std::vector<std::string_view> flags;

@@ -8,6 +8,7 @@
 
 #include "frontend/hcl/format.h"
 #include "ir/base/text_encoding.h"
+#include "tools/driver/fix/line_diff.h"
 
 namespace pravo::lsp {
 
@@ -32,21 +33,11 @@ editor::TextEdit smallest_edit(const std::string& name, size_t start, std::strin
           std::string(after.substr(0, after.size() - suffix))};
 }
 
-// Each with its line ending.
-std::vector<std::string_view> lines_with_endings(std::string_view text) {
-  std::vector<std::string_view> lines;
-  while (!text.empty()) {
-    lines.push_back(text.substr(0, std::min(text.find('\n'), text.size() - 1) + 1));
-    text.remove_prefix(lines.back().size());
-  }
-  return lines;
-}
-
 // One edit for each line keeps the cursor and the editor's marks in place. Formatting rarely adds or removes a line.
 std::vector<editor::TextEdit> edits_between(const std::string& name, size_t start, std::string_view before,
                                             std::string_view after) {
-  const std::vector<std::string_view> old_lines = lines_with_endings(before);
-  const std::vector<std::string_view> new_lines = lines_with_endings(after);
+  const std::vector<std::string_view> old_lines = driver::lines_with_endings(before);
+  const std::vector<std::string_view> new_lines = driver::lines_with_endings(after);
   if (old_lines.size() != new_lines.size()) return {smallest_edit(name, start, before, after)};
   std::vector<editor::TextEdit> edits;
   for (size_t i = 0; i < old_lines.size(); start += old_lines[i++].size())

@@ -1,16 +1,14 @@
-// Pieces of the Markdown that hover and completion show. Names and descriptions from source files stay text.
+// Pieces of the Markdown that hover and completion show.
 #pragma once
 
 #include <string>
 #include <string_view>
 
 #include "ir/value/type.h"
+#include "tools/driver/editor/markdown_text.h"
 
 namespace pravo::driver::editor::terraform {
 
-std::string plain_text(std::string_view text);
-std::string code_span(std::string_view text);
-std::string code_block(std::string_view text);
 // Nothing is added for an empty paragraph.
 void add_paragraph(std::string& markdown, std::string_view paragraph);
 
