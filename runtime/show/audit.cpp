@@ -7,6 +7,8 @@
 
 #include <fmt/format.h>
 
+#include "ir/base/secret_literals.h"
+#include "ir/base/trim.h"
 #include "ir/value/json_codec.h"
 #include "runtime/redact/readings.h"
 #include "runtime/redact/secret_filter.h"
@@ -32,6 +34,8 @@ namespace {
 // there, with letters and digits.
 constexpr size_t kShortestCopy = 8;
 constexpr size_t kShortestWord = 5;
+constexpr size_t kShortestPlainLine = 16;
+constexpr std::string_view kLayout = " \t\r\n";
 
 bool is_letter(char c) { return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z'); }
 bool is_digit(char c) { return c >= '0' && c <= '9'; }
@@ -39,6 +43,18 @@ bool is_digit(char c) { return c >= '0' && c <= '9'; }
 bool is_telling_word(std::string_view text) {
   return text.size() >= kShortestWord && std::any_of(text.begin(), text.end(), is_letter) &&
          std::any_of(text.begin(), text.end(), is_digit);
+}
+
+// Unrelated scripts and keys have lines in common, such as `set -e` and `-----BEGIN CERTIFICATE-----`.
+bool is_telling_line(std::string_view line) {
+  return looks_secret("", line) ||
+         (line.size() >= kShortestPlainLine && line.find_first_of(kLayout) == std::string_view::npos);
+}
+
+std::string without_layout(std::string_view text) {
+  std::string out(text);
+  std::erase_if(out, [](char c) { return kLayout.find(c) != std::string_view::npos; });
+  return out;
 }
 
 // Whether [at, at + length) is a word, or several, of a text.
@@ -159,9 +175,24 @@ class Auditor {
       if ((text.size() < kShortestCopy && !is_telling_word(text)) || is_common_word(text)) return true;
       if (text.starts_with('{') || text.starts_with('['))
         if (Result<Value> json = decode_json(text); json.ok()) add_texts(*json, where);
+      if (text.find_first_of(kLayout) != std::string::npos) add_parts(text, where);
       texts_.try_emplace(std::move(text), where);
       return true;
     });
+  }
+
+  // What is left of a text after `trimspace`, `indent`, `yamlencode` or `split`.
+  void add_parts(std::string_view text, const std::string& where) {
+    std::string dense = without_layout(text);
+    if ((dense.size() >= kShortestCopy || is_telling_word(dense)) && !is_common_word(dense)) {
+      ignore_layout_ = true;
+      texts_.try_emplace(std::move(dense), where);
+    }
+    for (size_t begin = 0, end = 0; begin < text.size(); begin = end + 1) {
+      end = std::min(text.find_first_of("\r\n", begin), text.size());
+      const std::string_view line = trim(text.substr(begin, end - begin));
+      if (is_telling_line(line)) texts_.try_emplace(std::string(line), where);
+    }
   }
 
   // `password_wo` for `.password`, where the block has it.
@@ -220,6 +251,12 @@ class Auditor {
 
   // Where the secret was met that a text holds; null: it holds none.
   const std::string* secret_in(std::string_view text) const {
+    const std::string* found = exact_secret_in(text);
+    if (found != nullptr || !ignore_layout_ || text.find_first_of(kLayout) == std::string_view::npos) return found;
+    return exact_secret_in(without_layout(text));
+  }
+
+  const std::string* exact_secret_in(std::string_view text) const {
     for (size_t i = 0; i + kShortestWord <= text.size(); ++i) {
       auto [first, last] = starts_.equal_range(text.substr(i, kShortestCopy));
       for (; first != last; ++first)
@@ -250,6 +287,7 @@ class Auditor {
   using ByStart = std::unordered_multimap<std::string_view, const std::pair<const std::string, std::string>*>;
   ByStart starts_;  // those of kShortestCopy bytes or more
   ByStart words_;
+  bool ignore_layout_ = false;  // some secret has white space
   std::vector<Recorded> all_;
 };
 

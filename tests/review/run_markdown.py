@@ -95,6 +95,24 @@ class Markdown(unittest.TestCase):
         self.assertIn("imported from (sensitive value)", source)
         self.assertEqual(plans.leaked(source), [])
 
+    def test_a_secret_in_another_layout_is_hidden(self):
+        work = plans.Directory(self.base, "layout")
+        secrets = {"key": "-----BEGIN KEY-----\nMIIEvQIBADANBgkqhkiG9w0BAQEF\nAASC\n-----END KEY-----\n",
+                   "words": "user = admin\n  phrase = open sesame\n", "padded": " swordfish\n"}
+        copies = [form.replace("X", f"var.{name}") for name in secrets for form in (
+            "trimspace(X)", "indent(4, X)", "yamlencode({ k = X })", "jsonencode(chomp(X))",
+            'replace(X, "\\n", "\\r\\n")', "base64encode(indent(2, X))")] + ['split("\\n", var.key)[1]']
+        work.write("".join(f'variable "{name}" {{\n  default = {plans.quoted(text)}\n  sensitive = true\n}}\n'
+                           for name, text in secrets.items()) +
+                   "".join(plans.data(f"c{i}", f"input = nonsensitive({copy})") for i, copy in enumerate(copies)) +
+                   plans.data("public", 'input = "-----BEGIN KEY-----\\nanother\\n-----END KEY-----"'))
+        work.plan()
+        for flag in ("-markdown", "-html"):
+            self.assertNotRegex(work.show(flag), "MIIEvQ|sesame|swordfish")
+            self.assertIn("another", work.show(flag))
+        self.assertEqual(set(re.findall(r"terraform_data\.(\w+)", work.run("audit", "saved.plan"))),
+                         {f"c{i}" for i in range(len(copies))})
+
     def test_an_empty_value_for_null_is_no_drift(self):
         work = plans.Directory(self.base, "drift", plans.plugin_environment(self.base, "depot", "PRAVOC_PROVIDER"))
         work.write("".join(f'resource "depot_item" "{name}" {{ name = "{name}" }}\n' for name in "ab"))
