@@ -17,6 +17,7 @@
 #include "tools/driver/assumed_schemas.h"
 #include "tools/driver/empty_configuration.h"
 #include "tools/driver/follow_ups.h"
+#include "tools/driver/skipped_blocks.h"
 #include "tools/driver/source_files.h"
 #include "tools/driver/specification_help.h"
 
@@ -103,6 +104,7 @@ void run_passes(Compilation& c, const CompileOptions& options, bool runs_next) {
   checks.leaks = options.specification_leaks || !c.is_specification();
   if (options.read_files) checks.files = &files;
   c.facts.emplace(passes::check(*c.program, c.sources, c.diags, checks));
+  drop_unused_of_skipped_blocks(c.sources, c.diags);
   if (!runs_next) passes::report_stored_secrets(*c.program, options.schemas, c.diags);
   if (options.read_files || options.planning) passes::report_misread_files(*c.program, files, c.diags);
   if (options.prove) c.proof.emplace(passes::prove(*c.program, c.facts->marks, checks.schemas, c.diags));
