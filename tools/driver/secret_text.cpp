@@ -2,6 +2,9 @@
 
 #include <algorithm>
 
+#include "frontend/hcl/parse.h"
+#include "frontend/terraform/query/find_secrets.h"
+#include "frontend/terraform/query/likely_secrets.h"
 #include "tools/driver/compile.h"
 
 namespace pravo::driver {
@@ -21,18 +24,37 @@ void hide_text(std::string_view text, std::string& message) {
 
 const std::vector<SourceRange>& SecretText::secrets(FileId file) {
   auto [at, fresh] = found_.try_emplace(file);
-  if (fresh) at->second = secret_literals(sources_, file);
+  if (fresh)
+    at->second = sources_.name(file).ends_with(".cue") ? secret_literals(sources_, file)
+                                                       : query::find_secrets(sources_, file, tree_);
   return at->second;
+}
+
+std::vector<SourceRange> SecretText::masked_ranges(SourceRange within) {
+  std::vector<SourceRange> out;
+  for (const SourceRange& secret : secrets(within.file))
+    if (secret.end > within.begin && secret.begin < within.end) out.push_back(secret);
+  const std::string_view name = sources_.name(within.file);
+  const bool json = name.ends_with(".tf.json") || name.ends_with(".tftest.json");
+  if (json || name.ends_with(".tf") || name.ends_with(".hcl")) {
+    if (Diagnostics ignored; !tree_.root || tree_.file != within.file)
+      tree_ =
+          json ? hcl::parse_json(sources_, within.file, ignored) : hcl::parse_native(sources_, within.file, ignored);
+    query::add_likely_secrets(sources_, tree_, within, out);
+  }
+  query::add_url_credentials(sources_, within, out);
+  std::sort(out.begin(), out.end(), [](const auto& a, const auto& b) { return a.begin < b.begin; });
+  return out;
 }
 
 std::string SecretText::shown(FileId file, uint32_t begin, uint32_t end) {
   std::string_view text = sources_.text(file);
   std::string out;
-  for (const SourceRange& secret : secrets(file)) {
-    if (secret.end <= begin) continue;
+  for (const SourceRange& secret : masked_ranges({file, begin, end})) {
+    if (secret.end <= begin || begin == end) continue;
     if (secret.begin >= end) break;
     if (secret.begin > begin) out += text.substr(begin, secret.begin - begin);
-    out += "...";
+    if (secret.begin >= begin || out.empty()) out += "...";
     begin = std::min(secret.end, end);
   }
   if (begin < end) out += text.substr(begin, end - begin);

@@ -7,6 +7,7 @@
 #include <string_view>
 #include <vector>
 
+#include "frontend/hcl/syntax.h"
 #include "ir/diagnostics/diagnostics.h"
 #include "ir/diagnostics/source.h"
 
@@ -17,12 +18,14 @@ class SecretText {
  public:
   explicit SecretText(const SourceManager& sources) : sources_(sources) {}
 
-  // The text from `begin` to `end` with `...` for each secret, or piece of one.
+  // The text from `begin` to `end` with `...` for each secret, or piece of one, also if it only looks like one.
   std::string shown(FileId file, uint32_t begin, uint32_t end);
   // The diagnostic without the secrets of its file that its messages quote.
   Diagnostic shown(Diagnostic diagnostic);
   // A text about the whole configuration without the secrets of any file.
   std::string shown(std::string text);
+  // What the first of these masks, in the order of the text. Ranges may overlap.
+  std::vector<SourceRange> masked_ranges(SourceRange within);
 
  private:
   const std::vector<SourceRange>& secrets(FileId file);
@@ -30,6 +33,7 @@ class SecretText {
 
   const SourceManager& sources_;
   std::map<FileId, std::vector<SourceRange>> found_;  // in the order of the text
+  hcl::SyntaxTree tree_;                              // of the last file, since diagnostics are sorted by file
 };
 
 }  // namespace pravo::driver

@@ -185,12 +185,17 @@ bool names_backend_place(std::string_view argument, std::string_view text) {
 }
 
 std::vector<SourceRange> find_secrets(const SourceManager& sources, FileId file) {
+  hcl::SyntaxTree tree;
+  return find_secrets(sources, file, tree);
+}
+
+std::vector<SourceRange> find_secrets(const SourceManager& sources, FileId file, hcl::SyntaxTree& tree) {
   std::vector<SourceRange> out;
   const std::string_view name = sources.name(file);
   if (!name.ends_with(".tf") && !name.ends_with(".tf.json") && !name.ends_with("pravoc.hcl")) return out;
   Diagnostics reported_before;
-  const hcl::SyntaxTree tree = name.ends_with(".json") ? hcl::parse_json(sources, file, reported_before)
-                                                       : hcl::parse_native(sources, file, reported_before);
+  tree = name.ends_with(".json") ? hcl::parse_json(sources, file, reported_before)
+                                 : hcl::parse_native(sources, file, reported_before);
   if (tree.root.valid()) SecretFinder(sources, tree, out).run();
   if (reported_before.has_errors()) add_unparsed_secrets(sources.text(file), file, out);
   std::sort(out.begin(), out.end(), [](const auto& a, const auto& b) { return a.begin < b.begin; });
