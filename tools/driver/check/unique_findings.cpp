@@ -1,5 +1,6 @@
 #include "tools/driver/check/unique_findings.h"
 
+#include <tuple>
 #include <utility>
 
 #include <fmt/format.h>
@@ -21,11 +22,24 @@ std::string finding_identity(const Finding& finding, const std::string& root) {
   const FindingLocation& at = finding.location;
   if (at.path.empty()) return fmt::format("{}\n{}\n{}", diagnostic_id(finding.kind), root, finding.message);
   std::string out = fmt::format("{}\n{}\n{}-{}\n", diagnostic_id(finding.kind), at.path, at.begin.byte, at.end.byte);
+  if (finding.kind == diag::SecretInState.kind) return out;
   if (!quotes_relative_path(finding.kind)) out += finding.message;
   // Two secrets of one name that reach the same argument are two leaks.
   if (!finding.trace.empty())
     out += fmt::format("\n{}\n{}", finding.trace.front().location.path, finding.trace.front().location.begin.byte);
   return out;
+}
+
+// The secret with the first path is described, so that the editor and `check` agree.
+void merge_stored_secrets(Finding& kept, Finding other) {
+  auto rank = [](const Finding& finding) {
+    const FindingLocation& origin = finding.trace.empty() ? finding.location : finding.trace.front().location;
+    return std::tie(finding.severity, origin.path, origin.begin.byte);
+  };
+  // An edit that was planned for one root may break the others.
+  const bool same_fix = kept.fixes == other.fixes;
+  if (rank(other) < rank(kept)) kept = std::move(other);
+  if (!same_fix) kept.fixes.clear();
 }
 
 }  // namespace
@@ -34,6 +48,8 @@ void UniqueFindings::add(Finding finding, const std::string& root) {
   const auto [at, added] = index_.try_emplace(finding_identity(finding, root), findings_.size());
   if (added)
     findings_.push_back(std::move(finding));
+  else if (finding.kind == diag::SecretInState.kind)
+    merge_stored_secrets(findings_[at->second], std::move(finding));
   else if (finding.severity < findings_[at->second].severity)
     findings_[at->second] = std::move(finding);
 }

@@ -13,6 +13,7 @@ namespace pravo::driver {
 class UniqueFindings {
  public:
   // Of equal findings the first is kept, unless a later one is more severe. `root` is the directory that was checked.
+  // An argument that stores the secrets of several roots is one finding, whatever their order.
   void add(Finding finding, const std::string& root);
   std::vector<Finding> take();
 
