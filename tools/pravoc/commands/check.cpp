@@ -145,6 +145,8 @@ void add_check_command(CLI::App& app, Session& session) {
     options->json = options->json || options->output.format == "json";
     if (options->fix.diff && (options->json || options->output.format != "text"))
       throw CLI::ValidationError("-diff needs `-format text`");
+    if (options->fix.diff && options->output.update_baseline)
+      throw CLI::ValidationError("-diff writes nothing, so it cannot be used with -update-baseline");
     options->root.variables = variables.values();
     run_check(*options, session);
   });
