@@ -124,6 +124,53 @@ def locals_that_stay(root):
         expect(f"a linked file, from {argument}", contents(directory)["a/shared.tf"] == UNUSED, answer)
 
 
+def comments_that_stay(root):
+    for line in ["depends_on = [terraform_data.a /* why */ .output]", "depends_on = [terraform_data.a # why\n.output]",
+                 "depends_on = [terraform_data.a.output[/* why */ 0]]",
+                 'lifecycle {\nignore_changes = [\n"*", # why\n]\n}']:
+        files = {"main.tf": QUOTED.replace('depends_on = ["terraform_data.a"]', line)}
+        stays(root, line, files, "not fixed: the edit would delete a comment")
+        found = json.loads(check(project(root, files), "-json").stdout)["diagnostics"]
+        expect(f"{line}: JSON has no fix", len(found) == 1 and not found[0].get("fixes"), str(found))
+    plain = QUOTED.replace('"terraform_data.a"', "terraform_data.a")
+    fixes_to(root, "a `#` in a string is no comment", {"main.tf": plain.replace(".a]", '.a.output["#"]]')},
+             {"main.tf": plain})
+
+
+def skipped_blocks(root):
+    declared = 'variable "v" {}\nlocals {\n  a = 1\n  ab = 2\n}\ndata "a_b" "c" {}\n'
+    uses = "[local.a, var.v, data.a_b.c.id]"
+    for name, text in [
+        ("b.tf", f'action "a_b" "c" {{\n  config {{\n    x = {uses}\n  }}\n}}\n'),
+        ("b.tf", f'resource "a_b" "d" {{\n  lifecycle {{\n    action_trigger {{\n      condition = {uses} == []\n'
+                 "    }\n  }\n}\n"),
+        ("b.tf.json", json.dumps({"action": {"a_b": {"c": {"config": {"x": f"${{{uses}}}"}}}}})),
+    ]:
+        files = {"main.tf": declared + 'module "m" {\n  source = "./m"\n}\n', "m/main.tf": "locals {\n  a = 1\n}\n",
+                 name: text}
+        answer = check(project(root, files), "-compact")
+        unused = re.findall(r"^(\S+?):.* `(\S+)` is .*not used", answer.stdout + answer.stderr, re.M)
+        expect(f"used in {text[:12]}", sorted(unused) == [("m/main.tf", "a"), ("main.tf", "ab")], answer)
+
+
+def masks(root):
+    for value, shown in [
+        ('"postgres://u:hunter@h/db"', "postgres://u:...@h/db"), ('"https://hunter@h/x"', "https://...@h/x"),
+        ('"pg://u:hun/ter@h"', "pg://u:...@h"), ('"pg://u:hun@ter@h"', "pg://u:...@h"),
+        ('"pg://u:hun${path.root}ter@h"', "pg://u:...${path.root}...@h"),
+        ('"https://h/?a=b&token=hunter&c=d"', "https://h/?a=b&token=...&c=d"),
+        ('"https://h:443/a@b"', "https://h:443/a@b"), ('"ssh://git@h/a"', "ssh://git@h/a"),
+        ('{ password = "hunter" }', '{ password = "..." }'), ('"hun7x9k2ter"', '"..."'),
+        ('1\n  db_password = "hunter"', 'db_password = "..."'),
+    ]:
+        directory = project(root, {"main.tf": f"locals {{\n  a = {value}\n}}\n"})
+        diff, snippets = check(directory, "-diff"), check(directory, "-json")
+        outputs = [diff.stdout, diff.stderr,
+                   str([found["snippet"]["code"] for found in json.loads(snippets.stdout)["diagnostics"]])]
+        expect(f"masked: {value}", all(shown in text and not re.search("hun|ter[@&\"]", text) for text in outputs),
+               "\n".join(outputs))
+
+
 def files_that_stay(root):
     call = 'module "m" {\n  source = "%s"\n}\n'
     for data in (".terraform", "data"):
@@ -183,6 +230,9 @@ def previews(root):
            and not re.search("hunter|zq8", answer.stdout), answer)
     directory = project(root, {"main.tf": UNUSED})
     expect("-diff is text", check(directory, "-diff", "-json").returncode == 1, "")
+    answer = check(directory, "-diff", "-baseline", "b.json", "-update-baseline")
+    expect("-diff writes no baseline", answer.returncode == 1 and "-update-baseline" in answer.stderr and
+           contents(directory) == {"main.tf": UNUSED}, answer)
     sarif = json.loads(check(directory, "-format", "sarif").stdout)
     expect("SARIF has the fix", "remove local" in sarif["runs"][0]["results"][0]["fixes"][0]["description"]["text"], "")
     expect("JSON stays valid", json.loads(check(directory, "-fix", "-json").stdout)["warning_count"] == 0, "")
@@ -220,7 +270,7 @@ def random_locals(root):
 
 def body(root):
     for part in (safe_fixes, unsafe_fixes, locals_that_stay, files_that_stay, changed_meanwhile, previews,
-                 random_locals):
+                 comments_that_stay, skipped_blocks, masks, random_locals):
         part(root)
 
 

@@ -30,8 +30,14 @@ def call(name, value=RESULT):
 def migrates(root, what, before, after, *arguments):
     directory = project(root, before)
     answer = check(directory, "-fix=secret-in-state", *arguments)
-    expect(what, contents(directory) == {**before, **after} and "no errors, no warnings" in answer.stdout and
-           "rotates a generated password" in answer.stderr, "".join(contents(directory).values()) + answer.stderr)
+    expect(what, contents(directory) == {**before, **after} and "no errors, no warnings" in answer.stdout,
+           "".join(contents(directory).values()) + answer.stderr)
+    generated = 'resource "random' in "".join(before.values())
+    given = not generated and "variable" in "".join(before.values())
+    sarif = check(project(root, before), "-format", "sarif").stdout
+    expect(f"{what}: only the caveats that apply", all(
+        ("rotates" in text) == generated and ("needs its value again" in text) == given and "`_wo_version`" in text
+        for text in (" ".join(answer.stderr.split()), sarif)), answer.stderr)
 
 
 def migrations(root):
@@ -66,6 +72,14 @@ def migrations(root):
     migrates(root, "out of a module", {"main.tf": outer + database("module.m.pw"), "m/main.tf": PASSWORD + output},
              {"main.tf": outer + migrated("module.m.pw"),
               "m/main.tf": ephemeral(PASSWORD + output).replace(RESULT, "ephemeral." + RESULT)})
+    parts = 'locals {\n  all = { name = terraform.workspace, pw = "${%s}-x" }\n}\n' \
+            'output "name" {\n  value = local.all.name\n}\n'
+    migrates(root, "one attribute of a local",
+             {"a.tf": PASSWORD + parts % RESULT, "b.tf": database("local.all.pw")},
+             {"a.tf": ephemeral(PASSWORD) + parts % ("ephemeral." + RESULT), "b.tf": migrated("local.all.pw")})
+    loop = 'join("", [for part in [{ a = var.pw }] : part.a])'
+    migrates(root, "an iterator is no other input", {"a.tf": VARIABLE, "b.tf": database(loop)},
+             {"a.tf": ephemeral(VARIABLE), "b.tf": migrated(loop)})
     directory = project(root, {"a.tf": PASSWORD, "b.tf": database() + database(name="b")})
     answer = check(directory, "-fix=secret-in-state")
     expect("two consumers share a version", "  db_wo_version = 1\n" in contents(directory)["a.tf"] and
@@ -118,7 +132,28 @@ def obstacles(root):
         ("cannot share a version", {"main.tf": both + call("a"), "m/main.tf": module}),
         ("several root modules", {"main.tf": PASSWORD + call("a"), "m/main.tf": module,
                                   "b/main.tf": call("a", "null").replace("./m", "../m")}),
-        ("would cause an error", {
+        ("`count` of `terraform_data.t`",
+         PASSWORD.replace("length", "count = 1\n  length") + database("random_password.db[0].result") +
+         other("count = length(random_password.db)")),
+        ("`for_each` of `aws_db_instance.a`", PASSWORD.replace("length", 'for_each = toset(["a"])\n  length') +
+         database("each.value.result", "  for_each = random_password.db\n")),
+        ("refers to `local.n`", both + block("locals", f"n = length([{RESULT}])") + other("input = local.n")),
+        ("`local.pw` is named in a JSON", {
+            "main.tf": both + block("locals", f"pw = [{RESULT}]"),
+            "o.tf.json": '{"output": {"o": {"value": "${length(local.pw)}"}}}'}),
+        ("also depends on `var.host`",
+         VARIABLE + 'variable "host" {}\n' + version % "jsonencode({ host = var.host, password = var.pw })"),
+        ("also depends on `terraform_data.t`",
+         PASSWORD + other() + block("locals", f'url = "${{{RESULT}}}@${{terraform_data.t.id}}"') +
+         database("local.url")),
+        ("also depends on `var.host`", {
+            "main.tf": PASSWORD + 'variable "host" {}\n' + call("a", f'"${{{RESULT}}}@${{var.host}}"'),
+            "m/main.tf": module}),
+        ("also depends on `path.root`", {
+            "main.tf": PASSWORD + block('module "m"', 'source = "./m"') + database(f'"${{{RESULT}}}${{module.m.o}}"'),
+            "m/main.tf": block('output "o"', "value = path.root")}),
+        ("also depends on the result of `file`", PASSWORD + database(f'"${{{RESULT}}}${{file("main.tf")}}"')),
+        ("`db_name` of `aws_db_instance.a` refers to `var.pw`", {
             "main.tf": PASSWORD + call("a", f'{{ name = "n", secret = {RESULT} }}'),
             "m/main.tf": 'variable "pw" {\n  type = any\n}\n' +
                          database("var.pw.secret", "  db_name = var.pw.name\n")}),
@@ -137,7 +172,22 @@ def obstacles(root):
            answer)
 
 
+def shared_module(root):
+    caller = VARIABLE.replace("pw", "%s") + call("a", "var.%s").replace("./m", "../m")
+    directory = project(root, {"m/main.tf": VARIABLE + database("var.pw"), "one/main.tf": caller % ("a", "a")})
+    check(directory, "-baseline", "known.json", "-update-baseline", "./...")
+    (directory / "two").mkdir()
+    (directory / "two/main.tf").write_text(caller % ("b", "b"))
+    answer = check(directory, "-baseline", "known.json", "-strict", "./...")
+    expect("another caller adds no finding to the baseline", answer.returncode == 0, answer)
+    found = [json.loads(check(directory, "-json", *roots).stdout)["diagnostics"]
+             for roots in (["one", "two"], ["two", "one"])]
+    expect("one finding in any order, without the edits for one root",
+           len(found[0]) == 1 and found[0] == found[1] and not found[0][0].get("fixes"), str(found))
+
+
 def body(root):
+    shared_module(root)
     migrations(root)
     obstacles(root)
 

@@ -1,6 +1,7 @@
 #include "frontend/terraform/edit/module_syntax.h"
 
 #include <algorithm>
+#include <utility>
 
 #include <fmt/format.h>
 
@@ -17,6 +18,14 @@ constexpr int kMaxLocalDepth = 16;
 
 NodeKind kind_of(Syntax node) { return node.tree->kind(node.node); }
 uint32_t count_of(Syntax node) { return node.tree->child_count(node.node); }
+
+// The name `b` in the right side of `a[*].b.c`.
+Syntax first_attribute(Syntax steps) {
+  for (; count_of(steps) > 0; steps = child_of(steps, 0))
+    if (kind_of(steps) == NodeKind::GetAttr && kind_of(child_of(steps, 0)) == NodeKind::SplatItem)
+      return child_of(steps, 1);
+  return {};
+}
 
 }  // namespace
 
@@ -37,9 +46,13 @@ ModuleSyntax::ModuleSyntax(ParsedFiles& files, FileId file)
       if (type == "data" || type == "ephemeral")
         declarations_[fmt::format("{}.{}.{}", type, label(block, 1), label(block, 2))] = block;
       if (type == "variable") declarations_["var." + label(block, 1)] = block;
+      if (type == "module") declarations_["module." + label(block, 1)] = block;
       for (uint32_t j = 0; type == "locals" && j < count_of(body); ++j)
         declarations_["local." + label(child_of(body, j), 0)] = child_of(body, j);
-      add_references(body, {{}, {}, {}, {}, block});
+      for (SyntaxReference& reference : references_in(body)) {
+        std::vector<SyntaxReference>& same = references_[reference.address];
+        same.push_back(std::move(reference));
+      }
     }
   }
 }
@@ -66,19 +79,48 @@ std::string ModuleSyntax::address_of(Syntax node, SyntaxReference& reference) co
   return has_mode ? fmt::format("{}.{}", text(root), address) : address;
 }
 
-void ModuleSyntax::add_references(Syntax node, SyntaxReference context) {
-  if (const std::string address = address_of(node, context); !address.empty())
-    return references_[address].push_back(context);
+std::vector<SyntaxReference> ModuleSyntax::references_in(Syntax expression) const {
+  SyntaxReference context;
+  context.block = block_around(expression.range());
+  std::vector<std::string_view> iterators;
+  std::vector<SyntaxReference> out;
+  find_references(expression, context, iterators, out);
+  return out;
+}
+
+void ModuleSyntax::find_references(Syntax node, SyntaxReference context, std::vector<std::string_view>& iterators,
+                                   std::vector<SyntaxReference>& out) const {
+  context.address = address_of(node, context);
+  if (!context.address.empty()) {
+    if (std::ranges::count(iterators, sources_.text(context.root)) == 0) out.push_back(std::move(context));
+    return;
+  }
   const NodeKind kind = kind_of(node);
-  if (kind == NodeKind::Attribute) context.argument = text(child_of(node, 0));
+  if (kind == NodeKind::Attribute) {
+    context.argument = text(child_of(node, 0));
+    context.holder = node;
+  }
+  if (kind == NodeKind::Block && context.nested.empty()) context.nested = text(child_of(node, 0));
+  const bool is_loop = kind == NodeKind::ForTuple || kind == NodeKind::ForObject || kind == NodeKind::TemplateFor;
+  const uint32_t collection = node.tree->has(node.node, hcl::kHasKey) ? 2 : 1;
+  const size_t outer_iterators = iterators.size();
   for (uint32_t i = 0; i < count_of(node); ++i) {
     SyntaxReference inner = context;
-    if (i > 0 || (kind != NodeKind::Index && kind != NodeKind::LegacyIndex)) inner.attribute = {};
-    if (i == 0 && kind == NodeKind::GetAttr) inner.attribute = text(child_of(node, 1));
-    if (i == 0 && kind == NodeKind::Splat && kind_of(child_of(node, 1)) == NodeKind::GetAttr)
-      inner.attribute = text(child_of(child_of(node, 1), 1));
-    add_references(child_of(node, i), inner);
+    if (i == 0 && (kind == NodeKind::Index || kind == NodeKind::LegacyIndex)) {
+      ++inner.indexes;
+    } else if (i == 0 && kind == NodeKind::Splat) {
+      const Syntax name = first_attribute(child_of(node, 1));
+      inner.attribute = name ? text(name) : "";
+      inner.indexes = 1;
+    } else {
+      inner.attribute = i == 0 && kind == NodeKind::GetAttr ? text(child_of(node, 1)) : "";
+      inner.indexes = 0;
+    }
+    find_references(child_of(node, i), std::move(inner), iterators, out);
+    for (uint32_t j = 0; is_loop && i == collection && j < collection; ++j)
+      iterators.push_back(text(child_of(node, j)));
   }
+  iterators.resize(outer_iterators);
 }
 
 Syntax ModuleSyntax::declaration(std::string_view address) const {

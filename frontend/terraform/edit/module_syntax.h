@@ -19,10 +19,14 @@ Syntax child_of(Syntax node, uint32_t index);
 Syntax last_child_of(Syntax node);
 
 struct SyntaxReference {
-  SourceRange root;            // `data` of `data.a.b.c`
+  std::string address;         // `data.a.b` of `data.a.b.c`
+  SourceRange root;            // `data`
   SourceRange type;            // `a`; the same as `root` for a managed resource
   std::string_view attribute;  // `c`, also after an index or splat; empty if there is none
-  std::string_view argument;   // the innermost argument around it
+  uint32_t indexes = 0;        // the indexes and splats before `attribute`
+  std::string_view argument;   // the name of `holder`
+  Syntax holder;               // the innermost argument around it
+  std::string_view nested;     // the type of the outermost nested block around it
   Syntax block;                // the top-level block around it
 };
 
@@ -35,7 +39,8 @@ class ModuleSyntax {
   // The type of a block (0) and its labels, or the name of an argument; empty if there are not so many.
   std::string label(Syntax item, uint32_t index) const;
 
-  // A top-level block, or the argument that declares a local: "aws_vpc.a", "data.aws_vpc.a", "var.a", "local.a".
+  // A top-level block, or the argument that declares a local: "aws_vpc.a", "data.aws_vpc.a", "var.a", "local.a",
+  // "module.a".
   Syntax declaration(std::string_view address) const;
   // The top-level block that a range is in.
   Syntax block_around(SourceRange range) const;
@@ -45,6 +50,8 @@ class ModuleSyntax {
   Syntax item(Syntax block, std::string_view name) const;
 
   const std::vector<SyntaxReference>& references(std::string_view address) const;
+  // Without `argument`, `holder` and `nested`.
+  std::vector<SyntaxReference> references_in(Syntax expression) const;
   // Whether a file that cannot be edited, such as an override file or a test, has all of these words.
   bool is_named_elsewhere(std::string_view first, std::string_view second) const;
 
@@ -53,7 +60,8 @@ class ModuleSyntax {
 
  private:
   std::string address_of(Syntax node, SyntaxReference& reference) const;
-  void add_references(Syntax node, SyntaxReference context);
+  void find_references(Syntax node, SyntaxReference context, std::vector<std::string_view>& iterators,
+                       std::vector<SyntaxReference>& out) const;
   bool reference_may_be_null(Syntax expression, int depth) const;
 
   ParsedFiles& files_;

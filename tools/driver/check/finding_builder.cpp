@@ -7,6 +7,7 @@
 
 #include "frontend/terraform/load/files.h"
 #include "tools/driver/check/finding_classes.h"
+#include "tools/driver/check/fixes.h"
 #include "tools/driver/compile.h"
 
 namespace pravo::driver {
@@ -76,6 +77,7 @@ Finding FindingBuilder::make(const Diagnostic& diagnostic, Excerpts excerpts) {
   out.address = std::move(masked.address);
   for (DiagnosticNote& note : masked.notes) out.notes.push_back({locate(note.range), std::move(note.message)});
   for (TraceStep& step : masked.trace) out.trace.push_back({locate(step.range), std::move(step.message)});
+  if (fix_deletes_comment(sources_, masked)) masked.fixes.clear();
   for (FixEdit& fix : masked.fixes)
     out.fixes.push_back({locate(fix.range), std::move(fix.replacement), std::move(fix.description)});
   // An empty or unreadable file has no line to show.

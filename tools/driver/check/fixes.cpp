@@ -1,5 +1,6 @@
 #include "tools/driver/check/fixes.h"
 
+#include <algorithm>
 #include <array>
 #include <map>
 #include <memory>
@@ -10,6 +11,7 @@
 #include "frontend/terraform/edit/unused_locals.h"
 #include "ir/diagnostics/load.h"
 #include "ir/diagnostics/passes.h"
+#include "tools/driver/check/finding.h"
 #include "tools/driver/check/migration.h"
 #include "tools/driver/compile.h"
 
@@ -27,9 +29,7 @@ struct FixCaveat {
 };
 
 constexpr std::array kFixCaveats = {
-    FixCaveat{"secret-in-state",
-              "The next apply rotates a generated password, and the state keeps no copy of the new one. From then on "
-              "the secret is written only when its `_wo_version` changes."},
+    FixCaveat{"secret-in-state", ""},  // each migration has its own
     FixCaveat{"could-be-ephemeral", "A saved plan no longer holds the variable, so `apply` needs its value again."},
     FixCaveat{"sensitive-in-output", "The output is hidden in plans and in the listing of `output`."},
 };
@@ -64,19 +64,58 @@ void adopt_line_ending(const SourceManager& sources, FixEdit& fix) {
     if (at == 0 || text[at - 1] != '\r') text.insert(at++, 1, '\r');
 }
 
+// The text may be a fragment with syntax errors, so the lexer is of no use.
+bool drops_comment(std::string_view text, std::string_view replacement) {
+  bool quoted = false;
+  for (size_t at = 0; at < text.size(); ++at) {
+    if (text[at] == '"') quoted = !quoted;
+    if (quoted && text[at] == '\\') ++at;
+    if (quoted) continue;
+    for (const std::string_view opening : {"#", "//", "/*"})
+      if (text.substr(at).starts_with(opening) && replacement.find(opening) == std::string_view::npos) return true;
+  }
+  return false;
+}
+
+const FixCaveat* find_caveat(DiagnosticKind kind) {
+  for (const FixCaveat& caveat : kFixCaveats)
+    if (caveat.id == diagnostic_id(kind)) return &caveat;
+  return nullptr;
+}
+
 }  // namespace
 
 FixSafety fix_safety(DiagnosticKind kind) {
   // By id, since find_diagnostic() returns a copy of the row.
   for (const DiagnosticKind safe : kSafeFixes)
     if (diagnostic_id(safe) == diagnostic_id(kind)) return FixSafety::Safe;
-  return fix_caveat(kind).empty() ? FixSafety::Suggestion : FixSafety::ById;
+  return find_caveat(kind) == nullptr ? FixSafety::Suggestion : FixSafety::ById;
 }
 
-std::string_view fix_caveat(DiagnosticKind kind) {
-  for (const FixCaveat& caveat : kFixCaveats)
-    if (caveat.id == diagnostic_id(kind)) return caveat.text;
-  return {};
+std::string_view fix_summary(const FindingEdit& edit) {
+  return std::string_view(edit.description).substr(0, edit.description.find('\n'));
+}
+
+std::vector<std::string_view> fix_caveats(const Finding& finding) {
+  const FixCaveat* caveat = find_caveat(finding.kind);
+  if (caveat == nullptr || finding.fixes.empty()) return {};
+  if (!caveat->text.empty()) return {caveat->text};
+  const std::string_view lines = finding.fixes.front().description;
+  std::vector<std::string_view> out;
+  for (size_t at = lines.find('\n'); at != std::string_view::npos;) {
+    const size_t begin = at + 1;
+    at = lines.find('\n', begin);
+    out.push_back(lines.substr(begin, at - begin));
+  }
+  return out;
+}
+
+bool fix_deletes_comment(const SourceManager& sources, const Diagnostic& diagnostic) {
+  // Its fix is made from tokens, which tell a comment from a `#` in a heredoc.
+  if (diagnostic.kind == diag::UnusedLocal.kind) return false;
+  return std::ranges::any_of(diagnostic.fixes, [&](const FixEdit& fix) {
+    return fix.range.valid() && drops_comment(sources.text(fix.range), fix.replacement);
+  });
 }
 
 void attach_fixes(Compilation& compilation, FixDetail detail) {
@@ -94,6 +133,10 @@ void attach_fixes(Compilation& compilation, FixDetail detail) {
         diagnostic.fixes = found->second->edits;
         obstacle = found->second->obstacle;
       }
+    } else if (fix_deletes_comment(compilation.sources, diagnostic) ||
+               (diagnostic.kind == diag::IgnoreChangesWildcard.kind && diagnostic.fixes.empty())) {
+      diagnostic.fixes.clear();
+      obstacle = "the edit would delete a comment";
     }
     if (detail == FixDetail::Explained && !obstacle.empty())
       diagnostic.notes.push_back({{}, std::string(kNotFixed) + obstacle});

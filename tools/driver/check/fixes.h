@@ -3,12 +3,15 @@
 
 #include <cstdint>
 #include <string_view>
+#include <vector>
 
 #include "ir/diagnostics/diagnostics.h"
 
 namespace pravo::driver {
 
 struct Compilation;
+struct Finding;
+struct FindingEdit;
 
 enum class FixSafety : uint8_t {
   Safe,        // changes no plan and breaks no caller: `check -fix` applies it, and an editor may on save
@@ -18,8 +21,14 @@ enum class FixSafety : uint8_t {
 
 FixSafety fix_safety(DiagnosticKind kind);
 
-// One sentence on the consequences of a `ById` fix; empty for other kinds.
-std::string_view fix_caveat(DiagnosticKind kind);
+// What an edit does. Further lines of its description are caveats.
+std::string_view fix_summary(const FindingEdit& edit);
+
+// One sentence for each consequence of a `ById` fix; none for other kinds. They point into the finding.
+std::vector<std::string_view> fix_caveats(const Finding& finding);
+
+// Whether the fix that a diagnostic was reported with would delete a comment. Such a fix is not offered.
+bool fix_deletes_comment(const SourceManager& sources, const Diagnostic& diagnostic);
 
 enum class FixDetail : uint8_t {
   None,  // only the fixes that cost nothing, which the diagnostics have anyway

@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <map>
 #include <numeric>
-#include <set>
 #include <utility>
 
 #include <fmt/format.h>
@@ -13,6 +12,7 @@
 #include "passes/analysis/slice.h"
 #include "passes/lint/stored_secrets.h"
 #include "tools/driver/assumed_schemas.h"
+#include "tools/driver/check/migration_flow.h"
 #include "tools/driver/check/migration_table.h"
 #include "tools/driver/compile.h"
 
@@ -68,16 +68,12 @@ std::vector<SecretGroup> group_secrets(const passes::StoredSecrets& secrets) {
 class SecretMigrator {
  public:
   SecretMigrator(const Compilation& compilation, edit::ParsedFiles& files)
-      : compilation_(compilation), program_(*compilation.program), files_(files) {
-    for (uint32_t i = 0; i < program_.bodies.size(); ++i)
-      for (const ModuleCallInfo& call : program_.bodies[i]->calls)
-        if (call.target.valid()) callers_.emplace(call.target, Caller{ModuleId(i), &call});
-  }
+      : compilation_(compilation), program_(*compilation.program), files_(files), modules_(program_, files) {}
 
   SecretMigration migrate(const SecretGroup& group) {
     out_ = {};
     arguments_.clear();
-    declared_.clear();
+    ephemeral_.clear();
     for (const passes::StoredSecret* finding : group.findings) {
       out_.findings.push_back(finding->range);
       if (finding->argument) arguments_.push_back(&*finding->argument);
@@ -91,18 +87,36 @@ class SecretMigrator {
     if (compilation_.diags.has_errors())
       refuse("the configuration has errors, which may hide uses of the secret");
     else if (!std::all_of(group.origins.begin(), group.origins.end(), origin) || !share_version(version) ||
-             !std::all_of(arguments_.begin(), arguments_.end(), argument))
+             !std::all_of(arguments_.begin(), arguments_.end(), argument) || !check_terraform_accepts(group))
       out_.edits.clear();
-    for (FixEdit& edit : out_.edits)
-      edit.description = fmt::format("keep `{}` out of the state", group.origins.front()->name);
+    const std::string description = describe(group);
+    for (FixEdit& edit : out_.edits) edit.description = description;
     return std::move(out_);
   }
 
  private:
-  struct Caller {
-    ModuleId module;
-    const ModuleCallInfo* call;
-  };
+  // With one line for each consequence, as fix_caveats() reads them.
+  std::string describe(const SecretGroup& group) const {
+    std::string out = fmt::format("keep `{}` out of the state", group.origins.front()->name);
+    auto is_input = [](const SecretOrigin* origin) {
+      return origin->kind == SecretOriginKind::Variable && origin->module.index == 0;
+    };
+    if (generated_ != nullptr)
+      out += "\nThe next apply rotates a generated password, and the state keeps no copy of the new one.";
+    if (std::ranges::any_of(group.origins, is_input))
+      out += "\nA saved plan no longer holds the variable, so `apply` needs its value again.";
+    out += arguments_.empty() ? "\nAn ephemeral resource is opened again in every plan and apply."
+                              : "\nFrom now on the secret is written only when its `_wo_version` changes.";
+    return out;
+  }
+
+  bool check_terraform_accepts(const SecretGroup& group) {
+    std::vector<SourceRange> accepted;
+    for (const SecretOrigin* origin : group.origins)
+      for (const SecretUse& use : origin->uses) accepted.push_back(use.range);
+    out_.obstacle = rejected_ephemeral_use(modules_, ephemeral_, accepted);
+    return out_.obstacle.empty();
+  }
 
   template <class... Args>
   bool refuse(fmt::format_string<Args...> format, Args&&... args) {
@@ -113,9 +127,7 @@ class SecretMigrator {
     return refuse("{} is in an installed module, or is named in a JSON, override, `.tofu` or test file", name);
   }
 
-  const edit::ModuleSyntax& syntax_at(SourceRange range) {
-    return modules_.try_emplace(&files_.module_of(range.file), files_, range.file).first->second;
-  }
+  const edit::ModuleSyntax& syntax_at(SourceRange range) { return modules_.at(range); }
 
   void replace(SourceRange range, std::string text) { out_.edits.push_back({range, std::move(text), ""}); }
   void insert(Syntax block, Syntax after, std::string_view code) {
@@ -163,15 +175,16 @@ class SecretMigrator {
 
   // Of a variable or an output.
   bool declare_ephemeral(SourceRange header, std::string_view name) {
-    if (!declared_.emplace(header.file, header.begin).second) return true;
+    if (std::ranges::count(ephemeral_, header, &EphemeralBlock::header) > 0) return true;
+    ModuleId module(0);
+    while (module.index + 1 < program_.bodies.size() && !declares(program_.body(module), header)) ++module.index;
+    ephemeral_.push_back({module, header});
     const edit::ModuleSyntax& syntax = syntax_at(header);
     const Syntax block = syntax.block_around(header);
     if (!block || syntax.is_named_elsewhere(syntax.label(block, 0), syntax.label(block, 1))) return refuse_file(name);
     if (const Syntax given = syntax.item(block, "ephemeral"))
       return syntax.text(edit::last_child_of(given)) == "true" || refuse("{} is declared not to be ephemeral", name);
-    for (const auto& called : callers_)
-      if (callers_.count(called.first) > 1 && declares(program_.body(called.first), header))
-        return refuse("{} belongs to a module that has several calls", name);
+    if (modules_.callers(module).size() > 1) return refuse("{} belongs to a module that has several calls", name);
     for (const std::string_view previous : {"sensitive", "value", "type", "description", "default", "nullable"}) {
       if (const Syntax after = syntax.item(block, previous)) {
         insert(block, after, "ephemeral = true");
@@ -205,6 +218,7 @@ class SecretMigrator {
     if (syntax.declaration(fmt::format("ephemeral.{}.{}", origin.ephemeral_type, label)))
       return refuse("`ephemeral.{}.{}` is already declared", origin.ephemeral_type, label);
 
+    ephemeral_.push_back({origin.module, origin.range});
     replace(edit::child_of(block, 0).range(), "ephemeral");
     if (origin.ephemeral_type != type)
       replace(edit::child_of(block, 1).range(), fmt::format("\"{}\"", origin.ephemeral_type));
@@ -274,6 +288,9 @@ class SecretMigrator {
       return refuse("changes of {} are ignored, so its real value may be another one and would be overwritten", name);
     if (syntax.may_be_null(edit::last_child_of(stored)))
       return refuse("{} may be null, which a write-only argument with a version cannot be", name);
+    if (const std::string input = other_input(modules_, ephemeral_, argument.module, edit::last_child_of(stored));
+        !input.empty())
+      return refuse("{} also depends on {}, whose changes would no longer be applied", name, input);
     if (!check_dependents(syntax, address, *row) || !check_callers(argument.module, address)) return false;
     replace(edit::child_of(stored, 0).range(), argument.write_only);
     insert(block, stored, fmt::format("{} = {}", argument.version, version));
@@ -306,13 +323,13 @@ class SecretMigrator {
   }
 
   bool check_callers(ModuleId module, const std::string& address) {
-    for (auto [at, end] = callers_.equal_range(module); at != end; ++at) {
-      const ModuleCallInfo& call = *at->second.call;
+    for (const ModuleCaller& caller : modules_.callers(module)) {
+      const ModuleCallInfo& call = *caller.call;
       const edit::ModuleSyntax& syntax = syntax_at(call.range);
       for (const edit::SyntaxReference& reference :
            syntax.references(fmt::format("module.{}", program_.text(call.name))))
         if (reference.argument == "depends_on" && delays_reading(syntax, reference)) return refuse_delay(address);
-      if (!check_callers(at->second.module, address)) return false;
+      if (!check_callers(caller.module, address)) return false;
     }
     return true;
   }
@@ -320,13 +337,12 @@ class SecretMigrator {
   const Compilation& compilation_;
   const Program& program_;
   edit::ParsedFiles& files_;
-  std::multimap<ModuleId, Caller> callers_;
-  std::map<const edit::ParsedFiles::ModuleFiles*, edit::ModuleSyntax> modules_;
+  ProgramSyntax modules_;
   // Of the group in hand.
   SecretMigration out_;
   const SecretOrigin* generated_ = nullptr;
   std::vector<const ReplaceableArgument*> arguments_;
-  std::set<std::pair<FileId, uint32_t>> declared_;
+  std::vector<EphemeralBlock> ephemeral_;
 };
 
 }  // namespace

@@ -79,6 +79,12 @@ std::string fix_key(const Finding& finding) {
                      finding.message);
 }
 
+std::string noted_obstacle(const Finding& finding) {
+  for (const FindingRemark& note : finding.notes)
+    if (note.message.starts_with(kNotFixed)) return note.message.substr(kNotFixed.size());
+  return {};
+}
+
 void add_new_errors(const RootToFix& before, const RootToFix& after, std::vector<Finding>& out) {
   std::multiset<std::string> known;
   for (const Finding& error : before.errors) known.insert(fix_key(error));
@@ -95,7 +101,7 @@ class FixPlanner {
     roots_ = check(request_.check.roots, {});
     while (true) {
       if (const FixRound round = safe_round(); !round.files.empty()) {
-        if (std::vector<Finding> errors = attempt(round); !errors.empty()) return {{}, {}, {}, std::move(errors)};
+        if (std::vector<Finding> errors = attempt(round); !errors.empty()) return {{}, {}, {}, {}, std::move(errors)};
       } else if (!attempt_next_by_id()) {
         break;
       }
@@ -207,9 +213,8 @@ class FixPlanner {
   // Empty if the finding has a fix that may be tried.
   std::string obstacle(const Finding& finding) {
     if (finding.fixes.empty()) {
-      for (const FindingRemark& note : finding.notes)
-        if (note.message.starts_with(kNotFixed)) return note.message.substr(kNotFixed.size());
-      return "no edit is known that is certain to be right";
+      const std::string reason = noted_obstacle(finding);
+      return reason.empty() ? "no edit is known that is certain to be right" : reason;
     }
     if (const auto refused = refused_.find(fix_key(finding)); refused != refused_.end()) return refused->second;
     const bool depends_on_module =
@@ -268,7 +273,9 @@ class FixPlanner {
           if (other.fixes == finding.fixes) keys.push_back(fix_key(other));
         round.fixed[finding.kind] = keys.size();
         // On success, `root` is replaced.
+        const Finding tried = finding;
         const std::vector<Finding> errors = attempt(round);
+        if (errors.empty()) add_caveats(tried);
         for (size_t i = 0; !errors.empty() && i < keys.size(); ++i)
           refused_[keys[i]] = fmt::format("the edit would cause an error in `{}`: {} [{}]", errors[0].location.path,
                                           errors[0].message, diagnostic_id(errors[0].kind));
@@ -278,12 +285,18 @@ class FixPlanner {
     return false;
   }
 
+  void add_caveats(const Finding& fixed) {
+    std::vector<std::string>& known = plan_.caveats[fixed.kind];
+    for (const std::string_view caveat : fix_caveats(fixed))
+      if (std::ranges::count(known, caveat) == 0) known.emplace_back(caveat);
+  }
+
   void list_unfixed() {
     std::set<std::tuple<std::string, uint32_t, DiagnosticKind>> listed;
     for (const auto& [directory, root] : roots_)
       for (const Finding& finding : root.selected) {
         // Most errors of a kind have no fix, and `check` reports them anyway.
-        if (finding.severity == Severity::Error && finding.fixes.empty()) continue;
+        if (finding.severity == Severity::Error && finding.fixes.empty() && noted_obstacle(finding).empty()) continue;
         if (listed.emplace(finding.location.path, finding.location.begin.byte, finding.kind).second)
           plan_.unfixed.push_back({finding.kind, finding.location, obstacle(finding)});
       }

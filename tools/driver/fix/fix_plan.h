@@ -34,7 +34,8 @@ struct UnfixedFinding {
 
 struct FixPlan {
   std::vector<FixedFile> files;
-  std::map<DiagnosticKind, size_t> fixed;  // the number of findings
+  std::map<DiagnosticKind, size_t> fixed;                      // the number of findings
+  std::map<DiagnosticKind, std::vector<std::string>> caveats;  // of those fixes, each once
   std::vector<UnfixedFinding> unfixed;
   std::vector<Finding> new_errors;  // that safe fixes would cause; if there are any, the rest is empty
 };

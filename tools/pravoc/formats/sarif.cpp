@@ -191,11 +191,10 @@ class SarifWriter {
     std::string description;
     for (const driver::FindingEdit& edit : finding.fixes) {
       files[paths_.of(edit.location.path)].push_back(&edit);
-      if (description.find(edit.description) == std::string::npos)
-        description += (description.empty() ? "" : "; ") + edit.description;
+      if (const std::string_view summary = driver::fix_summary(edit); description.find(summary) == std::string::npos)
+        description += fmt::format("{}{}", description.empty() ? "" : "; ", summary);
     }
-    if (const std::string_view caveat = driver::fix_caveat(finding.kind); !caveat.empty())
-      description += fmt::format("\n{}", caveat);
+    for (const std::string_view caveat : driver::fix_caveats(finding)) description += fmt::format("\n{}", caveat);
     text_object("description", sarif_message_text(description));
     array("artifactChanges", [&] {
       for (auto& file : files) object([&] { write_change(file.first, file.second); });

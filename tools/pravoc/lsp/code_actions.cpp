@@ -39,11 +39,11 @@ std::vector<editor::TextEdit> edits_of_fix(const driver::Finding& finding) {
 
 // Clients show nothing but the title, so it has the caveat.
 std::string fix_title(const driver::Finding& finding) {
-  std::string title = finding.fixes.front().description;
+  std::string title(driver::fix_summary(finding.fixes.front()));
   if (title.empty()) title = fmt::format("fix `{}`", finding.kind.row().id);
   title[0] = llvm::toUpper(title[0]);
-  const std::string_view caveat = driver::fix_caveat(finding.kind);
-  return caveat.empty() ? title : fmt::format("{} ({})", title, caveat);
+  const std::vector<std::string_view> caveats = driver::fix_caveats(finding);
+  return caveats.empty() ? title : fmt::format("{} ({})", title, fmt::join(caveats, " "));
 }
 
 // Whether the text has a comment that ignores the id at the offset.

@@ -74,11 +74,11 @@ void FixReport::write() const {
   err.write(files == 0 ? "No fix to apply.\n"
                        : fmt::format("{} {} in {} file{}.\n", flags_.diff ? "Would fix" : "Fixed", counts, files,
                                      files == 1 ? "" : "s"));
-  for (const auto& [kind, count] : plan_.fixed)
-    if (const std::string_view caveat = driver::fix_caveat(kind); !caveat.empty())
-      err.write(err.wrap(fmt::format("{} {} Review the plan before you apply it. [{}]",
-                                     err.paint(Style::Warning, "warning:"), caveat, diagnostic_id(kind))) +
-                "\n");
+  for (const auto& [kind, caveats] : plan_.caveats)
+    err.write(
+        err.wrap(fmt::format("{} {} Review the plan before you apply it. [{}]", err.paint(Style::Warning, "warning:"),
+                             fmt::join(caveats, " "), diagnostic_id(kind))) +
+        "\n");
 }
 
 }  // namespace pravo::cli
