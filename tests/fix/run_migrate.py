@@ -138,6 +138,9 @@ def obstacles(root):
         ("`for_each` of `aws_db_instance.a`", PASSWORD.replace("length", 'for_each = toset(["a"])\n  length') +
          database("each.value.result", "  for_each = random_password.db\n")),
         ("refers to `local.n`", both + block("locals", f"n = length([{RESULT}])") + other("input = local.n")),
+        ("may not always be ephemeral", {
+            "main.tf": block('module "m"', 'source = "./m"') + database("module.m.pw"),
+            "m/main.tf": PASSWORD + block('output "pw"', f'value = try({RESULT}, "none")')}),
         ("`local.pw` is named in a JSON", {
             "main.tf": both + block("locals", f"pw = [{RESULT}]"),
             "o.tf.json": '{"output": {"o": {"value": "${length(local.pw)}"}}}'}),

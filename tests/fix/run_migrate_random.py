@@ -1,5 +1,6 @@
 #!/usr/bin/env python3
 # ctest-labels: soak
+# ctest-timeout: 900
 """Migrates generated uses of a secret. Terraform must validate and plan whatever `-fix=secret-in-state` changes."""
 import pathlib
 import random
@@ -77,7 +78,8 @@ def generated_case(chance):
     sink = chance.choice(SINKS)
     stored = source + parameter(one)
     call = block('module "m"', 'source = "./m"')
-    secret_output = block('output "pw"', f"value = {one}", "sensitive = true")
+    passed = chance.choice(["ONE", "ONE", '"x${ONE}"', 'try(ONE, "none")', "jsonencode([ONE])"]).replace("ONE", one)
+    secret_output = block("locals", f"pw = {passed}") + block('output "pw"', "value = local.pw", "sensitive = true")
     return chance.choice([
         {"main.tf": stored + sink.replace("USE", shape)},
         {"main.tf": stored + block("locals", f"a = {shape}", "b = local.a") + sink.replace("USE", "local.b")},
@@ -86,7 +88,7 @@ def generated_case(chance):
         {"main.tf": stored + block('module "m"', 'source = "./m"', f"n = {shape}"),
          "m/main.tf": block('variable "n"', "type = number") + sink.replace("USE", "var.n")},
         {"main.tf": call + sink.replace("USE", "module.m.n"),
-         "m/main.tf": stored + block('output "n"', f"value = {shape}", "sensitive = true")},
+         "m/main.tf": stored + block('output "n"', f"value = {shape}")},
         {"main.tf": call + parameter("module.m.pw") +
          sink.replace("USE", chance.choice(["module.m.n", "length([module.m.pw])", "length(module.m)"])),
          "m/main.tf": source + secret_output + block('output "n"', "value = 1")},
@@ -110,7 +112,7 @@ def body(root):
             migrated += 1
             together["main.tf"] += block(f'module "seed{seed}"', f'source = "./seed{seed}"')
             together |= {f"seed{seed}/{name}": text for name, text in after.items()}
-    expect(f"{migrated} of {CASES} are migrated", CASES // 10 < migrated < CASES * 9 // 10, "")
+    expect(f"{migrated} of {CASES} are migrated", CASES // 20 < migrated < CASES * 9 // 10, "")
     with Server() as server:
         environment = peers.environment("aws", "random") | {"AWS_ENDPOINT_URL": server.url}
         for program in programs:

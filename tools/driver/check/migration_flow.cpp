@@ -75,6 +75,15 @@ class EphemeralUseSearch {
                              reference.argument, address_of_block(*syntax, reference.block), address);
       }
     }
+    for (const EphemeralBlock& ephemeral : blocks) {
+      const ModuleSyntax& syntax = modules_.at(ephemeral.header);
+      const Syntax block = syntax.block_around(ephemeral.header);
+      if (syntax.label(block, 0) != "output" || syntax.item(block, "ephemeral")) continue;
+      if (!keeps_mark(syntax, edit::last_child_of(syntax.item(block, "value")), 0))
+        return fmt::format(
+            "output `{}` may not always be ephemeral, which Terraform 1.11 requires of an ephemeral output",
+            syntax.label(block, 1));
+    }
     return {};
   }
 
@@ -100,6 +109,31 @@ class EphemeralUseSearch {
     for (const Syntax item : named_items(edit::last_child_of(reference.holder)))
       if (encloses(item.range(), reference.root)) member = syntax.label(item, 0);
     add({&syntax, fmt::format("local.{}", reference.argument), member});
+  }
+
+  // `try`, a loop over nothing and others can give an unmarked result, so only these forms are trusted.
+  bool keeps_mark(const ModuleSyntax& syntax, Syntax value, int locals) const {
+    using hcl::NodeKind;
+    constexpr int kMaxLocals = 16;
+    const NodeKind kind = value.tree->kind(value.node);
+    if (kind == NodeKind::Paren || kind == NodeKind::Interpolation || kind == NodeKind::Template) {
+      for (uint32_t i = 0; i < value.tree->child_count(value.node); ++i)
+        if (keeps_mark(syntax, edit::child_of(value, i), locals)) return true;
+      return false;
+    }
+    Syntax root = value;
+    while (root.tree->kind(root.node) == NodeKind::GetAttr || root.tree->kind(root.node) == NodeKind::Index ||
+           root.tree->kind(root.node) == NodeKind::LegacyIndex)
+      root = edit::child_of(root, 0);
+    for (const SyntaxReference& reference : syntax.references_in(value)) {
+      if (reference.root != root.range()) continue;
+      if (!reference.address.starts_with("local."))
+        return seen_.contains({&syntax, reference.address, ""}) ||
+               seen_.contains({&syntax, reference.address, std::string(selected_member(syntax, reference))});
+      const Syntax local = syntax.declaration(reference.address);
+      return local && locals < kMaxLocals && keeps_mark(syntax, edit::last_child_of(local), locals + 1);
+    }
+    return false;
   }
 
   bool is_accepted(const ModuleSyntax& syntax, const SyntaxReference& reference) const {
