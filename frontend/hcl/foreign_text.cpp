@@ -1,6 +1,7 @@
 #include "frontend/hcl/foreign_text.h"
 
 #include <algorithm>
+#include <cstdint>
 
 #include "ir/base/text_encoding.h"
 
@@ -15,14 +16,22 @@ bool is_binary(std::string_view text) {
   constexpr size_t kMost = 4096;
   if (text.size() < kLeast || wide_encoding(text)) return false;
   text = text.substr(0, kMost);
-  auto controls = std::count_if(text.begin(), text.end(), [](char c) {
-    if (c >= ' ' && c != '\x7F') [[likely]]
-      return false;
-    return c >= 0 && !(c >= '\t' && c <= '\r') && c != '\x1B';
-  });
+  auto is_control = [](uint8_t c) -> uint8_t {
+    return static_cast<uint8_t>(c < '\t') + static_cast<uint8_t>(c > '\r' && c < ' ') +
+           static_cast<uint8_t>(c == 0x7F) - static_cast<uint8_t>(c == 0x1B);
+  };
+  size_t controls = 0;
+  size_t at = 0;
+  // A fixed length and no branch, so that compilers vectorise the loop.
+  for (constexpr size_t kBlock = 128; at + kBlock <= text.size(); at += kBlock) {
+    uint8_t in_block = 0;
+    for (size_t i = 0; i < kBlock; ++i) in_block += is_control(text[at + i]);
+    controls += in_block;
+  }
+  for (; at < text.size(); ++at) controls += is_control(text[at]);
   // One byte of ten where all are equally likely.
   constexpr size_t kText = 32;
-  return static_cast<size_t>(controls) * kText > text.size();
+  return controls * kText > text.size();
 }
 
 std::string without_conflicts(std::string_view text, std::vector<TokenSpan>& markers) {
