@@ -1,7 +1,6 @@
 #include "tools/driver/check/suppress_directives.h"
 
 #include <algorithm>
-#include <cstring>
 #include <string>
 #include <utility>
 
@@ -11,6 +10,7 @@
 #include <llvm/ADT/StringRef.h>
 
 #include "ir/base/text_encoding.h"
+#include "ir/base/text_search.h"
 #include "ir/base/trim.h"
 #include "ir/diagnostics/commands.h"
 #include "ir/diagnostics/load.h"
@@ -35,11 +35,6 @@ constexpr std::pair<std::string_view, DiagnosticKind> kTflintEquivalents[] = {
     {"terraform_required_providers", diag::ProviderVersionArgument.kind},
     {"terraform_required_providers", diag::AssumedProvider.kind},
 };
-
-// Every file is searched, and memmem is several times faster than string_view::find.
-bool file_mentions(std::string_view text, std::string_view word) {
-  return memmem(text.data(), text.size(), word.data(), word.size()) != nullptr;
-}
 
 // `rules` follows the annotation's keyword. As in tflint, the list ends at the next comment character.
 void add_tflint_rules(std::string_view rules, uint32_t begin, uint32_t end, std::vector<IgnoredRange>& out) {
@@ -179,13 +174,13 @@ std::vector<IgnoredRange> read_ignore_comments(const SourceManager& sources, Fil
   std::vector<IgnoredRange> out;
   const std::string_view text = sources.text(file);
   const std::string_view name = sources.name(file);
-  if (!file_mentions(text, "ravoc") && !file_mentions(text, "tflint-ignore")) return out;
+  if (!contains_text(text, "ravoc") && !contains_text(text, "tflint-ignore")) return out;
   if (name.ends_with(".json")) {
     read_json_comment(text, file, diags, out);
     return out;
   }
   const auto is_directive = [](std::string_view body) {
-    return starts_with_program_name(body) || file_mentions(body, "tflint-ignore");
+    return starts_with_program_name(body) || contains_text(body, "tflint-ignore");
   };
   if (!name.ends_with(".tf") && !name.ends_with(".tfvars") && !name.ends_with(".hcl") && !name.ends_with(".cue"))
     return out;
