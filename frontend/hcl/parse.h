@@ -2,6 +2,7 @@
 // is reported once, and the tree holds what could be.
 #pragma once
 
+#include <optional>
 #include <string>
 #include <string_view>
 
@@ -50,6 +51,12 @@ std::string json_string_text(const SourceManager& sources, const SyntaxTree& tre
 // The text of an identifier (Name, Variable), or of a Template without any sequences with its escapes
 // processed. For a Template with sequences: false.
 bool literal_text(const SourceManager& sources, const SyntaxTree& tree, NodeId node, std::string* text);
+
+// Whether the source of a quoted string stands for itself: it has no escape and no template sequence.
+bool is_plain_text(std::string_view raw);
+
+// The text of a quoted native string that is_plain_text(), as most are. Nothing for any other node.
+std::optional<std::string_view> plain_string(const SourceManager& sources, const SyntaxTree& tree, NodeId node);
 
 // A template's parts after escapes, strip markers and heredoc indentation have been applied: literal text or
 // a child node (Interpolation, TemplateIf, TemplateFor).

@@ -1,6 +1,7 @@
 #include "frontend/hcl/template_text.h"
 
 #include <algorithm>
+#include <array>
 #include <string>
 
 #include "frontend/hcl/char_class.h"
@@ -45,6 +46,7 @@ struct Nodes {
 size_t leading_space(std::string_view text) {
   const char* end = text.data() + text.size();
   const char* p = text.data();
+  while (p < end && *p == ' ') ++p;
   while (p < end) {
     DecodedChar c = decode_utf8(p, end);
     if (c.length == 0 || !is_unicode_space(c.point)) break;
@@ -72,11 +74,30 @@ uint32_t count_characters(std::string_view text) {
 
 bool is_blank_line(std::string_view unit) { return unit.ends_with('\n') && leading_space(unit) == unit.size(); }
 
+// The offset of the first character from `at` on that may begin an escape or a sequence, or the size.
+size_t skip_plain_text(std::string_view raw, size_t at) {
+  static constexpr auto kSpecial = [] {
+    std::array<bool, 256> special{};
+    special['\\'] = special['$'] = special['%'] = special['\r'] = true;
+    return special;
+  }();
+  while (at < raw.size() && !kSpecial[static_cast<unsigned char>(raw[at])]) ++at;
+  return at;
+}
+
+// Copies the plain text from `at` on, and tells whether anything follows it.
+bool copy_plain_text(std::string_view raw, size_t& at, std::string& out) {
+  const size_t end = skip_plain_text(raw, at);
+  out.append(raw.substr(at, end - at));
+  at = end;
+  return at < raw.size();
+}
+
 std::string unescape_quoted(std::string_view raw) {
   std::string out;
   out.reserve(raw.size());
   std::string buffer;  // NUL-terminated, as escape_length() wants it
-  for (size_t i = 0; i < raw.size();) {
+  for (size_t i = 0; copy_plain_text(raw, i, out);) {
     char c = raw[i];
     if (c == '\\' && i + 1 < raw.size()) {
       char selector = raw[i + 1];
@@ -120,7 +141,7 @@ std::string unescape_quoted(std::string_view raw) {
 std::string unescape_plain(std::string_view raw) {
   std::string out;
   out.reserve(raw.size());
-  for (size_t i = 0; i < raw.size();) {
+  for (size_t i = 0; copy_plain_text(raw, i, out);) {
     char c = raw[i];
     out.push_back(c);
     bool escape = (c == '$' || c == '%') && i + 2 < raw.size() && raw[i + 1] == c && raw[i + 2] == '{';
@@ -274,6 +295,10 @@ std::vector<TemplatePart> template_parts(const SourceManager& sources, const Syn
         i + 1 == count ? body && tree.has(node, kStripRight) : nodes.strips_left(nodes.child(node.index, i + 1));
     std::string_view raw = sources.text(tree.range(part));
     std::string decoded = unescape(json ? std::string_view(decode_json_text(raw)) : raw, form);
+    if (indentation == 0 && !left && !right) {
+      if (!decoded.empty()) parts.push_back({NodeId{}, std::move(decoded), tree.range(part)});
+      continue;
+    }
     std::string text;
     text.reserve(decoded.size());
     for_each_unit(decoded, form, left, right, [&](std::string_view unit) {
@@ -284,6 +309,18 @@ std::vector<TemplatePart> template_parts(const SourceManager& sources, const Syn
     if (!text.empty()) parts.push_back({NodeId{}, std::move(text), tree.range(part)});
   }
   return parts;
+}
+
+bool is_plain_text(std::string_view raw) { return skip_plain_text(raw, 0) == raw.size(); }
+
+std::optional<std::string_view> plain_string(const SourceManager& sources, const SyntaxTree& tree, NodeId node) {
+  if (tree.json || tree.kind(node) != NodeKind::Template ||
+      static_cast<TemplateForm>(tree.op(node)) != TemplateForm::Quoted || tree.child_count(node) != 1)
+    return std::nullopt;
+  const NodeId part = tree.child(node, 0);
+  if (tree.kind(part) != NodeKind::StringPart) return std::nullopt;
+  const std::string_view raw = sources.text(tree.range(part));
+  return is_plain_text(raw) ? std::optional(raw) : std::nullopt;
 }
 
 bool literal_text(const SourceManager& sources, const SyntaxTree& tree, NodeId node, std::string* text) {

@@ -4,6 +4,7 @@
 #include <vector>
 
 #include "frontend/terraform/load/static_expr.h"
+#include "ir/base/unicode.h"
 #include "ir/diagnostics/load.h"
 #include "ir/eval/operators.h"
 #include "ir/value/convert.h"
@@ -164,6 +165,7 @@ class Evaluator {
   Maybe eval_template(NodeId node) {
     if (tree_.kind(node) == NodeKind::Template && tree_.has(node, hcl::kJson))
       return Value::string(hcl::json_string_text(sources_, tree_, node));
+    if (const auto plain = hcl::plain_string(sources_, tree_, node)) return Value::string(*plain);
     auto parts = hcl::template_parts(sources_, tree_, node);
     if (parts.empty()) return Value::string("");
     bool alone = parts.size() == 1 && parts[0].node.valid() && tree_.kind(parts[0].node) == NodeKind::Interpolation &&
@@ -478,6 +480,8 @@ std::optional<Value> evaluate_constant(const SourceManager& sources, Expr expr, 
 }
 
 std::optional<std::string> constant_string(const SourceManager& sources, Expr expr, Diagnostics& diags) {
+  if (const auto plain = expr ? hcl::plain_string(sources, *expr.tree, expr.node) : std::nullopt)
+    return normalize_nfc(*plain);
   auto value = evaluate_constant(sources, expr, diags);
   if (!value) return std::nullopt;
   auto text = convert(*value, Type::string());

@@ -1,17 +1,12 @@
 // Quoted text and heredocs.
 #include "frontend/terraform/lower/body.h"
 
+#include "frontend/hcl/parse.h"
+
 namespace pravo::lower {
 
 using hcl::NodeId;
 using hcl::NodeKind;
-
-namespace {
-
-// Text in quotes that stands for itself.
-bool is_plain(std::string_view raw) { return raw.find_first_of("\\$%\r") == std::string_view::npos; }
-
-}  // namespace
 
 Ref BodyLowering::template_expression(NodeId n) {
   const uint32_t count = tree_->child_count(n);
@@ -38,7 +33,7 @@ bool BodyLowering::is_plain_template(NodeId n) const {
   for (uint32_t i = 0; i < tree_->child_count(n); ++i) {
     NodeId part = tree_->child(n, i);
     NodeKind kind = tree_->kind(part);
-    if (kind == NodeKind::StringPart ? !is_plain(text(part))
+    if (kind == NodeKind::StringPart ? !hcl::is_plain_text(text(part))
                                      : kind != NodeKind::Interpolation || tree_->flags(part) != 0)
       return false;
   }
