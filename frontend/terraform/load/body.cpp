@@ -5,6 +5,7 @@
 
 #include "frontend/terraform/load/address.h"
 #include "frontend/terraform/load/static_expr.h"
+#include "ir/base/keys.h"
 #include "ir/diagnostics/load.h"
 
 #include <llvm/ADT/DenseMap.h>
@@ -76,12 +77,12 @@ class Reader {
  private:
   size_t argument_row(std::string_view name) const {
     for (size_t i = 0; i < schema_.arguments.size(); ++i)
-      if (schema_.arguments[i].name == name) return i;
+      if (same_text(schema_.arguments[i].name, name)) return i;
     return SIZE_MAX;
   }
   const BlockRow* block_row(std::string_view name) const {
     for (const BlockRow& row : schema_.blocks)
-      if (row.name == name) return &row;
+      if (same_text(row.name, name)) return &row;
     return nullptr;
   }
 
@@ -89,9 +90,14 @@ class Reader {
 
   void read_native(NodeId body) {
     uint32_t count = tree_.child_count(body);
-    constexpr uint32_t kMany = 64;
-    if (count > kMany && schema_.open) content_.rest.attributes.reserve(count);
-    if (count > kMany && !schema_.open) content_.blocks.reserve(count);
+    uint32_t blocks = 0;
+    for (uint32_t i = 0; i < count; ++i) blocks += tree_.kind(tree_.child(body, i)) == NodeKind::Block ? 1 : 0;
+    if (schema_.open) {
+      content_.rest.attributes.reserve(count - blocks);
+      content_.rest.blocks.reserve(blocks);
+    } else {
+      content_.blocks.reserve(blocks);
+    }
     for (uint32_t i = 0; i < count; ++i) {
       NodeId child = tree_.child(body, i);
       if (tree_.kind(child) == NodeKind::Attribute)
@@ -172,7 +178,7 @@ class Reader {
   Name label(NodeId node) {
     // Nearly all are in quotes, without an escape.
     std::string_view source = context_.text(node);
-    if (source.size() > 1 && source.front() == '"' && source.find_first_of("\\$%") == std::string_view::npos)
+    if (source.size() > 1 && source.front() == '"' && hcl::is_plain_text(source))
       return {context_.names.intern(source.substr(1, source.size() - 2)), tree_.range(node)};
     std::string text;
     if (!hcl::literal_text(context_.sources, tree_, node, &text)) text = context_.text(node);
@@ -441,7 +447,7 @@ const BodySchema kOpen{"a block", {}, {}, true};
 
 const Attribute* Content::find(std::string_view name) const {
   for (size_t i = 0; i < schema->arguments.size(); ++i)
-    if (schema->arguments[i].name == name) return arguments[i].value.valid() ? &arguments[i] : nullptr;
+    if (same_text(schema->arguments[i].name, name)) return arguments[i].value.valid() ? &arguments[i] : nullptr;
   return nullptr;
 }
 
