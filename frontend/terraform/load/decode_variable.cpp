@@ -39,6 +39,20 @@ void check_validation(FileContext& context, const CheckRule& rule, const Variabl
   if (any && !own) context.diags.emit(rule.condition.range(), diag::ValidationWithoutVariable, name);
 }
 
+void check_default_value(const SourceManager& sources, const Names& names, const Variable& variable, const Value& value,
+                         SourceRange place, Diagnostics& diags) {
+  std::string_view name = names.text(variable.name.id);
+  if (value.is_null()) {
+    if (!variable.nullable)
+      diags.emit(place, diag::InvalidDefault, fmt::format("variable `{}`", name),
+                 "it is null, and `nullable` is false");
+    return;
+  }
+  if (variable.type.type.is_dynamic() || convert_with_defaults(value, variable.type).ok()) return;
+  auto faults = find_misfits(sources, variable.default_value, value, variable.type.type);
+  emit_invalid_default(diags, place, fmt::format("variable `{}`", name), faults);
+}
+
 }  // namespace
 
 void check_variable_default(const SourceManager& sources, const Names& names, const Variable& variable,
@@ -46,17 +60,7 @@ void check_variable_default(const SourceManager& sources, const Names& names, co
   if (!variable.default_value) return;
   Diagnostics quiet;  // what is no constant was reported when the block was read
   auto value = evaluate_constant(sources, variable.default_value, quiet);
-  if (!value) return;
-  std::string_view name = names.text(variable.name.id);
-  if (value->is_null()) {
-    if (!variable.nullable)
-      diags.emit(place, diag::InvalidDefault, fmt::format("variable `{}`", name),
-                 "it is null, and `nullable` is false");
-    return;
-  }
-  if (variable.type.type.is_dynamic() || convert_with_defaults(*value, variable.type).ok()) return;
-  auto faults = find_misfits(sources, variable.default_value, *value, variable.type.type);
-  emit_invalid_default(diags, place, fmt::format("variable `{}`", name), faults);
+  if (value) check_default_value(sources, names, variable, *value, place, diags);
 }
 
 void decode_variable(FileContext& context, const RawBlock& block, Declarations& out) {
@@ -76,8 +80,9 @@ void decode_variable(FileContext& context, const RawBlock& block, Declarations& 
   variable.nullable = decode_bool(context, content, "nullable", &variable.nullable_range).value_or(true);
 
   variable.default_value = content.value("default");
-  if (variable.default_value && evaluate_constant(context.sources, variable.default_value, context.diags))
-    check_variable_default(context.sources, context.names, variable, variable.default_value.range(), context.diags);
+  if (const auto value = evaluate_constant(context.sources, variable.default_value, context.diags))
+    check_default_value(context.sources, context.names, variable, *value, variable.default_value.range(),
+                        context.diags);
 
   for (const RawBlock& nested : content.blocks) {
     CheckRule rule = decode_check_rule(context, nested);

@@ -1,7 +1,7 @@
 #include "frontend/terraform/load/static_expr.h"
 
 #include <algorithm>
-#include <deque>
+#include <forward_list>
 
 #include "frontend/terraform/load/literal.h"
 #include "ir/base/unicode.h"
@@ -167,8 +167,7 @@ class ReferenceWalk {
     uint32_t at = 0;
     if (tree_.has(node, hcl::kHasKey)) scope.key = sources_.text(tree_.range(tree_.child(node, at++)));
     scope.value = sources_.text(tree_.range(tree_.child(node, at)));
-    scopes_.push_back(scope);
-    return &scopes_.back();
+    return &scopes_.emplace_front(scope);
   }
 
   void step(NodeId node, const Scope* scope) {
@@ -209,8 +208,8 @@ class ReferenceWalk {
   const SourceManager& sources_;
   const SyntaxTree& tree_;
   llvm::function_ref<void(const Reference&)> visit_;
-  std::vector<std::pair<NodeId, const Scope*>> work_;
-  std::deque<Scope> scopes_;
+  llvm::SmallVector<std::pair<NodeId, const Scope*>, 32> work_;
+  std::forward_list<Scope> scopes_;
 };
 
 // Visits every node below, itself included, in no order that matters.

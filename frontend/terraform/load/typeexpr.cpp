@@ -152,6 +152,7 @@ class Parser {
     if (tree_.kind(node) != NodeKind::Object)
       return report(node, "`object` takes attributes and their types: `object({ name = string })`");
     std::vector<Type::Attribute> attributes;
+    attributes.reserve(tree_.child_count(node));
     TypeConstraint result;
     bool complete = true;
     for (uint32_t i = 0; i < tree_.child_count(node); ++i) {
@@ -162,8 +163,9 @@ class Parser {
       }
       complete = attribute(item, attributes, result) && complete;
     }
-    if (!complete || repeats(node)) return std::nullopt;
+    if (!complete) return std::nullopt;
     result.type = Type::object(std::move(attributes));
+    if (result.type.elements().size() < tree_.child_count(node) && repeats(node)) return std::nullopt;
     return result;
   }
 
