@@ -283,6 +283,7 @@ Lexer::Step Lexer::scan_code() {
         }
         continue;
       case '"':
+        if (scan_plain_quote(p)) continue;
         if (!open(FrameKind::Quote, TokenKind::QuoteOpen)) return Step::Fault;
         return leave();
       case '<':

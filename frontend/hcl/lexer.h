@@ -88,6 +88,7 @@ class Lexer {
   const char* skip_line_comment(const char* p);
   const char* scan_number(const char* p) const;
   const char* scan_identifier(const char* p) const;
+  bool scan_plain_quote(const char*& p);
   bool scan_heredoc_marker(const char*& p);
   bool open_sequence(const char*& p);
   const char* heredoc_close(const char* line, std::string_view marker) const;

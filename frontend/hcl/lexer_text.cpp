@@ -56,6 +56,19 @@ bool Lexer::emit_text(const char* begin, const char* end) {
   return true;
 }
 
+// Most strings have no escape and no sequence, and need no frame. False, with nothing read, for any other.
+bool Lexer::scan_plain_quote(const char*& p) {
+  if (errors_ != nullptr || check_utf8_ || frames_.size() > kMaxBracketDepth) return false;
+  const char* end = p + 1;
+  while (!stops(kQuoteStops, *end)) ++end;
+  if (*end != '"') return false;
+  emit(TokenKind::QuoteOpen, p, p + 1);
+  emit_text(p + 1, end);
+  emit(TokenKind::QuoteClose, end, end + 1);
+  p = end + 1;
+  return true;
+}
+
 Lexer::Step Lexer::scan_quote() {
   const char* p = p_;
   const char* begin = p;
