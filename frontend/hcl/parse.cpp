@@ -27,13 +27,9 @@ bool check_text(const SourceManager& sources, FileId file, Diagnostics& diags) {
   return false;
 }
 
-// Trees are kept, and a configuration may have thousands of them: those of small files give back what they were given
-// for a start. Of a large one that is memory which was never touched.
-constexpr size_t kMaxFittedWords = 1U << 16;
-
-void fit(Words& words) {
-  if (words.size() <= kMaxFittedWords && words.capacity() > words.size()) words = Words(words.begin(), words.end());
-}
+// Trees are kept, and a configuration may have thousands of them: those of small files are built in one buffer and
+// copied to memory of their size. What a large one has reserved and not used was never touched.
+constexpr size_t kMaxFittedBytes = 1U << 16;
 
 SyntaxTree parse_file(const SourceManager& sources, FileId file, TextKind kind, Diagnostics& diags) {
   SyntaxTree tree;
@@ -46,8 +42,11 @@ SyntaxTree parse_file(const SourceManager& sources, FileId file, TextKind kind, 
     return tree;
   }
   SyntaxErrors errors(sources, file, diags, nullptr);
-  tree.root = parse_text(sources.text(file), kind, TemplateForm::Heredoc, tree.words, errors);
-  fit(tree.words);
+  thread_local Words buffer;
+  buffer.clear();
+  const bool fitted = sources.text(file).size() <= kMaxFittedBytes;
+  tree.root = parse_text(sources.text(file), kind, TemplateForm::Heredoc, fitted ? buffer : tree.words, errors);
+  if (fitted) tree.words.assign(buffer);
   return tree;
 }
 
