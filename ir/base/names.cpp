@@ -2,8 +2,12 @@
 
 #include <algorithm>
 #include <cstring>
+#include <utility>
+
+#include <llvm/Support/Endian.h>
 
 #include "ir/base/check.h"
+#include "ir/base/keys.h"
 #include "ir/base/unicode.h"
 
 namespace pravo {
@@ -13,11 +17,8 @@ namespace {
 // Most names are shorter than 16 bytes: two words, which overlap where the text is no multiple of eight.
 uint64_t hash_text(std::string_view text) {
   constexpr uint64_t kFactor = 0x9E3779B97F4A7C15;
-  auto word = [](const char* p) {
-    uint64_t value;
-    std::memcpy(&value, p, sizeof value);
-    return value;
-  };
+  using llvm::support::endian::read32le;
+  using llvm::support::endian::read64le;
   const char* p = text.data();
   size_t left = text.size();
   uint64_t hash = text.size() * kFactor;
@@ -25,17 +26,18 @@ uint64_t hash_text(std::string_view text) {
     hash = (hash ^ value) * kFactor;
     hash ^= hash >> 32;
   };
-  if (left < 8) {
+  if (left < 4) {
     uint64_t value = 0;
     for (size_t i = 0; i < left; ++i) value = value << 8 | static_cast<uint8_t>(p[i]);
     mix(value);
+  } else if (left < 8) {
+    mix(uint64_t{read32le(p)} << 32 | read32le(p + left - 4));
   } else {
-    for (; left > 8; p += 8, left -= 8) mix(word(p));
-    mix(word(p + left - 8));
+    for (; left > 8; p += 8, left -= 8) mix(read64le(p));
+    mix(read64le(p + left - 8));
   }
-  // A product's low bits know nothing of the last characters, which is where names differ.
-  hash *= 0xBF58476D1CE4E5B9;
-  return hash ^ (hash >> 32);
+  // Only the high half is used: a product's low bits know nothing of the last characters, which is where names differ.
+  return hash * 0xBF58476D1CE4E5B9;
 }
 
 }  // namespace
@@ -43,19 +45,22 @@ uint64_t hash_text(std::string_view text) {
 // Where the text is, or the free slot where it belongs.
 size_t Names::find_slot(std::string_view text, uint64_t hash) const {
   const size_t mask = slots_.size() - 1;
-  for (size_t at = hash & mask;; at = (at + 1) & mask) {
+  for (size_t at = (hash >> 32) & mask;; at = (at + 1) & mask) {
     const Slot& slot = slots_[at];
     if (slot.id_plus_one == 0) return at;
-    if (slot.hash == static_cast<uint32_t>(hash >> 32) && this->text(NameId(slot.id_plus_one - 1)) == text) return at;
+    if (slot.hash == static_cast<uint32_t>(hash >> 32) && same_text(this->text(NameId(slot.id_plus_one - 1)), text))
+      return at;
   }
 }
 
 void Names::grow() {
-  slots_.assign(std::max<size_t>(slots_.size() * 2, 256), Slot());
-  for (uint32_t i = 0; i < size_; ++i) {
-    std::string_view name = text(NameId(i));
-    uint64_t hash = hash_text(name);
-    slots_[find_slot(name, hash)] = {i + 1, static_cast<uint32_t>(hash >> 32)};
+  const std::vector<Slot> old = std::exchange(slots_, std::vector<Slot>(std::max<size_t>(slots_.size() * 2, 1024)));
+  const size_t mask = slots_.size() - 1;
+  for (const Slot& slot : old) {
+    if (slot.id_plus_one == 0) continue;
+    size_t at = slot.hash & mask;
+    while (slots_[at].id_plus_one != 0) at = (at + 1) & mask;
+    slots_[at] = slot;
   }
 }
 
