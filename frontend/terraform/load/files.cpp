@@ -11,8 +11,6 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include <llvm/ADT/SmallVector.h>
-
 #include "frontend/terraform/load/file_system.h"
 #include "ir/base/isolation.h"
 #include "ir/base/side_by_side.h"
@@ -205,28 +203,29 @@ void parallel_for(size_t count, unsigned threads, llvm::function_ref<void(size_t
 }
 
 std::string join_path(std::string_view directory, std::string_view path) {
-  std::string joined(path);
-  if (!path.starts_with('/')) joined = std::string(directory) + '/' + joined;
-  bool absolute = joined.starts_with('/');
-  llvm::SmallVector<std::string_view, 16> parts;
-  for (size_t at = 0; at <= joined.size();) {
-    size_t slash = std::min(joined.find('/', at), joined.size());
-    std::string_view part = std::string_view(joined).substr(at, slash - at);
-    at = slash + 1;
-    if (part.empty() || part == ".") continue;
-    if (part == ".." && !parts.empty() && parts.back() != "..") {
-      parts.pop_back();
-      continue;
+  if (path.starts_with('/')) directory = {};
+  const bool absolute = directory.empty() || directory.starts_with('/');
+  std::string out;
+  out.reserve(directory.size() + path.size() + 1);
+  if (absolute) out += '/';
+  size_t fixed = out.size();  // the root or the leading `..`, which no `..` removes
+  for (std::string_view rest : {directory, path}) {
+    while (!rest.empty()) {
+      const std::string_view part = rest.substr(0, rest.find('/'));
+      rest.remove_prefix(std::min(part.size() + 1, rest.size()));
+      if (part.empty() || part == ".") continue;
+      if (part == ".." && out.size() > fixed) {
+        const size_t slash = out.rfind('/');
+        out.resize(slash == std::string::npos ? 0 : std::max(slash, fixed));
+      } else if (part != ".." || !absolute) {
+        if (!out.empty() && out.back() != '/') out += '/';
+        out += part;
+        if (part == "..") fixed = out.size();
+      }
     }
-    if (part == ".." && absolute) continue;
-    parts.push_back(part);
   }
-  std::string out = absolute ? "/" : "";
-  for (std::string_view part : parts) {
-    if (!out.empty() && out.back() != '/') out += '/';
-    out += part;
-  }
-  return out.empty() ? "." : out;
+  if (out.empty()) out = ".";
+  return out;
 }
 
 }  // namespace pravo::load
