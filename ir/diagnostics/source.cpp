@@ -64,7 +64,9 @@ LineColumn SourceManager::position(FileId id, uint32_t offset) const {
         point = 0xFFFD;
       }
     }
-    if (at == start || utf8proc_grapheme_break_stateful(previous, point, &state)) ++column;
+    const bool both_ascii = previous < 0x80 && point < 0x80;
+    if (both_ascii) state = 0;
+    if (at == start || both_ascii || utf8proc_grapheme_break_stateful(previous, point, &state)) ++column;
     previous = point;
     at += static_cast<uint32_t>(length);
   }
