@@ -83,6 +83,8 @@ Plugins find_plugins(const std::string& directory, const Environment& environmen
   }
   for (const install::ProviderAddress& address : install::recorded_own_providers(data))
     if (!install::is_pinned(lock, address)) plugins.own.insert(address.to_string());
+  if (std::error_code ignored; lock.providers.empty() && !std::filesystem::exists(data + "/providers", ignored))
+    return plugins;
   // OpenTofu has pinned it, or somebody has lost the lock file, or was not through with `init`. Ours must not come in
   // the place of what ran so far.
   for (const builtin::OwnProvider& own : builtin::own_providers()) {
