@@ -130,14 +130,21 @@ class DuplicateSearch {
     const BoundRule& rule = *rules.unique();
     const InstId written = body.operand(info.inst, 0);
     if (body.inst(written).kind != OpKind::Object) return;
-    std::vector<std::pair<Str, Value>> arguments = unset_arguments(*rule.rule);
-    SourceRange range = info.range;
     const std::span<const NameId> fields = body.fields(written);
+    const auto is_target = [&](uint32_t i) { return program_.text(fields[i]) == rule.target->path[0]; };
+    SourceRange range = info.range;
+    Value target;
     for (uint32_t i = 0; i < fields.size(); ++i) {
-      const std::string_view name = program_.text(fields[i]);
-      arguments.emplace_back(Str(name), constants.evaluate(body.operand(written, i)).value);
-      if (name == rule.target->path[0] && body.use_range(written, i).valid()) range = body.use_range(written, i);
+      if (!is_target(i)) continue;
+      target = constants.evaluate(body.operand(written, i)).value;
+      if (body.use_range(written, i).valid()) range = body.use_range(written, i);
     }
+    // Most names depend on a variable or a resource, and then the other arguments do not matter.
+    if (target.is_unknown()) return;
+    std::vector<std::pair<Str, Value>> arguments = unset_arguments(*rule.rule);
+    for (uint32_t i = 0; i < fields.size(); ++i)
+      arguments.emplace_back(Str(program_.text(fields[i])),
+                             is_target(i) ? target : constants.evaluate(body.operand(written, i)).value);
     Subject subject{&rules, Value::object(std::move(arguments))};
     if (rules.schema != nullptr) mark_sensitive_arguments(rules.schema->block, subject.planned);
     const std::optional<Claim> claim = claim_of(rule, subject).claim;
