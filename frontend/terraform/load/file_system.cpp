@@ -14,6 +14,7 @@
 #include <llvm/Support/Path.h>
 #include <llvm/Support/VirtualFileSystem.h>
 
+#include "frontend/terraform/load/disk_cache.h"
 #include "ir/base/isolation.h"
 
 namespace pravo::load {
@@ -63,6 +64,7 @@ FileKind file_kind(const std::string& path) {
     const auto status = thread_file_system->status(path);
     return status ? kind_of_type(status->getType()) : FileKind::Missing;
   }
+  if (DiskCache* cache = ScopedDiskCache::current()) return cache->kind(path);
   struct stat info {};
   if (stat(path.c_str(), &info) != 0) return FileKind::Missing;
   if (S_ISREG(info.st_mode)) return FileKind::Regular;
@@ -77,13 +79,19 @@ std::optional<std::string> real_path(const std::string& path) {
     errno = error.value();
     return std::nullopt;
   }
+  // After a failure, the disk has the reason.
+  if (DiskCache* cache = ScopedDiskCache::current())
+    if (std::string known = cache->resolve(path).real; !known.empty()) return known;
   const std::unique_ptr<char, decltype(&std::free)> real(realpath(path.c_str(), nullptr), &std::free);
   if (!real) return std::nullopt;
   return std::string(real.get());
 }
 
 std::vector<DirectoryEntry> directory_entries(const std::string& path, std::error_code& error) {
-  if (thread_file_system == nullptr) return entries_on_disk(path, error);
+  if (thread_file_system == nullptr) {
+    DiskCache* cache = ScopedDiskCache::current();
+    return cache != nullptr ? cache->entries(path, error) : entries_on_disk(path, error);
+  }
   cancellation_point();
   std::vector<DirectoryEntry> entries;
   for (llvm::vfs::directory_iterator at = thread_file_system->dir_begin(path, error), end; !error && at != end;

@@ -7,6 +7,7 @@
 #include <unordered_map>
 #include <utility>
 
+#include "frontend/terraform/load/disk_cache.h"
 #include "frontend/terraform/load/files.h"
 #include "frontend/terraform/load/syntax_cache.h"
 #include "tools/driver/check/finding_builder.h"
@@ -74,21 +75,22 @@ class CheckRun {
   // Each directory once, and by its own name if a link to it is a candidate, too.
   void add_candidates() {
     for (const std::string& directory : request_.roots.directories) {
-      const LinkResolver::Resolved resolved = links_.resolve(directory);
+      const load::DiskCache::Resolved resolved = disk_.resolve(directory);
       size_t index = candidates_.size();
       if (!resolved.real.empty()) index = by_real_path_.try_emplace(resolved.real, index).first->second;
       if (index == candidates_.size())
         candidates_.emplace_back().summary.directory = directory;
-      else if (std::string& known = candidates_[index].summary.directory; links_.resolve(known).is_link)
+      else if (std::string& known = candidates_[index].summary.directory; disk_.resolve(known).is_link)
         known = directory;
     }
   }
 
   void guess_calls() {
     for_each_concurrently(candidates_.size(), [&](size_t i) {
+      const load::ScopedDiskCache disk(&disk_);
       const std::string& directory = candidates_[i].summary.directory;
       for (const std::string& source : guess_local_sources(directory)) {
-        const auto callee = by_real_path_.find(links_.resolve(load::join_path(directory, source)).real);
+        const auto callee = by_real_path_.find(disk_.resolve(load::join_path(directory, source)).real);
         if (callee != by_real_path_.end() && callee->second != i)
           candidates_[i].likely_callees.push_back(callee->second);
       }
@@ -118,6 +120,7 @@ class CheckRun {
     options.directory = candidate.summary.directory;
     // With several roots, they are the parallelism.
     if (!alone) options.threads = 1;
+    const load::ScopedDiskCache disk(&disk_);
     const load::ScopedSyntaxCache cache(candidates_.size() > 1 ? &syntax_ : nullptr);
     const std::unique_ptr<CheckedRoot> root = check_root(options);
     const Compilation& compilation = *root->compilation;
@@ -144,14 +147,14 @@ class CheckRun {
       return load::join_path(compilation.prefix.empty() ? "." : compilation.prefix, name);
     };
     FindingBuilder builder(compilation, [&](std::string_view name) {
-      const std::string real = links_.resolve(path_of(name)).real;
+      const std::string real = disk_.resolve(path_of(name)).real;
       return real.empty() ? path_of(name) : paths_.of(real);
     });
     std::vector<Finding> out;
     out.reserve(compilation.diags.all().size());
     for (const Diagnostic& diagnostic : compilation.diags.all()) {
       const std::string path = diagnostic.range.valid() ? path_of(compilation.sources.name(diagnostic.range.file)) : "";
-      const bool linked = links_.resolve(path).is_link;
+      const bool linked = disk_.resolve(path).is_link;
       // The syntax of a file is known only by the name of the link, so add_missing_excerpts() could not mask it.
       const bool deferred = request_.excerpts == Excerpts::FirstLine && is_bulk_warning(diagnostic.kind) && !linked;
       Finding& finding = out.emplace_back(builder.make(diagnostic, deferred ? Excerpts::None : request_.excerpts));
@@ -181,7 +184,7 @@ class CheckRun {
 
   const CheckRequest& request_;
   const ReportedPaths paths_;
-  LinkResolver links_;
+  load::DiskCache disk_;
   load::SyntaxCache syntax_{kSyntaxCacheBytes};
   std::vector<RootCandidate> candidates_;
   std::unordered_map<std::string, size_t> by_real_path_;

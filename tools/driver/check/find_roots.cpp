@@ -6,6 +6,7 @@
 
 #include <fmt/format.h>
 
+#include "frontend/terraform/load/file_system.h"
 #include "runtime/support/visible.h"
 #include "tools/driver/language.h"
 
@@ -20,15 +21,14 @@ void add_source_directories(const std::string& directory, std::vector<std::strin
   bool has_cue = false;
   std::vector<std::string> below;
   std::error_code error;
-  for (std::filesystem::directory_iterator it(directory, error), end; !error && it != end; it.increment(error)) {
-    const std::string& path = it->path().native();
-    const std::string_view name = std::string_view(path).substr(path.rfind('/') + 1);
+  for (const auto& [name, kind] : load::directory_entries(directory, error)) {
     if (name.starts_with('.') || name == "cue.mod") continue;
     has_terraform |= name.ends_with(".tf") || name.ends_with(".tf.json");
     has_cue |= name.ends_with(".cue");
-    std::error_code ignored;
-    if (!it->is_directory(ignored)) continue;
-    if (!it->is_symlink(ignored))
+    if (kind == load::FileKind::Regular) continue;
+    const std::string path = fmt::format("{}{}{}", directory, directory.ends_with('/') ? "" : "/", name);
+    if (kind != load::FileKind::Directory && load::file_kind(path) != load::FileKind::Directory) continue;
+    if (std::error_code ignored; kind == load::FileKind::Directory || !std::filesystem::is_symlink(path, ignored))
       below.push_back(path);
     else if (has_sources(path))
       out.push_back(path);

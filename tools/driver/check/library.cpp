@@ -6,6 +6,8 @@
 #include <system_error>
 #include <utility>
 
+#include "frontend/terraform/load/file_system.h"
+#include "frontend/terraform/load/files.h"
 #include "ir/diagnostics/load.h"
 #include "ir/diagnostics/passes.h"
 
@@ -22,8 +24,8 @@ bool has_root_blocks(const load::Module& module) {
 
 bool has_root_files(const std::string& directory) {
   std::error_code error;
-  for (std::filesystem::directory_iterator it(directory, error), end; !error && it != end; it.increment(error)) {
-    const std::string name = it->path().filename().string();
+  for (const load::DirectoryEntry& entry : load::directory_entries(directory, error)) {
+    const std::string& name = entry.name;
     if (name.ends_with(".tfvars") || name.ends_with(".tfvars.json") || name.find(".tfstate") != std::string::npos ||
         name.ends_with(".tfbackend") || name == "terragrunt.hcl")
       return true;
@@ -39,8 +41,7 @@ bool expects_providers(const load::Module& module) {
 }
 
 bool has_child(const std::filesystem::path& directory, std::string_view name) {
-  std::error_code ignored;
-  return std::filesystem::exists(directory / name, ignored);
+  return load::file_kind(load::join_path(directory.native(), name)) != load::FileKind::Missing;
 }
 
 // The names of directories above the repository say nothing about it.

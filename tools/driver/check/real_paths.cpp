@@ -4,8 +4,6 @@
 #include <filesystem>
 #include <system_error>
 
-#include <sys/stat.h>
-
 #include "frontend/terraform/load/files.h"
 
 namespace pravo::driver {
@@ -13,26 +11,6 @@ namespace pravo::driver {
 std::string resolve_links(const std::string& path) {
   std::error_code ignored;
   return std::filesystem::canonical(path, ignored).string();
-}
-
-LinkResolver::Resolved LinkResolver::resolve(const std::string& path) {
-  {
-    const std::lock_guard lock(mutex_);
-    if (const auto known = known_.find(path); known != known_.end()) return known->second;
-  }
-  struct stat info {};
-  if (lstat(path.c_str(), &info) != 0) return {};
-  Resolved out;
-  out.is_link = S_ISLNK(info.st_mode);
-  const size_t slash = path.rfind('/');
-  const std::string_view name = std::string_view(path).substr(slash + 1);
-  if (out.is_link || slash == 0 || name.empty() || name == "." || name == "..")
-    out.real = resolve_links(path);
-  else
-    out.real = load::join_path(resolve(slash == std::string::npos ? "." : path.substr(0, slash)).real, name);
-  const std::lock_guard lock(mutex_);
-  known_.emplace(path, out);
-  return out;
 }
 
 ReportedPaths::ReportedPaths(const std::vector<std::string>& arguments) {

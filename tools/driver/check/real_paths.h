@@ -1,9 +1,7 @@
 // Gives each file one path, through whichever module calls and symbolic links it was reached.
 #pragma once
 
-#include <mutex>
 #include <string>
-#include <unordered_map>
 #include <utility>
 #include <vector>
 
@@ -11,20 +9,6 @@ namespace pravo::driver {
 
 // The absolute path without symbolic links, `.` and `..`; empty if there is no such file.
 std::string resolve_links(const std::string& path);
-
-// resolve_links() for many paths, with one system call for each. Thread safe.
-class LinkResolver {
- public:
-  struct Resolved {
-    std::string real;
-    bool is_link = false;  // the last component
-  };
-  Resolved resolve(const std::string& path);
-
- private:
-  std::mutex mutex_;
-  std::unordered_map<std::string, Resolved> known_;
-};
 
 class ReportedPaths {
  public:

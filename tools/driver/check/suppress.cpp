@@ -9,6 +9,7 @@
 
 #include <fmt/format.h>
 
+#include "frontend/terraform/load/disk_cache.h"
 #include "frontend/terraform/load/file_system.h"
 #include "frontend/terraform/load/files.h"
 #include "ir/diagnostics/commands.h"
@@ -150,6 +151,8 @@ void drop_excluded(std::vector<std::string>& directories, const std::vector<std:
   SourceManager sources;
   Names names;
   Diagnostics reported_later;
+  load::DiskCache disk;
+  const load::ScopedDiskCache cached(&disk);
   LintSettings settings("/", sources, names, reported_later);
   std::erase_if(directories, [&](const std::string& directory) {
     const std::optional<std::string> real = load::real_path(directory);

@@ -10,12 +10,12 @@
 #include <fmt/format.h>
 
 #include "frontend/hcl/format.h"
+#include "frontend/terraform/load/disk_cache.h"
 #include "frontend/terraform/load/file_system.h"
 #include "frontend/terraform/load/files.h"
 #include "ir/base/text_encoding.h"
 #include "ir/diagnostics/passes.h"
 #include "tools/driver/check/fixes.h"
-#include "tools/driver/check/real_paths.h"
 #include "tools/driver/fix/fix_scope.h"
 #include "tools/driver/fix/replace_file.h"
 #include "tools/driver/workspace/documents.h"
@@ -304,7 +304,7 @@ class FixPlanner {
 
   const FixRequest& request_;
   FixScope scope_;
-  LinkResolver links_;
+  load::DiskCache links_;
   RootsToFix roots_;
   DocumentTexts texts_;  // of the edited files
   std::map<std::string, FixedFile> originals_;
