@@ -6,7 +6,6 @@
 #include "frontend/terraform/load/file_system.h"
 #include "frontend/terraform/load/files.h"
 #include "tools/driver/check/check_root.h"
-#include "tools/driver/follow_ups.h"
 
 namespace pravo::driver {
 
@@ -33,11 +32,6 @@ std::shared_ptr<const Snapshot> SnapshotCache::find(const std::string& root) {
   return at->current;
 }
 
-std::shared_ptr<const Snapshot> SnapshotCache::last_parsed(const std::string& root) const {
-  const auto at = std::ranges::find(entries_, root, &Entry::root);
-  return at == entries_.end() ? nullptr : at->parsed;
-}
-
 std::shared_ptr<const Snapshot> SnapshotCache::compile(const std::string& root, const DocumentTexts& documents,
                                                        EditorPath editor_path) {
   DocumentFileSystem files(documents);
@@ -51,8 +45,6 @@ std::shared_ptr<const Snapshot> SnapshotCache::compile(const std::string& root, 
   snapshot->root = editor_path(root);
   snapshot->compilation = std::shared_ptr<Compilation>(checked, checked->compilation.get());
   const Compilation& compilation = *snapshot->compilation;
-  snapshot->has_syntax_errors =
-      std::ranges::any_of(compilation.diags.all(), [](const Diagnostic& d) { return is_syntax_error(d.kind); });
   for (uint32_t i = 0; i < compilation.sources.size(); ++i) {
     const std::string& path = files.resolve(load::join_path(root, compilation.sources.name(FileId(i))));
     snapshot->paths.push_back(files.accesses().files.contains(path) ? editor_path(path) : std::string());
@@ -60,9 +52,8 @@ std::shared_ptr<const Snapshot> SnapshotCache::compile(const std::string& root, 
 
   constexpr size_t kMaxRoots = 4;
   auto at = std::ranges::find(entries_, root, &Entry::root);
-  if (at == entries_.end()) at = entries_.insert(entries_.begin(), Entry{root, nullptr, nullptr, {}});
+  if (at == entries_.end()) at = entries_.insert(entries_.begin(), Entry{root, nullptr, {}});
   at->current = snapshot;
-  if (!snapshot->has_syntax_errors) at->parsed = snapshot;
   at->inputs = files.accesses();
   if (entries_.size() > kMaxRoots) entries_.pop_back();
   return snapshot;

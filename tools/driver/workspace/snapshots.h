@@ -22,7 +22,6 @@ class SnapshotCache {
 
   // Null unless it is current.
   std::shared_ptr<const Snapshot> find(const std::string& root);
-  std::shared_ptr<const Snapshot> last_parsed(const std::string& root) const;
   std::shared_ptr<const Snapshot> compile(const std::string& root, const DocumentTexts& documents,
                                           EditorPath editor_path);
 
@@ -30,7 +29,6 @@ class SnapshotCache {
   struct Entry {
     std::string root;
     std::shared_ptr<const Snapshot> current;
-    std::shared_ptr<const Snapshot> parsed;
     FileAccesses inputs;
   };
   std::list<Entry> entries_;  // most recently used first

@@ -388,10 +388,6 @@ std::shared_ptr<const Snapshot> Workspace::snapshot(const std::string& root, con
   return out;
 }
 
-std::shared_ptr<const Snapshot> Workspace::last_parsed_snapshot(const std::string& root) const {
-  return state_->snapshots.last_parsed(resolved_path(root));
-}
-
 void Workspace::with_documents(llvm::function_ref<void()> work) const {
   DocumentFileSystem files(state_->texts);
   const load::ScopedFileSystem scope(&files);

@@ -22,8 +22,7 @@ struct Compilation;
 struct Snapshot {
   std::string root;                          // the directory
   std::shared_ptr<Compilation> compilation;  // never null; keeps its `schemas` alive
-  bool has_syntax_errors = false;
-  std::vector<std::string> paths;  // by FileId; empty for a source that is no file
+  std::vector<std::string> paths;            // by FileId; empty for a source that is no file
 
   std::optional<FileId> find(const std::string& path) const;
   const std::string& path(FileId file) const { return paths[file.index]; }
@@ -91,9 +90,6 @@ class Workspace {
   // The current text of the root, compiled in full on the first call after a change. Null after a cancellation or an
   // internal error, which the next analyze() reports. Only the most recently used snapshots are kept.
   std::shared_ptr<const Snapshot> snapshot(const std::string& root, const CancelFlag* cancel = nullptr);
-  // The newest snapshot without syntax errors that is still kept, or null. It compiles nothing, and its offsets may be
-  // those of an older text.
-  std::shared_ptr<const Snapshot> last_parsed_snapshot(const std::string& root) const;
 
   // Runs `work` so that load::read_file(), load::list_directory() and compile() see the open documents.
   void with_documents(llvm::function_ref<void()> work) const;
