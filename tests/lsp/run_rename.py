@@ -11,6 +11,8 @@ CALL = 'module "m" {\n  source = "./m"\n}\n'
 COUNTED = 'module "m" {\n  source = "./m"\n  count = 1\n}\n'
 OUTPUT = {"m/main.tf": 'output "«a»" {\n  value = 1\n}\n'}
 VARIABLE = {"main.tf": 'variable "«a»" {}\n'}
+DEFAULT = 'variable "a" {\n  default = 0\n}\n'
+ROOTS = {"r/main.tf": DEFAULT.replace('"a"', '"«a»"'), "q/main.tf": DEFAULT}
 RESOURCE = 'resource "t" "«a»" {}\n'
 
 
@@ -57,10 +59,54 @@ class Rename(WorkspaceTest):
             "one/main.tf": 'variable "a" {}\nmodule "x" {\n  source = "../m"\n  «a» = var.a\n}\n',
             "two/main.tf": 'variable "a" {}\nmodule "x" {\n  source = "../m"\n}\n',
             "two/terraform.tfvars": "a = 1\n",
+            "one/env/x.tfvars.json": "{}",
+            "two/env/x.tfvars.json": '{"a": 1}',
             "one/x_override.tf": 'module "x" {\n  _ {\n    «a» = 2\n  }\n}\n',
             "one/t.tftest.hcl": 'run "r" {\n  module {\n    source = "../m"\n  }\n  variables {\n    «a» = 1\n  }\n}\n',
             ".hidden/main.tf": 'module "y" {\n  source = "./../m/"\n  «a» = 1\n}\n',
         }, name="größe")
+
+    def test_each_root_has_its_own_variable_files(self):
+        for files in [
+            {"r/env/prod.tfvars": "«a» = 1", "q/env/prod.tfvars": "a = 2"},
+            {"r/env/prod.tfvars": "«a» = 1", "q/env/prod.tfvars": ""},
+            {"r/env/prod.tfvars": "«a» = 1", "r/env/dev.tfvars": "«a» = 1", "q/env/prod.tfvars": "a = 2"},
+            {"r/r.tfvars": "«a» = 1", "q/q.tfvars": "a = 2"},
+            {"r/terraform.tfvars": "«a» = 1", "q/x.auto.tfvars.json": '{"a": 2}', "q/other.tfvars": "c = 1"},
+            {"r/env/prod.tfvars": "«a» = 1", "q/env/prod.tfvars": "", "main.tf": DEFAULT, "env/prod.tfvars": "a = 2"},
+            {"changed_first.tfvars": "b = 1"},
+        ]:
+            with self.subTest(files=files):
+                self.renames({**ROOTS, **files})
+        self.renames({"m/main.tf": ROOTS["r/main.tf"], "main.tf": CALL + DEFAULT, "prod.tfvars": "a = 1"})
+
+    def test_variable_files_that_roots_may_share(self):
+        unedited, edited = "it is not clear for which module", "would be edited, but q/main.tf declares"
+        for reason, files in [
+            (unedited, {"versions.tf": "terraform {}", "common.tfvars": "a = 1"}),
+            (unedited, {"versions.tf": "terraform {}", "terraform.tfvars": "a = 1"}),
+            (unedited, {"r/sub/main.tf": "", "r/sub/x.tfvars": "a = 1"}),
+            (unedited, {"main.tf": DEFAULT, "common.tfvars": "a = 1"}),
+            (unedited, {"main.tf": DEFAULT, "common.tfvars": "a = 1", "r/x.tfvars": "a = 1", "q/x.tfvars": ""}),
+            (unedited, {"q/shared.tfvars.json": '{"a": 1}'}),
+            (unedited, {"q/env/terraform.tfvars": "a = 1"}),
+            (unedited, {"q/main.tf": 'variable "b" {}', "q/shared.tfvars": "b = 1"}),
+            (unedited, {"r/p.tf": 'provider "p" {}', "r/example/main.tf": 'module "m" {\n  source = "../"\n}\n',
+                        "common.tfvars": "a = 1"}),
+            ("syntax error", {"q/shared.tfvars": "c = [\na = 1"}),
+            (edited, {"r/shared.tfvars": "a = 1"}),
+            (edited, {"r/shared.tfvars": "a = 1", "q/terraform.tfvars": "a = 1"}),
+            (edited, {"r/shared.tfvars": "a = 1", "q/main.tf": 'variable "b" {}'}),
+        ]:
+            with self.subTest(files=files):
+                self.refuses(reason, {**ROOTS, **files})
+
+    def test_warning_about_values_that_cannot_be_seen(self):
+        for files, count in [(ROOTS, 1), (VARIABLE, 0), ({"m/main.tf": ROOTS["r/main.tf"], "main.tf": CALL}, 0)]:
+            client = self.start(unmarked(files))
+            client.ask("rename", *cursors(files)[0], newName="b")
+            shown = [one["params"] for one in client.received if one["method"] == "window/showMessage"]
+            self.assertEqual([(one["type"], "`TF_VAR_a`" in one["message"]) for one in shown], [(2, True)] * count)
 
     def test_output(self):
         uses = ["module.m[0].«a»", "module.m.0.«a»", "module.m[*].«a»", "module.m.*.«a»", 'module.m[0]["«a»"]',

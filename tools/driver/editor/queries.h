@@ -106,6 +106,7 @@ struct RenameTarget {
 struct RenameResult {
   std::vector<TextEdit> edits;
   std::string refusal;
+  std::string warning{};  // about uses that the edits cannot reach
 };
 
 // One implementation for each language. Calls come from one thread at a time.

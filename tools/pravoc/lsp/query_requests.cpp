@@ -135,8 +135,11 @@ class FileQuery {
   Json rename() {
     const editor::RenameResult result = queries_.rename(path_, cursor(), string_member(params_, "newName"));
     if (!result.refusal.empty()) throw RpcError{ErrorCode::RequestFailed, result.refusal};
+    warning_ = result.warning;
     return locator_.workspace_edit(result.edits);
   }
+
+  const std::string& warning() const { return warning_; }
 
  private:
   uint32_t cursor() { return locator_.offset(path_, member(params_, "position")); }
@@ -175,6 +178,7 @@ class FileQuery {
   editor::Queries& queries_;
   const std::string path_;
   const Json& params_;
+  std::string warning_;
 };
 
 constexpr std::pair<std::string_view, Json (FileQuery::*)()> kFileQueries[] = {
@@ -211,7 +215,8 @@ Languages make_languages(driver::Workspace& workspace) {
   return languages;
 }
 
-Json answer_query(std::string_view method, const Json& params, const Documents& documents, Languages& languages) {
+Json answer_query(std::string_view method, const Json& params, const Documents& documents, Languages& languages,
+                  std::string& warning) {
   if (method == "workspace/symbol") return workspace_symbols(params, documents, languages);
   const auto* row = std::find_if(std::begin(kFileQueries), std::end(kFileQueries),
                                  [&](const auto& candidate) { return candidate.first == method; });
@@ -220,7 +225,9 @@ Json answer_query(std::string_view method, const Json& params, const Documents& 
   for (const std::unique_ptr<editor::Queries>& language : languages) {
     if (!is_file_name(path) || !language->handles(path)) continue;
     FileQuery query(documents, *language, path, params);
-    return (query.*row->second)();
+    Json result = (query.*row->second)();
+    warning = query.warning();
+    return result;
   }
   return {};
 }

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <memory>
+#include <string>
 #include <string_view>
 #include <vector>
 
@@ -13,7 +14,8 @@ using Languages = std::vector<std::unique_ptr<editor::Queries>>;
 
 Languages make_languages(driver::Workspace& workspace);
 
-// Throws MethodNotFound if the method is no query.
-Json answer_query(std::string_view method, const Json& params, const Documents& documents, Languages& languages);
+// Throws MethodNotFound if the method is no query. Sets `warning` if the user must be told something with the result.
+Json answer_query(std::string_view method, const Json& params, const Documents& documents, Languages& languages,
+                  std::string& warning);
 
 }  // namespace pravo::lsp

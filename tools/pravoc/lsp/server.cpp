@@ -106,7 +106,11 @@ class LanguageServer {
     if (method == "textDocument/codeAction") return code_actions(params, documents_);
     if (method == "textDocument/formatting") return format_document(params, documents_);
     shows_hints_ |= method == "textDocument/inlayHint";
-    return answer_query(method, params, documents_, languages_);
+    std::string warning;
+    Json result = answer_query(method, params, documents_, languages_, warning);
+    if (!warning.empty())
+      notify("window/showMessage", {{"type", static_cast<int>(LogLevel::Warning)}, {"message", warning}});
+    return result;
   }
 
   Json initialize(const Json& params) {

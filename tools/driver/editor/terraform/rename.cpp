@@ -12,6 +12,7 @@
 #include "ir/base/unicode.h"
 #include "tools/driver/editor/terraform/moved_blocks.h"
 #include "tools/driver/editor/terraform/navigation.h"
+#include "tools/driver/editor/terraform/variable_files.h"
 #include "tools/driver/workspace/documents.h"
 
 namespace pravo::driver::editor::terraform {
@@ -37,14 +38,6 @@ bool mentions(const Document& file, std::string_view word) {
 
 bool mentions(const Module& module, std::string_view word) {
   return std::ranges::any_of(module.files, [&](const auto& file) { return mentions(*file, word); });
-}
-
-bool has_backend(const Module& module) {
-  for (const auto& file : module.files)
-    for (const Item& block : file->items)
-      for (const Item& item : block.items)
-        if (block.is_block("terraform") && (item.is_block("backend") || item.is_block("cloud"))) return true;
-  return false;
 }
 
 std::string syntax_error(const Project& project, const Document& file) {
@@ -123,6 +116,7 @@ class Renamer {
              project_.place(*taken->front().document, taken->front().name.begin));
     for (const Document* file : files_in_reach(project_, old_)) visit_file(*file);
     if (old_.kind != Declared::Local) check_other_files();
+    if (old_.kind == Declared::Variable) check_variable_files();
     if (is_moved() && result_.refusal.empty())
       result_.refusal = moves_.rewrite(old_.declarations()->front(), result_.edits);
     check_links();
@@ -185,13 +179,9 @@ class Renamer {
       if (module == old_.module || module->is_installed()) continue;
       check_hidden_calls(*module);
       if (is_root && old_.kind == Declared::Output) check_remote_states(*module);
-      for (const std::string& path : module->other_files) {
-        const Document& file = project_.document(path);
-        if (is_interface && file_name(path).ends_with("terragrunt.hcl") && is_root)
-          refuse_if_mentioned(file, "pravoc does not read such files");
-        if (is_root && old_.kind == Declared::Variable && file.kind == FileKind::Variables && module->files.empty())
-          check_stray_variables(file);
-      }
+      for (const std::string& path : module->other_files)
+        if (is_root && file_name(path).ends_with("terragrunt.hcl"))
+          refuse_if_mentioned(project_.document(path), "pravoc does not read such files");
     }
     // These tests belong to the directory above, but could as well be run here.
     for (const std::string& path : old_.module->other_files)
@@ -227,15 +217,50 @@ class Renamer {
       });
   }
 
-  // Only a command line tells which root such a file is for.
-  void check_stray_variables(const Document& file) {
-    const Modules& consumers = project_.consumers(file);
-    if (std::ranges::any_of(consumers, [&](const Module* m) { return m->find(Declared::Variable, old_name_); })) return;
-    if (file.first_error && mentions(file, old_name_)) refuse("{}", syntax_error(project_, file));
-    for (const Item& item : file.items)
-      if (item.name.text == old_name_)
-        refuse("{} sets `{}`, and it is not clear for which module; change it there first",
-               project_.place(file, item.span.begin), old_name_);
+  // A root that loses a value falls back to the default without an error, and its next plan may replace resources.
+  void check_variable_files() {
+    const VariableFiles files(project_);
+    const bool is_root = std::ranges::count(files.roots(), old_.module) > 0;
+    for (const Document* file : files.all()) {
+      if (std::ranges::count(project_.consumers(*file), old_.module) > 0)
+        check_edited_variables(files, *file);
+      else if (is_root)
+        check_unedited_variables(files, *file);
+    }
+    if (is_root && old_.module->argument(old_.kind, old_.name, "default").item != nullptr)
+      result_.warning = fmt::format(
+          "Rename `{0}` to `{1}` also in `-var` options, `TF_VAR_{0}`, remote workspaces, and variable files that are "
+          "outside the workspace or not named *.tfvars. Otherwise the variable silently takes its default, and the "
+          "next plan may replace resources.",
+          old_name_, new_name_);
+  }
+
+  void check_edited_variables(const VariableFiles& files, const Document& file) {
+    const Item* item = assignment(file, old_name_);
+    if (item == nullptr) return;
+    for (const Module* root : files.roots())
+      for (const std::string& name : {old_name_, new_name_})
+        if (root != old_.module && root->find(Declared::Variable, name) && files.may_borrow(*root, file, name))
+          refuse("{} would be edited, but {} declares `{}` and may read it with `-var-file`; rename by hand",
+                 project_.place(file, item->span.begin), project_.relative(root->files.front()->path), name);
+  }
+
+  void check_unedited_variables(const VariableFiles& files, const Document& file) {
+    const auto is_declared_in = [](const Modules& modules, const std::string& name) {
+      return std::ranges::any_of(modules, [&](const Module* m) { return m->find(Declared::Variable, name); });
+    };
+    for (const std::string& name : {old_name_, new_name_}) {
+      if (!mentions(file, name)) continue;
+      const bool has_use = is_declared_in(project_.consumers(file), name);
+      if (has_use && !files.may_borrow(*old_.module, file, name)) continue;
+      // The user has changed it there first.
+      if (name == new_name_ && !has_use && !is_declared_in(files.roots(), name)) continue;
+      if (file.first_error) refuse("{}", syntax_error(project_, file));
+      if (const Item* item = assignment(file, name))
+        refuse("{} sets `{}`, and it is not clear for which module, since any may read it with `-var-file`; {}",
+               project_.place(file, item->span.begin), name,
+               has_use || name == new_name_ ? "rename by hand" : "change it there first");
+    }
   }
 
   // Editing a file that is linked into several directories would change several modules.
@@ -306,7 +331,7 @@ RenameResult rename(Project& project, const Document& document, uint32_t offset,
   auto same_place = [](const TextEdit& a, const TextEdit& b) { return a.location == b.location; };
   edits.erase(std::unique(edits.begin(), edits.end(), same_place), edits.end());
   if (result.refusal.empty()) result.refusal = parse_refusal(project, edits);
-  if (!result.refusal.empty()) edits.clear();
+  if (!result.refusal.empty()) return {{}, std::move(result.refusal)};
   return result;
 }
 
