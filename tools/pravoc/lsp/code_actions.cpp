@@ -1,6 +1,7 @@
 #include "tools/pravoc/lsp/code_actions.h"
 
 #include <algorithm>
+#include <map>
 #include <optional>
 #include <utility>
 #include <vector>
@@ -98,12 +99,23 @@ std::vector<editor::TextEdit> safe_edits(const std::vector<driver::Finding>& fin
   return all;
 }
 
+// Several findings may have one fix.
+void add_action(Json& actions, Json action) {
+  for (Json& known : actions) {
+    if (known["title"] != action["title"] || known["edit"] != action["edit"]) continue;
+    known["diagnostics"].push_back(std::move(action["diagnostics"][0]));
+    return;
+  }
+  actions.push_back(std::move(action));
+}
+
 Json quick_fixes(Locator& locator, const std::string& path, editor::Span span,
                  const std::vector<driver::Finding>& findings) {
   // Each takes a pass over the file, and nobody reads a longer menu.
   constexpr size_t kMaxIgnores = 20;
   Json fixes = Json::array();
   Json ignores = Json::array();
+  std::map<std::pair<DiagnosticKind, uint32_t>, std::optional<editor::TextEdit>> comments;
   for (const driver::Finding& finding : findings) {
     if (finding.location.end.byte < span.begin || span.end < finding.location.begin.byte) continue;
     const auto action = [&](const std::string& title, std::span<const editor::TextEdit> edits, bool preferred) {
@@ -115,11 +127,13 @@ Json quick_fixes(Locator& locator, const std::string& path, editor::Span span,
     };
     // An editor applies a preferred action without showing it.
     if (!finding.fixes.empty())
-      fixes.push_back(action(fix_title(finding), edits_of_fix(finding),
-                             driver::fix_safety(finding.kind) == driver::FixSafety::Safe));
+      add_action(fixes, action(fix_title(finding), edits_of_fix(finding),
+                               driver::fix_safety(finding.kind) == driver::FixSafety::Safe));
     if (ignores.size() == kMaxIgnores) continue;
-    if (const std::optional<editor::TextEdit> comment = ignore_comment(locator.text(path), finding))
-      ignores.push_back(action(fmt::format("Ignore `{}` here", finding.kind.row().id), {&*comment, 1}, false));
+    const auto [known, is_new] = comments.try_emplace({finding.kind, finding.location.begin.byte});
+    if (is_new) known->second = ignore_comment(locator.text(path), finding);
+    if (const std::optional<editor::TextEdit>& comment = known->second)
+      add_action(ignores, action(fmt::format("Ignore `{}` here", finding.kind.row().id), {&*comment, 1}, false));
   }
   fixes.insert(fixes.end(), ignores.begin(), ignores.end());
   return fixes;
