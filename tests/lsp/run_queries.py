@@ -1,6 +1,7 @@
 #!/usr/bin/env python3
 """Hover, completion, signature help, navigation, symbols and inlay hints for the Terraform language."""
 import json
+import re
 import unittest
 
 from sample_workspace import FILES, SECRET, WorkspaceTest
@@ -24,7 +25,8 @@ class Hover(WorkspaceTest):
             (MAIN, 'module "|db"', "map of instances", "modules/db"),
             (MAIN, "|depends_on", "Dependencies"),
             (DB, "var.|password", "**sensitive**, from `random_password.admin", "prod/main.tf:29"),
-            ("prod/terraform.tfvars", "|token", "var.token: string"),
+            ("prod/terraform.tfvars", "|token", "var.token: string", "**sensitive**"),
+            (TEST, "|token", "**sensitive**"),
         ]:
             with self.subTest(where):
                 text = client.ask("hover", name, where)["contents"]["value"]
@@ -169,6 +171,88 @@ class Completion(WorkspaceTest):
                 found = client.ask("signatureHelp", "prod/new.tf", text.index("|"))
                 self.assertEqual(found and (found["signatures"][0]["label"].split("(")[0], found["activeParameter"]),
                                  expected)
+
+
+class MarkedKeys(WorkspaceTest):
+    FILES = {"main.tf": """variable "typed" {
+  type      = map(string)
+  sensitive = true
+  default   = { KEY1 = "a" }
+}
+variable "loose" {
+  ephemeral = true
+  default   = [{ KEY2 = "a" }]
+}
+variable "declared" {
+  type      = object({ user = string, extra = any })
+  sensitive = true
+  default   = { user = "a", extra = { KEY3 = "a" } }
+}
+locals {
+  whole = sensitive({ KEY4 = "a" })
+  part  = { open = { name = "a" }, closed = local.whole, list = [local.whole] }
+  both  = { inner = true ? { KEY5 = sensitive("a") } : var.loose }
+  each  = [for one in sensitive([{ KEY6 = "a" }]) : one]
+  loops = [for one in { a = sensitive({ b = { KEY = 1 } }) }.a : [for two in [one] : two]]
+  uses  = [local.part.closed, local.both, local.each, var.typed, var.loose, var.declared, module.m.out, module.m.first]
+}
+module "m" {
+  source = "./m"
+  given  = { KEY7 = "a" }
+  nested = { extra = { KEY8 = "a" } }
+}
+""", "m/main.tf": """variable "given" {
+  sensitive = true
+}
+variable "nested" {
+  type      = object({ extra = any })
+  sensitive = true
+}
+output "out" {
+  value     = { KEY9 = [var.given, var.nested] }
+  sensitive = true
+}
+output "first" {
+  value     = [{ KEY10 = 1 }][0]
+  ephemeral = true
+}
+""", "terraform.tfvars": 'typed = { KEY11 = "a" }\ndeclared = { user = "a", extra = { KEY12 = 1 } }\n'}
+
+    def test_hover(self):
+        client = self.start(self.FILES)
+        for name, text in self.FILES.items():
+            for word in re.finditer(r"\w+", text):
+                self.assertNotIn("KEY", json.dumps(client.ask("hover", name, word.start())), (name, word))
+            self.assertNotIn("KEY", json.dumps(client.ask("inlayHint", name, range=client.range(name))))
+        for name, where, part in [("main.tf", "|default", "map(string)"), ("main.tf", "var.|declared", "user"),
+                                  ("main.tf", "|part", "name"), ("terraform.tfvars", "|user", "**sensitive**")]:
+            self.assertIn(part, client.ask("hover", name, where)["contents"]["value"])
+
+    def test_completion(self):
+        client = self.start(self.FILES)
+        for expression, expected in {
+            "local.": {"whole", "part", "both", "each", "loops", "uses"}, "module.m.": {"out", "first"},
+            "local.part.": {"open", "closed", "list"}, "local.part.open.": {"name"}, "var.declared.": {"user", "extra"},
+            "local.whole.": set(), "local.part.closed.": set(), "local.part.list[0].": set(), "local.each[0].": set(),
+            "module.m.out.": set(), "module.m.first.": set(), "sensitive({ KEY = 1 }).": set(),
+        }.items():
+            with self.subTest(expression):
+                text = 'output "new" {\n  value = ' + expression
+                client.open("new.tf", text + "\n}\n")
+                items = client.ask("completion", "new.tf", len(text))["items"]
+                self.assertEqual({item["label"] for item in items}, expected)
+                self.assertNotIn("KEY", json.dumps(items))
+
+
+class CodeActions(WorkspaceTest):
+    def test_findings_with_one_fix_share_an_action(self):
+        text = "".join(f'variable "{name}" {{\n  sensitive = true\n}}\n' for name in "ab")
+        client = self.start({"main.tf": text + 'output "o" {\n  value = [var.a, var.b]\n}\n'})
+        client.open("main.tf")
+        found = client.settle()["main.tf"]
+        actions = client.ask("codeAction", "main.tf", range=client.range("main.tf"), context={"diagnostics": []})
+        self.assertEqual(len({action["title"] for action in actions}), len(actions))
+        self.assertEqual((len(found), actions[0]["diagnostics"]), (2, found))
 
 
 class Navigation(WorkspaceTest):

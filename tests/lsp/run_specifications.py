@@ -128,6 +128,28 @@ def completion(directory):
         assert "encoding/json" in [item["label"] for item in client.ask("completion", NAME, '"str|ings"')["items"]]
 
 
+def marked_labels(directory):
+    """The labels in a marked value are data."""
+    text = MAIN + """
+hidden: pravo.#Output & {sensitive: true, value: {KEY1: "a", inner: {KEY2: "a"}}}
+shown: pravo.#Output & {value: {label: "a"}}
+_copy: hidden.value
+_wrapped: [hidden.value.inner]
+"""
+    with opened(directory) as client:
+        client.change(NAME, text)
+        for where in ["|value: {KEY1", "|inner:", "hidden.|value", "|_copy", "|_wrapped", "value.|inner"]:
+            assert "KEY" not in str(client.ask("hover", NAME, where)["contents"]), where
+        assert "label" in client.ask("hover", NAME, "|value: {label")["contents"]["value"]
+        for line, offered in [("a: hidden.value.|", None), ("a: hidden.|", "value"), ("a: _copy.|", None),
+                              ("a: _wrapped[0].|", None), ("a: |", "_copy"), ("a: shown.value.|", "label"),
+                              ("a: once.|", "result"), ("hidden: value: {KEY3: 1, b: |}", "key")]:
+            client.change(NAME, text + line.replace("|", ""))
+            items = client.ask("completion", NAME, len(text) + line.index("|"))["items"]
+            assert "KEY" not in str(items), line
+            assert offered in [item["label"] for item in items] if offered else not items, (line, items)
+
+
 def signatures(directory):
     with opened(directory) as client:
         for line, label, active in [("strings.Join(", "Join(list, string) string", 0),
@@ -227,4 +249,5 @@ def half_typed(directory):
 
 
 if __name__ == "__main__":
-    cases.run([hover, completion, signatures, navigation, symbols, hints, hints_agree_with_check, half_typed])
+    cases.run([hover, completion, marked_labels, signatures, navigation, symbols, hints,
+               hints_agree_with_check, half_typed])

@@ -143,7 +143,8 @@ class CueCompleter {
       for (const SchemaAttribute& attribute : schema.block->attributes) add(attribute_item(attribute));
       for (const SchemaNestedBlock& nested : schema.block->blocks) add(block_item(nested));
     }
-    for (cue::Vertex* field : named_fields(holder)) add(field_item(*field));
+    if (!cue_has_secret_labels(model_, holder))
+      for (cue::Vertex* field : named_fields(holder)) add(field_item(*field));
     add_defined(holder, [this](cue::Label label, const auto&) { return !cx_.syntax.name(label).starts_with('$'); });
     add_types(holder);
     const Type* type = holder.pending != nullptr ? holder.pending->type : nullptr;
@@ -209,9 +210,10 @@ class CueCompleter {
   }
 
   void add_declared(const cue::syntax::Struct& scope, cue::Vertex& holder, bool only_fields) {
+    const bool lists_fields = !cue_has_secret_labels(model_, holder);
     for (const cue::Node* declaration : scope.declarations) {
       const auto* field = declaration->get_if<cue::syntax::Field>();
-      if (field != nullptr && field->form == cue::syntax::Field::Form::Identifier) {
+      if (lists_fields && field != nullptr && field->form == cue::syntax::Field::Form::Identifier) {
         cue::Vertex* arc = cue::find_arc(holder, field->label);
         add(arc != nullptr ? field_item(*arc) : CompletionItem{label_text(field->label)});
       }

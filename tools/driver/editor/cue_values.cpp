@@ -5,6 +5,7 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 #include <llvm/ADT/DenseSet.h>
+#include <llvm/ADT/SetVector.h>
 #include <llvm/ADT/StringExtras.h>
 
 #include "frontend/cue/eval/export.h"
@@ -47,6 +48,23 @@ std::string cue_kinds_text(cue::Context& cx, cue::Vertex& place) {
   for (const cue::Detail::Disjunct& disjunct : place.rare().disjuncts) add(*disjunct.vertex);
   if (kinds == cue::kStruct) return "{...}";
   return kinds == cue::kList ? "[...]" : cue::kinds_text(kinds);
+}
+
+// Not one whose fields a schema names.
+bool is_marked_struct(CueModel& model, cue::Vertex& vertex) {
+  cue::Context& cx = model.context();
+  cue::Vertex* object = vertex.is_object ? nullptr : cue::enclosing_object(vertex);
+  if (object == nullptr) return false;
+  const CueSchema schema = cue_schema(model, vertex);
+  if (schema.block != nullptr && !schema.is_collection) return false;
+  if (schema.sensitive || (schema.attribute != nullptr && schema.attribute->write_only)) return true;
+  const cue::ObjectKind kind = cue::object_definition(*object).kind;
+  if (kind == cue::ObjectKind::Ephemeral) return schema.attribute != nullptr;
+  cue::Vertex* flag =
+      kind == cue::ObjectKind::Output ? cue::find_arc(*object, cx.syntax.regular("sensitive")) : nullptr;
+  if (flag == nullptr) return false;
+  const auto* setting = cue_view(cx, *flag).scalar;
+  return setting == nullptr || setting->kind() != cue::kBool || setting->as_bool();
 }
 
 // Follows the rules of docs/reference/specifications.md on terms instead of on the IR: a field that no object uses is
@@ -115,8 +133,11 @@ class CueMarkFinder {
     visit_reads(reads->right);
   }
 
-  void add(MarkSet mark, const cue::Vertex& source, std::string_view reason) {
-    std::string origin = fmt::format("{} {}", code_span(cx_.path(source)), reason);
+  void add(MarkSet mark, cue::Vertex& source, std::string_view reason) {
+    cue::Vertex* named = &source;
+    for (cue::Vertex* outer = &source; outer != nullptr && !outer->is_object; outer = outer->parent)
+      if (cue_has_secret_labels(model_, *outer)) named = outer;
+    std::string origin = fmt::format("{} {}", code_span(cx_.path(*named)), reason);
     if (const SourceRange range = cue::position_of(source); range.valid()) {
       const uint32_t line = model_.sources().position(range.file, range.begin).line;
       origin += fmt::format(" ({})", code_span(fmt::format("{}:{}", model_.sources().name(range.file), line)));
@@ -174,6 +195,22 @@ CueSchema cue_schema(CueModel& model, cue::Vertex& vertex) {
   return out;
 }
 
+bool cue_has_secret_labels(CueModel& model, cue::Vertex& vertex) {
+  if (vertex.is_object) return false;
+  // A copy of an object's argument refers to the fields of the original.
+  llvm::SetVector<cue::Vertex*> originals;
+  originals.insert(&vertex);
+  for (size_t i = 0; i < originals.size(); ++i) {
+    if (is_marked_struct(model, *originals[i])) return true;
+    for (const cue::Vertex* arc : originals[i]->arcs)
+      for (const cue::Conjunct& conjunct : arc->conjuncts)
+        if (const auto* copied = conjunct.expression->get_if<cue::Evaluated>();
+            copied != nullptr && copied->form == cue::Evaluated::Form::Reference && copied->target->parent != nullptr)
+          originals.insert(copied->target->parent);
+  }
+  return false;
+}
+
 std::string cue_type_text(CueModel& model, cue::Vertex& place) {
   cue::Context& cx = model.context();
   cue::Vertex& vertex = cue_view(cx, place);
@@ -190,6 +227,7 @@ std::string cue_type_text(CueModel& model, cue::Vertex& place) {
   if (vertex.pending != nullptr && vertex.pending->type != nullptr) return cue::gen::type_text(*vertex.pending->type);
   const std::vector<cue::Vertex*> members = cue::members_of(cx, vertex);
   if (members.empty()) return cue_kinds_text(cx, place);
+  if (!vertex.is_list && cue_has_secret_labels(model, vertex)) return "{...}";
   constexpr size_t kMaxMembers = 6;
   std::vector<std::string> parts;
   for (cue::Vertex* member : llvm::makeArrayRef(members).take_front(kMaxMembers)) {

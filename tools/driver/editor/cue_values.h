@@ -26,6 +26,9 @@ struct CueSchema {
 };
 CueSchema cue_schema(CueModel& model, cue::Vertex& vertex);
 
+// Whether the labels of its fields are data of a marked value, which no result may list.
+bool cue_has_secret_labels(CueModel& model, cue::Vertex& vertex);
+
 std::string cue_type_text(CueModel& model, cue::Vertex& vertex);
 
 struct CueMark {

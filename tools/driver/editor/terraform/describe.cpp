@@ -62,14 +62,15 @@ std::string declaration_text(Resolver& resolver, const Member& member) {
   return text;
 }
 
-std::string marks_text(Facts& facts, const Document& document, Span value) {
+// The parts of a value that is given to something secret are not named.
+std::string marks_text(Facts& facts, const Document& document, Span value, bool is_secret = false) {
   const ValueMarks marks = facts.marks(document, value);
   std::string text;
   for (const auto& [mark, name] : kMarkNames) {
     if (!contains(marks.anywhere, mark)) continue;
     const MarkOrigins origins = facts.origins(document, value, mark);
     std::string line = fmt::format("**{}**", name);
-    for (size_t i = 0; i < origins.parts.size() && !contains(marks.whole, mark); ++i)
+    for (size_t i = 0; i < origins.parts.size() && !is_secret && !contains(marks.whole, mark); ++i)
       line += (i == 0 ? " in " : ", ") + code_span(origins.parts[i]);
     for (size_t i = 0; i < origins.sources.size(); ++i) {
       const auto& [source, place] = origins.sources[i];
@@ -93,6 +94,17 @@ bool has_value(const Shape& shape) {
   return shape.kind == Kind::Value || shape.kind == Kind::Expression || shape.is_collection();
 }
 
+// A `default` and the `value` of an output are as secret as what their block declares.
+Shape described_shape(Resolver& resolver, const Occurrence& at) {
+  if (at.member.argument_row == nullptr || at.parent == nullptr ||
+      (at.member.name != "default" && at.member.name != "value"))
+    return at.member.shape;
+  const auto [kind, name] = declared_by(*at.document, *at.parent);
+  Shape declared =
+      resolver.member(Shape(Kind::Declarations, &resolver.project().owner(*at.document), kind), name).shape;
+  return declared.secret ? declared : at.member.shape;
+}
+
 // The first line of a hover: `var.region: string`.
 std::string heading(Resolver& resolver, const Occurrence& occurrence) {
   const Member& member = occurrence.member;
@@ -103,12 +115,26 @@ std::string heading(Resolver& resolver, const Occurrence& occurrence) {
     return name + (member.shape.kind == Kind::List ? ": list of instances" : ": map of instances");
   }
   if (!has_value(member.shape) || kind == Declared::Provider || occurrence.role == Role::Label) return name;
-  Type type = type_of(resolver, member.shape);
-  if (type.has_dynamic() && occurrence.value != Span())
+  const Shape shape = described_shape(resolver, occurrence);
+  Type type = type_of(resolver, shape);
+  if (occurrence.value != Span() && (shape.secret ? type.is_dynamic() : type.has_dynamic()))
     if (Type inferred = resolver.facts()->type(*occurrence.document, occurrence.value); !inferred.is_dynamic())
-      type = std::move(inferred);
+      type = shape.secret ? without_attribute_names(inferred) : std::move(inferred);
   const bool is_named_value = kind == Declared::Variable || kind == Declared::Local || kind == Declared::Output;
   return type.is_dynamic() && !is_named_value ? name : name + ": " + long_type(type);
+}
+
+// Variable files and tests are not compiled with the module, so their values have the marks of the variable.
+std::string marks_at(Resolver& resolver, const Occurrence& at) {
+  if (at.value == Span()) return "";
+  if (at.document->kind == FileKind::Configuration)
+    return marks_text(*resolver.facts(), *at.document, at.value, described_shape(resolver, at).secret);
+  const Symbol symbol = at.document->kind == FileKind::Variables && at.role == Role::Key
+                            ? Symbol{Declared::Variable, &resolver.project().owner(*at.document), at.top->name.text}
+                            : at.member.symbol;
+  const auto* declarations = symbol.kind == Declared::Variable ? symbol.declarations() : nullptr;
+  if (declarations == nullptr) return marks_text(*resolver.facts(), *at.document, at.value);
+  return marks_text(*resolver.facts(), *declarations->front().document, declarations->front().item->header);
 }
 
 std::string hover_text(Resolver& resolver, const Occurrence& occurrence) {
@@ -126,8 +152,7 @@ std::string hover_text(Resolver& resolver, const Occurrence& occurrence) {
     title = heading(resolver, occurrence);
     text = documentation(resolver, occurrence.owner, member);
   }
-  const std::string marks =
-      occurrence.value == Span() ? "" : marks_text(*resolver.facts(), *occurrence.document, occurrence.value);
+  const std::string marks = marks_at(resolver, occurrence);
   if (title == member.name && text.empty() && marks.empty() && kind == Declared::None) return "";
   std::string markdown = code_block(title);
   add_paragraph(markdown, marks);
@@ -135,11 +160,11 @@ std::string hover_text(Resolver& resolver, const Occurrence& occurrence) {
   return markdown;
 }
 
-void add_hints(Facts& facts, const Document& document, const std::vector<Item>& items, Span range,
+void add_hints(Resolver& resolver, const Document& document, const std::vector<Item>& items, Span range,
                std::vector<InlayHint>& hints) {
   for (const Item& item : items) {
     if (item.span.end < range.begin || item.span.begin > range.end) continue;
-    add_hints(facts, document, item.items, range, hints);
+    add_hints(resolver, document, item.items, range, hints);
     Span value = item.header;
     uint32_t offset = item.header.end;
     if (!item.is_block()) {
@@ -150,8 +175,12 @@ void add_hints(Facts& facts, const Document& document, const std::vector<Item>& 
       continue;
     }
     if (!range.touches(offset)) continue;
-    if (std::string label = marks_label(facts.marks(document, value)); !label.empty())
-      hints.push_back({offset, std::move(label), marks_text(facts, document, value)});
+    const ValueMarks marks = resolver.facts()->marks(document, value);
+    if (!any(marks.anywhere)) continue;
+    const auto at =
+        marks.whole == marks.anywhere ? std::nullopt : occurrence_at(resolver, document, item.name.span.begin);
+    const bool is_secret = at && described_shape(resolver, *at).secret;
+    hints.push_back({offset, marks_label(marks), marks_text(*resolver.facts(), document, value, is_secret)});
   }
 }
 
@@ -211,7 +240,7 @@ std::optional<Hover> hover(Resolver& resolver, const Document& document, uint32_
 
 std::vector<InlayHint> inlay_hints(Resolver& resolver, const Document& document, Span span) {
   std::vector<InlayHint> hints;
-  if (document.kind == FileKind::Configuration) add_hints(*resolver.facts(), document, document.items, span, hints);
+  if (document.kind == FileKind::Configuration) add_hints(resolver, document, document.items, span, hints);
   if (document.kind != FileKind::Variables) return hints;
   const Module& module = resolver.project().owner(document);
   for (const Item& item : document.items) {

@@ -76,6 +76,8 @@ Shape ExpressionWalk::opaque(NodeId node) const {
   Shape shape(Kind::Expression);
   shape.document = &document_;
   shape.span = document_.span(node);
+  for (const Binding* binding = scope.bindings.get(); binding != nullptr; binding = binding->outer.get())
+    shape.secret |= binding->shape.secret || (binding->shape.element && binding->shape.element->secret);
   return shape;
 }
 
@@ -138,7 +140,10 @@ Shape ExpressionWalk::splat(NodeId node) {
 
 Shape ExpressionWalk::iterate(const Shape& collection, NodeId node) {
   if (!collection.is_collection()) escape(collection, node);
-  return resolver_.element(collection);
+  Shape item = resolver_.element(collection);
+  // The compiler marks the result of a loop over a marked collection, not the values within the loop.
+  if (Facts* facts = resolver_.facts()) item.secret |= any(facts->marks(document_, document_.span(node)).whole);
+  return item;
 }
 
 Shape ExpressionWalk::loop(NodeId node) {

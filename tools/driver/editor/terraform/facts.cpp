@@ -45,7 +45,50 @@ std::optional<Span> unwrapped(const Document& document, Span span) {
   return Span{span.begin + static_cast<uint32_t>(first), span.begin + static_cast<uint32_t>(last) + 1};
 }
 
+// `part` is given the index and the type of each element or attribute, and returns its new type.
+template <class Part>
+Type with_parts(const Type& type, const Part& part) {
+  // Types share their parts, so a walk can take far longer than the source suggests.
+  constexpr uint32_t kMaxWeight = 100'000;
+  if (type.is_dynamic() || type.is_primitive()) return type;
+  if (type.node()->weight > kMaxWeight) return {};
+  if (type.kind() == TypeKind::List) return Type::list(part(0, type.element()));
+  if (type.kind() == TypeKind::Set) return Type::set(part(0, type.element()));
+  if (type.kind() == TypeKind::Map) return Type::map(part(0, type.element()));
+  std::vector<Type> parts;
+  parts.reserve(type.elements().size());
+  for (const Type& element : type.elements()) parts.push_back(part(parts.size(), element));
+  return type.kind() == TypeKind::Tuple ? Type::tuple(std::move(parts)) : Type::object(type.keys(), std::move(parts));
+}
+
+Type without_marked_names(const Type& type, passes::MarkTrees& trees, MarkTreeId tree, const Names& names) {
+  if (!trees.has(tree, MarkSet::Both)) return type;
+  if (trees.has_own(tree, MarkSet::Both)) return without_attribute_names(type);
+  return with_parts(type, [&](size_t index, const Type& part) {
+    if (type.is_collection()) return without_marked_names(part, trees, trees.any_child(tree), names);
+    const auto key = type.kind() == TypeKind::Tuple ? std::optional(passes::index_key(index))
+                                                    : passes::known_key(names, type.keys()[index]);
+    return without_marked_names(part, trees, key ? trees.child(tree, *key) : trees[tree].each, names);
+  });
+}
+
+// The path ends at the first value that has either mark, since the keys below it are data.
+passes::Demand without_marked_keys(passes::Demand place, passes::MarkTrees& trees, MarkTreeId tree) {
+  size_t length = 0;
+  for (; length < place.path.size() && !trees.has_own(tree, MarkSet::Both); ++length) {
+    const auto& key = place.path[length];
+    tree = key ? trees.child(tree, *key) : trees[tree].each;
+  }
+  place.path.resize(length);
+  return place;
+}
+
 }  // namespace
+
+Type without_attribute_names(const Type& type) {
+  if (type.kind() == TypeKind::Object) return {};
+  return with_parts(type, [](size_t, const Type& part) { return without_attribute_names(part); });
+}
 
 class Facts::Root {
  public:
@@ -156,7 +199,17 @@ Type Facts::type(const Document& document, Span span) {
   const auto value = first ? first->find(document, span) : std::nullopt;
   if (!value) return {};
   const TypeId id = first->program().body(value->module).inst(value->inst).type;
-  return id.valid() ? first->program().type(id) : Type();
+  Type result = id.valid() ? first->program().type(id) : Type();
+  if (!first->explainer) return without_attribute_names(result);
+  for (size_t i = 0; i < directories().size() && !result.is_dynamic() && !result.is_primitive(); ++i) {
+    Root* compiled = root(i);
+    const auto same = compiled && compiled->explainer ? compiled->find(document, span) : std::nullopt;
+    if (!same) continue;
+    for (const passes::ContextId chain : compiled->chains(same->module))
+      result = without_marked_names(result, compiled->marks().trees, compiled->tree(chain, *same),
+                                    compiled->snapshot->compilation->names);
+  }
+  return result;
 }
 
 ValueMarks Facts::marks(const Document& document, Span span) {
@@ -185,7 +238,8 @@ MarkOrigins Facts::origins(const Document& document, Span span, MarkSet mark) {
       const MarkTreeId tree = compiled->tree(chain, *value);
       if (!compiled->marks().trees.has(tree, mark)) continue;
       for (const passes::Demand& part : passes::find_places(compiled->marks().trees, tree, mark, kMaxOrigins))
-        if (!part.path.empty()) add_origin(result.parts, passes::place_text(part, compilation.names));
+        if (const passes::Demand shown = without_marked_keys(part, compiled->marks().trees, tree); !shown.path.empty())
+          add_origin(result.parts, passes::place_text(shown, compilation.names));
       for (const passes::SecretSource& source : compiled->explainer->sources(
                chain, value->module, value->inst, passes::Demand::anywhere(), mark, kMaxOrigins)) {
         const SourceRange range =

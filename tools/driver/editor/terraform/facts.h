@@ -25,6 +25,9 @@ struct MarkOrigins {
   std::vector<std::pair<std::string, std::string>> sources;  // name, which may be empty, and `FILE:LINE`
 };
 
+// Objects become dynamic. The attribute names that are inferred for a marked value are part of its data.
+Type without_attribute_names(const Type& type);
+
 // A span is that of an expression, of the header of a block, or of the name of a local value. Marks are joined over
 // the calls of the module.
 class Facts {
@@ -36,7 +39,7 @@ class Facts {
   ~Facts();
 
   const ProviderSchema* provider(const std::string& address);
-  // Dynamic if it is not known.
+  // Dynamic if it is not known. So are the objects in a marked value.
   Type type(const Document& document, Span span);
   ValueMarks marks(const Document& document, Span span);
   MarkOrigins origins(const Document& document, Span span, MarkSet mark);

@@ -329,7 +329,7 @@ class BlockWalk {
     if (const Item* each = item.argument("for_each")) {
       ExpressionWalk quiet(resolver_, document_, &module_, nullptr);
       quiet.scope = walk_.scope;
-      element = resolver_.element(quiet.evaluate(each->value));
+      element = quiet.iterate(quiet.evaluate(each->value), each->value);
     }
     const Shape outside = walk_.scope;
     const Item* renamed = item.argument("iterator");

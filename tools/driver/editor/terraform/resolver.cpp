@@ -1,6 +1,7 @@
 #include "tools/driver/editor/terraform/resolver.h"
 
 #include <algorithm>
+#include <array>
 #include <set>
 #include <utility>
 
@@ -55,6 +56,38 @@ const Module* variable_owner(const Shape& owner, const std::string& name) {
   for (const Module* module : *owner.shared_with)
     if (module->find(Declared::Variable, name)) return module;
   return owner.module || owner.shared_with->empty() ? owner.module : owner.shared_with->front();
+}
+
+Shape element_of_type(const Type& type) {
+  if (type.is_collection()) return Shape::value(type.element());
+  if (!type.is_structural() || type.elements().empty()) return {};
+  // A literal of like objects is as good as a collection of them.
+  const Type& first = type.elements().front();
+  auto is_alike = [&](const Type& other) {
+    return other == first ||
+           (other.kind() == TypeKind::Object && first.kind() == TypeKind::Object && other.keys() == first.keys());
+  };
+  return std::ranges::all_of(type.elements(), is_alike) ? Shape::value(first) : Shape();
+}
+
+bool declares_mark(const Symbol& symbol) {
+  if (symbol.module == nullptr || (symbol.kind != Declared::Variable && symbol.kind != Declared::Output)) return false;
+  return std::ranges::any_of(std::array{"sensitive", "ephemeral"}, [&](const char* name) {
+    const Declaration flag = symbol.module->argument(symbol.kind, symbol.name, name);
+    return flag.item != nullptr && flag.document->text(flag.document->span(flag.item->value)) != "false";
+  });
+}
+
+Shape as_secret(Shape shape) {
+  shape.secret = true;
+  if (shape.inferred) shape.type = without_attribute_names(shape.type);
+  if (shape.element) shape.element = std::make_shared<const Shape>(as_secret(*shape.element));
+  return shape;
+}
+
+Shape as_part_of(const Shape& whole, Shape part) {
+  part.inferred = whole.inferred;
+  return whole.secret ? as_secret(std::move(part)) : part;
 }
 
 void append_names(std::vector<std::string>& names, const auto& more) {
@@ -151,22 +184,16 @@ Shape Resolver::resource(const Module* module, Declared mode, const std::string&
 
 Shape Resolver::known(const Shape& shape) {
   if (shape.kind != Kind::Expression) return shape;
-  return facts_ ? Shape::value(facts_->type(*shape.document, shape.span)) : Shape();
+  Shape value = facts_ ? Shape::value(facts_->type(*shape.document, shape.span)) : Shape();
+  value.inferred = true;
+  return shape.secret ? as_secret(std::move(value)) : value;
 }
 
 Shape Resolver::element(const Shape& collection) {
   if (collection.is_collection()) return *collection.element;
   if (collection.kind == Kind::Address) return collection;
-  const Type type = known(collection).type;
-  if (type.is_collection()) return Shape::value(type.element());
-  if (!type.is_structural() || type.elements().empty()) return {};
-  // A literal of like objects is as good as a collection of them.
-  const Type& first = type.elements().front();
-  auto is_alike = [&](const Type& other) {
-    return other == first ||
-           (other.kind() == TypeKind::Object && first.kind() == TypeKind::Object && other.keys() == first.keys());
-  };
-  return std::ranges::all_of(type.elements(), is_alike) ? Shape::value(first) : Shape();
+  const Shape value = known(collection);
+  return as_part_of(value, element_of_type(value.type));
 }
 
 Shape Resolver::follow(const Module& module, const Declaration& argument) {
@@ -228,6 +255,7 @@ Member Resolver::declaration(const Shape& owner, Declared kind, const std::strin
   result.kind = symbol_kind(kind);
   result.symbol = {kind, kind == Declared::Variable ? variable_owner(owner, name) : owner.module, owner.prefix + name};
   result.shape = shape_of(result.symbol, owner.in_address);
+  if (declares_mark(result.symbol)) result.shape = as_secret(std::move(result.shape));
   return result;
 }
 
@@ -287,6 +315,9 @@ Member Resolver::value_member(const Shape& value, const std::string& name) {
   } else if (value.type.kind() == TypeKind::Object && value.type.find(name) != Type::npos) {
     result.shape = Shape::value(value.type.elements()[value.type.find(name)]);
   }
+  result.shape = as_part_of(value, std::move(result.shape));
+  if (result.attribute != nullptr && (result.attribute->sensitive || result.attribute->write_only))
+    result.shape = as_secret(std::move(result.shape));
   return result;
 }
 
