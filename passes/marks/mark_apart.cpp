@@ -73,7 +73,8 @@ MarkTreeId BodyMarks::elementwise(InstId loop, MarkTreeId joined) {
 const std::vector<InstId>& BodyMarks::over_domain(InstId expand) {
   if (domains_.empty())
     for (uint32_t i = 0; i < body_.insts.size(); ++i)
-      if (InstId domain = body_.inst(InstId(i)).domain; domain.valid()) domains_[domain].push_back(InstId(i));
+      if (InstId domain = body_.inst(InstId(i)).domain; domain.valid() && included_[i])
+        domains_[domain].push_back(InstId(i));
   return domains_[expand];
 }
 

@@ -1,10 +1,13 @@
 #include "passes/marks/mark_propagate.h"
 
 #include <algorithm>
+#include <utility>
 
 #include <fmt/format.h>
 
 #include "ir/program/walk.h"
+#include "passes/analysis/slice.h"
+#include "passes/marks/mark_reach.h"
 #include "passes/marks/mark_transfer.h"
 
 namespace pravo::passes {
@@ -17,29 +20,35 @@ constexpr size_t kWorkPerInst = 20;
 
 }  // namespace
 
-BodyMarks::BodyMarks(const Program& program, SchemaSource* schemas, ModuleId module, MarkFacts& facts)
+BodyMarks::BodyMarks(const Program& program, SchemaSource* schemas, ModuleId module, const std::vector<bool>& included,
+                     MarkFacts& facts)
     : program_(program),
       schemas_(schemas),
       module_(module),
       body_(program.body(module)),
+      included_(included),
       facts_(facts),
       trees_(facts.trees),
       table_(facts.tables[module.index]),
       elements_(program, module),
       work_left_(kWork + kWorkPerInst * body_.insts.size()) {
   table_.assign(body_.insts.size(), trees_.clean());
-  states_.assign(body_.insts.size(), State::New);
+  states_.assign(body_.insts.size(), State::Done);
 }
 
 void BodyMarks::run() {
+  std::vector<InstId> insts;
   for (uint32_t i = 0; i < body_.insts.size(); ++i) {
-    InstId id(i);
     // The table says of a constant what there is to say.
-    if (body_.inst(id).kind == OpKind::Const) states_[i] = State::Done;
-    compute(id);
+    if (!included_[i] || body_.inst(InstId(i)).kind == OpKind::Const) continue;
+    states_[i] = State::New;
+    insts.emplace_back(i);
   }
-  for (uint32_t i = 0; i < body_.insts.size(); ++i)
-    if (is_expand(body_.inst(InstId(i)).kind)) join_instances(InstId(i));
+  if (insts.empty()) return;
+  for (InstId id : insts) compute(id);
+  body_.insts.each([&](InstId id, const Inst& inst) {
+    if (is_expand(inst.kind)) join_instances(id);
+  });
 }
 
 // Depth first without recursion: a configuration may chain 100,000 values. On a cycle, which lowering has reported,
@@ -174,21 +183,54 @@ OutputSummary summarize(const ModuleBody& body, MarkFacts& facts, ModuleId modul
   return summary;
 }
 
-}  // namespace
+// A loop looks at those elements one by one whose trees differ, also if only by symbols. That makes its result more
+// precise, so the expressions that such a loop goes over keep their symbols.
+void include_loop_sources(const ModuleBody& body, std::vector<bool>& included) {
+  std::vector<InstId> sources;
+  for (const Region& region : body.regions)
+    if (included[region.owner.index] && body.inst(region.owner).kind != OpKind::Cond)
+      sources.push_back(body.operand(region.owner, 0));
+  std::vector<bool> seen;
+  walk_back(body, std::move(sources), seen, [&](InstId id) {
+    const OpKind kind = body.inst(id).kind;
+    if (kind == OpKind::ModuleOut || op_info(kind).effect == OpEffect::Effect) return false;
+    included[id.index] = true;
+    return true;
+  });
+}
 
-MarkFacts propagate_marks(const Program& program, SchemaSource* schemas, bool made_blocks) {
+MarkFacts propagate_included(const Program& program, SchemaSource* schemas, bool made_blocks, ModuleIndex modules,
+                             const InstSets& included) {
   MarkFacts facts(*program.names);
   facts.made_blocks = made_blocks;
-  facts.modules = index_modules(program);
+  facts.modules = std::move(modules);
   facts.tables.resize(program.bodies.size());
   facts.outputs.resize(program.bodies.size());
   for (ModuleId module : facts.modules.bottom_up) {
-    BodyMarks(program, schemas, module, facts).run();
+    BodyMarks(program, schemas, module, included[module.index], facts).run();
     const ModuleBody& body = program.body(module);
     for (const OutputInfo& output : body.outputs)
       facts.outputs[module.index].push_back(summarize(body, facts, module, output));
   }
   return facts;
+}
+
+}  // namespace
+
+// Every rule but those of sources gives a clean tree for clean operands. So a value that no source reaches is clean in
+// every call, and is treated as an unmarked variable of a root module is. Its symbols would be most of the work.
+MarkFacts propagate_marks(const Program& program, SchemaSource* schemas, bool made_blocks) {
+  ModuleIndex modules = index_modules(program);
+  InstSets included = find_mark_reach(program, modules, schemas, find_mark_sources(program, schemas));
+  for (uint32_t m = 0; m < program.bodies.size(); ++m)
+    if (!program.bodies[m]->root) include_loop_sources(*program.bodies[m], included[m]);
+  return propagate_included(program, schemas, made_blocks, std::move(modules), included);
+}
+
+MarkFacts propagate_all_marks(const Program& program, SchemaSource* schemas) {
+  InstSets all;
+  for (const auto& body : program.bodies) all.emplace_back(body->insts.size(), true);
+  return propagate_included(program, schemas, /*made_blocks=*/true, index_modules(program), all);
 }
 
 MarkTreeId argument_tree(const Program& program, MarkFacts& facts, ModuleId caller, CallId call, uint32_t row) {

@@ -40,6 +40,8 @@ struct MarkFacts {
 
 // `schemas` may be null: then only those of built-in providers are known. `made_blocks` as in the facts.
 MarkFacts propagate_marks(const Program& program, SchemaSource* schemas = nullptr, bool made_blocks = true);
+// The same, with the symbols of values that no call of this program marks; propagate_marks() leaves those clean.
+MarkFacts propagate_all_marks(const Program& program, SchemaSource* schemas = nullptr);
 
 // What a module call gives the inputs of its target, by row of the target's variables: the arguments' trees after
 // conversion to the variables' types, without ephemeral marks. Only for the rows asked for; others are clean.

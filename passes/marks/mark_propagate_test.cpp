@@ -3,8 +3,10 @@
 #include <doctest/doctest.h>
 
 #include "ir/program/builder.h"
+#include "ir/testing/random_program.h"
 #include "ir/testing/text.h"
 #include "ir/verify/verify.h"
+#include "passes/trace/mark_explain.h"
 
 namespace pravo::passes {
 
@@ -19,7 +21,7 @@ struct Marks {
     REQUIRE_MESSAGE(parsed.ok, parsed.messages());
     std::vector<std::string> faults = verify(parsed.program);
     REQUIRE_MESSAGE(faults.empty(), (faults.empty() ? std::string() : faults[0]));
-    facts = propagate_marks(parsed.program);
+    facts = propagate_all_marks(parsed.program);
   }
   std::string operator()(std::string_view name, uint32_t module = 0) {
     InstId id = parsed.find(name, ModuleId(module));
@@ -314,6 +316,34 @@ TEST_CASE("a chain of 100,000 values takes linear time and no stack") {
   MarkFacts facts = propagate_marks(program);
   CHECK(facts.trees.has(facts.at(ModuleId(0), locals[0]), MarkSet::Sensitive));
   CHECK(facts.trees.size() < 1000);
+}
+
+TEST_CASE("skipping the values that no source reaches changes no marks in any call") {
+  size_t marked = 0;
+  size_t skipped = 0;
+  for (uint64_t seed = 0; seed < 300; ++seed) {
+    Names names;
+    const Program program = testing::RandomProgram(names, seed, 30).take();
+    MarkFacts all = propagate_all_marks(program);
+    MarkFacts reached = propagate_marks(program);
+    auto in_each_call = [&](MarkFacts& facts) {
+      Explainer explainer(program, facts, nullptr);
+      std::vector<std::string> texts;
+      for (ModuleId module : facts.modules.bottom_up)
+        for (ContextId context : explainer.contexts(module, 20))
+          for (MarkTreeId tree : facts.tables[module.index])
+            texts.push_back(facts.trees.print(explainer.concrete(context, tree), nullptr));
+      return texts;
+    };
+    const std::vector<std::string> expected = in_each_call(all);
+    REQUIRE_MESSAGE(in_each_call(reached) == expected, "seed ", seed);
+    for (const std::string& text : expected) marked += text.empty() ? 0 : 1;
+    for (uint32_t m = 0; m < all.tables.size(); ++m)
+      for (uint32_t i = 0; i < all.tables[m].size(); ++i)
+        skipped += reached.trees.is_clean(reached.tables[m][i]) && !all.trees.is_clean(all.tables[m][i]) ? 1 : 0;
+  }
+  CHECK(marked > 1000);
+  CHECK(skipped > 100);
 }
 
 TEST_CASE("marks of a value are predicted, or not") {

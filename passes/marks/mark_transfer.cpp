@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "passes/marks/mark_reach.h"
+
 namespace pravo::passes {
 
 namespace {
@@ -15,7 +17,67 @@ bool has_set(const Type& type) {
   return type.is_structural() && std::any_of(type.elements().begin(), type.elements().end(), has_set);
 }
 
+bool is_applying(const Program& program, const Inst& meta) {
+  return program.text(NameId(meta.payload)) == "terraform.applying";
+}
+
+// Has to agree with BodyMarks::transfer(): a source that is missing here would leave its uses unchecked.
+bool is_mark_source(const Program& program, const ModuleBody& body, const Inst& inst, SchemaSource* schemas) {
+  switch (inst.kind) {
+    case OpKind::Ephemeral:
+      return true;
+    case OpKind::Variable:
+    case OpKind::Env:
+    case OpKind::Output:
+    case OpKind::MarkAdd:
+      return any(inst.marks);
+    case OpKind::Meta:
+      return is_applying(program, inst);
+    case OpKind::Call: {
+      const std::optional<FunctionId> function = find_function(program.text(NameId(inst.payload)));
+      return function && function_info(*function).marks == MarkTransfer::AddSensitive;
+    }
+    case OpKind::Resource:
+    case OpKind::Data: {
+      const SchemaBlock* schema = find_schema(program, body.resources[inst.payload], schemas);
+      return schema != nullptr && schema->any_sensitive;
+    }
+    case OpKind::Const:
+    case OpKind::Unknown:
+    case OpKind::Local:
+    case OpKind::Binary:
+    case OpKind::Index:
+    case OpKind::Attr:
+    case OpKind::Splat:
+    case OpKind::Convert:
+    case PRAVO_OPS_IN(Plain):
+    case PRAVO_OPS_IN(Structure):
+    case PRAVO_OPS_IN(Region):
+    case PRAVO_OPS_IN(Repeat):
+    case PRAVO_OPS_IN(Module):
+    case OpKind::Provider:
+    case OpKind::ProviderCall:
+    case OpKind::Check:
+    case OpKind::Condition:
+    case OpKind::Use:
+    case OpKind::MarkRemove:
+      return false;
+  }
+  PRAVOC_UNREACHABLE();
+}
+
 }  // namespace
+
+ProgramInsts find_mark_sources(const Program& program, SchemaSource* schemas) {
+  ProgramInsts sources;
+  for (uint32_t m = 0; m < program.bodies.size(); ++m) {
+    const ModuleBody& body = program.body(ModuleId(m));
+    body.insts.each([&](InstId id, const Inst& inst) {
+      if (is_mark_source(program, body, inst, schemas)) sources.emplace_back(ModuleId(m), id);
+    });
+  }
+  return sources;
+}
 
 const Type& BodyMarks::type_of(InstId id) const {
   TypeId type = body_.inst(id).type;
@@ -50,8 +112,7 @@ MarkTreeId BodyMarks::transfer(InstId id) {
     case OpKind::Env:
       return trees_.leaf(inst.marks);
     case OpKind::Meta:
-      return trees_.leaf(program_.text(NameId(inst.payload)) == "terraform.applying" ? MarkSet::Ephemeral
-                                                                                     : MarkSet::None);
+      return trees_.leaf(is_applying(program_, inst) ? MarkSet::Ephemeral : MarkSet::None);
     case OpKind::Local:
     case OpKind::ModuleArg:
       return operand_tree(id, 0);

@@ -12,7 +12,9 @@ namespace pravo::passes {
 
 class BodyMarks {
  public:
-  BodyMarks(const Program& program, SchemaSource* schemas, ModuleId module, MarkFacts& facts);
+  // Instructions that are not `included` are left clean.
+  BodyMarks(const Program& program, SchemaSource* schemas, ModuleId module, const std::vector<bool>& included,
+            MarkFacts& facts);
 
   // Fills the body's table.
   void run();
@@ -83,6 +85,7 @@ class BodyMarks {
   SchemaSource* schemas_;  // may be null
   const ModuleId module_;
   const ModuleBody& body_;
+  const std::vector<bool>& included_;
   MarkFacts& facts_;
   MarkTrees& trees_;
   std::vector<MarkTreeId>& table_;

@@ -13,13 +13,13 @@ namespace {
 
 Program* input_program(RunContext& c) { return c.ir_text ? c.parsed_program() : lowered_program(c); }
 
-// The facts of a run whose comments `=== expect ir` prints.
+// The facts that `check` works with. `=== expect ir` prints the comments of `pravoc ir`.
 std::shared_ptr<passes::MarkFacts> propagate(RunContext& c, const Program& program) {
-  auto facts = std::make_shared<passes::MarkFacts>(passes::propagate_marks(program, c.schemas));
+  auto facts = std::make_shared<passes::MarkFacts>(passes::propagate_all_marks(program, c.schemas));
   c.comment = [&program, facts](ModuleId module, InstId inst) {
     return passes::describe_marks(program, *facts, module, inst);
   };
-  return facts;
+  return std::make_shared<passes::MarkFacts>(passes::propagate_marks(program, c.schemas));
 }
 
 }  // namespace

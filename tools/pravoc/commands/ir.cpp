@@ -8,7 +8,9 @@
 #include "ir/diagnostics/commands.h"
 #include "ir/text/text.h"
 #include "ir/verify/verify.h"
+#include "passes/marks/mark_propagate.h"
 #include "runtime/plugins.h"
+#include "tools/driver/assumed_schemas.h"
 #include "tools/driver/compile.h"
 #include "tools/driver/secret_text.h"
 #include "tools/pravoc/options/arguments.h"
@@ -86,10 +88,13 @@ void run_ir(IrOptions options, Session& session) {
   if (!compilation->program) return;
   PrintOptions print;
   print.only = options.only;
-  if (compilation->facts)
+  if (compilation->facts) {
+    const auto known = driver::with_builtin_schemas(*schemas, *compilation, options.directory);
+    compilation->facts->marks = passes::propagate_all_marks(*compilation->program, known.get());
     print.comment = [&](ModuleId module, InstId inst) {
       return passes::describe_marks(*compilation->program, *compilation->facts, module, inst);
     };
+  }
   std::string text = print_program(*compilation->program, print);
   session.out().write(driver::SecretText(compilation->sources).shown(text));
   for (const std::string& name : missing_names(options.only, text)) {

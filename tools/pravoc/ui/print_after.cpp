@@ -38,7 +38,7 @@ std::string program(driver::Compilation& c, const std::vector<std::string>& only
 }
 
 std::string marked_program(driver::Compilation& c, const std::vector<std::string>& only, const Terminal&) {
-  passes::MarkFacts facts = passes::propagate_marks(*c.program, c.schemas);
+  passes::MarkFacts facts = passes::propagate_all_marks(*c.program, c.schemas);
   PrintOptions options;
   options.only = only;
   options.comment = [&](ModuleId module, InstId inst) {
