@@ -1,9 +1,9 @@
 // A provider that is configured from an attribute which a managed resource has only after apply: the first plan of such
 // a configuration cannot use the provider.
 #include <map>
-#include <set>
 
 #include <fmt/format.h>
+#include <llvm/ADT/DenseSet.h>
 
 #include "ir/diagnostics/passes.h"
 #include "passes/analysis/slice.h"
@@ -48,11 +48,10 @@ class ComputedSearch {
     uint32_t frame;
     ModuleId module;
     InstId inst;
-    auto operator<=>(const Place&) const = default;
   };
 
   void push(uint32_t frame, ModuleId module, InstId inst) {
-    if (seen_.insert({frame, module, inst}).second) stack_.push_back({frame, module, inst});
+    if (seen_.insert({frame, inst.index}).second) stack_.push_back({frame, module, inst});
   }
 
   // The resource behind `x[0]`, `x["k"]`, `x[*]`, or the value itself.
@@ -153,7 +152,7 @@ class ComputedSearch {
   const Program& program_;
   const MarkFacts& facts_;
   std::vector<Place> stack_;
-  std::set<Place> seen_;
+  llvm::DenseSet<std::pair<uint32_t, uint32_t>> seen_;  // frame and instruction; a frame has one module
   std::vector<Frame> frames_;
   std::map<std::tuple<uint32_t, ModuleId, CallId>, uint32_t> frame_ids_;
   std::optional<Found> found_;
