@@ -14,6 +14,7 @@
 #include "passes/analysis/slice.h"
 #include "passes/lint/secret_origins.h"
 #include "passes/lint/secret_sinks.h"
+#include "passes/marks/mark_reach.h"
 #include "passes/trace/mark_explain.h"
 
 namespace pravo::passes {
@@ -39,6 +40,12 @@ bool names_credential(std::string_view name) {
 
 bool names_identifier(std::string_view name) { return ends_with_word(name, {"arn", "id", "name", "region"}); }
 
+ProgramInsts origin_insts(const SecretOrigins& origins) {
+  ProgramInsts insts;
+  for (const SecretOrigin& origin : origins.all()) insts.emplace_back(origin.module, origin.inst);
+  return insts;
+}
+
 class StoredSecretSearch {
  public:
   StoredSecretSearch(const Program& program, IndexedSchemas& schemas, SecretOrigins& origins)
@@ -46,6 +53,7 @@ class StoredSecretSearch {
         schemas_(schemas),
         origins_(origins),
         facts_(propagate_marks(program, &origins)),
+        from_origins_(find_mark_reach(program, facts_.modules, &origins, origin_insts(origins))),
         explainer_(program, facts_, &origins),
         tracked_(origins.all().size()) {
     result_.origins = origins.all();
@@ -92,8 +100,11 @@ class StoredSecretSearch {
     std::set<std::tuple<uint32_t, uint32_t, uint32_t, std::string, std::string>> uses;
   };
 
+  // A finding is made of the uses of origins, and of the reads of arguments that they reach. Other sinks add nothing.
   void add_sinks(ModuleId module) {
-    auto marked = [&](InstId id) { return !facts_.trees.is_clean(facts_.at(module, id)); };
+    auto marked = [&](InstId id) {
+      return from_origins_[module.index][id.index] && !facts_.trees.is_clean(facts_.at(module, id));
+    };
     const std::vector<SecretSink>& sinks =
         sinks_.emplace_back(find_secret_sinks(program_, facts_.modules, module, schemas_, marked));
     if (sinks.empty()) return;
@@ -246,6 +257,7 @@ class StoredSecretSearch {
   IndexedSchemas& schemas_;
   SecretOrigins& origins_;
   MarkFacts facts_;
+  const InstSets from_origins_;
   Explainer explainer_;
   StoredSecrets result_;
   std::vector<Tracked> tracked_;                                  // by origin
