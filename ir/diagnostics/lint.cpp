@@ -31,6 +31,7 @@ constexpr DiagnosticKind kLint[] = {
     // Where secrets go, as the text alone shows it.
     diag::CouldBeEphemeral.kind,
     diag::SecretInState.kind,
+    diag::SecretSearchIncomplete.kind,
     diag::EphemeralOutputPlain.kind,
     diag::EphemeralInMessage.kind,
     diag::SensitiveInMessage.kind,

@@ -70,10 +70,9 @@ class StoredSecretSearch {
         trace_values(context, *sink);
     if (flows_.empty() &&
         std::all_of(tracked_.begin(), tracked_.end(), [](const Tracked& t) { return t.trace.empty(); }))
-      return {};
+      return {{}, {}, result_.limit};
     for (const auto& [context, sink] : reached_)
       if (trace_uses(context, *sink) && sink->use.kind == SecretUseKind::Stored) trace_values(context, *sink);
-    complete_ &= !explainer_.exhausted();
     for (uint32_t row = 0; row < tracked_.size(); ++row) finish_origin(row);
     for (const Flow& flow : flows_)
       if (!tracked_[flow.origin].stays) add_argument(flow);
@@ -108,8 +107,9 @@ class StoredSecretSearch {
     const std::vector<SecretSink>& sinks =
         sinks_.emplace_back(find_secret_sinks(program_, facts_.modules, module, schemas_, marked));
     if (sinks.empty()) return;
-    const std::vector<ContextId> contexts = explainer_.contexts(module, kMaxTraced);
-    complete_ &= contexts.size() < kMaxTraced;
+    const std::vector<ContextId> contexts = explainer_.contexts(module, kMaxTraced + 1);
+    if (contexts.size() > kMaxTraced && !result_.limit)
+      result_.limit = {sinks.front().use.range, fmt::format("this module is called more than {} times", kMaxTraced)};
     for (ContextId context : contexts)
       for (const SecretSink& sink : sinks)
         if (facts_.trees.has(explainer_.concrete(context, facts_.at(module, sink.value)), MarkSet::Sensitive))
@@ -118,9 +118,13 @@ class StoredSecretSearch {
 
   std::vector<SecretSource> sources(ContextId context, const SecretSink& sink, Tracing tracing) {
     cancellation_point();
-    std::vector<SecretSource> found =
-        explainer_.sources(context, sink.use.module, sink.value, sink.demand, MarkSet::Sensitive, kMaxTraced, tracing);
-    complete_ &= found.size() < kMaxTraced;
+    std::vector<SecretSource> found = explainer_.sources(context, sink.use.module, sink.value, sink.demand,
+                                                         MarkSet::Sensitive, kMaxTraced + 1, tracing);
+    if (result_.limit) return found;
+    if (found.size() > kMaxTraced)
+      result_.limit = {sink.use.range, fmt::format("more than {} secrets reach this value", kMaxTraced)};
+    else if (explainer_.exhausted())
+      result_.limit = {sink.use.range, "it ran out of steps at this value"};
     return found;
   }
 
@@ -205,7 +209,7 @@ class StoredSecretSearch {
                              origin.unsupported.end());
     const bool has_form = origin.kind == SecretOriginKind::Variable || !origin.ephemeral_type.empty();
     tracked_[row].uses_allow_ephemeral =
-        complete_ && has_form && is_own_code(program_.body(origin.module)) &&
+        !result_.limit && has_form && is_own_code(program_.body(origin.module)) &&
         !(origin.kind == SecretOriginKind::Generated && tracked_[row].needs_stable_value) &&
         std::none_of(origin.uses.begin(), origin.uses.end(), refuses_ephemeral);
     origin.can_be_ephemeral = tracked_[row].uses_allow_ephemeral && origin.unsupported.empty();
@@ -267,7 +271,6 @@ class StoredSecretSearch {
   std::set<std::tuple<ModuleId, InstId, std::string>> read_back_;  // resource, attribute
   std::set<uint32_t> foreign_files_;                               // of installed modules
   std::map<std::tuple<uint32_t, uint32_t, uint32_t>, size_t> finding_rows_;
-  bool complete_ = true;  // false: some uses may be missing
 };
 
 // A variable needs a write-only argument; a block may only need to become ephemeral.

@@ -84,12 +84,13 @@ struct StoredSecret {
 struct StoredSecrets {
   std::vector<SecretOrigin> origins;  // also some that no finding names
   std::vector<StoredSecret> findings;
+  std::optional<DiagnosticNote> limit;  // the first that the search reached, and where: findings may be missing
 };
 
 // `schemas` (may be null) has the providers' own schemas, as Compilation::schemas does; the index stands in for others.
 StoredSecrets find_stored_secrets(const Program& program, SchemaSource* schemas);
 
-// One `secret-in-state` warning for each finding, at StoredSecret::range.
+// One `secret-in-state` warning for each finding, at StoredSecret::range, and one warning if some may be missing.
 void report_stored_secrets(const Program& program, SchemaSource* schemas, Diagnostics& diags);
 
 }  // namespace pravo::passes

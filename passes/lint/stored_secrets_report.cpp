@@ -118,6 +118,7 @@ void report_stored_secret(const Program& program, const StoredSecrets& all, cons
 void report_stored_secrets(const Program& program, SchemaSource* schemas, Diagnostics& diags) {
   const StoredSecrets all = find_stored_secrets(program, schemas);
   for (const StoredSecret& finding : all.findings) report_stored_secret(program, all, finding, diags);
+  if (all.limit) diags.emit(all.limit->range, diag::SecretSearchIncomplete, all.limit->message);
 }
 
 }  // namespace pravo::passes

@@ -210,8 +210,30 @@ def generated_flows(parent):
     expect("generated flows", found == wanted and 20 < len(wanted) < 130, str(sorted(set(found) ^ set(wanted))))
 
 
+def limits(parent):
+    """Each limit of the search is reported once, also if no finding was made before it."""
+    def passwords(count):
+        text = "".join(block(f'resource "random_password" "p{i}"', length=9) for i in range(count))
+        return text + database("jsonencode([%s])" % ", ".join(f"random_password.p{i}.result" for i in range(count)))
+
+    def calls(count):
+        return {"main.tf": PASSWORD + "".join(call(f"m{i}", password=RESULT) for i in range(count)), "m/main.tf": CHILD}
+
+    chain = PASSWORD + block("locals", v0=f"md5({RESULT})", **{f"v{i + 1}": f"local.v{i}" for i in range(2000)})
+    chain += "".join(database("local.v2000", f"d{i}") for i in range(1100)) + database(RESULT, "last")
+    for name, files, findings, reason in [
+            ("1,000 secrets", passwords(1000), 1, None), ("1,001 secrets", passwords(1001), 1, "1000 secrets"),
+            ("1,000 calls", calls(1000), 1, None), ("1,001 calls", calls(1001), 1, "1000 times"),
+            ("too many steps", chain, 0, "out of steps")]:
+        found = Checkout(parent, files).check()["diagnostics"]
+        notices = [d for d in found if d["code"] == "secret-search-incomplete"]
+        expect(name, sum(d["code"] == CODE for d in found) == findings and len(notices) == (reason is not None) and
+               all(reason in d["summary"] and "range" in d for d in notices), json.dumps(found)[:2000])
+
+
 def body(parent):
-    for test in cases, one_warning_for_a_variable, given_schemas, specification, runs_are_silent, generated_flows:
+    for test in (cases, one_warning_for_a_variable, given_schemas, specification, runs_are_silent, generated_flows,
+                 limits):
         test(parent)
 
 
