@@ -111,6 +111,7 @@ void add_review_secrets(Review& review, Compilation& compilation, const Lifetime
       *compilation.program, compilation.facts->marks, compilation.schemas, compilation.diags,
       [&](const passes::Secret& secret, const passes::SecretPlace& place, const std::vector<TraceStep>& trace) {
         std::vector<ReviewStep> path;
+        path.reserve(trace.size() + 1);
         for (const TraceStep& traced : trace) path.push_back(step(traced.range, traced.message));
         path.push_back(step(place.range, "into " + place.name));
         paths.emplace(key(secret, place), std::move(path));

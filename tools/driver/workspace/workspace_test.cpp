@@ -103,8 +103,9 @@ TEST_CASE("documents need not exist on disk") {
                             {"env/prod.tfvars", "n = []\n"},
                             {"tests/a.tftest.hcl", "walk {}\n"},
                             {"pravoc.hcl", "nonsense {}\n"}};
-  for (const auto& [name, text] : faulty) {
-    editor.workspace.open(editor.path(name), text);
+  for (const auto& file : faulty) {
+    const std::string& name = file.first;
+    editor.workspace.open(editor.path(name), file.second);
     CHECK_MESSAGE(editor.ids(name).size() == 1, name);
     editor.workspace.close(editor.path(name));
     CHECK_MESSAGE(editor.ids(name).empty(), name);
