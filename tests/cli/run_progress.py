@@ -96,8 +96,9 @@ def narrow(directory):
 
 def interrupted(directory):
     path = fresh(directory, "interrupted")
-    screen = start(path, "apply", "-auto-approve", "-parallelism=2", columns=100, rows=40)
-    screen.until(lambda s: "Creation complete" in s.text() and left_over(s))
+    screen = start(path, "apply", "-auto-approve", "-parallelism=2", columns=100, rows=40, delay=1500)
+    screen.keep_output()
+    screen.until(lambda s: "a[2]: Creating" in s.text() and left_over(s))
     screen.type("\x03")
     status = screen.end()
     begun = len(re.findall(r": Creating\.\.\.", screen.text()))

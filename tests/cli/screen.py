@@ -41,6 +41,12 @@ class Screen:
     def type(self, text):
         os.write(self.fd, text.encode())
 
+    def keep_output(self):
+        """The kernel signals before it discards unread output, which can take the program's answer along."""
+        attributes = termios.tcgetattr(self.fd)
+        attributes[3] |= termios.NOFLSH
+        termios.tcsetattr(self.fd, termios.TCSANOW, attributes)
+
     def disable_echo(self):
         """The kernel signals before it echoes `^C` and discards unread output, so both race with the program."""
         attributes = termios.tcgetattr(self.fd)
