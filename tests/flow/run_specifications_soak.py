@@ -1,5 +1,6 @@
 #!/usr/bin/env python3
-# ctest-labels: soakn# ctest-timeout: 7200
+# ctest-labels: soak
+# ctest-timeout: 7200
 """20,000 random specifications: `check` refuses those that leak, and no secret changes what the others record."""
 import sys
 
