@@ -5,6 +5,7 @@
 #include <string>
 
 #include <doctest/doctest.h>
+#include <fmt/format.h>
 
 namespace pravo::load {
 namespace {
@@ -20,7 +21,7 @@ TEST_CASE("join_path agrees with lexically_normal") {
   for (int round = 0; round < 5000; ++round) {
     const std::string directory = make();
     const std::string path = make();
-    const std::string joined = (path.starts_with('/') ? path : directory + "/" + path) + "/.";
+    const std::string joined = path.starts_with('/') ? path + "/." : fmt::format("{}/{}/.", directory, path);
     std::string expected = std::filesystem::path(joined).lexically_normal().string();
     if (expected.size() > 1 && expected.ends_with('/')) expected.pop_back();
     CAPTURE(joined);
