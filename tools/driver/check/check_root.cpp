@@ -13,7 +13,7 @@ namespace {
 
 CompileOptions root_compile_options(const RootOptions& options, CheckedRoot& root) {
   CompileOptions out;
-  static_cast<frontend::LoadOptions&>(out) = options;
+  static_cast<frontend::LoadOptions&>(out) = static_cast<const frontend::LoadOptions&>(options);
   out.variables = options.variables;
   out.keep_syntax = options.keep_syntax;
   out.read_files = true;

@@ -50,7 +50,7 @@ std::vector<std::string> guess_local_sources(const std::string& directory) {
   const load::DirectoryFiles files = load::list_directory(directory);
   for (const auto* names : {&files.primary, &files.overrides}) {
     for (const std::string& name : *names) {
-      const std::string path = directory + "/" + name;
+      const std::string path = std::filesystem::path(directory) / name;
       // A pipe can be read only once.
       if (std::error_code ignored; files.all_regular || std::filesystem::is_regular_file(path, ignored))
         add_local_sources(load::read_regular_file(path).text, out);

@@ -179,8 +179,11 @@ class CueIndexer {
   }
 
   void visit_field(const Field& field, Env* env, Vertex& holder) {
-    if (field.expression != nullptr) visit(*field.expression, env, nullptr);
-    cue::Label label = field.form == Field::Form::Dynamic ? label_of(*field.expression, env) : field.label;
+    cue::Label label = field.label;
+    if (field.expression != nullptr) {
+      visit(*field.expression, env, nullptr);
+      if (field.form == Field::Form::Dynamic) label = label_of(*field.expression, env);
+    }
     if (field.form == Field::Form::Pattern)
       for (Vertex* arc : cue::members_of(cx_, holder)) {
         cue::apply_patterns(cx_, *arc);
