@@ -1,4 +1,5 @@
 #include "tools/pravoc/ui/render_json.h"
+#include "tools/pravoc/ui/render_text.h"
 
 namespace pravo::cli {
 
@@ -27,18 +28,6 @@ Json location_to_json(const driver::FindingLocation& location) {
               {"end", position_to_json(location.end)}};
 }
 
-std::string_view severity_text(Severity severity) {
-  switch (severity) {
-    case Severity::Error:
-      return "error";
-    case Severity::Warning:
-      return "warning";
-    case Severity::Note:
-      return "note";
-  }
-  return "";
-}
-
 }  // namespace
 
 Json range_to_json(const JsonContext& context, SourceRange range) {
@@ -50,7 +39,7 @@ Json diagnostic_to_json(const JsonContext& context, const Diagnostic& diagnostic
 }
 
 Json finding_to_json(const driver::Finding& d) {
-  Json out{{"severity", severity_text(d.severity)}, {"summary", d.message}, {"detail", d.help}};
+  Json out{{"severity", severity_word(d.severity)}, {"summary", d.message}, {"detail", d.help}};
   if (!d.address.empty()) out["address"] = d.address;
   if (!d.location.path.empty()) out["range"] = location_to_json(d.location);
   if (d.excerpt) out["snippet"] = snippet_to_json(*d.excerpt, d.location.begin.line);

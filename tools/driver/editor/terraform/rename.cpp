@@ -6,8 +6,8 @@
 
 #include <fmt/format.h>
 
-#include "frontend/hcl/char_class.h"
 #include "frontend/hcl/json_text.h"
+#include "frontend/terraform/edit/parsed_files.h"
 #include "frontend/terraform/load/address.h"
 #include "ir/base/unicode.h"
 #include "tools/driver/editor/terraform/moved_blocks.h"
@@ -21,19 +21,9 @@ namespace {
 
 using Kind = Shape::Kind;
 
-bool has_word(std::string_view text, std::string_view word) {
-  for (size_t at = text.find(word); at != std::string_view::npos; at = text.find(word, at + 1)) {
-    const size_t end = at + word.size();
-    if ((at == 0 || !hcl::is_identifier_byte(text[at - 1])) &&
-        (end == text.size() || !hcl::is_identifier_byte(text[end])))
-      return true;
-  }
-  return false;
-}
-
 bool mentions(const Document& file, std::string_view word) {
-  return has_word(file.text(), word) ||
-         (file.tree.json && !file.first_error && has_word(normalize_nfc(hcl::decode_json_text(file.text())), word));
+  return edit::has_word(file.text(), word) || (file.tree.json && !file.first_error &&
+                                               edit::has_word(normalize_nfc(hcl::decode_json_text(file.text())), word));
 }
 
 bool mentions(const Module& module, std::string_view word) {
