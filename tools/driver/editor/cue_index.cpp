@@ -38,7 +38,7 @@ class CueIndexer {
     for (const cue::Package& package : model_.packages().all)
       for (const cue::File& file : package.files) {
         for (const cue::Import& import : file.imports) add({Role::Import, import_range(import), cue_key(import.range)});
-        visit(*file.body, nullptr, &cue::package_vertex(cx_, package));
+        if (is_wanted(*file.body)) visit_struct(*file.body, nullptr, cue_view(cx_, cue::package_vertex(cx_, package)));
       }
   }
 
