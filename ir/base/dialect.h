@@ -1,0 +1,34 @@
+// Terraform and OpenTofu read a few texts differently. A run follows Terraform unless its dialect is OpenTofu.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string_view>
+
+namespace pravo {
+
+enum class Dialect : std::uint8_t { NotChosen, Terraform, OpenTofu };
+
+// The name in flags, settings and saved plans. Empty for `NotChosen`.
+constexpr std::string_view dialect_keyword(Dialect dialect) {
+  if (dialect == Dialect::NotChosen) return {};
+  return dialect == Dialect::OpenTofu ? "opentofu" : "terraform";
+}
+
+// The name of the product whose rules apply.
+constexpr std::string_view dialect_title(Dialect dialect) {
+  return dialect == Dialect::OpenTofu ? "OpenTofu" : "Terraform";
+}
+
+constexpr std::optional<Dialect> parse_dialect(std::string_view keyword) {
+  if (keyword == "terraform") return Dialect::Terraform;
+  if (keyword == "opentofu" || keyword == "tofu") return Dialect::OpenTofu;
+  return std::nullopt;
+}
+
+// The host of a provider or module source that names none.
+constexpr std::string_view default_registry(Dialect dialect) {
+  return dialect == Dialect::OpenTofu ? "registry.opentofu.org" : "registry.terraform.io";
+}
+
+}  // namespace pravo
