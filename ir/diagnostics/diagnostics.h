@@ -82,6 +82,7 @@ struct Diagnostic {
   std::vector<DiagnosticNote> notes;
   std::vector<TraceStep> trace;
   std::vector<FixEdit> fixes;
+  std::string deprecation_origin;  // of a deprecated value: its address ("module.m.old")
 };
 
 // Collects the diagnostics of a run. Not thread safe: give each thread its own and append().

@@ -21,6 +21,8 @@ requires std::is_same_v<std::remove_const_t<Info>, VariableInfo>
 void visit_fields(Info& info, Visitor& v) {
   v.constraint("constraint", info.type);
   v.insts("validations", info.validations);
+  v.seen("deprecated", info.deprecated);
+  v.string("deprecation_message", info.deprecation_message);
 }
 
 template <class Info, class Visitor>
@@ -28,6 +30,8 @@ requires std::is_same_v<std::remove_const_t<Info>, OutputInfo>
 void visit_fields(Info& info, Visitor& v) {
   v.after("after", info.after);
   v.insts("preconditions", info.preconditions);
+  v.seen("deprecated", info.deprecated);
+  v.string("deprecation_message", info.deprecation_message);
 }
 
 template <class Info, class Visitor>
@@ -74,6 +78,8 @@ void visit_fields(Info& info, Visitor& v) {
   v.inst("expand", info.expand);
   v.inst("object", info.object);
   v.pairs("providers", info.providers);
+  v.flag("ignore_nested_deprecations", info.ignore_nested_deprecations);
+  v.flag("remote", info.remote);
 }
 
 template <class Info, class Visitor>

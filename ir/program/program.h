@@ -14,6 +14,7 @@
 #include <unordered_map>
 #include <vector>
 
+#include "ir/base/dialect.h"
 #include "ir/base/ids.h"
 #include "ir/base/names.h"
 #include "ir/base/store.h"
@@ -132,6 +133,7 @@ enum InstFlags : uint16_t {
   kSplatFull = 32,    // splat: `[*]`, not `.*`
   kTupleSplat = 64,   // reserved
   kFromSyntax = 128,  // template: quoted template with at least one sequence (result is a string)
+  kOutputType = 256,  // call of `convert`: it stands for the `type` of an output
 };
 
 struct Inst {
@@ -209,14 +211,18 @@ struct ModuleCallInfo {
   std::vector<InstId> after;
   std::vector<std::pair<std::string, std::string>> providers;  // inner "aws.x" = outer "aws.y"
   SourceRange range;
+  bool ignore_nested_deprecations = false;
+  bool remote = false;  // the source is not a local path
 };
 
 struct VariableInfo {
   NameId name;
   InstId inst;
   TypeConstraint type;
-  std::vector<InstId> validations;  // condition instructions
-  SourceRange range;                // the block's header
+  std::vector<InstId> validations;        // condition instructions
+  SourceRange range;                      // the block's header
+  std::optional<SourceRange> deprecated;  // the argument
+  std::string deprecation_message;
 };
 
 struct OutputInfo {
@@ -225,6 +231,8 @@ struct OutputInfo {
   std::vector<InstId> after;
   std::vector<InstId> preconditions;
   SourceRange range;
+  std::optional<SourceRange> deprecated;  // the argument
+  std::string deprecation_message;
 };
 
 struct CheckInfo {
@@ -306,6 +314,7 @@ class Program {
 
   Names* names;
   const AddressSyntax* addresses = &terraform_addresses();
+  Dialect dialect = Dialect::NotChosen;
   std::vector<std::unique_ptr<ModuleBody>> bodies;  // by ModuleId; bodies[0] is the root
 
   ModuleBody& body(ModuleId id) { return *bodies[id.index]; }

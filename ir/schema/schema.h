@@ -38,6 +38,7 @@ struct SchemaAttribute {
   std::string description;
   // Of built-in providers: the attribute whose value this one repeats, secrets included.
   std::string echo_of;
+  std::string deprecation_message;  // may be empty even if it is deprecated
 
   bool computed_only() const { return computed && !optional && !required; }
 };
@@ -51,7 +52,8 @@ struct SchemaBlock {
   std::string description;
   bool markdown = false;  // the description
   bool deprecated = false;
-  bool computed = false;  // as a nested block: the provider may make up the whole of it
+  bool computed = false;            // as a nested block: the provider may make up the whole of it
+  std::string deprecation_message;  // may be empty even if it is deprecated
 
   // --- filled by finish()
   KeySet keys;  // names of attributes and nested blocks, sorted: the keys of the block's object

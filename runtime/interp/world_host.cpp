@@ -130,7 +130,7 @@ Result<Value> WorldHost::render_template(std::string_view text, std::string_view
   if (auto found = templates_.find(key); found != templates_.end()) {
     program = found->second;
   } else {
-    PRAVO_TRY(compiled, options_.compiler->compile_template(text, name, names));
+    PRAVO_TRY(compiled, options_.compiler->compile_template(text, name, names, options_.dialect));
     program = std::move(compiled);
     if (templates_.size() >= kMaxTemplates) templates_.clear();
     if (text.size() <= kMaxKeptTemplate) templates_.emplace(std::move(key), program);

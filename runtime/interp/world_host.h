@@ -23,6 +23,7 @@ class WorldHost : public EvalHost {
     Moment plan_moment;                      // plantimestamp()
     bool defer_impure = true;                // clock and random numbers stay unknown
     const std::atomic<int>* stop = nullptr;  // of the loops in templates, as in InterpreterOptions
+    Dialect dialect = Dialect::NotChosen;    // in OpenTofu's, templates may render templates
   };
   explicit WorldHost(Options options) : options_(std::move(options)) {
     options_.directory = options_.environment.resolve(options_.directory);
@@ -45,6 +46,7 @@ class WorldHost : public EvalHost {
   Options options_;
   // Templates that were compiled, by text and names of variables: many instances render the same one.
   std::unordered_map<std::string, std::shared_ptr<const Program>> templates_;
+  unsigned template_depth_ = 0;  // how many templates are being rendered
 };
 
 }  // namespace pravo::runtime

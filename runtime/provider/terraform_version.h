@@ -1,10 +1,10 @@
 // The Terraform version that pravoc reports to providers and in the files that it writes.
 #pragma once
 
-#include <string_view>
+#include "ir/base/reported_versions.h"
 
 namespace pravo::runtime {
 
-inline constexpr std::string_view kTerraformVersion = "1.11.4";
+using pravo::kTerraformVersion;
 
 }  // namespace pravo::runtime

@@ -10,6 +10,7 @@
 
 #include <fmt/format.h>
 
+#include "ir/base/reported_versions.h"
 #include "ir/base/text_encoding.h"
 #include "runtime/support/curl_library.h"
 #include "runtime/support/netrc.h"
@@ -148,7 +149,7 @@ class CurlHttp : public Http {
     CURL* h = handle.get();
     char message[CURL_ERROR_SIZE] = "";
     set_up(h, transfer, message);
-    curl_slist* headers = library.append(nullptr, "X-Terraform-Version: 1.11.4");
+    curl_slist* headers = library.append(nullptr, fmt::format("X-Terraform-Version: {}", kTerraformVersion).c_str());
     if (!request.token.empty()) {
       library.set(h, CURLOPT_HTTPAUTH, CURLAUTH_BEARER);
       library.set(h, CURLOPT_XOAUTH2_BEARER, request.token.c_str());

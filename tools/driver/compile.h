@@ -11,6 +11,7 @@
 #include "frontend/terraform/frontend.h"
 #include "frontend/terraform/load/backend.h"
 #include "ir/diagnostics/diagnostics.h"
+#include "ir/program/deprecation_scope.h"
 #include "ir/program/program.h"
 #include "ir/program/refactoring.h"
 #include "passes/check.h"
@@ -38,6 +39,7 @@ struct CompileOptions : frontend::LoadOptions {
   bool prove = false;               // what becomes of each secret, too
   bool specification_leaks = true;  // false: the passes do not look for leaks in a specification
   bool files_may_come = false;      // a file that functions name and that is not there is a warning
+  DeprecationScope deprecations = DeprecationScope::All;
   bool keep_syntax = true;  // false: reports and runs need no expressions once they are lowered, and have more room
 };
 

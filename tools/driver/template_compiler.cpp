@@ -49,13 +49,14 @@ bool calls_templates(const SourceManager& sources, const hcl::SyntaxTree& tree) 
 }  // namespace
 
 Result<std::shared_ptr<const Program>> TemplateCompiler::compile_template(std::string_view text, std::string_view name,
-                                                                          std::span<const std::string> variables) {
+                                                                          std::span<const std::string> variables,
+                                                                          Dialect dialect) {
   auto compiled = std::make_shared<Compiled>();
   Diagnostics diags;
   FileId file = compiled->sources.add(std::string(name), std::string(text), true);
   const hcl::SyntaxTree tree = hcl::parse_template(compiled->sources, file, diags);
   if (diags.has_errors() || !tree.root.valid()) return first_error(compiled->sources, diags, name);
-  if (calls_templates(compiled->sources, tree))
+  if (dialect != Dialect::OpenTofu && calls_templates(compiled->sources, tree))
     return fail(EvalErrorKind::Value,
                 fmt::format("{} calls a template function, which is not allowed inside a template", name));
 

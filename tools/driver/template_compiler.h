@@ -9,7 +9,8 @@ namespace pravo::driver {
 class TemplateCompiler : public runtime::SourceCompiler {
  public:
   Result<std::shared_ptr<const Program>> compile_template(std::string_view text, std::string_view name,
-                                                          std::span<const std::string> variables) override;
+                                                          std::span<const std::string> variables,
+                                                          Dialect dialect) override;
   Result<Value> parse_variables(std::string_view text) override;
 };
 

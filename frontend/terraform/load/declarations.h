@@ -86,6 +86,8 @@ struct Variable {
   SourceRange ephemeral_range;
   SourceRange nullable_range;
   std::vector<CheckRule> validations;
+  std::optional<std::string> deprecated;  // the author's advice
+  SourceRange deprecated_range;
 };
 
 struct Local {
@@ -98,6 +100,10 @@ struct Output {
   Name name;
   SourceRange header;
   Expr value;
+  Expr type_expr;                         // absent: the value is not converted
+  TypeConstraint type;                    // dynamic when absent or wrong
+  std::optional<std::string> deprecated;  // the author's advice
+  SourceRange deprecated_range;
   std::optional<std::string> description;
   bool sensitive = false;
   bool ephemeral = false;
@@ -213,7 +219,9 @@ struct ModuleCall {
   SourceRange providers_range;                                 // the argument, where given
   std::vector<Expr> depends_on;
   SourceRange depends_on_range;
-  Body arguments;  // everything that is no meta-argument
+  bool ignore_nested_deprecations = false;
+  SourceRange ignore_nested_deprecations_range;  // the argument, where given
+  Body arguments;                                // everything that is no meta-argument
   ModuleStatus status = ModuleStatus::NotInstalled;
   uint32_t target = UINT32_MAX;  // index in Configuration::modules
 };

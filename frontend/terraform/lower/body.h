@@ -114,6 +114,7 @@ class BodyLowering {
   Ref call(hcl::NodeId n);
   Ref core_call(hcl::NodeId n, std::string_view name, SourceRange name_range);
   Ref convert_call(hcl::NodeId n, std::string_view called);
+  Ref converted(Ref value, const TypeConstraint& wanted, SourceRange range, SourceRange type_range);
   Ref provider_call(hcl::NodeId n, std::string_view name, SourceRange name_range);
   bool check_template_reference(hcl::NodeId argument);
   Refs arguments(hcl::NodeId n);

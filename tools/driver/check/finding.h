@@ -72,6 +72,7 @@ struct Finding {
   std::string message;
   std::string help;
   std::string address;
+  std::string deprecation_origin;
   std::vector<FindingRemark> notes;
   std::vector<FindingRemark> trace;
   std::vector<FindingEdit> fixes;  // applied together
