@@ -133,6 +133,8 @@ struct InterpreterOptions {
       call_file_function;
   // Called when the instances of a module call were made.
   std::function<void(ModuleInstance& parent, uint32_t call)> on_expanded;
+  // The object that replaces the outputs of a module instance in a test, or null. May be empty.
+  std::function<const Value*(const ModulePath&)> overridden_outputs;
 };
 
 class Interpreter {

@@ -44,6 +44,7 @@ struct TestProvider {
   TestMockData data;    // of the block itself
   TestMockData shared;  // of the files in `source`, behind those of the block
   std::string source;   // a directory, relative to the root module's; empty: none
+  Expr for_each;        // of a mock
 };
 
 struct TestRun {

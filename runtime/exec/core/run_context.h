@@ -28,6 +28,7 @@ struct RootVariable {
 };
 
 class LeftBehind;
+class TestDoubles;
 
 // A module's `provider_meta` block.
 struct ProviderMetaBlock {
@@ -66,6 +67,7 @@ struct RunContext {
   LeftBehind* left_behind = nullptr;             // where to note what would stay if the run ended at once; may be null
   provider::RunLog* log = nullptr;               // of the providers; may be null
   const PreflightSettings* preflight = nullptr;  // null: no pre-flight checks
+  TestDoubles* doubles = nullptr;                // the mocks and overrides of a test run; null outside tests
 
   bool stopping() const { return stop != nullptr && stop->load() > 0; }
 };
