@@ -69,7 +69,7 @@ void RunLog::add(std::string_view provider, std::string_view line) {
   std::string head = fmt::format("{} [{}] {}: ", log_time(), kLevelNames[static_cast<size_t>(level)], provider);
   std::lock_guard lock(mutex_);
   bytes_ += head.size() + words.size();
-  lines_.push_back({std::move(head), std::move(words)});
+  lines_.push_back({std::move(head), std::move(words), {}});
   ++added_;
   for (; bytes_ > kMostBytes; lines_.pop_front(), ++dropped_)
     bytes_ -= lines_.front().head.size() + lines_.front().words.size();

@@ -16,10 +16,13 @@ enum class LogLevel : uint8_t { Trace, Debug, Info, Warn, Error, Off };
 // In any case of letters; nothing for another word.
 std::optional<LogLevel> find_log_level(std::string_view name);
 
+enum class LogFormat : uint8_t { Text, Json };
+
 class RunLog {
  public:
   // `write` gets each line of `level` and above, with its line break.
-  RunLog(LogLevel level, std::function<void(std::string_view)> write) : level_(level), write_(std::move(write)) {}
+  RunLog(LogLevel level, std::function<void(std::string_view)> write, LogFormat format = LogFormat::Text)
+      : level_(level), format_(format), write_(std::move(write)) {}
 
   // A line of a plugin's standard error, hclog's JSON or plain text; from any thread. Beyond 64 MiB the oldest go.
   void add(std::string_view provider, std::string_view line);
@@ -37,8 +40,10 @@ class RunLog {
   struct Line {
     std::string head;  // time, level and provider
     std::string words;
+    std::string original;  // with LogFormat::Json: the line as the provider wrote it
   };
   const LogLevel level_;
+  const LogFormat format_;
   const std::function<void(std::string_view)> write_;
   std::mutex mutex_;
   std::deque<Line> lines_;

@@ -6,6 +6,7 @@
 #include <string_view>
 #include <vector>
 
+#include "ir/base/dialect.h"
 #include "runtime/plan/plan.h"
 #include "runtime/show/text_tree.h"
 #include "runtime/state/registry_schemas.h"
@@ -21,7 +22,9 @@ struct RenderOptions {
   // Of plans: what their changes refer to. Null: nobody knows, and whatever changed outside is told.
   const std::vector<RelevantAttribute>* relevant = nullptr;
   Syntax syntax = Syntax::Terraform;
-  std::string_view after_summary = {};  // lines that follow the summary of a plan
+  std::string_view after_summary = {};    // lines that follow the summary of a plan
+  bool show_sensitive = false;            // ephemeral values stay hidden
+  Dialect headings = Dialect::NotChosen;  // the product whose headings a plan gets, for tools that search for them
 };
 
 // --- for people

@@ -117,6 +117,7 @@ EffectResult StateEffects::all_instances(ModuleInstance&, uint32_t) {
 }
 
 std::optional<Value> StateEffects::collection(ModuleInstance& module, uint32_t resource) {
+  if (is_planned_) return std::nullopt;
   auto [found, added] = collections_.try_emplace({module.index, resource});
   if (!added) return found->second;
   const ResourceInfo& info = module.body().resources[resource];

@@ -26,6 +26,9 @@ class StateEffects : public EffectSource {
   // From now on, what needs a function of a provider fails.
   void refuse_functions() { refuses_functions_ = true; }
 
+  // The state is the outcome of a plan, so it has exactly the instances that the configuration has.
+  void assume_planned() { is_planned_ = true; }
+
   // All recorded objects that hold secrets.
   std::vector<Value> secrets() const;
 
@@ -43,6 +46,7 @@ class StateEffects : public EffectSource {
   std::map<std::pair<uint32_t, uint32_t>, Value> collections_;  // by module instance and resource
   std::vector<Diagnostic> failures_;
   bool refuses_functions_ = false;
+  bool is_planned_ = false;
 };
 
 }  // namespace pravo::runtime

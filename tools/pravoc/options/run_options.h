@@ -12,6 +12,8 @@ struct RunOptions : driver::RunSettings {
   std::vector<std::string> replace;
   std::vector<std::string> targets;
   std::vector<std::string> excludes;
+  std::vector<std::string> target_files;
+  std::vector<std::string> exclude_files;
   bool input = true;
   bool refresh = true;
   bool refresh_only = false;

@@ -3,6 +3,7 @@
 
 #include <functional>
 #include <memory>
+#include <optional>
 #include <string>
 
 #include "ir/value/marks.h"
@@ -24,8 +25,19 @@ inline constexpr int kOk = 0;
 inline constexpr int kError = 1;
 inline constexpr int kChanges = 2;
 
+// How much of a command's text output is shown.
+struct Display {
+  bool compact_warnings = false;
+  // True: one diagnostic stands for all similar ones. False: each is listed. Unset: a run joins those at one location.
+  std::optional<bool> consolidate_warnings;
+  std::optional<bool> consolidate_errors;
+  bool concise = false;  // no progress lines
+  bool show_sensitive = false;
+};
+
 struct Session {
   bool no_color = false;
+  Display display;
   int exit_code = kOk;
   // Providers beside those that are built in: for programs of tests.
   std::function<void(provider::Registry&)> add_providers;
