@@ -69,6 +69,9 @@ struct Question {
       case ResourceMode::Ephemeral:
         answer = provider->validate_ephemeral(request);
         return;
+      case ResourceMode::Action:
+        answer = provider->validate_action(request);
+        return;
     }
     PRAVOC_UNREACHABLE();
   }

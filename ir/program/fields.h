@@ -52,6 +52,24 @@ void visit_fields(Info& info, Visitor& v) {
 }
 
 template <class Info, class Visitor>
+requires std::is_same_v<std::remove_const_t<Info>, TriggeredActionInfo>
+void visit_fields(Info& info, Visitor& v) {
+  v.inst("action", info.action);
+  v.inst("key", info.key);
+}
+
+template <class Info, class Visitor>
+requires std::is_same_v<std::remove_const_t<Info>, ActionTriggerInfo>
+void visit_fields(Info& info, Visitor& v) {
+  v.flag("before_create", info.before_create);
+  v.flag("after_create", info.after_create);
+  v.flag("before_update", info.before_update);
+  v.flag("after_update", info.after_update);
+  v.inst("condition", info.condition);
+  v.records("actions", info.actions);
+}
+
+template <class Info, class Visitor>
 requires std::is_same_v<std::remove_const_t<Info>, ResourceInfo>
 void visit_fields(Info& info, Visitor& v) {
   v.after("after", info.after);
@@ -68,6 +86,7 @@ void visit_fields(Info& info, Visitor& v) {
   v.insts("replace_triggered_by", info.replace_triggered_by);
   v.insts("conditions", info.conditions);
   v.records("provisioners", info.provisioners);
+  v.records("action_triggers", info.action_triggers);
   v.flag("in_check", info.in_check);
 }
 

@@ -92,6 +92,8 @@ std::string_view use_kind_text(UseKind kind) {
       return "connection";
     case UseKind::ReplaceTrigger:
       return "replace_trigger";
+    case UseKind::ActionTrigger:
+      return "action_trigger";
     case UseKind::ImportId:
       return "import_id";
     case UseKind::ImportForEach:
@@ -112,6 +114,8 @@ std::string_view resource_mode_text(ResourceMode mode) {
       return "data";
     case ResourceMode::Ephemeral:
       return "ephemeral";
+    case ResourceMode::Action:
+      return "action";
   }
   PRAVOC_UNREACHABLE();
 }

@@ -119,6 +119,7 @@ enum class UseKind : uint8_t {
   ReplaceTrigger,  // replace_triggered_by: refuses ephemeral
   ImportId,        // recorded in state: refuses ephemeral
   ImportForEach,   // refuses ephemeral
+  ActionTrigger,   // the condition of an action_trigger, or the key of an action in it: refuses ephemeral
   DependsOn,       // order only
   BlockExpand,     // for_each of a dynamic block: refuses sensitive and ephemeral shallow marks
 };
@@ -156,8 +157,8 @@ struct Region {
   InstId yield;
 };
 
-enum class ResourceMode : uint8_t { Managed, Data, Ephemeral };
-std::string_view resource_mode_text(ResourceMode mode);  // "resource", "data", "ephemeral"
+enum class ResourceMode : uint8_t { Managed, Data, Ephemeral, Action };
+std::string_view resource_mode_text(ResourceMode mode);  // "resource", "data", "ephemeral", "action"
 
 // A provider configuration block, or the implied empty one.
 struct ProviderInfo {
@@ -176,7 +177,24 @@ struct ProvisionerInfo {
   SourceRange range;
 };
 
-// What a resource, data or ephemeral block says beside its configuration.
+// An element of `actions` in an action_trigger block.
+struct TriggeredActionInfo {
+  InstId action;  // of op action
+  InstId key;     // use action_trigger; invalid: no key is written
+  SourceRange range;
+};
+
+struct ActionTriggerInfo {
+  bool before_create = false;
+  bool after_create = false;
+  bool before_update = false;
+  bool after_update = false;
+  InstId condition;  // use action_trigger; may be invalid
+  std::vector<TriggeredActionInfo> actions;
+  SourceRange range;  // the block's header
+};
+
+// What a resource, data, ephemeral or action block says beside its configuration.
 struct ResourceInfo {
   ResourceMode mode = ResourceMode::Managed;
   NameId type;
@@ -195,6 +213,7 @@ struct ResourceInfo {
   std::vector<InstId> replace_triggered_by;
   std::vector<InstId> conditions;
   std::vector<ProvisionerInfo> provisioners;
+  std::vector<ActionTriggerInfo> action_triggers;
   bool in_check = false;                       // nested in a check block
   std::optional<SourceRange> lifecycle_range;  // a lifecycle argument that a runtime may not support yet
   SourceRange range;                           // the block's header

@@ -147,6 +147,9 @@ struct ProviderSchema {
   std::optional<SchemaBlock> provider_meta;  // absent: the provider takes none
   // The identities of those resource types that have one. An attribute is `required` or `optional` for an import.
   SchemaTable identities;
+  SchemaTable actions;
+  // The arguments of a `list` block, by the type of the resources that it finds.
+  SchemaTable list_resources;
 };
 
 // Where schemas come from. Those of built-in providers are in ir/schema/builtin_schemas.h; a source knows others.

@@ -161,6 +161,7 @@ bool BodyReader::payload(InstId id) {
       ResourceInfo row;
       row.mode = inst.kind == OpKind::Data        ? ResourceMode::Data
                  : inst.kind == OpKind::Ephemeral ? ResourceMode::Ephemeral
+                 : inst.kind == OpKind::Action    ? ResourceMode::Action
                                                   : ResourceMode::Managed;
       row.type = program_.names->intern(std::string_view(scratch_).substr(0, dot));
       row.name = program_.names->intern(std::string_view(scratch_).substr(dot + 1));

@@ -147,6 +147,8 @@ std::string_view example(OpKind kind) {
       return "%c = object {} : object({})\n%a = data \"aws_ami.x\" (%c) after(%c) : any";
     case OpKind::Ephemeral:
       return "%c = object {} : object({})\n%a = ephemeral \"vault_secret.db\" (%c) : any";
+    case OpKind::Action:
+      return "%c = object {} : object({})\n%a = action \"local_command.n\" (%c) : any";
     case OpKind::ProviderCall:
       return "%a = unknown : any\n%b = provider.call provider::aws::arn_parse(%a) : any\n"
              "%c = provider.call \"odd name\"(%a...) : any";

@@ -450,11 +450,12 @@ void BodyVerifier::check_tables() {
 
 void BodyVerifier::check_resources() {
   std::set<std::tuple<ResourceMode, NameId, NameId>> seen;
-  check_rows(body_.resources, {OpKind::Resource, OpKind::Data, OpKind::Ephemeral},
+  check_rows(body_.resources, {OpKind::Resource, OpKind::Data, OpKind::Ephemeral, OpKind::Action},
              [&](const ResourceInfo& row, const Inst& inst, size_t i) {
-               OpKind wanted = row.mode == ResourceMode::Managed ? OpKind::Resource
-                               : row.mode == ResourceMode::Data  ? OpKind::Data
-                                                                 : OpKind::Ephemeral;
+               OpKind wanted = row.mode == ResourceMode::Managed  ? OpKind::Resource
+                               : row.mode == ResourceMode::Data   ? OpKind::Data
+                               : row.mode == ResourceMode::Action ? OpKind::Action
+                                                                  : OpKind::Ephemeral;
                if (inst.kind != wanted) report(7, row.inst, "the row has a different mode");
                if (inst.payload != i) report(7, row.inst, "the row is not the one that the instruction names");
                check_unique(seen, std::tuple(row.mode, row.type, row.name), row.inst);

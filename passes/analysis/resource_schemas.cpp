@@ -26,6 +26,8 @@ const SchemaBlock* find_schema(const Program& program, const ResourceInfo& info,
       return find(provider->data_sources);
     case ResourceMode::Ephemeral:
       return find(provider->ephemeral_resources);
+    case ResourceMode::Action:
+      return find(provider->actions);
   }
   PRAVOC_UNREACHABLE();
 }

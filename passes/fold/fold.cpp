@@ -62,6 +62,7 @@ class Folder {
         return;
       // Opened, configured or evaluated only if something needs them.
       case OpKind::Ephemeral:
+      case OpKind::Action:
       case OpKind::Provider:
       case OpKind::Use:
       case OpKind::Check:
@@ -200,6 +201,7 @@ class Folder {
       case OpKind::Resource:
       case OpKind::Data:
       case OpKind::Ephemeral:
+      case OpKind::Action:
       case OpKind::Check:
       case OpKind::Condition:
       case OpKind::Use:

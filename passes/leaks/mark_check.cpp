@@ -74,6 +74,7 @@ void MarkChecker::check_body(ModuleId module) {
       // others is looked at itself.
       case OpKind::Provider:
       case OpKind::Ephemeral:
+      case OpKind::Action:
       case PRAVO_OPS_IN(Data):
       case PRAVO_OPS_IN(Expression):
       case PRAVO_OPS_IN(Plain):
@@ -240,6 +241,7 @@ void MarkChecker::use(ModuleId module, InstId id) {
     case UseKind::Provisioner:
     case UseKind::Connection:
     case UseKind::DependsOn:
+    case UseKind::ActionTrigger:
       return;
     case UseKind::ReplaceTrigger: {
       if (!ephemeral(module, value)) return;

@@ -147,6 +147,7 @@ class Prover {
       case OpKind::Resource:
       case OpKind::Data:
       case OpKind::Ephemeral:
+      case OpKind::Action:
         resource(module, body.resources[inst.payload]);
         return;
       case OpKind::Use:

@@ -70,6 +70,7 @@ class ReachWalk {
         ephemeral_.push_back(body.operand(id, 0));
         break;
       case OpKind::Resource:
+      case OpKind::Action:
       case OpKind::Data: {
         const ResourceInfo& info = body.resources[inst.payload];
         config(body, body.operand(id, 0), find_schema(program_, info, schemas_));
@@ -123,6 +124,7 @@ class ReachWalk {
       case UseKind::DependsOn:
         return;
       case UseKind::ReplaceTrigger:
+      case UseKind::ActionTrigger:
       case UseKind::ImportId:
       case UseKind::ImportForEach:
         stored_.push_back(body.operand(id, 0));

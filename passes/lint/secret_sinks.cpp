@@ -134,6 +134,9 @@ class SinkFinder {
       case UseKind::ReplaceTrigger:
         add(SecretUseKind::Other, id, 0, "`replace_triggered_by`");
         return;
+      case UseKind::ActionTrigger:
+        add(SecretUseKind::Other, id, 0, "an `action_trigger`");
+        return;
       case UseKind::ImportId:
       case UseKind::ImportForEach:
         add(SecretUseKind::Other, id, 0, "an import");

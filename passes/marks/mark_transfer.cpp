@@ -56,6 +56,7 @@ bool is_mark_source(const Program& program, const ModuleBody& body, const Inst& 
     case PRAVO_OPS_IN(Repeat):
     case PRAVO_OPS_IN(Module):
     case OpKind::Provider:
+    case OpKind::Action:
     case OpKind::ProviderCall:
     case OpKind::Check:
     case OpKind::Condition:
@@ -103,6 +104,7 @@ MarkTreeId BodyMarks::transfer(InstId id) {
     case OpKind::ExpandForEach:
     case OpKind::ModuleInstance:
     case OpKind::Provider:
+    case OpKind::Action:
     case OpKind::Check:
     case OpKind::Condition:
     case OpKind::Use:

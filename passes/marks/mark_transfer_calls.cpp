@@ -24,6 +24,7 @@ bool cannot_fail(const ModuleBody& body, InstId id) {
     case OpKind::Resource:
     case OpKind::Data:
     case OpKind::Ephemeral:
+    case OpKind::Action:
       return true;
     case OpKind::Unknown:
     case OpKind::Call:

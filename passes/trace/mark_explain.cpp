@@ -133,6 +133,7 @@ std::string node_name(const Program& program, ModuleId module, InstId id) {
     case OpKind::Resource:
     case OpKind::Data:
     case OpKind::Ephemeral:
+    case OpKind::Action:
       return resource_address(program, body.resources[inst.payload]);
     case OpKind::Collect:
       return node_name(program, module, body.operand(id, 0));

@@ -270,6 +270,7 @@ void MarkWalk::expand(uint32_t index) {
     case OpKind::Resource:
     case OpKind::Data:
     case OpKind::Ephemeral:
+    case OpKind::Action:
       resource(id, demand);
       return;
     case OpKind::MarkAdd:

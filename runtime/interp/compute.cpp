@@ -132,6 +132,7 @@ Result<Value> Interpreter::Machine::compute(const Operands& operands) {
     case OpKind::Resource:
     case OpKind::Data:
     case OpKind::Ephemeral:
+    case OpKind::Action:
     case OpKind::Output:
     case OpKind::Check:
     case OpKind::Condition:

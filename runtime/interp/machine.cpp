@@ -254,6 +254,7 @@ void Interpreter::Machine::step() {
     case OpKind::Resource:
     case OpKind::Data:
     case OpKind::Ephemeral:
+    case OpKind::Action:
       return step_effect();
     case OpKind::Output:
       return step_output();

@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "ir/program/target.h"
+#include "runtime/plan/action_invocation.h"
 #include "runtime/plan/change.h"
 #include "runtime/plan/preflight_results.h"
 #include "runtime/provider/provider.h"
@@ -51,7 +52,7 @@ struct Plan {
   bool errored = false;
   std::string created;  // RFC 3339
   std::string workspace = "default";
-  std::vector<TargetAddress> targets;                  // -target; none: everything
+  std::vector<TargetAddress> targets;                  // -target, or the action of -invoke; none: everything
   std::vector<TargetAddress> excludes;                 // -exclude
   std::string source_digest;                           // of the configuration that was planned
   std::map<std::string, provider::Release> providers;  // those with a version, by address
@@ -60,8 +61,9 @@ struct Plan {
   std::vector<std::string> ephemeral_given;            // names of ephemeral root variables that had a value
   std::vector<std::string> ephemeral_null;             // names of those that had none and whose default is null
   std::vector<InstanceChange> changes;                 // in the order of addresses; what stays as it is included
-  std::vector<InstanceChange> drift;  // what changed outside, as changes from the state to what was read
-  std::vector<OutputChange> outputs;  // of the root module, by name
+  std::vector<InstanceChange> drift;          // what changed outside, as changes from the state to what was read
+  std::vector<OutputChange> outputs;          // of the root module, by name
+  std::vector<ActionInvocation> invocations;  // by action, then by trigger
   std::vector<CheckRecord> checks;
   PreflightResults preflight;
   std::vector<std::string> hidden_outputs;  // as in RunContext
@@ -80,6 +82,8 @@ struct Plan {
   const AddressSyntax& addresses() const { return *prior.addresses; }
   // Whether it leaves out what -target and -exclude say.
   bool partial() const { return !targets.empty() || !excludes.empty(); }
+  // Whether it was made with -invoke: a refresh-only plan whose target is an action.
+  bool is_invoke() const { return !targets.empty() && targets[0].mode == ResourceMode::Action; }
   // Whether there is anything to do.
   bool applyable() const;
 };
@@ -94,6 +98,7 @@ struct PlanCounts {
   unsigned change = 0;
   unsigned destroy = 0;
   unsigned forget = 0;
+  unsigned invoke = 0;
 };
 PlanCounts count_changes(const Plan& plan);
 

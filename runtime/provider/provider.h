@@ -40,6 +40,7 @@ bool has_errors(const Messages& messages);
 struct Capabilities {
   bool plan_destroy = false;  // wants to be asked before a destroy
   bool move_resource_state = false;
+  bool generate_resource_config = false;
 };
 
 struct Deferred {
@@ -166,6 +167,43 @@ struct RenewResponse {
   Messages messages;
 };
 
+struct PlanActionResponse {
+  Messages messages;
+  std::optional<Deferred> deferred;
+};
+
+// Takes the progress messages of an action, on the thread that invokes it.
+using ActionProgress = std::function<void(std::string_view)>;
+
+struct ValidateListRequest {
+  std::string_view type;
+  Value config;            // an object of the type's schema in `list_resources`
+  Value include_resource;  // a bool; may be null or unknown
+  Value limit;             // a number; may be null or unknown
+};
+
+struct ListRequest {
+  std::string_view type;
+  Value config;
+  bool include_resource = false;
+  int64_t limit = 0;  // the most results that are wanted
+};
+
+// An object that a list found.
+struct ListResult {
+  Value identity;  // of the type's identity schema; null: the provider gave none
+  std::string display_name;
+  Value resource;  // of the resource type's schema; null: it was not asked for
+};
+
+// Takes the results of a list as they arrive, on the thread that lists. False: no more are wanted.
+using ListReceiver = std::function<bool(ListResult)>;
+
+struct GenerateConfigResponse {
+  Value config;  // an object of the resource type's schema
+  Messages messages;
+};
+
 class Provider {
  public:
   virtual ~Provider() = default;
@@ -205,6 +243,16 @@ class Provider {
   virtual OpenResponse open_ephemeral(const ConfigRequest& request) = 0;
   virtual RenewResponse renew_ephemeral(std::string_view type, std::string_view private_data) = 0;
   virtual Messages close_ephemeral(std::string_view type, std::string_view private_data) = 0;
+
+  // The defaults of these refuse: a provider has actions and lists only if its schema says so.
+  virtual Messages validate_action(const ConfigRequest& request);
+  virtual PlanActionResponse plan_action(const ConfigRequest& request);
+  virtual Messages invoke_action(const ConfigRequest& request, const ActionProgress& progress);
+  virtual Messages validate_list(const ValidateListRequest& request);
+  // Ends at the first error. Returns the messages of all results.
+  virtual Messages list_resource(const ListRequest& request, const ListReceiver& receive);
+  // The configuration for an object with this state. For providers with the capability.
+  virtual GenerateConfigResponse generate_resource_config(std::string_view type, const Value& state);
 
   // Of an unconfigured provider; `name` without namespace. An error's `argument` is set where it has one.
   virtual Result<Value> call_function(std::string_view name, std::span<const Value> arguments) = 0;

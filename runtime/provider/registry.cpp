@@ -4,6 +4,16 @@
 
 namespace pravo::provider {
 
+namespace {
+
+Messages not_offered(std::string_view kind, std::string_view type) {
+  Messages messages(1);
+  messages[0].summary = "the provider has no " + std::string(kind) + " `" + std::string(type) + "`";
+  return messages;
+}
+
+}  // namespace
+
 bool has_errors(const Messages& messages) {
   return std::any_of(messages.begin(), messages.end(), [](const Message& m) { return m.severity == Severity::Error; });
 }
@@ -25,6 +35,26 @@ IdentityResponse Provider::upgrade_resource_identity(const UpgradeRequest& reque
   response.messages.emplace_back().summary =
       "the provider cannot upgrade the identity of `" + std::string(request.type) + "`";
   return response;
+}
+
+Messages Provider::validate_action(const ConfigRequest& request) { return not_offered("action", request.type); }
+
+PlanActionResponse Provider::plan_action(const ConfigRequest& request) {
+  return {not_offered("action", request.type), std::nullopt};
+}
+
+Messages Provider::invoke_action(const ConfigRequest& request, const ActionProgress& /*progress*/) {
+  return not_offered("action", request.type);
+}
+
+Messages Provider::validate_list(const ValidateListRequest& request) { return not_offered("list of", request.type); }
+
+Messages Provider::list_resource(const ListRequest& request, const ListReceiver& /*receive*/) {
+  return not_offered("list of", request.type);
+}
+
+GenerateConfigResponse Provider::generate_resource_config(std::string_view type, const Value& /*state*/) {
+  return {Value(), not_offered("configuration generator for", type)};
 }
 
 bool Release::may_be(const Release& other) const {

@@ -13,7 +13,17 @@
 
 namespace pravo::provider {
 
-enum class SchemaKind : uint8_t { Provider, ProviderMeta, Resource, DataSource, EphemeralResource, Function, Identity };
+enum class SchemaKind : uint8_t {
+  Provider,
+  ProviderMeta,
+  Resource,
+  DataSource,
+  EphemeralResource,
+  Function,
+  Identity,
+  Action,
+  ListResource
+};
 
 struct SchemaPart {
   SchemaKind kind = SchemaKind::Provider;

@@ -147,7 +147,7 @@ struct Provisioner {
   std::optional<Body> connection;
 };
 
-enum class ResourceMode : uint8_t { Managed, Data, Ephemeral };
+enum class ResourceMode : uint8_t { Managed, Data, Ephemeral, Action };
 
 // A `provider_meta` block.
 struct ProviderMeta {
@@ -157,12 +157,26 @@ struct ProviderMeta {
   SourceRange computed;  // valid: this argument is no constant, and `value` is incomplete
 };
 
+// `action.type.name`, with an optional index, in the `actions` of an `action_trigger` block.
+struct ActionReference {
+  Name type;
+  Name name;
+  Expr key;
+  SourceRange range;
+};
+
 // An `action_trigger` block, of which only the events are read. Events that are not understood count as all of them.
 struct ActionTrigger {
   SourceRange header;
   bool on_create = false;
   bool on_update = false;
   bool on_destroy = false;
+  bool before_create = false;
+  bool after_create = false;
+  bool before_update = false;
+  bool after_update = false;
+  Expr condition{};
+  std::vector<ActionReference> actions{};
 };
 
 struct Resource {

@@ -165,6 +165,8 @@ class LifecycleDecoder {
           own = own ||
                 (reference.root == "ephemeral" && reference.is_attribute(0, type) && reference.is_attribute(1, name));
           break;
+        case ResourceMode::Action:
+          break;
       }
     });
     if (!own) return;

@@ -16,6 +16,8 @@ const BodySchema& schema_of(ResourceMode mode) {
       return schema::kData;
     case ResourceMode::Ephemeral:
       return schema::kEphemeral;
+    case ResourceMode::Action:
+      break;  // see decode_action.cpp
   }
   PRAVOC_UNREACHABLE();
 }
@@ -28,6 +30,8 @@ std::string_view noun_of(ResourceMode mode) {
       return "a data source";
     case ResourceMode::Ephemeral:
       return "an ephemeral resource";
+    case ResourceMode::Action:
+      return "an action";
   }
   PRAVOC_UNREACHABLE();
 }
@@ -40,6 +44,8 @@ std::string_view type_noun_of(ResourceMode mode) {
       return "a data source type";
     case ResourceMode::Ephemeral:
       return "an ephemeral resource type";
+    case ResourceMode::Action:
+      return "an action type";
   }
   PRAVOC_UNREACHABLE();
 }

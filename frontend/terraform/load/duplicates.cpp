@@ -60,6 +60,8 @@ std::string_view block_of(ResourceMode mode) {
       return "data source";
     case ResourceMode::Ephemeral:
       return "ephemeral resource";
+    case ResourceMode::Action:
+      return "action";
   }
   PRAVOC_UNREACHABLE();
 }

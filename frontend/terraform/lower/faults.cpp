@@ -20,6 +20,8 @@ std::string_view mode_prefix(load::ResourceMode mode) {
       return "data.";
     case load::ResourceMode::Ephemeral:
       return "ephemeral.";
+    case load::ResourceMode::Action:
+      return "action.";
   }
   PRAVOC_UNREACHABLE();
 }

@@ -56,6 +56,7 @@ bool BodyLowering::declared(InstId id) const {
       case OpKind::Key:
       case PRAVO_OPS_IN(Module):
       case OpKind::Provider:
+      case OpKind::Action:
       case OpKind::ProviderCall:
       case PRAVO_OPS_IN(Sink):
         return false;

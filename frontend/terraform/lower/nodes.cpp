@@ -34,6 +34,8 @@ OpKind op_of(load::ResourceMode mode) {
       return OpKind::Data;
     case load::ResourceMode::Ephemeral:
       return OpKind::Ephemeral;
+    case load::ResourceMode::Action:
+      return OpKind::Action;
   }
   PRAVOC_UNREACHABLE();
 }
@@ -46,6 +48,8 @@ ResourceMode mode_of(load::ResourceMode mode) {
       return ResourceMode::Data;
     case load::ResourceMode::Ephemeral:
       return ResourceMode::Ephemeral;
+    case load::ResourceMode::Action:
+      return ResourceMode::Action;
   }
   PRAVOC_UNREACHABLE();
 }
@@ -60,6 +64,8 @@ const SchemaTable& schemas_of(const ProviderSchema& provider, load::ResourceMode
       return provider.data_sources;
     case load::ResourceMode::Ephemeral:
       return provider.ephemeral_resources;
+    case load::ResourceMode::Action:
+      return provider.actions;
   }
   PRAVOC_UNREACHABLE();
 }

@@ -17,6 +17,8 @@ std::string_view mode_text(load::ResourceMode mode) {
       return "data source";
     case load::ResourceMode::Ephemeral:
       return "ephemeral resource";
+    case load::ResourceMode::Action:
+      return "action";
   }
   PRAVOC_UNREACHABLE();
 }

@@ -16,6 +16,8 @@
 
 namespace pravo::runtime {
 
+class ActionInvoker;
+
 class ApplyWalk : public Walk {
  public:
   ApplyWalk(const RunContext& context, provider::Registry& providers, Diagnostics& diags, const Plan& plan,
@@ -129,8 +131,9 @@ class ApplyWalk : public Walk {
   };
   class OutputQueue;
   std::mutex output_mutex_;
-  std::vector<OutputLine> output_;  // of provisioners, not yet told to the observer
-  size_t concluded_changes_ = 0;    // creations and updates, also failed ones
+  std::vector<OutputLine> output_;          // of provisioners, not yet told to the observer
+  std::shared_ptr<ActionInvoker> actions_;  // null: there are none
+  size_t concluded_changes_ = 0;            // creations and updates, also failed ones
   bool changed_ = false;
   bool broken_ = false;  // the state cannot be recorded: nothing more is started
 };

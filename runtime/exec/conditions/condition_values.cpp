@@ -68,6 +68,7 @@ std::optional<std::string> reference_text(const Program& program, const ModuleBo
     case OpKind::ModuleInstance:
     case OpKind::ModuleArg:
     case OpKind::Provider:
+    case OpKind::Action:
     case OpKind::ProviderCall:
     case PRAVO_OPS_IN(Sink):
     case PRAVO_OPS_IN(Marks):

@@ -6,6 +6,7 @@
 #include <string_view>
 
 #include "ir/program/address.h"
+#include "runtime/plan/action_invocation.h"
 
 namespace pravo::runtime {
 
@@ -40,6 +41,11 @@ class Observer {
   virtual void provisioning(const ProvisionerEvent&) {}
   virtual void provisioner_said(const ProvisionerEvent&) {}
   virtual void provisioned(const ProvisionerEvent&, bool /*good*/) {}
+  // An action is invoked. Its messages, and the summary of its error, are redacted.
+  virtual void action_started(const ActionInvocation&) {}
+  virtual void action_progress(const ActionInvocation&, std::string_view /*message*/) {}
+  virtual void action_completed(const ActionInvocation&) {}
+  virtual void action_errored(const ActionInvocation&, std::string_view /*error*/) {}
   // The pre-flight checks of a plan begin to make this many requests.
   virtual void preflight_started(size_t /*requests*/) {}
   // Now and then while operations are under way: the moment to show what runs and since when.

@@ -16,6 +16,8 @@ std::string_view mode_words(ResourceMode mode) {
       return "data source";
     case ResourceMode::Ephemeral:
       return "ephemeral resource";
+    case ResourceMode::Action:
+      return "action";
   }
   PRAVOC_UNREACHABLE();
 }

@@ -98,6 +98,7 @@ struct ApplyResult {
   unsigned destroyed = 0;
   unsigned imported = 0;
   unsigned forgotten = 0;
+  unsigned invoked = 0;
   State state;  // as it is now, written or not
 };
 

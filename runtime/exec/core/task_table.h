@@ -16,6 +16,7 @@ enum class TaskKind : uint8_t {
   Local,           // module, item (an instruction): evaluate a local
   Output,          // module, item: evaluate an output
   Check,           // module, item: evaluate the assertions of a check block
+  Action,          // item: plan or invoke actions, see runtime/exec/actions
   Other,           // item: defined by the kind of walk (destroys)
 };
 

@@ -16,6 +16,8 @@
 
 namespace pravo::runtime {
 
+class ActionPlanner;
+
 class PlanWalk : public Walk {
  public:
   PlanWalk(const RunContext& context, provider::Registry& providers, Diagnostics& diags, const PlanOptions& options,
@@ -155,7 +157,8 @@ class PlanWalk : public Walk {
   };
   std::vector<Correction> corrections_;
   std::vector<DependencyMerge> merges_;
-  size_t object_count_ = 0;  // as in PlanFacts
+  std::shared_ptr<ActionPlanner> actions_;  // null: there are none
+  size_t object_count_ = 0;                 // as in PlanFacts
   bool interrupted_ = false;
 };
 

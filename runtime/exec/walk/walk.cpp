@@ -212,6 +212,9 @@ void Walk::run_task(TaskId id) {
       ephemerals_.set_opens(Ephemerals::Opens::Last);
       run_check(id);
       break;
+    case TaskKind::Action:
+      action_runner_->run_task(id);
+      break;
     case TaskKind::Other:
       run_other(id);
       break;

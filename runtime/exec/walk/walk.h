@@ -154,6 +154,7 @@ class Walk : public EffectSource, public TaskRunner, protected InstanceSteps, pr
   Reporter reporter_;
   bool needs_no_secrets_ = false;  // ephemeral values that only write-only attributes take stay unknown
   Ephemerals ephemerals_;
+  TaskRunner* action_runner_ = nullptr;  // of the tasks of kind Action
 
  private:
   void start(ModuleInstance& module);  // adds the tasks of a module instance

@@ -20,7 +20,7 @@ struct Row {
 #define PRAVO_V6(name) "/tfplugin6.Provider/" name
 #define PRAVO_BOTH(name) PRAVO_V5(name), PRAVO_V6(name)
 
-constexpr std::array<Row, 20> kRows{{
+constexpr std::array<Row, 26> kRows{{
     {Method::GetProviderSchema, PRAVO_V5("GetSchema"), PRAVO_V6("GetProviderSchema"), "for its schemas"},
     {Method::GetResourceIdentitySchemas, PRAVO_BOTH("GetResourceIdentitySchemas"), "for its identity schemas"},
     {Method::ValidateProviderConfig, PRAVO_V5("PrepareProviderConfig"), PRAVO_V6("ValidateProviderConfig"),
@@ -45,6 +45,12 @@ constexpr std::array<Row, 20> kRows{{
     {Method::RenewEphemeralResource, PRAVO_BOTH("RenewEphemeralResource"), "to renew an ephemeral resource"},
     {Method::CloseEphemeralResource, PRAVO_BOTH("CloseEphemeralResource"), "to close an ephemeral resource"},
     {Method::CallFunction, PRAVO_BOTH("CallFunction"), "to call a function"},
+    {Method::ValidateActionConfig, PRAVO_BOTH("ValidateActionConfig"), "to validate an action"},
+    {Method::PlanAction, PRAVO_BOTH("PlanAction"), "to plan an action"},
+    {Method::InvokeAction, PRAVO_BOTH("InvokeAction"), "to invoke an action"},
+    {Method::ValidateListResourceConfig, PRAVO_BOTH("ValidateListResourceConfig"), "to validate a list"},
+    {Method::ListResource, PRAVO_BOTH("ListResource"), "to list resources"},
+    {Method::GenerateResourceConfig, PRAVO_BOTH("GenerateResourceConfig"), "to generate configuration"},
 }};
 
 #undef PRAVO_BOTH

@@ -26,6 +26,12 @@ enum class Method : uint8_t {
   RenewEphemeralResource,
   CloseEphemeralResource,
   CallFunction,
+  ValidateActionConfig,
+  PlanAction,
+  InvokeAction,
+  ValidateListResourceConfig,
+  ListResource,
+  GenerateResourceConfig,
 };
 
 // As HTTP/2 has it: "/tfplugin6.Provider/ReadResource".

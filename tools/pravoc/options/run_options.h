@@ -14,6 +14,7 @@ struct RunOptions : driver::RunSettings {
   std::vector<std::string> excludes;
   std::vector<std::string> target_files;
   std::vector<std::string> exclude_files;
+  std::vector<std::string> invoke;
   bool input = true;
   bool refresh = true;
   bool refresh_only = false;

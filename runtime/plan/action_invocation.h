@@ -1,0 +1,35 @@
+// What a plan says about one call of an action.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+
+#include "ir/program/address.h"
+#include "ir/value/value.h"
+
+namespace pravo::runtime {
+
+enum class TriggerEvent : uint8_t { BeforeCreate, AfterCreate, BeforeUpdate, AfterUpdate };
+
+constexpr bool is_before(TriggerEvent event) {
+  return event == TriggerEvent::BeforeCreate || event == TriggerEvent::BeforeUpdate;
+}
+
+// The place in a resource's `lifecycle` block that asks for an invocation.
+struct LifecycleTrigger {
+  InstanceAddress resource;
+  TriggerEvent event = TriggerEvent::BeforeCreate;
+  uint32_t block = 0;     // among the resource's `action_trigger` blocks
+  uint32_t position = 0;  // in the block's `actions`
+};
+
+struct ActionInvocation {
+  InstanceAddress address;
+  std::string provider;  // as ProviderConfigAddress
+  // An object of the schema's type with its sensitive marks. It may hold unknown parts; write-only ones are null.
+  Value config;
+  std::optional<LifecycleTrigger> trigger;  // none: -invoke asks for it
+};
+
+}  // namespace pravo::runtime
