@@ -22,7 +22,7 @@ namespace {
 
 // The file: Header, the key, `count` entries sorted by kind and name, then names and messages. Numbers are the
 // machine's own, since the file never leaves it. Another layout, or another kind of schema, needs another magic.
-constexpr char kMagic[8] = {'p', 'r', 'a', 'v', 'o', 's', 'c', '3'};
+constexpr char kMagic[8] = {'p', 'r', 'a', 'v', 'o', 's', 'c', '4'};
 
 struct Header {
   char magic[8];
@@ -30,7 +30,8 @@ struct Header {
   uint32_t count;
   uint8_t protocol;
   uint8_t plan_destroy;
-  uint8_t move_resource_state;
+  uint8_t move_resource_state : 1;
+  uint8_t generate_resource_config : 1;
   uint8_t schema_optional;
   uint32_t total;     // bytes of the file
   uint64_t checksum;  // of all behind the header; of a file only
@@ -75,6 +76,7 @@ std::string to_bytes(const SchemaFacts& facts, std::vector<SchemaPart> parts, st
   header.protocol = static_cast<uint8_t>(facts.protocol);
   header.plan_destroy = facts.capabilities.plan_destroy;
   header.move_resource_state = facts.capabilities.move_resource_state;
+  header.generate_resource_config = facts.capabilities.generate_resource_config;
   header.schema_optional = facts.schema_optional;
   size_t total = entries_at(header) + parts.size() * sizeof(Entry);
   std::vector<Entry> entries;
@@ -133,6 +135,7 @@ bool SchemaStore::open(std::string_view bytes, std::string_view key) {
   facts_.protocol = header.protocol;
   facts_.capabilities.plan_destroy = header.plan_destroy != 0;
   facts_.capabilities.move_resource_state = header.move_resource_state != 0;
+  facts_.capabilities.generate_resource_config = header.generate_resource_config != 0;
   facts_.schema_optional = header.schema_optional != 0;
   return true;
 }

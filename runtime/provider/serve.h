@@ -3,16 +3,21 @@
 
 #include <functional>
 #include <memory>
+#include <optional>
 #include <string>
 #include <string_view>
 
 #include "runtime/provider/connection.h"
 #include "runtime/provider/provider.h"
+#include "runtime/provider/server.h"
 
 namespace pravo::provider {
 
 // One call of protocol 6 for a provider.
 CallStatus answer(Provider& provider, const std::string& method, std::string_view request, std::string& response);
+// The same of a call that is answered with a stream. Nothing for any other method.
+std::optional<CallStatus> answer_stream(Provider& provider, const std::string& method, std::string_view request,
+                                        const SendEvent& send);
 
 // Makes this process a plugin: checks that one is wanted, shakes hands on the standard output, and answers until it is
 // told to end. `intercept`, where it is given and returns true, answered a call in the provider's place. The result is

@@ -3,12 +3,16 @@
 
 #include <functional>
 #include <memory>
+#include <optional>
 #include <string>
 #include <string_view>
 
 #include "runtime/provider/connection.h"
 
 namespace pravo::provider {
+
+// Sends one message of a streamed answer. False: the client has gone.
+using SendEvent = std::function<bool(std::string_view)>;
 
 struct ServerOptions {
   std::string socket;  // path of the unix socket to make
@@ -18,6 +22,9 @@ struct ServerOptions {
   std::string client_certificate;
   // Answers one call, on a thread of its own.
   std::function<CallStatus(const std::string& method, std::string_view request, std::string& response)> handler;
+  // Is asked first, unless it is empty. Nothing: the method is not streamed.
+  std::function<std::optional<CallStatus>(const std::string& method, std::string_view request, const SendEvent& send)>
+      stream_handler;
 };
 
 class Server {

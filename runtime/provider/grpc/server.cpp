@@ -1,6 +1,7 @@
 // The server of plugins that are programs of ours (provider/server.h).
 #include "runtime/provider/server.h"
 
+#include <future>
 #include <thread>
 
 #include <grpc/support/log.h>
@@ -49,6 +50,9 @@ class GrpcServer : public Server, private grpc::CallbackGenericService {
       std::thread([this] {
         std::string request;
         copy_bytes(request_, request);
+        if (const auto& stream = server_.options_.stream_handler)
+          if (auto end = stream(method_, request, [this](std::string_view event) { return send(event); }))
+            return Finish(grpc::Status(static_cast<grpc::StatusCode>(end->code), end->message));
         std::string response;
         CallStatus status = server_.options_.handler(method_, request, response);
         if (!status.ok()) return Finish(grpc::Status(static_cast<grpc::StatusCode>(status.code), status.message));
@@ -56,9 +60,20 @@ class GrpcServer : public Server, private grpc::CallbackGenericService {
         StartWriteAndFinish(&response_, grpc::WriteOptions(), grpc::Status::OK);
       }).detach();
     }
+    void OnWriteDone(bool good) override { std::promise<bool>(std::move(written_)).set_value(good); }
     void OnDone() override { delete this; }
 
    private:
+    // gRPC allows one write at a time.
+    bool send(std::string_view event) {
+      written_ = {};
+      std::future<bool> done = written_.get_future();
+      response_ = to_buffer(event);
+      StartWrite(&response_);
+      return done.get();
+    }
+
+    std::promise<bool> written_;
     const GrpcServer& server_;
     std::string method_;
     grpc::ByteBuffer request_;

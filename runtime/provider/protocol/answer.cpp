@@ -99,10 +99,15 @@ void write_schemas(Provider& provider, tfplugin6::GetProviderSchema::Response& o
   write(schema.resources, out.mutable_resource_schemas());
   write(schema.data_sources, out.mutable_data_source_schemas());
   write(schema.ephemeral_resources, out.mutable_ephemeral_resource_schemas());
+  write(schema.list_resources, out.mutable_list_resource_schemas());
+  for (std::string_view name : schema.actions.names())
+    if (const Schema* action = schema.actions.find(name))
+      (*out.mutable_action_schemas())[std::string(name)].set_schema(to_message(action->version, action->block));
   for (const auto& [name, function] : schema.functions) (*out.mutable_functions())[name] = to_message(function);
   Capabilities capabilities = provider.capabilities();
   out.mutable_server_capabilities()->set_plan_destroy(capabilities.plan_destroy);
   out.mutable_server_capabilities()->set_move_resource_state(capabilities.move_resource_state);
+  out.mutable_server_capabilities()->set_generate_resource_config(capabilities.generate_resource_config);
   out.mutable_server_capabilities()->set_get_provider_schema_optional(true);
 }
 
@@ -166,8 +171,8 @@ void write_time(std::chrono::system_clock::time_point time, Time* out) {
 
 class Answer {
  public:
-  Answer(Provider& provider, std::string_view request, std::string& response)
-      : provider_(provider), in_(request), out_(response) {}
+  Answer(Provider& provider, std::string_view request, std::string& response, SendEvent send = {})
+      : provider_(provider), in_(request), out_(response), send_(std::move(send)) {}
 
   CallStatus call(Method method) {
     switch (method) {
@@ -229,6 +234,18 @@ class Answer {
         });
       case Method::CallFunction:
         return call_function();
+      case Method::ValidateActionConfig:
+        return validate<tfplugin6::ValidateActionConfig>(provider_.schema().actions, &Provider::validate_action);
+      case Method::PlanAction:
+        return plan_action();
+      case Method::InvokeAction:
+        return invoke_action();
+      case Method::ValidateListResourceConfig:
+        return validate_list();
+      case Method::ListResource:
+        return list();
+      case Method::GenerateResourceConfig:
+        return generate_config();
     }
     PRAVOC_UNREACHABLE();
   }
@@ -435,9 +452,86 @@ class Answer {
     });
   }
 
+  CallStatus plan_action() {
+    return with<tfplugin6::PlanAction>([&](const auto& request, auto& response) {
+      Value config = value(request.config(), block(provider_.schema().actions, request.type_name()).type);
+      if (good())
+        write_messages(provider_.plan_action({request.type_name(), config}).messages, response.mutable_diagnostics());
+    });
+  }
+
+  // A call that is answered with events.
+  template <class Pair, class Do>
+  CallStatus with_events(Do act) {
+    if (!send_) return {CallCode::Unimplemented, "the method needs a stream"};
+    typename Pair::Request request;
+    if (!request.ParseFromArray(in_.data(), static_cast<int>(in_.size())))
+      return {CallCode::InvalidArgument, "the request is malformed"};
+    act(request);
+    return status_;
+  }
+
+  CallStatus invoke_action() {
+    return with_events<tfplugin6::InvokeAction>([&](const auto& request) {
+      Value config = value(request.config(), block(provider_.schema().actions, request.type_name()).type);
+      if (!good()) return;
+      tfplugin6::InvokeAction::Event event;
+      const Messages messages = provider_.invoke_action({request.type_name(), config}, [&](std::string_view text) {
+        event.mutable_progress()->set_message(std::string(text));
+        send_(event.SerializeAsString());
+      });
+      write_messages(messages, event.mutable_completed()->mutable_diagnostics());
+      send_(event.SerializeAsString());
+    });
+  }
+
+  CallStatus validate_list() {
+    return with<tfplugin6::ValidateListResourceConfig>([&](const auto& request, auto& response) {
+      const ValidateListRequest in{
+          request.type_name(),
+          value(request.config(), block(provider_.schema().list_resources, request.type_name()).type),
+          value(request.include_resource_object(), Type::boolean()), value(request.limit(), Type::number())};
+      if (good()) write_messages(provider_.validate_list(in), response.mutable_diagnostics());
+    });
+  }
+
+  CallStatus list() {
+    return with_events<tfplugin6::ListResource>([&](const auto& request) {
+      using Event = tfplugin6::ListResource::Event;
+      const std::string& name = request.type_name();
+      const Type& type = block(provider_.schema().resources, name).type;
+      const ListRequest in{name, value(request.config(), block(provider_.schema().list_resources, name).type),
+                           request.include_resource_object(), request.limit()};
+      if (!good()) return;
+      const Messages messages = provider_.list_resource(in, [&](const ListResult& result) {
+        Event event;
+        add_identity(name, result.identity, event, &Event::mutable_identity);
+        event.set_display_name(result.display_name);
+        if (!result.resource.is_null()) write_value(result.resource, type, event.mutable_resource_object());
+        return send_(event.SerializeAsString());
+      });
+      if (messages.empty()) return;
+      Event event;
+      write_messages(messages, event.mutable_diagnostics());
+      send_(event.SerializeAsString());
+    });
+  }
+
+  CallStatus generate_config() {
+    return with<tfplugin6::GenerateResourceConfig>([&](const auto& request, auto& response) {
+      const Type& type = block(provider_.schema().resources, request.type_name()).type;
+      Value state = value(request.state(), type);
+      if (!good()) return;
+      GenerateConfigResponse generated = provider_.generate_resource_config(request.type_name(), state);
+      write_value(generated.config, type, response.mutable_config());
+      write_messages(generated.messages, response.mutable_diagnostics());
+    });
+  }
+
   Provider& provider_;
   std::string_view in_;
   std::string& out_;
+  SendEvent send_;
   CallStatus status_;
 };
 
@@ -446,8 +540,16 @@ class Answer {
 CallStatus answer(Provider& provider, const std::string& method, std::string_view request, std::string& response) {
   for (auto m = Method::GetProviderSchema;; m = static_cast<Method>(static_cast<uint8_t>(m) + 1)) {
     if (method == method_path(m, 6)) return Answer(provider, request, response).call(m);
-    if (m == Method::CallFunction) return {CallCode::Unimplemented, "unknown method"};
+    if (m == Method::GenerateResourceConfig) return {CallCode::Unimplemented, "unknown method"};
   }
+}
+
+std::optional<CallStatus> answer_stream(Provider& provider, const std::string& method, std::string_view request,
+                                        const SendEvent& send) {
+  std::string unused;
+  for (Method m : {Method::InvokeAction, Method::ListResource})
+    if (method == method_path(m, 6)) return Answer(provider, request, unused, send).call(m);
+  return std::nullopt;
 }
 
 }  // namespace pravo::provider

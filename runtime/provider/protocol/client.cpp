@@ -294,6 +294,83 @@ class Client : public Provider {
     return ask<tfplugin6::CloseEphemeralResource>(Method::CloseEphemeralResource, request);
   }
 
+  Messages validate_action(const ConfigRequest& in) override {
+    tfplugin6::ValidateActionConfig::Request request;
+    return validate<tfplugin6::ValidateActionConfig>(Method::ValidateActionConfig, schema().actions, in, request);
+  }
+
+  PlanActionResponse plan_action(const ConfigRequest& in) override {
+    PlanActionResponse out;
+    tfplugin6::PlanAction::Request request;
+    if (!set_config(schema().actions, in.type, in.config, request, out.messages)) return out;
+    allow_write_only(request);
+    tfplugin6::PlanAction::Response response;
+    if (call(Method::PlanAction, request, response, out.messages))
+      out.deferred = read_deferred(response.has_deferred(), response.deferred());
+    return out;
+  }
+
+  Messages invoke_action(const ConfigRequest& in, const ActionProgress& progress) override {
+    using Event = tfplugin6::InvokeAction::Event;
+    Messages out;
+    tfplugin6::InvokeAction::Request request;
+    if (!set_config(schema().actions, in.type, in.config, request, out)) return out;
+    allow_write_only(request);
+    bool completed = false;
+    stream<Event>(Method::InvokeAction, request, out, [&](const Event& event) {
+      if (event.has_progress()) progress(event.progress().message());
+      if (event.has_completed()) read_diagnostics(event.completed().diagnostics(), out);
+      completed |= event.has_completed();
+    });
+    if (!completed && !has_errors(out))
+      out.emplace_back().summary =
+          fmt::format("the provider `{}` did not report the result of the action", plugin_->options().address);
+    return out;
+  }
+
+  Messages validate_list(const ValidateListRequest& in) override {
+    tfplugin6::ValidateListResourceConfig::Request request;
+    if (Messages out; !set_config(schema().list_resources, in.type, in.config, request, out)) return out;
+    write_value(in.include_resource, Type::boolean(), request.mutable_include_resource_object());
+    write_value(in.limit, Type::number(), request.mutable_limit());
+    return ask<tfplugin6::ValidateListResourceConfig>(Method::ValidateListResourceConfig, request);
+  }
+
+  Messages list_resource(const ListRequest& in, const ListReceiver& receive) override {
+    using Event = tfplugin6::ListResource::Event;
+    Messages out;
+    tfplugin6::ListResource::Request request;
+    const Schema* resource = find(schema().resources, in.type, out);
+    if (resource == nullptr || !set_config(schema().list_resources, in.type, in.config, request, out)) return out;
+    request.set_include_resource_object(in.include_resource);
+    request.set_limit(in.limit);
+    bool wanted = true;
+    stream<Event>(Method::ListResource, request, out, [&](const Event& event) {
+      if (!wanted) return;
+      read_diagnostics(event.diagnostics(), out);
+      ListResult result{identity(Method::ListResource, in.type, event.identity(), out), event.display_name(), {}};
+      if (in.include_resource && event.has_resource_object())
+        result.resource = value(Method::ListResource, event.resource_object(), resource->block.type, out);
+      const bool only_messages = !event.diagnostics().empty() && !event.has_identity();
+      wanted = !has_errors(out) && (only_messages || receive(std::move(result)));
+    });
+    return out;
+  }
+
+  GenerateConfigResponse generate_resource_config(std::string_view type, const Value& state) override {
+    if (!capabilities().generate_resource_config) return Provider::generate_resource_config(type, state);
+    GenerateConfigResponse out;
+    const Schema* schema = find(this->schema().resources, type, out.messages);
+    if (schema == nullptr) return out;
+    tfplugin6::GenerateResourceConfig::Request request;
+    request.set_type_name(std::string(type));
+    write_value(state, schema->block.type, request.mutable_state());
+    tfplugin6::GenerateResourceConfig::Response response;
+    if (call(Method::GenerateResourceConfig, request, response, out.messages))
+      out.config = value(Method::GenerateResourceConfig, response.config(), schema->block.type, out.messages);
+    return out;
+  }
+
   Result<Value> call_function(std::string_view name, std::span<const Value> arguments) override {
     auto found = schema().functions.find(name);
     if (found == schema().functions.end())
@@ -348,6 +425,32 @@ class Client : public Provider {
     return true;
   }
 
+  // A call that is answered with events.
+  template <class Event, class Request, class Take>
+  void stream(Method method, const Request& request, Messages& messages, const Take& take) {
+    PluginSession* session = this->session(messages);
+    if (session == nullptr) return;
+    bool malformed = false;
+    const auto on_event = [&](std::string_view bytes) {
+      Event event;
+      malformed = malformed || !event.ParseFromArray(bytes.data(), static_cast<int>(bytes.size()));
+      if (!malformed) take(event);
+    };
+    session->stream(method, request.SerializeAsString(), on_event, messages);
+    if (malformed) messages.push_back(malformed_answer(plugin_->options().address, method));
+  }
+
+  // False, with an error, for a type that the provider does not have.
+  template <class Request>
+  bool set_config(const SchemaTable& schemas, std::string_view type, const Value& config, Request& request,
+                  Messages& messages) {
+    const Schema* schema = find(schemas, type, messages);
+    if (schema == nullptr) return false;
+    request.set_type_name(std::string(type));
+    write_value(config, schema->block.type, request.mutable_config());
+    return true;
+  }
+
   // A call that answers with messages alone.
   template <class Pair, class Request>
   Messages ask(Method method, const Request& request) {
@@ -359,11 +462,7 @@ class Client : public Provider {
 
   template <class Pair, class Request>
   Messages validate(Method method, const SchemaTable& schemas, const ConfigRequest& in, Request& request) {
-    Messages out;
-    const Schema* schema = find(schemas, in.type, out);
-    if (schema == nullptr) return out;
-    request.set_type_name(std::string(in.type));
-    write_value(in.config, schema->block.type, request.mutable_config());
+    if (Messages out; !set_config(schemas, in.type, in.config, request, out)) return out;
     return ask<Pair>(method, request);
   }
 

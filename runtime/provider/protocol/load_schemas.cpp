@@ -31,6 +31,7 @@ std::shared_ptr<const SchemaStore> to_store(const Response& response, const Iden
   facts.protocol = protocol;
   facts.capabilities.plan_destroy = response.server_capabilities().plan_destroy();
   facts.capabilities.move_resource_state = response.server_capabilities().move_resource_state();
+  facts.capabilities.generate_resource_config = response.server_capabilities().generate_resource_config();
   facts.schema_optional = response.server_capabilities().get_provider_schema_optional();
   std::vector<SchemaPart> parts;
   if (!response.provider().empty()) parts.push_back({SchemaKind::Provider, "", response.provider()});
@@ -41,6 +42,9 @@ std::shared_ptr<const SchemaStore> to_store(const Response& response, const Iden
   add(SchemaKind::Resource, response.resource_schemas());
   add(SchemaKind::DataSource, response.data_source_schemas());
   add(SchemaKind::EphemeralResource, response.ephemeral_resource_schemas());
+  add(SchemaKind::ListResource, response.list_resource_schemas());
+  for (const auto& [name, action] : response.action_schemas())
+    parts.push_back({SchemaKind::Action, name, action.schema()});
   add(SchemaKind::Function, response.functions());
   add(SchemaKind::Identity, identities.identity_schemas());
   return SchemaStore::make(facts, std::move(parts));

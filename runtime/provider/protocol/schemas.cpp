@@ -169,6 +169,8 @@ std::optional<ProviderSchema> open_schemas(const std::shared_ptr<const SchemaSto
   out.data_sources = table(SchemaKind::DataSource);
   out.ephemeral_resources = table(SchemaKind::EphemeralResource);
   out.identities = table(SchemaKind::Identity);
+  out.actions = table(SchemaKind::Action);
+  out.list_resources = table(SchemaKind::ListResource);
   for (std::string& name : store->names(SchemaKind::Function)) {
     Reader reader;
     SchemaFunction function = reader.function(*store->find(SchemaKind::Function, name));

@@ -191,6 +191,15 @@ Message PluginSession::explain(Method method, const CallStatus& status) {
                status.message);
 }
 
+bool PluginSession::stream(Method method, const std::string& request,
+                           const std::function<void(std::string_view)>& on_event, Messages& messages) {
+  ++under_way_;
+  const CallStatus status = connection_->stream(method_path(method, protocol_), request, on_event);
+  --under_way_;
+  if (!status.ok()) messages.push_back(explain(method, status));
+  return status.ok();
+}
+
 bool PluginSession::call(Method method, const std::string& request, std::string& response, Messages& messages,
                          bool* unknown_method, std::chrono::milliseconds timeout) {
   const bool limited = timeout.count() > 0;

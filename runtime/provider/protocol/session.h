@@ -4,6 +4,7 @@
 #include <atomic>
 #include <chrono>
 #include <condition_variable>
+#include <functional>
 #include <memory>
 #include <mutex>
 #include <string>
@@ -29,6 +30,9 @@ class PluginSession {
   // After a `timeout` other than zero the call is cancelled, with a message that is `timed_out`.
   bool call(Method method, const std::string& request, std::string& response, Messages& messages,
             bool* unknown_method = nullptr, std::chrono::milliseconds timeout = {});
+  // The same for a call that is answered with a stream of events, for as long as it takes.
+  bool stream(Method method, const std::string& request, const std::function<void(std::string_view)>& on_event,
+              Messages& messages);
   // Asks calls under way to end. Those that do not within a while of the second interrupt are cut off with the process.
   void stop();
   // Whether the plugin has ended, though nobody asked it to.
