@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "frontend/inputs.h"
+#include "ir/base/dialect.h"
 #include "ir/base/environment.h"
 #include "ir/diagnostics/diagnostics.h"
 #include "ir/program/address_syntax.h"
@@ -14,6 +15,8 @@
 #include "ir/schema/schema.h"
 
 namespace pravo::frontend {
+
+struct StaticInputs;
 
 // Relative directories start at that of the environment.
 struct LoadOptions {
@@ -24,6 +27,9 @@ struct LoadOptions {
   bool tests = false;                    // also test files, and the modules that they run
   std::string test_directory = "tests";  // in addition to `directory`
   std::vector<std::string> tags;         // of -t, for a specification: `name=value` or `name`
+  DialectChoice dialect;                 // the driver chooses one unless this has a reason
+  // For module sources and backends that are computed; null: they stay unknown.
+  std::shared_ptr<const StaticInputs> statics;
 };
 
 struct LowerOptions {

@@ -4,6 +4,7 @@
 #include <cstdint>
 #include <functional>
 #include <map>
+#include <memory>
 #include <optional>
 #include <string>
 
@@ -26,6 +27,8 @@ struct InputValue {
 struct VarArgument {
   bool is_file = false;
   std::string text;  // `name=value`, or a path
+  // What a pipe held. It can be read only once, but values may be needed both while loading and afterwards.
+  std::shared_ptr<std::optional<std::string>> piped = std::make_shared<std::optional<std::string>>();
 };
 
 using Inputs = std::map<NameId, InputValue>;

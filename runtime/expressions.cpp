@@ -44,6 +44,7 @@ std::vector<Diagnostic> errors_by_place(const Diagnostics& diags) {
 
 WorldHost::Options host_options(const RunContext& context) {
   WorldHost::Options options;
+  options.dialect = context.program.dialect;
   options.directory = context.directory;
   options.environment = context.environment;
   options.compiler = context.compiler;

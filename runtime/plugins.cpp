@@ -42,7 +42,7 @@ std::string check_package(const install::InstalledProvider& provider, const std:
 
 }  // namespace
 
-Plugins find_plugins(const std::string& directory, const Environment& environment) {
+Plugins find_plugins(const std::string& directory, const Environment& environment, Dialect dialect) {
   Plugins plugins;
   std::vector<provider::PluginOptions>& out = plugins.found;
   std::string fault;
@@ -55,7 +55,7 @@ Plugins find_plugins(const std::string& directory, const Environment& environmen
   if (directory != "." && !data.starts_with('/')) data = fmt::format("{}/{}", directory, data);
   data = environment.resolve(data);
   for (install::InstalledProvider& provider :
-       install::installed_providers(data, lock, install::read_settings(sources, diags, environment))) {
+       install::installed_providers(data, lock, install::read_settings(sources, diags, environment, dialect))) {
     provider::PluginOptions plugin;
     plugin.address = provider.address.to_string();
     plugin.executable = provider.executable;
@@ -108,13 +108,13 @@ namespace {
 
 class KeptSchemas : public SchemaSource {
  public:
-  KeptSchemas(std::string directory, Environment environment)
-      : directory_(std::move(directory)), environment_(std::move(environment)) {}
+  KeptSchemas(std::string directory, Environment environment, Dialect dialect)
+      : directory_(std::move(directory)), environment_(std::move(environment)), dialect_(dialect) {}
 
   const ProviderSchema* find(std::string_view address) override {
     if (auto known = schemas_.find(address); known != schemas_.end()) return known->second ? &*known->second : nullptr;
     // Most configurations that need no provider never come here.
-    if (!plugins_) plugins_ = find_plugins(directory_, environment_);
+    if (!plugins_) plugins_ = find_plugins(directory_, environment_, dialect_);
     auto& kept = schemas_.emplace(std::string(address), look_up(address)).first->second;
     return kept ? &*kept : nullptr;
   }
@@ -138,6 +138,7 @@ class KeptSchemas : public SchemaSource {
 
   std::string directory_;
   Environment environment_;
+  Dialect dialect_;
   std::optional<Plugins> plugins_;
   std::map<std::string, std::optional<ProviderSchema>, std::less<>> schemas_;
 };
@@ -157,8 +158,8 @@ class LiveSchemas : public SchemaSource {
 
 }  // namespace
 
-std::unique_ptr<SchemaSource> kept_schemas(std::string directory, const Environment& environment) {
-  return std::make_unique<KeptSchemas>(std::move(directory), environment);
+std::unique_ptr<SchemaSource> kept_schemas(std::string directory, const Environment& environment, Dialect dialect) {
+  return std::make_unique<KeptSchemas>(std::move(directory), environment, dialect);
 }
 
 std::unique_ptr<SchemaSource> live_schemas(provider::Registry& providers) {

@@ -6,6 +6,7 @@
 #include <string>
 #include <vector>
 
+#include "ir/base/dialect.h"
 #include "ir/schema/schema.h"
 #include "runtime/provider/plugin.h"
 
@@ -23,11 +24,13 @@ struct Plugins {
 };
 
 // For the root module in `directory`. Files that cannot be read have none: `init` and what needs them say why.
-Plugins find_plugins(const std::string& directory, const Environment& environment);
+Plugins find_plugins(const std::string& directory, const Environment& environment,
+                     Dialect dialect = Dialect::NotChosen);
 
 // What is kept of the schemas of these providers since one of them last ran: none is started, and of one that never ran
 // nothing is known.
-std::unique_ptr<SchemaSource> kept_schemas(std::string directory, const Environment& environment);
+std::unique_ptr<SchemaSource> kept_schemas(std::string directory, const Environment& environment,
+                                           Dialect dialect = Dialect::NotChosen);
 
 // The schemas of a registry's providers. One whose schemas are not kept is started for them.
 std::unique_ptr<SchemaSource> live_schemas(provider::Registry& providers);

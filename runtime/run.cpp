@@ -33,7 +33,7 @@ provider::Registry make_registry(const ProviderSurroundings& around) {
     options.decode_variables = [compiler](std::string_view text) { return compiler->parse_variables(text); };
   registry.add(std::string(kBuiltinProvider), [options] { return builtin::make_terraform_provider(options); });
   registry.add(std::string(kPravoProvider), [states = options.states] { return builtin::make_pravo_provider(states); });
-  Plugins plugins = find_plugins(".", around.environment);
+  Plugins plugins = find_plugins(".", around.environment, around.dialect);
   for (provider::PluginOptions& plugin : plugins.found) {
     plugin.stop = around.stop;
     plugin.log = around.log;
@@ -204,6 +204,7 @@ PlanResult make_plan(const RunContext& context, provider::Registry& providers, c
   plan.excludes = options.excludes;
   plan.created = format_utc(std::chrono::system_clock::now());
   plan.workspace = context.workspace;
+  plan.dialect = context.program.dialect;
   plan.source_digest = context.source_digest;
   plan.hidden_outputs = context.hidden_outputs;
   plan.prior = std::move(prior);

@@ -26,12 +26,18 @@ struct ProviderSurroundings {
   Environment environment = {};
   // Gives the cipher for the states that data sources read, which may be null. It is asked when the first one is read.
   std::function<std::shared_ptr<const Cipher>()> remote_cipher = {};
+  Dialect dialect = Dialect::NotChosen;
 };
 // The providers that this program has built in, and those that are installed.
 provider::Registry make_registry(const ProviderSurroundings& around);
 inline provider::Registry make_registry(const RunContext& context) {
-  return make_registry(
-      ProviderSurroundings{context.directory, context.compiler, context.stop, context.log, context.environment});
+  return make_registry(ProviderSurroundings{context.directory,
+                                            context.compiler,
+                                            context.stop,
+                                            context.log,
+                                            context.environment,
+                                            {},
+                                            context.program.dialect});
 }
 
 using ProviderAddresses = std::set<std::string, std::less<>>;

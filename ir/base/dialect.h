@@ -3,11 +3,22 @@
 
 #include <cstdint>
 #include <optional>
+#include <string>
 #include <string_view>
 
 namespace pravo {
 
 enum class Dialect : std::uint8_t { NotChosen, Terraform, OpenTofu };
+
+// The dialect of a directory, and how it was found (docs/guide/opentofu.md).
+struct DialectChoice {
+  Dialect dialect = Dialect::NotChosen;
+  bool is_explicit = false;  // the user has named it, so no evidence is weighed
+  std::string reason;        // "the lock file is OpenTofu's"
+  std::string doubt;         // evidence for the dialect that is not followed; empty: there is none
+
+  bool is_opentofu() const { return dialect == Dialect::OpenTofu; }
+};
 
 // The name in flags, settings and saved plans. Empty for `NotChosen`.
 constexpr std::string_view dialect_keyword(Dialect dialect) {

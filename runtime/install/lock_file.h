@@ -6,6 +6,7 @@
 #include <string_view>
 #include <vector>
 
+#include "ir/base/dialect.h"
 #include "ir/base/version.h"
 #include "ir/diagnostics/diagnostics.h"
 #include "ir/diagnostics/source.h"
@@ -27,6 +28,7 @@ struct ProviderLock {
 
 struct LockFile {
   std::map<ProviderAddress, ProviderLock> providers;
+  Dialect writer = Dialect::NotChosen;  // the program that its first line names
 
   // The text of the file, byte for byte as Terraform writes it.
   std::string text() const;

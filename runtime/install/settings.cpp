@@ -262,7 +262,8 @@ std::string Settings::token(const std::string& host) const {
   return at == tokens.end() ? "" : at->second;
 }
 
-Settings read_settings(SourceManager& sources, Diagnostics& diags, const Environment& environment) {
+Settings read_settings(SourceManager& sources, Diagnostics& diags, const Environment& environment,
+                       Dialect /*dialect*/) {
   Settings settings;
   settings.environment = environment;
   const std::string home = environment.get("HOME");

@@ -8,6 +8,7 @@
 #include <string_view>
 #include <vector>
 
+#include "ir/base/dialect.h"
 #include "ir/base/environment.h"
 #include "ir/diagnostics/diagnostics.h"
 #include "ir/diagnostics/source.h"
@@ -44,6 +45,7 @@ struct Settings {
   std::string credentials_helper;             // `terraform-credentials-NAME`; empty: none
   std::vector<std::string> credentials_helper_arguments;
   Environment environment;  // that they were read in
+  Dialect dialect = Dialect::NotChosen;
 
   // The token for a host, or empty: TF_TOKEN_..., then the files.
   std::string token(const std::string& host) const;
@@ -51,7 +53,8 @@ struct Settings {
 
 // Reads TF_CLI_CONFIG_FILE or `~/.terraformrc`, and `~/.terraform.d/*.tfrc`. Faults are reported. The files may hold
 // tokens: no diagnostic quotes them.
-Settings read_settings(SourceManager& sources, Diagnostics& diags, const Environment& environment);
+Settings read_settings(SourceManager& sources, Diagnostics& diags, const Environment& environment,
+                       Dialect dialect = Dialect::NotChosen);
 
 // What `methods` is where no file says it: mirrors in conventional places below the working directory, the home
 // directory and the XDG data directories; a provider that is in one of them is never asked of a registry.

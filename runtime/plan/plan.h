@@ -7,6 +7,7 @@
 #include <string>
 #include <vector>
 
+#include "ir/base/dialect.h"
 #include "ir/program/target.h"
 #include "runtime/plan/action_invocation.h"
 #include "runtime/plan/change.h"
@@ -52,6 +53,7 @@ struct Plan {
   bool errored = false;
   std::string created;  // RFC 3339
   std::string workspace = "default";
+  Dialect dialect = Dialect::NotChosen;
   std::vector<TargetAddress> targets;                  // -target, or the action of -invoke; none: everything
   std::vector<TargetAddress> excludes;                 // -exclude
   std::string source_digest;                           // of the configuration that was planned

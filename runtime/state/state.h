@@ -96,6 +96,7 @@ class State {
   std::string lineage;                                      // empty: a state that was never written
   uint64_t serial = 0;
   std::string terraform_version{kTerraformVersion};
+  bool one_line = false;  // the file has OpenTofu's layout
   std::map<std::string, StateOutput> outputs;
   std::vector<CheckRecord> checks;
   std::vector<Transaction> transactions;  // oldest first; StateManager maintains them

@@ -121,8 +121,12 @@ void check_test_modules(Compilation& c, const CompileOptions& options) {
 
 }  // namespace
 
-std::unique_ptr<Compilation> load_sources(const CompileOptions& options) {
+std::unique_ptr<Compilation> load_sources(const CompileOptions& given) {
+  CompileOptions options = given;
+  if (const auto named = parse_dialect(options.environment.get("PRAVO_DIALECT")))
+    options.dialect = {*named, true, "set by PRAVO_DIALECT", ""};
   auto result = std::make_unique<Compilation>();
+  result->dialect = options.dialect;
   result->prefix = display_prefix(options.directory);
   result->environment = options.environment;
   result->configuration = options.language == nullptr

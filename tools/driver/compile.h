@@ -18,6 +18,10 @@
 #include "passes/leaks/prove.h"
 #include "tools/driver/language.h"
 
+namespace pravo::runtime {
+struct Plan;
+}  // namespace pravo::runtime
+
 namespace pravo::driver {
 
 struct Compilation;
@@ -27,11 +31,18 @@ struct CompileOptions : frontend::LoadOptions {
   std::vector<frontend::VarArgument> variables;  // -var and -var-file, in order
   frontend::InputAsker ask;                      // for what has no value, once nothing else is wrong; may be empty
   bool read_variables = true;                    // check and report the values of root variables
-  bool judge_values = false;                     // with the validations of these variables
-  bool run_lowering = true;                      // false: stop after loading
-  bool run_passes = true;                        // false: stop after lowering
-  bool read_files = false;                       // for the passes: what files, which functions name, hold
-  SchemaSource* schemas = nullptr;               // of providers that are not built in; null: nothing is known of them
+  // What becomes of a module whose source cannot be computed for lack of a value, or is not the one that `init` saw.
+  enum class Sources : uint8_t {
+    Required,    // both are errors
+    Installing,  // the first is an error
+    Optional,    // the first is a warning
+  } sources = Sources::Required;
+  const runtime::Plan* saved_plan = nullptr;  // supplies the dialect, and the values that loading needs
+  bool judge_values = false;                  // with the validations of these variables
+  bool run_lowering = true;                   // false: stop after loading
+  bool run_passes = true;                     // false: stop after lowering
+  bool read_files = false;                    // for the passes: what files, which functions name, hold
+  SchemaSource* schemas = nullptr;            // of providers that are not built in; null: nothing is known of them
   // Looks at what was loaded before providers are asked about it. Where it reports errors, nobody is asked.
   std::function<void(Compilation&)> examine;
   bool planning = false;            // what `plan` refuses is an error, not a warning
@@ -60,6 +71,8 @@ struct Compilation {
   std::string prefix;                        // what file names get in front when shown
   Refactorings refactorings;                 // what blocks say beside the program
   load::BackendArguments backend_arguments;  // of `init -backend-config`
+  DialectChoice dialect;
+  std::vector<frontend::VarArgument> variable_arguments;  // as in CompileOptions
 
   // Also of a compilation that only carries diagnostics and has no configuration.
   std::string enclosing_block(SourceRange range) const {

@@ -18,6 +18,8 @@ struct ModuleInstallOptions {
   bool upgrade = false;  // fetch everything again, in the newest versions that are allowed
   std::string test_directory = "tests";
   std::vector<std::string> tags;  // of -t
+  std::vector<frontend::VarArgument> variables;
+  frontend::InputAsker ask;
   const std::atomic<int>* stop = nullptr;
 };
 

@@ -46,8 +46,9 @@ struct RunHost {
   frontend::InputAsker ask;
   Notice notice = [](std::string_view) {};
   provider::RunLog* log = nullptr;
-  const std::atomic<int>* stop = nullptr;  // as in RunContext
-  MarkSet judged_marks = MarkSet::None;    // see Predictions
+  const std::atomic<int>* stop = nullptr;     // as in RunContext
+  MarkSet judged_marks = MarkSet::None;       // see Predictions
+  const runtime::Plan* saved_plan = nullptr;  // as in CompileOptions
 };
 
 // What a lock is held for, in Terraform's words.

@@ -88,7 +88,7 @@ bool is_state_directory(const std::string& path) {
                            std::filesystem::exists(fmt::format("{}/{}", path, runtime::kCommitFile), ignored));
 }
 
-std::unique_ptr<Compilation> load_for_state(Diagnostics& diags) {
+std::unique_ptr<Compilation> load_for_state(Diagnostics& diags, const std::vector<frontend::VarArgument>& variables) {
   const std::optional<DirectoryLanguage> found = find_language(".", Environment(), diags);
   if (!found) return nullptr;
   if (found->language == Language::Specification) {
@@ -100,6 +100,7 @@ std::unique_ptr<Compilation> load_for_state(Diagnostics& diags) {
   CompileOptions options;
   options.run_lowering = false;
   options.read_variables = false;
+  options.variables = variables;
   return compile(options);
 }
 

@@ -50,7 +50,8 @@ bool is_state_directory(const std::string& path);
 
 // As much of the working directory as tells where its state is and how it is encrypted. The sources of a specification
 // say neither, so they are not read. Null, after an error, if the directory belongs to both languages.
-std::unique_ptr<Compilation> load_for_state(Diagnostics& diags);
+std::unique_ptr<Compilation> load_for_state(Diagnostics& diags,
+                                            const std::vector<frontend::VarArgument>& variables = {});
 
 // The local backend at its default place.
 StatePlace default_place(const Compilation& compilation);

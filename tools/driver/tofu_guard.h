@@ -18,6 +18,8 @@ class TofuGuard {
 
  private:
   std::vector<load::TofuDifference> tolerated_;
+  DialectChoice choice_;
+  std::vector<SourceRange> undecided_removals_;  // `removed` blocks without `destroy`
 };
 
 }  // namespace pravo::driver

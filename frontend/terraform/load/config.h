@@ -13,10 +13,15 @@
 #include "frontend/hcl/syntax.h"
 #include "frontend/terraform/load/declarations.h"
 #include "frontend/terraform/load/test_file.h"
+#include "ir/base/dialect.h"
 #include "ir/base/environment.h"
 #include "ir/base/names.h"
 #include "ir/diagnostics/diagnostics.h"
 #include "ir/diagnostics/source.h"
+
+namespace pravo::frontend {
+struct StaticInputs;
+}  // namespace pravo::frontend
 
 namespace pravo::load {
 
@@ -25,9 +30,10 @@ struct Module {
   std::string directory;  // as given or relative to the root; what path.module says
   std::string canonical;  // the real path, the identity of a module source
   std::vector<FileId> files;
-  std::vector<std::string> tofu_files;  // names of the `.tofu` files in the directory, which are not loaded
+  std::vector<std::string> tofu_files;  // names of the `.tofu` files in the directory, loaded or not
   SourceRange anywhere;                 // a range of the first file, for faults without a place of their own
   bool is_template = false;             // a template's text: its variables are names that stand alone
+  Dialect dialect = Dialect::NotChosen;
 
   std::vector<Variable> variables;
   std::vector<Local> locals;
@@ -60,6 +66,12 @@ struct Configuration {
   // What runs name in their `module` blocks: each the root of a configuration of its own, whose expressions may be of
   // trees of this one.
   std::vector<std::unique_ptr<Configuration>> test_modules;
+  DialectChoice dialect;
+  bool has_static_evaluation = false;  // a module source, a `const` variable or the backend needed values to load
+  bool has_variants = false;           // a directory is in `modules` more than once, because its calls differ
+  bool has_reported_inputs = false;    // loading has reported the errors in the values of root variables
+  std::vector<std::string> computed_sources;  // "PATH=SOURCE" for each path of calls that ends in a computed source
+  std::vector<std::pair<NameId, Value>> static_values;  // of the root variables that went into module sources
   Module& root() { return modules.front(); }
   const Module& root() const { return modules.front(); }
 };
@@ -72,6 +84,8 @@ struct LoadOptions {
   unsigned threads = 0;                       // 0: as many as the machine has
   bool tests = false;                         // read the root module's test files, and the modules of their runs
   std::string test_directory = "tests";       // where test files are beside the directory itself
+  DialectChoice dialect;
+  std::shared_ptr<const frontend::StaticInputs> statics;  // may be null
 };
 
 // Reads a directory and every module that it reaches. Faults are reported; the result holds what could be

@@ -20,6 +20,7 @@ struct FileContext {
   hcl::SyntaxTree& tree;
   bool override_file = false;
   bool test_file = false;
+  Dialect dialect = Dialect::NotChosen;
 
   Expr expr(hcl::NodeId node) const { return {&tree, node}; }
   SourceRange range(hcl::NodeId node) const { return tree.range(node); }

@@ -9,9 +9,11 @@
 
 #include "frontend/hcl/syntax.h"
 #include "ir/base/names.h"
+#include "ir/diagnostics/diagnostics.h"
 #include "ir/diagnostics/source.h"
 #include "ir/value/convert.h"
 #include "ir/value/type.h"
+#include "ir/value/value.h"
 
 namespace pravo::load {
 
@@ -85,6 +87,8 @@ struct Variable {
   SourceRange sensitive_range;  // the argument, where given
   SourceRange ephemeral_range;
   SourceRange nullable_range;
+  bool is_const = false;  // its value must be known while loading
+  SourceRange const_range;
   std::vector<CheckRule> validations;
   std::optional<std::string> deprecated;  // the author's advice
   SourceRange deprecated_range;
@@ -227,6 +231,10 @@ struct ModuleCall {
   SourceRange source_range;
   bool source_broken = false;  // missing or wrong, which was reported
   std::string version;
+  // Valid where the argument has references or calls. Loading sets `source` and `version`, if their values are known.
+  Expr computed_source;
+  Expr computed_version;
+  SourceRange version_range;  // valid: the argument is there
   Expr count;
   Expr for_each;
   std::vector<std::pair<ProviderRef, ProviderRef>> providers;  // inner = outer
@@ -267,6 +275,7 @@ struct Removed {
   SourceRange header;
   Expr from;
   bool destroy = true;
+  bool destroy_set = false;  // otherwise the dialect has decided
   std::optional<Body> connection;
   std::vector<Provisioner> provisioners;
 };
@@ -275,6 +284,9 @@ struct Backend {
   std::string type;  // "local", "s3", ...; "cloud" for a cloud block
   SourceRange header;
   Body config;
+  // The arguments that have references or calls. One without a value has the reason in `faults`.
+  std::vector<std::pair<NameId, std::optional<Value>>> computed = {};
+  std::vector<Diagnostic> faults = {};
 };
 
 }  // namespace pravo::load

@@ -13,14 +13,15 @@ namespace pravo::load {
 
 // Names of files in one directory, each list in lexical order.
 struct DirectoryFiles {
-  std::vector<std::string> primary;    // *.tf, *.tf.json
-  std::vector<std::string> overrides;  // override.tf, *_override.tf and their JSON forms
-  std::vector<std::string> tofu;       // *.tofu, *.tofu.json: not read
-  std::vector<std::string> tests;      // *.tftest.hcl, *.tftest.json
-  std::vector<std::string> mocks;      // *.tfmock.hcl, *.tfmock.json
-  std::vector<std::string> tfvars;     // *.auto.tfvars, *.auto.tfvars.json
-  std::string error;                   // why the directory cannot be read; then there are no files
-  bool all_regular = true;             // each of these is a regular file, no link nor pipe
+  std::vector<std::string> primary;     // *.tf, *.tf.json
+  std::vector<std::string> overrides;   // override.tf, *_override.tf and their JSON forms
+  std::vector<std::string> tofu;        // *.tofu, *.tofu.json: not read
+  std::vector<std::string> tests;       // *.tftest.hcl, *.tftest.json
+  std::vector<std::string> tofu_tests;  // *.tofutest.hcl, *.tofutest.json
+  std::vector<std::string> mocks;       // *.tfmock.hcl, *.tfmock.json
+  std::vector<std::string> tfvars;      // *.auto.tfvars, *.auto.tfvars.json
+  std::string error;                    // why the directory cannot be read; then there are no files
+  bool all_regular = true;              // each of these is a regular file, no link nor pipe
   bool empty() const { return primary.empty() && overrides.empty(); }
 };
 DirectoryFiles list_directory(const std::string& path);

@@ -56,6 +56,7 @@ class Loader {
         main_(main) {}
 
   Configuration load() {
+    configuration_.dialect = options_.dialect;
     if (!manifest_.error().empty())
       diags_.emit({}, diag::ManifestUnreadable, manifest_.file(), manifest_.error())
           .help("installed modules cannot be located; run `pravoc init` to recreate the file");
@@ -135,6 +136,7 @@ class Loader {
     auto [at, fresh] = test_modules_.try_emplace(*canonical, static_cast<uint32_t>(configuration_.test_modules.size()));
     if (!fresh) return at->second;
     Loader loader(this);
+    loader.configuration_.dialect = options_.dialect;
     loader.add_module(std::move(*canonical), std::move(path), std::move(directory), std::move(key));
     loader.load_modules();
     auto& loaded =
@@ -150,6 +152,7 @@ class Loader {
     Module& module = configuration_.modules.emplace_back();
     module.directory = std::move(directory);
     module.canonical = canonical;
+    module.dialect = options_.dialect.dialect;
     by_canonical_.emplace(std::move(canonical), index);
     places_.push_back({std::move(path), std::move(calls)});
     return index;

@@ -76,7 +76,7 @@ class ModuleReader {
     for (size_t i = 0; i < primaries; ++i)
       if (parsed[i].tree != nullptr) {
         cancellation_point();
-        FileContext context{sources_, names_, diags_, *parsed[i].tree, false};
+        FileContext context{sources_, names_, diags_, *parsed[i].tree, false, false, module_.dialect};
         decode_file(context, declarations);
       }
     drop_duplicates(module_, names_, diags_);
@@ -84,7 +84,7 @@ class ModuleReader {
       if (parsed[i].tree == nullptr) continue;
       Module overriding;
       Declarations over{overriding, {}, {}};
-      FileContext context{sources_, names_, diags_, *parsed[i].tree, true};
+      FileContext context{sources_, names_, diags_, *parsed[i].tree, true, false, module_.dialect};
       decode_file(context, over);
       apply_override(module_, over, sources_, names_, diags_);
     }

@@ -27,7 +27,9 @@ Shared::Shared(const load::Configuration& configuration_, const SourceManager& s
       runs_next(options.runs_next),
       program(names_),
       types(program),
-      known(names_) {}
+      known(names_) {
+  program.dialect = configuration.dialect.dialect;
+}
 
 const ProviderSchema* Shared::provider_schema(const std::string& address) {
   auto [it, inserted] = provider_schemas_.try_emplace(address, nullptr);

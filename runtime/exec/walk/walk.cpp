@@ -21,6 +21,7 @@ constexpr uint8_t kMaxAttempts = 8;
 
 WorldHost::Options host_options(const RunContext& context, const Plan& plan, bool applying) {
   WorldHost::Options options;
+  options.dialect = context.program.dialect;
   options.directory = context.directory;
   options.environment = context.environment;
   options.compiler = context.compiler;

@@ -5,7 +5,9 @@
 #include <memory>
 #include <optional>
 #include <string>
+#include <vector>
 
+#include "frontend/inputs.h"
 #include "ir/value/marks.h"
 #include "tools/pravoc/terminal/terminal.h"
 
@@ -39,6 +41,8 @@ struct Session {
   bool no_color = false;
   Display display;
   int exit_code = kOk;
+  // -var and -var-file of a command that needs values only for module sources, the backend and encryption.
+  std::vector<frontend::VarArgument> variables;
   // Providers beside those that are built in: for programs of tests.
   std::function<void(provider::Registry&)> add_providers;
   // Plans and applies fail where a value has one of these marks and `check` would not have known (predictions.h).

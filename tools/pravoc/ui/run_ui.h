@@ -16,6 +16,7 @@ class RunUi : public runtime::Observer {
   const Program* specification = nullptr;
   // The id under which the state recorded an apply; empty if it keeps no log, or nothing was written.
   std::string transaction;
+  Dialect dialect = Dialect::NotChosen;
 
   // Faults and warnings; what is only about the text of the configuration is for `check` to say.
   virtual void report(const driver::Compilation& compilation, const Diagnostics& diags) = 0;
