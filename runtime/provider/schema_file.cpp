@@ -202,6 +202,8 @@ class SchemaFile : public SchemaSource {
     for (auto [name, table] : {std::pair{"resource_schemas", &out.resources},
                                {"data_source_schemas", &out.data_sources},
                                {"ephemeral_resource_schemas", &out.ephemeral_resources},
+                               {"list_resource_schemas", &out.list_resources},
+                               {"action_schemas", &out.actions},
                                {"resource_identity_schemas", &out.identities}}) {
       Members types;
       if (auto part = parts.find(name); part != parts.end() && !members(part->second, types, fault)) return false;

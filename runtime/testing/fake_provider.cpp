@@ -253,6 +253,37 @@ class FakeProvider : public provider::Provider {
     return messages;
   }
 
+  Messages validate_action(const provider::ConfigRequest& request) override { return validate(request); }
+
+  provider::PlanActionResponse plan_action(const provider::ConfigRequest& request) override {
+    say(fmt::format("plan-action {} {}", request.type, show(request.config)));
+    provider::PlanActionResponse response;
+    run({"plan-action"}, request.type, request.config, &request.config, [&](FakeCall& call) {
+      call.messages = &response.messages;
+      call.deferred = &response.deferred;
+    });
+    return response;
+  }
+
+  // Its progress message repeats the configuration.
+  Messages invoke_action(const provider::ConfigRequest& request, const provider::ActionProgress& progress) override {
+    say(fmt::format("invoke {} {}", request.type, show(request.config)));
+    progress("got " + show(request.config));
+    Messages messages;
+    run({"invoke"}, request.type, request.config, &request.config, [&](FakeCall& call) { call.messages = &messages; });
+    if (b_.on_invoke) b_.on_invoke(request, messages);
+    return messages;
+  }
+
+  Messages validate_list(const provider::ValidateListRequest& request) override {
+    return validate({request.type, request.config});
+  }
+
+  Messages list_resource(const provider::ListRequest& request, const provider::ListReceiver& receive) override {
+    say(fmt::format("list {} {}", request.type, show(request.config)));
+    return b_.on_list ? b_.on_list(request, receive) : Messages();
+  }
+
   // The first argument, where the result has its type.
   Result<Value> call_function(std::string_view name, std::span<const Value> arguments) override {
     std::string text;

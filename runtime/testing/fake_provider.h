@@ -32,6 +32,8 @@ struct FakeBehaviour {
   std::function<void(const provider::ConfigRequest&, provider::StateResponse&)> on_read_data;
   std::function<void(const provider::ConfigRequest&, provider::Messages&)> on_validate;
   std::function<provider::ImportResponse(const provider::ImportRequest&)> on_import;
+  std::function<void(const provider::ConfigRequest&, provider::Messages&)> on_invoke;
+  std::function<provider::Messages(const provider::ListRequest&, const provider::ListReceiver&)> on_list;
   std::function<void()> on_stop;
 };
 

@@ -2,7 +2,7 @@
 //
 // A script is a JSON array of objects. These members say which calls a rule is for:
 //   "call"   validate-provider, configure, upgrade, read, validate, plan, apply (creates and updates), create, update,
-//            delete, read-data, open, renew, close, function
+//            delete, read-data, open, renew, close, function, plan-action, invoke
 //   "type"   of the resource or data source, or the function; "name": what its attribute `name`, or a function's first
 //            argument, is; "instance": of the provider, by the argument `name` of its configuration. Left out: any
 //   "times"  how often it counts; left out: always

@@ -14,6 +14,9 @@
 //   unknown-result       leaves a part of the new state unknown
 //   identity:HOW-CALL    gives objects an identity, and logs those that it is sent. That of CALL (read, plan, create,
 //                        update, delete, import) is `unknown`, `other`, `empty` or `none`, or the call `fails`
+//   actions              has the action `fake_notify`, which logs its name, and fails if that is "bad"; one that is
+//   named
+//                        "stuck" waits to be stopped, and "fatal" kills the plugin
 //   warns                warns of every object that it is asked to validate
 //   needs-meta           takes what modules say of themselves, and breaks down where a call has not even a null for
 //   that
@@ -100,8 +103,24 @@ void add_identities(testing::FakeBehaviour& b, const std::string& fault) {
   };
 }
 
+void add_actions(testing::FakeBehaviour& b) {
+  using testing::attribute;
+  b.schema.actions.add("fake_notify",
+                       testing::schema({attribute("name:o"), attribute("password:os"), attribute("token:ow")},
+                                       {testing::block("to", NestingMode::List, {attribute("who:o")})}));
+  b.on_invoke = [](const provider::ConfigRequest& request, provider::Messages& out) {
+    const std::string name = testing::text_of(request.config, "name");
+    std::ofstream("actions.log", std::ios::app) << name + "\n";
+    if (name == "fatal") std::raise(SIGKILL);
+    if (name == "bad")
+      out.push_back({Severity::Error, "nobody listens", testing::text_of(request.config, "token"), {}});
+    if (!testing::pause(name)) out.push_back({Severity::Error, "the call was cancelled", "", {}});
+  };
+}
+
 void change_behaviour(testing::FakeBehaviour& b, const std::string& fault) {
   if (fault.starts_with("identity:")) add_identities(b, fault);
+  if (fault == "actions") add_actions(b);
   if (fault == "warns")
     b.on_validate = [](const provider::ConfigRequest&, provider::Messages& out) {
       out.push_back({Severity::Warning, "clouds are deprecated", "look for the sun", {}});
