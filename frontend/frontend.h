@@ -26,6 +26,7 @@ struct LoadOptions {
   unsigned threads = 0;                  // 0: one for each processor
   bool tests = false;                    // also test files, and the modules that they run
   std::string test_directory = "tests";  // in addition to `directory`
+  bool queries = false;                  // also query files
   std::vector<std::string> tags;         // of -t, for a specification: `name=value` or `name`
   DialectChoice dialect;                 // the driver chooses one unless this has a reason
   // For module sources and backends that are computed; null: they stay unknown.

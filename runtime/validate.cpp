@@ -69,6 +69,8 @@ struct Question {
       case ResourceMode::Ephemeral:
         answer = provider->validate_ephemeral(request);
         return;
+      case ResourceMode::List:
+        break;
       case ResourceMode::Action:
         answer = provider->validate_action(request);
         return;

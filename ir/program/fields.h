@@ -39,6 +39,7 @@ requires std::is_same_v<std::remove_const_t<Info>, ProviderInfo>
 void visit_fields(Info& info, Visitor& v) {
   v.name("alias", info.alias);
   v.string("address", info.address);
+  v.inst("for_each", info.expand);
 }
 
 template <class Info, class Visitor>
@@ -78,6 +79,9 @@ void visit_fields(Info& info, Visitor& v) {
   v.string("provider_address", info.provider_address);
   v.name("provider_name", info.provider_local_name);
   v.name("provider_alias", info.provider_alias);
+  v.inst("provider_key", info.provider_key);
+  v.inst("include_resource", info.include_resource);
+  v.inst("limit", info.limit);
   v.seen("lifecycle", info.lifecycle_range);
   v.flag("create_before_destroy", info.create_before_destroy);
   v.flag("prevent_destroy", info.prevent_destroy);
@@ -91,12 +95,20 @@ void visit_fields(Info& info, Visitor& v) {
 }
 
 template <class Info, class Visitor>
+requires std::is_same_v<std::remove_const_t<Info>, ProviderKeyInfo>
+void visit_fields(Info& info, Visitor& v) {
+  v.string("inner", info.inner);
+  v.inst("key", info.key);
+}
+
+template <class Info, class Visitor>
 requires std::is_same_v<std::remove_const_t<Info>, ModuleCallInfo>
 void visit_fields(Info& info, Visitor& v) {
   v.after("after", info.after);
   v.inst("expand", info.expand);
   v.inst("object", info.object);
   v.pairs("providers", info.providers);
+  v.records("provider_keys", info.provider_keys);
   v.flag("ignore_nested_deprecations", info.ignore_nested_deprecations);
   v.flag("remote", info.remote);
 }

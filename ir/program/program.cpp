@@ -100,6 +100,10 @@ std::string_view use_kind_text(UseKind kind) {
       return "import_for_each";
     case UseKind::DependsOn:
       return "depends_on";
+    case UseKind::ListArgument:
+      return "list_argument";
+    case UseKind::ProviderKey:
+      return "provider_key";
     case UseKind::BlockExpand:
       return "block_expand";
   }
@@ -116,6 +120,8 @@ std::string_view resource_mode_text(ResourceMode mode) {
       return "ephemeral";
     case ResourceMode::Action:
       return "action";
+    case ResourceMode::List:
+      return "list";
   }
   PRAVOC_UNREACHABLE();
 }

@@ -121,6 +121,8 @@ enum class UseKind : uint8_t {
   ImportForEach,   // refuses ephemeral
   ActionTrigger,   // the condition of an action_trigger, or the key of an action in it: refuses ephemeral
   DependsOn,       // order only
+  ListArgument,    // `include_resource` or `limit` of a list
+  ProviderKey,     // selects an instance of a provider with for_each, and is recorded: refuses both marks
   BlockExpand,     // for_each of a dynamic block: refuses sensitive and ephemeral shallow marks
 };
 std::string_view use_kind_text(UseKind kind);
@@ -135,6 +137,8 @@ enum InstFlags : uint16_t {
   kTupleSplat = 64,   // reserved
   kFromSyntax = 128,  // template: quoted template with at least one sequence (result is a string)
   kOutputType = 256,  // call of `convert`: it stands for the `type` of an output
+  kEnabled = 512,     // expand.count: the operand is a bool, and the one instance has no key
+  kListBlock = 1024,  // data: a `list` block of a query
 };
 
 struct Inst {
@@ -157,8 +161,8 @@ struct Region {
   InstId yield;
 };
 
-enum class ResourceMode : uint8_t { Managed, Data, Ephemeral, Action };
-std::string_view resource_mode_text(ResourceMode mode);  // "resource", "data", "ephemeral", "action"
+enum class ResourceMode : uint8_t { Managed, Data, Ephemeral, Action, List };
+std::string_view resource_mode_text(ResourceMode mode);  // "resource", "data", "ephemeral", "action", "list"
 
 // A provider configuration block, or the implied empty one.
 struct ProviderInfo {
@@ -166,6 +170,7 @@ struct ProviderInfo {
   NameId alias;         // invalid: the default configuration
   std::string address;  // host/namespace/type
   InstId inst;          // of op provider
+  InstId expand;        // expand.for_each; invalid: a single instance
 };
 
 struct ProvisionerInfo {
@@ -205,6 +210,9 @@ struct ResourceInfo {
   std::string provider_address;
   NameId provider_local_name;
   NameId provider_alias;
+  InstId provider_key;        // use provider_key; invalid: none is written
+  InstId include_resource;    // of a list: use list_argument; may be invalid
+  InstId limit;               // the same
   std::vector<InstId> after;  // depends_on, as the nodes named
   bool create_before_destroy = false;
   bool prevent_destroy = false;
@@ -219,6 +227,13 @@ struct ResourceInfo {
   SourceRange range;                           // the block's header
 };
 
+// An entry of `providers` that passes one instance of a provider with for_each.
+struct ProviderKeyInfo {
+  std::string inner;  // as in ModuleCallInfo::providers
+  InstId key;         // use provider_key
+  SourceRange range;
+};
+
 struct ModuleCallInfo {
   NameId name;
   ModuleId target;  // invalid: not installed; its outputs are unknown
@@ -229,6 +244,7 @@ struct ModuleCallInfo {
   std::vector<std::pair<NameId, InstId>> outs;  // module.out by output name, sorted by NameId
   std::vector<InstId> after;
   std::vector<std::pair<std::string, std::string>> providers;  // inner "aws.x" = outer "aws.y"
+  std::vector<ProviderKeyInfo> provider_keys;
   SourceRange range;
   bool ignore_nested_deprecations = false;
   bool remote = false;  // the source is not a local path

@@ -40,6 +40,7 @@ struct ImportTarget {
   // The `provider` argument, of what has no configuration yet; empty: the one that the type implies.
   std::string provider_address;
   std::string provider;  // as written: `aws.west`
+  InstId provider_key;   // use provider_key; invalid: none is written
   SourceRange range;     // of the address
 };
 

@@ -73,6 +73,10 @@ inline RegionRange regions_of(const ModuleBody& body, InstId id) {
 std::vector<RegionId> regions_by_inst(const ModuleBody& body);
 
 inline bool is_expand(OpKind kind) { return kind == OpKind::ExpandCount || kind == OpKind::ExpandForEach; }
+// Whether an expansion, which may be invalid, is that of `enabled`.
+inline bool is_enabled_switch(const ModuleBody& body, InstId expand) {
+  return expand.valid() && body.inst(expand).kind == OpKind::ExpandCount && (body.inst(expand).flags & kEnabled) != 0;
+}
 
 // --- rows of side tables, by instruction (rows are in the order of their instructions); null: there is none
 

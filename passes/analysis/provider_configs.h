@@ -3,11 +3,13 @@
 #pragma once
 
 #include <cstdint>
+#include <deque>
 #include <map>
 #include <string>
 #include <string_view>
 #include <vector>
 
+#include "ir/program/address.h"
 #include "passes/analysis/static_modules.h"
 
 namespace pravo::passes {
@@ -23,6 +25,13 @@ struct ProviderConfig {
   // What new records name it. That is `name`, but an instance of a specification without arguments has `{}` appended:
   // its objects can be destroyed after it was removed.
   std::string recorded = {};
+  InstId expand = {};  // of its `for_each`; invalid: it has none
+  // Of one instance of a block with `for_each`, which a run adds when it needs it: the block's own entry, and the key.
+  // `name` ends with the key, `recorded` does not.
+  ConfigIndex block = kNoConfig;
+  InstanceKey key = {};
+
+  bool needs_key() const { return expand.valid() && key.is_none(); }
 };
 
 // The path of a specification's provider instance, from the alias in a record.
@@ -46,7 +55,7 @@ class ProviderConfigs {
   ConfigIndex add(ProviderConfig config);
 
   const StaticModules& modules_;
-  std::vector<ProviderConfig> configs_;
+  std::deque<ProviderConfig> configs_;  // references stay valid while instances are added
   std::vector<std::vector<ConfigIndex>> of_resource_;
   std::map<std::string, ConfigIndex, std::less<>> by_name_;
 };

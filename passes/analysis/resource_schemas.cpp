@@ -28,6 +28,8 @@ const SchemaBlock* find_schema(const Program& program, const ResourceInfo& info,
       return find(provider->ephemeral_resources);
     case ResourceMode::Action:
       return find(provider->actions);
+    case ResourceMode::List:
+      return find(provider->list_resources);
   }
   PRAVOC_UNREACHABLE();
 }

@@ -242,6 +242,8 @@ void MarkChecker::use(ModuleId module, InstId id) {
     case UseKind::Connection:
     case UseKind::DependsOn:
     case UseKind::ActionTrigger:
+    case UseKind::ListArgument:
+    case UseKind::ProviderKey:
       return;
     case UseKind::ReplaceTrigger: {
       if (!ephemeral(module, value)) return;

@@ -125,6 +125,8 @@ class ReachWalk {
         return;
       case UseKind::ReplaceTrigger:
       case UseKind::ActionTrigger:
+      case UseKind::ListArgument:
+      case UseKind::ProviderKey:
       case UseKind::ImportId:
       case UseKind::ImportForEach:
         stored_.push_back(body.operand(id, 0));

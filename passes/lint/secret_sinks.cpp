@@ -137,6 +137,12 @@ class SinkFinder {
       case UseKind::ActionTrigger:
         add(SecretUseKind::Other, id, 0, "an `action_trigger`");
         return;
+      case UseKind::ListArgument:
+        add(SecretUseKind::Other, id, 0, "a `list` block");
+        return;
+      case UseKind::ProviderKey:
+        add(SecretUseKind::Other, id, 0, "the key of a provider instance");
+        return;
       case UseKind::ImportId:
       case UseKind::ImportForEach:
         add(SecretUseKind::Other, id, 0, "an import");

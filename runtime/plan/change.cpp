@@ -89,6 +89,8 @@ std::string_view action_reason_text(ActionReason reason) {
       return "delete_because_count_index";
     case ActionReason::DeleteBecauseEachKey:
       return "delete_because_each_key";
+    case ActionReason::DeleteBecauseEnabledFalse:
+      return "delete_because_enabled_false";
     case ActionReason::DeleteBecauseNoModule:
       return "delete_because_no_module";
     case ActionReason::DeleteBecauseNoMoveTarget:

@@ -25,6 +25,7 @@ enum class ActionReason : uint8_t {
   DeleteBecauseWrongRepetition,
   DeleteBecauseCountIndex,
   DeleteBecauseEachKey,
+  DeleteBecauseEnabledFalse,
   DeleteBecauseNoModule,
   DeleteBecauseNoMoveTarget,
   ReadBecauseConfigUnknown,
@@ -61,6 +62,7 @@ struct InstanceChange {
   ImportKey import;              // the plan takes over what exists under this key; empty: it does not
   std::string deposed;           // 8 hex digits of a deposed object; empty: the current one
   std::string provider;          // as ProviderConfigAddress
+  InstanceKey provider_key;      // its instance, where it has `for_each`
   Action action = Action::NoOp;
   ActionReason reason = ActionReason::None;
   // Objects of the schema's type with their marks; null: there is none. `after` may hold unknown parts.

@@ -78,6 +78,8 @@ std::string reason_sentence(const InstanceChange& change) {
       PRAVOC_UNREACHABLE();
     case ActionReason::DeleteBecauseCountIndex:
       return fmt::format("because index {} is out of range for count", address.key.to_string());
+    case ActionReason::DeleteBecauseEnabledFalse:
+      return "because enabled is false";
     case ActionReason::DeleteBecauseEachKey:
       return fmt::format("because key {} is not in for_each map", address.key.to_string());
     case ActionReason::ReadBecauseConfigUnknown:

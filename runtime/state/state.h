@@ -40,6 +40,8 @@ struct InstanceObject {
   // The provider's identity of the object, as typed JSON; empty: none. Terraform writes a version without one, too.
   std::optional<uint64_t> identity_schema_version;
   std::string identity_json;
+  // The instance of the resource's provider configuration that has the object, where that has `for_each`.
+  InstanceKey provider_key;
 };
 
 struct StateInstance {

@@ -31,6 +31,7 @@ struct RunSettings : StateOptions {
   unsigned parallelism = 10;
   bool eager_ephemeral = false;
   bool lazy_ephemeral = false;
+  bool queries = false;  // the query files are a part of the configuration
   DeprecationScope deprecations = DeprecationScope::All;
   // These take precedence over `pravoc.hcl`, and over the mode of a saved plan. With Off the file is not read.
   std::optional<PreflightMode> preflight;

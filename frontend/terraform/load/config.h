@@ -61,8 +61,9 @@ struct Configuration {
   std::deque<hcl::SyntaxTree> trees;  // keeps every Expr alive
   std::vector<TestFile> tests;        // where LoadOptions::tests asks for them
   // What else lies in the root's directory, by name: listing thousands of files takes a while.
-  std::vector<std::string> root_tests;   // test files
-  std::vector<std::string> root_tfvars;  // variable files that are read without being asked for
+  std::vector<std::string> root_tests;    // test files
+  std::vector<std::string> root_tfvars;   // variable files that are read without being asked for
+  std::vector<std::string> root_queries;  // query files
   // What runs name in their `module` blocks: each the root of a configuration of its own, whose expressions may be of
   // trees of this one.
   std::vector<std::unique_ptr<Configuration>> test_modules;
@@ -86,6 +87,7 @@ struct LoadOptions {
   std::string test_directory = "tests";       // where test files are beside the directory itself
   DialectChoice dialect;
   std::shared_ptr<const frontend::StaticInputs> statics;  // may be null
+  bool queries = false;                       // read the root module's query files as a part of it
 };
 
 // Reads a directory and every module that it reaches. Faults are reported; the result holds what could be

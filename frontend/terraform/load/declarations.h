@@ -123,12 +123,14 @@ struct ProviderRef {
   Name local_name;
   Name alias;  // may be invalid
   SourceRange range;
+  Expr key = {};  // of `aws.east[KEY]`
 };
 
 struct ProviderConfig {
   Name local_name;
   Name alias;  // invalid: the default configuration
   SourceRange alias_range;
+  Expr for_each;
   SourceRange header;
   bool has_version = false;  // the deprecated argument
   Body config;
@@ -151,7 +153,7 @@ struct Provisioner {
   std::optional<Body> connection;
 };
 
-enum class ResourceMode : uint8_t { Managed, Data, Ephemeral, Action };
+enum class ResourceMode : uint8_t { Managed, Data, Ephemeral, Action, List };
 
 // A `provider_meta` block.
 struct ProviderMeta {
@@ -190,7 +192,10 @@ struct Resource {
   SourceRange header;
   Expr count;
   Expr for_each;
+  Expr enabled;
   std::optional<ProviderRef> provider;
+  Expr include_resource;  // of a list
+  Expr limit;             // of a list
   std::vector<Expr> depends_on;
   SourceRange depends_on_range;
   Body config;
@@ -237,6 +242,7 @@ struct ModuleCall {
   SourceRange version_range;  // valid: the argument is there
   Expr count;
   Expr for_each;
+  Expr enabled;
   std::vector<std::pair<ProviderRef, ProviderRef>> providers;  // inner = outer
   SourceRange providers_range;                                 // the argument, where given
   std::vector<Expr> depends_on;

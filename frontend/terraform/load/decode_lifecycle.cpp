@@ -166,6 +166,7 @@ class LifecycleDecoder {
                 (reference.root == "ephemeral" && reference.is_attribute(0, type) && reference.is_attribute(1, name));
           break;
         case ResourceMode::Action:
+        case ResourceMode::List:
           break;
       }
     });

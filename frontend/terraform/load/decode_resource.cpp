@@ -17,7 +17,8 @@ const BodySchema& schema_of(ResourceMode mode) {
     case ResourceMode::Ephemeral:
       return schema::kEphemeral;
     case ResourceMode::Action:
-      break;  // see decode_action.cpp
+    case ResourceMode::List:
+      break;  // see decode_action.cpp and decode_query.cpp
   }
   PRAVOC_UNREACHABLE();
 }
@@ -32,6 +33,8 @@ std::string_view noun_of(ResourceMode mode) {
       return "an ephemeral resource";
     case ResourceMode::Action:
       return "an action";
+    case ResourceMode::List:
+      return "a list";
   }
   PRAVOC_UNREACHABLE();
 }
@@ -46,6 +49,8 @@ std::string_view type_noun_of(ResourceMode mode) {
       return "an ephemeral resource type";
     case ResourceMode::Action:
       return "an action type";
+    case ResourceMode::List:
+      return "a list resource type";
   }
   PRAVOC_UNREACHABLE();
 }

@@ -62,6 +62,8 @@ std::string_view block_of(ResourceMode mode) {
       return "ephemeral resource";
     case ResourceMode::Action:
       return "action";
+    case ResourceMode::List:
+      return "list";
   }
   PRAVOC_UNREACHABLE();
 }

@@ -20,6 +20,7 @@ struct DirectoryFiles {
   std::vector<std::string> tofu_tests;  // *.tofutest.hcl, *.tofutest.json
   std::vector<std::string> mocks;       // *.tfmock.hcl, *.tfmock.json
   std::vector<std::string> tfvars;      // *.auto.tfvars, *.auto.tfvars.json
+  std::vector<std::string> queries;     // *.tfquery.hcl, *.tfquery.json
   std::string error;                    // why the directory cannot be read; then there are no files
   bool all_regular = true;              // each of these is a regular file, no link nor pipe
   bool empty() const { return primary.empty() && overrides.empty(); }

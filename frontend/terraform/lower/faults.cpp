@@ -22,6 +22,8 @@ std::string_view mode_prefix(load::ResourceMode mode) {
       return "ephemeral.";
     case load::ResourceMode::Action:
       return "action.";
+    case load::ResourceMode::List:
+      return "list.";
   }
   PRAVOC_UNREACHABLE();
 }

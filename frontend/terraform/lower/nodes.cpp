@@ -36,6 +36,8 @@ OpKind op_of(load::ResourceMode mode) {
       return OpKind::Ephemeral;
     case load::ResourceMode::Action:
       return OpKind::Action;
+    case load::ResourceMode::List:
+      return OpKind::Data;
   }
   PRAVOC_UNREACHABLE();
 }
@@ -50,6 +52,8 @@ ResourceMode mode_of(load::ResourceMode mode) {
       return ResourceMode::Ephemeral;
     case load::ResourceMode::Action:
       return ResourceMode::Action;
+    case load::ResourceMode::List:
+      return ResourceMode::List;
   }
   PRAVOC_UNREACHABLE();
 }
@@ -66,6 +70,8 @@ const SchemaTable& schemas_of(const ProviderSchema& provider, load::ResourceMode
       return provider.ephemeral_resources;
     case load::ResourceMode::Action:
       return provider.actions;
+    case load::ResourceMode::List:
+      return provider.list_resources;
   }
   PRAVOC_UNREACHABLE();
 }
@@ -118,7 +124,7 @@ const BodyLowering::ResourceType& BodyLowering::resource_type(const load::Resour
   if (resource.provider) provider = resource.provider->local_name.id;
   // Types of a mode are few, and a provider argument is rare: one entry for each type without, one for each
   // combination with.
-  uint64_t key = uint64_t{resource.type.id.index} << 32 | (static_cast<uint64_t>(resource.mode) << 30) |
+  uint64_t key = uint64_t{resource.type.id.index} << 32 | (static_cast<uint64_t>(resource.mode) << 29) |
                  (provider.valid() ? provider.index + 1 : 0);
   auto [it, inserted] = resource_type_ids_.try_emplace(key, resource_types_.size());
   if (!inserted) return resource_types_[it->second];

@@ -19,6 +19,8 @@ std::string_view mode_text(load::ResourceMode mode) {
       return "ephemeral resource";
     case load::ResourceMode::Action:
       return "action";
+    case load::ResourceMode::List:
+      return "list resource";
   }
   PRAVOC_UNREACHABLE();
 }

@@ -41,9 +41,9 @@ class Declarations {
   ByName variables_;
   ByName locals_;
   ByName calls_;
-  ByName types_[4];                                  // by mode
+  ByName types_[5];                                  // by mode
   ByName checks_;                                    // by resource index
-  llvm::DenseMap<uint64_t, uint32_t> resources_[4];  // by mode
+  llvm::DenseMap<uint64_t, uint32_t> resources_[5];  // by mode
   llvm::DenseMap<uint64_t, uint32_t> providers_;
 };
 

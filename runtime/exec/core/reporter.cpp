@@ -18,6 +18,8 @@ std::string_view mode_words(ResourceMode mode) {
       return "ephemeral resource";
     case ResourceMode::Action:
       return "action";
+    case ResourceMode::List:
+      return "list resource";
   }
   PRAVOC_UNREACHABLE();
 }

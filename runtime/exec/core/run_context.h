@@ -28,6 +28,7 @@ struct RootVariable {
 };
 
 class LeftBehind;
+class QueryListener;
 class TestDoubles;
 
 // A module's `provider_meta` block.
@@ -88,6 +89,8 @@ struct PlanOptions {
   // target.
   std::optional<ObjectToImport> import;
   bool generate_config = false;  // of what is imported and not declared
+  // Takes what `list` blocks find. For a plan that has them as its targets.
+  QueryListener* query = nullptr;
 };
 
 struct ApplyResult {

@@ -38,6 +38,8 @@ class InstanceSteps {
   virtual bool evaluate_config(TaskId task, const ResourceInfo& info, const Schema& schema, Value& config,
                                bool& failed) = 0;
   virtual provider::Provider* provider_for(TaskId task, ProviderUse use, bool& failed) = 0;
+  // The instance of `config` that provider_for() has given to the task: `config` itself, unless it has `for_each`.
+  virtual ConfigIndex provider_instance(TaskId /*task*/, ConfigIndex config) const { return config; }
   // With `value` as `self`, which nothing else can read before.
   virtual bool holds_postconditions(TaskId task, const ResourceInfo& info, const Value& value) = 0;
   virtual void finish_row(ModuleInstance& module, uint32_t resource, uint32_t row, Value value, bool changed) = 0;

@@ -25,6 +25,8 @@ std::string why_it_goes(const InstanceChange& change, bool destroy) {
       return "`replace_triggered_by` triggers its replacement";
     case ActionReason::DeleteBecauseCountIndex:
       return fmt::format("index {} is out of range for `count`", change.address.key.to_string());
+    case ActionReason::DeleteBecauseEnabledFalse:
+      return "`enabled` is false";
     case ActionReason::DeleteBecauseEachKey:
       return fmt::format("key {} is not in `for_each`", change.address.key.to_string());
     case ActionReason::DeleteBecauseWrongRepetition:

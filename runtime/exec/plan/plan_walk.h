@@ -101,6 +101,7 @@ class PlanWalk : public Walk {
     const Import* import = nullptr;
     InstanceAddress target;
     ImportKey key;
+    uint32_t row = 0;  // of the import's `for_each`
   };
   void add_generation(Generation generation);
   void run_generation(TaskId task);

@@ -31,7 +31,8 @@ struct Inspection {
   const runtime::InstanceChange* change = nullptr;
   passes::NodeIndex node = passes::kNoNode;
   Subject subject;
-  provider::Provider* provider = nullptr;  // null: its configuration is not known yet
+  provider::Provider* provider = nullptr;          // null: its configuration is not known yet
+  passes::ConfigIndex config = passes::kNoConfig;  // the provider instance
 
   std::vector<runtime::PreflightResult> results{};  // one for each rule that applies
   std::vector<Diagnostic> findings{};

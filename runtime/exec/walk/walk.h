@@ -79,6 +79,10 @@ class Walk : public EffectSource, public TaskRunner, protected InstanceSteps, pr
   bool holds_preconditions(TaskId task, bool& failed) final;
   bool evaluate_config(TaskId task, const ResourceInfo& info, const Schema& schema, Value& config, bool& failed) final;
   provider::Provider* provider_for(TaskId task, ProviderUse use, bool& failed) final;
+  ConfigIndex provider_instance(TaskId task, ConfigIndex config) const final {
+    const auto found = provider_instances_.find(task);
+    return found == provider_instances_.end() ? config : found->second;
+  }
   bool holds_postconditions(TaskId task, const ResourceInfo& info, const Value& value) final;
   void finish_row(ModuleInstance& module, uint32_t resource, uint32_t row, Value value, bool changed) final;
   void fail_row(ModuleInstance& module, uint32_t resource, uint32_t row) final;
@@ -178,6 +182,7 @@ class Walk : public EffectSource, public TaskRunner, protected InstanceSteps, pr
   void provider_held(ProviderUse use) final { ephemerals_.lifetimes().provider_held(use); }
   void provider_ended(ProviderUse use) final { ephemerals_.lifetimes().provider_ended(use); }
 
+  std::unordered_map<TaskId, ConfigIndex> provider_instances_;
   std::optional<size_t> changes_at_last_read_;  // of another state
   std::unordered_map<ModuleId, std::vector<InstId>> locals_;
   std::optional<std::unordered_map<std::string, const RemovedBlock*>> removed_;  // once somebody asked
