@@ -61,6 +61,7 @@ struct TestRun {
   std::vector<Expr> expect_failures;
   std::vector<TestOverride> overrides;
   std::optional<std::string> state_key;
+  std::optional<bool> parallel;  // absent: as the file says
 
   // Of a `module` block: the run is one of that module instead.
   SourceRange module_range;  // valid when there is such a block
@@ -74,7 +75,9 @@ struct TestRun {
 
 struct TestFile {
   std::string name;  // relative to the root module's directory
+  bool parallel = false;
   std::vector<Attribute> variables;
+  std::vector<Variable> declared;  // `variable` blocks
   std::vector<TestProvider> providers;
   std::vector<TestRun> runs;
   std::vector<TestOverride> overrides;

@@ -46,6 +46,9 @@ struct Ref {
 };
 using Refs = llvm::SmallVector<Ref, 6>;
 
+// Where in a test file an expression stands.
+enum class TestPlace : uint8_t { None, Input, Assertion };
+
 class BodyLowering {
  public:
   // The body of `module` must be there and empty, those of the modules it calls complete.
@@ -56,6 +59,9 @@ class BodyLowering {
   // After run(): one more expression, or local, in the scope of the module (see expression_scope.h).
   InstId add_expression(load::Expr expr);
   InstId add_local(std::string_view local, load::Expr expr);
+  // After run(): parts of a test file (test_scope.cpp).
+  InstId add_test_expression(load::Expr expr, TestPlace place);
+  InstId add_test_provider(const load::ProviderConfig& provider, const std::string& address);
 
  private:
   // --- nodes.cpp
@@ -175,6 +181,10 @@ class BodyLowering {
   InstId module_part(const ModuleCallInfo& call, const Steps& steps) const;
   // Takes `a.b[c]` apart; the root is what is left.
   hcl::NodeId take_apart(hcl::NodeId n, Steps* steps) const;
+
+  // --- test_scope.cpp
+  // Nothing: the name means what it does in the module.
+  std::optional<Resolved> resolve_in_test(hcl::NodeId root, const Steps& steps);
 
   // --- faults.cpp
   Resolved fail(hcl::NodeId root, const Steps& steps, size_t used);
@@ -406,6 +416,7 @@ class BodyLowering {
   unsigned guarded_ = 0;    // inside an arm, the body of a loop or splat, or an operand of `&&` or `||`
   bool in_provisioner_ = false;
   bool in_provider_ = false;
+  TestPlace test_place_ = TestPlace::None;
   bool used_provider_ = true;    // false: inside a provider configuration whose errors are latent
   Diagnostics deferred_errors_;  // nobody is shown these
   bool deferred_ = false;        // the last report went there

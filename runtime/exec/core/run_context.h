@@ -30,6 +30,7 @@ struct RootVariable {
 class LeftBehind;
 class QueryListener;
 class TestDoubles;
+struct TestHooks;
 
 // A module's `provider_meta` block.
 struct ProviderMetaBlock {
@@ -69,6 +70,7 @@ struct RunContext {
   provider::RunLog* log = nullptr;               // of the providers; may be null
   const PreflightSettings* preflight = nullptr;  // null: no pre-flight checks
   TestDoubles* doubles = nullptr;                // the mocks and overrides of a test run; null outside tests
+  const TestHooks* test = nullptr;               // null outside tests
 
   bool stopping() const { return stop != nullptr && stop->load() > 0; }
 };

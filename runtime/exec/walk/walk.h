@@ -170,6 +170,10 @@ class Walk : public EffectSource, public TaskRunner, protected InstanceSteps, pr
   void run_local(TaskId task);
   const std::vector<InstId>& locals(ModuleId module);
   void run_check(TaskId task);
+  // --- walk_tests.cpp
+  static constexpr uint32_t kObserves = 1;  // the row of a task of kind Check whose item is an instruction
+  void observe_for_test();
+  void run_observation(TaskId task);
   bool settle(TaskId task, const Evaluated& result, bool& failed, Interpreter& interpreter);
   bool passes_conditions(TaskId task, Conditions::Outcome outcome, bool& failed);
   Interpreter& interpreter_of_state();

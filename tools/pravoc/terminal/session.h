@@ -84,6 +84,7 @@ void add_run_commands(CLI::App& app, Session& session, std::string_view only = {
 void add_show_commands(CLI::App& app, Session& session);   // show, output
 void add_state_commands(CLI::App& app, Session& session);  // state list, show, pull, push, rm, mv, replace-provider
 void add_taint_commands(CLI::App& app, Session& session);  // taint, untaint
+void add_test_command(CLI::App& app, Session& session);
 void add_unlock_command(CLI::App& app, Session& session);  // force-unlock
 void add_validate_command(CLI::App& app, Session& session);
 void add_version_command(CLI::App& app, Session& session);

@@ -1,0 +1,42 @@
+// The mocks and overrides of one run of a test file.
+#pragma once
+
+#include <functional>
+#include <memory>
+#include <optional>
+#include <span>
+#include <string>
+#include <string_view>
+
+#include "runtime/exec/core/run_context.h"
+#include "tools/driver/compile.h"
+
+namespace pravo::driver {
+
+// A `provider` or `mock_provider` block of a test file, as a run hands it to its root module.
+struct PassedTestProvider {
+  const load::TestProvider* block = nullptr;
+  std::string address;  // host/namespace/type
+  std::string config;   // the root module's configuration that it replaces, as a ProviderConfigAddress
+};
+
+struct DoublesRequest {
+  const Compilation& compilation;
+  const load::Configuration& tested;  // the main configuration, or that of the run's `module` block
+  const load::TestFile& file;
+  const load::TestRun& run;
+  std::span<const PassedTestProvider> providers;
+  // Evaluates an expression of the test file or of a mock data file, with functions, `var` and `run`. Nothing, after an
+  // error.
+  std::function<std::optional<Value>(load::Expr, Diagnostics&)> evaluate;
+};
+
+// What becomes RunContext::doubles for the plan and the apply of a run, and later for the destruction of its state. It
+// is made on the runner's thread and then used by one thread at a time. Null if the run has none, and after an error.
+std::shared_ptr<runtime::TestDoubles> make_doubles(const DoublesRequest& request, Diagnostics& diags);
+
+// Whether no real provider manages an object. `config` is its provider configuration, as the state records it. Such an
+// object is never written to a file, since its id may be that of something real.
+bool is_double(const runtime::TestDoubles& doubles, const InstanceAddress& address, std::string_view config);
+
+}  // namespace pravo::driver
