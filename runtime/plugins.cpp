@@ -4,6 +4,7 @@
 #include <cstdlib>
 #include <filesystem>
 #include <map>
+#include <mutex>
 #include <optional>
 #include <utility>
 
@@ -25,18 +26,12 @@ namespace {
 std::string check_package(const install::InstalledProvider& provider, const std::vector<std::string>& hashes,
                           const std::string& cache_directory, const std::atomic<int>* stop) {
   std::string fault;
-  std::vector<std::string> files = install::package_files(provider.directory, fault);
-  if (!fault.empty()) return fault;
-  for (std::string& file : files) file = fmt::format("{}/{}", provider.directory, file);
-  provider::FileCache cache(cache_directory, provider::kPackageHash, provider.executable, files);
-  std::string hash = cache.read_text();
-  if (!hash.empty() && install::has_hash(hashes, hash)) return {};
-  hash = install::package_hash(provider.directory, stop, fault);
+  const std::string hash =
+      install::cached_package_hash(provider.directory, provider.address.type, cache_directory, hashes, stop, fault);
   if (!fault.empty()) return fault;
   if (!install::has_hash(hashes, hash))
     return fmt::format("the files in `{}` do not match the checksums in `{}`", provider.directory,
                        install::kLockFileName);
-  cache.write_text(hash);
   return {};
 }
 
@@ -104,7 +99,32 @@ Plugins find_plugins(const std::string& directory, const Environment& environmen
   return plugins;
 }
 
+bool defer_schemas(const provider::PluginOptions& plugin) {
+  // Smaller providers answer in a few hundredths of a second.
+  constexpr uintmax_t kLargeExecutable = 64 << 20;
+  std::error_code error;
+  if (const uintmax_t size = std::filesystem::file_size(plugin.executable, error); error || size < kLargeExecutable)
+    return false;
+  provider::FileCache(plugin.cache_directory, provider::kDeferredSchemas, plugin.executable).set_flag(true);
+  return true;
+}
+
 namespace {
+
+// Asks a provider that `init` has deferred. Only that flag, which is in the user's own cache, allows a command that
+// merely reads a checkout to run an executable in it.
+std::shared_ptr<const provider::SchemaStore> load_deferred_schemas(const provider::PluginOptions& options,
+                                                                   const provider::FileCache& schemas) {
+  const provider::FileCache deferred(options.cache_directory, provider::kDeferredSchemas, options.executable);
+  if (!deferred.has_flag()) return nullptr;
+  // Roots are checked concurrently, often with one provider, and each process takes hundreds of megabytes.
+  static std::mutex mutex;
+  const std::lock_guard lock(mutex);
+  if (deferred.has_flag()) std::make_shared<provider::Plugin>(options)->load();
+  // Also after a failure, which every later check would only repeat.
+  deferred.set_flag(false);
+  return schemas.read_schemas();
+}
 
 class KeptSchemas : public SchemaSource {
  public:
@@ -130,6 +150,7 @@ class KeptSchemas : public SchemaSource {
       provider::FileCache cache(plugin.cache_directory, provider::kSchemas, plugin.executable);
       std::string fault;
       std::shared_ptr<const provider::SchemaStore> store = cache.read_schemas();
+      if (store == nullptr) store = load_deferred_schemas(plugin, cache);
       return store == nullptr ? std::nullopt : provider::open_schemas(store, fault);
     }
     // Before `init` it is not known which version will be installed, so nobody is held to the arguments of ours.

@@ -27,8 +27,12 @@ struct Plugins {
 Plugins find_plugins(const std::string& directory, const Environment& environment,
                      Dialect dialect = Dialect::NotChosen);
 
-// What is kept of the schemas of these providers since one of them last ran: none is started, and of one that never ran
-// nothing is known.
+// For `init`: whether this provider is so large that its schemas are left to the first command that needs them
+// (docs/decisions/deferred-schemas.md). If so, kept_schemas() may start it once.
+bool defer_schemas(const provider::PluginOptions& plugin);
+
+// What is kept of the schemas of these providers since one of them last ran. Only one that `init` has deferred is
+// started; of any other that never ran nothing is known.
 std::unique_ptr<SchemaSource> kept_schemas(std::string directory, const Environment& environment,
                                            Dialect dialect = Dialect::NotChosen);
 

@@ -98,7 +98,8 @@ class Fetch {
   // An unpacked mirror is used where it is.
   FetchedPackage link_directory() {
     std::string fault;
-    const std::string hash = package_hash(offer_.place, options_.stop, fault);
+    const std::string hash =
+        cached_package_hash(offer_.place, type_, options_.hash_cache, options_.allowed, options_.stop, fault);
     if (hash.empty()) return failed(std::move(fault));
     if (!check(hash, "") || !has_program(offer_.place)) return result_;
     std::error_code error;

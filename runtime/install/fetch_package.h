@@ -15,6 +15,7 @@ namespace pravo::install {
 struct FetchOptions {
   std::string base;  // the package goes to HOST/NAMESPACE/TYPE/VERSION/OS_ARCH below it
   std::string platform;
+  std::string hash_cache;  // as in InstallOptions
   // Checksums of the lock file: one of them has to match, where there are any.
   std::span<const std::string> allowed;
   const std::atomic<int>* stop = nullptr;

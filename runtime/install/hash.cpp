@@ -12,6 +12,8 @@
 
 #include "ir/base/check.h"
 #include "ir/base/encoding.h"
+#include "runtime/install/package.h"
+#include "runtime/provider/schema_cache.h"
 #include "runtime/support/digest.h"
 #include "runtime/support/file_io.h"
 
@@ -29,7 +31,7 @@ std::string file_digest(const std::string& path, const std::string& algorithm, c
     return {};
   }
   runtime::FileHandle file(::open(path.c_str(), O_RDONLY | O_CLOEXEC));
-  std::vector<char> buffer(1 << 20);
+  std::vector<char> buffer(128 << 10);  // it stays in the processor's cache between the read and the digest
   while (file.valid()) {
     if (stop != nullptr && *stop != 0) {
       fault = "interrupted";
@@ -77,6 +79,24 @@ std::string package_hash(const std::string& directory, const std::atomic<int>* s
     digest.add(fmt::format("{}  {}\n", own, file));
   }
   return "h1:" + to_base64(digest.finish());
+}
+
+std::string cached_package_hash(const std::string& directory, std::string_view type, const std::string& cache_directory,
+                                std::span<const std::string> expected, const std::atomic<int>* stop,
+                                std::string& fault) {
+  // Without links, so that all users of a mirror or a plugin cache share one entry.
+  std::error_code error;
+  const std::string real = std::filesystem::canonical(directory, error).string();
+  if (error) return package_hash(directory, stop, fault);
+  std::vector<std::string> files = package_files(real, fault);
+  if (!fault.empty()) return {};
+  for (std::string& file : files) file = fmt::format("{}/{}", real, file);
+  const provider::FileCache cache(cache_directory, provider::kPackageHash, find_executable(real, type), files);
+  std::string hash = cache.read_text();
+  if (expected.empty() ? hash.starts_with("h1:") && hash.ends_with('=') : has_hash(expected, hash)) return hash;
+  hash = package_hash(directory, stop, fault);
+  if (!hash.empty()) cache.write_text(hash);
+  return hash;
 }
 
 bool has_hash(std::span<const std::string> hashes, std::string_view hash) {

@@ -20,6 +20,13 @@ std::vector<std::string> package_files(const std::string& directory, std::string
 // "h1:" and the SHA-256 of a list of all files and their own SHA-256, as Go's `dirhash` makes it.
 std::string package_hash(const std::string& directory, const std::atomic<int>* stop, std::string& fault);
 
+// The same for the package of a provider of this type, remembered in `cache_directory` (may be empty) for as long as no
+// file in it changes (docs/decisions/checksums-of-packages.md). A remembered checksum that is not among `expected`, if
+// there are any, is computed again.
+std::string cached_package_hash(const std::string& directory, std::string_view type, const std::string& cache_directory,
+                                std::span<const std::string> expected, const std::atomic<int>* stop,
+                                std::string& fault);
+
 // Whether one of the checksums is `hash`; of another scheme none is.
 bool has_hash(std::span<const std::string> hashes, std::string_view hash);
 

@@ -118,7 +118,8 @@ class Installer {
     std::error_code ignored;
     if (lock.hashes.empty() || !fs::is_directory(directory, ignored)) return false;
     std::string fault;
-    return has_hash(lock.hashes, package_hash(directory, options_.stop, fault));
+    return has_hash(lock.hashes, cached_package_hash(directory, address.type, options_.hash_cache, lock.hashes,
+                                                     options_.stop, fault));
   }
 
   // Whether a package that the lock file knows is in its place, or in the cache.
@@ -166,6 +167,7 @@ class Installer {
     const bool cached = !options_.cache.empty() && offer->kind != PackageOffer::Kind::Directory;
     options.base = cached ? options_.cache : options_.directory;
     options.platform = options_.platform;
+    options.hash_cache = options_.hash_cache;
     options.allowed = out.lock.hashes;
     options.stop = options_.stop;
     options.progress = [&](uint64_t received, uint64_t total) {

@@ -20,6 +20,7 @@ struct InstallOptions {
   std::string platform = current_platform();
   std::string cache;                  // a directory that several configurations share; empty: none
   bool cache_may_break_lock = false;  // take what is in the cache, whatever the lock file knows
+  std::string hash_cache;             // the user's cache directory, for checksums; empty: none
   bool upgrade = false;               // look for newer versions than those of the lock file
   unsigned parallelism = 8;
   const std::atomic<int>* stop = nullptr;

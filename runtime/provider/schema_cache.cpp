@@ -74,4 +74,11 @@ void FileCache::write_text(std::string_view text) const {
   if (is_settled_ && make_directory()) replace_file(path_, fmt::format("{}{}", key_, text));
 }
 
+void FileCache::set_flag(bool present) const {
+  if (!present)
+    ::unlink(path_.c_str());
+  else if (make_directory())
+    replace_file(path_, key_ + "set");
+}
+
 }  // namespace pravo::provider

@@ -18,6 +18,7 @@ std::string cache_directory(const Environment& environment);
 // Kinds of facts.
 inline constexpr std::string_view kSchemas = "schemas";
 inline constexpr std::string_view kPackageHash = "packages";
+inline constexpr std::string_view kDeferredSchemas = "deferred";
 
 // One fact of one kind about an executable, as long as that, and files beside it that the fact is about, too, stay what
 // they are.
@@ -32,6 +33,9 @@ class FileCache {
   std::string read_text() const;  // empty: nothing is known
   // Not of files that changed a moment ago: they may do so once more without their times telling.
   void write_text(std::string_view text) const;
+  // A fact that is only present or absent, and that does not depend on the contents of the files.
+  bool has_flag() const { return !read_text().empty(); }
+  void set_flag(bool present) const;
 
  private:
   bool make_directory() const;

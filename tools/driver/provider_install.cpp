@@ -12,6 +12,7 @@
 #include "runtime/install/module_fetch.h"
 #include "runtime/install/opentofu.h"
 #include "runtime/install/staging.h"
+#include "runtime/provider/schema_cache.h"
 #include "runtime/support/file_io.h"
 #include "runtime/support/visible.h"
 #include "tools/driver/builtin_providers.h"
@@ -125,6 +126,7 @@ void InstallSession::install_providers(Compilation& compilation, const runtime::
   install_options.directory = data_directory() + "/providers";
   install_options.cache = settings_.plugin_cache;
   install_options.cache_may_break_lock = settings_.cache_may_break_lock;
+  install_options.hash_cache = provider::cache_directory(Environment());
   install_options.upgrade = options.upgrade;
   install_options.stop = &stop_;
   std::vector<install::InstallMethod> methods;

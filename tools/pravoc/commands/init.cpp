@@ -61,7 +61,11 @@ std::string fault_of(const InitOptions& options) {
 // to be ready: what needs it says more.
 void learn_schemas(const driver::Compilation& compilation, const runtime::State* state, ProviderSchemas& schemas,
                    InstallUi& ui) {
-  const runtime::ProviderAddresses addresses = driver::used_providers(compilation, state);
+  runtime::ProviderAddresses addresses = driver::used_providers(compilation, state);
+  // The packages of a specification are generated from its schemas right away.
+  if (!compilation.is_specification())
+    for (const provider::PluginOptions& plugin : runtime::find_plugins(".", Environment(), compilation.dialect.dialect).found)
+      if (addresses.contains(plugin.address) && runtime::defer_schemas(plugin)) addresses.erase(plugin.address);
   runtime::load_schemas(addresses, schemas.providers);
   for (const std::string& address : addresses) {
     provider::Provider* provider = schemas.providers.unconfigured(address);
