@@ -22,6 +22,7 @@ class Services {
   void authorize(HttpRequest& request, const std::string& host);
 
   Http& http() const { return http_; }
+  const Settings& settings() const { return settings_; }
 
  private:
   struct Host {

@@ -12,6 +12,7 @@
 #include "runtime/install/package.h"
 #include "runtime/install/services.h"
 #include "runtime/install/settings.h"
+#include "runtime/install/signature.h"
 
 namespace pravo::install {
 
@@ -23,6 +24,7 @@ struct PackageOffer {
   std::vector<std::string> hashes;  // one of which must match, where there are any
   // Of the other platforms, too: what the lock file may hold besides that of this package.
   std::vector<std::string> all_hashes;
+  Signer signer{};  // of the list that `sha256` and `all_hashes` come from
 };
 
 struct SourceFault {
@@ -33,6 +35,7 @@ struct SourceFault {
   } kind = Kind::Failed;
   std::string text;            // "the registry ... cannot be asked: ..."
   bool absent_source = false;  // with Unknown: the source itself is missing, so it may have the provider after all
+  bool bad_signature = false;  // with Failed
 };
 
 // Methods are for any thread.

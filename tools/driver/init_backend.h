@@ -20,6 +20,8 @@ struct InitializedBackend {
   size_t copied = 0;
   bool involves_remote = false;
   bool valid_arguments = true;
+  bool was_recorded = false;  // the directory had a backend already
+  std::string configured;     // the type of the backend, if its record is new or has changed
 };
 
 // Reports to the compilation's diagnostics.

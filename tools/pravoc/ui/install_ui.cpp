@@ -31,10 +31,12 @@ std::string lasting_text(const InstallEvent& event, std::string_view done) {
       return fmt::format("- {}: using the built-in provider because no release was found ({})", label(event),
                          event.detail);
     case InstallEvent::Kind::Installed:
+    case InstallEvent::Kind::ModuleInstalled:
       return fmt::format("- {}: {} ({})", label(event), done, event.detail);
     case InstallEvent::Kind::Finding:
     case InstallEvent::Kind::Reusing:
     case InstallEvent::Kind::Fetching:
+    case InstallEvent::Kind::ModuleFetching:
       return "";
   }
   return "";

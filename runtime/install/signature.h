@@ -1,0 +1,46 @@
+// Who has signed a registry's list of checksums, and whether that signature is good enough to install a package.
+#pragma once
+
+#include <cstdint>
+#include <span>
+#include <string>
+#include <string_view>
+
+namespace pravo::install {
+
+// A key that the registry names for a provider.
+struct SigningKey {
+  std::string armor;
+  std::string trust_signature;  // of the partner key over this key; may be empty
+};
+
+struct Signer {
+  enum class Kind : uint8_t {
+    None,      // the package does not come from a registry
+    Unsigned,  // the registry has no key for it, and the policy allows that
+    Author,    // only the registry vouches for the key
+    Partner,
+    HashiCorp,
+  } kind = Kind::None;
+  std::string key_id;  // of the primary key
+  bool expired = false;
+};
+
+// The keys that establish an identity. Without them, every signer is an author.
+struct TrustAnchors {
+  std::string_view official_fingerprint;
+  std::string_view partner_key;
+};
+
+struct SignaturePolicy {
+  TrustAnchors anchors;
+  bool allow_unsigned = false;
+  bool allow_expired_key = false;
+  bool allow_expired_signature = false;
+};
+
+// Sets `fault` to the reason if `signature` does not authenticate `document`.
+Signer verify_checksums(std::string_view document, std::string_view signature, std::span<const SigningKey> keys,
+                        const SignaturePolicy& policy, std::string& fault);
+
+}  // namespace pravo::install
