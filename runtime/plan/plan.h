@@ -66,6 +66,7 @@ struct Plan {
   std::vector<InstanceChange> drift;          // what changed outside, as changes from the state to what was read
   std::vector<OutputChange> outputs;          // of the root module, by name
   std::vector<ActionInvocation> invocations;  // by action, then by trigger
+  bool triggers_planned = false;  // false: there are no `action_trigger` blocks, or the planner did not know them
   std::vector<CheckRecord> checks;
   PreflightResults preflight;
   std::vector<std::string> hidden_outputs;  // as in RunContext
