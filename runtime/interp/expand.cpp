@@ -203,6 +203,7 @@ void Interpreter::Machine::step_at() {
       return finish_fault(add_fault(module, b.inst, row.error));
     case Row::State::Unknown:
       return finish_ready(Value::unknown().with_marks(key_value.marks()));
+    case Row::State::Disabled:
     case Row::State::Found:
       break;
   }

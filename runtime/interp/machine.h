@@ -170,7 +170,7 @@ class Interpreter::Machine {
   Result<Value> meta(ModuleInstance& module, std::string_view name);
   // The row that a key names in a domain.
   struct Row {
-    enum class State : uint8_t { Found, Unknown, Error } state;
+    enum class State : uint8_t { Found, Unknown, Disabled, Error } state;
     uint32_t row = 0;
     EvalError error{};
   };

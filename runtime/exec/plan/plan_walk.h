@@ -150,6 +150,8 @@ class PlanWalk : public Walk {
   std::vector<std::vector<std::vector<uint32_t>>> change_of_;
   std::vector<std::vector<const StateResource*>> state_of_;  // by module instance, resource
   llvm::DenseSet<const StateInstance*> matched_;
+  // Resources of the state that now use another provider block: the recorded one, and the configured one.
+  std::unordered_map<const StateResource*, std::pair<std::string, ConfigIndex>> provider_changes_;
   // What the prior state is to say in the end: new values of objects, and objects that are gone.
   struct Correction {
     InstanceAddress address;
