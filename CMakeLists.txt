@@ -41,7 +41,7 @@ pravo_layer(passes
   PRIVATE pravo::json)
 pravo_layer(runtime
   PUBLIC pravo_ir pravo_passes
-  PRIVATE pravo::json pravo::re2 pravo::crypto pravo::zlib pravo::archive pravo::curl pravo::ssh pravo::expat
+  PRIVATE pravo::json pravo::re2 pravo::crypto pravo::zlib pravo::archive pravo::curl pravo::ssh pravo::expat pravo::rnp
     pravo::pq pravo_provider pravo_builtin)
 
 file(GLOB grammars CONFIGURE_DEPENDS "${PROJECT_SOURCE_DIR}/grammar/*.g4")

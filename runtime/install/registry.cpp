@@ -1,5 +1,4 @@
-// The provider registry protocol. Archives are checked against SHA256SUMS; the signature of that file is not verified
-// yet, so that it is worth as much as the connection to the registry.
+// The provider registry protocol. An archive must match SHA256SUMS, which one of the provider's keys must have signed.
 #include <algorithm>
 #include <cctype>
 
@@ -32,6 +31,14 @@ std::string platforms_of(const Json& versions, const std::string& version) {
         out += fmt::format("{}{}_{}", out.empty() ? "" : ", ", text_of(platform, "os"), text_of(platform, "arch"));
   }
   return out;
+}
+
+std::vector<SigningKey> signing_keys_of(const Json& package) {
+  std::vector<SigningKey> keys;
+  const Json all = package.value("signing_keys", Json());
+  for (const Json& key : all.is_object() ? all.value("gpg_public_keys", Json()) : Json())
+    keys.push_back({text_of(key, "ascii_armor"), text_of(key, "trust_signature")});
+  return keys;
 }
 
 class RegistrySource : public ProviderSource {
@@ -92,7 +99,21 @@ class RegistrySource : public ProviderSource {
         return failed(fmt::format("returned an unreadable checksum list: {}", describe_text_fault(*cause)));
       return failed("returned a checksum that is not in its checksum list");
     }
-    return offer;
+    // Without a URL there is no signature, which the policy may allow.
+    HttpAnswer signature;
+    if (const std::string url = text_of(json, "shasums_signature_url"); !url.empty()) {
+      request.url = resolve_url(from, url);
+      signature = services_.http().get(request);
+      if (!signature.ok()) return failed(fmt::format("did not return the checksums' signature: {}", signature.why()));
+    }
+    const Settings& settings = services_.settings();
+    std::string why;
+    offer.signer = verify_checksums(sums.body, signature.body, signing_keys_of(json),
+                                    signature_policy(settings.dialect, address.host, settings.environment), why);
+    if (why.empty()) return offer;
+    fault = {SourceFault::Kind::Failed, std::move(why)};
+    fault.bad_signature = true;
+    return std::nullopt;
   }
 
   std::vector<std::string> warnings(const ProviderAddress& address) override {

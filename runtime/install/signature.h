@@ -6,6 +6,9 @@
 #include <string>
 #include <string_view>
 
+#include "ir/base/dialect.h"
+#include "ir/base/environment.h"
+
 namespace pravo::install {
 
 // A key that the registry names for a provider.
@@ -38,6 +41,9 @@ struct SignaturePolicy {
   bool allow_expired_key = false;
   bool allow_expired_signature = false;
 };
+
+// The rules of Terraform, or of OpenTofu in its dialect, for the providers of a registry.
+SignaturePolicy signature_policy(Dialect dialect, std::string_view host, const Environment& environment);
 
 // Sets `fault` to the reason if `signature` does not authenticate `document`.
 Signer verify_checksums(std::string_view document, std::string_view signature, std::span<const SigningKey> keys,

@@ -43,7 +43,7 @@ def main():
         for path in CONTENTS:
             require(f"the package has {path}", (directory / "usr" / path).is_file())
         depends = output("dpkg-deb", "--field", deb, "Depends")
-        for library in ("libgrpc", "libcurl", "libarchive", "libssh", "ca-certificates"):
+        for library in ("libgrpc", "libcurl", "libarchive", "librnp", "libssh", "ca-certificates"):
             require(f"it declares {library}", library in depends, depends)
 
         # A packed provider, so that `init` loads libarchive. The peers may be inside the checkout.

@@ -108,6 +108,7 @@ pravo_dependency(archive HEADER archive.h PACKAGE libarchive-dev)
 pravo_dependency(curl HEADER curl/curl.h PACKAGE libcurl4-openssl-dev)
 pravo_dependency(expat HEADER expat.h PACKAGE libexpat1-dev)
 pravo_dependency(pq HEADER postgresql/libpq-fe.h PACKAGE libpq-dev)
+pravo_dependency(rnp HEADER rnp/rnp.h PACKAGE librnp-dev)
 
 # mimalloc replaces malloc by being loaded, so no symbol of ours refers to it and --as-needed would drop it.
 add_library(pravo_dep_mimalloc INTERFACE)
