@@ -15,6 +15,7 @@
 #include "runtime/exec/core/provider_words.h"
 #include "runtime/exec/walk/walk.h"
 #include "runtime/interp/interpreter.h"
+#include "runtime/mocks/test_doubles.h"
 #include "runtime/plan/rules.h"
 #include "runtime/provider/plugin.h"
 
@@ -45,7 +46,8 @@ struct Question {
   provider::Provider* provider = nullptr;
   std::optional<ResourceMode> mode;  // none: about its own configuration
   std::string_view type;
-  Value config;  // without marks
+  ConfigIndex used = kNoConfig;  // of a resource
+  Value config;                  // without marks
   const ModuleBody* body = nullptr;
   InstId written;
   SourceRange place;
@@ -196,6 +198,7 @@ class Validation {
     if (schema == nullptr) return;  // said when names were resolved
     Question question;
     question.mode = info.mode;
+    question.used = configs_.of_resource(module, static_cast<uint32_t>(&info - body.resources.data()));
     question.type = type;
     question.address = in_scope(modules_[module].address, resource_address(program_, info));
     add_question(std::move(question), *provider, schema->block, *config, body, written, info.range);
@@ -240,6 +243,9 @@ class Validation {
       return;
     }
     question.provider = &provider;
+    if (context_.doubles != nullptr && question.mode && question.used != kNoConfig)
+      question.provider = context_.doubles->validator(configs_[question.used], *question.mode, told[1]);
+    PRAVOC_CHECK(question.provider != nullptr);
     question.config = coerced.without_deep_marks();
     questions_.push_back(std::move(question));
   }

@@ -393,6 +393,10 @@ void Interpreter::Machine::step_module_out() {
   uint32_t output = child.layout->output_index(NameId(inst.payload));
   if (output == kNoIndex) return finish_ready(Value::unknown());
   InstId out = child.body().outputs[output].inst;
+  if (const Value* all = in_.options_.overridden_outputs ? in_.options_.overridden_outputs(*child.path) : nullptr) {
+    const Value* given = all->find(in_.program_.text(NameId(inst.payload)));
+    return finish_ready(given == nullptr ? Value() : given->with_marks(all->marks() | child.body().inst(out).marks));
+  }
   if (!child.body().outputs[output].preconditions.empty()) {
     EffectResult held = in_.effects_.output_conditions(child, output);
     if (held.state == EffectResult::State::Failed) return finish_fault(silent_fault());

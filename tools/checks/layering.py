@@ -37,7 +37,7 @@ FOLDERS = """
     runtime/cloud/oauth runtime/cloud/* runtime/encryption runtime/backend/remote runtime/backend/* runtime/backend/kinds
     runtime/install runtime/interp runtime/provisioners
     runtime/builtin/sdk runtime/builtin/common runtime/builtin/terraform runtime/builtin/* runtime/builtin runtime/show
-    runtime/preflight
+    runtime/preflight runtime/mocks
     runtime/exec/core runtime/exec/providers runtime/exec/conditions runtime/exec/ephemeral runtime/exec/preflight
     runtime/exec/walk runtime/exec/plan runtime/exec/apply runtime/exec/graph
     runtime runtime/testing runtime/testing/providers

@@ -50,14 +50,6 @@ std::optional<Target> decode_target(FileContext& context, const Attribute& attri
   return std::nullopt;
 }
 
-// A constant; where `object`, one with attributes.
-void check_constant(FileContext& context, const Attribute& attribute, bool object) {
-  if (context.tree.kind(attribute.value.node) == hcl::NodeKind::Error) return;
-  auto value = evaluate_constant(context.sources, attribute.value, context.diags);
-  if (!value || !object || value->kind() == ValueKind::Object) return;
-  context.diags.emit(attribute.range, diag::UnsuitableValue, "an object");
-}
-
 void decode_mock(FileContext& context, const RawBlock& block, std::vector<TestMock>& out) {
   Content content = read_body(context, block.body, schema::kMock);
   TestMock mock;
@@ -65,7 +57,6 @@ void decode_mock(FileContext& context, const RawBlock& block, std::vector<TestMo
   mock.type = block.labels[0];
   mock.header = block.header;
   mock.defaults = content.value("defaults");
-  if (mock.defaults) check_constant(context, *content.find("defaults"), false);
   mock.during_plan = decode_choice(context, content, "override_during", "plan", "apply");
   out.push_back(std::move(mock));
 }
@@ -125,10 +116,7 @@ void decode_override(FileContext& context, const RawBlock& block, std::vector<Te
   const bool module = made.kind == TestOverride::Kind::Module;
   Content content = read_body(context, block.body, module ? schema::kOverrideModule : schema::kOverride);
   std::string_view what = content.schema->what;
-  if (const Attribute* values = content.find(module ? "outputs" : "values")) {
-    made.values = values->value;
-    check_constant(context, *values, true);
-  }
+  made.values = content.value(module ? "outputs" : "values");
   made.during_plan = decode_choice(context, content, "override_during", "plan", "apply");
   const Attribute* argument = content.find("target");
   if (argument == nullptr) {
@@ -158,6 +146,7 @@ std::optional<TestProvider> decode_mock_provider(FileContext& context, const Raw
       provider.config.alias = {context.names.intern(*text), alias->value.range()};
       check_identifier(context, provider.config.alias, "a provider alias");
     }
+  provider.for_each = content.value("for_each");
   provider.source = decode_string(context, content, "source").value_or("");
   provider.during_plan = decode_choice(context, content, "override_during", "plan", "apply");
   decode_doubles(context, content.blocks, provider.data);

@@ -105,7 +105,7 @@ constexpr BlockRow kTestRunBlocks[] = {
 };
 constexpr ArgumentRow kTestPlanOptionsArguments[] = {{"mode"}, {"refresh"}, {"replace"}, {"target"}};
 constexpr ArgumentRow kTestModuleArguments[] = {{"source"}, {"version"}};
-constexpr ArgumentRow kMockProviderArguments[] = {{"alias"}, {"source"}, {"override_during"}};
+constexpr ArgumentRow kMockProviderArguments[] = {{"alias"}, {"source"}, {"override_during"}, {"for_each"}};
 constexpr BlockRow kMockDataBlocks[] = {
     {"mock_resource", kType},
     {"mock_data", kType},

@@ -5,6 +5,7 @@
 #include "ir/diagnostics/runtime.h"
 #include "runtime/exec/apply/apply_walk.h"
 #include "runtime/exec/core/object_parts.h"
+#include "runtime/mocks/test_doubles.h"
 
 namespace pravo::runtime {
 
@@ -38,6 +39,15 @@ void ApplyWalk::run_destroy(TaskId id) {
   // What has begun goes on.
   if (!destroy.provisioned && (stage_gates_->is_blocked(destroy.node->stage) || destroy.cancelled || stop_here()))
     return skip();
+  const InstanceObject* object = recorded_object(change.address, destroy.deposed);
+  const bool cleanup = plan_.mode == PlanMode::Destroy;
+  // A mock cannot destroy a real object. It stays in the state, deposed, until a real provider can.
+  if (context_.doubles != nullptr && object != nullptr &&
+      context_.doubles->must_keep({change.address, configs_[destroy.node->provider.config], object, cleanup})) {
+    if (destroy.deposed.empty()) set_aside(change.address);
+    changed_ = true;
+    return destroyed(id, {}, std::chrono::steady_clock::now());
+  }
   bool failed = false;
   provider::Provider* provider = provider_for(id, destroy.node->provider, failed);
   if (provider == nullptr) {
@@ -60,6 +70,8 @@ void ApplyWalk::run_destroy(TaskId id) {
     if (provision_destroyed(id)) return;
   }
   auto since = *destroy.since;
+  Value no_config = Value::null(type->block.type);
+  provider = with_double(provider, destroy.node->provider.config, change.address, object, *type, no_config, cleanup);
   std::optional<StateWriter::Ticket> intent = note_intent(*provider, change.address, destroy.deposed, Action::Delete);
   if (!intent) {
     reporter_.ended(change.address, destroy.deposed, Observer::Operation::Delete, id_of(change.before), since, false);
@@ -70,7 +82,7 @@ void ApplyWalk::run_destroy(TaskId id) {
   input->schema = type;
   input->action = Action::Delete;
   input->before = change.before.without_deep_marks();
-  input->config = Value::null(type->block.type);
+  input->config = no_config;
   input->planned = input->config;
   input->identity = change.before_identity;
   input->planned_private = change.planned_private;

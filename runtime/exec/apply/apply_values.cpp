@@ -62,6 +62,7 @@ void ApplyWalk::run_data(TaskId id, Planned& planned) {
     diags_.emit(info.range, diag::ConfigUnknown, name).address(name);
     return give_up(id);
   }
+  provider = with_double(provider, config_of(node(module, task.item)), where, nullptr, type, config);
   auto input = std::make_shared<DataInput>();
   input->type = context_.program.text(info.type);
   input->schema = &type;

@@ -199,6 +199,14 @@ StateInstance* ApplyWalk::recorded(const InstanceAddress& where) {
   return resource == nullptr ? nullptr : resource->find(where.key);
 }
 
+const InstanceObject* ApplyWalk::recorded_object(const InstanceAddress& where, const std::string& deposed) {
+  const StateInstance* instance = recorded(where);
+  if (instance == nullptr) return nullptr;
+  if (deposed.empty()) return instance->current ? &*instance->current : nullptr;
+  const auto found = instance->deposed.find(deposed);
+  return found == instance->deposed.end() ? nullptr : &found->second;
+}
+
 // What the configuration says of an object beside its attributes is recorded anew each time.
 void ApplyWalk::refresh_metadata(ModuleInstance& module, uint32_t resource, uint32_t row) {
   StateInstance* instance = recorded(address(module, resource, row));
@@ -327,6 +335,8 @@ void ApplyWalk::run_managed(TaskId id, Planned& planned) {
   }
   const bool replace = is_replace(change.action);
   const Action action = replace ? Action::Create : change.action;
+  provider = with_double(provider, config_of(node(module, task.item)), change.address,
+                         action == Action::Update ? recorded_object(change.address, {}) : nullptr, type, config);
   std::optional<StateWriter::Ticket> intent = note_intent(*provider, change.address, {}, action);
   if (!intent) return give_up(id);
   if (change.action == Action::CreateThenDelete) {

@@ -102,6 +102,7 @@ class ApplyWalk : public Walk {
   InstanceObject new_object(ModuleInstance& module, uint32_t resource, const InstanceKey& key, Value value,
                             const Schema& type);
   StateInstance* recorded(const InstanceAddress& address);
+  const InstanceObject* recorded_object(const InstanceAddress& where, const std::string& deposed);
   std::string set_aside(const InstanceAddress& address);
   void take_back(const InstanceAddress& address, const std::string& deposed);
   void give_up(TaskId task);

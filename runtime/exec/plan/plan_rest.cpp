@@ -8,6 +8,7 @@
 #include "ir/program/cue_addresses.h"
 #include "runtime/exec/core/object_parts.h"
 #include "runtime/exec/plan/plan_walk.h"
+#include "runtime/mocks/object_origin.h"
 #include "runtime/plan/stored_numbers.h"
 #include "runtime/plan/verify.h"
 
@@ -197,6 +198,8 @@ void PlanWalk::plan_deletion(TaskId id) {
   input->refresh.provider_meta = metas_.find(orphan.address.resource, provider_address);
   const bool retyped = set_source_type(orphan.address, input->refresh);
   input->config = Value::null(type->block.type);
+  input->refresh.refresh |= context_.doubles != nullptr && needs_read(orphan.object);
+  provider = with_double(provider, config, orphan.address, orphan.object, *type, input->config, on_demand_);
   auto output = std::make_shared<PlanOutput>();
   auto since = std::chrono::steady_clock::now();
   if (refresh)

@@ -10,6 +10,7 @@
 #include "runtime/builtin/terraform/other_states.h"
 #include "runtime/exec/core/object_parts.h"
 #include "runtime/exec/providers/destroy_providers.h"
+#include "runtime/mocks/object_origin.h"
 #include "runtime/plan/verify.h"
 
 namespace pravo::runtime {
@@ -190,6 +191,8 @@ void PlanWalk::plan_managed(TaskId id, const ResourceInfo& info, const Schema& t
   input->refresh.refresh = options_.refresh || (paths_ && paths_->earlier_instance(where.resource) != kNoConfig);
   input->refresh.provider_meta = metas_.find(where.resource, info.provider_address);
   if (input->refresh.recorded != nullptr) set_source_type(where, input->refresh);
+  input->refresh.refresh |= context_.doubles != nullptr && needs_read(input->refresh.recorded);
+  provider = with_double(provider, config_of(node(module, task.item)), where, input->refresh.recorded, type, config);
   input->config = config.without_deep_marks();
   input->options.ignore = info.ignore_changes;
   input->options.ignore_all = info.ignore_all_changes;
@@ -500,6 +503,7 @@ void PlanWalk::plan_data(TaskId id, const ResourceInfo& info, const Schema& type
     if (failed) give_up();
     return;
   }
+  provider = with_double(provider, config_of(n), where, nullptr, type, config);
   auto input = std::make_shared<DataInput>();
   input->type = context_.program.text(info.type);
   input->schema = &type;

@@ -7,6 +7,7 @@
 #include "ir/diagnostics/runtime.h"
 #include "ir/program/walk.h"
 #include "runtime/exec/core/provider_functions.h"
+#include "runtime/mocks/test_doubles.h"
 #include "runtime/support/diagnose.h"
 #include "runtime/support/utc.h"
 
@@ -40,6 +41,8 @@ InterpreterOptions interpreter_options(const RunContext& context, bool applying)
   options.working_directory = context.environment.absolute_directory();
   options.applying = applying;
   options.oracle = context.oracle;
+  if (context.doubles != nullptr)
+    options.overridden_outputs = std::bind_front(&TestDoubles::module_outputs, context.doubles);
   return options;
 }
 
@@ -286,7 +289,8 @@ void Walk::expanded(ModuleInstance& parent, uint32_t call) {
   uint32_t child = modules_[parent.static_module].children[call];
   for (ModuleInstance* module : parent.children[call]) {
     module->static_module = child;
-    if (on_demand_)
+    // Nothing in an overridden module is evaluated.
+    if (on_demand_ || (context_.doubles != nullptr && context_.doubles->module_outputs(*module->path) != nullptr))
       instances_.add_module(*module);
     else
       start(*module);

@@ -117,6 +117,12 @@ class Walk : public EffectSource, public TaskRunner, protected InstanceSteps, pr
   std::optional<Value> prior_provider_config(const ProviderConfig& config, const SchemaBlock& schema,
                                              const State& state);
 
+  // In a test: what takes the calls for an object in place of `provider`. `config` is null if the object is to be
+  // destroyed, and gets the marks of mock values. `cleanup`: the whole state is destroyed.
+  provider::Provider* with_double(provider::Provider* provider, ConfigIndex used, const InstanceAddress& where,
+                                  const InstanceObject* recorded, const Schema& type, Value& config,
+                                  bool cleanup = false);
+
   // Runs `work` on a provider: at once where it is immediate, else on another thread; then `finish` on this one.
   template <class Work, class Finish>
   void call(provider::Provider& provider, Work work, Finish finish) {

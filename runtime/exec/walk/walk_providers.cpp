@@ -9,6 +9,7 @@
 #include "runtime/exec/core/object_parts.h"
 #include "runtime/exec/core/provider_words.h"
 #include "runtime/exec/walk/walk.h"
+#include "runtime/mocks/test_doubles.h"
 
 namespace pravo::runtime {
 
@@ -24,6 +25,8 @@ provider::Provider* Walk::provider_for(TaskId task, ProviderUse use, bool& faile
     failed = true;
     return nullptr;
   }
+  if (context_.doubles != nullptr)
+    if (provider::Provider* mock = context_.doubles->mock(configs_[use.config])) return mock;
   const ProviderLifetimes::Status status = providers_.request(use);
   failed = status == ProviderLifetimes::Status::Failed;
   if (failed) return nullptr;
@@ -33,6 +36,15 @@ provider::Provider* Walk::provider_for(TaskId task, ProviderUse use, bool& faile
     return nullptr;
   }
   return providers_.await(task, use, failed);
+}
+
+provider::Provider* Walk::with_double(provider::Provider* provider, ConfigIndex used, const InstanceAddress& where,
+                                      const InstanceObject* recorded, const Schema& type, Value& config, bool cleanup) {
+  if (context_.doubles == nullptr) return provider;
+  const TestedObject object{where, configs_[used], recorded, cleanup};
+  provider = &context_.doubles->provider_for(object, *provider, with_private_marks(type.block, config));
+  config = context_.doubles->with_marks(object, type.block, config);
+  return provider;
 }
 
 // Configurations of what the configuration says; what the state alone needs is the walks' own.
