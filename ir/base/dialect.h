@@ -42,4 +42,19 @@ constexpr std::string_view default_registry(Dialect dialect) {
   return dialect == Dialect::OpenTofu ? "registry.opentofu.org" : "registry.terraform.io";
 }
 
+// Whether an address, `host/namespace/...`, is in the default registry of a dialect.
+constexpr bool is_in_registry(std::string_view address, Dialect dialect) {
+  return address.substr(0, address.find('/')) == default_registry(dialect);
+}
+
+// The same address in the default registry of the other dialect. One with any other host stays as it is.
+inline std::string in_other_registry(std::string_view address) {
+  std::string out(address);
+  if (is_in_registry(address, Dialect::Terraform))
+    out.replace(0, address.find('/'), default_registry(Dialect::OpenTofu));
+  else if (is_in_registry(address, Dialect::OpenTofu))
+    out.replace(0, address.find('/'), default_registry(Dialect::Terraform));
+  return out;
+}
+
 }  // namespace pravo

@@ -184,7 +184,7 @@ class SettingsReader {
     std::string full = text;
     const auto slashes = std::count(text.begin(), text.end(), '/');
     if (slashes == 0 && !text.empty()) full = "hashicorp/" + full;
-    if (slashes < 2) full = "registry.terraform.io/" + full;
+    if (slashes < 2) full = std::string(default_registry(out_.dialect)) + "/" + full;
     std::transform(full.begin(), full.end(), full.begin(), [](unsigned char c) { return std::tolower(c); });
     auto address = parse_provider_address(full);
     if (address) return AddressPattern{std::move(*address)};
@@ -210,6 +210,26 @@ void read_file_of_settings(const std::string& path, bool required, Settings& set
 bool is_settings_file(const fs::path& path) {
   const std::string name = path.filename().string();
   return !name.starts_with('.') && !name.ends_with('~') && (name.ends_with(".tfrc") || name.ends_with(".tfrc.json"));
+}
+
+// OpenTofu uses the XDG location only if nothing is at the traditional one.
+std::string first_existing(std::vector<std::string> paths, const Environment& environment, std::string_view in_xdg) {
+  if (const std::string xdg = environment.get("XDG_CONFIG_HOME"); !xdg.empty())
+    paths.push_back(xdg + std::string(in_xdg));
+  std::error_code ignored;
+  const auto found = std::ranges::find_if(paths, [&](const std::string& path) { return fs::exists(path, ignored); });
+  return found == paths.end() ? paths.front() : *found;
+}
+
+std::string main_settings_file(const Environment& environment, Dialect dialect) {
+  const std::string home = environment.get("HOME");
+  if (dialect != Dialect::OpenTofu) return home + "/.terraformrc";
+  return first_existing({home + "/.tofurc", home + "/.terraformrc"}, environment, "/opentofu/tofurc");
+}
+
+std::string settings_directory(const Environment& environment, Dialect dialect) {
+  std::string directory = environment.get("HOME") + "/.terraform.d";
+  return dialect == Dialect::OpenTofu ? first_existing({directory}, environment, "/opentofu") : directory;
 }
 
 // The directories of a directory.
@@ -262,22 +282,23 @@ std::string Settings::token(const std::string& host) const {
   return at == tokens.end() ? "" : at->second;
 }
 
-Settings read_settings(SourceManager& sources, Diagnostics& diags, const Environment& environment,
-                       Dialect /*dialect*/) {
+Settings read_settings(SourceManager& sources, Diagnostics& diags, const Environment& environment, Dialect dialect) {
   Settings settings;
   settings.environment = environment;
+  settings.dialect = dialect;
   const std::string home = environment.get("HOME");
   std::string named = environment.get("TF_CLI_CONFIG_FILE");
   if (named.empty()) named = environment.get("TERRAFORM_CONFIG");
   if (!named.empty())
     read_file_of_settings(named, true, settings, sources, diags);
   else if (!home.empty())
-    read_file_of_settings(home + "/.terraformrc", false, settings, sources, diags);
+    read_file_of_settings(main_settings_file(environment, dialect), false, settings, sources, diags);
   // A file that is named is all that counts, but for tokens that `login` has written.
   std::vector<std::string> more;
   std::error_code error;
   if (!home.empty())
-    for (fs::directory_iterator at(home + "/.terraform.d", error), end; !error && at != end; at.increment(error))
+    for (fs::directory_iterator at(settings_directory(environment, dialect), error), end; !error && at != end;
+         at.increment(error))
       if (is_settings_file(at->path()) && (named.empty() || at->path().filename() == "credentials.tfrc.json"))
         more.push_back(at->path().string());
   std::sort(more.begin(), more.end());
@@ -288,12 +309,13 @@ Settings read_settings(SourceManager& sources, Diagnostics& diags, const Environ
   return settings;
 }
 
-std::vector<InstallMethod> implied_methods(const Environment& environment) {
+std::vector<InstallMethod> implied_methods(const Environment& environment, Dialect dialect) {
   std::vector<std::string> places{environment.resolve(".") + "/terraform.d/plugins"};
   const std::string home = environment.get("HOME");
   if (!home.empty()) places.push_back(home + "/.terraform.d/plugins");
   std::string data_home = environment.get("XDG_DATA_HOME");
   if (data_home.empty() && !home.empty()) data_home = home + "/.local/share";
+  if (!data_home.empty() && dialect == Dialect::OpenTofu) places.push_back(data_home + "/opentofu/plugins");
   if (!data_home.empty()) places.push_back(data_home + "/terraform/plugins");
   std::string data_directories = environment.get("XDG_DATA_DIRS");
   if (data_directories.empty()) data_directories = "/usr/local/share:/usr/share";

@@ -51,13 +51,14 @@ struct Settings {
   std::string token(const std::string& host) const;
 };
 
-// Reads TF_CLI_CONFIG_FILE or `~/.terraformrc`, and `~/.terraform.d/*.tfrc`. Faults are reported. The files may hold
+// Reads TF_CLI_CONFIG_FILE or `~/.terraformrc`, and `~/.terraform.d/*.tfrc`. OpenTofu's dialect prefers
+// `~/.tofurc`, and falls back to the XDG directories. Faults are reported. The files may hold
 // tokens: no diagnostic quotes them.
 Settings read_settings(SourceManager& sources, Diagnostics& diags, const Environment& environment,
                        Dialect dialect = Dialect::NotChosen);
 
 // What `methods` is where no file says it: mirrors in conventional places below the working directory, the home
 // directory and the XDG data directories; a provider that is in one of them is never asked of a registry.
-std::vector<InstallMethod> implied_methods(const Environment& environment);
+std::vector<InstallMethod> implied_methods(const Environment& environment, Dialect dialect = Dialect::NotChosen);
 
 }  // namespace pravo::install

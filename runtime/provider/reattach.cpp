@@ -10,12 +10,12 @@ namespace pravo::provider {
 namespace {
 
 // host/namespace/type in full, of what users may shorten.
-std::string full_address(std::string_view text) {
+std::string full_address(std::string_view text, Dialect dialect) {
   switch (std::count(text.begin(), text.end(), '/')) {
     case 0:
-      return fmt::format("registry.terraform.io/hashicorp/{}", text);
+      return fmt::format("{}/hashicorp/{}", default_registry(dialect), text);
     case 1:
-      return fmt::format("registry.terraform.io/{}", text);
+      return fmt::format("{}/{}", default_registry(dialect), text);
     default:
       return std::string(text);
   }
@@ -23,7 +23,7 @@ std::string full_address(std::string_view text) {
 
 }  // namespace
 
-std::vector<PluginOptions> parse_reattach(std::string_view text, std::string& fault) {
+std::vector<PluginOptions> parse_reattach(std::string_view text, std::string& fault, Dialect dialect) {
   std::vector<PluginOptions> out;
   auto json = nlohmann::json::parse(text, nullptr, false);
   if (!json.is_object()) {
@@ -36,7 +36,7 @@ std::vector<PluginOptions> parse_reattach(std::string_view text, std::string& fa
   };
   for (const auto& [address, entry] : json.items()) {
     PluginOptions plugin;
-    plugin.address = full_address(address);
+    plugin.address = full_address(address, dialect);
     nlohmann::json place = entry.is_object() ? entry.value("Addr", nlohmann::json::object()) : nlohmann::json();
     std::string network = place.is_object() ? string(place, "Network") : std::string();
     std::string where = place.is_object() ? string(place, "String") : std::string();

@@ -34,6 +34,7 @@ struct Module {
   SourceRange anywhere;                 // a range of the first file, for faults without a place of their own
   bool is_template = false;             // a template's text: its variables are names that stand alone
   Dialect dialect = Dialect::NotChosen;
+  bool reads_tofu_files = false;
 
   std::vector<Variable> variables;
   std::vector<Local> locals;
@@ -87,7 +88,7 @@ struct LoadOptions {
   std::string test_directory = "tests";       // where test files are beside the directory itself
   DialectChoice dialect;
   std::shared_ptr<const frontend::StaticInputs> statics;  // may be null
-  bool queries = false;                       // read the root module's query files as a part of it
+  bool queries = false;                                   // read the root module's query files as a part of it
 };
 
 // Reads a directory and every module that it reaches. Faults are reported; the result holds what could be
