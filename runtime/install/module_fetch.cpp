@@ -10,6 +10,7 @@
 #include "ir/base/encoding.h"
 #include "ir/base/trim.h"
 #include "runtime/install/archive.h"
+#include "runtime/install/bucket_fetch.h"
 #include "runtime/install/hash.h"
 #include "runtime/support/file_io.h"
 #include "runtime/support/process.h"
@@ -26,6 +27,11 @@ bool is_archive(std::string_view path) {
   static constexpr std::array<std::string_view, 11> kEndings = {
       ".zip", ".tar", ".tar.gz", ".tgz", ".tar.bz2", ".tbz2", ".tbz", ".tar.xz", ".txz", ".tar.zst", ".tzst"};
   return std::any_of(kEndings.begin(), kEndings.end(), [&](std::string_view ending) { return path.ends_with(ending); });
+}
+
+bool names_archive(const RemoteModule& module) {
+  const std::string archive = module.parameter("archive");
+  return archive != "false" && (!archive.empty() || is_archive(module.url.substr(0, module.url.find('#'))));
 }
 
 bool is_commit(std::string_view ref) {
@@ -59,6 +65,7 @@ class Fetcher {
     if (hops > kMostHops) return {"", "too many redirects"};
     if (module.getter == "git") return {"", clone(module)};
     if (module.getter == "file") return {"", take_directory(module)};
+    if (module.getter == "s3" || module.getter == "gcs") return {"", fetch_bucket(module)};
     if (can_fetch(module)) return fetch_http(module, hops);
     return {"", fmt::format("it redirects to a `{}` address, which is not supported", module.getter)};
   }
@@ -152,25 +159,37 @@ class Fetcher {
     return error ? fmt::format("cannot create `{}`: {}", place_, error.message()) : unpack(archive, place_, stop_);
   }
 
+  // `fault` is that of the download.
+  std::string unpack_download(const std::string& archive, const RemoteModule& module, std::string fault) {
+    if (fault.empty()) fault = check(archive, module.parameter("checksum"));
+    if (fault.empty()) fault = unpack_into_place(archive);
+    std::error_code ignored;
+    fs::remove(archive, ignored);
+    return fault;
+  }
+
+  // --- buckets
+
+  std::string fetch_bucket(const RemoteModule& module) {
+    const std::string archive = place_ + ".archive";
+    if (names_archive(module)) return unpack_download(archive, module, download_bucket_object(module, archive, stop_));
+    if (!module.parameter("checksum").empty()) return "`checksum` applies only to an archive";
+    return download_bucket_prefix(module, place_, stop_);
+  }
+
   // --- web servers
 
   ModuleFetch fetch_http(const RemoteModule& module, int hops) {
     const std::string url = module.url_without({"archive", "checksum"});
-    const std::string archive = module.parameter("archive");
-    const std::string checksum = module.parameter("checksum");
     HttpRequest request;
     request.use_netrc = true;
     request.only_https = url_scheme(url) == "https";
-    if (archive != "false" && (!archive.empty() || is_archive(module.url))) {
+    if (names_archive(module)) {
       request.url = url;
       request.body_file = place_ + ".archive";
       request.progress = progress_;
       const HttpAnswer answer = http_.get(request);
-      std::string fault = answer.ok() ? check(request.body_file, checksum) : answer.why();
-      if (fault.empty()) fault = unpack_into_place(request.body_file);
-      std::error_code ignored;
-      fs::remove(request.body_file, ignored);
-      return {"", fault};
+      return {"", unpack_download(request.body_file, module, answer.ok() ? "" : answer.why())};
     }
     // A page that says where the module is.
     request.url = fmt::format("{}{}terraform-get=1", url, url.find('?') == std::string::npos ? '?' : '&');
@@ -232,7 +251,8 @@ class Fetcher {
 }  // namespace
 
 bool can_fetch(const RemoteModule& module) {
-  return module.getter == "git" || module.getter == "file" || module.getter == "http" || module.getter == "https";
+  constexpr std::array<std::string_view, 6> kGetters = {"git", "file", "http", "https", "s3", "gcs"};
+  return std::ranges::count(kGetters, module.getter) > 0;
 }
 
 ModuleFetch fetch_module(const RemoteModule& module, const std::string& place, Http& http, const std::atomic<int>* stop,
@@ -259,7 +279,8 @@ std::string without_secrets(std::string url) {
     const size_t end = std::min(url.find_first_of("& '", at + 1), url.size());
     const size_t equals = url.find('=', at);
     const std::string name = url.substr(at + 1, std::min(equals, end) - at - 1);
-    const bool shown = equals >= end || name == "ref" || name == "depth" || name == "archive" || name == "checksum";
+    const bool shown = equals >= end || name == "ref" || name == "depth" || name == "archive" || name == "checksum" ||
+                       name == "version" || name == "region" || name == "aws_profile";
     if (!shown) url.replace(equals + 1, end - equals - 1, "...");
     at = shown ? end : equals + 4;
   }

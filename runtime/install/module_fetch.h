@@ -1,4 +1,4 @@
-// Gets the package of a module: by git, as an archive from a web server, from a directory.
+// Gets the package of a module: by git, as an archive from a web server, from a bucket, from a directory.
 #pragma once
 
 #include <atomic>
@@ -15,7 +15,7 @@ struct ModuleFetch {
   std::string fault;      // empty: the package is there
 };
 
-// Whether there is a way to fetch from such an address: not from buckets, nor with Mercurial.
+// Whether there is a way to fetch from such an address: not with Mercurial.
 bool can_fetch(const RemoteModule& module);
 
 // Fetches into `place`, which does not exist and whose parent does. What is left there after a fault has to be removed.

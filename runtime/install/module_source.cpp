@@ -5,6 +5,8 @@
 
 #include <fmt/format.h>
 
+#include "ir/base/bucket_address.h"
+
 namespace pravo::install {
 
 namespace {
@@ -68,7 +70,7 @@ bool spell_out_ssh(Parts& parts) {
   return true;
 }
 
-std::string decode(std::string_view text) {
+std::string decode(std::string_view text, char plus = ' ') {
   std::string out;
   for (size_t i = 0; i < text.size(); ++i) {
     auto digit = [&](size_t at) {
@@ -82,7 +84,7 @@ std::string decode(std::string_view text) {
       out += static_cast<char>(digit(i + 1) * 16 + digit(i + 2));
       i += 2;
     } else {
-      out += text[i] == '+' ? ' ' : text[i];
+      out += text[i] == '+' ? plus : text[i];
     }
   }
   return out;
@@ -109,6 +111,8 @@ std::optional<RegistryModule> parse_registry_module(std::string_view source) {
 
 RemoteModule parse_remote_module(std::string_view source) {
   RemoteModule module;
+  const std::string bucket = spell_out_bucket_source(source);
+  if (!bucket.empty()) source = bucket;
   std::string forced;
   if (const size_t colons = source.find("::");
       colons != std::string_view::npos && source.substr(0, colons).find_first_of("/?:@.") == std::string_view::npos) {
@@ -124,8 +128,6 @@ RemoteModule parse_remote_module(std::string_view source) {
   } else if (parts.package.starts_with('/')) {
     parts.package.insert(0, "file://");
   } else if (parts.package.find("://") == std::string::npos) {
-    // Buckets are written as the address of their web server.
-    if (forced.empty()) forced = parts.package.find(".amazonaws.com/") != std::string::npos ? "s3" : "gcs";
     parts.package.insert(0, "https://");
   }
   const std::string scheme = parts.package.substr(0, parts.package.find("://"));
@@ -136,6 +138,7 @@ RemoteModule parse_remote_module(std::string_view source) {
   module.package = prefix + parts.package + parts.query;
   module.text = fmt::format("{}{}{}{}{}", prefix, parts.package, parts.directory.empty() ? "" : "//", parts.directory,
                             parts.query);
+  if (!bucket.empty()) module.text = without_bucket_keys(module.text);
   std::string_view query = parts.query;
   if (!query.empty()) query.remove_prefix(1);
   while (!query.empty()) {
@@ -153,6 +156,11 @@ std::string RemoteModule::url_without(std::initializer_list<std::string_view> na
   for (size_t i = 0; i < query.size(); ++i)
     if (std::ranges::find(names, query[i].first) == names.end()) out += std::exchange(separator, '&') + raw_query[i];
   return out;
+}
+
+std::string RemoteModule::path() const {
+  const size_t slash = url.find('/', url.find("://") + 3);
+  return slash == std::string::npos ? "" : decode(url.substr(slash + 1, url.find('#', slash) - slash - 1), '+');
 }
 
 std::string RemoteModule::parameter(std::string_view name) const {

@@ -22,7 +22,7 @@ std::optional<RegistryModule> parse_registry_module(std::string_view source);
 
 // A package that is fetched, and the module's directory in it: `git::https://example.com/x.git//network?ref=v1`.
 struct RemoteModule {
-  std::string getter;  // "git", "http", "file"; "s3", "gcs", "hg" are known and cannot be used
+  std::string getter;  // "git", "http", "file", "s3", "gcs"; "hg" is known and cannot be used
   std::string url;     // without directory and query
   std::vector<std::pair<std::string, std::string>> query;  // decoded
   std::vector<std::string> raw_query;                      // each `name=value` of `query` as it is written
@@ -31,6 +31,7 @@ struct RemoteModule {
   std::string text;                                        // with it, as the manifest has it
 
   std::string parameter(std::string_view name) const;  // empty where there is none
+  std::string path() const;                            // of `url`, decoded and without the first slash
   // `url` with the query as it is written, less the parameters that are meant for us: signatures depend on it.
   std::string url_without(std::initializer_list<std::string_view> names) const;
 };

@@ -260,6 +260,9 @@ std::string HttpAnswer::why() const {
       return "the server denied access (403)" + problem;
     case 404:
       return "not found on the server (404)" + problem;
+    case 423:
+      // Terragrunt's provider cache answers so while it downloads, and searches the output for these words.
+      return "the server returned status 423 Locked";
     case 429:
       return "too many requests to the server (429)";
     default:

@@ -129,7 +129,7 @@ def told_faults(root, site):
         (f"{site.url}/nowhere", "", "module-not-fetched", "X-Terraform-Get"),
         (f"{site.url}/round", "", "module-not-fetched", "too many redirects"),
         ("https://someone:very-secret@localhost:1/x.zip", "", "module-not-fetched", "connect"),
-        ("s3::https://s3.amazonaws.com/bucket/x.zip", "", "cannot-fetch-module", "terraform init"),
+        (f"hg::{site.url}/repository", "", "cannot-fetch-module", "terraform init"),
         (net, "> 5", "no-acceptable-module-version", "1.1.0"),
         ("reg.example.com/acme/none/aws", "", "module-not-fetched", "not found in the registry"),
         ("localhost.example.invalid/acme/none/aws", "", "module-not-fetched", "resolve"),

@@ -211,7 +211,7 @@ bool is_remote(std::string_view text) {
   if (text.starts_with("github.com/") || text.starts_with("bitbucket.org/"))
     return split(text.substr(0, text.find('?')), '/').size() >= 3;
   if (text.find(".amazonaws.com/") != std::string_view::npos) return true;
-  return text.starts_with("www.googleapis.com/storage/");
+  return text.find(".googleapis.com/storage/") != std::string_view::npos;
 }
 
 bool escapes(std::string_view sub) {

@@ -9,6 +9,7 @@
 #include "frontend/terraform/load/file_system.h"
 #include "frontend/terraform/load/files.h"
 #include "frontend/terraform/load/version.h"
+#include "ir/base/bucket_address.h"
 #include "ir/base/text_encoding.h"
 
 namespace pravo::load {
@@ -46,8 +47,12 @@ const InstalledModule* Manifest::find(const std::string& path) const {
 namespace {
 
 // Without what `init` adds to a source: the default registry, how a shorthand is fetched. Empty for what can be written
-// in more ways than are known here (buckets, archives).
+// in more ways than are known here (archives).
 std::string source_identity(std::string_view source) {
+  if (std::string bucket = without_bucket_keys(spell_out_bucket_source(source)); !bucket.empty()) {
+    while (bucket.ends_with('/')) bucket.pop_back();
+    return bucket;
+  }
   if (parse_module_source(source, false).kind == ModuleSource::Kind::Registry) {
     std::string_view registry = kDefaultRegistry;
     if (source.starts_with(registry)) source.remove_prefix(registry.size() + 1);
@@ -75,7 +80,8 @@ std::string source_identity(std::string_view source) {
 std::string why_outdated(const InstalledModule& installed, std::string_view source, std::string_view version) {
   const std::string was = source_identity(installed.source);
   const std::string is = source_identity(source);
-  if (!was.empty() && !is.empty() && was != is) return fmt::format("was installed from `{}`", installed.source);
+  if (!was.empty() && !is.empty() && was != is)
+    return fmt::format("was installed from `{}`", without_bucket_keys(installed.source));
   auto found = parse_version(installed.version);
   auto wanted = parse_version_constraints(version);
   if (!found || !wanted || version.empty() || !found->prerelease.empty()) return {};

@@ -119,7 +119,8 @@ void add_credentials_of_url(std::string_view url, SourceRange start, std::vector
     const size_t equals = url.find('=', begin);
     if (equals >= end) continue;
     const std::string_view name = url.substr(begin, equals - begin);
-    if (names_secret_value(name) || name == "sig" || name == "pwd" || name == "sshkey" || name == "apikey")
+    if (names_secret_value(name) || name == "sig" || name == "pwd" || name == "sshkey" || name == "apikey" ||
+        name.starts_with("aws_access_"))
       add(equals + 1, end);
   }
 }
@@ -136,10 +137,12 @@ void add_url_credentials(const SourceManager& sources, SourceRange within, std::
   const size_t earliest = within.begin - std::min<size_t>(within.begin, kLongestUrl);
   const size_t line = earliest + (text.substr(earliest, within.begin - earliest).rfind('\n') + 1);
   const std::string_view searched = text.substr(0, within.end);
-  for (size_t at = searched.find("://", line); at != std::string_view::npos; at = searched.find("://", at + 3)) {
-    const SourceRange start{within.file, static_cast<uint32_t>(at), static_cast<uint32_t>(at + 3)};
-    add_credentials_of_url(url_without_interpolations(text.substr(start.end)), start, out);
-  }
+  // The source of a module in S3 needs no scheme.
+  for (const std::string_view mark : {"://", ".amazonaws.com/"})
+    for (size_t at = searched.find(mark, line); at != std::string_view::npos; at = searched.find(mark, at + 3)) {
+      const SourceRange start{within.file, static_cast<uint32_t>(at), static_cast<uint32_t>(at + 3)};
+      add_credentials_of_url(url_without_interpolations(text.substr(start.end)), start, out);
+    }
 }
 
 }  // namespace pravo::query

@@ -17,14 +17,11 @@ namespace {
 
 class BucketBackend final : public Backend {
  public:
-  BucketBackend(BucketAddress address, std::unique_ptr<google::Credentials> credentials, const Environment& environment,
-                std::string prefix, Keys keys)
-      : bucket_(std::move(address), std::move(credentials), environment),
-        prefix_(std::move(prefix)),
-        keys_(std::move(keys)) {}
+  BucketBackend(std::shared_ptr<Bucket> bucket, std::string prefix, Keys keys)
+      : bucket_(std::move(bucket)), prefix_(std::move(prefix)), keys_(std::move(keys)) {}
 
   Outcome<std::vector<std::string>> workspaces() override {
-    Outcome<std::vector<std::string>> names = bucket_.list(prefix_);
+    Outcome<std::vector<std::string>> names = bucket_->list(prefix_);
     const size_t around = prefix_.size() + kStateSuffix.size();
     std::erase_if(names.value,
                   [&](const auto& name) { return name.size() <= around || !name.ends_with(kStateSuffix); });
@@ -33,11 +30,11 @@ class BucketBackend final : public Backend {
   }
 
   std::unique_ptr<Client> open(const std::string& workspace) override {
-    return open_state_object(bucket_, prefix_ + workspace, keys_);
+    return open_state_object(*bucket_, prefix_ + workspace, keys_);
   }
 
  private:
-  Bucket bucket_;
+  const std::shared_ptr<Bucket> bucket_;
   const std::string prefix_;
   const Keys keys_;
 };
@@ -79,8 +76,8 @@ Outcome<Keys> keys_of(const Settings& settings) {
   return keys;
 }
 
-google::CredentialOptions credential_options(const Settings& settings) {
-  google::CredentialOptions options{settings.environment(), "https://www.googleapis.com/auth/devstorage.read_write"};
+google::CredentialOptions credential_options(const Settings& settings, const std::string& scope) {
+  google::CredentialOptions options{settings.environment(), scope};
   options.access_token = settings.text("access_token", {"GOOGLE_OAUTH_ACCESS_TOKEN"});
   options.credentials = settings.text("credentials", {"GOOGLE_BACKEND_CREDENTIALS", "GOOGLE_CREDENTIALS"});
   options.impersonate = settings.text("impersonate_service_account", {"GOOGLE_BACKEND_IMPERSONATE_SERVICE_ACCOUNT",
@@ -93,15 +90,25 @@ google::CredentialOptions credential_options(const Settings& settings) {
 }
 
 Outcome<std::shared_ptr<Backend>> configure(const Settings& settings) {
+  Outcome<std::shared_ptr<Bucket>> bucket =
+      open_bucket(settings, "https://www.googleapis.com/auth/devstorage.read_write");
+  if (bucket.failure) return *bucket.failure;
+  Outcome<Keys> keys = keys_of(settings);
+  if (keys.failure) return *keys.failure;
+  return std::shared_ptr<Backend>(std::make_shared<BucketBackend>(
+      std::move(bucket.value), normal_prefix(settings.text("prefix")), std::move(keys.value)));
+}
+
+}  // namespace
+
+Outcome<std::shared_ptr<Bucket>> open_bucket(const Settings& settings, const std::string& scope) {
   const std::string bucket = settings.text("bucket");
   if (bucket.empty()) return invalid("bucket", "is required");
   if (!std::ranges::all_of(bucket, [](char c) { return llvm::isAlnum(c) || c == '-' || c == '_' || c == '.'; }))
     return invalid("bucket", "must be the name of a bucket, without `gs://` or a path");
-  google::CredentialOptions options = credential_options(settings);
+  google::CredentialOptions options = credential_options(settings, scope);
   if (!std::ranges::all_of(options.universe, [](char c) { return llvm::isAlnum(c) || c == '-' || c == '.'; }))
     return invalid("universe_domain", "must be a domain name");
-  Outcome<Keys> keys = keys_of(settings);
-  if (keys.failure) return *keys.failure;
 
   std::string endpoint = settings.text("storage_custom_endpoint",
                                        {"GOOGLE_BACKEND_STORAGE_CUSTOM_ENDPOINT", "GOOGLE_STORAGE_CUSTOM_ENDPOINT"});
@@ -113,12 +120,11 @@ Outcome<std::shared_ptr<Backend>> configure(const Settings& settings) {
       address_of(bucket, endpoint.empty() ? "https://storage." + options.universe : endpoint);
   if (address.failure) return *address.failure;
 
-  return std::shared_ptr<Backend>(std::make_shared<BucketBackend>(
+  return std::make_shared<Bucket>(
       std::move(address.value), emulator.empty() ? std::make_unique<google::Credentials>(std::move(options)) : nullptr,
-      settings.environment(), normal_prefix(settings.text("prefix")), std::move(keys.value)));
+      settings.environment());
 }
 
-}  // namespace
 }  // namespace gcs
 
 const BackendKind& gcs_backend() {

@@ -7,4 +7,13 @@ namespace pravo::remote {
 
 const BackendKind& gcs_backend();
 
+namespace gcs {
+
+class Bucket;
+
+// The bucket, endpoint and credentials that the backend's settings and the environment name. It makes no request.
+Outcome<std::shared_ptr<Bucket>> open_bucket(const Settings& settings, const std::string& scope);
+
+}  // namespace gcs
+
 }  // namespace pravo::remote

@@ -86,11 +86,14 @@ Failure Bucket::failure(const WebResponse& response, std::string_view verb, std:
   return out;
 }
 
-Outcome<std::vector<std::string>> Bucket::list(const std::string& prefix) {
+Outcome<std::vector<std::string>> Bucket::list(const std::string& prefix) { return list_below(prefix, "/"); }
+
+Outcome<std::vector<std::string>> Bucket::list_below(const std::string& prefix, const std::string& delimiter) {
   std::vector<std::string> names;
   std::string page;
   do {
-    oauth::Fields query = {{"prefix", prefix}, {"delimiter", "/"}};
+    oauth::Fields query = {{"prefix", prefix}};
+    if (!delimiter.empty()) query.emplace_back("delimiter", delimiter);
     if (!page.empty()) query.emplace_back("pageToken", page);
     const Outcome<WebResponse> reply = send({"GET", oauth::with_query(objects_url(), query)});
     if (reply.failure) return *reply.failure;
@@ -129,6 +132,20 @@ Outcome<Stored> Bucket::read(const std::string& object, const Keys& keys) {
     return Stored{std::move(reply.value.body), std::move(generation)};
   }
   return unreliable("it is listed, but not found");
+}
+
+Outcome<std::string> Bucket::download(const std::string& object, const std::string& generation) {
+  oauth::Fields query = {{"alt", "media"}};
+  if (!generation.empty()) query.emplace_back("generation", generation);
+  Outcome<WebResponse> reply = send({"GET", oauth::with_query(objects_url() + '/' + escape_component(object), query)});
+  if (reply.failure) return *reply.failure;
+  if (reply.value.status == 404)
+    return Failure{Failure::Kind::Permanent, fmt::format("`{}` does not exist{}", describe(object),
+                                                         generation.empty() ? "" : " in generation " + generation)};
+  if (reply.value.status != 200) return failure(reply.value, "read", object);
+  if (matches_checksum(reply.value)) return std::move(reply.value.body);
+  return Failure{Failure::Kind::Transient,
+                 fmt::format("cannot read `{}`: the data does not match its checksum", describe(object))};
 }
 
 Outcome<std::string> Bucket::write(const std::string& object, std::string_view data, const std::string& generation,

@@ -32,6 +32,10 @@ class Bucket {
   std::string describe(std::string_view object) const;
   // The names that have no `/` after the prefix.
   Outcome<std::vector<std::string>> list(const std::string& prefix);
+  // With an empty delimiter, all names with the prefix.
+  Outcome<std::vector<std::string>> list_below(const std::string& prefix, const std::string& delimiter);
+  // An object that must exist, in this generation; empty: the current one.
+  Outcome<std::string> download(const std::string& object, const std::string& generation);
   Outcome<Stored> read(const std::string& object, const Keys& keys = {});
   // On condition that the object has this generation, or with an empty one that it does not exist.
   Outcome<std::string> write(const std::string& object, std::string_view data, const std::string& generation,

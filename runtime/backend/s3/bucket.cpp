@@ -82,8 +82,18 @@ Failure Bucket::failure(const WebResponse& response, std::string_view verb, std:
   return aws::permanent(fmt::format("cannot {}: the bucket does not exist (NoSuchBucket)", action), "bucket");
 }
 
-Outcome<std::optional<Object>> Bucket::get(const std::string& key) {
+Outcome<std::optional<Object>> Bucket::get(const std::string& key) { return get_version(key, ""); }
+
+Outcome<std::string> Bucket::download(const std::string& key, const std::string& version) {
+  Outcome<std::optional<Object>> object = get_version(key, version);
+  if (object.failure) return *object.failure;
+  if (!object.value) return aws::permanent(fmt::format("`{}` does not exist", url(key)));
+  return std::move(object.value->data);
+}
+
+Outcome<std::optional<Object>> Bucket::get_version(const std::string& key, const std::string& version) {
   aws::Request read = request("GET", key);
+  if (!version.empty()) read.query["versionId"] = version;
   read.headers = options_.read_headers;
   if (options_.checksums) read.headers["x-amz-checksum-mode"] = "ENABLED";
   Outcome<WebResponse> sent = session_->send(read);

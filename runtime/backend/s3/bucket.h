@@ -40,6 +40,8 @@ class Bucket {
 
   // Nothing only if the store says NoSuchKey.
   Outcome<std::optional<Object>> get(const std::string& key);
+  // An object that must exist, in this version; empty: the current one.
+  Outcome<std::string> download(const std::string& key, const std::string& version);
   // All keys with this prefix, from all pages.
   Outcome<std::vector<std::string>> list(const std::string& prefix);
 
@@ -59,6 +61,7 @@ class Bucket {
 
  private:
   aws::Request request(std::string method, const std::string& key) const;
+  Outcome<std::optional<Object>> get_version(const std::string& key, const std::string& version);
   Outcome<WebResponse> send_put(const std::string& key, std::string_view data, const aws::Fields& headers);
   Outcome<std::string> etag_of(const Outcome<WebResponse>& response, const std::string& key) const;
   Failure failure(const WebResponse& response, std::string_view verb, std::string_view key) const;

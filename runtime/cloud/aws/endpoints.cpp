@@ -115,6 +115,18 @@ Outcome<Endpoints> Endpoints::configure(const Settings& settings, const Profiles
   return out;
 }
 
+bool Endpoints::is_trusted_store(const Address& store) const {
+  const auto configured = custom_.find(Service::S3);
+  return install::is_loopback_host(store.host) ||
+         (configured != custom_.end() && configured->second.scheme == store.scheme &&
+          install::comparable_host(configured->second.host) == install::comparable_host(store.host));
+}
+
+void Endpoints::use_store(Address store) {
+  custom_[Service::S3] = std::move(store);
+  path_style_ = true;
+}
+
 Address Endpoints::standard(Service service, std::string_view region) const {
   const Partition& partition =
       *std::ranges::find_if(kPartitions, [&](const Partition& one) { return region.starts_with(one.region_prefix); });

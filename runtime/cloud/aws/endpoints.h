@@ -32,6 +32,11 @@ class Endpoints {
   // `region` is a valid part of a host name.
   Address of(Service service, std::string_view region, std::string_view bucket = {}) const;
 
+  // Whether a store is on this machine, or is the S3 endpoint that the user has configured.
+  bool is_trusted_store(const Address& store) const;
+  // Sends the requests for S3 to a store, with the bucket in the path.
+  void use_store(Address store);
+
  private:
   Address standard(Service service, std::string_view region) const;
 

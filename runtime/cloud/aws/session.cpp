@@ -17,6 +17,7 @@ struct SessionOptions {
   RetryPolicy retries;
   Endpoints endpoints;
   WebOptions web;
+  bool may_send_token = true;
 };
 
 class SigningSession final : public Session {
@@ -24,9 +25,10 @@ class SigningSession final : public Session {
   SigningSession(const Settings& settings, SessionOptions options)
       : region_(std::move(options.region)),
         retries_(options.retries),
+        may_send_token_(options.may_send_token),
         transport_(std::move(options.endpoints), std::move(options.web)),
         chain_(settings, {transport_, std::move(options.sts_region)}),
-        credentials_([this] { return chain_.fetch(); }) {
+        credentials_([this] { return fetch_credentials(); }) {
     transport_.conceal(settings.text("sse_customer_key", {"AWS_SSE_CUSTOMER_KEY"}));
   }
 
@@ -71,8 +73,18 @@ class SigningSession final : public Session {
   }
 
  private:
+  // A signature discloses no secret key and is valid only for its host, but a token travels as it is.
+  Outcome<Credentials> fetch_credentials() {
+    Outcome<Credentials> credentials = chain_.fetch();
+    if (may_send_token_ || credentials.value.token.empty()) return credentials;
+    return permanent(
+        "temporary AWS credentials are not sent to another store; if they are meant for it, set AWS_ENDPOINT_URL_S3 to "
+        "its URL, or else name its profile with `?aws_profile=`");
+  }
+
   const std::string region_;
   const RetryPolicy retries_;
+  const bool may_send_token_;
   Transport transport_;
   CredentialChain chain_;
   CredentialCache credentials_;
@@ -172,7 +184,9 @@ std::vector<Setting> session_settings() {
           {"use_fips_endpoint", flag}};
 }
 
-Outcome<std::shared_ptr<Session>> open_session(const Settings& settings) {
+Outcome<std::shared_ptr<Session>> open_session(const Settings& settings) { return open_store_session(settings, ""); }
+
+Outcome<std::shared_ptr<Session>> open_store_session(const Settings& settings, const std::string& url) {
   if (Status failure = CredentialChain::check(settings)) return *failure;
   const Outcome<Profiles> profiles = Profiles::load(settings);
   if (profiles.failure) return *profiles.failure;
@@ -192,9 +206,16 @@ Outcome<std::shared_ptr<Session>> open_session(const Settings& settings) {
        {check_region(settings, region, "region"), check_region(settings, sts_region, "sts_region"), retries.failure,
         endpoints.failure, web.failure})
     if (failure) return *failure;
-  return std::shared_ptr<Session>(
-      std::make_shared<SigningSession>(settings, SessionOptions{std::move(region), std::move(sts_region), retries.value,
-                                                                std::move(endpoints.value), std::move(web.value)}));
+  bool may_send_token = true;
+  if (!url.empty()) {
+    std::optional<Address> store = parse_address(url);
+    if (!store) return permanent("the store's address must be an HTTP URL without user info");
+    may_send_token = settings.has("access_key") || endpoints.value.is_trusted_store(*store);
+    endpoints.value.use_store(std::move(*store));
+  }
+  return std::shared_ptr<Session>(std::make_shared<SigningSession>(
+      settings, SessionOptions{std::move(region), std::move(sts_region), retries.value, std::move(endpoints.value),
+                               std::move(web.value), may_send_token}));
 }
 
 }  // namespace pravo::remote::aws

@@ -49,4 +49,8 @@ std::vector<Setting> session_settings();
 // Checks the settings and reads the shared configuration files. It makes no request and runs no program.
 Outcome<std::shared_ptr<Session>> open_session(const Settings& settings);
 
+// The same for the S3-compatible store at `url`, which a module's source names, and so perhaps a stranger. Unless the
+// store is_trusted_store(), or the settings hold the keys, no session token is sent to it. An empty `url` is AWS.
+Outcome<std::shared_ptr<Session>> open_store_session(const Settings& settings, const std::string& url);
+
 }  // namespace pravo::remote::aws
