@@ -81,7 +81,7 @@ class Fetch {
       wrong("those reported by the mirror");
       return false;
     }
-    result_.checked = !options_.allowed.empty() || !offer_.hashes.empty() || !offer_.sha256.empty();
+    result_.checked = !offer_.hashes.empty() || !offer_.sha256.empty();
     result_.other_platforms = !offer_.sha256.empty();
     result_.hashes = offer_.all_hashes;
     result_.hashes.push_back(hash);

@@ -24,13 +24,22 @@ constexpr size_t kMostCandidates = 6;
 
 // What came of one provider. Diagnostics wait until all are done: they are reported in the order of addresses.
 struct Outcome {
-  enum class Fault : uint8_t { None, NotFound, NoVersion, Locked, Platform, Checksum, Failed } fault = Fault::None;
+  enum class Fault : uint8_t {
+    None,
+    NotFound,
+    NoVersion,
+    Locked,
+    Platform,
+    Checksum,
+    Signature,
+    Failed
+  } fault = Fault::None;
   std::string why;
   std::string version;  // the one at fault
   std::vector<Version> candidates;
   ProviderLock lock;
   bool one_platform = false;
-  bool from_registry = false;
+  Signer signer;
   bool own = false;  // the one that is part of this program will do
 };
 
@@ -159,9 +168,10 @@ class Installer {
     if (!offer) {
       failed(out, fault.kind == SourceFault::Kind::Platform ? Outcome::Fault::Platform : Outcome::Fault::Failed,
              version, std::move(fault.text));
+      if (fault.bad_signature) out.fault = Outcome::Fault::Signature;
       return;
     }
-    tell(Event::Fetching, address, version, "");
+    tell(Event::Fetching, address, version, options_.platform);
     FetchOptions options;
     // What is linked from a mirror needs no copy in a cache.
     const bool cached = !options_.cache.empty() && offer->kind != PackageOffer::Kind::Directory;
@@ -171,7 +181,7 @@ class Installer {
     options.allowed = out.lock.hashes;
     options.stop = options_.stop;
     options.progress = [&](uint64_t received, uint64_t total) {
-      tell(Event::Fetching, address, version, "", received, total);
+      tell(Event::Fetching, address, version, options_.platform, received, total);
     };
     FetchedPackage package = fetch_package(*offer, address, out.lock.version, http_, options);
     if (!package.fault.empty()) {
@@ -186,10 +196,11 @@ class Installer {
         return;
       }
     }
-    out.from_registry = package.other_platforms;
+    out.signer = offer->signer;
     out.one_platform = !package.other_platforms && out.lock.hashes.size() == 1;
-    tell(Event::Installed, address, version,
-         package.checked ? "checksum verified" : "not verified: no checksum available");
+    const std::lock_guard lock(mutex_);
+    observer_.on_event(
+        {Event::Installed, address.short_text(), version, options_.platform, 0, 0, out.signer, package.checked});
   }
 
   const LockFile& lock_;
@@ -219,6 +230,10 @@ class Report {
     const SourceRange place = main_place(requirement);
     switch (outcome.fault) {
       case Outcome::Fault::None:
+        if (outcome.signer.warn_expired) diags_.emit(place, diag::ProviderKeyExpired, name, outcome.signer.key_id);
+        return;
+      case Outcome::Fault::Signature:
+        diags_.emit(place, diag::ProviderSignature, name, outcome.version, outcome.why);
         return;
       case Outcome::Fault::NotFound: {
         auto built = diags_.emit(place, diag::ProviderNotFound, name, outcome.why);
@@ -286,7 +301,6 @@ InstallResult install_providers(const std::vector<ProviderRequirement>& requirem
   for (size_t i = 0; i < requirements.size(); ++i) {
     Outcome& outcome = outcomes[i];
     if (!interrupted) report.add(requirements[i], outcome);
-    result.from_registry |= outcome.from_registry;
     for (const std::string& warning : source.warnings(requirements[i].address))
       diags.emit(main_place(requirements[i]), diag::RegistryWarning, requirements[i].address.short_text(), warning);
     if (outcome.one_platform) result.one_platform.push_back(requirements[i].address.short_text());

@@ -30,7 +30,6 @@ struct InstallResult {
   bool ok = false;                        // no errors, and no interrupt
   LockFile lock;                          // as it is to be written when all is well
   std::vector<std::string> one_platform;  // providers whose lock has a checksum for this platform only
-  bool from_registry = false;             // something was checked against a registry's checksums
   std::set<ProviderAddress> own;          // none could be had, and the ones of this program will do
 };
 

@@ -91,7 +91,8 @@ class MirrorWriter {
     if (why.empty() && archive != place) why = staging_.publish(name, place);
     if (!why.empty()) return why;
     archives[platform] = {{"hashes", {hash}}, {"url", name}};
-    observer_.on_event({InstallEvent::Kind::Installed, address_.short_text(), version_.to_string(), place, 0, 0});
+    observer_.on_event({InstallEvent::Kind::Installed, address_.short_text(), version_.to_string(), platform, 0, 0,
+                        offer->signer, !offer->sha256.empty()});
     return "";
   }
 
@@ -107,8 +108,8 @@ class MirrorWriter {
     request.use_netrc = true;
     request.only_https = offer.place.starts_with("https:");
     request.progress = [&](uint64_t received, uint64_t total) {
-      observer_.on_event({InstallEvent::Kind::Fetching, address_.short_text(), version_.to_string(), "for " + platform,
-                          received, total});
+      observer_.on_event(
+          {InstallEvent::Kind::Fetching, address_.short_text(), version_.to_string(), platform, received, total});
     };
     request.progress(0, 0);
     const HttpAnswer answer = http_.get(request);

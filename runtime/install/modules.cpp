@@ -174,6 +174,10 @@ class ModuleInstaller {
   static std::string join(const std::string& a, const std::string& b) {
     return a.empty() || b.empty() ? a + b : a + "/" + b;
   }
+  static std::string shown_source(const Job& job) {
+    const auto module = job.request->registry ? parse_registry_module(job.request->source) : std::nullopt;
+    return module ? module->host + "/" + module->path : without_secrets(job.remote.package);
+  }
   std::string place(const Job& job) const { return options_.directory + "/" + job.request->key; }
 
   void fetch(const std::vector<Job*>& group) {
@@ -183,11 +187,11 @@ class ModuleInstaller {
       for (Job* job : group) job->fault = why;
     };
     if (!staging.fault().empty()) return fail_all(staging.fault());
-    for (const Job* job : group) tell(Event::Fetching, *job, without_secrets(job->remote.package));
-    const ModuleFetch result = fetch_module(
-        first.remote, staging.path("0"), services_.http(), options_.stop, [&](uint64_t received, uint64_t total) {
-          tell(Event::Fetching, first, without_secrets(first.remote.package), received, total);
-        });
+    for (const Job* job : group) tell(Event::ModuleFetching, *job, shown_source(*job));
+    const ModuleFetch result = fetch_module(first.remote, staging.path("0"), services_.http(), options_.stop,
+                                            [&](uint64_t received, uint64_t total) {
+                                              tell(Event::ModuleFetching, first, shown_source(first), received, total);
+                                            });
     if (!result.fault.empty()) return fail_all(result.fault);
     std::error_code error;
     for (size_t i = 1; i < group.size(); ++i) copy(staging.path("0"), staging.path(std::to_string(i)));
@@ -196,7 +200,7 @@ class ModuleInstaller {
       job.directory = join(result.directory, job.directory);
       job.fault = find_directory(staging.path(std::to_string(i)), job.directory);
       if (job.fault.empty()) job.fault = staging.publish(std::to_string(i), place(job));
-      if (job.fault.empty()) tell(Event::Installed, job, join(place(job), job.directory));
+      if (job.fault.empty()) tell(Event::ModuleInstalled, job, join(place(job), job.directory));
     }
   }
 

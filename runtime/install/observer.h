@@ -13,8 +13,8 @@ struct InstallEvent {
     Waiting,          // for another run that installs in the same directory
     Finding,          // a version of `name`; `detail` are the constraints, empty: any
     Reusing,          // the version of the lock file
-    Fetching,         // `name` in `version`; again and again while it goes on
-    Installed,        // `signer` and `checked` say how it was verified
+    Fetching,         // `name` in `version`, for the platform `detail`; repeated while the download goes on
+    Installed,        // for the platform `detail`; `signer` and `checked` say how it was verified
     Present,          // it was there already
     Linked,           // from the cache; `detail` is its directory
     Own,              // the one that is part of this program; `detail` says why no other
@@ -27,7 +27,7 @@ struct InstallEvent {
   uint64_t received = 0;  // bytes
   uint64_t total = 0;     // 0: not known
   Signer signer{};
-  bool checked = false;  // against a checksum of its source or of the lock file
+  bool checked = false;  // against a checksum of its source
 };
 
 class InstallObserver {

@@ -57,7 +57,8 @@ SignaturePolicy signature_policy(Dialect dialect, std::string_view host, const E
           .allow_unsigned =
               host == default_registry(dialect) && environment.get("OPENTOFU_ENFORCE_GPG_VALIDATION") != "true",
           .allow_expired_key = allow_expired,
-          .allow_expired_signature = allow_expired};
+          .allow_expired_signature = allow_expired,
+          .warn_expired = true};
 }
 
 Signer verify_checksums(std::string_view document, std::string_view signature, std::span<const SigningKey> keys,
@@ -78,7 +79,7 @@ Signer verify_checksums(std::string_view document, std::string_view signature, s
     if (verdict.kind == Verdict::Kind::UnknownIssuer) continue;
     if (std::string why = objection_to(verdict, policy); !why.empty()) return refuse(std::move(why));
     Signer signer{Signer::Kind::Author, key_id_of(verdict.fingerprint),
-                  verdict.key_expired || verdict.signature_expired};
+                  policy.warn_expired && (verdict.key_expired || verdict.signature_expired)};
     if (verdict.fingerprint == policy.anchors.official_fingerprint) {
       signer.kind = Signer::Kind::HashiCorp;
     } else if (!key.trust_signature.empty() && !policy.anchors.partner_key.empty()) {

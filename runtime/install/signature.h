@@ -25,8 +25,8 @@ struct Signer {
     Partner,
     HashiCorp,
   } kind = Kind::None;
-  std::string key_id;  // of the primary key
-  bool expired = false;
+  std::string key_id;         // of the primary key
+  bool warn_expired = false;  // the key or the signature has expired, and the policy warns of that
 };
 
 // The keys that establish an identity. Without them, every signer is an author.
@@ -40,6 +40,7 @@ struct SignaturePolicy {
   bool allow_unsigned = false;
   bool allow_expired_key = false;
   bool allow_expired_signature = false;
+  bool warn_expired = false;
 };
 
 // The rules of Terraform, or of OpenTofu in its dialect, for the providers of a registry.

@@ -201,9 +201,7 @@ void record_target(Compilation& c, const BackendTarget& target) {
   if (failure) c.diags.emit({}, diag::BackendNotRecorded, failure.message());
 }
 
-}  // namespace
-
-InitializedBackend initialize_backend(Compilation& c, const BackendInitOptions& options) {
+InitializedBackend settle_backend(Compilation& c, const BackendInitOptions& options) {
   InitializedBackend out;
   const std::optional<load::BackendBlock> block = find_remote_block(c, c.diags);
   if (c.diags.has_errors()) return out;
@@ -234,6 +232,23 @@ InitializedBackend initialize_backend(Compilation& c, const BackendInitOptions& 
           target->place, only_default ? "default" : current_workspace(c.environment), {}, StateAccess::Read, c.diags))
     out.state = runtime::StateManager(std::move(*backend)).read(c.diags);
   if (out.state) record_target(c, *target);
+  return out;
+}
+
+}  // namespace
+
+InitializedBackend initialize_backend(Compilation& c, const BackendInitOptions& options) {
+  const auto recorded = [&] {
+    runtime::FileError ignored;  // settle_backend() reports it
+    return runtime::read_file(backend_record_path(c), ignored).value_or("");
+  };
+  const std::string before = recorded();
+  InitializedBackend out = settle_backend(c, options);
+  out.was_recorded = !before.empty();
+  if (const std::string after = recorded(); out.state && !after.empty() && (after != before || options.reconfigure)) {
+    const std::optional<RemoteRecord> record = read_remote_record(c);
+    out.configured = record ? record->type : "local";
+  }
   return out;
 }
 

@@ -13,7 +13,7 @@ class InstallReporter : public install::InstallObserver {
   // One line of progress.
   virtual void say(std::string_view text) = 0;
   // A step of `init`. `code` is the `message_code` that Terraform gives it in JSON.
-  virtual void step(std::string_view /*code*/, std::string_view text) { say(text); }
+  virtual void step(std::string_view code, std::string_view text) = 0;
   virtual void report(const Compilation& compilation) = 0;
   // An error that is not a diagnostic.
   virtual void fault(std::string_view text) = 0;

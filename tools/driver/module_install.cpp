@@ -174,7 +174,7 @@ class ModuleLoader {
         continue;
       }
       for (const auto& [key, where] : walk.found())
-        ui_.say(fmt::format("- {}: found in {}", printable(key), printable(where)));
+        ui_.say(fmt::format("- {} in {}", printable(key), printable(where)));
       if (!walk.missing().empty()) fetch(walk.missing(), compilation->diags);
       if (!write_manifest(compilation->diags) || walk.missing().empty() || compilation->diags.has_errors() || stopped())
         return compilation;

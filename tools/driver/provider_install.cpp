@@ -64,6 +64,8 @@ bool InstallSession::copy_module(const std::string& source) {
     ui_.fault("-from-module requires an empty working directory");
     return false;
   }
+  ui_.step("copying_configuration_message",
+           fmt::format("Copying configuration from \"{}\"...", printable(install::without_secrets(source))));
   const auto kind = load::parse_module_source(source, false).kind;
   std::string fault;
   {
@@ -170,8 +172,6 @@ void InstallSession::install_providers(Compilation& compilation, const runtime::
 
 void InstallSession::write_lock(const install::LockFile& before, const install::InstallResult& result,
                                 const ProviderInstallOptions& options, Diagnostics& diags) {
-  if (result.from_registry)
-    ui_.say("Packages were verified against registry checksums; signature verification is not supported yet.");
   if (before.providers == result.lock.providers) return;
   if (options.read_only_lock) {
     if (std::string change = changed_choice(before, result.lock); !change.empty())
@@ -188,9 +188,12 @@ void InstallSession::write_lock(const install::LockFile& before, const install::
     diags.emit({}, diag::LockFileNotWritten, error.what);
     return;
   }
-  ui_.say(before.providers.empty()
-              ? "Provider selections were recorded in .terraform.lock.hcl. Commit this file to version control."
-              : "Provider selections have changed. Review the changes in .terraform.lock.hcl.");
+  if (before.providers.empty())
+    ui_.step("lock_info",
+             "Provider selections were recorded in .terraform.lock.hcl. Commit this file to version control.");
+  else
+    ui_.step("dependencies_lock_changes_info",
+             "Provider selections have changed. Review the changes in .terraform.lock.hcl.");
 }
 
 }  // namespace pravo::driver

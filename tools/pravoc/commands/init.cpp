@@ -8,6 +8,7 @@
 
 #include "ir/base/duration.h"
 #include "ir/diagnostics/install.h"
+#include "ir/diagnostics/load.h"
 #include "runtime/plugins.h"
 #include "runtime/provider/plugin.h"
 #include "tools/driver/cue_packages.h"
@@ -33,6 +34,7 @@ namespace {
 struct InitOptions : driver::BackendInitOptions {
   bool backend = true;
   bool input = true;
+  bool ignore_remote_version = false;
   bool get = true;
   bool upgrade = false;
   bool json = false;
@@ -64,7 +66,8 @@ void learn_schemas(const driver::Compilation& compilation, const runtime::State*
   runtime::ProviderAddresses addresses = driver::used_providers(compilation, state);
   // The packages of a specification are generated from its schemas right away.
   if (!compilation.is_specification())
-    for (const provider::PluginOptions& plugin : runtime::find_plugins(".", Environment(), compilation.dialect.dialect).found)
+    for (const provider::PluginOptions& plugin :
+         runtime::find_plugins(".", Environment(), compilation.dialect.dialect).found)
       if (addresses.contains(plugin.address) && runtime::defer_schemas(plugin)) addresses.erase(plugin.address);
   runtime::load_schemas(addresses, schemas.providers);
   for (const std::string& address : addresses) {
@@ -78,11 +81,10 @@ void learn_schemas(const driver::Compilation& compilation, const runtime::State*
 // False after an error was shown.
 bool generate_packages(driver::Compilation& compilation, provider::Registry& providers, InstallUi& ui) {
   compilation.diags = Diagnostics();
-  ui.heading("CUE packages:");
+  ui.heading("", "CUE packages:");
   for (const std::string& path :
        driver::write_cue_packages(compilation, *runtime::live_schemas(providers), compilation.diags))
     ui.say(fmt::format("- wrote {}", printable(path)));
-  ui.heading("");
   ui.report(compilation);
   return !compilation.diags.has_errors();
 }
@@ -95,8 +97,27 @@ std::string copied_text(const driver::InitializedBackend& backend) {
   return fmt::format("Copied {} state{}; {}.", backend.copied, backend.copied == 1 ? "" : "s", advice);
 }
 
+void report_backend(const driver::InitializedBackend& backend, const InitOptions& options, InstallUi& ui) {
+  if (!backend.configured.empty() && backend.was_recorded && (options.migrate || options.force_copy))
+    ui.step("backend_reconfigure", "Backend configuration changed!");
+  if (backend.copied > 0) ui.say(copied_text(backend));
+  if (!backend.configured.empty())
+    ui.step("backend_configured_success",
+            fmt::format("Successfully configured the backend \"{}\"!", printable(backend.configured)));
+}
+
+bool calls_modules(const load::Configuration& configuration) {
+  return !configuration.modules.empty() && !configuration.root().calls.empty();
+}
+
+void announce_providers(const driver::Compilation& compilation, InstallUi& ui) {
+  ui.step("initializing_provider_plugin_from_config_message",
+          compilation.dialect.is_opentofu() ? "Initializing provider plugins..."
+                                            : "Initializing provider plugins found in the configuration...");
+}
+
 void run_init(const InitOptions& options, Session& session) {
-  InstallUi ui(session, options.json);
+  InstallUi ui(session, options.json ? InstallWording::Json : InstallWording::Text);
   session.exit_code = kError;
   if (std::string fault = fault_of(options); !fault.empty()) return ui.fault(fault);
   InterruptWatch interrupts;
@@ -111,21 +132,26 @@ void run_init(const InitOptions& options, Session& session) {
   modules.tags = options.tags;
   modules.stop = &interrupts.count();
   bool faults = false;
-  ui.heading("Modules:");
+  if (options.upgrade)
+    ui.heading("upgrading_modules_message", "Upgrading modules...");
+  else
+    ui.heading("initializing_modules_message", "Initializing modules...");
   auto compilation = driver::load_and_fetch_modules(modules, install.services(), ui, faults);
   if (interrupts.count() != 0)
     return ui.fault("interrupted: completed downloads were kept; run the command again to finish");
   const bool specification = compilation->is_specification();
+  if (options.get && compilation->is_terraform() && calls_modules(compilation->terraform())) ui.show_heading();
   if (compilation->diags.has_errors()) return ui.report(*compilation);
+  ui.set_dialect(compilation->dialect.dialect);
 
   // For the providers that its objects need. A state that cannot be reached is no reason to install nothing.
   std::optional<runtime::State> state;
   if (options.backend) {
     driver::BackendInitOptions backend_options = options;
     backend_options.stop = &interrupts.count();
+    ui.step("initializing_backend_message", "Initializing the backend...");
     driver::InitializedBackend backend = driver::initialize_backend(*compilation, backend_options);
-    ui.heading("");
-    if (backend.copied > 0) ui.say(copied_text(backend));
+    report_backend(backend, options, ui);
     if (!backend.valid_arguments || (interrupts.count() != 0 && !backend.state)) return ui.report(*compilation);
     state = std::move(backend.state);
   }
@@ -133,9 +159,8 @@ void run_init(const InitOptions& options, Session& session) {
   providers.upgrade = options.upgrade;
   providers.read_only_lock = !options.lockfile.empty();
   providers.plugin_directories = options.plugin_directories;
-  ui.heading("Providers:");
+  announce_providers(*compilation, ui);
   install.install_providers(*compilation, state ? &*state : nullptr, providers);
-  ui.heading("");
   if (interrupts.count() != 0)
     return ui.fault("interrupted: completed installations were kept, and the lock file is unchanged");
   ui.report(*compilation);
@@ -144,10 +169,20 @@ void run_init(const InitOptions& options, Session& session) {
   learn_schemas(*compilation, state ? &*state : nullptr, schemas, ui);
   if (specification && !generate_packages(*compilation, schemas.providers, ui)) return;
   session.exit_code = kOk;
-  if (specification) return ui.say(R"(pravo has been initialised. Run "pravo plan" to see what it would do.)");
-  ui.say(session.out().paint(options.json ? Style::Plain : Style::Add, "Ready.") +
-         (faults ? " The configuration has errors; run `pravoc check` to see them."
-                 : " Run `pravoc check` to check the configuration, or `pravoc plan` to preview changes."));
+  if (specification)
+    return ui.step("output_init_success_message",
+                   R"(pravo has been initialised. Run "pravo plan" to see what it would do.)");
+  const Dialect product = Dialect::NotChosen;
+  const std::string_view name = product == Dialect::NotChosen ? "pravoc" : dialect_title(product);
+  const auto is_empty = [](const Diagnostic& diagnostic) { return diagnostic.kind == diag::NoConfiguration.kind; };
+  if (std::ranges::any_of(compilation->diags.all(), is_empty))
+    return ui.step("output_init_empty_message", fmt::format("{} initialized in an empty directory!", name));
+  ui.step("output_init_success_message",
+          session.out().paint(options.json ? Style::Plain : Style::Add,
+                              fmt::format("{} has been successfully initialized!", name)));
+  ui.step("output_init_success_cli_message",
+          faults ? "The configuration has errors; run `pravoc check` to see them."
+                 : "Run `pravoc check` to check the configuration, or `pravoc plan` to preview changes.");
 }
 
 struct GetOptions {
@@ -157,7 +192,7 @@ struct GetOptions {
 };
 
 void run_get(const GetOptions& options, Session& session) {
-  InstallUi ui(session, options.json);
+  InstallUi ui(session, options.json ? InstallWording::Json : InstallWording::Text);
   session.exit_code = kError;
   InterruptWatch interrupts;
   driver::InstallSession install(ui, interrupts.count());
@@ -205,6 +240,8 @@ void add_init_options(CLI::App& command, InitOptions& options) {
   command.add_flag("--reconfigure", options.reconfigure, "Use the new backend configuration without migrating state");
   command.add_flag("--migrate-state", options.migrate, "Use the new backend configuration and migrate existing state");
   command.add_flag("--force-copy", options.force_copy, "Migrate, and overwrite a different state at the destination");
+  command.add_flag("--ignore-remote-version", options.ignore_remote_version,
+                   "Ignored; it concerns only the `remote` backend and HCP Terraform");
   add_tag_option(command, options.tags);
   add_lock_flags(command, options.state);
 }

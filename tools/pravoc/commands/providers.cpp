@@ -4,12 +4,14 @@
 #include <filesystem>
 #include <map>
 #include <set>
+#include <span>
 
 #include <fmt/format.h>
 #include <CLI/CLI.hpp>
 
 #include "frontend/terraform/load/address.h"
 #include "ir/diagnostics/install.h"
+#include "runtime/install/hash.h"
 #include "runtime/install/mirror.h"
 #include "runtime/install/staging.h"
 #include "runtime/support/file_io.h"
@@ -19,6 +21,8 @@
 #include "tools/driver/state_place.h"
 #include "tools/driver/workspaces.h"
 #include "tools/pravoc/commands/install_commands.h"
+#include "tools/pravoc/options/arguments.h"
+#include "tools/pravoc/options/help.h"
 #include "tools/pravoc/process/interrupts.h"
 #include "tools/pravoc/terminal/session.h"
 #include "tools/pravoc/ui/install_ui.h"
@@ -27,8 +31,11 @@ namespace pravo::cli {
 
 namespace {
 
-std::unique_ptr<driver::Compilation> load_only() {
+// Without a directory of tests, none is loaded.
+std::unique_ptr<driver::Compilation> load_only(const std::string& test_directory) {
   driver::CompileOptions options;
+  options.tests = !test_directory.empty();
+  options.test_directory = test_directory;
   options.read_variables = false;
   options.run_lowering = false;
   return driver::compile(options);
@@ -44,7 +51,7 @@ class RequirementTree {
   std::string text() {
     out_ = "\nProviders required by configuration:\n.\n";
     if (c_.is_terraform())
-      add(c_.terraform().root(), "", "");
+      add(c_.terraform(), c_.terraform().root(), "", "", c_.terraform().tests);
     else
       add_imported();
     return std::move(out_);
@@ -62,7 +69,24 @@ class RequirementTree {
       line("", --left == 0, fmt::format("provider[{}]{}{}", address, all.empty() ? "" : " ", all));
   }
 
-  void add(const load::Module& module, const std::string& path, const std::string& indent) {
+  // A test file has a line for each run with a module of its own.
+  void add_test(const load::TestFile& file, bool last) {
+    std::string name = "test." + file.name.substr(0, file.name.rfind(".tftest."));
+    std::replace(name.begin(), name.end(), '/', '.');
+    line("", last, name);
+    const std::string indent = last ? "    " : "│   ";
+    const auto has_module = [](const load::TestRun& run) { return run.module != UINT32_MAX; };
+    auto left = std::ranges::count_if(file.runs, has_module);
+    for (const load::TestRun& run : file.runs) {
+      if (!has_module(run)) continue;
+      line(indent, --left == 0, fmt::format("run.{}", c_.names.text(run.name.id)));
+      const load::Configuration& loaded = *c_.terraform().test_modules[run.module];
+      if (!loaded.modules.empty()) add(loaded, loaded.root(), "", indent + (left == 0 ? "    " : "│   "));
+    }
+  }
+
+  void add(const load::Configuration& configuration, const load::Module& module, const std::string& path,
+           const std::string& indent, std::span<const load::TestFile> tests = {}) {
     // Of this module alone: what it calls has lines of its own.
     std::map<std::string, std::vector<std::string>> providers;
     for (const load::RequiredProvider& required : module.required_providers) {
@@ -81,7 +105,7 @@ class RequirementTree {
     for (const load::ModuleCall& call : module.calls) calls.push_back(&call);
     std::sort(calls.begin(), calls.end(),
               [&](const auto* a, const auto* b) { return c_.names.text(a->name.id) < c_.names.text(b->name.id); });
-    size_t left = providers.size() + calls.size();
+    size_t left = providers.size() + tests.size() + calls.size();
     for (const auto& [address, constraints] : providers) {
       std::string all;
       for (const std::string& part : constraints) all += (all.empty() ? "" : ", ") + part;
@@ -90,12 +114,13 @@ class RequirementTree {
            fmt::format("provider[{}]{}{}", address, all.empty() ? "" : " ",
                        all.empty() || !parsed ? all : constraints_text(*parsed)));
     }
+    for (const load::TestFile& file : tests) add_test(file, --left == 0);
     for (const load::ModuleCall* call : calls) {
       const std::string name = fmt::format("{}module.{}", path, c_.names.text(call->name.id));
       const bool last = --left == 0;
       line(indent, last, name + (call->target == UINT32_MAX ? " (not installed)" : ""));
       if (call->target != UINT32_MAX)
-        add(c_.terraform().modules[call->target], name + ".", indent + (last ? "    " : "│   "));
+        add(configuration, configuration.modules[call->target], name + ".", indent + (last ? "    " : "│   "));
     }
   }
 
@@ -107,9 +132,9 @@ class RequirementTree {
   std::string out_;
 };
 
-void run_providers(Session& session) {
-  auto compilation = load_only();
-  InstallUi ui(session, false);
+void run_providers(const std::string& test_directory, Session& session) {
+  auto compilation = load_only(test_directory);
+  InstallUi ui(session, InstallWording::Text);
   if (compilation->diags.has_errors()) {
     session.exit_code = kError;
     return ui.report(*compilation);
@@ -136,13 +161,19 @@ struct PackageOptions {
   std::string network_mirror;
   std::vector<std::string> providers;  // empty: all that the configuration needs
   std::string directory;               // of the mirror to write
+  std::string test_directory;
+  bool use_plugin_cache = false;
+  bool use_lock_file = true;
 };
 
 // What both commands start with: the configuration, what it needs, and the lock file.
 class PackageWork {
  public:
   PackageWork(const PackageOptions& options, Session& session)
-      : session_(session), ui_(session, false, "downloaded"), install_(ui_, interrupts_.count()), options_(options) {}
+      : session_(session),
+        ui_(session, InstallWording::Download),
+        install_(ui_, interrupts_.count()),
+        options_(options) {}
 
   bool start() {
     session_.exit_code = kError;
@@ -153,11 +184,12 @@ class PackageWork {
         ui_.fault(fmt::format("`{}` is not a valid platform; use OS_ARCH, such as `linux_amd64`", printable(platform)));
         return false;
       }
-    compilation_ = load_only();
+    compilation_ = load_only(options_.test_directory);
+    ui_.set_dialect(compilation_->dialect.dialect);
     if (compilation_->diags.has_errors()) return finish();
     requirements_ = driver::provider_requirements(*compilation_, nullptr, install_.settings(), compilation_->diags);
     if (!options_.providers.empty() && !select()) return false;
-    lock_ = install::read_lock_file(".", compilation_->sources, compilation_->diags);
+    if (options_.use_lock_file) lock_ = install::read_lock_file(".", compilation_->sources, compilation_->diags);
     if (compilation_->diags.has_errors()) return finish();
     // Checksums are worth recording when they come from where a provider is published, not from a copy.
     install::InstallMethod method;
@@ -172,7 +204,6 @@ class PackageWork {
   void lock() {
     install::LockFile merged = lock_;
     for (const std::string& platform : options_.platforms) {
-      ui_.heading(platform + ":");
       install::Staging staging(std::filesystem::temp_directory_path().string());
       if (!staging.fault().empty()) return ui_.fault(staging.fault());
       install::InstallOptions install_options;
@@ -181,7 +212,12 @@ class PackageWork {
       install_options.stop = &interrupts_.count();
       // The versions are chosen; their checksums are what is to be found out.
       install::LockFile chosen = merged;
-      for (auto& [address, provider] : chosen.providers) provider.hashes.clear();
+      if (options_.use_plugin_cache) {
+        install_options.cache = install_.settings().plugin_cache;
+        install_options.cache_may_break_lock = install_.settings().cache_may_break_lock;
+      }
+      for (auto& [address, provider] : chosen.providers)
+        if (!is_cached(install_options, address, provider)) provider.hashes.clear();
       install::InstallResult result = install::install_providers(requirements_, chosen, install_options, *source_,
                                                                  install_.http(), ui_, compilation_->diags);
       if (!result.ok) return static_cast<void>(finish());
@@ -219,6 +255,16 @@ class PackageWork {
   }
 
  private:
+  // Whether the plugin cache has a package that the lock file knows, which then needs no download.
+  static bool is_cached(const install::InstallOptions& options, const install::ProviderAddress& address,
+                        const install::ProviderLock& lock) {
+    if (options.cache.empty()) return false;
+    std::string ignored;
+    const std::string package =
+        install::package_directory(options.cache, address, lock.version.to_string(), options.platform);
+    return install::has_hash(lock.hashes, install::package_hash(package, options.stop, ignored));
+  }
+
   // Reports; always false.
   bool finish() {
     if (interrupts_.count() != 0)
@@ -282,7 +328,16 @@ void add_platforms(CLI::App& command, PackageOptions& options) {
       ->allow_extra_args(false);
 }
 
+void add_test_directory(CLI::App& command, std::string& directory) {
+  directory = "tests";
+  command.add_option("--test-directory", directory, "Additional directory to search for test files (default: tests)")
+      ->type_name("DIR");
+}
+
 void add_lock_options(CLI::App& command, PackageOptions& options) {
+  add_test_directory(command, options.test_directory);
+  command.add_flag("--enable-plugin-cache", options.use_plugin_cache,
+                   "Use and fill the plugin cache, instead of downloading every package");
   add_platforms(command, options);
   command
       .add_option("--fs-mirror", options.filesystem_mirror,
@@ -299,8 +354,10 @@ void add_lock_options(CLI::App& command, PackageOptions& options) {
 
 void add_providers_commands(CLI::App& app, Session& session) {
   auto* command = app.add_subcommand("providers", "Show the providers required by the configuration and the state");
-  command->callback([command, &session] {
-    if (command->get_subcommands().empty()) run_providers(session);
+  auto test_directory = std::make_shared<std::string>();
+  add_test_directory(*command, *test_directory);
+  command->callback([command, test_directory, &session] {
+    if (command->get_subcommands().empty()) run_providers(*test_directory, session);
   });
 
   // Options take time, and most runs are of other commands.
@@ -319,6 +376,8 @@ void add_providers_commands(CLI::App& app, Session& session) {
   auto mirror_options = std::make_shared<PackageOptions>();
   mirror->preparse_callback([mirror_options, mirror](size_t) {
     add_platforms(*mirror, *mirror_options);
+    add_switch(*mirror, "--lock-file", mirror_options->use_lock_file,
+               "Ignore the lock file, and mirror the newest allowed versions");
     mirror->add_option("DIRECTORY", mirror_options->directory, "Directory of the mirror")->required();
   });
   mirror->callback([mirror_options, &session] {

@@ -9,20 +9,25 @@
 #include "tools/driver/compile.h"
 #include "tools/driver/install_reporter.h"
 #include "tools/pravoc/terminal/session.h"
+#include "tools/pravoc/ui/install_lines.h"
 #include "tools/pravoc/ui/json_ui.h"
 
 namespace pravo::cli {
 
 class InstallUi : public driver::InstallReporter {
  public:
-  // `done` is the word for a package that has arrived.
-  InstallUi(Session& session, bool json, std::string_view done = "installed");
+  InstallUi(Session& session, InstallWording wording);
+
+  void set_dialect(Dialect dialect) { dialect_ = dialect; }
 
   void on_event(const install::InstallEvent& event) override;
   // A line of its own.
   void say(std::string_view text) override;
-  // Before the first line about a module or a provider.
-  void heading(std::string_view text);
+  void step(std::string_view code, std::string_view text) override;
+  // A step that is shown only if a line follows it.
+  void heading(std::string_view code, std::string_view text);
+  // Shows the heading now, if it is still waiting.
+  void show_heading();
   void report(const driver::Compilation& compilation) override;
   void fault(std::string_view text) override;
 
@@ -31,10 +36,12 @@ class InstallUi : public driver::InstallReporter {
   void show_status(const install::InstallEvent& event);
 
   Session& session_;
-  std::string done_;
+  InstallWording wording_;
+  Dialect dialect_ = Dialect::NotChosen;
   std::unique_ptr<JsonUi> json_;
+  std::string heading_code_;
   std::string heading_;             // that waits for its first line
-  std::set<std::string> fetching_;  // what was said to be fetched, where there is no line for what goes on
+  std::set<std::string> fetching_;  // the lines of the downloads that have been announced
   bool status_ = false;             // the last line is about what goes on now
 };
 

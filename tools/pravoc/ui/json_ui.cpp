@@ -155,6 +155,10 @@ void JsonUi::warning(std::string_view text) { say(Severity::Warning, text); }
 
 void JsonUi::log(std::string_view text) { write("info", std::string(text), "log", Json::object()); }
 
+void JsonUi::init_output(std::string_view code, std::string_view text) {
+  write("info", std::string(text), "init_output", Json{{"message_code", code}});
+}
+
 // --- what is planned
 
 void JsonUi::partly_planned(const runtime::Plan& plan) { changes(plan); }

@@ -40,6 +40,8 @@ class JsonUi : public RunUi {
   void applied(const runtime::ApplyResult& result, bool destroy) override;
   // What has no form of its own.
   void log(std::string_view text);
+  // A step of `init`.
+  void init_output(std::string_view code, std::string_view text);
 
  private:
   using Json = nlohmann::ordered_json;

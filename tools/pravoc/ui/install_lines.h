@@ -1,0 +1,27 @@
+// The progress lines of `init`, `get`, `providers lock` and `providers mirror`. Scripts and test suites search for
+// Terraform's, so these are the same.
+#pragma once
+
+#include <cstdint>
+#include <string>
+#include <string_view>
+
+#include "ir/base/dialect.h"
+#include "ir/diagnostics/diagnostics.h"
+#include "runtime/install/observer.h"
+
+namespace pravo::cli {
+
+enum class InstallWording : uint8_t {
+  Text,
+  Json,      // the `@message` of a `log` line
+  Download,  // of a package that is only inspected or mirrored
+};
+
+// Empty if the event has no line in this wording.
+std::string install_line(const install::InstallEvent& event, InstallWording wording, Dialect dialect);
+
+// Terraform's summary of an error of `init`, by which wrappers decide whether to retry. Empty if there is none.
+std::string_view install_error_title(const Diagnostic& diagnostic);
+
+}  // namespace pravo::cli
