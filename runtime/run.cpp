@@ -7,6 +7,7 @@
 
 #include <fmt/format.h>
 
+#include "ir/diagnostics/actions.h"
 #include "ir/diagnostics/runtime.h"
 #include "ir/program/cue_addresses.h"
 #include "ir/schema/builtin_schemas.h"
@@ -182,6 +183,18 @@ void record_variables(const RunContext& context, Plan& plan) {
             [](const PlanVariable& a, const PlanVariable& b) { return a.name < b.name; });
 }
 
+// One message for each place in the source.
+void report_action_cycles(const Plan& plan, Order& order, Diagnostics& diags) {
+  std::unordered_set<const TriggeredActionInfo*> reported;
+  for (const ActionInvocation* invocation : find_cyclic_invocations(plan, order)) {
+    const LifecycleTrigger& trigger = *invocation->trigger;
+    const ResourceInfo& resource = order.graph.info(order.graph.find(trigger.resource.resource.static_text()));
+    const TriggeredActionInfo& named = resource.action_triggers[trigger.block].actions[trigger.position];
+    if (reported.insert(&named).second)
+      diags.emit(named.range, diag::ActionCycle, invocation->address.to_string(), trigger.resource.to_string());
+  }
+}
+
 }  // namespace
 
 PlanResult make_plan(const RunContext& context, provider::Registry& providers, const PlanOptions& options, State prior,
@@ -216,6 +229,7 @@ PlanResult make_plan(const RunContext& context, provider::Registry& providers, c
   Diagnostics found;
   PlanWalk walk(context, providers, found, options, plan);
   result.interrupted = !walk.make();
+  if (!result.interrupted && !found.has_errors()) report_action_cycles(plan, *context.order, found);
   builtin::withhold_credentials(plan);
   if (options.import) {
     // Nothing else is told, and nothing else changes.
@@ -241,7 +255,7 @@ PlanResult make_plan(const RunContext& context, provider::Registry& providers, c
     if (!there.empty())
       report.help(fmt::format("available addresses: {}; specify one, quoted for the shell, or repeat `-replace`",
                               choices(wanted.to_string(), std::move(there))));
-    else if (plan.partial())
+    else if (plan.partial() && !plan.is_invoke())
       report.help("`-target` or `-exclude` may omit it from the plan; adjust them to include it");
   }
   diags.append(std::move(found));
@@ -255,7 +269,7 @@ ApplyResult apply_plan(const RunContext& context, provider::Registry& providers,
   PRAVOC_CHECK(!plan.errored);
   result.state = plan.prior.clone();
   Diagnostics found;
-  if (plan.partial()) found.emit({}, diag::PartialApply);
+  if (plan.partial() && !plan.is_invoke()) found.emit({}, diag::PartialApply);
   ProviderAddresses recorded;
   for (const InstanceChange& change : plan.changes)
     if (recorded.find(change.provider) == recorded.end()) recorded.insert(change.provider);

@@ -190,9 +190,10 @@ class Validation {
     provider::Provider* provider = this->provider(info.provider_address, info.range);
     if (provider == nullptr || !config) return;
     const ProviderSchema& schemas = provider->schema();
-    const SchemaTable& table = info.mode == ResourceMode::Managed ? schemas.resources
-                               : info.mode == ResourceMode::Data  ? schemas.data_sources
-                                                                  : schemas.ephemeral_resources;
+    const SchemaTable& table = info.mode == ResourceMode::Managed  ? schemas.resources
+                               : info.mode == ResourceMode::Data   ? schemas.data_sources
+                               : info.mode == ResourceMode::Action ? schemas.actions
+                                                                   : schemas.ephemeral_resources;
     const std::string_view type = program_.text(info.type);
     const Schema* schema = table.find(type);
     if (schema == nullptr) return;  // said when names were resolved

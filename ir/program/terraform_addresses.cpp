@@ -208,6 +208,8 @@ std::optional<InstanceAddress> InstanceAddress::parse(std::string_view text) {
     out.resource.mode = ResourceMode::Data;
   else if (cursor.take("ephemeral."))
     out.resource.mode = ResourceMode::Ephemeral;
+  else if (cursor.take("action."))
+    out.resource.mode = ResourceMode::Action;
   if (!cursor.name(out.resource.type) || !cursor.take(".") || !cursor.name(out.resource.name) || !cursor.key(out.key) ||
       !cursor.done())
     return std::nullopt;

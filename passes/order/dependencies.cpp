@@ -45,6 +45,16 @@ bool varies_by_itself(const Program& program, const ModuleBody& body, InstId id)
 
 }  // namespace
 
+std::vector<InstId> trigger_uses(const ResourceInfo& info) {
+  std::vector<InstId> uses;
+  for (const ActionTriggerInfo& trigger : info.action_triggers) {
+    if (trigger.condition.valid()) uses.push_back(trigger.condition);
+    for (const TriggeredActionInfo& named : trigger.actions)
+      if (named.key.valid()) uses.push_back(named.key);
+  }
+  return uses;
+}
+
 // Works out what each value depends on, from the values themselves: depth first over the instructions of all static
 // modules, with a stack of its own.
 class DependencyGraph::Builder {
@@ -290,6 +300,7 @@ class DependencyGraph::Builder {
       add_beside_itself(m, info.inst, provisioner.config, all);
       add_beside_itself(m, info.inst, provisioner.connection, all);
     }
+    for (InstId use : trigger_uses(info)) get({m, Kind::Value, use.index});
     NodeIndex self = g_.resource(m, r);
     NodeIndex needs = join(all, self);
     g_.explicit_[self] = explicitly;
@@ -439,6 +450,25 @@ DependencyGraph::DependencyGraph(const StaticModules& modules, const ProviderCon
 NodeIndex DependencyGraph::of_value(uint32_t module, InstId inst) const {
   NodeIndex known = values_[module][inst.index];
   return known < nodes_.size() ? known : kNoNode;
+}
+
+std::vector<NodeIndex> DependencyGraph::triggered_actions(NodeIndex resource) const {
+  const uint32_t module = nodes_[resource].module;
+  std::vector<NodeIndex> actions;
+  for (const ActionTriggerInfo& trigger : info(resource).action_triggers)
+    for (const TriggeredActionInfo& named : trigger.actions)
+      actions.push_back(this->resource(module, modules_.body(module).inst(named.action).payload));
+  std::sort(actions.begin(), actions.end());
+  actions.erase(std::unique(actions.begin(), actions.end()), actions.end());
+  return actions;
+}
+
+std::vector<NodeIndex> DependencyGraph::trigger_needs(NodeIndex node) const {
+  if (!nodes_[node].is_resource()) return {};
+  std::vector<NodeIndex> needs = triggered_actions(node);
+  for (InstId use : trigger_uses(info(node)))
+    if (const NodeIndex need = of_value(nodes_[node].module, use); need != kNoNode) needs.push_back(need);
+  return needs;
 }
 
 std::string DependencyGraph::address(NodeIndex resource) const {

@@ -28,6 +28,9 @@ struct DependencyNode {
   bool is_resource() const { return module != UINT32_MAX; }
 };
 
+// The conditions and keys in the `action_trigger` blocks of a resource.
+std::vector<InstId> trigger_uses(const ResourceInfo& info);
+
 class DependencyGraph {
  public:
   // With `values`, only what a value is made of counts: not depends_on, what the modules around it wait for, or how its
@@ -73,6 +76,11 @@ class DependencyGraph {
   std::vector<std::string> awaited_modules(NodeIndex data) const;
   // As explicit_dependencies(), for the outputs of a module.
   NodeIndex scope_dependencies(uint32_t module) const { return scopes_[module]; }
+
+  // The actions that a resource's triggers name, each once. The resource does not need them: an action may refer to it.
+  std::vector<NodeIndex> triggered_actions(NodeIndex resource) const;
+  // Those, and what the conditions and keys of the triggers depend on. Empty for a join.
+  std::vector<NodeIndex> trigger_needs(NodeIndex node) const;
 
   // The place of a resource in an order in which each comes after what it needs.
   uint32_t rank(NodeIndex resource) const { return ranks_[resource]; }

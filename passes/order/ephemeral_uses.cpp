@@ -168,6 +168,8 @@ std::vector<NodeIndex> EphemeralUses::of_checks_and_outputs() {
   auto add = [&](const std::vector<NodeIndex>& more) { out.insert(out.end(), more.begin(), more.end()); };
   for (uint32_t m = 0; m < modules_.size(); ++m) {
     for (const CheckInfo& check : modules_.body(m).checks) add(of_value(m, check.inst));
+    for (const ResourceInfo& resource : modules_.body(m).resources)
+      for (InstId use : trigger_uses(resource)) add(of_value(m, use));
     for (const OutputInfo& output : modules_.body(m).outputs)
       if (m == 0 || !output.preconditions.empty()) add(of_value(m, output.inst));
   }

@@ -2,8 +2,12 @@
 #pragma once
 
 #include <cstdint>
+#include <map>
 #include <optional>
+#include <span>
 #include <string>
+#include <string_view>
+#include <vector>
 
 #include "ir/program/address.h"
 #include "ir/value/value.h"
@@ -15,6 +19,10 @@ enum class TriggerEvent : uint8_t { BeforeCreate, AfterCreate, BeforeUpdate, Aft
 constexpr bool is_before(TriggerEvent event) {
   return event == TriggerEvent::BeforeCreate || event == TriggerEvent::BeforeUpdate;
 }
+
+// As Terraform's JSON has it: "BeforeCreate".
+std::string_view trigger_event_text(TriggerEvent event);
+std::optional<TriggerEvent> find_trigger_event(std::string_view text);
 
 // The place in a resource's `lifecycle` block that asks for an invocation.
 struct LifecycleTrigger {
@@ -31,5 +39,9 @@ struct ActionInvocation {
   Value config;
   std::optional<LifecycleTrigger> trigger;  // none: -invoke asks for it
 };
+
+// The invocations of each resource instance in the order in which they run, by the instance's address.
+using InvocationsByResource = std::map<std::string, std::vector<const ActionInvocation*>>;
+InvocationsByResource group_by_resource(std::span<const ActionInvocation> invocations);
 
 }  // namespace pravo::runtime

@@ -6,6 +6,7 @@ namespace pravo::runtime {
 
 bool Plan::applyable() const {
   if (errored) return false;
+  if (!invocations.empty()) return true;
   auto changes_something = [](const auto& change) { return change.action != Action::NoOp; };
   if (mode == PlanMode::RefreshOnly)
     return std::any_of(drift.begin(), drift.end(), changes_something) ||
@@ -26,6 +27,7 @@ const InstanceObject* prior_object(const Plan& plan, const InstanceChange& chang
 
 PlanCounts count_changes(const Plan& plan) {
   PlanCounts counts;
+  counts.invoke = static_cast<unsigned>(plan.invocations.size());
   for (const InstanceChange& change : plan.changes) {
     if (change.is_import()) ++counts.import;
     switch (change.action) {

@@ -110,6 +110,19 @@ void append_change(std::string& out, std::string_view kind, const InstanceChange
   record.count("schema", change.schema_version);
 }
 
+// A record of its own kind, so that a program that cannot invoke actions refuses the plan.
+void append_invocation(std::string& out, const ActionInvocation& invocation) {
+  Record record(out, "invocation");
+  record.text("address", invocation.address.to_string());
+  record.text("provider", invocation.provider);
+  record.value("config", invocation.config);
+  if (!invocation.trigger) return;
+  record.text("resource", invocation.trigger->resource.to_string());
+  record.text("event", trigger_event_text(invocation.trigger->event));
+  record.count("block", invocation.trigger->block);
+  record.count("position", invocation.trigger->position);
+}
+
 std::vector<std::string> texts(const std::vector<TargetAddress>& targets) {
   std::vector<std::string> out;
   for (const TargetAddress& target : targets) out.push_back(target.to_string());
@@ -151,6 +164,7 @@ void stream_records(const Plan& plan, StateSchemas& schemas, TextSink sink) {
     record.texts("excludes", texts(plan.excludes));
     record.flag("ahead", plan.is_ahead);
     record.flag("errored", plan.errored);
+    record.flag("triggers_planned", plan.triggers_planned);
     record.texts("ephemeral_given", plan.ephemeral_given);
     record.texts("hidden_outputs", plan.hidden_outputs);
     record.texts("same_endpoints", plan.same_endpoints);
@@ -183,6 +197,10 @@ void stream_records(const Plan& plan, StateSchemas& schemas, TextSink sink) {
   }
   for (const InstanceChange& change : plan.drift) {
     append_change(out, "drift", change);
+    drain_if_full(out, sink);
+  }
+  for (const ActionInvocation& invocation : plan.invocations) {
+    append_invocation(out, invocation);
     drain_if_full(out, sink);
   }
   for (const OutputChange& change : plan.outputs) {

@@ -52,6 +52,8 @@ class PlanParser {
           read_change(plan_.changes);
         } else if (kind == "drift") {
           read_change(plan_.drift);
+        } else if (kind == "invocation") {
+          read_invocation();
         } else if (kind == "output") {
           read_output();
         } else if (kind == "check") {
@@ -112,6 +114,8 @@ class PlanParser {
         read_elements(reader_, [&] { plan_.excludes.push_back(read_target()); });
       } else if (key == "ahead") {
         plan_.is_ahead = read_flag(reader_);
+      } else if (key == "triggers_planned") {
+        plan_.triggers_planned = read_flag(reader_);
       } else if (key == "errored") {
         plan_.errored = read_flag(reader_);
       } else if (key == "ephemeral_given") {
@@ -289,6 +293,31 @@ class PlanParser {
     if (!has_after) change.after = change.before;
     share_module(change.address.resource);
     changes.push_back(std::move(change));
+  }
+
+  void read_invocation() {
+    ActionInvocation& invocation = plan_.invocations.emplace_back();
+    const auto trigger = [&]() -> LifecycleTrigger& {
+      return invocation.trigger ? *invocation.trigger : invocation.trigger.emplace();
+    };
+    read_members(reader_, [&](std::string_view key) {
+      if (key == "address")
+        invocation.address = known(plan_.addresses().parse_instance(read_text(reader_)), "address");
+      else if (key == "provider")
+        invocation.provider = read_text(reader_);
+      else if (key == "config")
+        invocation.config = read_value(reader_, shapes_);
+      else if (key == "resource")
+        trigger().resource = known(plan_.addresses().parse_instance(read_text(reader_)), "address");
+      else if (key == "event")
+        trigger().event = known(find_trigger_event(read_text(reader_)), "event");
+      else if (key == "block")
+        trigger().block = static_cast<uint32_t>(read_count(reader_));
+      else if (key == "position")
+        trigger().position = static_cast<uint32_t>(read_count(reader_));
+      else
+        reader_.skip_value();
+    });
   }
 
   // Changes of one module share its path, which makes comparing them cheap.

@@ -89,7 +89,6 @@ bool Run::compile(bool for_saved_plan, std::optional<InputsByName> inputs) {
   if (!encryption) return false;
   encryption_ = std::move(*encryption);
   if (encryption_.is_unused) c.diags.emit({}, diag::NotEncrypted, "state");
-  action_triggers_ = ActionTriggers(c);
   c.configuration->release_declarations();
   return true;
 }
@@ -153,7 +152,6 @@ runtime::PlanResult Run::plan(const runtime::PlanOptions& options, runtime::Stat
 }
 
 bool Run::is_supported(const runtime::Plan& plan) {
-  action_triggers_.refuse_triggered(plan, diags);
   tofu_.check_plan(plan, diags);
   return !diags.has_errors();
 }

@@ -38,6 +38,7 @@ void decode_variable(FileContext& context, const RawBlock& block, Declarations& 
 void decode_locals(FileContext& context, const RawBlock& block, Declarations& out);
 void decode_output(FileContext& context, const RawBlock& block, Declarations& out);
 void decode_resource(FileContext& context, const RawBlock& block, ResourceMode mode, Declarations& out);
+void decode_action(FileContext& context, const RawBlock& block, Declarations& out);
 void decode_module_call(FileContext& context, const RawBlock& block, Declarations& out);
 void decode_check(FileContext& context, const RawBlock& block, Declarations& out);
 void decode_import(FileContext& context, const RawBlock& block, Declarations& out);
@@ -46,6 +47,9 @@ void decode_removed(FileContext& context, const RawBlock& block, Declarations& o
 void decode_language(FileContext& context, const RawBlock& block, Declarations& out);
 
 // --- parts that several kinds of blocks share
+
+// The two labels of a resource of any mode.
+void check_resource_names(FileContext& context, const Resource& resource);
 
 // `count` and `for_each`, of which there may be one.
 void decode_repetition(FileContext& context, const Content& content, Expr& count, Expr& for_each);
@@ -76,6 +80,8 @@ CheckRule decode_check_rule(FileContext& context, const RawBlock& block);
 
 // A `lifecycle` block of a resource, data source or ephemeral resource.
 void decode_lifecycle(FileContext& context, const RawBlock& block, Resource& resource);
+
+void decode_action_trigger(FileContext& context, const RawBlock& block, Resource& resource);
 
 // A `provisioner` block, and the `connection` in it. `in_removed`: it is one of a `removed` block.
 std::optional<Provisioner> decode_provisioner(FileContext& context, const RawBlock& block, bool in_removed);

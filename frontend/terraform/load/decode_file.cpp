@@ -24,6 +24,7 @@ constexpr std::pair<std::string_view, Decode> kDecoders[] = {
     {"provider", decode_provider},
     {"terraform", decode_terraform},
     {"ephemeral", decode_mode<ResourceMode::Ephemeral>},
+    {"action", decode_action},
     {"moved", decode_moved},
     {"import", decode_import},
     {"check", decode_check},

@@ -21,7 +21,7 @@ class LifecycleDecoder {
       refuse_arguments(content);
     for (const RawBlock& nested : content.blocks) {
       if (nested.row->name == "action_trigger") {
-        resource_.action_triggers.push_back(decode_action_trigger(nested));
+        decode_action_trigger(context_, nested, resource_);
         continue;
       }
       CheckRule rule = decode_check_rule(context_, nested);
@@ -33,24 +33,6 @@ class LifecycleDecoder {
   }
 
  private:
-  ActionTrigger decode_action_trigger(const RawBlock& block) {
-    const ActionTrigger always{block.header, true, true, true};
-    const Body body = read_open_body(context_, block.body);
-    const Attribute* events = body.find(context_.names.intern("events"));
-    if (events == nullptr || context_.tree.kind(events->value.node) != hcl::NodeKind::Tuple) return always;
-    ActionTrigger trigger{block.header};
-    for (uint32_t i = 0; i < context_.tree.child_count(events->value.node); ++i) {
-      const std::string_view event = context_.text(context_.tree.child(events->value.node, i));
-      if (event.find("_create") != std::string_view::npos)
-        trigger.on_create = true;
-      else if (event.find("_update") != std::string_view::npos)
-        trigger.on_update = true;
-      else
-        return always;
-    }
-    return trigger;
-  }
-
   void decode_arguments(const Content& content) {
     if (auto flag = decode_bool(context_, content, "create_before_destroy")) {
       resource_.create_before_destroy = *flag;

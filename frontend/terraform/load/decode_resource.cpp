@@ -65,7 +65,7 @@ class ResourceDecoder {
   }
 
   Resource decode() {
-    check_names();
+    check_resource_names(context_, resource_);
     Content content = read_body(context_, block_.body, schema_of(resource_.mode));
     resource_.config = std::move(content.rest);
     decode_repetition(context_, content, resource_.count, resource_.for_each);
@@ -82,19 +82,6 @@ class ResourceDecoder {
   }
 
  private:
-  void check_names() {
-    bool type_ok = check_identifier(context_, resource_.type, type_noun_of(resource_.mode));
-    check_identifier(context_, resource_.name, noun_of(resource_.mode));
-    if (!type_ok) return;
-    // The provider is named by the type's first word.
-    std::string_view type = context_.names.text(resource_.type.id);
-    std::string_view provider = type.substr(0, type.find('_'));
-    if (auto fault = provider_name_fault(provider))
-      context_.diags.emit(resource_.header, diag::InvalidProviderName, provider, *fault)
-          .help(
-              "the first word of a resource type is used as the provider name, unless the `provider` argument is set");
-  }
-
   void decode_block(const RawBlock& nested) {
     std::string_view type = nested.row->name;
     if (type == "lifecycle") {
@@ -149,6 +136,18 @@ class ResourceDecoder {
 };
 
 }  // namespace
+
+void check_resource_names(FileContext& context, const Resource& resource) {
+  bool type_ok = check_identifier(context, resource.type, type_noun_of(resource.mode));
+  check_identifier(context, resource.name, noun_of(resource.mode));
+  if (!type_ok) return;
+  // The provider is named by the type's first word.
+  std::string_view type = context.names.text(resource.type.id);
+  std::string_view provider = type.substr(0, type.find('_'));
+  if (auto fault = provider_name_fault(provider))
+    context.diags.emit(resource.header, diag::InvalidProviderName, provider, *fault)
+        .help("the first word of a resource type is used as the provider name, unless the `provider` argument is set");
+}
 
 void decode_resource(FileContext& context, const RawBlock& block, ResourceMode mode, Declarations& out) {
   out.module.resources.push_back(ResourceDecoder(context, block, mode).decode());

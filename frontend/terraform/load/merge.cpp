@@ -178,6 +178,8 @@ class Merge {
       // Terraform passes over such an ephemeral resource without a word.
       if (from.mode == ResourceMode::Ephemeral)
         diags_.emit(from.header, diag::OverrideIgnored, "ephemeral");
+      else if (from.mode == ResourceMode::Action)
+        missing_base(from.header, "action", name);
       else
         missing_base(from.header, from.mode == ResourceMode::Data ? "data source" : "resource", name);
       return;
@@ -209,7 +211,7 @@ class Merge {
       base.ignore_changes = std::move(from.ignore_changes);
       base.ignore_changes_range = from.ignore_changes_range;
     }
-    base.action_triggers.insert(base.action_triggers.end(), from.action_triggers.begin(), from.action_triggers.end());
+    if (!from.action_triggers.empty()) base.action_triggers = std::move(from.action_triggers);
     if (from.replace_triggered_by_range.valid()) {
       base.replace_triggered_by = std::move(from.replace_triggered_by);
       base.replace_triggered_by_range = from.replace_triggered_by_range;

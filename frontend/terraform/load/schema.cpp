@@ -25,7 +25,7 @@ constexpr BlockRow kFileBlocks[] = {
     {"import"},
     {"check", kName},
     {"removed"},
-    {"action", kTypeAndName, Newer},
+    {"action", kTypeAndName},
     {"list", kTypeAndName, Newer},
     {"language", {}, NewerRead},
 };
@@ -62,7 +62,11 @@ constexpr ArgumentRow kLifecycleArguments[] = {
     {"create_before_destroy"}, {"prevent_destroy"}, {"ignore_changes"},
     {"replace_triggered_by"},  {"destroy", Newer},  {"enabled", Newer},
 };
-constexpr BlockRow kLifecycleBlocks[] = {{"precondition"}, {"postcondition"}, {"action_trigger", {}, NewerRead}};
+constexpr BlockRow kLifecycleBlocks[] = {{"precondition"}, {"postcondition"}, {"action_trigger"}};
+
+constexpr ArgumentRow kActionArguments[] = {{"count"}, {"for_each"}, {"provider"}};
+constexpr BlockRow kActionBlocks[] = {{"config"}};
+constexpr ArgumentRow kActionTriggerArguments[] = {{"events", Required}, {"condition"}, {"actions", Required}};
 
 constexpr ArgumentRow kProvisionerArguments[] = {{"when"}, {"on_failure"}};
 constexpr BlockRow kProvisionerBlocks[] = {{"connection"}, {"lifecycle", {}, Reserved}, {"_"}};
@@ -129,6 +133,8 @@ const BodySchema kProvider{"a `provider` block", kProviderArguments, kProviderBl
 const BodySchema kResource{"a `resource` block", kResourceArguments, kResourceBlocks, true};
 const BodySchema kData{"a `data` block", kResourceArguments, kDataBlocks, true};
 const BodySchema kEphemeral{"an `ephemeral` block", kResourceArguments, kDataBlocks, true};
+const BodySchema kAction{"an `action` block", kActionArguments, kActionBlocks};
+const BodySchema kActionTrigger{"an `action_trigger` block", kActionTriggerArguments};
 const BodySchema kLifecycle{"a `lifecycle` block", kLifecycleArguments, kLifecycleBlocks};
 const BodySchema kProvisioner{"a `provisioner` block", kProvisionerArguments, kProvisionerBlocks, true};
 const BodySchema kModule{"a `module` block", kModuleArguments, kModuleBlocks, true};

@@ -47,6 +47,8 @@ extern const BodySchema kProvider;
 extern const BodySchema kResource;
 extern const BodySchema kData;
 extern const BodySchema kEphemeral;
+extern const BodySchema kAction;
+extern const BodySchema kActionTrigger;
 extern const BodySchema kLifecycle;
 extern const BodySchema kProvisioner;
 extern const BodySchema kModule;

@@ -13,6 +13,7 @@
 //   blocks.cpp       bodies against a schema or without, `dynamic`
 //   resources.cpp    resources, providers, provisioners
 //   modules.cpp      module calls
+//   actions.cpp      action triggers
 //   conditions.cpp   validations, preconditions, postconditions, assertions
 //   imports.cpp      import, moved and removed blocks
 //   removed.cpp      the provisioners of removed blocks
@@ -334,6 +335,9 @@ class BodyLowering {
   std::vector<Path> lower_ignore_changes(const load::Resource& resource);
   InstId provider_of(uint32_t index);
   std::vector<InstId> lower_depends_on(const std::vector<load::Expr>& exprs, const Context& context);
+
+  // --- actions.cpp
+  void lower_action_triggers(uint32_t index);
 
   // --- modules.cpp
   void lower_calls();

@@ -147,6 +147,7 @@ void BodyLowering::lower_resource(uint32_t index) {
   // Its own data is what a check block looks at, so the data itself cannot.
   body_.resources[index].after = lower_depends_on(resource.depends_on, context);
   lower_lifecycle(index);
+  lower_action_triggers(index);
   in_provisioner_ = true;
   lower_provisioners(index);
   in_provisioner_ = false;

@@ -1,6 +1,7 @@
 // What the root of a traversal means, and the steps that belong to the name.
 #include "frontend/terraform/load/static_expr.h"
 #include "frontend/terraform/lower/body.h"
+#include "ir/diagnostics/actions.h"
 #include "ir/diagnostics/lower.h"
 
 #include <algorithm>
@@ -43,6 +44,10 @@ BodyLowering::Resolved BodyLowering::resolve(NodeId root, const Steps& steps) {
   if (text == "path" || text == "terraform") return resolve_meta(root, steps);
   if (text == "ephemeral") return resolve_resource(load::ResourceMode::Ephemeral, root, steps, 1);
   if (text == "resource") return resolve_resource(load::ResourceMode::Managed, root, steps, 1);
+  if (text == "action") {
+    report_certain(reference_range(root, steps, steps.size()), diag::ActionAsValue);
+    return fail(root, steps, steps.size());
+  }
   if (text == "template" || text == "lazy" || text == "arg") {
     report(tree_->range(root), diag::ReservedReference, text);
     return fail(root, steps, 0);

@@ -3,6 +3,7 @@
 
 #include "ir/diagnostics/lower.h"
 #include "ir/diagnostics/runtime.h"
+#include "runtime/exec/actions/action_invoker.h"
 #include "runtime/exec/apply/apply_walk.h"
 #include "runtime/exec/core/object_parts.h"
 #include "runtime/mocks/test_doubles.h"
@@ -63,6 +64,11 @@ void ApplyWalk::run_destroy(TaskId id) {
     diags_.emit({}, diag::UnknownResourceType, provider_address, mode_words(ResourceMode::Managed), type_name)
         .address(change.address.to_string());
     return skip();
+  }
+  // A failing `before_create` action must leave the old object.
+  if (actions_ && change.action == Action::DeleteThenCreate && !actions_->await_before(id, change.address, failed)) {
+    if (failed) skip();
+    return;
   }
   if (!destroy.since) {
     destroy.since = std::chrono::steady_clock::now();

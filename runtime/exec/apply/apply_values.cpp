@@ -106,6 +106,7 @@ void ApplyWalk::run_output(TaskId id) {
   ModuleInstance& module = *task.module;
   const ModuleBody& body = module.body();
   const OutputInfo& info = body.outputs[task.item];
+  if (plan_.is_invoke() && module.parent == nullptr) return;  // see record_refresh()
   std::string name(context_.program.text(info.name));
   std::string local = address_of(context_.program, NameKind::Output, info.name);
   // After a failure an output is recorded if the instances that it reads were applied, and keeps its value otherwise.

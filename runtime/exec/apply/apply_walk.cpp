@@ -7,6 +7,7 @@
 
 #include "ir/diagnostics/lower.h"
 #include "ir/diagnostics/runtime.h"
+#include "runtime/exec/actions/action_invoker.h"
 #include "runtime/exec/core/object_parts.h"
 
 namespace pravo::runtime {
@@ -45,7 +46,8 @@ ApplyWalk::ApplyWalk(const RunContext& context, provider::Registry& providers, D
 }
 
 void ApplyWalk::apply() {
-  if (!metas_.valid()) return;
+  if (!metas_.valid() || !check_triggers_planned(plan_, graph_, diags_)) return;
+  if (!plan_.invocations.empty()) actions_ = std::make_shared<ActionInvoker>(action_walk(), plan_, result_);
   if (!plan_.files.empty() &&
       !host_.expect(plan_.files, calls_behind_changes(plan_, modules_, graph_, providers_.registry())))
     return;
@@ -74,6 +76,7 @@ void ApplyWalk::apply() {
     }
   } else if (plan_.mode == PlanMode::RefreshOnly) {
     record_refresh();
+    if (actions_) run();
   } else {
     conditions_.declare_all();
     run();
@@ -85,6 +88,7 @@ void ApplyWalk::apply() {
     result_.state.checks = diags_.has_errors() || context_.stopping() ? conditions_.take_results(plan_.checks)
                                                                       : conditions_.take_results();
   }
+  if (actions_) actions_->finish();
   preflight_.finish();
   end();
   if (context_.stopping()) result_.interrupted = true;
@@ -145,6 +149,8 @@ void ApplyWalk::record_refresh() {
 
 void ApplyWalk::found_instance(ModuleInstance& module, uint32_t resource, uint32_t row) {
   const ResourceInfo& info = module.body().resources[resource];
+  if (info.mode == ResourceMode::Action)
+    return actions_ ? actions_->found(module, resource, row) : finish_row(module, resource, row, Value(), false);
   InstanceAddress where = address(module, resource, row);
   std::string name = where.to_string();
   NodeIndex n = node(module, resource);
@@ -229,6 +235,7 @@ void ApplyWalk::give_up(TaskId id) {
 void ApplyWalk::conclude(Planned& planned, bool good) {
   if (std::exchange(planned.concluded, true) || planned.change->action == Action::NoOp) return;
   if (planned.change->action != Action::Read) ++concluded_changes_;
+  if (actions_) actions_->concluded(planned.change->address, good);
   for (ExecutionGraph::DestroyId follower : planned.node->followers) {
     destroys_[follower].cancelled |= !good;
     scheduler_.release(destroys_[follower].task);
@@ -249,6 +256,7 @@ void ApplyWalk::run_instance(TaskId id) {
   Task task = tasks_[id];
   ModuleInstance& module = *task.module;
   NodeIndex n = node(module, task.item);
+  if (graph_.info(n).mode == ResourceMode::Action) return actions_->run(id, stop_here());
   InstanceAddress where = address(module, task.item, task.row);
   auto found = planned_.find(where.to_string());
   if (found != planned_.end() && found->second.provisioning) return provision(*found->second.provisioning);
@@ -329,7 +337,8 @@ void ApplyWalk::run_managed(TaskId id, Planned& planned) {
     if (!diags_.has_errors()) diags_.emit(info.range, diag::ConfigUnknown, name).address(name);
     return give_up(id);
   }
-  if (!preflight_.admits(id, change, node(module, task.item), config, *provider, failed)) {
+  if (!preflight_.admits(id, change, node(module, task.item), config, *provider, failed) ||
+      (actions_ && !actions_->await_before(id, change.address, failed))) {
     if (failed) give_up(id);
     return;
   }
@@ -482,6 +491,7 @@ void ApplyWalk::after_operation(const InstanceAddress& where, std::string_view d
 // What is done reaches the state also while the next operation takes long.
 void ApplyWalk::idle() {
   tell_output();
+  if (actions_) actions_->tell_progress();
   if (!broken_ && !writer_.checkpoint(result_.state)) broken_ = true;
 }
 

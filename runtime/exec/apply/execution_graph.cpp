@@ -71,21 +71,49 @@ class OrderBuilder {
     for (Batch& batch : batches_) batch.destroys ? connect_destroys(batch) : connect_changes(batch);
     connect_indirectly();
 
-    std::vector<bool> kept;
-    do kept = break_cycles(vertex(order_.stages.size()), edges_);
-    while (give_up_prior_values(kept));
+    do kept_ = break_cycles(vertex(order_.stages.size()), edges_);
+    while (give_up_prior_values(kept_));
     for (size_t e = 0; e < edges_.size(); ++e)
-      if (kept[e] && enforced_[e]) order_.stages[edges_[e].from - vertex(0)].next.push_back(edges_[e].to - vertex(0));
+      if (kept_[e] && enforced_[e]) order_.stages[edges_[e].from - vertex(0)].next.push_back(edges_[e].to - vertex(0));
     for (const Batch& batch : batches_) {
       if (!batch.destroys) continue;
       for (size_t i : batch.members) {
         placements_[i].destroy.provider = batch.provider;
         placements_[i].destroy.last = batch.last;
-        placements_[i].destroy.follows = batch.successor_edge && kept[*batch.successor_edge];
+        placements_[i].destroy.follows = batch.successor_edge && kept_[*batch.successor_edge];
       }
     }
     add_operations(plan_, placements_, order_);
     return std::move(order_);
+  }
+
+  // No order gives way to an action: it would destroy an object that is still in use, or before the action has run.
+  std::vector<const ActionInvocation*> cyclic_invocations() {
+    const uint32_t vertices = vertex(build().stages.size());
+    std::vector<RankedEdge> edges;
+    for (size_t e = 0; e < edges_.size(); ++e)
+      if (kept_[e]) edges.push_back({edges_[e].from, edges_[e].to, 0});
+    const size_t first = edges.size();
+    std::vector<const ActionInvocation*> waited_for;
+    const InvocationsByResource invocations = group_by_resource(plan_.invocations);
+    for (size_t i = 0; i < plan_.changes.size(); ++i) {
+      const InstanceChange& change = plan_.changes[i];
+      const auto found = invocations.find(change.address.to_string());
+      if (found == invocations.end() || !change.deposed.empty()) continue;
+      const StageId start =
+          change.action == Action::DeleteThenCreate ? placements_[i].destroy.stage : placements_[i].change;
+      for (const ActionInvocation* invocation : found->second) {
+        const NodeIndex needs = graph_.needs_of(graph_.find(invocation->address.resource.static_text()));
+        if (needs == kNoNode || !is_before(invocation->trigger->event)) continue;
+        edges.push_back({needs, vertex(start), 1});
+        waited_for.push_back(invocation);
+      }
+    }
+    const std::vector<bool> kept = break_cycles(vertices, edges);
+    std::vector<const ActionInvocation*> cyclic;
+    for (size_t i = 0; i < waited_for.size(); ++i)
+      if (!kept[first + i]) cyclic.push_back(waited_for[i]);
+    return cyclic;
   }
 
  private:
@@ -324,6 +352,7 @@ class OrderBuilder {
   std::map<ConfigIndex, StageId> provider_stages_;
   std::vector<RankedEdge> edges_;
   std::vector<bool> enforced_;  // by edge
+  std::vector<bool> kept_;      // by edge
 };
 
 }  // namespace
@@ -333,6 +362,12 @@ ExecutionGraph build_execution_graph(const Plan& plan, Order& order, RecordedDep
   ExecutionGraph out;
   add_operations(plan, {}, out);
   return out;
+}
+
+std::vector<const ActionInvocation*> find_cyclic_invocations(const Plan& plan, Order& order) {
+  if (plan.invocations.empty() || plan.is_invoke()) return {};
+  RecordedDependencies dependencies(order.graph, &plan);
+  return OrderBuilder(plan, order, dependencies).cyclic_invocations();
 }
 
 }  // namespace pravo::runtime

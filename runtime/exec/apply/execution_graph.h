@@ -51,4 +51,8 @@ struct ExecutionGraph {
 // The result refers to the plan.
 ExecutionGraph build_execution_graph(const Plan& plan, Order& order, RecordedDependencies& dependencies);
 
+// The invocations of `before_` events that depend on something that has to wait for their resource's change. A plan
+// with one of them cannot be applied.
+std::vector<const ActionInvocation*> find_cyclic_invocations(const Plan& plan, Order& order);
+
 }  // namespace pravo::runtime

@@ -86,9 +86,10 @@ InstanceAddress instance_address(Interpreter& interpreter, ModuleInstance& modul
 const Schema* resource_schema(provider::Registry& providers, const Program& program, const ResourceInfo& info) {
   const ProviderSchema* provider = providers.schema(info.provider_address);
   if (provider == nullptr) return nullptr;
-  const SchemaTable& table = info.mode == ResourceMode::Managed ? provider->resources
-                             : info.mode == ResourceMode::Data  ? provider->data_sources
-                                                                : provider->ephemeral_resources;
+  const SchemaTable& table = info.mode == ResourceMode::Managed  ? provider->resources
+                             : info.mode == ResourceMode::Data   ? provider->data_sources
+                             : info.mode == ResourceMode::Action ? provider->actions
+                                                                 : provider->ephemeral_resources;
   return table.find(program.text(info.type));
 }
 

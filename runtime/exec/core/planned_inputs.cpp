@@ -1,4 +1,5 @@
 #include "runtime/exec/core/planned_inputs.h"
+#include "runtime/exec/core/instance_table.h"
 
 #include <algorithm>
 #include <vector>
@@ -88,7 +89,7 @@ class InputSlice {
 
 std::set<CallSite> calls_behind_changes(const Plan& plan, const StaticModules& modules, const DependencyGraph& graph,
                                         provider::Registry& providers) {
-  if (plan.mode != PlanMode::Normal) return {};
+  if (plan.mode != PlanMode::Normal && !plan.is_invoke()) return {};
   InputSlice slice(modules);
   const Program& program = modules.program();
   std::vector<bool> added(graph.size());
@@ -102,6 +103,14 @@ std::set<CallSite> calls_behind_changes(const Plan& plan, const StaticModules& m
     if (provider == nullptr) continue;
     const SchemaTable& table = info.mode == ResourceMode::Data ? provider->data_sources : provider->resources;
     if (const Schema* schema = table.find(program.text(info.type)))
+      slice.add_stored_arguments(graph[n].module, modules.body(graph[n].module).operand(info.inst, 0), schema->block);
+  }
+  for (const ActionInvocation& invocation : plan.invocations) {
+    const NodeIndex n = graph.find(invocation.address.resource.static_text());
+    if (n == kNoNode || added[n]) continue;
+    added[n] = true;
+    const ResourceInfo& info = graph.info(n);
+    if (const Schema* schema = resource_schema(providers, program, info))
       slice.add_stored_arguments(graph[n].module, modules.body(graph[n].module).operand(info.inst, 0), schema->block);
   }
   std::set<std::string_view> unknown;

@@ -89,8 +89,8 @@ DependencyList RecordedDependencies::of(NodeIndex resource) {
   addresses_.resize(graph_.size());
   std::vector<Str> names;
   for (const NodeIndex node : closure(resource).nodes) {
-    // An ephemeral resource leaves no object to wait for.
-    if (graph_.is_ephemeral(node)) continue;
+    // An ephemeral resource or an action leaves no object to wait for.
+    if (graph_.is_ephemeral(node) || graph_.info(node).mode == ResourceMode::Action) continue;
     if (addresses_[node].empty()) addresses_[node] = Str(graph_.address(node));
     names.push_back(addresses_[node]);
   }

@@ -55,6 +55,12 @@ bool Reporter::report(const provider::Messages& messages, const ModuleBody& body
   return report_messages(asked, shown, hide, as_warnings, diags_);
 }
 
+void Reporter::redact(std::string& text, const Value& secrets) {
+  std::vector<Str> hidden = secret_texts({&secrets, 1});
+  hidden.insert(hidden.end(), provider_secrets_.begin(), provider_secrets_.end());
+  SecretFilter(hidden).hide_with(secrets_.coarse(), text);
+}
+
 void Reporter::hide_all_secrets(std::string& text) {
   if (!std::exchange(knows_state_secrets_, true))
     for (const Value& secret : prior_.secrets()) secrets_.add(secret);

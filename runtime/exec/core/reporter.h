@@ -29,6 +29,8 @@ class Reporter {
   bool report(const provider::Messages& messages, const ModuleBody& body, InstId config, SourceRange fallback,
               const std::string& address, std::span<const Value> secrets, bool as_warnings = false,
               std::string_view what = {});
+  // Redacts other text of a provider like its messages.
+  void redact(std::string& text, const Value& secrets);
   // A log line may hold a secret before the response that marks it has arrived, so this is for the end of the walk.
   void flush_provider_logs();
 

@@ -8,6 +8,17 @@
 
 namespace pravo::runtime {
 
+namespace {
+
+// A resource that is changed without its actions would miss its events.
+std::vector<NodeIndex> needs_with_triggers(const DependencyGraph& graph, NodeIndex node) {
+  std::vector<NodeIndex> needs = graph.trigger_needs(node);
+  needs.insert(needs.end(), graph[node].needs.begin(), graph[node].needs.end());
+  return needs;
+}
+
+}  // namespace
+
 Selection::Selection(const DependencyGraph& graph, std::vector<TargetAddress> targets,
                      std::vector<TargetAddress> excludes)
     : graph_(graph), targets_(std::move(targets)), excludes_(std::move(excludes)) {
@@ -31,12 +42,12 @@ void Selection::select_targets() {
                                   [](const TargetAddress& target) { return target.whole_module && target.has_keys(); });
   std::vector<NodeIndex> whole;
   for (NodeIndex n : todo) {
+    std::vector<NodeIndex> parts = needs_with_triggers(graph_, n);
     if (!single) {
-      whole.insert(whole.end(), graph_[n].needs.begin(), graph_[n].needs.end());
+      whole.insert(whole.end(), parts.begin(), parts.end());
       continue;
     }
     const std::string user = graph_.address(n);
-    std::vector<NodeIndex> parts = graph_[n].needs;
     std::unordered_set<NodeIndex> seen(parts.begin(), parts.end());
     while (!parts.empty()) {
       NodeIndex part = parts.back();
@@ -56,7 +67,7 @@ void Selection::select_targets() {
     whole.pop_back();
     if (nodes_[n] == Part::All) continue;
     nodes_[n] = Part::All;
-    whole.insert(whole.end(), graph_[n].needs.begin(), graph_[n].needs.end());
+    for (NodeIndex need : needs_with_triggers(graph_, n)) whole.push_back(need);
   }
 }
 
@@ -100,6 +111,9 @@ void Selection::select_excludes() {
       }
     }
   }
+  std::unordered_map<NodeIndex, std::vector<NodeIndex>> triggers;  // resources, by what their triggers need
+  for (NodeIndex n = 0; n < graph_.size(); ++n)
+    for (NodeIndex need : graph_.trigger_needs(n)) triggers[need].push_back(n);
   std::vector<bool> followed(graph_.size());
   while (!out.empty()) {
     NodeIndex n = out.back();
@@ -108,6 +122,8 @@ void Selection::select_excludes() {
     followed[n] = true;
     nodes_[n] = Part::None;
     out.insert(out.end(), graph_[n].needed_by.begin(), graph_[n].needed_by.end());
+    if (const auto found = triggers.find(n); found != triggers.end())
+      out.insert(out.end(), found->second.begin(), found->second.end());
   }
 }
 

@@ -11,6 +11,7 @@ namespace pravo::runtime {
 
 // Of names alone, before anything is read. False: there is nothing to plan.
 bool PlanWalk::find_named() {
+  if (plan_.is_invoke()) return true;  // see ActionPlanner::finish()
   const size_t errors = diags_.error_count();
   for (const TargetAddress& option : selection_.named())
     if (!selection_.is_known(option, plan_.prior)) report_unnamed(option, {});
@@ -19,6 +20,7 @@ bool PlanWalk::find_named() {
 
 // Of keys, when the instances are known: those of the state, and those that the configuration has now.
 void PlanWalk::find_named_instances() {
+  if (plan_.is_invoke()) return;
   for (const TargetAddress& option : selection_.named()) {
     if (!option.has_keys() || !selection_.is_known(option, plan_.prior)) continue;
     std::vector<InstanceAddress> instances;

@@ -8,6 +8,7 @@
 #include "ir/diagnostics/runtime.h"
 #include "ir/program/cue_addresses.h"
 #include "runtime/builtin/terraform/other_states.h"
+#include "runtime/exec/actions/action_planner.h"
 #include "runtime/exec/core/object_parts.h"
 #include "runtime/exec/providers/destroy_providers.h"
 #include "runtime/mocks/object_origin.h"
@@ -21,6 +22,8 @@ PlanWalk::PlanWalk(const RunContext& context, provider::Registry& providers, Dia
   needs_no_secrets_ = order_.policy == EphemeralPolicy::Lazy || options.mode == PlanMode::RefreshOnly;
   object_count_ = count_objects(plan.prior);
   if (is_cue(*context.program.addresses)) paths_.emplace(context.program, graph_, configs_, plan);
+  actions_ = ActionPlanner::make(action_walk(), plan);
+  action_runner_ = actions_.get();
 }
 
 bool PlanWalk::make() {
@@ -35,7 +38,7 @@ bool PlanWalk::make() {
     }
   } else {
     if (!find_named()) return true;
-    if (plan_.partial()) diags_.emit({}, diag::PartialPlan);
+    if (plan_.partial() && !plan_.is_invoke()) diags_.emit({}, diag::PartialPlan);
     if (!move_objects()) return true;
     if (on_demand_) find_named_instances();
     if (diags_.has_errors()) return true;
@@ -71,6 +74,7 @@ bool PlanWalk::make() {
   plan_.preflight = preflight_.finish(!diags_.has_errors() && !interrupted_);
   interrupted_ |= !plan_.preflight.checks.empty() && context_.stopping();
   end();
+  if (actions_) actions_->finish();
   if (!selection_.active()) removed_outputs();
   finish_prior();
   if (paths_) paths_->finish(diags_);
@@ -119,6 +123,7 @@ void PlanWalk::run_instance(TaskId id) {
   // There will be no plan, and the instances within the limit would take minutes.
   if (interpreter_.has_too_many_instances() && diags_.has_errors()) return fail_row(module, task.item, task.row);
   if (!await_explicit(id, graph_.explicit_dependencies(n)) || !await_postconditions(id)) return;
+  if (info.mode == ResourceMode::Action) return actions_->run_instance(id);
   const Schema* type = schema(info);
   if (type == nullptr) {
     diags_.emit(info.range, diag::UnknownResourceType, info.provider_address, mode_words(info.mode),
@@ -307,6 +312,7 @@ void PlanWalk::planned(TaskId id, const InstanceAddress& where, const StateInsta
   rows.resize(instances_.group(module, task.item).rows.size(), UINT32_MAX);
   rows[task.row] = static_cast<uint32_t>(plan_.changes.size());
   preflight_.add(change, node(module, task.item), config);
+  if (actions_) actions_->planned(task, change.action);
   plan_.changes.push_back(std::move(change));
   if (recorded != nullptr && !recorded->deposed.empty() && selects_deposed(where))
     for (const auto& [deposed, old] : recorded->deposed)

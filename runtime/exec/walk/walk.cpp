@@ -307,7 +307,11 @@ void Walk::open_group(ModuleInstance& module, uint32_t resource, uint32_t rows) 
     const bool skip = on_demand_ ? mode == ResourceMode::Managed
                                  : selection_.active() &&
                                        !selection_.includes(node(module, resource), address(module, resource, row));
-    if (skip)
+    // The apply of -invoke changes nothing, and the plan has read all that the action needs.
+    const bool read = applying_ && only_looks_ && (mode == ResourceMode::Managed || mode == ResourceMode::Data);
+    if (skip && mode == ResourceMode::Action)
+      finish_row(module, resource, row, Value(), false);
+    else if (skip || read)
       skip_row(module, resource, row);
     else if (mode == ResourceMode::Ephemeral)
       found_ephemeral(module, resource, row);
@@ -443,6 +447,10 @@ bool Walk::await_explicit(TaskId id, NodeIndex n) {
   if (completion_.is_complete(n) || on_demand_ || tasks_[id].recorded)
     return tasks_[id].kind != TaskKind::Instance || ephemerals_.await(id, n);
   return completion_.await(id, n);
+}
+
+ActionWalk Walk::action_walk() {
+  return {context_, diags_, *this, interpreter_, scheduler_, tasks_, completion_, providers_.registry(), reporter_};
 }
 
 const RemovedBlock* Walk::removed_block(const std::string& address) {

@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "passes/order/statement.h"
+#include "runtime/exec/actions/action_walk.h"
 #include "runtime/exec/conditions/conditions.h"
 #include "runtime/exec/core/recorded_dependencies.h"
 #include "runtime/exec/core/tracking_host.h"
@@ -122,6 +123,8 @@ class Walk : public EffectSource, public TaskRunner, protected InstanceSteps, pr
   provider::Provider* with_double(provider::Provider* provider, ConfigIndex used, const InstanceAddress& where,
                                   const InstanceObject* recorded, const Schema& type, Value& config,
                                   bool cleanup = false);
+
+  ActionWalk action_walk();
 
   // Runs `work` on a provider: at once where it is immediate, else on another thread; then `finish` on this one.
   template <class Work, class Finish>

@@ -54,7 +54,8 @@ bool Walk::evaluate_config(TaskId id, const ResourceInfo& info, const Schema& sc
       if (is_all_write_only(schema.block, result.value, marked.path)) continue;
       diags_
           .emit(range_of(context_.program, body, object, marked.path, info.range), diag::EphemeralNotAllowed,
-                "an attribute that is stored in the state")
+                info.mode == ResourceMode::Action ? "an argument that is stored in the plan"
+                                                  : "an attribute that is stored in the state")
           .address(where());
       failed = true;
     }

@@ -19,7 +19,7 @@ using Json = nlohmann::ordered_json;
 using Operation = runtime::Observer::Operation;
 using runtime::Action;
 
-constexpr std::string_view kUiVersion = "1.2";
+constexpr std::string_view kUiVersion = "1.3";
 
 std::string timestamp() {
   const auto now = std::chrono::system_clock::now();
@@ -50,6 +50,29 @@ Json resource_json(const InstanceAddress& address) {
               {"resource_type", resource.type},
               {"resource_name", resource.name},
               {"resource_key", key_json(address.key)}};
+}
+
+Json action_json(const InstanceAddress& address) {
+  const ResourceAddress& action = address.resource;
+  return Json{{"addr", address.to_string()},
+              {"module", action.module->text()},
+              {"action", action.local_text() + address.key.to_string()},
+              {"implied_provider", action.type.substr(0, action.type.find('_'))},
+              {"action_type", action.type},
+              {"action_name", action.name},
+              {"action_key", key_json(address.key)}};
+}
+
+Json invocation_json(const runtime::ActionInvocation& invocation) {
+  Json out{{"action_addr", action_json(invocation.address)}};
+  if (const std::optional<runtime::LifecycleTrigger>& trigger = invocation.trigger)
+    out["lifecycle_trigger"] = {{"triggering_resource", resource_json(trigger->resource)},
+                                {"triggering_event", runtime::trigger_event_text(trigger->event)},
+                                {"action_trigger_block_index", trigger->block},
+                                {"actions_list_index", trigger->position}};
+  else
+    out["action_trigger"] = Json::object();
+  return out;
 }
 
 std::string_view action_word(Action action) {
@@ -89,8 +112,13 @@ std::string reason_text(runtime::ActionReason reason) {
   }
 }
 
-Json counts_json(size_t add, size_t change, size_t import, size_t remove, std::string_view operation) {
-  return Json{{"add", add}, {"change", change}, {"import", import}, {"remove", remove}, {"operation", operation}};
+Json counts_json(size_t add, size_t change, size_t import, size_t remove, size_t invoke, std::string_view operation) {
+  return Json{{"add", add},
+              {"change", change},
+              {"import", import},
+              {"remove", remove},
+              {"action_invocation", invoke},
+              {"operation", operation}};
 }
 
 int64_t seconds_of(std::chrono::steady_clock::duration elapsed) {
@@ -197,6 +225,9 @@ void JsonUi::changes(const runtime::Plan& plan) {
     write("info", fmt::format("{}: plan to {}", object_label(change.address, change.deposed), word(change)),
           "planned_change", {{"change", std::move(payload)}});
   }
+  for (const runtime::ActionInvocation& invocation : plan.invocations)
+    write("info", "planned action invocation: " + invocation.address.to_string(), "planned_action_invocation",
+          {{"invocation", invocation_json(invocation)}});
 }
 
 void JsonUi::planned(const runtime::Plan& plan) {
@@ -204,7 +235,7 @@ void JsonUi::planned(const runtime::Plan& plan) {
   if (!summaries_) return;
   runtime::PlanCounts counts = runtime::count_changes(plan);
   write("info", runtime::plan_summary(plan), "change_summary",
-        {{"changes", counts_json(counts.add, counts.change, counts.import, counts.destroy, "plan")}});
+        {{"changes", counts_json(counts.add, counts.change, counts.import, counts.destroy, counts.invoke, "plan")}});
   if (plan.outputs.empty()) return;
   Json outputs = Json::object();
   for (const runtime::OutputChange& change : plan.outputs)
@@ -285,6 +316,36 @@ void JsonUi::provisioned(const ProvisionerEvent& event, bool good) {
               fmt::format("({}) Provisioning {}", event.provisioner, good ? "complete" : "errored"));
 }
 
+void JsonUi::action(const runtime::ActionInvocation& invocation, std::string_view type, std::string_view what,
+                    Json fields) {
+  Json hook{{"action", action_json(invocation.address)}};
+  hook.update(fields);
+  if (const std::optional<runtime::LifecycleTrigger>& trigger = invocation.trigger)
+    hook["lifecycle"] = {{"resource", resource_json(trigger->resource)},
+                         {"trigger_index", trigger->block},
+                         {"actions_index", trigger->position},
+                         {"trigger_event", runtime::trigger_event_text(trigger->event)}};
+  else
+    hook["invoke"] = Json::object();
+  write("info", fmt::format("{}: {}", invocation.address.to_string(), what), type, {{"hook", std::move(hook)}});
+}
+
+void JsonUi::action_started(const runtime::ActionInvocation& invocation) {
+  action(invocation, "action_start", "action started", Json::object());
+}
+
+void JsonUi::action_progress(const runtime::ActionInvocation& invocation, std::string_view message) {
+  action(invocation, "action_progress", message, {{"message", message}});
+}
+
+void JsonUi::action_completed(const runtime::ActionInvocation& invocation) {
+  action(invocation, "action_complete", "action complete", Json::object());
+}
+
+void JsonUi::action_errored(const runtime::ActionInvocation& invocation, std::string_view error) {
+  action(invocation, "action_errored", "action failed", {{"error", error}});
+}
+
 void JsonUi::tick() {
   if (int count = interrupts_.take(); count > 0)
     write("warn",
@@ -312,7 +373,7 @@ void JsonUi::applied(const runtime::ApplyResult& result, bool destroy) {
           fmt::format("{} {}: {} added, {} changed, {} destroyed", destroy ? "Destroy" : "Apply", how, result.added,
                       result.changed, result.destroyed),
           "change_summary",
-          {{"changes", counts_json(result.added, result.changed, result.imported, result.destroyed,
+          {{"changes", counts_json(result.added, result.changed, result.imported, result.destroyed, result.invoked,
                                    destroy ? "destroy" : "apply")}});
   if (!result.ok || destroy || result.state.outputs.empty()) return;
   Json outputs = Json::object();

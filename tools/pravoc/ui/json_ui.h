@@ -1,4 +1,4 @@
-// What plan, apply and destroy say to programs: Terraform's machine-readable UI (version 1.2), one JSON object a line.
+// What plan, apply and destroy say to programs: Terraform's machine-readable UI (version 1.3), one JSON object a line.
 // Each line has `@level`, `@message` (for people), `@module`, `@timestamp` and `type`; a diagnostic has pravoc's
 // `code`, `notes`, `trace` and `fixes` in addition. Values of sensitive outputs are never in it.
 #pragma once
@@ -27,6 +27,10 @@ class JsonUi : public RunUi {
   void provisioning(const ProvisionerEvent& event) override;
   void provisioner_said(const ProvisionerEvent& event) override;
   void provisioned(const ProvisionerEvent& event, bool good) override;
+  void action_started(const runtime::ActionInvocation& invocation) override;
+  void action_progress(const runtime::ActionInvocation& invocation, std::string_view message) override;
+  void action_completed(const runtime::ActionInvocation& invocation) override;
+  void action_errored(const runtime::ActionInvocation& invocation, std::string_view error) override;
   void tick() override;
 
   void report(const driver::Compilation& compilation, const Diagnostics& diags) override;
@@ -46,6 +50,8 @@ class JsonUi : public RunUi {
  private:
   using Json = nlohmann::ordered_json;
   void provisioner(const ProvisionerEvent& event, std::string_view type, std::string_view what);
+  // `fields` are added to the hook.
+  void action(const runtime::ActionInvocation& invocation, std::string_view type, std::string_view what, Json fields);
   void say(Severity severity, std::string_view text);
   void changes(const runtime::Plan& plan);
   void write_outputs(Json outputs);

@@ -25,6 +25,11 @@ std::string elapsed_text(std::chrono::steady_clock::duration elapsed) {
   return fmt::format("{}m{}s", seconds / 60, seconds % 60);
 }
 
+std::string invocation_label(const runtime::ActionInvocation& invocation) {
+  return fmt::format("{} (triggered by {})", object_label(invocation.address, {}),
+                     invocation.trigger ? object_label(invocation.trigger->resource, {}) : "CLI");
+}
+
 struct Words {
   std::string_view doing;
   std::string_view done;
@@ -99,8 +104,8 @@ void TextUi::redraw(bool now) {
   if (shown < running.size()) lines.push_back(fmt::format("  and {} more", running.size() - shown));
   std::string done = total_ >= done_ && total_ > 0 ? fmt::format("{} of {}", done_, total_) : fmt::format("{}", done_);
   // Before anything can be asked for, providers have to start, which takes some of them seconds.
-  const std::string doing =
-      running.empty() && done_ == 0 ? "providers are starting" : fmt::format("{} running", running.size());
+  const size_t count = running.size() + actions_running_;
+  const std::string doing = count == 0 && done_ == 0 ? "providers are starting" : fmt::format("{} running", count);
   lines.push_back(fmt::format("{}: {} done, {}, {}", phase_, done, doing, elapsed_text(time - begun_)));
   live_.draw(lines);
 }
@@ -132,7 +137,7 @@ void TextUi::planning(const runtime::State& prior) {
 }
 
 void TextUi::approved(const runtime::Plan& plan) {
-  size_t operations = 0;
+  size_t operations = plan.invocations.size();
   for (const runtime::InstanceChange& change : plan.changes)
     if (change.action != runtime::Action::NoOp && change.action != runtime::Action::Forget)
       operations += runtime::is_replace(change.action) ? 2 : 1;
@@ -197,6 +202,35 @@ void TextUi::provisioned(const ProvisionerEvent& event, bool good) {
   if (!good)
     say(fmt::format("{} ({}): {}\n", session_.out().paint(Style::Bold, object_label(event.address, {})),
                     event.provisioner, session_.out().paint(Style::Error, "Failed")));
+}
+
+void TextUi::action_started(const runtime::ActionInvocation& invocation) {
+  ++actions_running_;
+  say(session_.out().paint(Style::Bold, "Action started: " + invocation_label(invocation)) + "\n");
+}
+
+// Each line gets the prefix, so that none can pass for one of ours.
+void TextUi::action_progress(const runtime::ActionInvocation& invocation, std::string_view message) {
+  const std::string prefix = session_.out().paint(Style::Bold, "Action " + invocation_label(invocation));
+  std::string lines;
+  while (!message.empty()) {
+    const std::string_view line = message.substr(0, message.find('\n'));
+    if (!line.empty()) lines += fmt::format("{}: {}\n", prefix, printable(line));
+    message.remove_prefix(std::min(line.size() + 1, message.size()));
+  }
+  if (!lines.empty()) say(lines);
+}
+
+void TextUi::action_completed(const runtime::ActionInvocation& invocation) {
+  --actions_running_;
+  ++done_;
+  say(session_.out().paint(Style::Bold, "Action complete: " + invocation_label(invocation)) + "\n");
+}
+
+void TextUi::action_errored(const runtime::ActionInvocation& invocation, std::string_view /*error*/) {
+  --actions_running_;
+  ++done_;
+  say(session_.out().paint(Style::Error, "Action failed: " + invocation_label(invocation)) + "\n");
 }
 
 void TextUi::preflight_started(size_t requests) {

@@ -27,6 +27,10 @@ class TextUi : public RunUi {
   void provisioning(const ProvisionerEvent& event) override;
   void provisioner_said(const ProvisionerEvent& event) override;
   void provisioned(const ProvisionerEvent& event, bool good) override;
+  void action_started(const runtime::ActionInvocation& invocation) override;
+  void action_progress(const runtime::ActionInvocation& invocation, std::string_view message) override;
+  void action_completed(const runtime::ActionInvocation& invocation) override;
+  void action_errored(const runtime::ActionInvocation& invocation, std::string_view error) override;
   void preflight_started(size_t requests) override;
   void tick() override;
 
@@ -57,7 +61,8 @@ class TextUi : public RunUi {
   bool compact_;
   LiveArea live_;
   std::string_view phase_;  // "Planning", "Applying"; empty: nothing runs
-  size_t total_ = 0;        // operations that are known to come
+  size_t actions_running_ = 0;
+  size_t total_ = 0;  // operations that are known to come
   size_t done_ = 0;
   size_t preflight_requests_ = 0;  // above 0, they are all that runs
   std::chrono::steady_clock::time_point begun_;

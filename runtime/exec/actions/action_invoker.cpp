@@ -1,0 +1,211 @@
+#include "runtime/exec/actions/action_invoker.h"
+
+#include <memory>
+#include <set>
+#include <utility>
+
+#include <fmt/format.h>
+
+#include "ir/diagnostics/actions.h"
+#include "ir/diagnostics/runtime.h"
+#include "runtime/exec/core/object_parts.h"
+#include "runtime/plan/rules.h"
+
+namespace pravo::runtime {
+
+ActionInvoker::ActionInvoker(const ActionWalk& walk, const Plan& plan, ApplyResult& result)
+    : walk_(walk), result_(result), invocations_(plan.invocations.size()) {
+  for (size_t i = 0; i < invocations_.size(); ++i) {
+    invocations_[i].planned = &plan.invocations[i];
+    invocations_[i].outcome.event = walk.scheduler.new_event();
+    instances_[plan.invocations[i].address].invocations.push_back(&invocations_[i]);
+  }
+  for (const auto& [resource, sequence] : group_by_resource(plan.invocations)) {
+    Change& change = changes_[resource];
+    change.ready.event = walk.scheduler.new_event();
+    change.done.event = walk.scheduler.new_event();
+    const Outcome* before = &change.ready;
+    const Outcome* after = &change.done;
+    for (const ActionInvocation* planned : sequence) {
+      Invocation& invocation = invocations_[static_cast<size_t>(planned - plan.invocations.data())];
+      invocation.previous = std::exchange(is_before(planned->trigger->event) ? before : after, &invocation.outcome);
+    }
+    if (before != &change.ready) change.last_before = before;
+  }
+}
+
+void ActionInvoker::decide(Outcome& outcome, bool good) {
+  if (outcome.good) return;
+  outcome.good = good;
+  walk_.scheduler.signal(outcome.event);
+}
+
+bool ActionInvoker::await(TaskId id, const Outcome& outcome) {
+  if (!outcome.good) walk_.scheduler.wait(id, {&outcome.event, 1});
+  return outcome.good.has_value();
+}
+
+// --- changes
+
+bool ActionInvoker::await_before(TaskId id, const InstanceAddress& resource, bool& failed) {
+  failed = false;
+  const auto found = changes_.find(resource.to_string());
+  if (found == changes_.end() || found->second.last_before == nullptr) return true;
+  decide(found->second.ready, true);
+  if (!await(id, *found->second.last_before)) return false;
+  failed = found->second.last_before->good != true;
+  return !failed;
+}
+
+void ActionInvoker::concluded(const InstanceAddress& resource, bool good) {
+  const auto found = changes_.find(resource.to_string());
+  if (found == changes_.end()) return;
+  decide(found->second.ready, false);
+  decide(found->second.done, good);
+}
+
+// --- invocations
+
+void ActionInvoker::found(ModuleInstance& module, uint32_t action, uint32_t row) {
+  const auto instance = instances_.find(instance_address(walk_.interpreter, module, action, row));
+  if (instance == instances_.end()) return walk_.steps.finish_row(module, action, row, Value(), false);
+  instance->second.open = instance->second.invocations.size();
+  const uint32_t rank = walk_.graph().rank(walk_.graph().resource(module.static_module, action));
+  for (Invocation* invocation : instance->second.invocations)
+    tasks_.emplace(walk_.tasks.add(TaskKind::Instance, &module, action, row, rank), invocation);
+}
+
+void ActionInvoker::run(TaskId id, bool stop) {
+  const Task task = walk_.tasks[id];
+  const Invocation& invocation = *tasks_.at(id);
+  if (invocation.previous != nullptr) {
+    if (!await(id, *invocation.previous)) return;
+    if (invocation.previous->good != true) return conclude(id, false);
+  }
+  if (stop) return conclude(id, false);
+  // Only the instances that its arguments name have to succeed, not all of their resources': the event does not recur.
+  const NodeIndex awaited = walk_.graph().explicit_dependencies(walk_.node(task));
+  if (!walk_.steps.await_explicit(id, awaited)) return;
+  if (awaited != kNoNode && walk_.completion.has_failed(awaited)) return conclude(id, false);
+  bool failed = false;
+  const std::optional<ActionWalk::Call> call = walk_.prepare(id, failed);
+  if (call && is_as_planned(task, *invocation.planned, *call)) return invoke(id, *call);
+  if (call || failed) conclude(id, false);
+}
+
+bool ActionInvoker::is_as_planned(const Task& task, const ActionInvocation& planned, const ActionWalk::Call& call) {
+  const SourceRange range = walk_.graph().info(walk_.node(task)).range;
+  const std::string name = planned.address.to_string();
+  if (!call.config.is_wholly_known()) {
+    // A file that has changed was reported, and gave an unknown.
+    if (!walk_.diags.has_errors()) walk_.diags.emit(range, diag::ConfigUnknown, name).address(name);
+    return false;
+  }
+  const SchemaBlock& block = call.schema->block;
+  const Value expected = planned.config.without_deep_marks();
+  std::vector<std::string> faults = shape_faults(block, expected);
+  if (faults.empty())
+    faults = compatibility_faults(block, expected, without_write_only(block, call.config.without_deep_marks()));
+  if (faults.empty()) return true;
+  // A path may have a secret key.
+  walk_.reporter.redact(faults[0], with_private_marks(block, call.config));
+  walk_.diags.emit(range, diag::ActionChanged, name, faults[0]).address(name);
+  return false;
+}
+
+void ActionInvoker::invoke(TaskId id, const ActionWalk::Call& call) {
+  Invocation* invocation = tasks_.at(id);
+  invocation->secrets = with_private_marks(call.schema->block, call.config);
+  if (walk_.context.observer != nullptr) walk_.context.observer->action_started(*invocation->planned);
+  auto messages = std::make_shared<provider::Messages>();
+  const auto work = [this, invocation, provider = call.provider, config = call.config.without_deep_marks(), messages] {
+    const provider::ConfigRequest request{invocation->planned->address.resource.type, config};
+    *messages = provider->invoke_action(request, [&](std::string_view message) {
+      const std::lock_guard lock(progress_mutex_);
+      progress_.push_back({invocation, std::string(message)});
+    });
+  };
+  walk_.run(call, work, [this, id, call, messages] { invoked(id, call, *messages); });
+}
+
+void ActionInvoker::invoked(TaskId id, const ActionWalk::Call& call, const provider::Messages& messages) {
+  tell_progress();
+  Invocation& invocation = *tasks_.at(id);
+  const ActionInvocation& planned = *invocation.planned;
+  std::string what = "the action failed";
+  if (planned.trigger)
+    what += fmt::format(" {} the change of `{}`", is_before(planned.trigger->event) ? "before" : "after",
+                        planned.trigger->resource.to_string());
+  const size_t reported = walk_.diags.all().size();
+  const bool good = !walk_.report(walk_.tasks[id], call, messages, what);
+  if (good) ++result_.invoked;
+  if (Observer* observer = walk_.context.observer; observer != nullptr && good) {
+    observer->action_completed(planned);
+  } else if (observer != nullptr) {
+    std::string error;
+    for (size_t i = reported; i < walk_.diags.all().size() && error.empty(); ++i)
+      if (walk_.diags.all()[i].severity == Severity::Error) error = walk_.diags.all()[i].message;
+    observer->action_errored(planned, error);
+  }
+  invocation.secrets = Value();
+  conclude(id, good);
+}
+
+void ActionInvoker::conclude(TaskId id, bool good) {
+  Invocation& invocation = *tasks_.at(id);
+  decide(invocation.outcome, good);
+  Instance& instance = instances_.at(invocation.planned->address);
+  instance.failed |= !good;
+  if (--instance.open > 0) return;
+  const Task task = walk_.tasks[id];
+  if (instance.failed)
+    walk_.steps.fail_row(*task.module, task.item, task.row);
+  else
+    walk_.steps.finish_row(*task.module, task.item, task.row, Value(), false);
+}
+
+void ActionInvoker::tell_progress() {
+  std::vector<Progress> arrived;
+  {
+    const std::lock_guard lock(progress_mutex_);
+    arrived.swap(progress_);
+  }
+  if (walk_.context.observer == nullptr) return;
+  for (Progress& progress : arrived) {
+    walk_.reporter.redact(progress.message, progress.invocation->secrets);
+    walk_.context.observer->action_progress(*progress.invocation->planned, progress.message);
+  }
+}
+
+void ActionInvoker::finish() {
+  const bool explained = walk_.diags.has_errors() || walk_.context.stopping();
+  for (const Invocation& invocation : invocations_) {
+    if (invocation.outcome.good == true) continue;
+    const std::string name = invocation.planned->address.to_string();
+    if (!explained) walk_.diags.emit({}, diag::GoneFromConfig, name).address(name);
+    const std::optional<LifecycleTrigger>& trigger = invocation.planned->trigger;
+    if (!trigger || is_before(trigger->event)) continue;
+    const std::string resource = trigger->resource.to_string();
+    if (changes_.at(resource).done.good != true) continue;
+    const bool plain = name.find('[') == std::string::npos;
+    walk_.diags.emit({}, diag::ActionMissed, resource, name, plain ? name : fmt::format("'{}'", name)).address(name);
+  }
+}
+
+bool check_triggers_planned(const Plan& plan, const DependencyGraph& graph, Diagnostics& diags) {
+  bool any = false;
+  for (NodeIndex n = 0; n < graph.size() && graph[n].is_resource(); ++n) any |= !graph.info(n).action_triggers.empty();
+  if (!any || plan.triggers_planned) return true;
+  std::set<const ActionTriggerInfo*> skipped;
+  for (const InstanceChange& change : plan.changes) {
+    const NodeIndex n = graph.find(change.address.resource.static_text());
+    if (n == kNoNode) continue;
+    const std::string name = change.address.to_string();
+    for (const ActionTriggerInfo& trigger : graph.info(n).action_triggers)
+      if (is_triggered(trigger, change.action) && skipped.insert(&trigger).second)
+        diags.emit(trigger.range, diag::ActionNotSupported, name).address(name);
+  }
+  return skipped.empty();
+}
+
+}  // namespace pravo::runtime

@@ -1,0 +1,84 @@
+// Invokes the actions of a plan. The invocations of one resource instance run one at a time: those of `before_` events
+// when the change is about to start, and the others when it has succeeded. A failure cancels the rest.
+#pragma once
+
+#include <map>
+#include <mutex>
+#include <optional>
+#include <string>
+#include <unordered_map>
+#include <vector>
+
+#include "runtime/exec/actions/action_walk.h"
+
+namespace pravo::runtime {
+
+class ActionInvoker {
+ public:
+  ActionInvoker(const ActionWalk& walk, const Plan& plan, ApplyResult& result);
+
+  // Adds a task for each invocation of an action instance.
+  void found(ModuleInstance& module, uint32_t action, uint32_t row);
+  // Runs such a task. With `stop` nothing may start.
+  void run(TaskId id, bool stop);
+
+  // Starts the `before_` actions of a change. False: the task waits for them, or one has `failed`.
+  bool await_before(TaskId id, const InstanceAddress& resource, bool& failed);
+  // The change is done, or will not happen.
+  void concluded(const InstanceAddress& resource, bool good);
+
+  // Passes the progress messages that have arrived to the observer.
+  void tell_progress();
+  // After the walk: reports what was due and did not complete.
+  void finish();
+
+ private:
+  // A step that others wait for.
+  struct Outcome {
+    EventId event = kNoEvent;
+    std::optional<bool> good;
+  };
+  struct Invocation {
+    const ActionInvocation* planned = nullptr;
+    const Outcome* previous = nullptr;  // null: it waits for nothing
+    Outcome outcome;
+    Value secrets;  // its configuration, while it runs
+  };
+  struct Change {
+    Outcome ready;
+    Outcome done;
+    const Outcome* last_before = nullptr;
+  };
+  struct Instance {
+    std::vector<Invocation*> invocations;
+    size_t open = 0;
+    bool failed = false;
+  };
+  struct Progress {
+    const Invocation* invocation;
+    std::string message;
+  };
+
+  void decide(Outcome& outcome, bool good);
+  // False: the task waits.
+  bool await(TaskId id, const Outcome& outcome);
+  bool is_as_planned(const Task& task, const ActionInvocation& planned, const ActionWalk::Call& call);
+  void invoke(TaskId id, const ActionWalk::Call& call);
+  void invoked(TaskId id, const ActionWalk::Call& call, const provider::Messages& messages);
+  void conclude(TaskId id, bool good);
+
+  const ActionWalk walk_;
+  ApplyResult& result_;
+  std::vector<Invocation> invocations_;  // as in the plan
+  std::unordered_map<std::string, Change> changes_;
+  std::map<InstanceAddress, Instance> instances_;
+  std::unordered_map<TaskId, Invocation*> tasks_;
+  std::mutex progress_mutex_;
+  std::vector<Progress> progress_;  // not yet redacted
+};
+
+// A plan that was saved before actions were supported has no invocations. Reports each trigger that it would skip, and
+// returns whether there is none.
+bool check_triggers_planned(const Plan& plan, const DependencyGraph& graph, Diagnostics& diags);
+
+}  // namespace pravo::runtime

@@ -1,0 +1,61 @@
+// Plans the invocations of actions. A changed resource instance gets a task that evaluates its triggers. An action
+// instance waits for all triggers that may name it, so its provider is asked once however often it is invoked.
+#pragma once
+
+#include <map>
+#include <memory>
+#include <optional>
+#include <string>
+#include <unordered_map>
+#include <vector>
+
+#include "runtime/exec/actions/action_walk.h"
+
+namespace pravo::runtime {
+
+class ActionPlanner : public TaskRunner {
+ public:
+  // Null if the program has no action and the plan invokes none.
+  static std::shared_ptr<ActionPlanner> make(const ActionWalk& walk, Plan& plan);
+  ActionPlanner(const ActionWalk& walk, Plan& plan);
+
+  // A resource instance was planned, and is not finished yet.
+  void planned(const Task& resource, Action action);
+  // The task of a resource's triggers.
+  void run_task(TaskId id) override;
+  // The task of an action instance.
+  void run_instance(TaskId id);
+  // After the walk.
+  void finish();
+
+ private:
+  struct Demand {
+    std::vector<NodeIndex> resources;  // whose triggers name the action
+    uint32_t open_triggers = 0;
+    EventId settled = kNoEvent;
+  };
+  struct Request {
+    InstanceAddress action;
+    LifecycleTrigger trigger;
+  };
+
+  template <class Visit>
+  void for_each_demand(const Task& resource, Visit visit);
+  // These return false or nothing if the task waits, or has `failed`.
+  bool evaluate_trigger(TaskId id, uint32_t block, std::vector<Request>& out, bool& failed);
+  std::optional<Value> evaluate_known(TaskId id, InstId use, std::string_view what, bool& failed);
+  std::optional<bool> evaluate_condition(TaskId id, const ActionTriggerInfo& trigger, bool& failed);
+  std::optional<InstanceAddress> find_action(TaskId id, const TriggeredActionInfo& named, bool& failed);
+  void refuse(TaskId id, SourceRange range, const std::string& fact, bool& failed);
+  bool await_triggers(TaskId id);
+  void add_invocations(const Task& task, const Value& config);
+
+  const ActionWalk walk_;
+  Plan& plan_;
+  std::unordered_map<NodeIndex, Demand> demands_;                 // by action
+  std::unordered_map<TaskId, Action> changes_;                    // by the task of their triggers
+  std::map<InstanceAddress, std::vector<LifecycleTrigger>> due_;  // by action instance, until it is planned
+  std::vector<std::string> other_instances_;                      // that -invoke names but for the keys of modules
+};
+
+}  // namespace pravo::runtime

@@ -1,0 +1,54 @@
+#include "runtime/exec/actions/action_walk.h"
+
+#include <utility>
+
+#include "ir/diagnostics/lower.h"
+#include "runtime/exec/core/object_parts.h"
+
+namespace pravo::runtime {
+
+std::optional<ActionWalk::Call> ActionWalk::prepare(TaskId task, bool& failed) const {
+  const NodeIndex action = node(tasks[task]);
+  const ResourceInfo& info = graph().info(action);
+  Call call;
+  call.schema = resource_schema(providers, context.program, info);
+  failed = call.schema == nullptr;
+  if (failed) {
+    diags.emit(info.range, diag::UnknownResourceType, info.provider_address, mode_words(info.mode),
+               context.program.text(info.type));
+    return std::nullopt;
+  }
+  call.provider = steps.provider_for(task, {context.order->config_of(action), false}, failed);
+  if (call.provider == nullptr || !steps.evaluate_config(task, info, *call.schema, call.config, failed))
+    return std::nullopt;
+  return call;
+}
+
+void ActionWalk::run(const Call& call, std::function<void()> work, std::function<void()> finish) const {
+  if (!call.provider->immediate()) return scheduler.offload(std::move(work), std::move(finish));
+  work();
+  finish();
+}
+
+bool ActionWalk::report(const Task& task, const Call& call, const provider::Messages& messages,
+                        std::string_view what) const {
+  const ModuleBody& body = task.module->body();
+  const ResourceInfo& info = body.resources[task.item];
+  const Value secrets = with_private_marks(call.schema->block, call.config);
+  return reporter.report(messages, body, body.operand(info.inst, 0), info.range, address(task).to_string(),
+                         {&secrets, 1}, false, what);
+}
+
+std::optional<TriggerEvent> triggered_event(const ActionTriggerInfo& trigger, Action action, bool before) {
+  if ((action == Action::Create || is_replace(action)) && (before ? trigger.before_create : trigger.after_create))
+    return before ? TriggerEvent::BeforeCreate : TriggerEvent::AfterCreate;
+  if (action == Action::Update && (before ? trigger.before_update : trigger.after_update))
+    return before ? TriggerEvent::BeforeUpdate : TriggerEvent::AfterUpdate;
+  return std::nullopt;
+}
+
+bool is_triggered(const ActionTriggerInfo& trigger, Action action) {
+  return triggered_event(trigger, action, true) || triggered_event(trigger, action, false);
+}
+
+}  // namespace pravo::runtime

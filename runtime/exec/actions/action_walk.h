@@ -1,0 +1,46 @@
+// What planning and invoking actions need from their walk.
+#pragma once
+
+#include <functional>
+#include <optional>
+
+#include "runtime/exec/ephemeral/ephemerals.h"
+
+namespace pravo::runtime {
+
+struct ActionWalk {
+  const RunContext& context;
+  Diagnostics& diags;
+  InstanceSteps& steps;
+  Interpreter& interpreter;
+  Scheduler& scheduler;
+  TaskTable& tasks;
+  Completion& completion;
+  provider::Registry& providers;
+  Reporter& reporter;
+
+  const DependencyGraph& graph() const { return context.order->graph; }
+  NodeIndex node(const Task& task) const { return graph().resource(task.module->static_module, task.item); }
+  InstanceAddress address(const Task& task) const {
+    return instance_address(interpreter, *task.module, task.item, task.row);
+  }
+
+  // What a provider call for an action needs.
+  struct Call {
+    provider::Provider* provider = nullptr;
+    const Schema* schema = nullptr;
+    Value config;  // with its marks
+  };
+  // For the task of an action instance. Nothing: the task waits, or it has `failed`, which was reported.
+  std::optional<Call> prepare(TaskId task, bool& failed) const;
+  // Runs `work` on another thread unless the provider is immediate, then `finish` on this one.
+  void run(const Call& call, std::function<void()> work, std::function<void()> finish) const;
+  // Reports the provider's messages. Returns whether there were errors.
+  bool report(const Task& task, const Call& call, const provider::Messages& messages, std::string_view what = {}) const;
+};
+
+// The event of a trigger that a change causes before or after itself, if the trigger lists it.
+std::optional<TriggerEvent> triggered_event(const ActionTriggerInfo& trigger, Action action, bool before);
+bool is_triggered(const ActionTriggerInfo& trigger, Action action);
+
+}  // namespace pravo::runtime
