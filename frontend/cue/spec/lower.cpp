@@ -85,7 +85,7 @@ class SpecLowering {
       case ObjectKind::Provider: {
         const NameId type = builder_.name(definition.provider.substr(definition.provider.rfind('/') + 1));
         object.inst = reserve(object, OpKind::Provider, emitter_.any(), type.index);
-        body_.providers.push_back({type, name, definition.provider, object.inst});
+        body_.providers.push_back({type, name, definition.provider, object.inst, {}});
         return;
       }
       case ObjectKind::Call: {
@@ -96,7 +96,7 @@ class SpecLowering {
       }
       case ObjectKind::Output:
         object.inst = reserve(object, OpKind::Output, emitter_.any(), name.index);
-        body_.outputs.push_back({name, object.inst, {}, {}, object.range});
+        body_.outputs.push_back({name, object.inst, {}, {}, object.range, {}, {}});
         if (const std::optional<Data> sensitive = constant_setting(evaluator_, *object.vertex, "sensitive", diags_))
           body_.inst(object.inst).marks = sensitive->as_bool() ? MarkSet::Sensitive : MarkSet::None;
         return;
@@ -254,7 +254,7 @@ class SpecLowering {
       const NameId name = builder_.name("pravo");
       const InstId empty = builder_.object(emitter_.any(), {}, {});
       pravo_provider_ = emitter_.add(OpKind::Provider, object.range, std::array{empty}, name.index);
-      body_.providers.push_back({name, {}, std::string(kPravoProvider), pravo_provider_});
+      body_.providers.push_back({name, {}, std::string(kPravoProvider), pravo_provider_, {}});
     }
     set_configuration(object, config, pravo_provider_);
   }
@@ -283,7 +283,7 @@ class SpecLowering {
     if (value != nullptr && value->is_struct) body_.inst(use).type = builder_.type(identity_use_type());
     body_.inst(use).flags = static_cast<uint16_t>(UseKind::ImportId);
     body_.imports.push_back({use, {}, object.address, position_of(*id)});
-    refactorings_.imports.push_back({object.address, {}, {}, {}, {}, position_of(*id)});
+    refactorings_.imports.push_back({object.address, {}, {}, {}, {}, {}, position_of(*id)});
   }
 
   void lower_loose_value(Vertex& vertex) {
