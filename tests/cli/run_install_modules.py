@@ -179,7 +179,7 @@ def flags(root, site):
     answer = pair.run(PRAVOC, pair.ours, "init", "-json")
     lines = [json.loads(line) for line in answer.stdout.splitlines()]
     expect("-json", answer.returncode == 0 and answer.stderr == "" and lines[0]["type"] == "version"
-           and any("m: " in line["@message"] for line in lines), answer)
+           and any("- m in " in line["@message"] for line in lines), answer)
     pair.write({"main.tf": calls({"m": f"{site.url}/archives/none.zip"})})
     answer = pair.run(PRAVOC, pair.ours, "init", "-json")
     found = [json.loads(line) for line in answer.stdout.splitlines() if '"diagnostic"' in line]

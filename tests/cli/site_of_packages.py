@@ -118,7 +118,7 @@ class Site:
         openssl("x509", "-req", "-in", "server.csr", "-CA", "authority.pem", "-CAkey", "authority.key",
                 "-CAcreateserial", "-out", "server.pem", "-days", "2", "-extfile", "names")
 
-    # --- signatures, which Terraform wants; without gpg there are none, and only pravoc can be asked
+    # --- signatures, without which no provider is installed from the registry
 
     def _gpg_home(self):
         return str(self.directory / "gpg")
