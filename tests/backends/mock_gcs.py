@@ -72,7 +72,8 @@ class Storage:
                 return self.insert(request, key)
             if (request.method, name) == ("GET", None):
                 return self.list(request.query)
-            if name not in self.objects or int(request.query.get("generation", 0)) not in (0, self.objects[name].generation):
+            generation = int(request.query.get("generation", 0))
+            if name not in self.objects or generation not in (0, self.objects[name].generation):
                 return error(404, "notFound", f"No such object: {bucket}/{name}")
             if refusal := self.unmet_condition(request, name):
                 return refusal

@@ -19,7 +19,8 @@ from site_of_packages import tar_gz_of, zip_of  # noqa: E402
 
 BUCKET = fixture_s3.BUCKET
 GCS = f"www.googleapis.com/storage/v1/{BUCKET}"
-MODULE = {"main.tf": 'module "inner" { source = "./sub" }\n', "sub/main.tf": 'output "v" { value = 1 }\n', "a b+é.txt": "text"}
+MODULE = {"main.tf": 'module "inner" { source = "./sub" }\n', "sub/main.tf": 'output "v" { value = 1 }\n',
+          "a b+é.txt": "text"}
 OBJECTS = {"m.zip": zip_of(MODULE), "a b+c/m.tar.gz": tar_gz_of(MODULE), "unnamed": zip_of(MODULE), "tree/sub/": b"",
            **{f"tree/{name}": text.encode() for name, text in MODULE.items()},
            "siblings/net/main.tf": b"", "siblings/net-old/main.tf": b"", "escape/main.tf": b"", "escape/../../../out.tf": b""}
@@ -65,7 +66,8 @@ def prefixes_and_errors(root, name, base, environment, secrets):
            == ["m0", "m0/main.tf", "modules.json"], answer)
     directory.write([f"{base}/tree"])
     answer = directory.run("plan")
-    expect(f"{name}: another source needs init", answer.returncode == 1 and "was installed from" in answer.stderr, answer)
+    expect(f"{name}: another source needs init", answer.returncode == 1 and "was installed from" in answer.stderr,
+           answer)
     errors = {"escape": "outside the module's directory", "none.zip": "does not exist", "none": "no objects below",
               "m.zip//none": "no directory `none`", f"m.zip?checksum=md5:{'0' * 32}": "checksum"}
     for number, (path, words) in enumerate(errors.items()):
@@ -73,7 +75,8 @@ def prefixes_and_errors(root, name, base, environment, secrets):
         answer = directory.run("get")
         expect(f"{name}: {path}", answer.returncode == 1 and words in answer.stderr and "main.tf:2" in answer.stderr
                and not any(secret in answer.stdout + answer.stderr for secret in secrets), answer)
-        expect(f"{name}: {path} leaves nothing", list(directory.path.rglob("*.tf")) == [directory.path / "main.tf"], answer)
+        expect(f"{name}: {path} leaves nothing", list(directory.path.rglob("*.tf")) == [directory.path / "main.tf"],
+               answer)
 
 
 def s3(root, store, recorder):
@@ -92,7 +95,8 @@ def s3(root, store, recorder):
 def s3_hosts_and_keys(root, recorder, requests):
     """AWS's own hosts, with the recorder as their endpoint."""
     (root / "credentials").write_text("[other]\naws_access_key_id = PROFILE\naws_secret_access_key = unsent\n")
-    environment = {"AWS_ACCESS_KEY_ID": "AMBIENT", "AWS_SECRET_ACCESS_KEY": "unsent", "AWS_SESSION_TOKEN": "ambient-token",
+    environment = {"AWS_ACCESS_KEY_ID": "AMBIENT", "AWS_SECRET_ACCESS_KEY": "unsent",
+                   "AWS_SESSION_TOKEN": "ambient-token",
                    "AWS_ENDPOINT_URL": recorder.url, "AWS_EC2_METADATA_DISABLED": "true", "AWS_REGION": "ap-south-1",
                    "AWS_SHARED_CREDENTIALS_FILE": str(root / "credentials"), **recorder.variables()}
     keys = "aws_access_key_id=INLINEID&aws_access_key_secret=inlinesecret&aws_access_token=inlinetoken"
@@ -108,7 +112,8 @@ def s3_hosts_and_keys(root, recorder, requests):
         answer = directory.run("init")
         sent = [(request.path, request.headers["Authorization"].split("=")[1].split("/")[:3:2],
                  request.headers["X-Amz-Security-Token"]) for request in requests]
-        expect(f"{source} sent {sent}", answer.returncode == 0 and sent == [("/b-1/m.zip", [key, region], token)], answer)
+        expect(f"{source} sent {sent}", answer.returncode == 0 and sent == [("/b-1/m.zip", [key, region], token)],
+               answer)
         expect(f"{source} is installed", directory.run("plan").returncode == 0, answer)
         if keys not in source:
             verdict = directory.run("validate", program=peers.program("terraform-1.15"))
@@ -130,7 +135,8 @@ def gcs(root, store):
     for number, (source, token, words) in enumerate((
             (f"{GCS}/m.zip#1", store.token, "in generation 1"), (f"{GCS}/m.zip", "wrong-token", "401"),
             (f"gcs::{store.gateway.url}/storage/v1/{BUCKET}/m.zip", store.token, "must have the form"))):
-        answer = Directory(root, f"gcs-refused-{number}", [source], store.environment()).run("get", GOOGLE_OAUTH_ACCESS_TOKEN=token)
+        answer = Directory(root, f"gcs-refused-{number}", [source], store.environment()).run("get",
+                                                                                             GOOGLE_OAUTH_ACCESS_TOKEN=token)
         expect(source, answer.returncode == 1 and words in answer.stderr and token not in answer.stderr, answer)
 
 
@@ -141,7 +147,8 @@ def body(root):
         requests.append(request)
         if request.path.endswith("/m.zip"):
             return 200, {}, OBJECTS["m.zip"]
-        return 403, {}, f"<Error><Code>AccessDenied</Code><Message>{request.headers['X-Amz-Security-Token']}</Message></Error>".encode()
+        token = request.headers["X-Amz-Security-Token"]
+        return 403, {}, f"<Error><Code>AccessDenied</Code><Message>{token}</Message></Error>".encode()
 
     with Gateway(record, ["localhost"]) as recorder:
         with fixture_s3.Fixture() as store:

@@ -26,7 +26,8 @@ def install(root, name, size, command=f'exec "{PLUGIN}"'):
 
 def check(what, place, starts, expected_starts, knows):
     answer = place.run("check")
-    expect(f"{what}: {starts()} starts", starts() == expected_starts and ("[unknown-argument]" in answer.stderr) == knows
+    expect(f"{what}: {starts()} starts", starts() == expected_starts
+           and ("[unknown-argument]" in answer.stderr) == knows
            and answer.returncode == knows, answer)
 
 

@@ -15,7 +15,8 @@ from site_of_packages import Site, zip_of  # noqa: E402
 
 # Of Terraform's lines, only these explain something that pravoc has no reason to say.
 OMITTED = ("Partner and community providers", "terraform.io/builtin/terraform")
-PROGRESS = re.compile(r"^(?:- (?!Obtained)|Downloading |Initializing |Upgrading ).*|^Successfully configured the backend \S+!"
+PROGRESS = re.compile(r"^(?:- (?!Obtained)|Downloading |Initializing |Upgrading ).*"
+                      r"|^Successfully configured the backend \S+!"
                       r"|^Terraform has been successfully initialized!|(?<=Error: |form: )Failed to .*", re.M)
 
 
@@ -30,7 +31,8 @@ class Both(Pair):
         self.each(lambda directory: directory.with_suffix(".cache").mkdir())
 
     def same(self, view, *arguments):
-        answers = [self.run(tool, directory, *arguments, "-no-color", TF_PLUGIN_CACHE_DIR=str(directory.with_suffix(".cache")))
+        answers = [self.run(tool, directory, *arguments, "-no-color",
+                            TF_PLUGIN_CACHE_DIR=str(directory.with_suffix(".cache")))
                    for tool, directory in self.tools]
         ours, theirs = ((answer.returncode, view(answer)) for answer in answers)
         expect(f"{self.name}: {' '.join(arguments)}", ours == theirs and ours[1],
@@ -69,7 +71,8 @@ def life_of_directory(root, site, name, view, *flags):
     both.same(view, "init", *flags)
     both.write(configuration(site, "2.0.0", "second"))
     # Terraform lists the local modules again.
-    both.same(lambda answer: [line for line in view(answer) if "- l in" not in str(line)], "init", "-upgrade", "-force-copy", *flags)
+    both.same(lambda answer: [line for line in view(answer) if "- l in" not in str(line)], "init", "-upgrade",
+              "-force-copy", *flags)
 
 
 def failures(root, site):
@@ -96,7 +99,8 @@ def providers_flags(root, site):
     expect("the same lock file", both.lock() == (both.theirs / ".terraform.lock.hcl").read_text(), both.lock())
     for flags, downloads in (([], True), (["-enable-plugin-cache"], False)):
         site.requests.clear()
-        answer = both.run(PRAVOC, both.ours, "providers", "lock", *flags, TF_PLUGIN_CACHE_DIR=str(both.ours.with_suffix(".cache")))
+        answer = both.run(PRAVOC, both.ours, "providers", "lock", *flags,
+                          TF_PLUGIN_CACHE_DIR=str(both.ours.with_suffix(".cache")))
         expect(f"providers lock {flags}", answer.returncode == 0
                and any(path.endswith(".zip") for path, _ in site.requests) == downloads, answer)
     both.write({"main.tf": requirements(("b", f"{site.host}/acme/b", ""))})

@@ -58,7 +58,8 @@ def cases(ring, sums):
         Case("unknown key", [public(other)], good, UNKNOWN),
         Case("other document", [public(author)], forged, MISMATCH),
         Case("expired key", [public(expired)], ring.sign(expired, sums)),
-        Case("expired key, enforced", [public(expired)], ring.sign(expired, sums), None, "has expired", environment=strict),
+        Case("expired key, enforced", [public(expired)], ring.sign(expired, sums), None, "has expired",
+             environment=strict),
         Case("signed after the expiry", [public(lapsed)], late),
         Case("other document after the expiry", [public(lapsed)], late_forged, MISMATCH),
         Case("revoked key", [public(revoked)], by_revoked, REVOKED),
@@ -98,7 +99,8 @@ class Registry:
         pages = self.site.pages
         pages[f"/providers/{space}/a/versions"] = pages["/providers/acme/a/versions"]
         self.site.page(f"/{space}.sig", case.signature)
-        keys = [{"ascii_armor": key, "trust_signature": case.trust_signature, "source": "HashiCorp"} for key in case.keys]
+        keys = [{"ascii_armor": key, "trust_signature": case.trust_signature, "source": "HashiCorp"}
+                for key in case.keys]
         self.site.json(f"/providers/{space}/a/1.0.0/download/linux/amd64", {
             **json.loads(pages["/providers/acme/a/1.0.0/download/linux/amd64"][2]),
             "shasums_signature_url": f"/{space}.sig", "signing_keys": {"gpg_public_keys": keys}})
@@ -141,7 +143,8 @@ def compare(registry, number, case):
         expect(f"{what}: the peer's verdict", verdict.returncode == (words is not None), verdict)
         expect(f"{what}: the same lock file", locked_hashes(ours) == locked_hashes(theirs), answer)
         expect(f"{what}: the signer is {signer_in(verdict)}", signer_in(answer) == signer_in(verdict), answer)
-        expect(f"{what}: the same warning", ("[provider-key-expired]" in answer.stderr) == ("key expired" in verdict.stdout), answer)
+        expect(f"{what}: the same warning",
+               ("[provider-key-expired]" in answer.stderr) == ("key expired" in verdict.stdout), answer)
         if words is None:
             expect(f"{what}: installed", answer.returncode == 0 and "HashiCorp" not in answer.stdout, answer)
         else:
@@ -155,7 +158,8 @@ def other_commands(registry, good, bad):
     directory = registry.directory("later", registry.publish("later", good))
     for arguments in (("providers", "lock"), ("providers", "mirror", "first")):
         answer = registry.run(PRAVOC, directory, *arguments)
-        expect(f"{arguments} names the signer", answer.returncode == 0 and "(self-signed, key ID " in answer.stdout, answer)
+        expect(f"{arguments} names the signer", answer.returncode == 0 and "(self-signed, key ID " in answer.stdout,
+               answer)
     registry.publish("later", bad)
     before = files_of(directory), locked_hashes(directory)
     registry.site.requests.clear()

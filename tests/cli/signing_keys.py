@@ -39,7 +39,8 @@ class Keyring:
         subprocess.run(["gpgconf", "--homedir", self.home, "--kill", "all"], capture_output=True)
 
     def gpg(self, *arguments, stdin=b"", time="20200201"):
-        return subprocess.run(["gpg", "--homedir", self.home, "--batch", "--pinentry-mode", "loopback", "--passphrase", "",
+        return subprocess.run(["gpg", "--homedir", self.home, "--batch", "--pinentry-mode", "loopback", "--passphrase",
+                               "",
                                "--faked-system-time", f"{time}T000000!", *arguments],
                               input=stdin, capture_output=True, check=True).stdout
 
