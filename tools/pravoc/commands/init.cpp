@@ -24,6 +24,7 @@
 #include "tools/pravoc/options/help.h"
 #include "tools/pravoc/options/run_flags.h"
 #include "tools/pravoc/process/interrupts.h"
+#include "tools/pravoc/terminal/program_name.h"
 #include "tools/pravoc/terminal/session.h"
 #include "tools/pravoc/ui/install_ui.h"
 
@@ -172,7 +173,7 @@ void run_init(const InitOptions& options, Session& session) {
   if (specification)
     return ui.step("output_init_success_message",
                    R"(pravo has been initialised. Run "pravo plan" to see what it would do.)");
-  const Dialect product = Dialect::NotChosen;
+  const Dialect product = stands_in_for();
   const std::string_view name = product == Dialect::NotChosen ? "pravoc" : dialect_title(product);
   const auto is_empty = [](const Diagnostic& diagnostic) { return diagnostic.kind == diag::NoConfiguration.kind; };
   if (std::ranges::any_of(compilation->diags.all(), is_empty))
