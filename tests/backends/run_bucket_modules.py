@@ -23,7 +23,8 @@ MODULE = {"main.tf": 'module "inner" { source = "./sub" }\n', "sub/main.tf": 'ou
           "a b+é.txt": "text"}
 OBJECTS = {"m.zip": zip_of(MODULE), "a b+c/m.tar.gz": tar_gz_of(MODULE), "unnamed": zip_of(MODULE), "tree/sub/": b"",
            **{f"tree/{name}": text.encode() for name, text in MODULE.items()},
-           "siblings/net/main.tf": b"", "siblings/net-old/main.tf": b"", "escape/main.tf": b"", "escape/../../../out.tf": b""}
+           "siblings/net/main.tf": b"", "siblings/net-old/main.tf": b"",
+           "escape/main.tf": b"", "escape/../../../out.tf": b""}
 
 
 class Directory:
@@ -87,8 +88,8 @@ def s3(root, store, recorder):
     base, environment = f"s3::{store.url()}/{BUCKET}", {**store.environment(), **recorder.variables()}
     checksum = hashlib.sha256(OBJECTS["m.zip"]).hexdigest()
     beside_terraform(root, "s3", [f"{base}/{path}" for path in (
-        "m.zip", "m.zip//sub", f"m.zip?version={old}", "a%20b+c/m.tar.gz?region=eu-west-1", "unnamed?archive=zip", "tree",
-        "tree/", "tree//sub", f"m.zip?checksum=sha256:{checksum}")], environment)
+        "m.zip", "m.zip//sub", f"m.zip?version={old}", "a%20b+c/m.tar.gz?region=eu-west-1", "unnamed?archive=zip",
+        "tree", "tree/", "tree//sub", f"m.zip?checksum=sha256:{checksum}")], environment)
     prefixes_and_errors(root, "s3", base, environment, store.secrets)
 
 
@@ -135,8 +136,8 @@ def gcs(root, store):
     for number, (source, token, words) in enumerate((
             (f"{GCS}/m.zip#1", store.token, "in generation 1"), (f"{GCS}/m.zip", "wrong-token", "401"),
             (f"gcs::{store.gateway.url}/storage/v1/{BUCKET}/m.zip", store.token, "must have the form"))):
-        answer = Directory(root, f"gcs-refused-{number}", [source], store.environment()).run("get",
-                                                                                             GOOGLE_OAUTH_ACCESS_TOKEN=token)
+        directory = Directory(root, f"gcs-refused-{number}", [source], store.environment())
+        answer = directory.run("get", GOOGLE_OAUTH_ACCESS_TOKEN=token)
         expect(source, answer.returncode == 1 and words in answer.stderr and token not in answer.stderr, answer)
 
 
