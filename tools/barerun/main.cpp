@@ -4,6 +4,8 @@
 //   barerun plan|apply FILE     {"address", "executable", "config": {...}, "resources": [{"type", "config": {...}}]}
 //   barerun schemas FILE        gets the schemas, and no more
 //   barerun calls FILE          what one call costs with and without the client of pravoc, in microseconds
+//   barerun record FILE CALLS   prints a TF_REATTACH_PROVIDERS, and records the calls through it until the input ends
+//   barerun replay FILE CALLS   makes these calls again; FILE.ids keeps the identifiers of the objects
 //
 // Schemas come from the same cache as pravoc's (PRAVO_CACHE_DIR).
 #include <algorithm>
@@ -24,6 +26,7 @@
 #include "runtime/provider/plugin.h"
 #include "runtime/provider/protocol/session.h"
 #include "runtime/provider/schema_cache.h"
+#include "tools/barerun/replay.h"
 
 namespace {
 
@@ -124,11 +127,19 @@ void compare_calls(provider::Provider& provider, const std::shared_ptr<provider:
   fmt::print("{{\"bare\": {:.1f}, \"client\": {:.1f}}}\n", median(bare), median(own));
 }
 
+void wait_for_client(const std::string& reattach) {
+  fmt::print("{}\n", reattach);
+  std::fflush(stdout);
+  while (std::getchar() != EOF) continue;
+}
+
 }  // namespace
 
 int main(int count, char** arguments) {
-  if (count != 3) end_with("usage: barerun plan|apply|calls|schemas FILE");
-  const std::string_view command = arguments[1];
+  const std::string_view command = count > 1 ? arguments[1] : "";
+  const bool recorded = command == "record" || command == "replay";
+  if (count != (recorded ? 4 : 3))
+    end_with("usage: barerun plan|apply|calls|schemas FILE, or record|replay FILE CALLS");
   std::ifstream file(arguments[2]);
   Result<Value> read = decode_json(std::string(std::istreambuf_iterator<char>(file), {}));
   if (!read) end_with(fmt::format("{}: {}", arguments[2], read.error().text()));
@@ -136,6 +147,13 @@ int main(int count, char** arguments) {
   provider::PluginOptions options;
   options.address = text(*read, "address");
   options.executable = text(*read, "executable");
+  if (recorded) {
+    const std::string error = command == "record"
+                                  ? barerun::record(options, arguments[3], wait_for_client)
+                                  : barerun::replay(options, arguments[3], fmt::format("{}.ids", arguments[2]));
+    if (!error.empty()) end_with(error);
+    return 0;
+  }
   options.cache_directory = provider::cache_directory(Environment());
   auto plugin = std::make_shared<provider::Plugin>(options);
   require(plugin->load());
