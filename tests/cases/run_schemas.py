@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 # ctest-labels: golden aws
 # ctest-timeout: 1800
-"""What `check` and `validate` say of arguments and blocks, beside what Terraform 1.11.4 said of the same providers.
+"""What `check` and `validate` say of arguments and blocks, beside what Terraform 1.15.5 said of the same providers.
 
     run_schemas.py [CASE...]             compares with the answers in schemas/*.txt
     run_schemas.py --record [CASE...]    asks terraform, and writes its answers into the files

@@ -4,7 +4,6 @@
 """Migrates generated uses of a secret. Terraform must validate and plan whatever `-fix=secret-in-state` changes."""
 import pathlib
 import random
-import shutil
 import subprocess
 import sys
 
@@ -99,8 +98,7 @@ def generated_case(chance):
 
 
 def body(root):
-    # Terraform 1.11 is not among the peers that can be installed, so it is asked only where it is present.
-    programs = [peers.program("terraform-1.15"), *filter(None, [shutil.which("terraform")])]
+    terraform = peers.program("terraform")
     peers.program("moto_server")
     # One run of Terraform judges all results, as modules, since it takes seconds to start the provider.
     together, migrated = {"main.tf": PROVIDER}, 0
@@ -115,13 +113,12 @@ def body(root):
     expect(f"{migrated} of {CASES} are migrated", CASES // 20 < migrated < CASES * 9 // 10, "")
     with Server() as server:
         environment = peers.environment("aws", "random") | {"AWS_ENDPOINT_URL": server.url}
-        for program in programs:
-            directory = project(root, together)
-            for command in ("init", "validate", "plan"):
-                answer = subprocess.run([program, command, "-no-color"], cwd=directory, env=environment, text=True,
-                                        stdin=subprocess.DEVNULL, capture_output=True)
-                expect(f"{pathlib.Path(program).name} {command}", answer.returncode == 0 and
-                       "refers to ephemeral" not in answer.stdout, answer.stderr[:6000] or answer.stdout[-3000:])
+        directory = project(root, together)
+        for command in ("init", "validate", "plan"):
+            answer = subprocess.run([terraform, command, "-no-color"], cwd=directory, env=environment, text=True,
+                                    stdin=subprocess.DEVNULL, capture_output=True)
+            expect(f"terraform {command}", answer.returncode == 0 and
+                   "refers to ephemeral" not in answer.stdout, answer.stderr[:6000] or answer.stdout[-3000:])
 
 
 sys.exit(main(body))

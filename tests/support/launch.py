@@ -9,6 +9,8 @@ import re
 import subprocess
 import sys
 
+import peers
+
 SKIP_EXIT_CODE = 77
 # The second form is doctest's MESSAGE, which follows a location; the third is unittest's closing line.
 SKIP_LINE = re.compile(rb"(?:^\s*skipped: |: MESSAGE: skipped: |^OK \((?=skipped=))(.*)")
@@ -18,7 +20,9 @@ FAILURE_LINE = re.compile(rb"FAILED\b")
 
 def main(command):
     reasons, failed = [], False
-    with subprocess.Popen(command, stdout=subprocess.PIPE, stderr=subprocess.STDOUT) as test:
+    # `terraform` is then the pinned version, whichever the machine has.
+    environment = os.environ | {"PATH": f"{peers.DIRECTORY / 'bin'}{os.pathsep}{os.environ.get('PATH', os.defpath)}"}
+    with subprocess.Popen(command, env=environment, stdout=subprocess.PIPE, stderr=subprocess.STDOUT) as test:
         for line in test.stdout:
             sys.stdout.buffer.write(line)
             sys.stdout.buffer.flush()

@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # peers.sh DIR [--all | NAME...]: installs, from conda-forge and npm, the programs and providers that tests run with.
 # Without names it installs what the tests use. What is there already in the right version is kept.
-#   DIR/bin      the programs; none is named `terraform`, which stays the 1.11.4 on PATH
+#   DIR/bin      the programs; `terraform` is also named `terraform-1.15`
 #   DIR/mirror   a filesystem mirror of the providers
 #   DIR/env      source it to use them by hand: PATH, PEERS, and settings that keep every tool on this machine
 set -euo pipefail
@@ -51,6 +51,7 @@ install_package() {
 install_program() {
   install_package "$2" "$2" "$3"
   ln -sf "$dir/$2/bin/$4" "$dir/bin/$1"
+  ln -sf "$dir/$2/bin/$4" "$dir/bin/$4"
 }
 
 install_node_program() {
