@@ -68,7 +68,7 @@ class EvalHost {
 
   // Parses `text` as a template (a file's contents, without quotes around it) and evaluates it in a scope of these
   // variables only, an object or map; they carry their marks. `name` is for diagnostics. templatefile and
-  // templatestring cannot be called from inside.
+  // templatestring can be called from inside only in OpenTofu's dialect.
   virtual Result<Value> render_template(std::string_view text, std::string_view name, const Value& variables) = 0;
 
   // Where true, functions that are not pure (timestamp, uuid, bcrypt) give unknown values, as at plan.

@@ -37,8 +37,7 @@ std::string_view symbol(UnaryOp op);
 // The type of an operator's result: bool or number.
 Type result_type(BinaryOp op);
 
-// Both operands are evaluated before: `&&` and `||` do not short-circuit in Terraform 1.11, and `false && unknown`
-// is unknown there.
+// Either operand of `&&` and `||` may decide the result. If the other one has failed, pass an unknown value for it.
 Result<Value> binary(BinaryOp op, const Value& left, const Value& right);
 Result<Value> unary(UnaryOp op, const Value& operand);
 // `==` of any two values: types must be equal for true, null equals null of any type; unknown where unknowns decide.

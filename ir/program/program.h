@@ -136,7 +136,6 @@ enum InstFlags : uint16_t {
   kSplatFull = 32,    // splat: `[*]`, not `.*`
   kTupleSplat = 64,   // reserved
   kFromSyntax = 128,  // template: quoted template with at least one sequence (result is a string)
-  kOutputType = 256,  // call of `convert`: it stands for the `type` of an output
   kEnabled = 512,     // expand.count: the operand is a bool, and the one instance has no key
   kListBlock = 1024,  // data: a `list` block of a query
 };

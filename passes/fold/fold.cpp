@@ -490,7 +490,7 @@ std::vector<bool> certain_bodies(const Program& program, const ModuleIndex& modu
 }  // namespace
 
 void report_certain_failures(const Program& program, const ModuleIndex& modules, Diagnostics& diags, EvalHost* files,
-                             uint64_t loop_steps) {
+                             uint64_t loop_steps, bool /*runs_next*/) {
   std::set<std::pair<uint32_t, uint32_t>> known;
   for (const Diagnostic& d : diags.all())
     if (d.severity == Severity::Error && d.range.valid()) known.insert({d.range.file.index, d.range.begin});

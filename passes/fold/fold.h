@@ -15,8 +15,8 @@ inline constexpr uint64_t kLoopSteps = 200'000;
 
 // Faults at places where `diags` holds an error already are not repeated. `files` answers for functions that read files
 // and templates; null: nothing is known of them. It is used by the calling thread alone. In loops `loop_steps`
-// instructions are evaluated for each body; what is beyond is unknown.
+// instructions are evaluated for each body; what is beyond is unknown. `runs_next`: as in CheckOptions.
 void report_certain_failures(const Program& program, const ModuleIndex& modules, Diagnostics& diags,
-                             EvalHost* files = nullptr, uint64_t loop_steps = kLoopSteps);
+                             EvalHost* files = nullptr, uint64_t loop_steps = kLoopSteps, bool runs_next = false);
 
 }  // namespace pravo::passes

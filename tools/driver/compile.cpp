@@ -94,7 +94,7 @@ void judge_values(Compilation& compilation) {
 }
 
 void run_passes(Compilation& c, const CompileOptions& options, bool runs_next) {
-  SourceFiles files(options.directory, options.environment);
+  SourceFiles files(options.directory, options.environment, c.program->dialect);
   passes::CheckOptions checks;
   const std::unique_ptr<SchemaSource> schemas =
       options.schemas == nullptr ? nullptr : with_builtin_schemas(*options.schemas, c, options.directory);

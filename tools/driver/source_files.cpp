@@ -10,18 +10,19 @@ namespace {
 constexpr uintmax_t kLargest = uintmax_t{1} << 20;
 
 runtime::WorldHost::Options host_options(const std::string& directory, const Environment& environment,
-                                         runtime::SourceCompiler& compiler) {
+                                         runtime::SourceCompiler& compiler, Dialect dialect) {
   runtime::WorldHost::Options options;
   options.directory = directory;
   options.environment = environment;
   options.compiler = &compiler;
+  options.dialect = dialect;
   return options;
 }
 
 }  // namespace
 
-SourceFiles::SourceFiles(const std::string& directory, const Environment& environment)
-    : WorldHost(host_options(directory, environment, compiler_)), directory_(environment.resolve(directory)) {}
+SourceFiles::SourceFiles(const std::string& directory, const Environment& environment, Dialect dialect)
+    : WorldHost(host_options(directory, environment, compiler_, dialect)), directory_(environment.resolve(directory)) {}
 
 Result<bool> SourceFiles::read_file(std::string_view path, TakePart take) {
   std::error_code error;

@@ -11,7 +11,7 @@ namespace pravo::driver {
 class SourceFiles : public runtime::WorldHost {
  public:
   // `directory`: of the root module.
-  SourceFiles(const std::string& directory, const Environment& environment);
+  SourceFiles(const std::string& directory, const Environment& environment, Dialect dialect);
 
   Result<bool> read_file(std::string_view path, TakePart take) override;
   Result<Moment> plan_timestamp() override;

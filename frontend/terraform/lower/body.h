@@ -93,6 +93,7 @@ class BodyLowering {
   void lower_variables();
   void lower_locals();
   void lower_outputs();
+  Ref typed_value(const load::Output& output, Ref value);
   Ref lower(load::Expr expr, const Context& context);
 
   // --- expressions.cpp: on the tree that lower() was given
@@ -121,7 +122,6 @@ class BodyLowering {
   Ref call(hcl::NodeId n);
   Ref core_call(hcl::NodeId n, std::string_view name, SourceRange name_range);
   Ref convert_call(hcl::NodeId n, std::string_view called);
-  Ref converted(Ref value, const TypeConstraint& wanted, SourceRange range, SourceRange type_range);
   Ref provider_call(hcl::NodeId n, std::string_view name, SourceRange name_range);
   bool check_template_reference(hcl::NodeId argument);
   Refs arguments(hcl::NodeId n);
@@ -175,6 +175,7 @@ class BodyLowering {
   Resolved resolve_each(hcl::NodeId root, const Steps& steps);
   Resolved resolve_count(hcl::NodeId root, const Steps& steps);
   Resolved resolve_self(hcl::NodeId root, const Steps& steps);
+  bool is_meta_root(std::string_view root) const;
   Resolved resolve_meta(hcl::NodeId root, const Steps& steps);
   SourceRange reference_range(hcl::NodeId root, const Steps& steps, size_t used) const;
   // The node that a reference starts from, for what depends on the whole of it; invalid where there is none.

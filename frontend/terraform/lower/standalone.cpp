@@ -3,8 +3,9 @@
 namespace pravo::lower {
 
 Program lower_standalone(load::Expr expression, std::span<const std::string> variables, const SourceManager& sources,
-                         Names& names, Diagnostics& diags) {
+                         Names& names, Diagnostics& diags, Dialect dialect) {
   load::Configuration configuration;
+  configuration.dialect.dialect = dialect;
   load::Module& module = configuration.modules.emplace_back();
   module.is_template = true;
   module.directory.assign(1, '.');

@@ -11,6 +11,6 @@ namespace pravo::lower {
 // The root body has a variable for each of `variables`, which the expression names without `var.`, and one output. The
 // program refers to `names`, but not to the syntax tree.
 Program lower_standalone(load::Expr expression, std::span<const std::string> variables, const SourceManager& sources,
-                         Names& names, Diagnostics& diags);
+                         Names& names, Diagnostics& diags, Dialect dialect = Dialect::NotChosen);
 
 }  // namespace pravo::lower

@@ -73,7 +73,7 @@ void run_validate(const ValidateOptions& options, Session& session) {
     runtime::RunContext context(*compilation->program);
     context.compiler = &templates;
     context.stop = &interrupts.count();
-    driver::SourceFiles files(".", Environment());
+    driver::SourceFiles files(".", Environment(), compilation->program->dialect);
     finished = runtime::validate(context, providers, files, diags);
     diags.sort(compilation->sources);
   }
