@@ -28,7 +28,7 @@ void check_values(const Program& program, const CheckOptions& options, Diagnosti
   const ModuleIndex modules = index_modules(program);
   // These may be in code that does not run.
   if (!options.runs_next) report_missing_attributes(program, found);
-  report_certain_failures(program, modules, found, options.files, loop_steps);
+  report_certain_failures(program, modules, found, options.files, loop_steps, options.runs_next);
   report_failed_conditions(program, modules, found, options.runs_next ? std::optional(kStepsBeforeRun) : std::nullopt);
 }
 

@@ -19,6 +19,7 @@ constexpr DiagnosticKind kLint[] = {
     diag::ExperimentConcluded.kind,
     diag::RedundantProviderBlock.kind,
     diag::DuplicateRequirement.kind,
+    diag::SurplusAttribute.kind,
     // What should be said in another way.
     diag::QuotedReference.kind,
     diag::ProviderVersionArgument.kind,

@@ -21,7 +21,8 @@ bool is_suppressible(const DiagnosticRow& row) {
 bool is_sometimes_warning(const DiagnosticRow& row) {
   // An object may be imported twice. The others are errors in a root, and warnings in what looks like a library.
   constexpr std::string_view kIds[] = {diag::DuplicateIdentity.row.id, diag::SensitiveInOutput.row.id,
-                                       diag::EphemeralRootOutput.row.id, diag::ProviderNotConfigured.row.id};
+                                       diag::EphemeralRootOutput.row.id, diag::DeprecatedRootOutput.row.id,
+                                       diag::ProviderNotConfigured.row.id};
   return std::ranges::count(kIds, row.id) > 0;
 }
 

@@ -117,18 +117,21 @@ Result<Value> of_numbers(BinaryOp op, const Number& x, const Number& y, MarkSet 
   PRAVOC_UNREACHABLE();
 }
 
-// `false && x` and `true || x`, in either order, also where `x` is unknown or null. To `&&` a null is false.
+// `false && x` and `true || x`, in either order, also where `x` is unknown or null. To `&&` a null is false. Unknown if
+// an unknown operand may yet decide.
 std::optional<Value> short_circuit(BinaryOp op, const Value& left, const Value& right) {
   if (left.kind() == ValueKind::Bool && right.kind() == ValueKind::Bool) return std::nullopt;
   const bool decisive = op == BinaryOp::Or;
   bool is_decided = false;
+  bool is_open = false;
   for (const Value* side : {&left, &right}) {
     const Result<Value> flag = convert(side->without_marks(), Type::boolean());
     if (!flag.ok()) return std::nullopt;
     if (flag->is_known()) is_decided |= (!flag->is_null() && flag->as_bool()) == decisive;
+    is_open |= flag->is_unknown();
   }
-  if (!is_decided) return std::nullopt;
-  return Value::boolean(decisive).with_marks(left.marks() | right.marks());
+  if (!is_decided && !is_open) return std::nullopt;
+  return (is_decided ? Value::boolean(decisive) : unknown_bool()).with_marks(left.marks() | right.marks());
 }
 
 }  // namespace
@@ -191,7 +194,6 @@ Result<Value> binary(BinaryOp op, const Value& left, const Value& right) {
   switch (op) {
     case BinaryOp::And:
     case BinaryOp::Or: {
-      if (a.is_unknown() || b.is_unknown()) return unknown_bool();
       bool result = op == BinaryOp::And ? a.as_bool() && b.as_bool() : a.as_bool() || b.as_bool();
       return Value::boolean(result).with_marks(marks);
     }

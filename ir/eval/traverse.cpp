@@ -33,9 +33,13 @@ Result<Value> missing_key(std::string_view key, bool quotable, std::string_view 
 Result<Value> index_object(const Value& object, const Value& key, bool quotable) {
   Result<Value> converted = convert(key, Type::string());
   if (!converted || converted->is_null()) return fail(EvalErrorKind::Type, "the key of an object must be a string", 1);
-  // As in Terraform, nothing is said of an unknown object's attributes here: `.name` does.
-  if (converted->is_unknown() || object.is_unknown()) return Value::unknown();
+  if (converted->is_unknown()) return Value::unknown();
   std::string_view name = converted->as_string();
+  if (object.is_unknown()) {
+    const Type type = object.type();
+    const size_t at = type.find(name);
+    return at == Type::npos ? missing_key(name, quotable, "object") : Value::unknown(type.elements()[at]);
+  }
   const Value* found = object.find(name);
   return found == nullptr ? missing_key(name, quotable, "object") : *found;
 }
@@ -90,8 +94,7 @@ Result<Value> index(const Value& given_collection, const Value& given_key) {
     case TypeKind::Object: {
       Result<Value> found = index_object(collection, key, quotable);
       if (!found) return found;
-      bool nothing_known = key.is_unknown() || collection.is_unknown();
-      return (*std::move(found)).with_marks(nothing_known ? unknown_marks : marks);
+      return (*std::move(found)).with_marks(key.is_unknown() ? unknown_marks : marks);
     }
     case TypeKind::Set:
       return fail(EvalErrorKind::Type, "a set cannot be indexed; use `one`, `tolist` or a `for` expression", 0);

@@ -50,7 +50,7 @@ Result<Type> type_Convert(const Call& call) {
 }
 
 Result<Value> run_Convert(const Call& call, const Type&) {
-  if (!call[1].is_known()) return Value::unknown().with_marks(call[0].deep_marks());
+  if (!call[1].is_known()) return Value::unknown();
   PRAVO_TRY(wanted, constraint(call));
   Result<Value> converted = convert_with_defaults(call[0], wanted);
   if (converted) return converted;

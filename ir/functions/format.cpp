@@ -291,6 +291,8 @@ Result<Value> run_Formatlist(const Call& call, const Type& result) {
   std::optional<size_t> length;
   bool unknown = false;
   for (size_t i = 0; i < arguments.size(); ++i) {
+    // It may turn out to be a list.
+    unknown = unknown || (arguments[i].is_unknown() && arguments[i].has_type(TypeKind::Dynamic));
     if (!is_iterated(arguments[i])) continue;
     size_t count = 0;
     if (has_known_length(arguments[i])) {

@@ -194,9 +194,7 @@ Result<Type> type_Element(const Call& call) {
   PRAVO_TRY(index, call.integer(1));
   auto length = static_cast<int64_t>(type.elements().size());
   if (length == 0) return call.fault(0, "the list is empty");
-  // Terraform 1.11 counts from the end in lists, but not in tuples.
-  if (index % length < 0) return call.fault(1, "the index must not be negative");
-  return type.elements()[static_cast<size_t>(index % length)];
+  return type.elements()[static_cast<size_t>((index % length + length) % length)];
 }
 
 Result<Value> run_Element(const Call& call, const Type&) {

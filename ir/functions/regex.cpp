@@ -8,19 +8,30 @@
 
 #include "ir/base/unicode.h"
 #include "ir/functions/call.h"
+#include "ir/functions/unicode_classes.h"
 
 namespace pravo::functions {
 
 namespace {
 
 constexpr size_t kMaxPattern = 1'000'000;
+constexpr size_t kMaxTranslatedPattern = 4 * kMaxPattern;  // one class may become 15 KB of ranges
+constexpr size_t kMaxClassEscape = 100;
 constexpr size_t kMaxNesting = 1000;
 
 re2::StringPiece piece(std::string_view text) { return {text.data(), text.size()}; }
 std::string_view view(re2::StringPiece text) { return {text.data(), text.size()}; }
 
+// Of `\pL` or `\p{Name}` at the start of `text`; 0 if it is something else.
+size_t class_escape_length(std::string_view text) {
+  if (text.size() < 3 || (text[1] != 'p' && text[1] != 'P')) return 0;
+  if (text[2] != '{') return is_ascii(text.substr(2, 1)) ? 3 : 0;
+  const size_t end = text.substr(0, kMaxClassEscape).find('}');
+  return end == std::string_view::npos ? 0 : end + 1;
+}
+
 // A pattern in Go's syntax as RE2 of today reads it: `(?<name>` becomes `(?P<name>`. Empty where it holds something
-// that only RE2 has.
+// that only RE2 has, or grows too large.
 std::optional<std::string> to_re2(std::string_view pattern) {
   std::string out;
   bool in_class = false;
@@ -34,6 +45,14 @@ std::optional<std::string> to_re2(std::string_view pattern) {
         size_t stop = end == std::string_view::npos ? pattern.size() : end + 2;
         out += pattern.substr(at, stop - at);
         at = stop - 1;
+        continue;
+      }
+      if (const size_t length = class_escape_length(pattern.substr(at)); length > 0) {
+        const std::string_view name = length == 3 ? pattern.substr(at + 2, 1) : pattern.substr(at + 3, length - 4);
+        const std::string members = unicode_class_members(name, next == 'P');
+        out += in_class ? members : "[" + members + "]";
+        if (out.size() > kMaxTranslatedPattern) return std::nullopt;
+        at += length - 1;
         continue;
       }
       out += c;
@@ -115,7 +134,7 @@ class Pattern {
     auto regex = std::make_unique<re2::RE2>(translated ? piece(*translated) : re2::StringPiece("("), options);
     if (!translated || !regex->ok())
       return call.fault(argument, "the pattern is not a valid regular expression",
-                        translated ? regex->error() : std::string("\\C is not supported"));
+                        translated ? regex->error() : std::string("it uses \\C, or its classes are too large"));
     return std::make_unique<Pattern>(std::move(regex));
   }
 

@@ -5,6 +5,7 @@
 
 #include "ir/base/check.h"
 #include "ir/eval/withheld.h"
+#include "ir/ops/convert_op.h"
 #include "ir/ops/plain_ops.h"
 #include "ir/program/walk.h"
 #include "ir/value/convert.h"
@@ -222,20 +223,17 @@ Value ModuleConstants::variable(InstId id) {
   return converted.ok() ? converted->with_marks(inst.marks) : unknown;
 }
 
-// Terraform 1.11 evaluates both operands of `&&` and `||`; later versions leave out the second where the first decides,
-// and modules rely on it: `var.x == null || var.x.size > 0`. A run does the latter.
+// An operand of `&&` or `||` that fails does not count if the other one decides, or may: `x == null || x.size > 0`.
 ModuleConstants::Outcome ModuleConstants::binary_of(InstId id) {
-  auto kind = static_cast<BinaryKind>(body_.inst(id).payload);
-  if (kind == BinaryKind::And || kind == BinaryKind::Or) {
-    const Outcome left = evaluate(body_.operand(id, 0));
-    if (!left.failed() && evaluate(body_.operand(id, 1)).failed()) {
-      Result<Value> flag = convert(left.value, Type::boolean());
-      if (!flag.ok() || flag->is_null()) return compute_operands(id);
-      if (flag->is_unknown()) return {};
-      if (flag->as_bool() == (kind == BinaryKind::Or)) return settle(id, std::move(flag));
-    }
-  }
-  return compute_operands(id);
+  const auto op = static_cast<BinaryOp>(body_.inst(id).payload);
+  if (op != BinaryOp::And && op != BinaryOp::Or) return compute_operands(id);
+  const Outcome left = evaluate(body_.operand(id, 0));
+  const Outcome right = evaluate(body_.operand(id, 1));
+  if (left.failed() == right.failed()) return compute_operands(id);
+  const Value& other = left.failed() ? right.value : left.value;
+  Result<Value> result = binary(op, other, Value::unknown());
+  if (!result.ok() || (result->is_unknown() && !other.is_unknown())) return compute_operands(id);
+  return settle(id, std::move(result));
 }
 
 ModuleConstants::Outcome ModuleConstants::compute_operands(InstId id) {
@@ -270,7 +268,7 @@ Result<Value> ModuleConstants::apply(InstId id, std::vector<Value> operands) {
     case OpKind::Attr:
       return attribute(operands[0], program_.text(NameId(inst.payload)));
     case OpKind::Convert:
-      return inst.type.valid() ? convert(operands[0], program_.type(inst.type)) : Result<Value>(Value::unknown());
+      return evaluate_convert_op(program_, inst, operands[0], operands.size() > 1 ? &operands[1] : nullptr);
     case OpKind::Tuple:
       return make_tuple(std::move(operands));
     case OpKind::Object: {

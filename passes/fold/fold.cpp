@@ -9,6 +9,7 @@
 #include "ir/diagnostics/passes.h"
 #include "ir/eval/operators.h"
 #include "ir/functions/functions.h"
+#include "ir/ops/convert_op.h"
 #include "ir/ops/plain_ops.h"
 #include "ir/program/walk.h"
 #include "ir/value/convert.h"
@@ -22,13 +23,14 @@ namespace {
 class Folder {
  public:
   Folder(const Program& program, ModuleId module, const std::set<std::pair<uint32_t, uint32_t>>& known,
-         Diagnostics& diags, EvalHost* files, uint64_t loop_steps)
+         Diagnostics& diags, EvalHost* files, uint64_t loop_steps, bool runs_next)
       : program_(program),
         body_(program.body(module)),
         reported_(known),
         diags_(diags),
         progress_(body_.insts.size(), kNew),
         files_(files),
+        runs_next_(runs_next),
         budget_{loop_steps},
         loops_(program, module, budget_) {}
 
@@ -164,7 +166,7 @@ class Folder {
   }
 
   // How many of the first operands are evaluated whenever the instruction is.
-  uint32_t certain_operands(InstId id) const {
+  uint32_t certain_operands(InstId id) {
     const Inst& inst = body_.inst(id);
     switch (inst.kind) {
       case OpKind::Call: {
@@ -180,9 +182,9 @@ class Folder {
       case OpKind::ForObject:
         return 1;
       case OpKind::Binary: {
-        // Later versions of the language leave out the second operand where the first decides.
-        auto kind = static_cast<BinaryKind>(inst.payload);
-        return kind == BinaryKind::And || kind == BinaryKind::Or ? 1 : inst.operand_count;
+        const auto op = static_cast<BinaryOp>(inst.payload);
+        if (op != BinaryOp::And && op != BinaryOp::Or) return inst.operand_count;
+        return hides_errors(op, body_.operand(id, 1)) ? 0 : 1;
       }
       case PRAVO_OPS_IN(Plain):
       case OpKind::Index:
@@ -208,6 +210,16 @@ class Folder {
         return 0;
     }
     PRAVOC_UNREACHABLE();
+  }
+
+  // Whether the second operand of `&&` or `||` decides, so that an error in the first does not count. One that is not
+  // known here is left to a run; without a run the error is reported, as by `terraform validate`.
+  bool hides_errors(BinaryOp op, InstId second) {
+    const ModuleConstants::Outcome& outcome = loops_.evaluate(second);
+    if (outcome.failed()) return false;
+    if (outcome.value.is_unknown()) return runs_next_;
+    const Result<Value> result = binary(op, Value::unknown(), outcome.value);
+    return result.ok() && result->is_known();
   }
 
   // The value of an operand that is known here, or null.
@@ -383,7 +395,7 @@ class Folder {
       case OpKind::Attr:
         return attribute(operand(id, 0), program_.text(NameId(inst.payload)));
       case OpKind::Convert:
-        return inst.type.valid() ? convert(operand(id, 0), program_.type(inst.type)) : Result<Value>(Value::unknown());
+        return evaluate_convert_op(program_, inst, operand(id, 0), inst.operand_count > 1 ? &operand(id, 1) : nullptr);
       case OpKind::Tuple:
         return make_tuple(all());
       case OpKind::Object: {
@@ -468,6 +480,7 @@ class Folder {
   std::vector<InstId> made_;   // whose values these are
   std::vector<InstId> stack_;
   EvalHost* files_;
+  bool runs_next_;
   RefusingHost refusing_;
   ConstantBudget budget_;
   ModuleConstants loops_;  // and what else is not computed step by step
@@ -490,13 +503,13 @@ std::vector<bool> certain_bodies(const Program& program, const ModuleIndex& modu
 }  // namespace
 
 void report_certain_failures(const Program& program, const ModuleIndex& modules, Diagnostics& diags, EvalHost* files,
-                             uint64_t loop_steps, bool /*runs_next*/) {
+                             uint64_t loop_steps, bool runs_next) {
   std::set<std::pair<uint32_t, uint32_t>> known;
   for (const Diagnostic& d : diags.all())
     if (d.severity == Severity::Error && d.range.valid()) known.insert({d.range.file.index, d.range.begin});
   std::vector<bool> certain = certain_bodies(program, modules);
   for (uint32_t m = 0; m < program.bodies.size(); ++m)
-    if (certain[m]) Folder(program, ModuleId(m), known, diags, files, loop_steps).run();
+    if (certain[m]) Folder(program, ModuleId(m), known, diags, files, loop_steps, runs_next).run();
 }
 
 }  // namespace pravo::passes

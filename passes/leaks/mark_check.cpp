@@ -188,7 +188,7 @@ void MarkChecker::output(ModuleId module, InstId id) {
   leak.shown = fmt::format("output `{}`", name);
   const std::vector<SecretSource> secrets =
       explainer_.sources(leak.context, module, leak.inst, leak.demand, leak.mark, kMaxSources);
-  if (!secrets.empty() && std::ranges::all_of(secrets, [](const SecretSource& s) { return s.output || s.possible; }))
+  if (!secrets.empty() && std::ranges::all_of(secrets, [](const SecretSource& s) { return s.possible; }))
     facts_.hidden_outputs.push_back(info.name);
   if (!is_cue(*program_.addresses))
     if (auto fix = declare(sources_, info.range, "sensitive", fmt::format("declare output `{}` sensitive", name)))

@@ -123,7 +123,7 @@ void MarkChecker::report(Leak leak, Row row, const Args&... args) {
   if (left_to_run(leak, Row::kind)) return;
   std::string prefix = leak.address.empty() ? "" : explainer_.address_prefix(leak.context, leak.module);
   auto emit = [&](const SecretSource* source) {
-    // Terraform accepts what only the `sensitive` of a module's output forbids, see docs/reference/marks.md.
+    // `terraform validate` accepts what only the `sensitive` of a module's output forbids, see docs/reference/marks.md.
     const bool lax = source != nullptr && !leak.shown.empty();
     std::optional<Diagnostic> reworded;
     if (is_cue(*program_.addresses))

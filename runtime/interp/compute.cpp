@@ -1,4 +1,5 @@
 // What each instruction without regions does with operands that are there.
+#include "ir/ops/convert_op.h"
 #include "ir/ops/plain_ops.h"
 #include "ir/program/deferred_error.h"
 #include "ir/value/type_shape.h"
@@ -83,7 +84,9 @@ Result<Value> Interpreter::Machine::compute(const Operands& operands) {
     case OpKind::Attr:
       return redacted(attribute(operands[0], in_.program_.text(NameId(inst.payload))), operands.values);
     case OpKind::Convert:
-      return redacted(convert(operands[0], in_.program_.type(inst.type)), operands.values);
+      return redacted(
+          evaluate_convert_op(in_.program_, inst, operands[0], operands.count() > 1 ? &operands[1] : nullptr),
+          operands.values);
     case OpKind::Object:
       return build_object(operands);
     case OpKind::ObjectKeyed:

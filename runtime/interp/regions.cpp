@@ -264,7 +264,12 @@ Slot Interpreter::Machine::run_owner(Frame& frame, InstId owner) {
 Value Interpreter::Machine::stand_in(const Frame& frame, const Operands& operands) {
   if (frame.arms == 0) return Value::unknown();
   const Inst& inst = operands.inst;
-  if (inst.kind == OpKind::Binary || inst.kind == OpKind::Unary) return Value::unknown(in_.program_.type(inst.type));
+  if (inst.kind == OpKind::Binary || inst.kind == OpKind::Unary) {
+    // An operator whose operand has failed keeps the marks of the other one.
+    const bool keeps_marks = inst.kind == OpKind::Binary && compute(operands).ok();
+    return Value::unknown(in_.program_.type(inst.type))
+        .with_marks(keeps_marks ? operands[0].marks() | operands[1].marks() : MarkSet::None);
+  }
   if (inst.kind == OpKind::Template) {
     // What cannot be part of a text is left out of it, but for its marks.
     std::vector<Value> parts{Value::string(""), Value::string("")};

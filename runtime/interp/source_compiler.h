@@ -15,7 +15,7 @@ class SourceCompiler {
  public:
   virtual ~SourceCompiler() = default;
   // A template (a file's contents) as a program whose root body has a variable for each of `variables` and one
-  // output, `result`. One that renders a template itself is refused.
+  // output, `result`.
   virtual Result<std::shared_ptr<const Program>> compile_template(std::string_view text, std::string_view name,
                                                                   std::span<const std::string> variables,
                                                                   Dialect dialect) = 0;

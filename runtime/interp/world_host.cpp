@@ -20,6 +20,7 @@ namespace pravo::runtime {
 
 namespace {
 
+constexpr unsigned kMaxTemplateDepth = 32;  // each level may recurse as deep as its expressions nest
 constexpr size_t kMaxTemplates = 1000;
 constexpr size_t kMaxKeptTemplate = size_t{64} << 10;
 constexpr uint64_t kStepsPerTemplate = 200;  // what rendering costs beside its text
@@ -117,6 +118,10 @@ Result<bool> WorldHost::random(std::span<uint8_t> bytes) {
 
 Result<Value> WorldHost::render_template(std::string_view text, std::string_view name, const Value& variables) {
   if (options_.compiler == nullptr) return fail(EvalErrorKind::Refused, "templates cannot be read here");
+  if (template_depth_ > 0 && options_.dialect != Dialect::OpenTofu)
+    return fail(EvalErrorKind::Value, "a template cannot call a template function, except in OpenTofu's dialect");
+  if (template_depth_ == kMaxTemplateDepth)
+    return fail(EvalErrorKind::Limit, fmt::format("templates are nested more than {} levels deep", kMaxTemplateDepth));
   if (variables.kind() != ValueKind::Object && variables.kind() != ValueKind::Map)
     return fail(EvalErrorKind::Type, "the variables of a template must be an object or a map", 1);
   if (!spend(kStepsPerTemplate + text.size())) return too_many_steps();
@@ -136,8 +141,11 @@ Result<Value> WorldHost::render_template(std::string_view text, std::string_view
     if (text.size() <= kMaxKeptTemplate) templates_.emplace(std::move(key), program);
   }
 
+  ++template_depth_;
   Result<Value> result = evaluate_standalone(*program, variables, *this, options_.stop);
-  if (result.ok()) return result;
+  --template_depth_;
+  // Only the outermost template is named, or a recursion would repeat its name at every level.
+  if (result.ok() || template_depth_ > 0) return result;
   return fail(EvalErrorKind::Value, fmt::format("in the template {}: {}", name, result.error().message));
 }
 

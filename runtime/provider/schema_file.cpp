@@ -102,6 +102,7 @@ class SchemaReader {
       a.sensitive = flag(value, "sensitive");
       a.write_only = flag(value, "write_only");
       a.deprecated = flag(value, "deprecated");
+      a.deprecation_message = text(value, "deprecation_message");
       a.description = text(value, "description");
       a.markdown = text(value, "description_kind") == "markdown";
       if (value.contains("nested_type")) {
@@ -121,6 +122,7 @@ class SchemaReader {
     out.description = text(json, "description");
     out.markdown = text(json, "description_kind") == "markdown";
     out.deprecated = flag(json, "deprecated");
+    out.deprecation_message = text(json, "deprecation_message");
     attributes(member(json, "attributes"), out.attributes);
     for (const auto& [name, value] : member(json, "block_types").items()) {
       SchemaNestedBlock nested;

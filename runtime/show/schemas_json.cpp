@@ -132,6 +132,7 @@ class SchemaWriter {
     }
     description(in.description, in.markdown);
     flag("deprecated", in.deprecated);
+    text("deprecation_message", in.deprecation_message);
     w_.close('}');
   }
 
@@ -154,6 +155,7 @@ class SchemaWriter {
       }
       description(attribute.description, attribute.markdown);
       flag("deprecated", attribute.deprecated);
+      text("deprecation_message", attribute.deprecation_message);
       flag("required", attribute.required);
       flag("optional", attribute.optional);
       flag("computed", attribute.computed);

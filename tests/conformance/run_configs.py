@@ -1,11 +1,12 @@
 #!/usr/bin/env python3
-"""Compares `pravoc check -json` with Terraform 1.11.4's verdict on the configurations of ../shared/conformance.
+"""Compares `pravoc check -json` with Terraform 1.15's verdict on the configurations of ../shared/conformance.
 
 A row of configs.tsv is `case, verdict, first_error_range, source`. `valid` and `loads` rows must be valid; `invalid`
 rows must not be, unless their fault needs a provider's schema or process (EXCEPTIONS, each with its reason; they are
 the list of docs/reference/conformance.md). Prints the share that agrees and every row that differs.
 
     run_configs.py [-v] [CASE...]
+    run_configs.py --record          asks Terraform again, see verdicts.py
 """
 # ctest-labels: golden
 import concurrent.futures
@@ -14,6 +15,10 @@ import os
 import pathlib
 import subprocess
 import sys
+
+sys.dont_write_bytecode = True
+import verdicts  # noqa: E402
+from verdicts import place  # noqa: E402
 
 # case -> why our verdict differs from Terraform's
 EXCEPTIONS_FILE = pathlib.Path(__file__).with_name("exceptions.tsv")
@@ -50,14 +55,6 @@ def check(pravoc, directory):
     return document["valid"], document["diagnostics"], None
 
 
-def place(diagnostic):
-    r = diagnostic.get("range")
-    if not r:
-        return "-"
-    s, e = r["start"], r["end"]
-    return f"{r['filename']}:{s['line']},{s['column']}-{e['line']},{e['column']}"
-
-
 def main():
     verbose = "-v" in sys.argv
     only = {a for a in sys.argv[1:] if a != "-v"}
@@ -70,9 +67,11 @@ def main():
         print("skipped: ../shared/conformance is not here")
         return 77
     root = pathlib.Path(shared, "conformance")
+    if "--record" in sys.argv:
+        verdicts.record(root)
+        return 0
     known, uncounted = exceptions()
-    rows = [line.split("\t") for line in (root / "configs.tsv").read_text().splitlines()[1:]]
-    rows = [r for r in rows if r[0] not in uncounted and (not only or r[0] in only)]
+    rows = [r for r in verdicts.rows(root) if r[0] not in uncounted and (not only or r[0] in only)]
 
     agree = differ = places = places_equal = 0
     faults = []

@@ -33,14 +33,14 @@ def table(rows):
 
 def is_later(function):
     since = function["since"]
-    return not since[0].isdigit() or tuple(map(int, since.split("."))) > (1, 11)
+    return not since[0].isdigit() or tuple(map(int, since.split("."))) > (1, 15)
 
 
 def main():
     run = subprocess.run([os.environ["PRAVOC"], "functions", "-json"], capture_output=True, check=True, timeout=60)
     functions = [(n, f) for n, f in json.loads(run.stdout)["function_signatures"].items() if "::" not in n]
-    made = START + "\n## In Terraform 1.11\n\n" + table((n, f) for n, f in functions if not is_later(f))
-    made += "\n## In later versions, or in OpenTofu only\n\n" + table((n, f) for n, f in functions if is_later(f))
+    made = START + "\n## In Terraform 1.15\n\n" + table((n, f) for n, f in functions if not is_later(f))
+    made += "\n## In OpenTofu only\n\n" + table((n, f) for n, f in functions if is_later(f))
     text = PAGE.read_text(encoding="utf-8")
     wanted = text[:text.index(START)] + made
     if os.environ.get("PRAVOC_UPDATE"):

@@ -1,11 +1,11 @@
 #!/usr/bin/env python3
 # ctest-labels: golden
-"""Tables of expressions with what `terraform console` 1.11.4 prints, through `pravoc eval -lines`.
+"""Tables of expressions with what `terraform console` 1.15.5 prints, through `pravoc eval -lines`.
 
 Each row is `expression TAB result`: ERROR where Terraform refuses, else the text with `\\\\`, `\\n`, `\\t` and `\\r`
 escaped. functions.tsv runs in fixtures/, functions-marks.tsv and random.tsv in marks/, state.tsv in state/, whose
-configuration is ahead of its state; later.tsv, in marks/, has functions that Terraform 1.11.4 lacks, with what their
-documentation says. Every row runs twice: evaluated at once, and
+configuration is ahead of its state; later.tsv, in marks/, has `convert`, and the functions that only OpenTofu has with what
+their documentation says. Every row runs twice: evaluated at once, and
 lowered to IR, folded, printed, parsed and interpreted. argued.tsv holds what pravoc says where docs/guide/expressions.md
 argues that Terraform is wrong.
 """

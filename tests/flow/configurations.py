@@ -235,6 +235,9 @@ class Generator(Expressions):
         self.offer(scope, f"module.{name}", repeated, parts)
         return [*lines, Line("}")]
 
+    def output_type(self, kind):
+        return [Line(f"  type = {self.constraint(kind)}")] if self.chance(0.3) else []
+
     def module(self, depth):
         """Writes a called module; its directory, variables and outputs."""
         directory = f"m{len(self.configuration.modules)}"
@@ -256,10 +259,11 @@ class Generator(Expressions):
             kind = self.rng.choice("SSLMO")
             value = self.make(kind, scope)
             ephemeral = value.ephemeral if self.chance(0.97) else not value.ephemeral
-            if ephemeral and self.chance(0.8):
-                # As a whole, and not in parts alone: others cannot be asked of Terraform.
+            if ephemeral and self.chance(0.3):
+                # As a whole, and not in parts alone.
                 value = join(f"terraform.applying ? {SAME[kind]} : {SAME[kind]}", value, value)
             lines = [Line(f'output "o{i}" {{'), Line(f"  value = {value}", f"  value = {CALM[kind] if ephemeral else PLAIN[kind]}")]
+            lines += self.output_type(kind)
             lines += [Line("  ephemeral = true")] if ephemeral else []
             lines += [Line("  sensitive = true")] if self.chance(0.3) else []
             blocks.append([*lines, Line("}")])
@@ -294,6 +298,7 @@ class Generator(Expressions):
         for i in range(self.rng.randrange(1, 4)):
             kind = self.rng.choice(KINDS)
             lines = [Line(f'output "o{i}" {{'), Line(f"  value = {self.refusing(kind, scope)}", f"  value = {PLAIN[kind]}")]
+            lines += self.output_type(kind)
             lines += [Line("  sensitive = true")] if self.chance(0.75) else []
             blocks.append([*lines, Line("}")])
         self.variables(blocks)

@@ -59,6 +59,8 @@ class Expressions:
             return self.rng.choice(names)
         if depth <= 0:
             return Text(PLAIN[kind]) if kind != "S" else Text(f'"{self.rng.choice(WORDS)}"')
+        if self.rng.random() < 0.04:
+            return self.converted(kind, scope, depth - 1)
         return getattr(self, kind.lower())(scope, depth - 1)
 
     def pick(self, *forms):
@@ -88,8 +90,24 @@ class Expressions:
             lambda: join("(length(%s) > 1)", make("L")), lambda: join("contains(%s, %s)", make("L"), make("S")),
             lambda: join('startswith(%s, "a")', make("S")), lambda: join("!%s", self.condition(scope, depth - 1)),
             lambda: join("(%s && %s)", self.condition(scope, depth - 1), self.condition(scope, depth - 1)),
-            lambda: join("can(%s)", make("S")), lambda: self.rng.choice(scope.conditions),
+            lambda: self.guarded(scope, depth), lambda: join("can(%s)", make("S")), lambda: self.rng.choice(scope.conditions),
             lambda: join('contains(keys(%s), "a")', make("M")))
+
+    def guarded(self, scope, depth):
+        """A condition of which one operand fails unless the other one decides, in either order."""
+        items = self.make("L", scope, depth - 1)
+        operator, test = self.rng.choice((("||", "=="), ("&&", ">")))
+        operands = [join(f"length(%s) {test} 0", items), join("%s[0] == %s", items, self.make("S", scope, depth - 1))]
+        self.rng.shuffle(operands)
+        return join(f"(%s {operator} %s)", *operands)
+
+    def converted(self, kind, scope, depth):
+        return join(f"convert(%s, {self.constraint(kind)})", self.make(kind, scope, depth))
+
+    def constraint(self, kind):
+        """A type that values of this kind convert to, and stay of the kind."""
+        other = {"S": "any", "L": "list(any)", "M": "map(any)", "O": 'object({ a = any, b = optional(string, "none") })'}
+        return self.rng.choice((TYPES[kind], other[kind]))
 
     def choice(self, kind, scope, depth):
         arms = [join(SAME[kind], self.make(kind, scope, depth)) for _ in range(2)]

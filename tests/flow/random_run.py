@@ -129,7 +129,7 @@ def main(count, seed, compared):
         return 77
     with_terraform = terraform.terraform() is not None and PLUGIN
     if not with_terraform:
-        print(f"skipped: the comparison with terraform {terraform.VERSION}, which is not there")
+        print(f"skipped: the comparison with {terraform.PROGRAM}, which is not there")
     started = time.monotonic()
     total = Total()
     with tempfile.TemporaryDirectory() as work:

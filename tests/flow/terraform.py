@@ -11,24 +11,23 @@ import platform
 import re
 import shutil
 import subprocess
+import sys
 
 import canaries
 
+sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "support"))
+import peers  # noqa: E402
+
 SYSTEM = "linux_" + {"x86_64": "amd64", "aarch64": "arm64"}.get(platform.machine(), platform.machine())
-VERSION = "1.11.4"
+PROGRAM = "terraform-1.15"
 ABOUT_EPHEMERAL = re.compile(r"ephemeral (value|output|variable)|(value|output)s? .*\bephemeral\b", re.IGNORECASE)
-# What Terraform refuses and docs/reference/marks.md argues with: an ephemeral output whose value is ephemeral only in parts, and the
-# message of a condition that fails, which pravoc withholds.
-ARGUED = re.compile(r"Value not allowed in ephemeral output|Error message refers to ephemeral values", re.IGNORECASE)
+# What Terraform refuses and docs/reference/marks.md argues with: the message of a condition that fails, which pravoc withholds.
+ARGUED = re.compile(r"Error message refers to ephemeral values", re.IGNORECASE)
 
 
 def terraform():
     """The path of the version that is compared with, or None."""
-    path = shutil.which("terraform")
-    if path is None:
-        return None
-    answer = subprocess.run([path, "version", "-json"], capture_output=True, text=True, check=False)
-    return path if json.loads(answer.stdout or "{}").get("terraform_version") == VERSION else None
+    return shutil.which(PROGRAM, path=peers.DIRECTORY / "bin") or shutil.which(PROGRAM)
 
 
 class Batch:

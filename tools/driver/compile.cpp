@@ -11,6 +11,7 @@
 #include "ir/diagnostics/plan_only.h"
 #include "passes/fold/conditions.h"
 #include "passes/fold/misread_files.h"
+#include "passes/lint/deprecations.h"
 #include "passes/lint/stored_secrets.h"
 #include "passes/order/statement.h"
 #include "runtime/run.h"
@@ -93,6 +94,12 @@ void judge_values(Compilation& compilation) {
   passes::report_refused_values(*compilation.program, given, compilation.diags);
 }
 
+void report_deprecated_inputs(Compilation& c) {
+  for (const VariableInfo& variable : c.program->body(ModuleId(0)).variables)
+    if (const auto input = c.inputs.find(variable.name); input != c.inputs.end() && !input->second.given.is_null())
+      passes::report_deprecated_input(*c.program, variable, c.diags);
+}
+
 void run_passes(Compilation& c, const CompileOptions& options, bool runs_next) {
   SourceFiles files(options.directory, options.environment, c.program->dialect);
   passes::CheckOptions checks;
@@ -105,6 +112,7 @@ void run_passes(Compilation& c, const CompileOptions& options, bool runs_next) {
   if (options.read_files) checks.files = &files;
   c.facts.emplace(passes::check(*c.program, c.sources, c.diags, checks));
   drop_unused_of_skipped_blocks(c.sources, c.diags);
+  passes::report_deprecations(*c.program, checks.schemas, options.deprecations, c.diags);
   if (!runs_next) passes::report_stored_secrets(*c.program, options.schemas, c.diags);
   if (options.read_files || options.planning) passes::report_misread_files(*c.program, files, c.diags);
   if (options.prove) c.proof.emplace(passes::prove(*c.program, c.facts->marks, checks.schemas, c.diags));
@@ -160,6 +168,7 @@ void compile_loaded(Compilation& c, const CompileOptions& options) {
   check_moves(*c.program, c.refactorings, c.diags);
   judge(c.diags, options);
   read_variables();
+  if (options.run_passes && options.deprecations != DeprecationScope::None) report_deprecated_inputs(c);
   if (options.run_passes && options.judge_values) judge_values(c);
   if (c.configuration->has_test_modules()) check_test_modules(c, options);
   drop_follow_ups(c.diags, c.sources);

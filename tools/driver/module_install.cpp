@@ -22,10 +22,11 @@ namespace {
 namespace fs = std::filesystem;
 
 // What `validate` is for: arguments of modules are compared with their variables once all of them are there, and
-// outputs are about values.
+// outputs are about values. The backend is looked up only if it is initialized.
 bool is_for_validate(DiagnosticKind kind) {
   return kind == diag::UnknownModuleArgument.kind || kind == diag::MissingModuleArgument.kind ||
-         kind == diag::EphemeralRootOutput.kind;
+         kind == diag::EphemeralRootOutput.kind || kind == diag::DeprecatedRootOutput.kind ||
+         kind == diag::UnknownBackend.kind;
 }
 
 // Takes the errors out that do not stand in the way; says whether there were any. That modules are missing is no news

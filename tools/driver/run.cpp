@@ -52,6 +52,7 @@ CompileOptions Run::compile_options() const {
   options.variables = settings_.variables;
   options.tags = settings_.tags;
   options.ask = host_.ask;
+  options.deprecations = settings_.deprecations;
   options.planning = true;
   options.keep_syntax = false;
   return options;

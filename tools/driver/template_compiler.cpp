@@ -31,21 +31,6 @@ std::unique_ptr<EvalError> first_error(const SourceManager& sources, const Diagn
   return fail(EvalErrorKind::Value, fmt::format("cannot parse {}", name));
 }
 
-bool calls_templates(const SourceManager& sources, const hcl::SyntaxTree& tree) {
-  std::vector<hcl::NodeId> todo{tree.root};
-  while (!todo.empty()) {
-    hcl::NodeId n = todo.back();
-    todo.pop_back();
-    if (tree.kind(n) == hcl::NodeKind::Call) {
-      std::string_view called = sources.text(tree.range(tree.child(n, 0)));
-      if (called.starts_with("core::")) called.remove_prefix(6);
-      if (called == "templatefile" || called == "templatestring") return true;
-    }
-    for (uint32_t i = 0; i < tree.child_count(n); ++i) todo.push_back(tree.child(n, i));
-  }
-  return false;
-}
-
 }  // namespace
 
 Result<std::shared_ptr<const Program>> TemplateCompiler::compile_template(std::string_view text, std::string_view name,
@@ -56,12 +41,8 @@ Result<std::shared_ptr<const Program>> TemplateCompiler::compile_template(std::s
   FileId file = compiled->sources.add(std::string(name), std::string(text), true);
   const hcl::SyntaxTree tree = hcl::parse_template(compiled->sources, file, diags);
   if (diags.has_errors() || !tree.root.valid()) return first_error(compiled->sources, diags, name);
-  if (dialect != Dialect::OpenTofu && calls_templates(compiled->sources, tree))
-    return fail(EvalErrorKind::Value,
-                fmt::format("{} calls a template function, which is not allowed inside a template", name));
-
   compiled->program.emplace(
-      lower::lower_standalone({&tree, tree.root}, variables, compiled->sources, compiled->names, diags));
+      lower::lower_standalone({&tree, tree.root}, variables, compiled->sources, compiled->names, diags, dialect));
   if (diags.has_errors()) return first_error(compiled->sources, diags, name);
   return std::shared_ptr<const Program>(compiled, &*compiled->program);
 }

@@ -146,8 +146,11 @@ void check_call_arguments(const Configuration& configuration, const Names& names
 }
 
 void check_places(const Configuration& configuration, const Names& names, Diagnostics& diags) {
-  for (const Output& output : configuration.root().outputs)
+  for (const Output& output : configuration.root().outputs) {
     if (output.ephemeral) diags.emit(output.header, diag::EphemeralRootOutput, names.text(output.name.id));
+    if (output.deprecated && !configuration.dialect.is_opentofu())
+      diags.emit(output.deprecated_range, diag::DeprecatedRootOutput, names.text(output.name.id));
+  }
   for (size_t i = 1; i < configuration.modules.size(); ++i) {
     const Module& module = configuration.modules[i];
     for (const Import& import : module.imports) diags.emit(import.header, diag::ImportOutsideRoot);

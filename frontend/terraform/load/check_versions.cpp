@@ -3,6 +3,8 @@
 #include "frontend/terraform/load/version.h"
 #include "ir/diagnostics/load.h"
 
+#include <algorithm>
+
 #include <fmt/format.h>
 
 namespace pravo::load {
@@ -14,20 +16,21 @@ constexpr size_t kMostNotes = 5;
 
 using Requirement = std::pair<std::string, SourceRange>;
 
+// An earlier pravoc reported this version, so configurations are pinned to it.
+constexpr std::string_view kFormerLanguageVersion = "1.11.4";
+
 // Whether the language satisfies it. Reports a prerelease, which nothing can be said about.
-bool is_met(const Requirement& requirement, Diagnostics& diags) {
-  static const Version kLanguage = *parse_version(kLanguageVersion);
+bool is_met(const Requirement& requirement, Dialect dialect, Diagnostics& diags) {
   auto constraints = parse_version_constraints(requirement.first);
   if (!constraints) return true;
-  bool met = true;
-  for (const VersionConstraint& constraint : *constraints) {
-    if (!constraint.version.prerelease.empty()) {
-      diags.emit(requirement.second, diag::PrereleaseConstraint, requirement.first);
-      return true;
-    }
-    met = met && satisfies(kLanguage, constraint);
+  if (std::ranges::any_of(*constraints, [](const VersionConstraint& c) { return !c.version.prerelease.empty(); })) {
+    diags.emit(requirement.second, diag::PrereleaseConstraint, requirement.first);
+    return true;
   }
-  return met;
+  auto accepts = [&](std::string_view version) { return is_acceptable(*parse_version(version), *constraints); };
+  // Modules are shared between both dialects, so Terraform's versions count in OpenTofu's too.
+  return accepts(kLanguageVersion) || accepts(kFormerLanguageVersion) ||
+         (dialect == Dialect::OpenTofu && accepts(kOpenTofuVersion));
 }
 
 }  // namespace
@@ -36,7 +39,7 @@ void check_required_versions(const std::vector<const Module*>& modules, Diagnost
   std::vector<const Requirement*> unmet;
   for (const Module* module : modules)
     for (const Requirement& requirement : module->required_versions)
-      if (!is_met(requirement, diags)) unmet.push_back(&requirement);
+      if (!is_met(requirement, module->dialect, diags)) unmet.push_back(&requirement);
   if (unmet.empty()) return;
   const auto& [first, range] = *unmet[0];
   auto report = diags.emit(range, diag::UnsupportedVersion, first, kLanguageVersion);

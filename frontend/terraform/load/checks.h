@@ -39,6 +39,8 @@ void check_tests(const Configuration& configuration, const SourceManager& source
 // `required_version` of modules, in the order in which calls reach them. What is not met is one error, at the first.
 void check_required_versions(const std::vector<const Module*>& modules, Diagnostics& diags);
 
+void check_backend_type(const Configuration& configuration, Diagnostics& diags);
+
 // What only a root module may have, or may not.
 void check_places(const Configuration& configuration, const Names& names, Diagnostics& diags);
 

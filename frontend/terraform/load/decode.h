@@ -91,6 +91,7 @@ void check_destroy_references(FileContext& context, const Body& body);
 // The string constant of an optional argument.
 std::optional<std::string> decode_string(FileContext& context, const Content& content, std::string_view argument);
 // The bool constant of an optional argument; `range` becomes the argument's.
+std::optional<std::string> decode_deprecated(FileContext& context, const Content& content, SourceRange& range);
 std::optional<bool> decode_bool(FileContext& context, const Content& content, std::string_view argument,
                                 SourceRange* range = nullptr);
 

@@ -52,6 +52,11 @@ std::optional<std::string> decode_string(FileContext& context, const Content& co
   return constant_string(context.sources, expr, context.diags);
 }
 
+std::optional<std::string> decode_deprecated(FileContext& context, const Content& content, SourceRange& range) {
+  if (const Attribute* attribute = content.find("deprecated")) range = attribute->range;
+  return decode_string(context, content, "deprecated");
+}
+
 std::optional<bool> decode_bool(FileContext& context, const Content& content, std::string_view argument,
                                 SourceRange* range) {
   const Attribute* attribute = content.find(argument);

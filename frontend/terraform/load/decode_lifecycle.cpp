@@ -113,7 +113,7 @@ class LifecycleDecoder {
       } else if (root == "count") {
         if (!reference.is_attribute(0, "index")) refuse("`count.index` is the only attribute of `count` allowed here");
       } else if (root == "var" || root == "local" || root == "module" || root == "path" || root == "terraform" ||
-                 root == "self") {
+                 root == "tofu" || root == "self") {
         refuse(fmt::format("`{}` does not refer to a resource", context_.sources.text(reference.range)));
       } else {
         ++resources;

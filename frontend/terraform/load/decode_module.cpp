@@ -29,6 +29,9 @@ class ModuleDecoder {
       call_.depends_on_range = depends_on->range;
       call_.depends_on = decode_depends_on(context_, *depends_on);
     }
+    call_.ignore_nested_deprecations =
+        decode_bool(context_, content, "ignore_nested_deprecations", &call_.ignore_nested_deprecations_range)
+            .value_or(false);
     if (const Attribute* providers = content.find("providers")) {
       call_.providers_range = providers->range;
       call_.providers = decode_provider_map(context_, providers->value);

@@ -1,6 +1,7 @@
 // `output` and `locals` blocks, and the rules of conditions.
 #include "frontend/terraform/load/decode.h"
 #include "frontend/terraform/load/static_expr.h"
+#include "frontend/terraform/load/typeexpr.h"
 #include "ir/diagnostics/load.h"
 
 namespace pravo::load {
@@ -14,6 +15,9 @@ void decode_output(FileContext& context, const RawBlock& block, Declarations& ou
 
   output.value = content.value("value");
   output.description = decode_string(context, content, "description");
+  output.deprecated = decode_deprecated(context, content, output.deprecated_range);
+  output.type_expr = content.value("type");
+  if (output.type_expr) output.type = parse_output_type(context, output.type_expr);
   output.sensitive = decode_bool(context, content, "sensitive", &output.sensitive_range).value_or(false);
   output.ephemeral = decode_bool(context, content, "ephemeral", &output.ephemeral_range).value_or(false);
   if (const Attribute* depends_on = content.find("depends_on")) {

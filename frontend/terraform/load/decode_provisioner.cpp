@@ -80,7 +80,7 @@ void check_destroy_references(FileContext& context, const Body& body) {
   for (const Attribute& attribute : body.attributes) {
     each_reference(context.sources, attribute.value, [&](const Reference& reference) {
       std::string_view root = reference.root;
-      bool allowed = root == "self" || root == "path" || root == "terraform" || root == "count" ||
+      bool allowed = root == "self" || root == "path" || root == "terraform" || root == "tofu" || root == "count" ||
                      (root == "each" && reference.is_attribute(0, "key"));
       if (!allowed)
         context.diags.emit(attribute.value.range(), diag::DestroyProvisionerReference,

@@ -71,6 +71,7 @@ void decode_variable(FileContext& context, const RawBlock& block, Declarations& 
   check_name(context, variable.name);
 
   variable.description = decode_string(context, content, "description");
+  variable.deprecated = decode_deprecated(context, content, variable.deprecated_range);
   if (Expr type = content.value("type")) {
     variable.type_expr = type;
     variable.type = parse_type_constraint(context, type);

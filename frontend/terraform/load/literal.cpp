@@ -32,8 +32,14 @@ static_assert(static_cast<int>(hcl::UnaryOp::Not) == static_cast<int>(UnaryOp::N
 
 class Evaluator {
  public:
-  Evaluator(const SourceManager& sources, const SyntaxTree& tree, Diagnostics& diags, Quote quote)
-      : sources_(sources), tree_(tree), diags_(diags), quote_(quote) {}
+  Evaluator(const SourceManager& sources, const SyntaxTree& tree, Quote quote)
+      : sources_(sources), tree_(tree), quote_(quote) {}
+
+  std::optional<Value> evaluate(NodeId node, Diagnostics& diags) {
+    std::optional<Value> value = eval(node);
+    if (!value && error_) diags.emit(error_->first, diag::InvalidConstant, error_->second);
+    return value;
+  }
 
   std::optional<Value> eval(NodeId node) {
     if (++depth_ > kMaxNesting) {
@@ -54,8 +60,7 @@ class Evaluator {
 
   // Nothing, after the diagnostic: so that a failed step reads `return report(...)`.
   std::nullopt_t report(NodeId node, std::string_view fact) {
-    if (!failed_) diags_.emit(tree_.range(node), diag::InvalidConstant, fact);
-    failed_ = true;
+    if (!error_ && !failed_) error_.emplace(tree_.range(node), fact);
     return std::nullopt;
   }
   std::nullopt_t report(NodeId node, const EvalError& error) {
@@ -400,14 +405,29 @@ class Evaluator {
       chain.push_back(left);
       left = tree_.child(left, 0);
     }
+    const bool had_error = error_.has_value();
     auto value = eval(left);
-    while (value && !chain.empty()) {
+    while (!chain.empty()) {
       NodeId operation = chain.pop_back_val();
+      const auto op = static_cast<BinaryOp>(tree_.op(operation));
+      const bool logical = op == BinaryOp::And || op == BinaryOp::Or;
+      if (!value && !logical) continue;
       auto right = eval(tree_.child(operation, 1));
-      if (!right) return std::nullopt;
-      value = take_operand(operation, binary(static_cast<BinaryOp>(tree_.op(operation)), *value, *right));
+      if (value && right) {
+        value = take_operand(operation, binary(op, *value, *right));
+      } else {
+        value = logical ? decided_by(op, value ? value : right) : std::nullopt;
+        if (value && !had_error) error_.reset();
+      }
     }
     return value;
+  }
+
+  // The result of `&&` or `||` whose other operand has failed, if this one decides it.
+  Maybe decided_by(BinaryOp op, const Maybe& operand) const {
+    if (!operand || failed_) return std::nullopt;
+    Result<Value> result = binary(op, *operand, Value::unknown());
+    return result.ok() && result->is_known() ? Maybe(*std::move(result)) : std::nullopt;
   }
 
   Maybe eval_conditional(NodeId node) {
@@ -423,7 +443,7 @@ class Evaluator {
 
   const SourceManager& sources_;
   const SyntaxTree& tree_;
-  Diagnostics& diags_;
+  std::optional<std::pair<SourceRange, std::string>> error_;  // the first one; `&&` and `||` may withdraw it
   Quote quote_;
   unsigned depth_ = 0;
   uint64_t steps_ = 0;
@@ -476,7 +496,7 @@ bool refuse_names(const SourceManager& sources, Expr expr, Quote quote, Diagnost
 
 std::optional<Value> evaluate_constant(const SourceManager& sources, Expr expr, Diagnostics& diags, Quote quote) {
   if (!expr || refuse_names(sources, expr, quote, diags)) return std::nullopt;
-  return Evaluator(sources, *expr.tree, diags, quote).eval(expr.node);
+  return Evaluator(sources, *expr.tree, quote).evaluate(expr.node, diags);
 }
 
 std::optional<std::string> constant_string(const SourceManager& sources, Expr expr, Diagnostics& diags) {

@@ -14,6 +14,7 @@
 #include "frontend/terraform/load/manifest.h"
 #include "frontend/terraform/load/module_reader.h"
 #include "frontend/terraform/load/module_tree_size.h"
+#include "frontend/terraform/load/surplus_attributes.h"
 #include "frontend/terraform/load/test_reader.h"
 #include "ir/diagnostics/load.h"
 
@@ -93,7 +94,9 @@ class Loader {
     check_call_cycles(configuration_, diags_);
     check_module_tree_size(configuration_, diags_);
     check_places(configuration_, names_, diags_);
+    check_backend_type(configuration_, diags_);
     check_call_arguments(configuration_, names_, diags_);
+    check_surplus_attributes(configuration_, sources_, names_, diags_);
     check_providers(configuration_, names_, diags_);
     check_refactoring(configuration_, sources_, names_, diags_);
   }

@@ -49,6 +49,14 @@ void merge_body(Body& base, Body& overriding, const Names& names) {
   base.json = base.json || overriding.json;
 }
 
+// Terraform accepts `deprecated` in an override file, but ignores it.
+template <class Declaration>
+void merge_deprecated(Declaration& base, Declaration& from, Dialect dialect) {
+  if (!from.deprecated || dialect != Dialect::OpenTofu) return;
+  base.deprecated = std::move(from.deprecated);
+  base.deprecated_range = from.deprecated_range;
+}
+
 class Merge {
  public:
   Merge(Module& module, const SourceManager& sources, const Names& names, Diagnostics& diags)
@@ -110,6 +118,7 @@ class Merge {
     Variable* base = find(module_.variables, variables_, from.name.id);
     if (base == nullptr) return missing_base(from.header, "variable", names_.text(from.name.id));
     if (from.description) base->description = std::move(from.description);
+    merge_deprecated(*base, from, module_.dialect);
     if (from.sensitive_range.valid()) {
       base->sensitive = from.sensitive;
       base->sensitive_range = from.sensitive_range;
@@ -142,7 +151,12 @@ class Merge {
     Output* base = find(module_.outputs, outputs_, from.name.id);
     if (base == nullptr) return missing_base(from.header, "output", names_.text(from.name.id));
     if (from.value) base->value = from.value;
+    if (from.type_expr) {
+      base->type_expr = from.type_expr;
+      base->type = std::move(from.type);
+    }
     if (from.description) base->description = std::move(from.description);
+    merge_deprecated(*base, from, module_.dialect);
     if (from.sensitive_range.valid()) {
       base->sensitive = from.sensitive;
       base->sensitive_range = from.sensitive_range;
@@ -232,6 +246,8 @@ class Merge {
       base->count = from.count;
       base->for_each = from.for_each;
     }
+    if (from.ignore_nested_deprecations_range.valid())
+      base->ignore_nested_deprecations = from.ignore_nested_deprecations;
     if (from.providers_range.valid()) base->providers_range = from.providers_range;
     for (auto& passed : from.providers) {
       auto at = std::find_if(base->providers.begin(), base->providers.end(), [&](const auto& p) {

@@ -36,14 +36,13 @@ constexpr BlockRow kTerraformBlocks[] = {
 };
 
 constexpr ArgumentRow kVariableArguments[] = {
-    {"description"}, {"default"},           {"type"},         {"sensitive"}, {"nullable"},
-    {"ephemeral"},   {"deprecated", Newer}, {"const", Newer},
+    {"description"}, {"default"},   {"type"},       {"sensitive"},
+    {"nullable"},    {"ephemeral"}, {"deprecated"}, {"const", Newer},
 };
 constexpr BlockRow kVariableBlocks[] = {{"validation"}};
 
 constexpr ArgumentRow kOutputArguments[] = {
-    {"value", Required}, {"description"}, {"sensitive"},         {"depends_on"},
-    {"ephemeral"},       {"type", Newer}, {"deprecated", Newer},
+    {"value", Required}, {"description"}, {"sensitive"}, {"depends_on"}, {"ephemeral"}, {"type"}, {"deprecated"},
 };
 constexpr BlockRow kOutputBlocks[] = {{"precondition"}};
 
@@ -66,13 +65,15 @@ constexpr BlockRow kLifecycleBlocks[] = {{"precondition"}, {"postcondition"}, {"
 
 constexpr ArgumentRow kActionArguments[] = {{"count"}, {"for_each"}, {"provider"}};
 constexpr BlockRow kActionBlocks[] = {{"config"}};
-constexpr ArgumentRow kActionTriggerArguments[] = {{"events", Required}, {"condition"}, {"actions", Required}};
+constexpr ArgumentRow kActionTriggerArguments[] = {
+    {"events", Required}, {"condition"}, {"actions", Required}, {"on_failure", Newer}};
 
 constexpr ArgumentRow kProvisionerArguments[] = {{"when"}, {"on_failure"}};
 constexpr BlockRow kProvisionerBlocks[] = {{"connection"}, {"lifecycle", {}, Reserved}, {"_"}};
 
 constexpr ArgumentRow kModuleArguments[] = {
-    {"source", Required}, {"version"}, {"count"}, {"for_each"}, {"depends_on"}, {"providers"},
+    {"source", Required},           {"version"}, {"count"}, {"for_each"}, {"depends_on"}, {"providers"},
+    {"ignore_nested_deprecations"},
 };
 constexpr BlockRow kModuleBlocks[] = {
     {"_"},

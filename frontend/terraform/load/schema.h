@@ -1,5 +1,5 @@
-// What each kind of block may hold: one table a block. The tables are those of Terraform 1.11; rows marked `newer`
-// are of later versions and OpenTofu.
+// What each kind of block may hold: one table a block. The tables are those of Terraform 1.15 and OpenTofu 1.11;
+// rows marked `Newer` are of later versions.
 #pragma once
 
 #include <cstddef>

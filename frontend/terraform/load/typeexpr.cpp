@@ -304,6 +304,12 @@ TypeConstraint parse_type_constraint(FileContext& context, Expr expr) {
   return parsed ? std::move(*parsed) : TypeConstraint{};
 }
 
+TypeConstraint parse_output_type(FileContext& context, Expr expr) {
+  const Expr view = static_view(context, expr);
+  if (!view || (!context.tree.json && report_quoted_type(context, view))) return {};
+  return parse_type_argument(context.sources, context.diags, view).value_or(TypeConstraint{});
+}
+
 std::optional<TypeConstraint> parse_type_argument(const SourceManager& sources, Diagnostics& diags, Expr expr) {
   return Parser(sources, diags, *expr.tree).type(expr.node);
 }

@@ -15,6 +15,9 @@ namespace pravo::load {
 // The constraint that the expression says, dynamic with a diagnostic where it says none.
 TypeConstraint parse_type_constraint(FileContext& context, Expr expr);
 
+// The same for an output, where a bare `list` or `map` is no shorthand.
+TypeConstraint parse_output_type(FileContext& context, Expr expr);
+
 // The same of a type in an expression, the second argument of convert(); nothing, with a diagnostic, where it is none.
 std::optional<TypeConstraint> parse_type_argument(const SourceManager& sources, Diagnostics& diags, Expr expr);
 

@@ -2,6 +2,7 @@
 
 #include "frontend/terraform/load/literal.h"
 #include "frontend/terraform/load/static_expr.h"
+#include "ir/text/text_format.h"
 
 namespace pravo::lower {
 
@@ -90,12 +91,24 @@ void BodyLowering::lower_locals() {
   }
 }
 
+Ref BodyLowering::typed_value(const load::Output& output, Ref value) {
+  if (output.type.type.is_dynamic()) return value;
+  if (const std::optional<std::string> fault = misfit(value, output.type))
+    report(value.range, diag::OutputType, text(output.name.id), *fault);
+  std::string constraint;
+  text::append_type(constraint, output.type.type, &output.type.defaults);
+  const Ref written = text_constant(constraint, output.type_expr.range());
+  // As with a variable, the declared type stays whole however large it is.
+  const TypeId type = builder_.type(output.type.type.without_optional());
+  return {add(OpKind::Convert, type, {value, written}, value.range), value.range};
+}
+
 void BodyLowering::lower_outputs() {
   Context context;
   for (uint32_t i = 0; i < module_.outputs.size(); ++i) {
     const load::Output& output = module_.outputs[i];
     OutputInfo& info = body_.outputs[i];
-    Ref value = lower(output.value, context);
+    Ref value = typed_value(output, lower(output.value, context));
     set_operands(info.inst, {value});
     body_.inst(info.inst).type = type_of(value);
     info.after = lower_depends_on(output.depends_on, context);

@@ -50,7 +50,9 @@ bool BodyLowering::check_arity(NodeId n, std::string_view name, size_t least, bo
 }
 
 // templatestring takes `local.a.b[key]` alone: a template that is written here would be rendered twice.
+// OpenTofu takes any string.
 bool BodyLowering::check_template_reference(NodeId argument) {
+  if (shared_.program.dialect == Dialect::OpenTofu) return true;
   Steps steps;
   if (tree_->kind(take_apart(argument, &steps)) == hcl::NodeKind::Variable) return true;
   if (!fails_late()) report(tree_->range(argument), diag::TemplateNotReference);

@@ -281,9 +281,15 @@ Ref BodyLowering::unary(NodeId n) {
 
 // `a + b + c` leans to the left: its spine is walked, not recursed into.
 Ref BodyLowering::binary(NodeId n) {
+  auto is_logical = [&](NodeId node) {
+    const auto op = static_cast<hcl::BinaryOp>(tree_->op(node));
+    return op == hcl::BinaryOp::And || op == hcl::BinaryOp::Or;
+  };
   llvm::SmallVector<NodeId, 8> spine;
   NodeId at = n;
   while (tree_->kind(at) == NodeKind::Binary) {
+    // Either operand may decide, so each guards the other.
+    guarded_ += is_logical(at) ? 1 : 0;
     spine.push_back(at);
     at = tree_->child(at, 0);
   }
@@ -291,8 +297,7 @@ Ref BodyLowering::binary(NodeId n) {
   while (!spine.empty()) {
     at = spine.pop_back_val();
     BinaryKind kind = binary_kind(static_cast<hcl::BinaryOp>(tree_->op(at)));
-    const bool logical = kind == BinaryKind::And || kind == BinaryKind::Or;
-    guarded_ += logical ? 1 : 0;
+    const bool logical = is_logical(at);
     Ref right = expression(tree_->child(at, 1));
     guarded_ -= logical ? 1 : 0;
     if (kind != BinaryKind::Equal && kind != BinaryKind::NotEqual) {

@@ -4,6 +4,8 @@
 
 #include <algorithm>
 
+#include "frontend/terraform/load/address.h"
+
 namespace pravo::lower {
 
 void BodyLowering::reserve_nodes() {
@@ -83,6 +85,8 @@ void BodyLowering::reserve_variables() {
     info.name = variable.name.id;
     info.type = variable.type;
     info.range = variable.header;
+    if (variable.deprecated) info.deprecated = variable.deprecated_range;
+    info.deprecation_message = variable.deprecated.value_or("");
     // Declared types are the author's own and checked for size where they are spelled, so they stay whole.
     TypeId type = builder_.type(variable.type.type.without_optional());
     info.inst = reserve(OpKind::Variable, type, variable.header, info.name.index);
@@ -194,6 +198,9 @@ void BodyLowering::reserve_calls() {
     ModuleCallInfo info;
     info.name = call.name.id;
     info.range = call.header;
+    info.ignore_nested_deprecations = call.ignore_nested_deprecations;
+    info.remote = call.status == load::ModuleStatus::Loaded &&
+                  load::parse_module_source(call.source, false).kind != load::ModuleSource::Kind::Local;
     if (call.status == load::ModuleStatus::Loaded) info.target = ModuleId(call.target);
     if (call.count)
       info.expand = reserve(OpKind::ExpandCount, types_.any, call.count.range());
@@ -243,6 +250,8 @@ void BodyLowering::reserve_outputs() {
     OutputInfo info;
     info.name = output.name.id;
     info.range = output.header;
+    if (output.deprecated) info.deprecated = output.deprecated_range;
+    info.deprecation_message = output.deprecated.value_or("");
     info.inst = reserve(OpKind::Output, types_.any, output.header, info.name.index);
     body_.inst(info.inst).marks = declared_marks(output.sensitive, output.ephemeral);
     body_.outputs.push_back(std::move(info));

@@ -41,7 +41,7 @@ BodyLowering::Resolved BodyLowering::resolve(NodeId root, const Steps& steps) {
   if (text == "module") return resolve_module(root, steps);
   if (text == "data") return resolve_resource(load::ResourceMode::Data, root, steps, 1);
   if (text == "self") return resolve_self(root, steps);
-  if (text == "path" || text == "terraform") return resolve_meta(root, steps);
+  if (is_meta_root(text)) return resolve_meta(root, steps);
   if (text == "ephemeral") return resolve_resource(load::ResourceMode::Ephemeral, root, steps, 1);
   if (text == "resource") return resolve_resource(load::ResourceMode::Managed, root, steps, 1);
   if (text == "action") {
@@ -53,6 +53,12 @@ BodyLowering::Resolved BodyLowering::resolve(NodeId root, const Steps& steps) {
     return fail(root, steps, 0);
   }
   return resolve_resource(load::ResourceMode::Managed, root, steps, 0);
+}
+
+// `tofu` is OpenTofu's name for `terraform`. To Terraform it is a resource type, which wins if the module has one.
+bool BodyLowering::is_meta_root(std::string_view root) const {
+  if (root == "tofu") return !declarations_.has_type(load::ResourceMode::Managed, shared_.names.find(root));
+  return root == "path" || root == "terraform";
 }
 
 BodyLowering::Resolved BodyLowering::binding_value(const Binding& binding, NodeId root, const Steps& steps) {
@@ -331,7 +337,7 @@ BodyLowering::Resolved BodyLowering::resolve_meta(NodeId root, const Steps& step
     return fail(root, steps, 1);
   }
   TypeId type = attribute == "applying" ? types_.boolean : types_.string;
-  NameId name = this->name(fmt::format("{}.{}", object, attribute));
+  NameId name = this->name(fmt::format("{}.{}", path ? "path" : "terraform", attribute));
   return {{add(OpKind::Meta, type, std::initializer_list<Ref>{}, range, name.index), range}, 1};
 }
 
@@ -361,7 +367,7 @@ InstId BodyLowering::node_of(load::Expr expr, const Context& context) {
     if (!call && steps.size() > named) steps.truncate(named);
     if (call) {
       node = module_part(body_.calls[*call], steps);
-    } else if (text != "each" && text != "count" && text != "self" && text != "path" && text != "terraform") {
+    } else if (text != "each" && text != "count" && text != "self" && !is_meta_root(text)) {
       node = resolve(root, steps).ref.id;
       const Inst& inst = body_.inst(node);
       if (inst.kind == OpKind::Collect) node = body_.operand(node, 0);

@@ -65,7 +65,8 @@ Subject subject_of(const Reference& reference) {
       out.also = 1;
     return out;
   }
-  if (root == "var" || root == "local" || root == "path" || root == "terraform" || root == "count" || root == "each") {
+  if (root == "var" || root == "local" || root == "path" || root == "terraform" || root == "tofu" || root == "count" ||
+      root == "each") {
     out.end = std::min<size_t>(count, 1);
     return out;
   }

@@ -220,7 +220,7 @@ class References {
         add(scope.declared.module.locals[*local].value, scope, nullptr);
     } else if (at.root == "module") {
       follow_module(scope, steps);
-    } else if (at.root != "path" && at.root != "terraform" && at.root != "self") {
+    } else if (at.root != "path" && at.root != "terraform" && at.root != "tofu" && at.root != "self") {
       follow_object(scope, at.root, steps);
     }
   }

@@ -34,6 +34,7 @@ Attribute& Attribute::write_only() {
 
 Attribute& Attribute::deprecated(std::string use_instead) {
   schema.deprecated = true;
+  schema.deprecation_message = use_instead;
   instead = std::move(use_instead);
   return *this;
 }
@@ -104,6 +105,7 @@ SchemaBlock Body::schema() const {
   SchemaBlock out;
   out.description = description;
   out.deprecated = !deprecated.empty();
+  out.deprecation_message = deprecated;
   out.attributes = schemas_of(attributes);
   for (const Block& block : blocks) {
     SchemaNestedBlock& nested = out.blocks.emplace_back();

@@ -4,6 +4,7 @@
 
 #include "ir/diagnostics/runtime.h"
 #include "ir/eval/operators.h"
+#include "ir/program/cue_addresses.h"
 #include "runtime/exec/core/provider_functions.h"
 #include "runtime/plan/operations.h"
 #include "runtime/support/diagnose.h"
@@ -17,6 +18,15 @@ constexpr uint64_t kMaxIndex = 10'000'000;
 std::string provider_of(const StateResource& resource) {
   std::optional<ProviderConfigAddress> config = ProviderConfigAddress::parse(resource.provider);
   return config ? config->provider : resource.provider;
+}
+
+// A resource that is not recorded yet has the attributes of its schema, if lowering knew that.
+Value with_unknown_attributes(const Program& program, TypeId id) {
+  if (!id.valid() || program.type(id).kind() != TypeKind::Object) return Value::unknown();
+  const Type& type = program.type(id);
+  std::vector<Value> attributes;
+  for (const Type& attribute : type.elements()) attributes.push_back(Value::unknown(attribute));
+  return Value::object(type.keys(), std::move(attributes));
 }
 }  // namespace
 
@@ -106,7 +116,12 @@ EffectResult StateEffects::instance(ModuleInstance& module, uint32_t resource, u
   if (info.expand.valid()) key = module.domains[module.layout->domain_of_expand(info.expand)].domain.key(row);
   const StateResource* found = recorded(module, info);
   const StateInstance* instance = found == nullptr ? nullptr : found->find(key);
-  result.value = instance == nullptr ? Value::unknown() : decode(*found, *instance, info);
+  if (instance != nullptr)
+    result.value = decode(*found, *instance, info);
+  else if (info.expand.valid() || is_cue(*program_.addresses))
+    result.value = Value::unknown();
+  else
+    result.value = with_unknown_attributes(program_, module.body().inst(info.inst).type);
   return result;
 }
 

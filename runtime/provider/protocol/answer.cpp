@@ -28,6 +28,7 @@ void write_attribute(const SchemaAttribute& in, tfplugin6::Schema::Attribute* ou
   out->set_sensitive(in.sensitive);
   out->set_write_only(in.write_only);
   out->set_deprecated(in.deprecated);
+  out->set_deprecation_message(in.deprecation_message);
   if (in.nested == nullptr) {
     out->set_type(in.type.to_json());
     return;
@@ -52,6 +53,7 @@ void write_block(const SchemaBlock& in, tfplugin6::Schema::Block* out) {
   out->set_description(in.description);
   out->set_description_kind(text_kind(in.markdown));
   out->set_deprecated(in.deprecated);
+  out->set_deprecation_message(in.deprecation_message);
   for (const SchemaAttribute& attribute : in.attributes) write_attribute(attribute, out->add_attributes());
   for (const SchemaNestedBlock& nested : in.blocks) {
     auto* block = out->add_block_types();

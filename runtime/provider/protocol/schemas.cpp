@@ -98,6 +98,7 @@ class Reader {
     out.sensitive = message.sensitive();
     out.write_only = message.write_only();
     out.deprecated = message.deprecated();
+    out.deprecation_message = message.deprecation_message();
     out.description = message.description();
     out.markdown = message.description_kind() == tfplugin6::MARKDOWN;
     if constexpr (requires { message.nested_type(); }) {
@@ -120,6 +121,7 @@ class Reader {
     out.description = message.description();
     out.markdown = message.description_kind() == tfplugin6::MARKDOWN;
     out.deprecated = message.deprecated();
+    out.deprecation_message = message.deprecation_message();
     if constexpr (requires { message.computed(); }) out.computed = message.computed();
     for (const auto& inner : message.attributes()) out.attributes.push_back(attribute(inner));
     for (const auto& inner : message.block_types()) {

@@ -7,7 +7,7 @@ import random
 
 import configuration
 import signatures
-from terms import ANY, BOOL, NAMES, NUMBER, PRIMITIVES, STRING, kind, list_of, map_of, object_of, random_type, set_of
+from terms import ANY, BOOL, NAMES, NUMBER, PRIMITIVES, STRING, kind, list_of, map_of, object_of, random_type, set_of, written
 from tree import PART, Node, leaf, sequence
 
 STRINGS = ('"a"', '"b"', '"x"', '"hello"', '""', '"12"', '"-1.5"', '"true"', '"h\\u00e9"', '"🎉z"', '"a\\nb"', '"k1"', '"A-b c"',
@@ -96,6 +96,8 @@ class Generator:
             return self.conditional(term, depth)
         if roll < 0.72:
             return self.part_of(term, depth)
+        if roll < 0.75:
+            return self.converted(term, depth)
         return self.special(term, depth)
 
     def simple(self, term):
@@ -244,6 +246,24 @@ class Generator:
             first, second = second, first
         return Node(["(", self.condition(depth - 1), " ? ", self.make(first, depth - 1), " : ", self.make(second, depth - 1), ")"], term)
 
+    def converted(self, term, depth):
+        source = self.near(term) if self.chance(0.4) else term
+        return Node(["convert(", self.make(source, depth - 1), f", {self.constraint(term)})"], term)
+
+    def constraint(self, term):
+        """A type as it is written, with `any` and optional attributes here and there."""
+        shape = kind(term)
+        if self.chance(0.08):
+            return ANY
+        if shape in ("list", "set", "map"):
+            return f"{shape}({self.constraint(term[1])})"
+        if shape != "object":
+            return written(term)
+        attributes = [f"{name} = " + self.pick(("%s", "%s", "optional(%s)")) % self.constraint(inner) for name, inner in term[1]]
+        if self.chance(0.3):
+            attributes.append("extra = " + self.pick(("optional(number, 3)", "optional(list(string), [])", "optional(bool)")))
+        return "object({ " + ", ".join(attributes) + " })"
+
     def near(self, term):
         """A type like another one, as the arms of conditionals have them."""
         shape = kind(term)
@@ -305,6 +325,8 @@ class Generator:
         roll = self.rng.random()
         if roll < 0.15:
             return Node(["!", self.make(BOOL, depth)], term)
+        if roll < 0.25:
+            return self.guard(depth, term)
         if roll < 0.4:
             return Node(["(", self.make(BOOL, depth), self.pick((" && ", " || ")), self.make(BOOL, depth), ")"], term)
         if roll < 0.6:
@@ -313,6 +335,16 @@ class Generator:
         other = compared if self.chance(0.8) else self.near(compared)
         right = leaf("null") if self.chance(0.2) else self.make(other, depth)
         return Node(["(", self.make(compared, depth), self.pick((" == ", " != ")), right, ")"], term)
+
+    def guard(self, depth, term):
+        """`x == null || x.a == y` and its variants, where one operand protects the other."""
+        name, step = self.pick((("obj", ".a"), ("ms", '["a"]'), ("ls", "[0]"), ("lo", "[1].a"), ("any", ".b")))
+        subject = f"var.{name}_{self.pick(('n', 'n', 'n', 'k', 'k', *configuration.FLAVOURS))}"
+        test, operator = self.pick((("==", " || "), ("!=", " && "), ("==", " || "), ("!=", " && "), ("==", " && ")))
+        operands = [leaf(f"{subject} {test} null", BOOL), Node([f"{subject}{step} == ", self.make(STRING, depth)], BOOL)]
+        if self.chance(0.3):
+            operands.reverse()
+        return Node(["(", operands[0], operator, operands[1], ")"], term)
 
     def splat(self, element, depth):
         roll = self.rng.random()

@@ -32,14 +32,7 @@ def fails_earlier(expression, wanted, given):
     return "...)" in expression and wanted in (UNKNOWN, "dynamic") and all(answer == "ERROR" for answer in given)
 
 
-def short_circuits(expression, wanted, given):
-    """Whether an operand of `&&` or `||` may have decided where 1.11.4 fails, or does not know, for the other one."""
-    logical = " && " in expression or " || " in expression
-    undecided = wanted == "ERROR" or UNKNOWN in wanted or any(word in expression for word in ("try(", "can(", "_u"))
-    return logical and undecided and len(set(given)) == 1 and (given[0] != "ERROR" or UNKNOWN in wanted)
-
-
-KINDS = (hides_type, null_without_type, checked_later, fails_earlier, short_circuits)
+KINDS = (hides_type, null_without_type, checked_later, fails_earlier)
 
 
 def is_meant(expression, wanted, given):

@@ -7,14 +7,17 @@ import os
 import pathlib
 import pty
 import re
-import shutil
 import subprocess
+import sys
 import tempfile
 import threading
 import time
 import tty
 
 import configuration
+
+sys.path.append(str(pathlib.Path(__file__).resolve().parents[2] / "support"))
+import peers  # noqa: E402
 
 ERROR = "ERROR"
 # Terraform itself broke down, or did not answer.
@@ -37,16 +40,9 @@ def escaped(text):
     return text
 
 
-VERSION = "1.11.4"
-
-
 def terraform():
-    """The path of Terraform, or None. Other versions answer otherwise here and there."""
-    path = shutil.which("terraform")
-    if path is None:
-        return None
-    shown = subprocess.run([path, "version", "-json"], env=environment(), capture_output=True, check=False).stdout
-    return path if f'"{VERSION}"'.encode() in shown else None
+    """The path of the Terraform that is the oracle. Skips the test without it."""
+    return peers.program("terraform-1.15")
 
 
 class Console:

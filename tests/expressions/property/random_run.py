@@ -10,7 +10,6 @@ import found
 import generator
 import programs
 
-SKIP = 77
 ROUND = 5000
 SHOWN = 20
 
@@ -34,9 +33,6 @@ def main(count, seed):
         for number in numbers:
             print(repr(generator.expression(options.seed, number).text()))
         return 0
-    if programs.terraform() is None:
-        print(f"skipped: there is no terraform {programs.VERSION} to compare with")
-        return SKIP
     if options.ask or options.add:
         return answer_given(options)
     started = time.monotonic()

@@ -88,7 +88,7 @@ ROWS = (
     ("values", (MAP(T),), LIST(T)), ("yamldecode", ("yaml",), A), ("yamlencode", (A,), S), ("zipmap", (LIST(S), LIST(T)), MAP(T)),
 )
 
-# A console has no time of a plan; the other one came after Terraform 1.11.4.
+# A console has no time of a plan; the generator writes the type argument of `convert` itself.
 ABSENT = ("plantimestamp", "convert")
 
 # These give another value at each call; what they are made into is the same.

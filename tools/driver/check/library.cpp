@@ -66,7 +66,7 @@ bool is_root_error(const Diagnostic& diagnostic, const load::Module& root) {
   const DiagnosticKind kind = diagnostic.kind;
   return diagnostic.severity == Severity::Error &&
          (kind == diag::SensitiveInOutput.kind || kind == diag::EphemeralRootOutput.kind ||
-          kind == diag::ProviderNotConfigured.kind) &&
+          kind == diag::DeprecatedRootOutput.kind || kind == diag::ProviderNotConfigured.kind) &&
          std::ranges::count(root.files, diagnostic.range.file) > 0;
 }
 

@@ -180,7 +180,8 @@ class OutlineBuilder {
       if (name == "_") out_.incomplete = true;
       return false;
     }
-    static constexpr std::string_view kMeta[] = {"source", "version", "count", "for_each", "providers", "depends_on"};
+    static constexpr std::string_view kMeta[] = {
+        "source", "version", "count", "for_each", "providers", "depends_on", "ignore_nested_deprecations"};
     if (type == "module" && std::ranges::count(kMeta, name) > 0) return false;
     Item item = leaf(type == "locals" ? fmt::format("local.{}", name)
                                       : fmt::format("argument{}.{}", block_key.substr(type.size()), name),

@@ -15,6 +15,7 @@
 #include "tools/driver/source_files.h"
 #include "tools/driver/template_compiler.h"
 #include "tools/pravoc/options/arguments.h"
+#include "tools/pravoc/options/deprecation_flag.h"
 #include "tools/pravoc/process/interrupts.h"
 #include "tools/pravoc/terminal/session.h"
 #include "tools/pravoc/ui/report.h"
@@ -29,6 +30,7 @@ struct ValidateOptions {
   bool no_tests = false;
   std::string test_directory = "tests";
   std::vector<std::string> tags;
+  DeprecationScope deprecations = DeprecationScope::All;
 };
 
 // A `#SecretEnv` counts as ephemeral, and a provider once however many instances it has.
@@ -59,6 +61,7 @@ void run_validate(const ValidateOptions& options, Session& session) {
   compile_options.tests = !options.no_tests;
   compile_options.test_directory = options.test_directory;
   compile_options.tags = options.tags;
+  compile_options.deprecations = options.deprecations;
   compile_options.specification_leaks = false;
   compile_options.keep_syntax = false;
   compile_options.read_files = true;
@@ -114,6 +117,7 @@ void add_validate_command(CLI::App& app, Session& session) {
       ->add_option("--test-directory", options->test_directory,
                    "Additional directory to search for test files (default: tests)")
       ->type_name("DIR");
+  add_deprecation_flag(*command, options->deprecations);
   add_tag_option(*command, options->tags);
   command->callback([options, &session] { run_validate(*options, session); });
 }

@@ -1,6 +1,7 @@
 #include "tools/pravoc/options/run_flags.h"
 
 #include "ir/base/duration.h"
+#include "tools/pravoc/options/deprecation_flag.h"
 #include "tools/pravoc/options/help.h"
 
 namespace pravo::cli {
@@ -51,6 +52,7 @@ void add_run_flags(CLI::App& command, RunCommand kind, RunOptions& options) {
   if (kind != RunCommand::Import)
     command.add_flag("--compact-warnings", options.compact_warnings,
                      "Show each warning on one line, unless there are errors");
+  add_deprecation_flag(command, options.deprecations);
   command.add_option("--parallelism", options.parallelism, "Maximum number of concurrent operations")
       ->check(CLI::Range(0U, 10000U))
       ->type_name("N")

@@ -43,6 +43,7 @@ Json finding_to_json(const driver::Finding& d) {
   if (!d.address.empty()) out["address"] = d.address;
   if (!d.location.path.empty()) out["range"] = location_to_json(d.location);
   if (d.excerpt) out["snippet"] = snippet_to_json(*d.excerpt, d.location.begin.line);
+  if (!d.deprecation_origin.empty()) out["deprecation_origin_description"] = d.deprecation_origin;
   out["code"] = diagnostic_id(d.kind);
   auto place = [&](const driver::FindingLocation& location, Json& entry) {
     if (!location.path.empty()) entry["range"] = location_to_json(location);

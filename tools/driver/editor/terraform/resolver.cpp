@@ -288,7 +288,7 @@ Member Resolver::scope_member(const Shape& scope, const std::string& name) {
     const Type text = Type::string();
     using Name = std::string_view;
     result.shape = Shape::value(Type::object({{Name("cwd"), text}, {Name("module"), text}, {Name("root"), text}}));
-  } else if (name == "terraform") {
+  } else if (name == "terraform" || name == "tofu") {
     using Name = std::string_view;
     result.shape =
         Shape::value(Type::object({{Name("applying"), Type::boolean()}, {Name("workspace"), Type::string()}}));

@@ -1,0 +1,92 @@
+#!/usr/bin/env python3
+"""The version that pravoc reports and accepts, and the expressions in which the dialects differ."""
+import json
+import unittest
+
+from project import Project
+
+OPENTOFU = {"PRAVO_DIALECT": "opentofu"}
+
+
+class Versions(Project):
+    def test_required_version(self):
+        for constraint, terraform, opentofu in ((">= 1.12", True, True), ("~> 1.15", True, True), ("1.15.5", True, True),
+                                                ("~> 1.11.0", True, True), ("= 1.11.4", True, True), ("= 1.11.5", False, True),
+                                                (">= 1.16", False, False), ("< 1.11", False, False),
+                                                ("> 1.12, < 1.15", False, False)):
+            self.write(f'terraform {{ required_version = "{constraint}" }}\n')
+            for accepted, variables in ((terraform, {}), (opentofu, OPENTOFU)):
+                with self.subTest(constraint=constraint, dialect=variables):
+                    if accepted:
+                        self.pravoc("validate", **variables)
+                    else:
+                        self.refused("unsupported-version", "validate", **variables)
+
+    def test_the_reported_version(self):
+        self.write('output "o" { value = 1 }\n')
+        self.pravoc("plan", "-out=plan")
+        self.assertEqual(json.loads(self.pravoc("show", "-json", "plan").stdout)["terraform_version"], "1.15.5")
+        self.pravoc("apply", "plan")
+        self.assertEqual(self.state()["terraform_version"], "1.15.5")
+
+    def test_features_of_later_versions_stop_a_run(self):
+        for diagnostic, body in (("newer-argument", "lifecycle { destroy = false }"), ("unknown-block", "store { input = 1 }"),
+                                 ("not-constant", "lifecycle { prevent_destroy = var.keep }")):
+            self.write(f'variable "keep" {{ default = true }}\nresource "terraform_data" "a" {{\n  {body}\n}}\n')
+            self.refused(diagnostic, "apply", "-auto-approve")
+
+    def test_the_type_of_a_backend(self):
+        self.write('terraform {\n  backend "oci" {}\n}\n')
+        self.pravoc("check")
+        for name, advice in (("s4", "did you mean `s3`?"), ("etcd", "removed")):
+            self.write(f'terraform {{\n  backend "{name}" {{}}\n}}\n')
+            self.assertIn(advice, self.refused("unknown-backend", "validate").stderr)
+        self.pravoc("init", "-backend=false")
+        self.pravoc("init", code=1)
+
+    def test_a_sensitive_output_of_a_module_stays_sensitive(self):
+        root = 'module "m" { source = "./m" }\noutput "o" {\n  value = module.m.s.a\n%s}\n'
+        self.write({"main.tf": root % "", "m/main.tf": 'output "s" {\n  value = { a = "hush" }\n  sensitive = true\n}\n'})
+        self.assertIn("[declared-sensitive-shown]", self.pravoc("validate").stderr)
+        self.assertNotIn("hush", self.refused("sensitive-output-value", "apply", "-auto-approve").stdout)
+        self.write(root % "  sensitive = true\n")
+        self.apply()
+
+
+class Dialects(Project):
+    def test_the_symbol_tofu(self):
+        self.write('resource "terraform_data" "a" {\n  input = tofu.workspace\n'
+                   '  provisioner "local-exec" {\n    when = destroy\n    command = "echo ${tofu.workspace}"\n  }\n}\n')
+        self.apply()
+        self.assertEqual(self.instances("a")[0]["attributes"]["input"]["value"], "default")
+        self.write('output "o" { value = tofu.applying }\n')
+        self.refused("ephemeral-in-root-output", "plan")
+
+    def test_a_literal_template(self):
+        self.write('output "o" { value = templatestring("$${templatestring(a, {})}!", { a = "x" }) }\n')
+        self.refused("template-not-reference", "plan")
+        self.pravoc("validate", **OPENTOFU)
+        self.apply(**OPENTOFU)
+        self.assertEqual(self.state()["outputs"]["o"]["value"], "x!")
+
+    def test_templates_in_templates(self):
+        self.write({"main.tf": 'output "o" { value = templatefile("count", { n = 3 }) }\n',
+                    "count": '${n}%{ for i in range(min(n, 1)) }${templatefile("count", { n = n - 1 })}%{ endfor }'})
+        self.assertIn("OpenTofu", self.pravoc("plan", code=1).stderr)
+        self.pravoc("validate", **OPENTOFU)
+        self.pravoc("plan", "-out=plan", **OPENTOFU)
+        self.pravoc("apply", "plan", **OPENTOFU)
+        self.assertEqual(self.state()["outputs"]["o"]["value"], "3210")
+
+    def test_a_call_in_a_template_fails_only_if_it_is_evaluated(self):
+        self.write({"main.tf": "", "t": '${try(templatefile("t", {}), "caught")}'})
+        self.assertEqual(self.pravoc("eval", 'templatefile("t", {})').stdout, '"caught"\n')
+
+    def test_endless_templates_end(self):
+        nested = "[for a in [1] : " * 100 + 'templatefile("deep", {})' + "]" * 100
+        self.write({"main.tf": "", "deep": "${jsonencode(%s)}" % nested})
+        self.assertIn("levels deep", self.pravoc("eval", 'templatefile("deep", {})', code=1, **OPENTOFU).stderr)
+
+
+if __name__ == "__main__":
+    unittest.main()

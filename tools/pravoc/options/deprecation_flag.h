@@ -1,0 +1,31 @@
+// OpenTofu's `-deprecation=module:all|local|none`.
+#pragma once
+
+#include <string>
+
+#include <CLI/CLI.hpp>
+
+#include "ir/program/deprecation_scope.h"
+
+namespace pravo::cli {
+
+// `scope` must live as long as the parser.
+inline void add_deprecation_flag(CLI::App& command, DeprecationScope& scope) {
+  auto set_scope = [&scope](const std::string& text) {
+    if (text == "module:all")
+      scope = DeprecationScope::All;
+    else if (text == "module:local")
+      scope = DeprecationScope::Local;
+    else if (text == "module:none")
+      scope = DeprecationScope::None;
+    else
+      throw CLI::ValidationError("-deprecation must be module:all, module:local or module:none");
+  };
+  command
+      .add_option_function<std::string>(
+          "--deprecation", set_scope,
+          "Warn of deprecated variables and outputs of module:all (the default), module:local or module:none")
+      ->type_name("SCOPE");
+}
+
+}  // namespace pravo::cli
