@@ -54,6 +54,7 @@ class Folder {
         check_repetition(id);
         return;
       case OpKind::Resource:
+      case OpKind::Action:
         config(body_.operand(id, 0));
         return;
       case OpKind::Data:
@@ -64,7 +65,6 @@ class Folder {
         return;
       // Opened, configured or evaluated only if something needs them.
       case OpKind::Ephemeral:
-      case OpKind::Action:
       case OpKind::Provider:
       case OpKind::Use:
       case OpKind::Check:

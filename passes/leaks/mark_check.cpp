@@ -4,6 +4,7 @@
 
 #include <fmt/format.h>
 
+#include "ir/diagnostics/actions.h"
 #include "ir/diagnostics/passes.h"
 #include "ir/program/cue_addresses.h"
 #include "ir/program/import_use.h"
@@ -65,6 +66,7 @@ void MarkChecker::check_body(ModuleId module) {
         break;
       case OpKind::Resource:
       case OpKind::Data:
+      case OpKind::Action:
         resource(module, id);
         break;
       case OpKind::ProviderCall:
@@ -74,7 +76,6 @@ void MarkChecker::check_body(ModuleId module) {
       // others is looked at itself.
       case OpKind::Provider:
       case OpKind::Ephemeral:
-      case OpKind::Action:
       case PRAVO_OPS_IN(Data):
       case PRAVO_OPS_IN(Expression):
       case PRAVO_OPS_IN(Plain):
@@ -241,7 +242,6 @@ void MarkChecker::use(ModuleId module, InstId id) {
     case UseKind::Provisioner:
     case UseKind::Connection:
     case UseKind::DependsOn:
-    case UseKind::ActionTrigger:
     case UseKind::ListArgument:
     case UseKind::ProviderKey:
       return;
@@ -250,6 +250,16 @@ void MarkChecker::use(ModuleId module, InstId id) {
       std::string owner = target.valid() ? node_name(program_, module, target) : "a resource";
       leak.arrives = fmt::format("into `replace_triggered_by` of `{}`", owner);
       report(std::move(leak), diag::EphemeralInTrigger, owner);
+      return;
+    }
+    case UseKind::ActionTrigger: {
+      if (!ephemeral(module, value)) return;
+      const std::string place = target.valid()
+                                    ? fmt::format("an `action_trigger` of `{}`", node_name(program_, module, target))
+                                    : "an `action_trigger`";
+      leak.arrives = "into " + place;
+      leak.help = "the plan records which actions are invoked, so that cannot depend on an ephemeral value";
+      report(std::move(leak), diag::EphemeralInAction, place);
       return;
     }
     case UseKind::ImportId: {
@@ -278,7 +288,7 @@ void MarkChecker::use(ModuleId module, InstId id) {
     case UseKind::BlockExpand: {
       // The configuration of a provider or an ephemeral resource is neither stored nor shown.
       OpKind user = target.valid() ? body.inst(target).kind : OpKind::Resource;
-      if (user != OpKind::Resource && user != OpKind::Data) return;
+      if (user != OpKind::Resource && user != OpKind::Data && user != OpKind::Action) return;
       if (facts_.trees.is_clean(tree(module, value)) || makes_only_write_only(module, id)) return;
       if (facts_.trees.has_own(tree(module, value), MarkSet::Ephemeral)) {
         std::string owner = target.valid() ? node_name(program_, module, target) : "a resource";

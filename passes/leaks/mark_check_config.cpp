@@ -3,6 +3,7 @@
 
 #include <fmt/format.h>
 
+#include "ir/diagnostics/actions.h"
 #include "ir/diagnostics/passes.h"
 #include "passes/analysis/config_walk.h"
 #include "passes/leaks/mark_sinks.h"
@@ -173,13 +174,15 @@ void MarkChecker::attribute(ModuleId module, const ResourceInfo& info, InstId co
   if (places.size() == 1) attribute_path += place_text(places[0], *program_.names);
   leak.place = fmt::format("{}.{}", address, attribute_path);
   leak.arrives = fmt::format("into attribute `{}` of `{}`", attribute_path, address);
-  if (schema == nullptr && info.mode == ResourceMode::Managed)
+  if (schema == nullptr && (info.mode == ResourceMode::Managed || info.mode == ResourceMode::Action))
     leak.help = fmt::format(
         "the schema of `{}` is not available, so only names that end in `_wo` are assumed to be write-only, although "
         "some providers use other names; run `pravoc init` to check against the provider's schema",
         program_.text(info.type));
   if (info.mode == ResourceMode::Data)
     report(std::move(leak), diag::EphemeralInData, attribute_path);
+  else if (info.mode == ResourceMode::Action)
+    report(std::move(leak), diag::EphemeralInAction, fmt::format("argument `{}` of `{}`", attribute_path, address));
   else
     report(std::move(leak), diag::EphemeralInResource, attribute_path);
 }

@@ -133,7 +133,7 @@ class ReachWalk {
         return;
       case UseKind::BlockExpand: {
         OpKind user = target.valid() ? body.inst(target).kind : OpKind::Resource;
-        bool stores = user == OpKind::Resource || user == OpKind::Data;
+        bool stores = user == OpKind::Resource || user == OpKind::Data || user == OpKind::Action;
         (stores ? stored_ : ephemeral_).push_back(body.operand(id, 0));
         return;
       }

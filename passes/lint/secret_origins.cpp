@@ -72,7 +72,8 @@ void SecretOrigins::add_block(ModuleId module, const ResourceInfo& info) {
   const std::string_view type = program_.text(info.type);
   const bool generated = info.mode == ResourceMode::Managed;
   const std::string_view replacement = generated ? ephemeral_generator(type) : type;
-  if (info.mode == ResourceMode::Ephemeral || info.in_check || replacement.empty()) return;
+  if (info.mode == ResourceMode::Ephemeral || info.mode == ResourceMode::Action || info.in_check || replacement.empty())
+    return;
   const ProviderSchema* provider = schemas_.find(info.provider_address);
   if (provider == nullptr) return;
   const Schema* ephemeral = provider->ephemeral_resources.find(replacement);

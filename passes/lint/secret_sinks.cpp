@@ -55,7 +55,7 @@ class SinkFinder {
 
   void instruction(InstId id) {
     const Inst& inst = body_.inst(id);
-    if (inst.kind == OpKind::Resource || inst.kind == OpKind::Data) {
+    if (inst.kind == OpKind::Resource || inst.kind == OpKind::Data || inst.kind == OpKind::Action) {
       const ResourceInfo& info = body_.resources[inst.payload];
       block(info, body_.operand(id, 0), find_schema(program_, info, &schemas_), "");
     } else if (inst.kind == OpKind::Ephemeral) {
@@ -149,7 +149,7 @@ class SinkFinder {
         return;
       case UseKind::BlockExpand: {
         const OpKind user = target.valid() ? body_.inst(target).kind : OpKind::Resource;
-        if (user == OpKind::Resource || user == OpKind::Data)
+        if (user == OpKind::Resource || user == OpKind::Data || user == OpKind::Action)
           add(SecretUseKind::Other, id, 0, "the `for_each` of a dynamic block").demand = Demand::own();
         return;
       }

@@ -111,7 +111,8 @@ class Auditor {
                               [&](const PathMarks& m) { return std::ranges::equal(m.path, path); });
       found.reason = told ? RecordedSecret::Reason::Schema : RecordedSecret::Reason::Configuration;
       found.write_only = block == nullptr ? "" : write_only_twin(*block, path);
-      found.ephemeral = ephemeral_twin(provider, address.resource.type);
+      if (address.resource.mode != ResourceMode::Action)
+        found.ephemeral = ephemeral_twin(provider, address.resource.type);
       add(found, secret);
     });
     all_.push_back({found.address, found.resource, value});
@@ -320,6 +321,8 @@ void add_plan(Auditor& auditor, const Plan& plan, provider::Registry& providers)
     auditor.other(fmt::format("var.{}", variable.name), variable.value, false);
   for (const InstanceChange& change : plan.changes)
     auditor.object(change.address, change.deposed, change.provider, change.after);
+  for (const ActionInvocation& invocation : plan.invocations)
+    auditor.object(invocation.address, "", invocation.provider, invocation.config);
   for (const OutputChange& change : plan.outputs)
     auditor.other(fmt::format("output.{}", change.name), change.after, change.sensitive);
   add_state(auditor, plan.prior, providers);
@@ -393,6 +396,7 @@ ConcealedPlan conceal_secret_copies(Plan& plan, provider::Registry& providers) {
   for (InstanceChange& change : plan.changes)
     if (change.is_news()) conceal.change(change);
   for (InstanceChange& change : plan.drift) conceal.change(change);
+  for (ActionInvocation& invocation : plan.invocations) conceal.value(invocation.config, true);
   for (OutputChange& change : plan.outputs) {
     if (change.sensitive || change.action == Action::NoOp) continue;
     conceal.value(change.before, false);

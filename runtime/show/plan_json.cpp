@@ -1,6 +1,7 @@
 #include <algorithm>
 #include <map>
 
+#include "runtime/show/invocations.h"
 #include "runtime/show/json_parts.h"
 #include "runtime/show/show.h"
 
@@ -245,6 +246,7 @@ std::string plan_json(const Plan& plan, RegistrySchemas& schemas, const PlanSour
   write_changes(w, "resource_drift", plan.drift, {});
   write_changes(w, "resource_changes", plan.changes, plan.generated);
   write_output_changes(w, plan.outputs);
+  write_invocations(w, plan.invocations);
   const StateOutputs outputs = prior_outputs(plan);
   if (!plan.prior.empty() || !outputs.empty()) {
     w.key("prior_state");

@@ -9,6 +9,7 @@
 #include "runtime/show/cue_text.h"
 #include "runtime/show/diff.h"
 #include "runtime/show/drift.h"
+#include "runtime/show/invocations.h"
 #include "runtime/show/show.h"
 #include "runtime/support/visible.h"
 
@@ -213,8 +214,8 @@ std::string output_diff(const OutputChange& change, const RenderOptions& options
 std::string plan_summary(const Plan& plan) {
   PlanCounts counts = count_changes(plan);
   std::string import = counts.import == 0 ? "" : fmt::format("{} to import, ", counts.import);
-  return fmt::format("Plan: {}{} to add, {} to change, {} to destroy.", import, counts.add, counts.change,
-                     counts.destroy);
+  return fmt::format("Plan: {}{} to add, {} to change, {} to destroy.{}", import, counts.add, counts.change,
+                     counts.destroy, counts.invoke == 0 ? "" : fmt::format(" Actions: {} to invoke.", counts.invoke));
 }
 
 void render_plan(const Plan& plan, const RenderOptions& options, TextSink sink) {
@@ -240,7 +241,8 @@ void render_plan(const Plan& plan, const RenderOptions& options, TextSink sink) 
       out += text + "\n";
     }
   }
-  bool acts = std::any_of(plan.changes.begin(), plan.changes.end(), [](const auto& c) { return c.is_news(); });
+  bool acts = !plan.invocations.empty() ||
+              std::any_of(plan.changes.begin(), plan.changes.end(), [](const auto& c) { return c.is_news(); });
   if (acts) {
     std::string legend;
     for (Action action : {Action::Create, Action::Update, Action::Delete, Action::DeleteThenCreate,
@@ -254,6 +256,8 @@ void render_plan(const Plan& plan, const RenderOptions& options, TextSink sink) 
     }
     if (!legend.empty()) out += "Resource actions are indicated with the following symbols:\n" + legend + "\n";
     out += "These actions will be performed:\n\n";
+    out += render_invoked(plan, options);
+    const InvocationsByResource triggered = group_by_resource(plan.invocations);
     std::unordered_set<std::string> gone;
     for (const InstanceChange& change : plan.drift)
       if (change.action == Action::Delete) gone.insert(change.address.to_string());
@@ -261,6 +265,9 @@ void render_plan(const Plan& plan, const RenderOptions& options, TextSink sink) 
       if (!change.is_news()) continue;
       const bool again = change.action == Action::Create && gone.contains(change.address.to_string());
       out += render_change(change, options, again ? "the object in the state no longer exists" : "") + "\n";
+      if (!triggered.empty() && change.deposed.empty())
+        if (const auto found = triggered.find(change.address.to_string()); found != triggered.end())
+          out += render_triggered(found->second, options);
       drain_if_full(out, sink);
     }
     out += bold(plan_summary(plan)) + "\n";

@@ -49,6 +49,7 @@ class SchemaWriter {
     table("resource_schemas", in.resources);
     table("data_source_schemas", in.data_sources);
     table("ephemeral_resource_schemas", in.ephemeral_resources);
+    table("list_resource_schemas", in.list_resources);
     if (!in.functions.empty()) {
       w_.key("functions");
       w_.open('{');
@@ -59,6 +60,7 @@ class SchemaWriter {
       w_.close('}');
     }
     table("resource_identity_schemas", in.identities, &SchemaWriter::identity);
+    table("action_schemas", in.actions, &SchemaWriter::action);
     w_.close('}');
   }
 
@@ -78,6 +80,14 @@ class SchemaWriter {
   }
 
   void resource(const Schema& in) { schema(in.version, &in.block); }
+
+  // It has no version, since nothing of an action is stored.
+  void action(const Schema& in) {
+    w_.open('{');
+    w_.key("block");
+    block(in.block);
+    w_.close('}');
+  }
 
   void identity(const Schema& in) {
     w_.open('{');

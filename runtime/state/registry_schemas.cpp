@@ -15,6 +15,7 @@ const Schema* RegistrySchemas::identity(std::string_view provider_config, std::s
 const Schema* RegistrySchemas::schema(std::string_view provider_config, ResourceMode mode, std::string_view type) {
   const ProviderSchema* provider = provider_schema(provider_config);
   if (provider == nullptr) return nullptr;
+  if (mode == ResourceMode::Action) return provider->actions.find(type);
   return (mode == ResourceMode::Data ? provider->data_sources : provider->resources).find(type);
 }
 

@@ -1,4 +1,4 @@
-// Blocks of newer language versions, such as `action`, are not lowered, so the passes miss the references in them.
+// Blocks of newer language versions, such as `language`, are not lowered, so the passes miss the references in them.
 #pragma once
 
 #include "ir/diagnostics/diagnostics.h"

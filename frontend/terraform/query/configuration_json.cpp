@@ -201,6 +201,7 @@ class Writer {
       for (const load::Variable* variable : by_name(module.variables)) write_variable(w, *variable);
       w.close('}');
     }
+    write_actions(w, scope);
     w.close('}');
   }
 
@@ -293,7 +294,7 @@ class Writer {
     for (const load::Resource* resource :
          sorted(scope.module.resources, [&](const auto&a, const auto&b) { return place(a) < place(b); })) {
       // What lives in one phase only is no part of a plan.
-      if (resource->mode == load::ResourceMode::Ephemeral) continue;
+      if (resource->mode == load::ResourceMode::Ephemeral || resource->mode == load::ResourceMode::Action) continue;
       if (!any) {
         w.key("resources");
         w.open('[');
@@ -302,6 +303,31 @@ class Writer {
       write_resource(w, scope, *resource);
     }
     if (any) w.close(']');
+  }
+
+  // Terraform leaves out their arguments.
+  void write_actions(JsonWriter& w, const Scope& scope) {
+    std::map<std::string, const load::Resource*> actions;
+    for (const load::Resource& resource : scope.module.resources)
+      if (resource.mode == load::ResourceMode::Action)
+        actions.emplace(fmt::format("action.{}.{}", text(resource.type), text(resource.name)), &resource);
+    if (actions.empty()) return;
+    w.key("actions");
+    w.open('[');
+    for (const auto& [address, action] : actions) {
+      const std::string_view type = text(action->type);
+      const std::optional<load::ProviderRef>& provider = action->provider;
+      w.open('{');
+      w.member("address", address);
+      w.member("type", type);
+      w.member("name", text(action->name));
+      w.member("provider_config_key",
+               provider_key(scope, provider ? text(provider->local_name) : type.substr(0, type.find('_')),
+                            provider && provider->alias.valid() ? text(provider->alias) : ""));
+      write_repetition(w, action->count, action->for_each);
+      w.close('}');
+    }
+    w.close(']');
   }
 
   void write_resource(JsonWriter& w, const Scope& scope, const load::Resource& resource) {

@@ -90,7 +90,7 @@ class SecretFinder {
   enum class Secret : uint8_t { No, InConfig, IfItLooksSo, UnlessAPlace, Yes };
   static Secret secret_in(const std::string& block) {
     if (block == "backend") return Secret::UnlessAPlace;
-    return block == "ephemeral" || block == "provider" ? Secret::IfItLooksSo : Secret::No;
+    return block == "ephemeral" || block == "action" || block == "provider" ? Secret::IfItLooksSo : Secret::No;
   }
 
   // What a string without its quotes is parsed as, such as `wJal/K7+MDENG`.

@@ -12,6 +12,7 @@ sdk::Definition define_local() {
   out.data_sources = local_file_data_sources();
   out.data_sources.push_back(local_command_data_source());
   out.ephemerals = {local_command_ephemeral()};
+  out.actions = {local_command_action()};
   out.functions = {direxists_function()};
   return out;
 }

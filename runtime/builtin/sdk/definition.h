@@ -149,6 +149,15 @@ struct Ephemeral : Declared {
   std::function<void(Call&, const PrivateData&)> close;
 };
 
+struct Invocation : Call {
+  const Object& config;
+  const provider::ActionProgress& progress;  // shows a message to the user at once
+};
+
+struct ActionType : Declared {
+  std::function<void(Invocation&)> invoke;
+};
+
 struct Function {
   std::string name;
   std::string description;
@@ -172,6 +181,7 @@ struct Definition {
   // There is more to a resource than what the state records. Without that nobody has to look for what a run has left
   // that was killed.
   bool has_objects = true;
+  std::vector<ActionType> actions{};
 };
 
 // One configuration of a provider. State that its calls share lives in what their functions capture, so a definition

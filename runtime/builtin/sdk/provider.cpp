@@ -36,6 +36,7 @@ class SdkProvider : public provider::Provider {
     }
     for (const DataSource& s : d_.data_sources) schema_.data_sources.add(s.type, {0, s.body.schema()});
     for (const Ephemeral& e : d_.ephemerals) schema_.ephemeral_resources.add(e.type, {0, e.body.schema()});
+    for (const ActionType& a : d_.actions) schema_.actions.add(a.type, {0, a.body.schema()});
     for (const Function& f : d_.functions) schema_.functions[f.name] = f.signature;
   }
 
@@ -98,6 +99,28 @@ class SdkProvider : public provider::Provider {
     response.state = call.failed() ? Value::null(schema.type) : finished(source->body, schema, state, call);
     response.messages = std::move(call.messages);
     return response;
+  }
+
+  // --- actions
+
+  Messages validate_action(const provider::ConfigRequest& request) override {
+    return validate(d_.actions, "action", request);
+  }
+
+  provider::PlanActionResponse plan_action(const provider::ConfigRequest& request) override {
+    return {find_type(d_.actions, request.type) == nullptr ? no_such("action", request.type) : Messages(), {}};
+  }
+
+  Messages invoke_action(const provider::ConfigRequest& request, const provider::ActionProgress& progress) override {
+    const ActionType* action = find_type(d_.actions, request.type);
+    if (action == nullptr) return no_such("action", request.type);
+    // The plan validated it with unknown values.
+    if (Messages faults = validate_action(request); provider::has_errors(faults)) return faults;
+    Object config(request.config);
+    apply_defaults(action->body, Object(request.config), config);
+    Invocation invocation{Call(stop_, environment_), config, progress};
+    run_code(invocation, action->invoke, invocation);
+    return std::move(invocation.messages);
   }
 
   // --- ephemeral resources

@@ -96,6 +96,7 @@ std::string reference_page(const Definition& definition, std::string_view addres
   }
   for (const DataSource& source : definition.data_sources) write_declared(out, "Data source", source);
   for (const Ephemeral& ephemeral : definition.ephemerals) write_declared(out, "Ephemeral resource", ephemeral);
+  for (const ActionType& action : definition.actions) write_declared(out, "Action", action);
   for (const Function& function : definition.functions) {
     std::string parameters;
     for (const SchemaParameter& parameter : function.signature.parameters)

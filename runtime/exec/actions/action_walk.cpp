@@ -4,6 +4,7 @@
 
 #include "ir/diagnostics/lower.h"
 #include "runtime/exec/core/object_parts.h"
+#include "runtime/mocks/test_doubles.h"
 
 namespace pravo::runtime {
 
@@ -21,6 +22,10 @@ std::optional<ActionWalk::Call> ActionWalk::prepare(TaskId task, bool& failed) c
   call.provider = steps.provider_for(task, {context.order->config_of(action), false}, failed);
   if (call.provider == nullptr || !steps.evaluate_config(task, info, *call.schema, call.config, failed))
     return std::nullopt;
+  if (context.doubles != nullptr)
+    call.provider =
+        &context.doubles->provider_for({address(tasks[task]), context.order->configs[context.order->config_of(action)]},
+                                       *call.provider, with_private_marks(call.schema->block, call.config));
   return call;
 }
 

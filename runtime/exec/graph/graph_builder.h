@@ -23,6 +23,10 @@ class GraphBuilder {
   void connect(uint32_t from, uint32_t to) {
     if (from != to) nodes_[from].needs.push_back(to);
   }
+  // Waits for what `other` waits for so far.
+  void connect_like(uint32_t from, uint32_t other) {
+    for (const uint32_t need : nodes_[other].needs) connect(from, need);
+  }
   // Waits for all operations on a resource, or on those of a join.
   void connect_all(uint32_t from, NodeIndex needed);
 

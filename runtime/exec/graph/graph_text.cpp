@@ -28,6 +28,8 @@ std::string_view operation_kind_text(Kind kind) {
       return "destroy";
     case Kind::Forget:
       return "forget";
+    case Kind::Invoke:
+      return "invoke";
     case Kind::Open:
       return "open";
     case Kind::Close:
@@ -61,6 +63,7 @@ std::string node_id(const OperationNode& node) {
   if (node.kind == Kind::Resource) return node.address;
   std::string out = node.address;
   if (!node.deposed.empty()) out += " deposed " + node.deposed;
+  if (!node.trigger.empty()) out += " for " + node.trigger;
   return fmt::format("{} ({})", out, operation_kind_text(node.kind));
 }
 
@@ -166,6 +169,7 @@ std::string graph_json(const OperationGraph& graph) {
     w.member("address", node.address);
     if (!node.module.empty()) w.member("module", node.module);
     if (!node.deposed.empty()) w.member("deposed", node.deposed);
+    if (!node.trigger.empty()) w.member("trigger", node.trigger);
     w.key("needs");
     w.open('[');
     for (uint32_t need : node.needs) w.number(need);

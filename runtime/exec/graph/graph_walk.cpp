@@ -33,7 +33,12 @@ class GraphWalk : public Walk {
   OperationGraph planning() {
     find_instances();
     for (const Found& found : found_) {
-      const bool data = found.module->body().resources[found.resource].mode == ResourceMode::Data;
+      const ResourceMode mode = found.module->body().resources[found.resource].mode;
+      if (mode == ResourceMode::Action) {
+        if (plan_.mode == PlanMode::Normal) add_operation(found, Kind::Plan);
+        continue;
+      }
+      const bool data = mode == ResourceMode::Data;
       add_operation(found, data || plan_.mode == PlanMode::RefreshOnly ? Kind::Read : Kind::Plan);
     }
     hold_for_operations();
@@ -45,10 +50,11 @@ class GraphWalk : public Walk {
   }
 
   OperationGraph applying() {
-    if (plan_.mode == PlanMode::Normal) find_instances();
+    if (plan_.mode == PlanMode::Normal || plan_.is_invoke()) find_instances();
     for (const Found& found : found_)
       if (found.planned != nullptr && found.planned->change->action != Action::NoOp)
         add_operation(found, kind_of(found.planned->change->action));
+    add_invocations();
     hold_for_operations();
     connect_configurations();
     connect_destroys();
@@ -125,15 +131,53 @@ class GraphWalk : public Walk {
     InstanceAddress where = address(*found.module, found.resource, found.row);
     uint32_t id = builder_.add(node_of(kind, where, {}), node(*found.module, found.resource));
     operations_.emplace(InstanceIndex(found.module->index, found.resource, found.row), id);
+    configured_.emplace_back(&found, id);
+  }
+
+  void add_invocations() {
+    if (plan_.invocations.empty()) return;
+    std::unordered_map<std::string, const Found*> by_address;
+    for (const Found& found : found_)
+      by_address.emplace(address(*found.module, found.resource, found.row).to_string(), &found);
+    for (const ActionInvocation& invocation : plan_.invocations) {
+      OperationNode operation = node_of(Kind::Invoke, invocation.address, {});
+      if (const std::optional<LifecycleTrigger>& trigger = invocation.trigger)
+        operation.trigger = fmt::format("{} {} {}.{}", trigger->resource.to_string(),
+                                        trigger_event_text(trigger->event), trigger->block, trigger->position);
+      const auto found = by_address.find(operation.address);
+      if (found == by_address.end()) continue;
+      const uint32_t id = builder_.add(std::move(operation), node(*found->second->module, found->second->resource));
+      configured_.emplace_back(found->second, id);
+      invocations_.emplace(&invocation, id);
+    }
+  }
+
+  // As ActionInvoker orders them. `start` is the first operation of the change, and `change` its create or update.
+  void connect_invocations(std::span<const ActionInvocation* const> sequence, uint32_t start, uint32_t change) {
+    std::optional<uint32_t> before;
+    uint32_t after = change;
+    for (const ActionInvocation* invocation : sequence) {
+      const auto found = invocations_.find(invocation);
+      if (found == invocations_.end()) continue;
+      if (!is_before(invocation->trigger->event)) {
+        builder_.connect(found->second, std::exchange(after, found->second));
+        continue;
+      }
+      if (before)
+        builder_.connect(found->second, *before);
+      else
+        builder_.connect_like(found->second, start);
+      before = found->second;
+    }
+    if (before) builder_.connect(start, *before);
   }
 
   void connect_configurations() {
-    for (const Found& found : found_) {
-      auto self = operations_.find({found.module->index, found.resource, found.row});
-      if (self == operations_.end()) continue;
+    for (const auto& [instance, self] : configured_) {
+      const Found& found = *instance;
       const References& references = references_of(node(*found.module, found.resource));
-      for (NodeIndex needed : references.whole) builder_.connect_all(self->second, needed);
-      for (const auto& [resource, key] : references.instances) connect_instance(self->second, found, resource, key);
+      for (NodeIndex needed : references.whole) builder_.connect_all(self, needed);
+      for (const auto& [resource, key] : references.instances) connect_instance(self, found, resource, key);
     }
     // Opening waits for what it is configured from.
     for (NodeIndex e : opened_)
@@ -226,12 +270,11 @@ class GraphWalk : public Walk {
 
   void hold_for_operations() {
     if (!uses_.any()) return;
-    for (const Found& found : found_) {
-      auto self = operations_.find({found.module->index, found.resource, found.row});
-      if (self == operations_.end()) continue;
+    for (const auto& [instance, self] : configured_) {
+      const Found& found = *instance;
       const NodeIndex n = node(*found.module, found.resource);
-      for (NodeIndex e : uses_.of_resource(n)) hold(self->second, window(e, false));
-      hold_provider_for(self->second, {config_of(n), false});
+      for (NodeIndex e : uses_.of_resource(n)) hold(self, window(e, false));
+      hold_provider_for(self, {config_of(n), false});
     }
   }
 
@@ -307,6 +350,7 @@ class GraphWalk : public Walk {
       hold(operation.back(), stages[destroy.stage]);
       hold_provider_for(operation.back(), destroy.provider);
     }
+    const InvocationsByResource triggered = group_by_resource(plan_.invocations);
     for (const Found& found : found_) {
       auto self = operations_.find({found.module->index, found.resource, found.row});
       if (self == operations_.end()) continue;
@@ -314,6 +358,9 @@ class GraphWalk : public Walk {
       if (planned.stage != kNoStage) hold(self->second, stages[planned.stage]);
       for (ExecutionGraph::DestroyId follower : planned.followers) builder_.connect(operation[follower], self->second);
       if (planned.waits_for_replaced()) builder_.connect(self->second, operation[planned.replaced]);
+      if (const auto sequence = triggered.find(planned.change->address.to_string()); sequence != triggered.end())
+        connect_invocations(sequence->second, planned.waits_for_replaced() ? operation[planned.replaced] : self->second,
+                            self->second);
     }
   }
 
@@ -323,6 +370,8 @@ class GraphWalk : public Walk {
   GraphBuilder builder_;
   std::vector<Found> found_;
   std::map<InstanceIndex, uint32_t> operations_;
+  std::vector<std::pair<const Found*, uint32_t>> configured_;  // those, and the invocations
+  std::unordered_map<const ActionInvocation*, uint32_t> invocations_;
   std::unordered_map<NodeIndex, References> references_;
   std::unordered_map<uint32_t, std::vector<RegionId>> regions_;  // by body: the region of each instruction
   passes::EphemeralUses& uses_;

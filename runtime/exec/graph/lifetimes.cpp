@@ -22,6 +22,7 @@ bool is_operation(Kind kind) {
     case Kind::Update:
     case Kind::Destroy:
     case Kind::Forget:
+    case Kind::Invoke:
       return true;
     case Kind::Open:
     case Kind::Close:

@@ -22,6 +22,7 @@ struct OperationNode {
     Update,
     Destroy,
     Forget,
+    Invoke,
     Open,
     Close,
     Configure,
@@ -31,6 +32,7 @@ struct OperationNode {
   std::string module;           // `module.a[0]`; empty for the root
   std::string address;          // whole; of a group: what it stands for
   std::string deposed;          // of an object that a replacement left behind
+  std::string trigger;          // of an invocation: `a.b[0] AfterCreate 0.1`, with its block and position
   std::vector<uint32_t> needs;  // sorted
 };
 
@@ -52,7 +54,7 @@ OperationGraph applying_graph(const RunContext& context, provider::Registry& pro
 std::string graph_dot(const OperationGraph& graph);
 // The same as a Mermaid flowchart.
 std::string graph_mermaid(const OperationGraph& graph);
-// {"format_version", "nodes": [{"id", "kind", "address", "module", "deposed", "needs": [id]}]}
+// {"format_version", "nodes": [{"id", "kind", "address", "module", "deposed", "trigger", "needs": [id]}]}
 std::string graph_json(const OperationGraph& graph);
 
 }  // namespace pravo::runtime

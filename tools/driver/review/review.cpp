@@ -12,6 +12,7 @@
 #include "runtime/plan/rules.h"
 #include "runtime/show/audit.h"
 #include "runtime/show/change_text.h"
+#include "runtime/show/invocations.h"
 #include "runtime/support/visible.h"
 
 namespace pravo::driver {
@@ -172,6 +173,14 @@ void add_review_changes(Review& review, const runtime::Plan& plan, runtime::Regi
     if (added.kind == ReviewKind::Create && deleted_outside.contains(added.address))
       added.reasons.emplace_back("the object in the state no longer exists");
   }
+  for (const runtime::ActionInvocation& invocation : plan.invocations) {
+    ReviewChange& invoked = review.changes.emplace_back();
+    invoked.kind = ReviewKind::Invoke;
+    invoked.address = runtime::visible_line(invocation.address.to_string());
+    invoked.block = runtime::visible_line(invocation.address.resource.static_text());
+    invoked.reasons = {runtime::visible_line(runtime::invocation_reason(invocation))};
+    invoked.diff = uncolored_lines(runtime::invocation_block(invocation, options));
+  }
   for (const runtime::OutputChange& change : plan.outputs) {
     if (change.action == runtime::Action::NoOp) continue;
     ReviewChange& output = review.changes.emplace_back();
@@ -193,10 +202,14 @@ void add_review_warnings(Review& review, const runtime::Plan& plan) {
     return out;
   };
   if (plan.errored) warn("This plan is incomplete because planning failed. It cannot be applied.");
-  if (!plan.targets.empty()) warn("This plan is incomplete because -target limits it to:", listed(plan.targets));
+  if (plan.is_invoke())
+    warn("This plan only updates the state and invokes:", listed(plan.targets));
+  else if (!plan.targets.empty())
+    warn("This plan is incomplete because -target limits it to:", listed(plan.targets));
   if (!plan.excludes.empty()) warn("This plan is incomplete because -exclude leaves out:", listed(plan.excludes));
   if (plan.mode == runtime::PlanMode::Destroy) warn("This plan was created with -destroy.");
-  if (plan.mode == runtime::PlanMode::RefreshOnly) warn("This plan only updates the state (-refresh-only).");
+  if (plan.mode == runtime::PlanMode::RefreshOnly && !plan.is_invoke())
+    warn("This plan only updates the state (-refresh-only).");
   for (const runtime::CheckRecord& check : plan.checks)
     for (const runtime::CheckObject& object : check.objects)
       if (object.status == runtime::CheckStatus::Fail || object.status == runtime::CheckStatus::Error)
@@ -231,8 +244,8 @@ std::string stored_reason(const runtime::RecordedSecret& secret) {
 }  // namespace
 
 std::string_view review_kind_text(ReviewKind kind) {
-  constexpr std::array<std::string_view, 10> kNames = {"destroy", "replace", "forget", "update", "create",
-                                                       "import",  "move",    "read",   "output", "drift"};
+  constexpr std::array<std::string_view, 11> kNames = {"destroy", "replace", "forget", "update", "create", "import",
+                                                       "move",    "read",    "invoke", "output", "drift"};
   return kNames[static_cast<size_t>(kind)];
 }
 

@@ -14,7 +14,7 @@
 namespace pravo::driver {
 
 // In the order of presentation.
-enum class ReviewKind : uint8_t { Destroy, Replace, Forget, Update, Create, Import, Move, Read, Output, Drift };
+enum class ReviewKind : uint8_t { Destroy, Replace, Forget, Update, Create, Import, Move, Read, Invoke, Output, Drift };
 std::string_view review_kind_text(ReviewKind kind);
 
 struct ReviewLine {

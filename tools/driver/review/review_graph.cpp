@@ -61,6 +61,8 @@ std::vector<runtime::OperationNode> instantiated_blocks(const runtime::Plan& pla
   if (is_cue(plan.addresses()) || plan.errored || plan.partial()) return blocks;
   std::unordered_set<std::string> instantiated;
   for (const runtime::InstanceChange& change : plan.changes) instantiated.insert(change.address.resource.static_text());
+  for (const runtime::ActionInvocation& invocation : plan.invocations)
+    instantiated.insert(invocation.address.resource.static_text());
   plan.prior.for_each(
       [&](const runtime::StateResource& resource) { instantiated.insert(resource.address.static_text()); });
   constexpr uint32_t kLeftOut = UINT32_MAX;

@@ -138,6 +138,7 @@ std::string review_markdown(const Review& review) {
   CommentSection warnings{"Warnings", "warnings", false};
   CommentSection destroys{"Destroys and replacements", "destroys and replacements", false};
   CommentSection findings{"Pre-flight findings", "pre-flight findings", false};
+  CommentSection actions{"Actions to invoke", "actions", false};
   CommentSection others{"Other changes", "other changes"};
   CommentSection outputs{"Outputs", "outputs"};
   CommentSection drift{"Changed outside of this configuration", "outside changes"};
@@ -147,6 +148,7 @@ std::string review_markdown(const Review& review) {
                                            warning.detail.empty() ? "" : " " + comment_code(warning.detail)));
   for (const ReviewChange& change : review.changes) {
     CommentSection& section = change.destroys()                   ? destroys
+                              : change.kind == ReviewKind::Invoke ? actions
                               : change.kind == ReviewKind::Output ? outputs
                               : change.kind == ReviewKind::Drift  ? drift
                                                                   : others;
@@ -165,17 +167,19 @@ std::string review_markdown(const Review& review) {
   warnings.list(room, room - room / 10);
   destroys.list(room, 0);
   findings.list(room, room / 2);
+  actions.list(room, room / 2);
   destroys.add_diffs(room, room / 2);
   others.list(room, room / 4);
   for (CommentSection* section : {&outputs, &drift, &stored}) section->list(room, room - room / 4);
-  for (CommentSection* section : {&warnings, &findings, &destroys, &others, &outputs, &drift, &stored}) {
+  for (CommentSection* section : {&warnings, &findings, &destroys, &actions, &others, &outputs, &drift, &stored}) {
     section->list(room, 0);
     section->add_diffs(room, 0);
   }
 
   std::string out = comment_heading(review);
   std::vector<std::string> omissions;
-  for (const CommentSection* section : {&warnings, &destroys, &findings, &others, &outputs, &drift, &stored}) {
+  for (const CommentSection* section :
+       {&warnings, &destroys, &findings, &actions, &others, &outputs, &drift, &stored}) {
     out += section->text();
     section->add_omissions(omissions);
   }

@@ -101,7 +101,7 @@ class OutlineBuilder {
     if (!is_block(node)) return add_plain(other, node);
     const std::string_view type = name_of(node);
     const auto names = labels(node);
-    if ((type == "resource" || type == "data" || type == "ephemeral") && names.size() == 2)
+    if ((type == "resource" || type == "data" || type == "ephemeral" || type == "action") && names.size() == 2)
       return add_resource(fmt::format("{}.{}.{}", type, names[0], names[1]), node);
     if (type == "variable" && names.size() == 1) return add_described("var." + names[0], node);
     if (type == "output" && names.size() == 1) return add_described("output." + names[0], node);
@@ -286,7 +286,7 @@ class OutlineBuilder {
     size_t next = 1;
     if (root == "var" || root == "local" || root == "module") {
       use.key = fmt::format("{}.{}", root, step(0));
-    } else if (root == "data" || root == "ephemeral" || root == "resource") {
+    } else if (root == "data" || root == "ephemeral" || root == "action" || root == "resource") {
       use.key = fmt::format("{}.{}.{}", root, step(0), step(1));
       next = 2;
     } else {
@@ -308,12 +308,17 @@ class OutlineBuilder {
 }  // namespace
 
 ItemKind kind_of_key(std::string_view key) {
-  static constexpr std::pair<std::string_view, ItemKind> kPrefixes[] = {
-      {"resource.", ItemKind::Resource},  {"var.", ItemKind::Variable},
-      {"local.", ItemKind::Local},        {"output.", ItemKind::Output},
-      {"data.", ItemKind::Data},          {"ephemeral.", ItemKind::Data},
-      {"module.", ItemKind::Call},        {"argument.", ItemKind::Argument},
-      {kSettingsKey, ItemKind::Settings}, {kRefactoringKey, ItemKind::Refactoring}};
+  static constexpr std::pair<std::string_view, ItemKind> kPrefixes[] = {{"resource.", ItemKind::Resource},
+                                                                        {"var.", ItemKind::Variable},
+                                                                        {"local.", ItemKind::Local},
+                                                                        {"output.", ItemKind::Output},
+                                                                        {"data.", ItemKind::Data},
+                                                                        {"ephemeral.", ItemKind::Data},
+                                                                        {"action.", ItemKind::Data},
+                                                                        {"module.", ItemKind::Call},
+                                                                        {"argument.", ItemKind::Argument},
+                                                                        {kSettingsKey, ItemKind::Settings},
+                                                                        {kRefactoringKey, ItemKind::Refactoring}};
   for (const auto& [prefix, kind] : kPrefixes)
     if (key.starts_with(prefix)) return kind;
   return ItemKind::Other;

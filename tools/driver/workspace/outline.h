@@ -17,7 +17,7 @@ enum class ItemKind : uint8_t {
   Local,        // local.NAME
   Output,       // output.NAME
   Resource,     // resource.TYPE.NAME
-  Data,         // data.TYPE.NAME, ephemeral.TYPE.NAME
+  Data,         // data.TYPE.NAME, ephemeral.TYPE.NAME, action.TYPE.NAME
   Call,         // module.NAME, without its arguments
   Argument,     // argument.CALL.NAME
   Settings,     // all `terraform` and `provider` blocks of a module

@@ -170,10 +170,24 @@ bool parse_targets(Session& session, Run& run, const std::vector<std::string>& t
                    std::vector<TargetAddress>& targets) {
   for (const std::string& text : texts) {
     auto target = TargetAddress::parse(text, addresses(run));
+    if (target && target->mode == ResourceMode::Action)
+      return refuse(session, run, fmt::format("`{}` is an action; use -invoke to run it", printable(text)));
     if (!target)
       return refuse(session, run,
                     fmt::format("`{}` is not the address of a module, a resource or an instance", printable(text)));
     targets.push_back(std::move(*target));
+  }
+  return true;
+}
+
+bool parse_invoke(Session& session, Run& run, const RunOptions& options, runtime::PlanOptions& plan_options) {
+  for (const std::string& text : options.invoke) {
+    auto action = TargetAddress::parse(text, addresses(run));
+    if (!action || action->mode != ResourceMode::Action)
+      return refuse(session, run,
+                    fmt::format("`{}` is not the address of an action, such as `action.TYPE.NAME`", printable(text)));
+    plan_options.mode = runtime::PlanMode::RefreshOnly;
+    plan_options.targets.push_back(std::move(*action));
   }
   return true;
 }
@@ -202,7 +216,7 @@ std::unique_ptr<Plan> find_plan(Session& session, Run& run, const RunOptions& op
                       : options.refresh_only ? runtime::PlanMode::RefreshOnly
                                              : runtime::PlanMode::Normal;
   plan_options.refresh = options.refresh;
-  if (!parse_replace(session, run, options, plan_options) ||
+  if (!parse_replace(session, run, options, plan_options) || !parse_invoke(session, run, options, plan_options) ||
       !parse_targets(session, run, options.targets, plan_options.targets) ||
       !parse_targets(session, run, options.excludes, plan_options.excludes))
     return nullptr;

@@ -72,6 +72,7 @@ class Completer {
   }
 
   void resource(const ResourceInfo& resource) {
+    if (resource.mode == ResourceMode::Action) return;
     std::string_view type = program_.text(resource.type);
     std::string_view name = program_.text(resource.name);
     std::string_view mode = resource.mode == ResourceMode::Managed ? "" : resource_mode_text(resource.mode);

@@ -110,6 +110,9 @@ void add_run_flags(CLI::App& command, RunCommand kind, RunOptions& options) {
   unless_destroy(command.add_option("--replace", options.replace, "Replace this resource instance; may be repeated")
                      ->type_name("ADDRESS")
                      ->allow_extra_args(false));
+  unless_destroy(command.add_option("--invoke", options.invoke, "Invoke this action, and change no resource")
+                     ->type_name("ADDRESS")
+                     ->allow_extra_args(false));
   unless_destroy(command.add_flag("--destroy", options.destroy,
                                   kind == RunCommand::Plan ? "Plan to destroy all managed objects in the state"
                                                            : "Destroy all managed objects in the state"));
@@ -152,6 +155,11 @@ void refuse_contradictions(RunCommand kind, const RunOptions& options) {
   if (options.refresh_only && !options.refresh) refuse("-refresh-only and -refresh=false are mutually exclusive");
   if (options.destroy && replaces) refuse("-destroy and -replace are mutually exclusive");
   if (options.refresh_only && replaces) refuse("-refresh-only and -replace are mutually exclusive");
+  if (options.invoke.size() > 1) refuse("-invoke takes one action");
+  if (!options.invoke.empty() &&
+      (kind == RunCommand::Destroy || options.destroy || replaces || !options.targets.empty() ||
+       !options.excludes.empty() || !options.generate_config.empty()))
+    refuse("-invoke cannot be used with -destroy, -replace, -target, -exclude or -generate-config-out");
   if (options.eager_ephemeral && options.lazy_ephemeral)
     refuse("-eager-ephemeral and -lazy-ephemeral are mutually exclusive");
 }

@@ -32,8 +32,12 @@ std::string option_not_planned(const RunOptions& options, const runtime::Plan& p
   const AddressSyntax& syntax = plan.addresses();
   if (!options.tags.empty() && !std::ranges::is_permutation(options.tags, plan.tags)) return "these -t options";
   if (options.destroy && plan.mode != runtime::PlanMode::Destroy) return "-destroy";
-  if (options.refresh_only && plan.mode != runtime::PlanMode::RefreshOnly) return "-refresh-only";
+  if (options.refresh_only &&
+      (plan.mode != runtime::PlanMode::RefreshOnly || (plan.is_invoke() && options.invoke.empty())))
+    return "-refresh-only";
   if (!same_selection(options.targets, plan.targets, syntax)) return "these -target options";
+  if (!options.invoke.empty() && !(plan.is_invoke() && same_selection(options.invoke, plan.targets, syntax)))
+    return "-invoke=" + options.invoke[0];
   if (!same_selection(options.excludes, plan.excludes, syntax)) return "these -exclude options";
   for (const std::string& text : options.replace) {
     const auto address = syntax.parse_instance(text);

@@ -326,8 +326,9 @@ void TextUi::applied(const runtime::ApplyResult& result, bool destroy) {
                              : result.interrupted ? "Apply interrupted."
                              : destroy            ? "Destroy complete!"
                                                   : "Apply complete!";
-  out.write(fmt::format("\n{} Resources: {}.{}\n",
+  out.write(fmt::format("\n{} Resources: {}.{}{}\n",
                         out.paint(result.ok && !result.interrupted ? Style::Add : Style::Error, verdict), counts,
+                        result.invoked == 0 ? "" : fmt::format(" Actions: {} invoked.", result.invoked),
                         transaction.empty() ? "" : fmt::format(" [txn {}]", transaction)));
   // On a line of its own: programs read the one above.
   if (result.forgotten > 0) out.write(fmt::format("{} removed from the state but not destroyed.\n", result.forgotten));

@@ -179,6 +179,8 @@ const load::BodySchema* nested_schema(const load::BodySchema* parent, std::strin
   if (parent == &schema::kRemoved && type == "lifecycle") return &schema::kRemovedLifecycle;
   if (parent == &schema::kTestRun && type == "module") return &schema::kTestModule;
   static constexpr std::pair<std::string_view, const load::BodySchema*> kBlocks[] = {
+      {"action", &schema::kAction},
+      {"action_trigger", &schema::kActionTrigger},
       {"assert", &schema::kCheckRule},
       {"check", &schema::kCheck},
       {"data", &schema::kData},

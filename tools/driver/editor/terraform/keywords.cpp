@@ -10,6 +10,9 @@ namespace {
 using KeywordRow = std::pair<std::string_view, std::string_view>;
 
 constexpr KeywordRow kBodyKeywords[] = {
+    {"action", "An operation of a provider that an `action_trigger` or `-invoke` runs."},
+    {"action_trigger", "Invokes actions before or after the object is created or updated."},
+    {"actions", "The actions to invoke, in order."},
     {"alias", "Names an additional configuration of the provider."},
     {"assert", "A condition that the check or the test expects to hold."},
     {"backend", "Where the state is stored."},
@@ -23,6 +26,7 @@ constexpr KeywordRow kBodyKeywords[] = {
     {"deprecated", "Warns callers that set this variable or use this output, with this advice."},
     {"dynamic", "Generates one nested block for each element of a collection."},
     {"ephemeral", "Ephemeral values last for one run and are never stored in a plan or a state."},
+    {"events", "Any of `before_create`, `after_create`, `before_update` and `after_update`."},
     {"for_each", "Repeats the block for each element of a collection."},
     {"ignore_changes", "Arguments whose changes do not cause an update."},
     {"ignore_nested_deprecations", "Silences the deprecation warnings that arise inside the called module."},
@@ -49,6 +53,7 @@ constexpr KeywordRow kBodyKeywords[] = {
 };
 
 constexpr KeywordRow kScopeKeywords[] = {
+    {"action", "The module's actions, for the `actions` of an `action_trigger` block."},
     {"count", "`count.index` is the number of this instance, from 0."},
     {"data", "The module's data sources."},
     {"each", "The `key` and the `value` of this instance's element of `for_each`."},

@@ -18,6 +18,7 @@ namespace schema = load::schema;
 Declared resource_mode(const load::BodySchema* language) {
   if (language == &schema::kResource) return Declared::Resource;
   if (language == &schema::kData) return Declared::Data;
+  if (language == &schema::kAction) return Declared::Action;
   return language == &schema::kEphemeral ? Declared::Ephemeral : Declared::None;
 }
 
@@ -221,6 +222,11 @@ class BlockWalk {
     const auto [kind, name] = declared_by(document_, item);
     if (const Declared mode = resource_mode(inner.language); mode != Declared::None) {
       resource(item, mode, inner);
+      // The provider's arguments are in the `config` block.
+      if (mode == Declared::Action) {
+        inner.block = nullptr;
+        inner.expandable = false;
+      }
       repetition(item, kind, name);
     } else if (inner.language == &schema::kModule) {
       inner.declared = Declared::Variable;
@@ -246,9 +252,9 @@ class BlockWalk {
       inner.block = find_provisioner_schema(item.labels[0].text);
     } else if (type == "connection") {
       inner.block = &connection_schema();
-    } else if (type == "action") {
+    } else if (owner.language == &schema::kAction) {
+      inner.block = self_.block;
       inner.expandable = true;
-      repetition(item, kind, name);
     }
     if (type == "provisioner" || type == "connection" || type == "postcondition") walk_.bind("self", self_);
   }

@@ -84,6 +84,7 @@ std::pair<Declared, std::string> declared_by(const Document& document, const Ite
     if (type == "resource") return {Declared::Resource, name};
     if (type == "data") return {Declared::Data, name};
     if (type == "ephemeral") return {Declared::Ephemeral, name};
+    if (type == "action") return {Declared::Action, name};
   }
   return {};
 }
@@ -101,6 +102,8 @@ std::string Symbol::address() const {
       return "data." + name;
     case Declared::Ephemeral:
       return "ephemeral." + name;
+    case Declared::Action:
+      return "action." + name;
     case Declared::Call:
       return "module." + name;
     case Declared::Provider:

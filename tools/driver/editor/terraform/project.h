@@ -24,9 +24,10 @@ enum class Declared : uint8_t {
   Variable,
   Local,
   Output,
-  Resource,  // named `TYPE.NAME`, as are the next two
+  Resource,  // named `TYPE.NAME`, as are the next three
   Data,
   Ephemeral,
+  Action,
   Call,
   Provider,      // named `NAME` or `NAME.ALIAS`
   Binding,       // of a `for` expression or a `dynamic` block, or a `run` block: declared in the same file

@@ -21,6 +21,7 @@ constexpr uint32_t kMaxFollowDepth = 100;
 
 const SchemaTable& schema_table(const ProviderSchema& provider, Declared mode) {
   if (mode == Declared::Data) return provider.data_sources;
+  if (mode == Declared::Action) return provider.actions;
   return mode == Declared::Ephemeral ? provider.ephemeral_resources : provider.resources;
 }
 
@@ -126,6 +127,7 @@ SymbolKind symbol_kind(Declared kind) {
     case Declared::Resource:
     case Declared::Data:
     case Declared::Ephemeral:
+    case Declared::Action:
       return SymbolKind::Resource;
     case Declared::Call:
       return SymbolKind::Module;
@@ -165,7 +167,7 @@ std::vector<std::string> Resolver::provider_names(const Module* module) {
   std::set<std::string> names = {"terraform"};
   if (module != nullptr) {
     for (const std::string& name : module->names(Declared::Provider)) names.insert(name.substr(0, name.find('.')));
-    for (const Declared mode : {Declared::Resource, Declared::Data, Declared::Ephemeral})
+    for (const Declared mode : {Declared::Resource, Declared::Data, Declared::Ephemeral, Declared::Action})
       for (const std::string& type : used_types(module, mode)) names.insert(implied_provider(type));
   }
   return {names.begin(), names.end()};
@@ -242,6 +244,7 @@ Shape Resolver::shape_of(const Symbol& symbol, bool address) {
       return address ? Shape(Kind::Address, callee) : repeated(Shape(Kind::Instance, callee));
     }
     case Declared::None:
+    case Declared::Action:
     case Declared::Provider:
     case Declared::Binding:
     case Declared::RemoteOutput:
@@ -282,6 +285,8 @@ Member Resolver::scope_member(const Shape& scope, const std::string& name) {
     result.shape = Shape(Kind::ResourceTypes, scope.module, Declared::Data);
   } else if (name == "ephemeral") {
     result.shape = Shape(Kind::ResourceTypes, scope.module, Declared::Ephemeral);
+  } else if (name == "action") {
+    result.shape = Shape(Kind::ResourceTypes, scope.module, Declared::Action);
   } else if (name == "resource") {
     result.shape = Shape(Kind::ResourceTypes, scope.module, Declared::Resource);
   } else if (name == "path") {
@@ -425,6 +430,7 @@ std::vector<std::string> Resolver::members(const Shape& owner) {
       for (const Binding* binding = owner.bindings.get(); binding != nullptr; binding = binding->outer.get())
         names.push_back(binding->name);
       append_names(names, Names{"var", "local", "module", "data", "ephemeral", "path", "terraform"});
+      if (!used_types(owner.module, Declared::Action).empty()) names.emplace_back("action");
       append_names(names, used_types(owner.module, Declared::Resource));
       break;
     case Kind::Address:

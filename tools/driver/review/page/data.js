@@ -1,7 +1,7 @@
 // The data of the page, as review_html.cpp writes it.
 
 /**
- * @typedef {'destroy'|'replace'|'forget'|'update'|'create'|'import'|'move'|'read'|'output'|'drift'} Kind
+ * @typedef {'destroy'|'replace'|'forget'|'update'|'create'|'import'|'move'|'read'|'invoke'|'output'|'drift'} Kind
  *
  * @typedef {object} Change
  * @property {Kind} kind
@@ -42,7 +42,7 @@
  */
 export const SYMBOLS = {
   destroy: '−', replace: '±', forget: '⊘', update: 'Δ', create: '+',
-  import: '↓', move: '→', read: '≤', output: '=', drift: '≠',
+  import: '↓', move: '→', read: '≤', invoke: '!', output: '=', drift: '≠',
 };
 export const KINDS = /** @type {Kind[]} */ (Object.keys(SYMBOLS));
 
