@@ -1,8 +1,8 @@
 // Plan and apply on the files of a test, or on its IR. The state stays from run to run; the first starts from the
 // file `terraform.tfstate`, if the test has one.
 //
-// Words behind `plan` and `apply`: -destroy, -refresh-only, -replace=ADDRESS and -var=NAME=VALUE as on the command
-// line; -interrupt stops the run when its first operation has started.
+// Words behind `plan` and `apply`: -destroy, -refresh-only, -replace=ADDRESS, -invoke=ADDRESS and -var=NAME=VALUE as on
+// the command line; -interrupt stops the run when its first operation has started.
 //
 // Beside the built-in provider there is `fake` (registry.terraform.io/hashicorp/fake), with resource and data source
 // `fake_thing`. Its attribute `say` makes it speak: "refuse-PHASE TEXT" is an error and "warn-PHASE TEXT" a warning
@@ -26,6 +26,7 @@
 #include "frontend/terraform/load/variables.h"
 #include "runtime/exec/graph/lifetimes.h"
 #include "runtime/run.h"
+#include "runtime/show/invocations.h"
 #include "runtime/show/show.h"
 #include "runtime/testing/fake_provider.h"
 #include "tests/runner/run_functions.h"
@@ -49,6 +50,12 @@ class Log : public runtime::Observer {
   void started(const Event& event) override {
     out_ += fmt::format("{} {}\n", runtime::operation_text(event.operation), event.address.to_string());
     if (stop_ != nullptr) stop_->store(1);
+  }
+  void action_started(const runtime::ActionInvocation& invocation) override {
+    out_ += fmt::format("invoke {} {}\n", invocation.address.to_string(), runtime::invocation_reason(invocation));
+  }
+  void action_progress(const runtime::ActionInvocation& /*invocation*/, std::string_view message) override {
+    out_ += fmt::format("  {}\n", message);
   }
 
  private:
@@ -175,6 +182,9 @@ bool RuntimeRun::take_options() {
       }
     } else if (follows("-var=")) {
       variables_.push_back({false, std::string(text)});
+    } else if (const auto action = follows("-invoke=") ? TargetAddress::parse(text) : std::nullopt) {
+      options_.mode = runtime::PlanMode::RefreshOnly;
+      options_.targets = {*action};
     } else if (follows("-replace=")) {
       auto address = InstanceAddress::parse(text);
       if (!address) {

@@ -1,52 +1,10 @@
 #!/usr/bin/env python3
 """What a run does not implement, it refuses before it changes anything."""
-import json
 import unittest
 
 from project import Project
 
 COMMON = 'resource "terraform_data" "common" {}\n'
-TRIGGER = """
-variable "input" { default = 1 }
-variable "size" { default = 1 }
-resource "terraform_data" "a" {
-  count = var.size
-  input = var.input
-  lifecycle {
-    action_trigger {
-      events  = [%s]
-      actions = [action.local_command.x]
-    }
-  }
-}
-"""
-
-
-class Actions(Project):
-    def test_only_a_plan_that_causes_the_event_is_refused(self):
-        self.write(TRIGGER % "after_create")
-        self.refused("action-not-supported", "apply", "-auto-approve")
-        self.apply("-var=size=0")
-        self.write(TRIGGER % "before_update")
-        self.apply()
-        self.refused("action-not-supported", "apply", "-auto-approve", "-var=input=2")
-        self.write(TRIGGER % "after_create")
-        self.apply("-var=input=2")
-        self.refused("action-not-supported", "apply", "-auto-approve", "-replace=terraform_data.a[0]")
-        self.write(TRIGGER % "before_destroy")
-        self.refused("action-not-supported", "destroy", "-auto-approve")
-
-    def test_a_refused_plan_cannot_be_applied_later(self):
-        self.write({"main.tf": 'module "m" {\n  source = "./m"\n  count = 2\n}\n',
-                    "m/main.tf": TRIGGER % "before_create"})
-        self.assertIn("module.m[0].terraform_data.a[0]", self.refused("action-not-supported", "plan", "-out=p").stderr)
-        self.refused("plan-incomplete", "apply", "p")
-
-    def test_json_override(self):
-        lifecycle = {"action_trigger": {"events": ["after_create"], "actions": ["action.local_command.x"]}}
-        self.write({"main.tf": COMMON, "override.tf.json": json.dumps(
-            {"resource": {"terraform_data": {"common": {"lifecycle": lifecycle}}}})})
-        self.refused("action-not-supported", "plan")
 
 
 class TofuFiles(Project):
