@@ -143,7 +143,7 @@ def skipped_blocks(root):
     for name, text in [
         ("b.tf", f'action "a_b" "c" {{\n  config {{\n    x = {uses}\n  }}\n}}\n'),
         ("b.tf", f'resource "a_b" "d" {{\n  lifecycle {{\n    action_trigger {{\n      condition = {uses} == []\n'
-                 "    }\n  }\n}\n"),
+                 '      events = [after_create]\n      actions = [action.a_b.c]\n    }\n  }\n}\naction "a_b" "c" {}\n'),
         ("b.tf.json", json.dumps({"action": {"a_b": {"c": {"config": {"x": f"${{{uses}}}"}}}}})),
     ]:
         files = {"main.tf": declared + 'module "m" {\n  source = "./m"\n}\n', "m/main.tf": "locals {\n  a = 1\n}\n",
