@@ -128,4 +128,10 @@ struct ProviderConfigAddress {
   static std::optional<ProviderConfigAddress> parse(std::string_view text);
 };
 
+// Takes the key off the end of `provider["..."].alias["key"]`. Returns none, and leaves the text, where it has no key.
+InstanceKey take_provider_key(std::string& address);
+
+// The kind of the instance keys that an expansion gives. It may be invalid.
+InstanceKey::Kind key_kind(const ModuleBody& body, InstId expand);
+
 }  // namespace pravo

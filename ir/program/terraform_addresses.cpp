@@ -4,6 +4,7 @@
 
 #include "ir/base/unicode.h"
 #include "ir/program/address_syntax.h"
+#include "ir/program/walk.h"
 #include "ir/value/quoted.h"
 
 namespace pravo {
@@ -238,6 +239,23 @@ std::optional<ProviderConfigAddress> ProviderConfigAddress::parse(std::string_vi
   if (!cursor.take(".") || cursor.done()) return std::nullopt;
   out.alias = cursor.rest();
   return out;
+}
+
+InstanceKey take_provider_key(std::string& address) {
+  const std::optional<ProviderConfigAddress> config = ProviderConfigAddress::parse(address);
+  const size_t bracket = config ? config->alias.find('[') : std::string::npos;
+  if (bracket == std::string::npos) return {};
+  const std::string_view written = std::string_view(config->alias).substr(bracket);
+  AddressCursor cursor(written);
+  std::string key;
+  if (!cursor.take("[") || !cursor.quoted(key) || !cursor.take("]") || !cursor.done()) return {};
+  address.resize(address.size() - written.size());
+  return InstanceKey::named(std::string_view(key));
+}
+
+InstanceKey::Kind key_kind(const ModuleBody& body, InstId expand) {
+  if (!expand.valid() || is_enabled_switch(body, expand)) return InstanceKey::Kind::None;
+  return body.inst(expand).kind == OpKind::ExpandCount ? InstanceKey::Kind::Number : InstanceKey::Kind::String;
 }
 
 }  // namespace pravo

@@ -39,10 +39,8 @@ OperandForm operand_form(OpKind kind) {
 
 namespace {
 constexpr FlagWord kFlagWords[] = {
-    {kGrouped, "grouped"},
-    {kNotNullable, "not_nullable"},
-    {kSplatFull, "full"},
-    {kFromSyntax, "quoted"},
+    {kGrouped, "grouped"},   {kNotNullable, "not_nullable"}, {kSplatFull, "full"},
+    {kFromSyntax, "quoted"}, {kEnabled, "enabled"},          {kListBlock, "list"},
 };
 }  // namespace
 
@@ -53,13 +51,13 @@ uint16_t allowed_flags(OpKind kind) {
     case PayloadKind::Function:
       return kExpandLast;
     case PayloadKind::Resource:
-      return kHasProvider;
+      return kind == OpKind::Data ? kHasProvider | kListBlock : kHasProvider;
     case PayloadKind::Name:
       return kind == OpKind::Variable ? kHasDefault | kNotNullable : 0;
     case PayloadKind::Region:
       return kind == OpKind::ForObject ? kGrouped : kind == OpKind::Splat ? kSplatFull : 0;
     case PayloadKind::None:
-      return kind == OpKind::Template ? kFromSyntax : 0;
+      return kind == OpKind::Template ? kFromSyntax : kind == OpKind::ExpandCount ? kEnabled : 0;
     case PayloadKind::Const:
     case PayloadKind::Field:
     case PayloadKind::Fields:

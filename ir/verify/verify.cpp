@@ -8,6 +8,7 @@
 
 #include "ir/functions/functions.h"
 #include "ir/program/fields.h"
+#include "ir/program/walk.h"
 #include "ir/text/text.h"
 #include "ir/text/text_format.h"
 
@@ -392,6 +393,7 @@ void BodyVerifier::check_domain(InstId id, const Inst& inst) {
       if (op_info(inst.kind).regions > 0) join(inner_domain_[id.index]);
       if (op_info(inst.kind).payload == PayloadKind::Resource) join(body_.resources[inst.payload].expand);
       if (op_info(inst.kind).payload == PayloadKind::ModuleCall) join(body_.calls[inst.payload].expand);
+      if (const ProviderInfo* row = inst.kind == OpKind::Provider ? provider_of(body_, id) : nullptr) join(row->expand);
       break;
   }
   if (!agree)

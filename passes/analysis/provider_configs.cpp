@@ -20,7 +20,7 @@ std::pair<std::string, std::string_view> split_name(std::string_view name) {
 
 bool is_empty(const ModuleBody& body, const ProviderInfo& info) {
   const Inst& config = body.inst(body.operand(info.inst, 0));
-  return config.kind == OpKind::Object && config.operand_count == 0;
+  return config.kind == OpKind::Object && config.operand_count == 0 && !info.expand.valid();
 }
 
 constexpr std::string_view kWithoutArguments = "{}";
@@ -70,6 +70,41 @@ ConfigIndex ProviderConfigs::add(ProviderConfig config) {
   return at->second;
 }
 
+ConfigIndex ProviderConfigs::instance(ConfigIndex block, const InstanceKey& key) {
+  if (block == kNoConfig || key.is_none()) return block;
+  const auto [at, added] =
+      by_name_.try_emplace(configs_[block].name + key.to_string(), static_cast<ConfigIndex>(configs_.size()));
+  if (!added) return at->second;
+  ProviderConfig config = configs_[block];
+  config.name = at->first;
+  config.block = block;
+  config.key = key;
+  configs_.push_back(std::move(config));
+  return at->second;
+}
+
+// A key can only be written in the module that has the provider's block.
+ProviderKeySource ProviderConfigs::key_source(uint32_t module, uint32_t resource) const {
+  const ConfigIndex config = of_resource(module, resource);
+  if (config == kNoConfig || !configs_[config].expand.valid()) return {};
+  const ResourceInfo& info = modules_.body(module).resources[resource];
+  const uint32_t owner = configs_[config].module;
+  if (module == owner) return {module, info.provider_key};
+  std::string alias(info.provider_alias.valid() ? modules_.program().text(info.provider_alias) : "");
+  for (uint32_t m = module; m != owner; m = modules_[m].parent) {
+    const ModuleCallInfo& call = modules_.body(modules_[m].parent).calls[modules_[m].call];
+    const auto is_passed = [&](std::string_view name) {
+      const auto [address, its_alias] = split_name(name);
+      return address == info.provider_address && its_alias == alias;
+    };
+    for (const ProviderKeyInfo& key : call.provider_keys)
+      if (is_passed(key.inner)) return {modules_[m].parent, key.key};
+    const auto passed = std::ranges::find_if(call.providers, [&](const auto& entry) { return is_passed(entry.first); });
+    if (passed != call.providers.end()) alias = split_name(passed->second).second;
+  }
+  return {};
+}
+
 // From the module that names it outwards.
 ConfigIndex ProviderConfigs::resolve(uint32_t m, std::string address, std::string alias) {
   const Program& program = modules_.program();
@@ -87,7 +122,8 @@ ConfigIndex ProviderConfigs::resolve(uint32_t m, std::string address, std::strin
       if (its_alias != alias || info.address != address) continue;
       // An empty block in a module was how it said that it wants to be passed one.
       if (passed != nullptr && is_empty(body, info)) break;
-      return add({address, ProviderConfigAddress{module.address, address, alias}.to_string(), m, info.inst});
+      return add(
+          {address, ProviderConfigAddress{module.address, address, alias}.to_string(), m, info.inst, {}, info.expand});
     }
     if (module.parent == UINT32_MAX) {
       if (!alias.empty()) return kNoConfig;

@@ -37,6 +37,12 @@ struct ProviderConfig {
 // The path of a specification's provider instance, from the alias in a record.
 std::string_view provider_instance_path(std::string_view alias);
 
+// Where the instance of a resource's provider is selected: in its own block, or in a module call around it.
+struct ProviderKeySource {
+  uint32_t module = 0;  // whose expression it is
+  InstId key;           // invalid: there is none
+};
+
 class ProviderConfigs {
  public:
   explicit ProviderConfigs(const StaticModules& modules);
@@ -49,6 +55,12 @@ class ProviderConfigs {
   // The one that a state names. The default configuration of a provider that the configuration does not mention is
   // added, since it needs no block; any other may be gone (kNoConfig).
   ConfigIndex find(std::string_view name);
+  // One instance of a block, whether or not its `for_each` has the key. Without a key, the block itself.
+  ConfigIndex instance(ConfigIndex block, const InstanceKey& key);
+  ConfigIndex block_of(ConfigIndex config) const {
+    return config == kNoConfig || configs_[config].block == kNoConfig ? config : configs_[config].block;
+  }
+  ProviderKeySource key_source(uint32_t module, uint32_t resource) const;
 
  private:
   ConfigIndex resolve(uint32_t module, std::string address, std::string alias);

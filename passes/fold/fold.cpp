@@ -104,10 +104,21 @@ class Folder {
     std::optional<Value> value = value_of(operand);
     if (!value) return;
     const bool count = body_.inst(expand).kind == OpKind::ExpandCount;
-    std::string_view wrong = count ? wrong_count(*value) : wrong_keys(*value);
+    const bool enabled = is_enabled_switch(body_, expand);
+    std::string_view wrong = enabled ? wrong_enabled(*value) : count ? wrong_count(*value) : wrong_keys(*value);
     SourceRange range = body_.use_range(expand, 0);
     if (wrong.empty() || reported_.contains({range.file.index, range.begin})) return;
-    diags_.emit(range, diag::CertainFailure, fmt::format("invalid `{}`: {}", count ? "count" : "for_each", wrong));
+    diags_.emit(range, diag::CertainFailure,
+                fmt::format("invalid `{}`: {}",
+                            enabled ? "enabled"
+                            : count ? "count"
+                                    : "for_each",
+                            wrong));
+  }
+
+  static std::string_view wrong_enabled(const Value& value) {
+    if (value.is_null()) return "it is null";
+    return convert(value.without_marks(), Type::boolean()).ok() ? std::string_view() : "a bool is required";
   }
 
   static std::string_view wrong_count(const Value& value) {
@@ -239,6 +250,7 @@ class Folder {
     if (inst.kind == OpKind::Meta) return meta(inst);
     if (inst.kind == OpKind::ForList || inst.kind == OpKind::ForObject || inst.kind == OpKind::Splat) return loop(id);
     if (inst.kind == OpKind::At) check_instance(id);
+    if (inst.kind == OpKind::At || inst.kind == OpKind::Attr) check_disabled(id);
     const uint32_t certain = certain_operands(id);
     // `[]`, `{}` and `max()` need nothing to be known.
     const bool empty = inst.operand_count == 0 &&
@@ -273,7 +285,7 @@ class Folder {
   void check_instance(InstId id) {
     const InstId target = body_.operand(id, 0);
     const InstId expand = body_.inst(target).domain;
-    if (!expand.valid() || body_.inst(expand).operand_count == 0) return;
+    if (!expand.valid() || body_.inst(expand).operand_count == 0 || is_enabled_switch(body_, expand)) return;
     const ModuleConstants::Outcome all = loops_.evaluate(body_.operand(expand, 0));
     const ModuleConstants::Outcome key = loops_.evaluate(body_.operand(id, 1));
     if (all.failed() || key.failed() || all.value.is_null() || !all.value.is_known()) return;
@@ -291,6 +303,22 @@ class Folder {
       append_quoted(shown, wanted->as_string());
     diags_.emit(range, diag::MissingInstance, module ? "module call" : "resource", shown)
         .note(body_.use_range(expand, 0), why);
+  }
+
+  // An attribute of a resource, or an output of a module, that is certainly disabled.
+  void check_disabled(InstId id) {
+    const bool attribute = body_.inst(id).kind == OpKind::Attr;
+    const InstId at = attribute ? body_.operand(id, 0) : id;
+    if (body_.inst(at).kind != OpKind::At) return;
+    const Inst& target = body_.inst(body_.operand(at, 0));
+    const bool output = target.kind == OpKind::ModuleOut;
+    if (attribute == output || !is_enabled_switch(body_, target.domain)) return;
+    const ModuleConstants::Outcome enabled = loops_.evaluate(body_.operand(target.domain, 0));
+    if (enabled.failed() || enabled.value.kind() != ValueKind::Bool || enabled.value.as_bool()) return;
+    diags_
+        .emit(body_.range(id), diag::DisabledInstance,
+              resource_of(body_, body_.operand(at, 0)) ? "resource" : "module call")
+        .note(body_.use_range(target.domain, 0), "`enabled` is false here");
   }
 
   // Why there is no such instance; empty where there is one, or where that is not certain.

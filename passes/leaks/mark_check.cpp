@@ -8,6 +8,7 @@
 #include "ir/diagnostics/passes.h"
 #include "ir/program/cue_addresses.h"
 #include "ir/program/import_use.h"
+#include "ir/program/walk.h"
 #include "passes/leaks/mark_sinks.h"
 #include "passes/marks/certain_marks.h"
 
@@ -203,6 +204,9 @@ std::string MarkChecker::expansion_owner(ModuleId module, InstId expand) const {
     if (info.expand == expand) return fmt::format("`{}`", resource_address(program_, info));
   for (const ModuleCallInfo& info : body.calls)
     if (info.expand == expand) return call_text(program_, info);
+  for (const ProviderInfo& info : body.providers)
+    if (info.expand == expand)
+      return fmt::format("provider `{}.{}`", program_.text(info.local_name), program_.text(info.alias));
   return {};
 }
 
@@ -221,12 +225,14 @@ void MarkChecker::expansion(ModuleId module, InstId id) {
     if (!count) leak.demand = Demand::own();
     leak.range = body.use_range(id, 0);
     leak.arrives = fmt::format("determines the number of instances of {}", owner);
-    if (count)
+    if (is_enabled_switch(body, id))
+      report(std::move(leak), diag::EphemeralInEnabled, owner);
+    else if (count)
       report(std::move(leak), diag::EphemeralInCount, owner);
     else
       report(std::move(leak), diag::EphemeralInForEach, owner);
   }
-  if (!count) shown(module, id, ShowKind::ForEach);
+  if (!count || is_enabled_switch(body, id)) shown(module, id, ShowKind::ForEach);
 }
 
 void MarkChecker::use(ModuleId module, InstId id) {
@@ -243,7 +249,11 @@ void MarkChecker::use(ModuleId module, InstId id) {
     case UseKind::Connection:
     case UseKind::DependsOn:
     case UseKind::ListArgument:
+      return;
     case UseKind::ProviderKey:
+      leak.arrives = "as the key of a provider instance";
+      if (ephemeral(module, value)) report(std::move(leak), diag::EphemeralInProviderKey);
+      shown(module, id, ShowKind::ForEach);
       return;
     case UseKind::ReplaceTrigger: {
       if (!ephemeral(module, value)) return;

@@ -5,6 +5,7 @@
 #include <fmt/format.h>
 
 #include "ir/diagnostics/passes.h"
+#include "ir/program/walk.h"
 #include "passes/leaks/mark_sinks.h"
 
 namespace pravo::passes {
@@ -103,8 +104,18 @@ void MarkChecker::report_shown(ContextId context, ModuleId module, InstId place,
   leak.range = body.use_range(place, kind == ShowKind::Message ? 1 : 0);
   switch (kind) {
     case ShowKind::ForEach: {
+      if (body.inst(place).kind == OpKind::Use) {
+        leak.shown = "the key of a provider instance";
+        leak.arrives = "as " + leak.shown;
+        return report(std::move(leak), diag::SensitiveInProviderKey);
+      }
       std::string owner = expansion_owner(module, place);
       if (owner.empty()) return;
+      if (is_enabled_switch(body, place)) {
+        leak.shown = fmt::format("`enabled` of {}", owner);
+        leak.arrives = "as " + leak.shown;
+        return report(std::move(leak), diag::SensitiveInEnabled, owner);
+      }
       leak.shown = fmt::format("an instance key of {}", owner);
       leak.arrives = fmt::format("as the instance keys of {}", owner);
       report(std::move(leak), diag::SensitiveInForEach, owner);

@@ -7,6 +7,7 @@
 #include <fmt/format.h>
 
 #include "ir/functions/functions.h"
+#include "ir/program/walk.h"
 #include "passes/analysis/config_walk.h"
 #include "passes/analysis/resource_schemas.h"
 #include "passes/analysis/slice.h"
@@ -72,7 +73,7 @@ class SinkFinder {
     } else if (inst.kind == OpKind::Condition) {
       add(SecretUseKind::Transient, id, 0, "a condition");
     } else if (inst.kind == OpKind::ExpandCount) {
-      add(SecretUseKind::Other, id, 0, "`count`");
+      add(SecretUseKind::Other, id, 0, is_enabled_switch(body_, id) ? "`enabled`" : "`count`");
     } else if (inst.kind == OpKind::ExpandForEach) {
       add(SecretUseKind::Other, id, 0, "`for_each`").demand = Demand::own();
     } else if (inst.kind == OpKind::MarkRemove ||

@@ -290,6 +290,10 @@ class DependencyGraph::Builder {
     if (!values_only_ && config != kNoConfig && configs_[config].inst.valid())
       all.push_back(get({configs_[config].module, Kind::Value, configs_[config].inst.index}));
     add(info.expand);
+    add(info.include_resource);
+    add(info.limit);
+    if (const ProviderKeySource key = configs_.key_source(m, r); key.key.valid())
+      all.push_back(get({key.module, Kind::Value, key.key.index}));
     for (InstId condition : info.conditions)
       for (uint32_t operand : body.operand_indexes(condition)) {
         add_beside_itself(m, info.inst, InstId(operand), all);

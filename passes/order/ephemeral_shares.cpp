@@ -57,6 +57,7 @@ bool EphemeralShares::is_named_by_key(NodeIndex user, NodeIndex ephemeral) {
   for (InstId condition : info.conditions)
     for (uint32_t operand : body.operand_indexes(condition)) add(InstId(operand));
   for (InstId trigger : info.replace_triggered_by) add(trigger);
+  add(info.provider_key);
   for (const ProvisionerInfo& provisioner : info.provisioners) {
     add(provisioner.config);
     add(provisioner.connection);

@@ -203,10 +203,7 @@ class Ordering {
       if (!key) continue;
       const ModuleBody& body = modules_.body(modules_[at].parent);
       const InstId expand = body.calls[modules_[at].call].expand;
-      InstanceKey::Kind kind = !expand.valid()                                 ? InstanceKey::Kind::None
-                               : body.inst(expand).kind == OpKind::ExpandCount ? InstanceKey::Kind::Number
-                                                                               : InstanceKey::Kind::String;
-      if (key->kind != kind) return false;
+      if (key->kind != key_kind(body, expand)) return false;
     }
     return true;
   }

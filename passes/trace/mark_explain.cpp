@@ -58,6 +58,7 @@ bool Explainer::has_no_instance(ContextId context, ModuleId module, InstId expan
           expand.valid() ? constant(context, module, program_.body(module).operand(expand, 0)) : nullptr) {
     const ValueKind kind = value->kind();
     if (kind == ValueKind::Number && value->as_number().sign() == 0) return true;
+    if (kind == ValueKind::Bool && !value->as_bool()) return true;
     if ((kind == ValueKind::Map || kind == ValueKind::Object || kind == ValueKind::Set) && value->length() == 0)
       return true;
   }

@@ -309,6 +309,14 @@ Interpreter::Machine::Row Interpreter::Machine::find_row(const ModuleInstance& m
     out.state = Row::State::Unknown;
     return out;
   }
+  // Only `enabled` gives such a domain, and its key means nothing.
+  if (domain.kind == Domain::Kind::Single) {
+    if (domain.rows > 0) return {Row::State::Found};
+    if (module.body().inst(base).kind != OpKind::ModuleOut) return {Row::State::Disabled};
+    out.error.kind = EvalErrorKind::Null;
+    out.error.message = "the module call is disabled, so it is null and has no outputs";
+    return out;
+  }
   bool count = domain.kind == Domain::Kind::Count;
   std::string_view what =
       module.body().inst(base).kind == OpKind::ModuleOut || module.body().inst(base).kind == OpKind::Object

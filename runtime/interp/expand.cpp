@@ -4,6 +4,7 @@
 #include <fmt/format.h>
 
 #include "ir/diagnostics/runtime.h"
+#include "ir/program/walk.h"
 #include "runtime/interp/machine.h"
 #include "runtime/support/diagnose.h"
 
@@ -41,6 +42,21 @@ Expansion count_domain(const Value& v) {
   Expansion out;
   out.domain.kind = Domain::Kind::Count;
   out.domain.rows = static_cast<uint32_t>(*rows);
+  return out;
+}
+
+Expansion enabled_domain(const Value& v) {
+  if (any(v.deep_marks() & MarkSet::Ephemeral))
+    return refusal("it is an ephemeral value, and the number of instances must be the same in every phase");
+  if (any(v.deep_marks() & MarkSet::Sensitive))
+    return refusal("it is a sensitive value, and the plan shows whether the instance exists");
+  if (v.is_unknown())
+    return not_known("it depends on values that are known only after apply, so the instance cannot be planned");
+  if (v.is_null()) return refusal("it is null");
+  Result<Value> enabled = convert(v, Type::boolean());
+  if (!enabled.ok()) return refusal("a bool is required");
+  Expansion out;
+  out.domain.rows = enabled->as_bool() ? 1 : 0;
   return out;
 }
 
@@ -108,6 +124,9 @@ Interpreter::Machine::Header Interpreter::Machine::header_of_expand(const Module
     }
   for (const ModuleCallInfo& call : body.calls)
     if (call.expand == expand) return {call.range, fmt::format("module \"{}\"", program.text(call.name))};
+  for (const ProviderInfo& info : body.providers)
+    if (info.expand == expand)
+      return {body.range(info.inst), fmt::format("provider \"{}\"", program.text(info.local_name))};
   return {};
 }
 
@@ -135,7 +154,8 @@ void Interpreter::Machine::step_expand() {
   // Only imports go through lists: what neither a resource nor a call repeats.
   const bool list = v.kind() == ValueKind::List || v.kind() == ValueKind::Tuple;
   const bool import = list && !body.imports.empty() && !header_of_expand(body, id).range.valid();
-  Expansion expansion = count ? count_domain(v) : for_each_domain(v, import);
+  const bool enabled = is_enabled_switch(body, id);
+  Expansion expansion = enabled ? enabled_domain(v) : count ? count_domain(v) : for_each_domain(v, import);
   if (expansion.refused.empty()) {
     const BodyLayout::Repeated repeated = module.layout->repeated(id);
     const ModuleId target = repeated.call == kNoIndex ? ModuleId() : body.calls[repeated.call].target;
@@ -148,16 +168,19 @@ void Interpreter::Machine::step_expand() {
   if (!expansion.refused.empty()) {
     SourceRange range = body.use_range(id, 0);
     std::string address = in_.address_of_expand(module, id);
-    Diagnostic fault = count ? make_diagnostic(range, address, diag::InvalidCount, expansion.refused)
-                             : make_diagnostic(range, address, diag::InvalidForEach, expansion.refused);
+    Diagnostic fault = enabled ? make_diagnostic(range, address, diag::InvalidEnabled, expansion.refused)
+                       : count ? make_diagnostic(range, address, diag::InvalidCount, expansion.refused)
+                               : make_diagnostic(range, address, diag::InvalidForEach, expansion.refused);
     if (Header header = header_of_expand(body, id); expansion.unknown && header.range.valid()) {
       fault.notes.push_back(
           {header.range, fmt::format("the instances of `{}` must be known during plan", header.text)});
       fault.help =
-          count
-              ? "derive `count` from values that are known during plan, or first apply its dependencies with `-target`"
-              : "use keys that are known during plan (the values may be unknown), or first apply the dependencies of "
-                "the keys with `-target`";
+          count ? fmt::format(
+                      "derive `{}` from values that are known during plan, or first apply its dependencies with "
+                      "`-target`",
+                      enabled ? "enabled" : "count")
+                : "use keys that are known during plan (the values may be unknown), or first apply the dependencies of "
+                  "the keys with `-target`";
     }
     return finish_fault(add_fault(std::move(fault)));
   }
@@ -204,6 +227,8 @@ void Interpreter::Machine::step_at() {
     case Row::State::Unknown:
       return finish_ready(Value::unknown().with_marks(key_value.marks()));
     case Row::State::Disabled:
+      if (awaits_disabled(module, base)) return finish_pending();
+      return finish_ready(disabled_value(module, base));
     case Row::State::Found:
       break;
   }
@@ -211,6 +236,17 @@ void Interpreter::Machine::step_at() {
   if (!note(stack_.back(), found)) return;
   if (finish_if_blocked()) return;
   finish_ready(value(module, base, row.row).with_marks(value(module, key, stack_.back().row).marks()));
+}
+
+bool Interpreter::Machine::awaits_disabled(ModuleInstance& module, InstId base) {
+  const EffectResult none = in_.effects_.no_instance(module, base);
+  if (none.state == EffectResult::State::Pending) wait_for(none.waits_for);
+  return none.state == EffectResult::State::Pending;
+}
+
+Value Interpreter::Machine::disabled_value(const ModuleInstance& module, InstId base) const {
+  const Inst& inst = module.body().inst(base);
+  return Value::null(is_effect(inst.kind) && inst.type.valid() ? in_.program_.type(inst.type) : Type::dynamic());
 }
 
 void Interpreter::Machine::step_collect() {

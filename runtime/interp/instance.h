@@ -31,7 +31,7 @@ struct Slot {
 };
 
 // The instances of an expansion: rows, each with its key, sorted as instance keys are. Without count or for_each it
-// has one row with no key.
+// has one row with no key, or no row if it is disabled.
 struct Domain {
   enum class Kind : uint8_t { Single, Count, ForEach } kind = Kind::Single;
   uint32_t rows = 1;

@@ -24,7 +24,7 @@ InstanceKey Domain::key(uint32_t row) const {
 uint32_t Domain::find(const InstanceKey& key) const {
   switch (kind) {
     case Kind::Single:
-      return key.is_none() ? 0 : kNoIndex;
+      return key.is_none() && rows > 0 ? 0 : kNoIndex;
     case Kind::Count:
       return key.kind == InstanceKey::Kind::Number && key.number < rows ? static_cast<uint32_t>(key.number) : kNoIndex;
     case Kind::ForEach: {

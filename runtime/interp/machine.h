@@ -175,6 +175,9 @@ class Interpreter::Machine {
     EvalError error{};
   };
   Row find_row(const ModuleInstance& module, InstId base, const Domain& domain, const Value& key);
+  // Like an empty collection, the null of a disabled block waits for what the block needs.
+  bool awaits_disabled(ModuleInstance& module, InstId base);
+  Value disabled_value(const ModuleInstance& module, InstId base) const;
 
   // --- regions.cpp
   // Whether a loop may run its region once more.

@@ -230,6 +230,8 @@ Slot Interpreter::Machine::run_at(Frame& frame, InstId id) {
   Row row = find_row(module, base, domain.domain, key_value);
   if (row.state == Row::State::Error) return faulty(add_fault(module, id, row.error));
   if (row.state == Row::State::Unknown) return ready(Value::unknown().with_marks(key_value.marks()));
+  if (row.state == Row::State::Disabled)
+    return awaits_disabled(module, base) ? pending() : ready(disabled_value(module, base));
   if (is_effect(body.inst(base).kind)) {
     EffectResult result = in_.effects_.instance(module, body.inst(base).payload, row.row);
     switch (result.state) {

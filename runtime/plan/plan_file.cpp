@@ -88,7 +88,7 @@ void append_change(std::string& out, std::string_view kind, const InstanceChange
   record.text("import", change.import.id);
   record.value_if_any("import_identity", change.import.identity);
   record.text("deposed", change.deposed);
-  record.text("provider", change.provider);
+  record.text("provider", change.provider + change.provider_key.to_string());
   record.text("action", action_text(change.action));
   record.text("reason", action_reason_text(change.reason));
   record.value("before", change.before);

@@ -268,6 +268,7 @@ class PlanParser {
         change.deposed = read_text(reader_);
       } else if (key == "provider") {
         change.provider = read_text(reader_);
+        if (!is_cue(plan_.addresses())) change.provider_key = take_provider_key(change.provider);
       } else if (key == "action") {
         change.action = known(find_action(read_text(reader_)), "action");
       } else if (key == "reason") {

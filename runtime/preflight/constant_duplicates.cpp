@@ -5,6 +5,7 @@
 #include <set>
 #include <tuple>
 
+#include "ir/program/walk.h"
 #include "ir/value/convert.h"
 #include "passes/analysis/provider_configs.h"
 #include "passes/fold/constants.h"
@@ -90,6 +91,11 @@ class DuplicateSearch {
 
   void for_each_instance(ModuleConstants& constants, InstId expand, const std::function<void(InstanceKey)>& take) {
     if (!expand.valid()) return take({});
+    if (is_enabled_switch(constants.body(), expand)) {
+      const Value enabled = constants.evaluate(constants.body().operand(expand, 0)).value;
+      if (enabled.kind() == ValueKind::Bool && enabled.as_bool()) take({});
+      return;
+    }
     const std::optional<Iteration> over = constant_instances(constants, expand);
     for (size_t i = 0; over && i < over->size() && instances_ < kMostInstances; ++i) {
       constants.bind(expand, *over, i);
@@ -106,6 +112,8 @@ class DuplicateSearch {
       const ResourceInfo& info = body.resources[r];
       const TypeRules* rules = rules_of(info);
       if (rules == nullptr) continue;
+      // Equal names in different provider instances do not collide. A plan knows the instances.
+      if (configs_->key_source(module, r).key.valid()) continue;
       const ResourceAddress address{path, info.mode, std::string(program_.text(info.type)),
                                     std::string(program_.text(info.name))};
       for_each_instance(*constants, info.expand, [&](InstanceKey key) {

@@ -197,7 +197,13 @@ class Mover {
     const std::string provider = resource->provider;
     state_.prune(from);
     if (state_.find(from.resource) == nullptr) leave(from.resource);
-    state_.get(to.resource, provider).get(to.key) = std::move(taken);
+    StateResource& destination = state_.get(to.resource, provider);
+    // A key of one provider block means nothing in another.
+    if (destination.provider != provider) {
+      if (taken.current) taken.current->provider_key = {};
+      for (auto& [key, object] : taken.deposed) object.provider_key = {};
+    }
+    destination.get(to.key) = std::move(taken);
     enter(to.resource);
     note(from, to, provider);
   }

@@ -249,6 +249,11 @@ class Move {
     StateResource* resource = from_.find(source.resource);
     StateInstance* instance = resource == nullptr ? nullptr : resource->find(key);
     if (instance == nullptr || instance->empty()) return report_missing(from_, source_.to_string(), diags_);
+    if (const StateResource* there = to_.find(destination.resource);
+        there != nullptr && there->provider != resource->provider &&
+        (has_provider_key(*instance) || std::ranges::any_of(there->instances, has_provider_key)))
+      return refuse(
+          "the two resources use different `provider` blocks, one of them with `for_each`; use a `moved` block");
     StateInstance taken{destination.key, std::exchange(instance->current, {}), std::exchange(instance->deposed, {})};
     // A resource that is made by this takes the provider along.
     StateInstance& slot = to_.get(destination.resource, resource->provider).get(destination.key);

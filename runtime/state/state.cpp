@@ -20,6 +20,11 @@ auto lower_bound_key(Instances& instances, const InstanceKey& key) {
 
 }  // namespace
 
+bool has_provider_key(const StateInstance& instance) {
+  return (instance.current && !instance.current->provider_key.is_none()) ||
+         std::ranges::any_of(instance.deposed, [](const auto& entry) { return !entry.second.provider_key.is_none(); });
+}
+
 StateInstance* StateResource::find(const InstanceKey& key) {
   auto at = lower_bound_key(instances, key);
   return at != instances.end() && at->key == key ? &*at : nullptr;

@@ -53,6 +53,9 @@ struct StateInstance {
   bool empty() const { return !current && deposed.empty(); }
 };
 
+// Whether one of its objects belongs to an instance of a provider with `for_each`.
+bool has_provider_key(const StateInstance& instance);
+
 struct StateResource {
   ResourceAddress address;
   std::string provider;                  // as ProviderConfigAddress

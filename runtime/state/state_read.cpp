@@ -95,6 +95,7 @@ class StateParser {
     std::string module;
     std::string mode;
     std::string provider;
+    std::string of_objects;
     std::vector<std::pair<std::string, std::pair<InstanceKey, InstanceObject>>> objects;
     bool read = read_members(reader_, [&](std::string_view key) {
       if (key == "module")
@@ -108,7 +109,7 @@ class StateParser {
       else if (key == "provider")
         provider = read_text(reader_);
       else if (key == "instances")
-        read_list([&] { read_instance(objects); });
+        read_list([&] { read_instance(objects, of_objects); });
       else
         reader_.skip_value();
     });
@@ -138,7 +139,7 @@ class StateParser {
       address.module = path;
     }
     if (objects.empty()) return;
-    StateResource& resource = state.get(address, provider);
+    StateResource& resource = state.get(address, of_objects.empty() ? provider : of_objects);
     if (resource.instances.empty()) resource.instances.reserve(objects.size());
     for (auto& [deposed, object] : objects) {
       StateInstance& instance = resource.get(object.first);
@@ -156,7 +157,8 @@ class StateParser {
     }
   }
 
-  void read_instance(std::vector<std::pair<std::string, std::pair<InstanceKey, InstanceObject>>>& objects) {
+  void read_instance(std::vector<std::pair<std::string, std::pair<InstanceKey, InstanceObject>>>& objects,
+                     std::string& provider) {
     std::string deposed;
     InstanceKey instance_key;
     InstanceObject object;
@@ -168,6 +170,8 @@ class StateParser {
         object.tainted = read_optional_text(reader_) == "tainted";
       } else if (key == "deposed") {
         deposed = read_optional_text(reader_);
+      } else if (key == "provider") {
+        read_provider_instance(object, provider);
       } else if (key == "schema_version") {
         object.schema_version = read_count(reader_);
       } else if (key == "attributes") {
@@ -203,6 +207,16 @@ class StateParser {
       return;
     }
     objects.emplace_back(std::move(deposed), std::pair(std::move(instance_key), std::move(object)));
+  }
+
+  // All objects of a resource must name the same `block`.
+  void read_provider_instance(InstanceObject& object, std::string& block) {
+    std::string address = read_optional_text(reader_);
+    if (address.empty()) return;
+    object.provider_key = take_provider_key(address);
+    if (!block.empty() && block != address)
+      reader_.fail(fmt::format("the instances of one resource name the providers `{}` and `{}`", block, address));
+    block = std::move(address);
   }
 
   void read_index(InstanceKey& key) {

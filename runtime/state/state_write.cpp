@@ -107,7 +107,7 @@ void write_path(Writer& w, const Path& path) {
 }
 
 void write_object(Writer& w, const InstanceKey& key, std::string_view deposed, const InstanceObject& object,
-                  const SchemaBlock* schema) {
+                  const SchemaBlock* schema, std::string_view provider) {
   w.next();
   w.open('{');
   switch (key.kind) {
@@ -122,6 +122,7 @@ void write_object(Writer& w, const InstanceKey& key, std::string_view deposed, c
   }
   if (object.tainted) w.member("status", "tainted");
   if (!deposed.empty()) w.member("deposed", deposed);
+  if (!provider.empty()) w.member("provider", std::string(provider) + object.provider_key.to_string());
   w.member("schema_version", object.schema_version);
   w.key("attributes");
   StoredAttributes of_value;
@@ -157,9 +158,11 @@ void write_object(Writer& w, const InstanceKey& key, std::string_view deposed, c
   w.close('}');
 }
 
-void write_instance(Writer& w, const StateInstance& instance, const SchemaBlock* schema) {
-  if (instance.current) write_object(w, instance.key, {}, *instance.current, schema);
-  for (const auto& [deposed, object] : instance.deposed) write_object(w, instance.key, deposed, object, schema);
+// `provider`: the block, if each object is to name its instance of it.
+void write_instance(Writer& w, const StateInstance& instance, const SchemaBlock* schema, std::string_view provider) {
+  if (instance.current) write_object(w, instance.key, {}, *instance.current, schema, provider);
+  for (const auto& [deposed, object] : instance.deposed)
+    write_object(w, instance.key, deposed, object, schema, provider);
 }
 
 // `only`: this instance instead of all.
@@ -171,13 +174,17 @@ void write_resource(Writer& w, const StateResource& resource, const SchemaBlock*
   w.member("mode", address.mode == ResourceMode::Data ? "data" : "managed");
   w.member("type", address.type);
   w.member("name", address.name);
-  w.member("provider", resource.provider);
+  // As in OpenTofu, the provider is named either once or by every object.
+  const bool keyed =
+      only != nullptr ? has_provider_key(*only) : std::ranges::any_of(resource.instances, has_provider_key);
+  const std::string_view of_objects = keyed ? std::string_view(resource.provider) : std::string_view();
+  if (!keyed) w.member("provider", resource.provider);
   w.key("instances");
   w.open('[');
   if (only != nullptr) {
-    write_instance(w, *only, schema);
+    write_instance(w, *only, schema, of_objects);
   } else {
-    for (const StateInstance& instance : resource.instances) write_instance(w, instance, schema);
+    for (const StateInstance& instance : resource.instances) write_instance(w, instance, schema, of_objects);
   }
   w.close(']');
   w.close('}');

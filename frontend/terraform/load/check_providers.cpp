@@ -64,7 +64,8 @@ class ProviderCheck {
     Declared& declared = declared_[i];
     for (const ProviderConfig& provider : module(i).providers) {
       declared.blocks.try_emplace(provider.local_name.id.index, &provider);
-      bool empty = provider.config.attributes.empty() && provider.config.blocks.empty() && !provider.has_version;
+      bool empty = provider.config.attributes.empty() && provider.config.blocks.empty() && !provider.has_version &&
+                   !provider.for_each;
       (empty ? declared.empty : declared.configured)
           .try_emplace(key_of(provider.local_name, provider.alias), &provider);
     }
@@ -286,7 +287,9 @@ class ProviderCheck {
     for (const Module& caller : configuration_.modules)
       for (const ModuleCall& call : caller.calls) {
         if (call.status != ModuleStatus::Loaded) continue;
-        SourceRange place = call.count ? call.count.range() : call.for_each ? call.for_each.range() : SourceRange{};
+        SourceRange place = call.count      ? call.count.range()
+                            : call.for_each ? call.for_each.range()
+                                            : call.enabled.range();
         if (!place.valid() && call.depends_on_range.valid())
           place = call.depends_on.empty() ? call.source_range : call.depends_on[0].range();
         if (!place.valid()) continue;

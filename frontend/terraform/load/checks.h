@@ -27,6 +27,9 @@ void check_call_arguments(const Configuration& configuration, const Names& names
 
 // Which provider configurations reach which module.
 void check_providers(const Configuration& configuration, const Names& names, Diagnostics& diags);
+// A reference to a provider has an instance key exactly if its block has `for_each`.
+void check_provider_keys(const Configuration& configuration, const SourceManager& sources, const Names& names,
+                         Diagnostics& diags);
 
 // import, moved and removed blocks against what is declared.
 void check_refactoring(const Configuration& configuration, const SourceManager& sources, const Names& names,

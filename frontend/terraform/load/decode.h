@@ -53,6 +53,8 @@ void check_resource_names(FileContext& context, const Resource& resource);
 
 // `count` and `for_each`, of which there may be one.
 void decode_repetition(FileContext& context, const Content& content, Expr& count, Expr& for_each);
+// Reports `enabled` beside `count` or `for_each`, and drops it.
+void check_enabled(Diagnostics& diags, Expr& enabled, Expr count, Expr for_each);
 
 // `depends_on`: references to whole objects.
 std::vector<Expr> decode_depends_on(FileContext& context, const Attribute& attribute);
@@ -64,7 +66,7 @@ std::optional<std::vector<Expr>> static_list(FileContext& context, Expr expr);
 enum class RefersTo : uint8_t { Object, Provider };
 Expr reference_element(FileContext& context, Expr expr, RefersTo what);
 
-// `aws` or `aws.east`.
+// `aws`, `aws.east` or, outside test files, `aws.east[KEY]`.
 std::optional<ProviderRef> decode_provider_ref(FileContext& context, Expr expr, std::string_view argument);
 
 // The `providers` argument: inner = outer.

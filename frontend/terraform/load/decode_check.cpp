@@ -46,6 +46,7 @@ void decode_check(FileContext& context, const RawBlock& block, Declarations& out
     Resource& resource = out.module.resources.back();
     resource.count = {};
     resource.for_each = {};
+    resource.enabled = {};
     check.data_resource = static_cast<uint32_t>(out.module.resources.size() - 1);
     resource.check = static_cast<uint32_t>(out.module.checks.size());
   }

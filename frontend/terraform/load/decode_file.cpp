@@ -77,6 +77,14 @@ void decode_repetition(FileContext& context, const Content& content, Expr& count
   context.diags.emit(each->name.range, diag::CountAndForEach).note(counted->name.range, "`count` is set here");
 }
 
+void check_enabled(Diagnostics& diags, Expr& enabled, Expr count, Expr for_each) {
+  if (!enabled || (!count && !for_each)) return;
+  const std::string_view other = count ? "count" : "for_each";
+  diags.emit(enabled.range(), diag::EnabledAndRepetition, other)
+      .note((count ? count : for_each).range(), fmt::format("`{}` is set here", other));
+  enabled = {};
+}
+
 std::optional<std::vector<Expr>> static_list(FileContext& context, Expr expr) {
   if (context.tree.kind(expr.node) == hcl::NodeKind::Error) return std::nullopt;
   if (context.tree.kind(expr.node) != hcl::NodeKind::Tuple) {

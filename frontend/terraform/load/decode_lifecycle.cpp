@@ -15,6 +15,8 @@ class LifecycleDecoder {
   void decode() {
     resource_.lifecycle_range = block_.header;
     Content content = read_body(context_, block_.body, schema::kLifecycle);
+    resource_.enabled = content.value("enabled");
+    check_enabled(context_.diags, resource_.enabled, resource_.count, resource_.for_each);
     if (resource_.mode == ResourceMode::Managed)
       decode_arguments(content);
     else
@@ -46,11 +48,12 @@ class LifecycleDecoder {
     if (const Attribute* triggers = content.find("replace_triggered_by")) decode_triggers(*triggers);
   }
 
-  // Conditions are all that the lifecycle of a data source or an ephemeral resource has.
+  // `enabled` and conditions are all that the lifecycle of a data source or an ephemeral resource has.
   void refuse_arguments(const Content& content) {
     for (size_t i = 0; i < content.schema->arguments.size(); ++i) {
       const Attribute& attribute = content.arguments[i];
       if (!attribute.value.valid() || content.schema->arguments[i].presence == Presence::Newer) continue;
+      if (content.schema->arguments[i].name == "enabled") continue;
       context_.diags.emit(attribute.name.range, diag::LifecycleArgument, content.schema->arguments[i].name,
                           resource_.mode == ResourceMode::Data ? "a data source" : "an ephemeral resource");
     }

@@ -37,7 +37,12 @@ class ModuleDecoder {
       call_.providers = decode_provider_map(context_, providers->value);
     }
     SourceRange escaped;
+    SourceRange lifecycle;
     for (const RawBlock& nested : content.blocks) {
+      if (nested.row->name == "lifecycle") {
+        decode_lifecycle_block(nested, lifecycle);
+        continue;
+      }
       if (escaped.valid()) {
         report_repeated_block(context_, nested, escaped, "a `module` block");
         continue;
@@ -49,6 +54,13 @@ class ModuleDecoder {
   }
 
  private:
+  void decode_lifecycle_block(const RawBlock& block, SourceRange& first) {
+    if (first.valid()) return report_repeated_block(context_, block, first, "a `module` block");
+    first = block.header;
+    call_.enabled = read_body(context_, block.body, schema::kModuleLifecycle).value("enabled");
+    check_enabled(context_.diags, call_.enabled, call_.count, call_.for_each);
+  }
+
   void decode_source(const Attribute* attribute, bool versioned) {
     if (attribute == nullptr) {
       call_.source_broken = !context_.override_file;

@@ -37,6 +37,12 @@ void decode_provider(FileContext& context, const RawBlock& block, Declarations& 
       check_identifier(context, provider.alias, "a provider alias");
     }
   }
+  if (const Attribute* for_each = content.find("for_each")) {
+    if (provider.alias_range.valid())
+      provider.for_each = for_each->value;
+    else
+      context.diags.emit(for_each->name.range, diag::ProviderForEachAlias);
+  }
   if (const Attribute* version = content.find("version")) {
     provider.has_version = true;
     if (context.test_file)
@@ -52,6 +58,11 @@ void decode_provider(FileContext& context, const RawBlock& block, Declarations& 
 std::optional<ProviderRef> decode_provider_ref(FileContext& context, Expr expr, std::string_view argument) {
   Expr view = reference_element(context, expr, RefersTo::Provider);
   if (!view) return std::nullopt;
+  Expr key;
+  if (context.tree.kind(view.node) == hcl::NodeKind::Index && !context.test_file) {
+    key = context.expr(context.tree.child(view.node, 1));
+    view = context.expr(context.tree.child(view.node, 0));
+  }
   auto reference = as_reference(context.sources, view);
   auto invalid = [&](SourceRange range) {
     context.diags.emit(range, diag::InvalidProviderReference, argument);
@@ -62,8 +73,8 @@ std::optional<ProviderRef> decode_provider_ref(FileContext& context, Expr expr, 
     context.diags.emit(reference->root_range, diag::InvalidProviderName, reference->root, *fault);
     return std::nullopt;
   }
-  if (reference->steps.size() > 1) return invalid(expr.range());
-  ProviderRef ref{{context.names.intern(reference->root), reference->root_range}, {}, reference->range};
+  if (reference->steps.size() > 1 || (key && reference->steps.empty())) return invalid(expr.range());
+  ProviderRef ref{{context.names.intern(reference->root), reference->root_range}, {}, reference->range, key};
   if (reference->steps.empty()) return ref;
   const ReferenceStep& step = reference->steps[0];
   if (step.kind != ReferenceStep::Kind::Attribute) return invalid(step.range);
@@ -85,6 +96,11 @@ std::vector<std::pair<ProviderRef, ProviderRef>> decode_provider_map(FileContext
     auto inner = decode_provider_ref(context, context.expr(context.tree.child(item, 0)), "providers");
     auto outer = decode_provider_ref(context, context.expr(context.tree.child(item, 1)), "providers");
     if (!inner || !outer) continue;
+    if (inner->key) {
+      context.diags.emit(inner->key.range(), diag::InvalidProviderReference, "providers")
+          .help("a called module gets one instance, under a name without a key");
+      continue;
+    }
     auto [first, fresh] = seen.try_emplace(std::pair(inner->local_name.id.index, inner->alias.id.index), inner->range);
     if (!fresh) {
       context.diags.emit(outer->range, diag::DuplicateArgument, context.sources.text(inner->range))

@@ -98,6 +98,7 @@ class Loader {
     check_call_arguments(configuration_, names_, diags_);
     check_surplus_attributes(configuration_, sources_, names_, diags_);
     check_providers(configuration_, names_, diags_);
+    check_provider_keys(configuration_, sources_, names_, diags_);
     check_refactoring(configuration_, sources_, names_, diags_);
   }
 

@@ -181,6 +181,7 @@ class Merge {
       return;
     }
     base->has_version = base->has_version || from.has_version;
+    if (from.for_each) base->for_each = from.for_each;
     merge_body(base->config, from.config, names_);
   }
 
@@ -199,15 +200,22 @@ class Merge {
       return;
     }
     Resource* base = &module_.resources[at->second];
-    if (from.count || from.for_each) {
-      base->count = from.count;
-      base->for_each = from.for_each;
-    }
+    merge_repetition(*base, from);
     if (from.provider) base->provider = from.provider;
     merge_lifecycle(*base, from);
     if (from.connection) base->connection = std::move(from.connection);
     if (!from.provisioners.empty()) base->provisioners = std::move(from.provisioners);
     merge_body(base->config, from.config, names_);
+  }
+
+  template <class Block>
+  void merge_repetition(Block& base, const Block& from) {
+    if (from.count || from.for_each) {
+      base.count = from.count;
+      base.for_each = from.for_each;
+    }
+    if (from.enabled) base.enabled = from.enabled;
+    check_enabled(diags_, base.enabled, base.count, base.for_each);
   }
 
   static void merge_lifecycle(Resource& base, Resource& from) {
@@ -242,12 +250,9 @@ class Merge {
       base->source_broken = from.source_broken;
     }
     if (!from.version.empty()) base->version = std::move(from.version);
-    if (from.count || from.for_each) {
-      base->count = from.count;
-      base->for_each = from.for_each;
-    }
     if (from.ignore_nested_deprecations_range.valid())
       base->ignore_nested_deprecations = from.ignore_nested_deprecations;
+    merge_repetition(*base, from);
     if (from.providers_range.valid()) base->providers_range = from.providers_range;
     for (auto& passed : from.providers) {
       auto at = std::find_if(base->providers.begin(), base->providers.end(), [&](const auto& p) {

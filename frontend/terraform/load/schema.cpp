@@ -47,7 +47,7 @@ constexpr ArgumentRow kOutputArguments[] = {
 constexpr BlockRow kOutputBlocks[] = {{"precondition"}};
 
 constexpr ArgumentRow kProviderArguments[] = {
-    {"version"}, {"alias"}, {"count", Reserved}, {"depends_on", Reserved}, {"for_each", Reserved}, {"source", Reserved},
+    {"version"}, {"alias"}, {"count", Reserved}, {"depends_on", Reserved}, {"for_each"}, {"source", Reserved},
 };
 constexpr BlockRow kProviderBlocks[] = {{"_"}, {"lifecycle", {}, Reserved}, {"locals", {}, Reserved}};
 
@@ -59,7 +59,7 @@ constexpr BlockRow kDataBlocks[] = {{"locals", {}, Reserved}, {"lifecycle"}, {"_
 
 constexpr ArgumentRow kLifecycleArguments[] = {
     {"create_before_destroy"}, {"prevent_destroy"}, {"ignore_changes"},
-    {"replace_triggered_by"},  {"destroy", Newer},  {"enabled", Newer},
+    {"replace_triggered_by"},  {"destroy", Newer},  {"enabled"},
 };
 constexpr BlockRow kLifecycleBlocks[] = {{"precondition"}, {"postcondition"}, {"action_trigger"}};
 
@@ -77,10 +77,11 @@ constexpr ArgumentRow kModuleArguments[] = {
 };
 constexpr BlockRow kModuleBlocks[] = {
     {"_"},
-    {"lifecycle", {}, Reserved},
+    {"lifecycle"},
     {"locals", {}, Reserved},
     {"provider", kType, Reserved},
 };
+constexpr ArgumentRow kModuleLifecycleArguments[] = {{"enabled"}};
 
 constexpr BlockRow kCheckBlocks[] = {{"data", kTypeAndName}, {"assert"}};
 constexpr ArgumentRow kCheckRuleArguments[] = {{"condition", Required}, {"error_message", Required}};
@@ -139,6 +140,7 @@ const BodySchema kActionTrigger{"an `action_trigger` block", kActionTriggerArgum
 const BodySchema kLifecycle{"a `lifecycle` block", kLifecycleArguments, kLifecycleBlocks};
 const BodySchema kProvisioner{"a `provisioner` block", kProvisionerArguments, kProvisionerBlocks, true};
 const BodySchema kModule{"a `module` block", kModuleArguments, kModuleBlocks, true};
+const BodySchema kModuleLifecycle{"the `lifecycle` block of a module call", kModuleLifecycleArguments, {}};
 const BodySchema kCheck{"a `check` block", {}, kCheckBlocks};
 const BodySchema kCheckRule{"a condition", kCheckRuleArguments, {}};
 const BodySchema kImport{"an `import` block", kImportArguments, {}};

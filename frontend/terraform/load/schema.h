@@ -52,6 +52,7 @@ extern const BodySchema kActionTrigger;
 extern const BodySchema kLifecycle;
 extern const BodySchema kProvisioner;
 extern const BodySchema kModule;
+extern const BodySchema kModuleLifecycle;
 extern const BodySchema kCheck;
 extern const BodySchema kCheckRule;
 extern const BodySchema kImport;

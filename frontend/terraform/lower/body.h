@@ -14,6 +14,8 @@
 //   resources.cpp    resources, providers, provisioners
 //   modules.cpp      module calls
 //   actions.cpp      action triggers
+
+//   instances.cpp    `enabled`, and the instances of providers
 //   conditions.cpp   validations, preconditions, postconditions, assertions
 //   imports.cpp      import, moved and removed blocks
 //   removed.cpp      the provisioners of removed blocks
@@ -344,6 +346,16 @@ class BodyLowering {
   void lower_calls();
   void lower_call(uint32_t index);
   void lower_arguments(uint32_t index, const Context& context);
+
+  // --- instances.cpp
+  InstId reserve_enabled(load::Expr enabled);
+  void lower_enabled(InstId expand, load::Expr enabled, const Context& context);
+  // Whether an expression is in a block with `enabled`.
+  bool may_be_disabled(const Context& context) const;
+  // The one instance of a value that is over `enabled`.
+  Ref enabled_instance(InstId value, SourceRange range);
+  // Invalid where the reference has no key.
+  InstId lower_provider_key(const load::ProviderRef& provider, const Context& context, InstId user);
 
   // --- conditions.cpp
   InstId lower_condition(const load::CheckRule& rule, ConditionKind kind, InstId guarded, const Context& context);

@@ -16,6 +16,8 @@ class LoopReporter {
       : shared_(shared), body_(shared.program.body(ModuleId(module))), facts_(shared.bodies[module]), graph_(graph) {
     for (const ResourceInfo& resource : body_.resources)
       if (resource.expand.valid()) owners_[resource.expand.index] = resource.inst;
+    for (const ProviderInfo& provider : body_.providers)
+      if (provider.expand.valid()) owners_[provider.expand.index] = provider.inst;
     for (const ModuleCallInfo& call : body_.calls) {
       if (call.expand.valid()) owners_[call.expand.index] = call.inst;
       owners_[call.object.index] = call.inst;
@@ -76,6 +78,7 @@ class LoopReporter {
       const ResourceInfo& resource = body_.resources[body_.inst(from).payload];
       todo.insert(todo.end(), resource.conditions.begin(), resource.conditions.end());
       todo.insert(todo.end(), resource.replace_triggered_by.begin(), resource.replace_triggered_by.end());
+      if (resource.provider_key.valid()) todo.push_back(resource.provider_key);
       for (const ProvisionerInfo& provisioner : resource.provisioners) {
         if (provisioner.config.valid()) todo.push_back(provisioner.config);
         if (provisioner.connection.valid()) todo.push_back(provisioner.connection);

@@ -37,7 +37,8 @@ bool BodyLowering::left_to_run() const {
   if (guarded_ > 0 || latent_ > 0) return true;
   // A provisioner is evaluated after its object was changed, which is too late to find out.
   if (in_provisioner_) return false;
-  const bool repeated = context_ != nullptr && (context_->each.valid() || context_->count.valid());
+  const bool repeated =
+      context_ != nullptr && (context_->each.valid() || context_->count.valid() || may_be_disabled(*context_));
   return repeated || in_provider_ || !shared_.has_instance[module_index_];
 }
 

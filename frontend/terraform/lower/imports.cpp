@@ -63,6 +63,7 @@ void BodyLowering::lower_imports() {
       info.id = add(OpKind::Use, import.id ? types_.any : types_.intern(identity_use_type()), {value}, value.range);
       body_.inst(info.id).flags = static_cast<uint16_t>(UseKind::ImportId);
     }
+    if (import.provider) target.provider_key = lower_provider_key(*import.provider, context, InstId());
     // Keys of `to` may be computed from `each`.
     if (import.for_each && import.to) {
       const hcl::SyntaxTree* outer = std::exchange(tree_, import.to.tree);

@@ -39,14 +39,15 @@ std::vector<uint32_t> bottom_up(const load::Configuration& configuration) {
   return order;
 }
 
-// The root, and what is called from such a module without `count` or `for_each`.
+// The root, and what is called from such a module without `count`, `for_each` or `enabled`.
 std::vector<bool> modules_with_instance(const load::Configuration& configuration, const std::vector<uint32_t>& order) {
   std::vector<bool> certain(order.size());
   for (size_t i = order.size(); i-- > 0;) {
     if (order[i] == 0) certain[0] = true;
     if (!certain[order[i]]) continue;
     for (const load::ModuleCall& call : configuration.modules[order[i]].calls)
-      if (call.status == load::ModuleStatus::Loaded && !call.count && !call.for_each) certain[call.target] = true;
+      if (call.status == load::ModuleStatus::Loaded && !call.count && !call.for_each && !call.enabled)
+        certain[call.target] = true;
   }
   return certain;
 }

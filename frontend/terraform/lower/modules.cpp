@@ -12,7 +12,10 @@ void BodyLowering::lower_calls() {
     Context context;
     context.kind = Context::Kind::Repetition;
     context.call = i;
-    lower_expansion(body_.calls[i].expand, module_.calls[i].count, module_.calls[i].for_each, context);
+    if (module_.calls[i].enabled)
+      lower_enabled(body_.calls[i].expand, module_.calls[i].enabled, context);
+    else
+      lower_expansion(body_.calls[i].expand, module_.calls[i].count, module_.calls[i].for_each, context);
   }
   for (uint32_t i = 0; i < module_.calls.size(); ++i) lower_call(i);
 }
@@ -23,7 +26,8 @@ void BodyLowering::lower_call(uint32_t index) {
   context.kind = Context::Kind::Block;
   context.call = index;
   InstId expand = body_.calls[index].expand;
-  if (expand.valid()) (body_.inst(expand).kind == OpKind::ExpandCount ? context.count : context.each) = expand;
+  if (expand.valid() && !call.enabled)
+    (body_.inst(expand).kind == OpKind::ExpandCount ? context.count : context.each) = expand;
 
   lower_arguments(index, context);
   body_.calls[index].after = lower_depends_on(call.depends_on, context);
@@ -37,6 +41,8 @@ void BodyLowering::lower_call(uint32_t index) {
       return name;
     };
     body_.calls[index].providers.emplace_back(shown(target, inner), shown(module_, outer));
+    if (const InstId key = lower_provider_key(outer, context, body_.calls[index].inst); key.valid())
+      body_.calls[index].provider_keys.push_back({shown(target, inner), key, outer.range});
   }
 }
 

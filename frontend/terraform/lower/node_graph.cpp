@@ -98,6 +98,7 @@ void NodeGraph::add_tables(const BodyFacts& facts) {
       for (uint32_t operand : body_.operand_indexes(condition)) add_edges(output.inst.index, InstId(operand));
     add_after(output.inst.index, output.after, facts);
   }
+  for (const ProviderInfo& provider : body_.providers) add_edges(node(provider.inst), provider.expand);
   // No instance is planned before it is known which are imported.
   for (const auto& [resource, expand] : facts.imports) add_edges(resource.index, body_.operand(expand, 0));
   for (const ResourceInfo& resource : body_.resources) {
@@ -112,8 +113,15 @@ void NodeGraph::add_tables(const BodyFacts& facts) {
       add_edges_to_others(from, provisioner.config, resource.collect);
       add_edges_to_others(from, provisioner.connection, resource.collect);
     }
-    if ((body_.inst(resource.inst).flags & kHasProvider) == 0)
+    for (InstId argument : {resource.provider_key, resource.include_resource, resource.limit})
+      add_edges(from, argument);
+    if (resource.provider_key.valid()) {
+      for (const ProviderInfo& provider : body_.providers)
+        if (provider.local_name == resource.provider_local_name && provider.alias == resource.provider_alias)
+          add_edges(from, provider.inst);
+    } else if ((body_.inst(resource.inst).flags & kHasProvider) == 0) {
       inherited_.emplace_back(from, ProviderName{resource.provider_local_name, resource.provider_alias});
+    }
   }
 }
 
@@ -125,6 +133,7 @@ void NodeGraph::add_calls(Shared& shared, const BodyFacts& facts, Modules module
       add_after(from, call.after, facts);
     };
     add_order(call.inst.index);
+    for (const ProviderKeyInfo& key : call.provider_keys) add_edges(call.inst.index, key.key);
     for (const auto& [name, arg] : call.args) add_order(node(arg));
     const std::vector<PassedProvider>& passed = facts.passed[i];
     if (modules == Modules::Coarse) {

@@ -112,7 +112,9 @@ void BodyLowering::reserve_providers() {
     info.local_name = provider.local_name.id;
     info.alias = provider.alias.id;
     info.address = provider_address(info.local_name);
+    if (provider.for_each) info.expand = reserve(OpKind::ExpandForEach, types_.any, provider.for_each.range());
     info.inst = reserve(OpKind::Provider, types_.any, provider.header, info.local_name.index);
+    body_.inst(info.inst).domain = info.expand;
     body_.providers.push_back(std::move(info));
   }
 }
@@ -171,6 +173,8 @@ void BodyLowering::reserve_resources() {
     else if (resource.for_each || resource.removed == Removed::ByKey)
       info.expand =
           reserve(OpKind::ExpandForEach, types_.any, resource.for_each ? resource.for_each.range() : resource.header);
+    else if (resource.enabled)
+      info.expand = reserve_enabled(resource.enabled);
     TypeId result = type.result;
     InstId expand = info.expand;
     body_.resources.push_back(std::move(info));
@@ -206,6 +210,8 @@ void BodyLowering::reserve_calls() {
       info.expand = reserve(OpKind::ExpandCount, types_.any, call.count.range());
     else if (call.for_each)
       info.expand = reserve(OpKind::ExpandForEach, types_.any, call.for_each.range());
+    else if (call.enabled)
+      info.expand = reserve_enabled(call.enabled);
     body_.calls[i].expand = info.expand;  // the instance's domain comes from here
     info.inst = reserve(OpKind::ModuleInstance, types_.any, call.header, i);
     builder_.hint(info.inst, call.name.id);

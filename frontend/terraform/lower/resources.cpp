@@ -26,10 +26,14 @@ std::string_view mode_text(load::ResourceMode mode) {
 }
 
 void BodyLowering::lower_providers() {
-  Context context;
   for (uint32_t i = 0; i < module_.providers.size(); ++i) {
     const load::ProviderConfig& provider = module_.providers[i];
     InstId inst = body_.providers[i].inst;
+    Context context;
+    context.kind = Context::Kind::Repetition;
+    lower_expansion(body_.providers[i].expand, {}, provider.for_each, context);
+    context.kind = Context::Kind::Module;
+    context.each = body_.providers[i].expand;
     const ProviderSchema* known = shared_.provider_schema(body_.providers[i].address);
     const SchemaBlock* schema = known == nullptr || !known->configurable ? nullptr : &known->provider;
     // A configuration is evaluated only if an object needs it. A default one is needed as soon as a resource is added.
@@ -51,7 +55,10 @@ void BodyLowering::lower_resources() {
     Context context;
     context.kind = Context::Kind::Repetition;
     context.resource = i;
-    lower_expansion(body_.resources[i].expand, resource.count, resource.for_each, context);
+    if (resource.enabled)
+      lower_enabled(body_.resources[i].expand, resource.enabled, context);
+    else
+      lower_expansion(body_.resources[i].expand, resource.count, resource.for_each, context);
   }
   for (uint32_t i = 0; i < module_.resources.size(); ++i) lower_resource(i);
 }
@@ -61,7 +68,7 @@ Context BodyLowering::resource_context(uint32_t index) const {
   context.kind = Context::Kind::Block;
   context.resource = index;
   const ResourceInfo& info = body_.resources[index];
-  if (info.expand.valid())
+  if (info.expand.valid() && !module_.resources[index].enabled)
     (body_.inst(info.expand).kind == OpKind::ExpandCount ? context.count : context.each) = info.expand;
   // Only the key of each recorded instance says which of the two there is.
   if (module_.resources[index].removed != load::Resource::Removed::No) context.count = context.each = info.expand;
@@ -137,6 +144,7 @@ void BodyLowering::lower_resource(uint32_t index) {
         lower_body(resource.config, schema, {mode_text(resource.mode), resource.type.id, true}, context, inst);
   else
     operands[0] = unknown(resource.header);
+  if (resource.provider) body_.resources[index].provider_key = lower_provider_key(*resource.provider, context, inst);
   InstId provider = provider_of(index);
   if (provider.valid()) {
     operands[1] = {provider, body_.range(provider)};
@@ -159,7 +167,9 @@ InstId BodyLowering::provider_of(uint32_t index) {
   const load::Resource& resource = module_.resources[index];
   NameId local_name = body_.resources[index].provider_local_name;
   NameId alias = body_.resources[index].provider_alias;
-  if (auto provider = declarations_.provider(local_name, alias)) return body_.providers[*provider].inst;
+  // One with `for_each` is over a domain of its own, so it cannot be an operand.
+  if (auto provider = declarations_.provider(local_name, alias))
+    return body_.providers[*provider].expand.valid() ? InstId() : body_.providers[*provider].inst;
   // One that is passed in, or missing, which was reported.
   if (module_index_ != 0 || alias.valid()) return InstId();
   auto [it, inserted] = implied_providers_.try_emplace(local_name.index, InstId());

@@ -145,7 +145,12 @@ BodyLowering::Resolved BodyLowering::resolve_module(NodeId root, const Steps& st
     return fail(root, steps, named);
   }
   const ModuleCallInfo& call = body_.calls[*index];
-  const bool expanded = call.expand.valid();
+  const bool switched = module_.calls[*index].enabled.valid();
+  const bool expanded = call.expand.valid() && !switched;
+  // The call as one value.
+  auto whole = [&](SourceRange range) {
+    return switched && call.target.valid() ? enabled_instance(call_instances_[*index], range) : Ref{call.object, range};
+  };
   size_t used = 1;
   Ref key;
   // Terraform takes two keys that are written out for a part of the address, which has no place for the second.
@@ -164,7 +169,7 @@ BodyLowering::Resolved BodyLowering::resolve_module(NodeId root, const Steps& st
   const bool wrong_key =
       expanded ? by_attribute && !key_as_attribute : steps.size() > 1 && literal_key(steps[1]) && !output_as_key;
   const bool late = lenient_ > 0 || left_to_run();
-  if (wrong_key && late) return {{call.object, reference_range(root, steps, 1)}, 1};
+  if (wrong_key && late) return {whole(reference_range(root, steps, 1)), 1};
   if (expanded) {
     if (steps.size() == 1) return {{call.object, reference_range(root, steps, 1)}, 1};
     if (wrong_key) {
@@ -191,7 +196,7 @@ BodyLowering::Resolved BodyLowering::resolve_module(NodeId root, const Steps& st
       if (late) {
         // Reading it fails when it is evaluated, which `try` and `can` may be there for.
         SourceRange range = reference_range(root, steps, used + 1);
-        Ref object{expanded ? call.object : call_instances_[*index], reference_range(root, steps, used)};
+        Ref object = whole(reference_range(root, steps, used));
         if (expanded) object = {add(OpKind::Index, types_.any, {object, key}, object.range), object.range};
         return {{add(OpKind::Attr, types_.any, {object}, range, name(output).index), range}, used + 1};
       }
@@ -204,6 +209,7 @@ BodyLowering::Resolved BodyLowering::resolve_module(NodeId root, const Steps& st
     ++used;
   }
   SourceRange range = reference_range(root, steps, used);
+  if (switched) return {enabled_instance(value, range), used};
   if (!expanded) return {{value, range}, used};
   Ref over{value, range};
   return {{add(OpKind::At, type_of(over), {over, key}, range), range}, used};
@@ -242,12 +248,13 @@ BodyLowering::Resolved BodyLowering::resolve_resource(load::ResourceMode mode, N
     return fail(root, steps, named);
   }
   const ResourceInfo& resource = body_.resources[*index];
-  if (!resource.expand.valid()) {
+  const bool switched = module_.resources[*index].enabled.valid();
+  if (!resource.expand.valid() || switched) {
     if (steps.size() > named && literal_key(steps[named])) {
       report(reference_range(root, steps, named + 1), diag::UnexpectedInstanceKey, resource_name(*index));
       return fail(root, steps, named + 1);
     }
-    return {{resource.inst, range}, named};
+    return {switched ? enabled_instance(resource.inst, range) : Ref{resource.inst, range}, named};
   }
   if (steps.size() == named) return {{resource.collect, range}, named};
   if (steps[named].attribute) {
@@ -370,7 +377,7 @@ InstId BodyLowering::node_of(load::Expr expr, const Context& context) {
     } else if (text != "each" && text != "count" && text != "self" && !is_meta_root(text)) {
       node = resolve(root, steps).ref.id;
       const Inst& inst = body_.inst(node);
-      if (inst.kind == OpKind::Collect) node = body_.operand(node, 0);
+      if (inst.kind == OpKind::Collect || inst.kind == OpKind::At) node = body_.operand(node, 0);
       if (inst.kind == OpKind::Unknown) node = InstId();
     }
   }

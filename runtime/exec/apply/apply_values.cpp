@@ -46,7 +46,8 @@ void ApplyWalk::run_data(TaskId id, Planned& planned) {
     if (failed) give_up(id);
     return;
   }
-  provider::Provider* provider = provider_for(id, {config_of(node(module, task.item)), false}, failed);
+  provider::Provider* provider = provider_for(
+      id, {configs_.instance(config_of(node(module, task.item)), planned.change->provider_key), false}, failed);
   if (provider == nullptr) {
     if (failed) give_up(id);
     return;
@@ -90,6 +91,7 @@ void ApplyWalk::run_data(TaskId id, Planned& planned) {
         value = with_credential_marks(r, with_schema_marks(s.block, std::move(value)));
         InstanceObject object;
         object.schema_version = s.version;
+        object.provider_key = planned.change->provider_key;
         object.value = reads_other_state(r) ? builtin::without_credentials(value) : value;
         state_resource(where.resource, node(m, t.item)).get(where.key).current = std::move(object);
         changed_ = true;

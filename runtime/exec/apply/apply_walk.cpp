@@ -317,7 +317,8 @@ void ApplyWalk::run_managed(TaskId id, Planned& planned) {
     if (failed) give_up(id);
     return;
   }
-  provider::Provider* provider = provider_for(id, {config_of(node(module, task.item)), false}, failed);
+  provider::Provider* provider =
+      provider_for(id, {configs_.instance(config_of(node(module, task.item)), change.provider_key), false}, failed);
   if (provider == nullptr) {
     if (failed) give_up(id);
     return;
@@ -414,6 +415,7 @@ void ApplyWalk::applied(TaskId id, Planned& planned, const Value& config, ApplyO
     value = with_schema_marks(type.block, std::move(value));
     InstanceObject object = new_object(module, task.item, change.address.key, value, type);
     object.tainted = output.tainted;
+    object.provider_key = change.provider_key;
     object.private_data = std::move(output.private_data);
     output.identity.record_in(object);
     StateResource& resource = state_resource(change.address.resource, node(module, task.item));

@@ -45,6 +45,7 @@ void CreatedFirst::add_resource(uint32_t module, const ResourceInfo& info) {
   const ModuleBody& body = modules_.body(module);
   add(module, body.operand(info.inst, 0));
   add(module, info.expand);
+  add(module, info.provider_key);
   for (InstId condition : info.conditions)
     for (uint32_t operand : body.operand_indexes(condition)) add(module, InstId(operand));
   for (InstId trigger : info.replace_triggered_by) add(module, trigger);
@@ -133,6 +134,7 @@ bool CreatedFirst::names_instance(const Use& use) {
   const InstId named = body.operand(use.inst, 0);
   const InstId key = body.operand(use.inst, 1);
   if (resource_of(body, named) == nullptr || body.inst(key).kind != OpKind::Const) return false;
+  if (is_enabled_switch(body, body.inst(named).domain)) return false;
   const Value& value = body.constant(key);
   InstanceKey instance;
   if (value.kind() == ValueKind::String) {

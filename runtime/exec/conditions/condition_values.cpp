@@ -1,4 +1,5 @@
 #include "runtime/exec/conditions/condition_values.h"
+#include "ir/program/walk.h"
 
 #include <algorithm>
 #include <optional>
@@ -48,6 +49,7 @@ std::optional<std::string> reference_text(const Program& program, const ModuleBo
     case OpKind::At: {
       std::optional<std::string> base = reference_text(program, body, body.operand(id, 0), self);
       InstId key = body.operand(id, 1);
+      if (inst.kind == OpKind::At && is_enabled_switch(body, body.inst(body.operand(id, 0)).domain)) return base;
       if (!base || body.inst(key).kind != OpKind::Const) return std::nullopt;
       return fmt::format("{}[{}]", *base, format_value(body.constant(key)));
     }

@@ -125,8 +125,8 @@ void use_planned_expansion(const Plan& plan, const std::string& address, Domain&
   const auto found = plan.expansions.find(address);
   if (found == plan.expansions.end()) return;
   const PlannedExpansion& planned = found->second;
-  if (domain.kind == Domain::Kind::Count) domain.rows = planned.count;
-  if (domain.kind == Domain::Kind::Count || domain.keys == planned.keys) return;
+  if (domain.kind != Domain::Kind::ForEach) domain.rows = planned.count;
+  if (domain.kind != Domain::Kind::ForEach || domain.keys == planned.keys) return;
   std::vector<Value> values;
   for (const Str& key : planned.keys.all()) {
     const size_t row = domain.keys.find(key);

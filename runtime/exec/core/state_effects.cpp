@@ -5,6 +5,7 @@
 #include "ir/diagnostics/runtime.h"
 #include "ir/eval/operators.h"
 #include "ir/program/cue_addresses.h"
+#include "ir/program/walk.h"
 #include "runtime/exec/core/provider_functions.h"
 #include "runtime/plan/operations.h"
 #include "runtime/support/diagnose.h"
@@ -133,6 +134,13 @@ EffectResult StateEffects::all_instances(ModuleInstance&, uint32_t) {
 
 std::optional<Value> StateEffects::collection(ModuleInstance& module, uint32_t resource) {
   if (is_planned_) return std::nullopt;
+  if (const ResourceInfo& info = module.body().resources[resource]; is_enabled_switch(module.body(), info.expand)) {
+    // Without an object, `enabled` decides between null and unknown.
+    const StateResource* known = recorded(module, info);
+    const StateInstance* instance = known == nullptr ? nullptr : known->find(InstanceKey::none());
+    if (instance == nullptr || !instance->current) return std::nullopt;
+    return Value::tuple({decode(*known, *instance, info)});
+  }
   auto [found, added] = collections_.try_emplace({module.index, resource});
   if (!added) return found->second;
   const ResourceInfo& info = module.body().resources[resource];

@@ -317,8 +317,8 @@ void Ephemerals::opened(uint32_t index, const Value& config, OpenOutput output,
   with_.reporter.ended(where, {}, Observer::Operation::Open, {}, since, good);
   if (output.open) {
     e.lease =
-        leases_.add(with_.providers.lease_provider(lifetimes_.provider_of(e.use)),
-                    std::string(with_.context.program.text(r.type)), std::move(output.private_data), output.renew_at);
+        leases_.add(with_.providers.lease_provider(provider_of(e)), std::string(with_.context.program.text(r.type)),
+                    std::move(output.private_data), output.renew_at);
     if (with_.context.left_behind != nullptr) e.noted = with_.context.left_behind->opened(where.to_string());
     of_lease_.push_back(index);
   }

@@ -154,6 +154,10 @@ class Ephemerals : private EphemeralLifetimes::Actions {
   void give_up(Instance& e);
   void fail(Instance& e);
   Row& row(Instance& e) { return e.use.recorded ? e.recorded : with_.table.group(*e.module, e.resource).rows[e.row]; }
+  // The provider instance that has opened it.
+  ProviderUse provider_of(const Instance& e) const {
+    return {with_.steps.provider_instance(e.task, order_.config_of(e.use.node)), e.use.recorded};
+  }
   const ResourceInfo& info(const Instance& e) const { return e.module->body().resources[e.resource]; }
   InstanceAddress address(const Instance& e) {
     return instance_address(with_.interpreter, *e.module, e.resource, e.row);

@@ -30,7 +30,7 @@ void Ephemerals::close(uint32_t index) {
     with_.reporter.ended(where, {}, Observer::Operation::Close, {}, since, !errors);
     lifetimes_.closed(index);
   };
-  if (with_.providers.opens_at_once(lifetimes_.provider_of(e.use))) {
+  if (with_.providers.opens_at_once(provider_of(e))) {
     work();
     finish();
   } else {

@@ -188,7 +188,8 @@ class GraphWalk : public Walk {
     ModuleInstance& module = *found.module;
     const InstId expand = module.body().resources[resource].expand;
     Evaluated value = interpreter_.evaluate(module, key, found.row);
-    if (expand.valid() && value.ready() && value.value.is_wholly_known() && !value.value.is_null()) {
+    if (key_kind(module.body(), expand) != InstanceKey::Kind::None && value.ready() && value.value.is_wholly_known() &&
+        !value.value.is_null()) {
       const Domain& domain = module.domains[module.layout->domain_of_expand(expand)].domain;
       const bool count = domain.kind == Domain::Kind::Count;
       Result<Value> converted = convert(value.value.without_marks(), count ? Type::number() : Type::string());
@@ -232,6 +233,7 @@ class GraphWalk : public Walk {
     for (InstId condition : info.conditions)
       for (uint32_t operand : body.operand_indexes(condition)) todo.emplace_back(operand);
     todo.insert(todo.end(), info.replace_triggered_by.begin(), info.replace_triggered_by.end());
+    if (info.provider_key.valid()) todo.push_back(info.provider_key);
     std::unordered_map<uint32_t, bool> seen;
     while (!todo.empty()) {
       InstId id = todo.back();

@@ -229,7 +229,7 @@ void PlanWalk::check_imports() {
       if (!options_.generate_config || !can_generate(target))
         report_undeclared(import.target->range, target);
       else if (read_import_key(kNoTask, import, row, text, key, failed))
-        add_generation({&import, std::move(target), std::move(key)});
+        add_generation({&import, std::move(target), std::move(key), row});
     }
   }
 }
@@ -282,7 +282,11 @@ void PlanWalk::run_generation(TaskId task) {
   ImportKey key = generation.key;
   if (!fit_identity(*generation.import, target, address, key)) return;
   bool failed = false;
-  provider::Provider* provider = provider_for(task, {config, false}, failed);
+  ProviderUse use{config, false};
+  if (info.provider_key.valid() &&
+      !select_provider(task, interpreter_.root(), info.provider_key, generation.row, use, failed))
+    return;
+  provider::Provider* provider = provider_for(task, use, failed);
   if (provider == nullptr) return;
   auto output = std::make_shared<ImportOutput>();
   call(
@@ -291,13 +295,14 @@ void PlanWalk::run_generation(TaskId task) {
        meta = metas_.find(target.resource, address)] {
         *output = import_object(*provider, type_name, *schema, key, meta);
       },
-      [this, output, id = key.id, target, schema = type, &info] {
+      [this, output, id = key.id, target, schema = type, &info,
+       written = info.provider + configs_[use.config].key.to_string()] {
         const std::string text = target.to_string();
         const bool errors =
             reporter_.report(output->messages, context_.program.body(ModuleId(0)), InstId(), info.range, text, {});
         if (errors || output->failed) return;
         plan_.generated.push_back(
-            {text, generate_config(target.resource, schema->block, *output->object.value, id, info.provider)});
+            {text, generate_config(target.resource, schema->block, *output->object.value, id, written)});
       });
 }
 

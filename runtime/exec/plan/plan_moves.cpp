@@ -6,6 +6,7 @@
 #include <fmt/format.h>
 
 #include "ir/diagnostics/runtime.h"
+#include "runtime/exec/plan/implied_module_moves.h"
 #include "runtime/exec/plan/plan_walk.h"
 
 namespace pravo::runtime {
@@ -28,16 +29,14 @@ std::string name_some(std::vector<std::string> names) {
 
 bool PlanWalk::move_objects() {
   size_t errors = diags_.error_count();
-  if (context_.refactorings != nullptr)
-    moves_ = passes::order_moves(passes::find_moves(modules_, *context_.refactorings), modules_, diags_);
+  if (context_.refactorings != nullptr) moves_ = passes::find_moves(modules_, *context_.refactorings);
+  add_implied_module_moves(modules_, plan_.prior, moves_);
+  moves_ = passes::order_moves(std::move(moves_), modules_, diags_);
   if (diags_.error_count() > errors) return false;
   auto repetition = [&](const ResourceAddress& address) -> std::optional<InstanceKey::Kind> {
     NodeIndex n = graph_.find(address.static_text());
     if (n == kNoNode) return std::nullopt;
-    const InstId expand = graph_.info(n).expand;
-    if (!expand.valid()) return InstanceKey::Kind::None;
-    return modules_.body(graph_[n].module).inst(expand).kind == OpKind::ExpandCount ? InstanceKey::Kind::Number
-                                                                                    : InstanceKey::Kind::String;
+    return key_kind(modules_.body(graph_[n].module), graph_.info(n).expand);
   };
   if (paths_) paths_->resolve_moves(moves_);
   moved_ = apply_moves(plan_.prior, moves_, repetition);
@@ -179,9 +178,9 @@ void PlanWalk::report_module_keys() {
       auto call = std::find_if(body.calls.begin(), body.calls.end(),
                                [&](const ModuleCallInfo& c) { return context_.program.text(c.name) == step.name; });
       if (call == body.calls.end()) break;
-      const bool counted = call->expand.valid() && body.inst(call->expand).kind == OpKind::ExpandCount;
-      const bool gets_key = step.key.is_none() && counted;
-      const bool loses_key = step.key == InstanceKey::at(0) && !call->expand.valid();
+      const InstanceKey::Kind kind = key_kind(body, call->expand);
+      const bool gets_key = step.key.is_none() && kind == InstanceKey::Kind::Number;
+      const bool loses_key = step.key == InstanceKey::at(0) && kind == InstanceKey::Kind::None;
       if (gets_key || loses_key) {
         std::string now = before.child(step.name, gets_key ? InstanceKey::at(0) : InstanceKey::none()).text();
         std::string old = before.child(step.name, step.key).text();

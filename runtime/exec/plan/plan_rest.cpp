@@ -116,7 +116,9 @@ void PlanWalk::add_orphans(const StateResource& resource, const StateInstance& i
 
 void PlanWalk::add_orphan(Orphan orphan) {
   if (paths_) orphan.config = paths_->earlier_instance(orphan.address.resource);
-  if (orphan.config == kNoConfig)
+  if (const NodeIndex n = declared_for(orphan.address.resource); involves_provider_keys(*orphan.object, n))
+    orphan.config = provider_instance_of(orphan, n);
+  else if (orphan.config == kNoConfig)
     orphan.config = config_of_recorded(orphan.address.resource, orphan.resource->provider);
   providers_.hold({orphan.config, false});
   orphans_.push_back(std::move(orphan));
@@ -130,12 +132,11 @@ ActionReason PlanWalk::orphan_reason(const ResourceAddress& where, const Instanc
                                                   : ActionReason::DeleteBecauseNoMoveTarget;
   if (!has_module) return ActionReason::DeleteBecauseNoModule;
   const ResourceInfo& info = graph_.info(n);
-  bool count = info.expand.valid() && modules_.body(graph_[n].module).inst(info.expand).kind == OpKind::ExpandCount;
-  InstanceKey::Kind wanted = !info.expand.valid() ? InstanceKey::Kind::None
-                             : count              ? InstanceKey::Kind::Number
-                                                  : InstanceKey::Kind::String;
+  const InstanceKey::Kind wanted = key_kind(modules_.body(graph_[n].module), info.expand);
   if (key.kind != wanted) return ActionReason::DeleteBecauseWrongRepetition;
-  return count ? ActionReason::DeleteBecauseCountIndex : ActionReason::DeleteBecauseEachKey;
+  if (key.is_none()) return ActionReason::DeleteBecauseEnabledFalse;
+  return wanted == InstanceKey::Kind::Number ? ActionReason::DeleteBecauseCountIndex
+                                             : ActionReason::DeleteBecauseEachKey;
 }
 
 void PlanWalk::run_other(TaskId id) {
@@ -157,6 +158,7 @@ void PlanWalk::plan_deletion(TaskId id) {
     diags_.emit({}, diag::ProviderConfigRemoved, text, orphan.resource->provider).address(text);
     return;
   }
+  if (!has_provider_instance(id, orphan)) return;
   const std::string& provider_address = configs_[config].address;
   const ProviderSchema* known = providers_.registry().schema(provider_address);
   const Schema* type = known == nullptr ? nullptr : known->resources.find(orphan.address.resource.type);
@@ -246,7 +248,8 @@ void PlanWalk::plan_deletion(TaskId id) {
         change.address = o.address;
         change.previous_address = previous_address(o.address);
         change.deposed = o.deposed;
-        change.provider = o.resource->provider;
+        change.provider = involves_provider_keys(*o.object, n) ? configs_[o.config].recorded : o.resource->provider;
+        change.provider_key = o.object->provider_key;
         change.action = o.forget ? Action::Forget : Action::Delete;
         change.reason = o.reason;
         change.before = before;
@@ -345,7 +348,7 @@ void PlanWalk::refresh_metadata(const InstanceAddress& where, const std::string&
   // What an earlier provider instance is to destroy stays with that instance.
   const bool stays = (options_.mode == PlanMode::Destroy || !deposed.empty()) && paths_ &&
                      paths_->earlier_instance(where.resource) != kNoConfig;
-  if (n != kNoNode && !stays) resource.provider = config_name(n);
+  if (n != kNoNode && !stays && !involves_provider_keys(object, n)) resource.provider = config_name(n);
   if (only_looks_) object.create_before_destroy = graph_.create_before_destroy(n);
   if (unchanged)
     object.dependencies = std::move(configured);

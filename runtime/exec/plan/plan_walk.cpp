@@ -7,6 +7,7 @@
 #include "ir/diagnostics/lower.h"
 #include "ir/diagnostics/runtime.h"
 #include "ir/program/cue_addresses.h"
+#include "ir/program/walk.h"
 #include "runtime/builtin/terraform/other_states.h"
 #include "runtime/exec/actions/action_planner.h"
 #include "runtime/exec/core/object_parts.h"
@@ -64,6 +65,7 @@ bool PlanWalk::make() {
   if (!diags_.has_errors() && !interrupted_) {
     if (!on_demand_) find_named_instances();
     check_moved_away();
+    check_provider_changes();
     check_imports();
   }
   if (!diags_.has_errors() && !interrupted_) {
@@ -193,7 +195,8 @@ void PlanWalk::plan_managed(TaskId id, const ResourceInfo& info, const Schema& t
   input->refresh.schema = &type;
   input->refresh.recorded = recorded != nullptr && recorded->current ? &*recorded->current : nullptr;
   // Only a read tells whether another provider instance reaches the same object.
-  input->refresh.refresh = options_.refresh || (paths_ && paths_->earlier_instance(where.resource) != kNoConfig);
+  input->refresh.refresh = options_.refresh || has_other_provider_key(id, recorded) ||
+                           (paths_ && paths_->earlier_instance(where.resource) != kNoConfig);
   input->refresh.provider_meta = metas_.find(where.resource, info.provider_address);
   if (input->refresh.recorded != nullptr) set_source_type(where, input->refresh);
   input->refresh.refresh |= context_.doubles != nullptr && needs_read(input->refresh.recorded);
@@ -248,6 +251,7 @@ void PlanWalk::planned(TaskId id, const InstanceAddress& where, const StateInsta
                                                    info.range, where.to_string(), secrets);
   if (errors || output.failed) return fail_row(module, task.item, task.row);
 
+  adopt_object(id, where, !before.is_null());
   const bool unreachable =
       paths_ && object != nullptr && before.is_null() && paths_->earlier_instance(where.resource) != kNoConfig;
   if (unreachable) {
@@ -266,6 +270,7 @@ void PlanWalk::planned(TaskId id, const InstanceAddress& where, const StateInsta
     std::optional<InstanceObject> now;
     if (!before.is_null())
       now = refreshed_record(imported ? InstanceObject() : *object, before, type, output.refreshed);
+    if (now) now->provider_key = provider_of(id).key;
     corrections_.push_back({where, {}, std::move(now)});
   }
 
@@ -282,6 +287,7 @@ void PlanWalk::planned(TaskId id, const InstanceAddress& where, const StateInsta
   change.previous_address = previous_address(where);
   change.import = std::move(output.import);
   change.provider = config_name(node(module, task.item));
+  change.provider_key = provider_of(id).key;
   change.action = output.action;
   change.reason = output.reason;
   change.before = before;
@@ -325,10 +331,28 @@ void PlanWalk::planned(TaskId id, const InstanceAddress& where, const StateInsta
 
 // --- replace_triggered_by
 
+namespace {
+
+// The `enabled` of the resource that a trigger names; invalid if it has none.
+InstId switch_of_trigger(const ModuleBody& body, InstId use) {
+  InstId at = body.operand(use, 0);
+  while (body.inst(at).kind == OpKind::Attr || body.inst(at).kind == OpKind::Index) at = body.operand(at, 0);
+  const InstId expand = body.inst(at).kind == OpKind::At ? body.inst(body.operand(at, 0)).domain : InstId();
+  return is_enabled_switch(body, expand) ? expand : InstId();
+}
+
+}  // namespace
+
 bool PlanWalk::triggered(TaskId id, const ResourceInfo& info, bool& waits, bool& failed) {
   Task task = tasks_[id];
   bool out = false;
   for (InstId use : info.replace_triggered_by) {
+    // A disabled resource has no attributes, and triggers nothing.
+    if (const InstId enabled = switch_of_trigger(task.module->body(), use); enabled.valid()) {
+      Evaluated expanded;
+      const Domain* domain = interpreter_.expand(*task.module, enabled, expanded);
+      if (domain != nullptr && domain->rows == 0) continue;
+    }
     Evaluated value = interpreter_.evaluate(*task.module, use, task.row);
     if (!settle(id, value, failed)) {
       waits = !failed;
@@ -356,6 +380,10 @@ bool PlanWalk::trigger_changes(ModuleInstance& module, uint32_t row, InstId use,
     }
     bool indexed = inst.kind == OpKind::Index || inst.kind == OpKind::At;
     if (!indexed) break;
+    if (inst.kind == OpKind::At && switch_of_trigger(body, use).valid()) {
+      at = body.operand(at, 0);
+      break;
+    }
     Evaluated index = interpreter_.evaluate(module, body.operand(at, 1), row);
     InstId base = body.operand(at, 0);
     OpKind base_kind = body.inst(base).kind;
@@ -460,6 +488,7 @@ void PlanWalk::add_read(TaskId id, const InstanceAddress& where, ActionReason re
   InstanceChange change;
   change.address = where;
   change.provider = config_name(node(*task.module, task.item));
+  change.provider_key = provider_of(id).key;
   change.action = Action::Read;
   change.reason = reason;
   change.before = Value::null(type.block.type);
@@ -494,6 +523,10 @@ void PlanWalk::plan_data(TaskId id, const ResourceInfo& info, const Schema& type
   else if (dependency_pending(task, !info.conditions.empty()))
     reason = ActionReason::ReadBecauseDependencyPending;
   if (reason != ActionReason::None) {
+    if (!choose_provider_instance(id, failed)) {
+      if (failed) give_up();
+      return;
+    }
     // A backend or a setting that does not exist must not stop an apply half way.
     if (reads_other_state(info) && !info.in_check &&
         reporter_.report(builtin::validate_state_location(config), module.body(), module.body().operand(info.inst, 0),
@@ -550,6 +583,7 @@ void PlanWalk::finish_data(TaskId id, const InstanceAddress& where, Value value)
   InstanceObject object;
   object.schema_version = type.version;
   object.value = value;
+  object.provider_key = provider_of(id).key;
   corrections_.push_back({where, {}, std::move(object)});
   if (!holds_postconditions(id, info, value)) return fail_row(module, task.item, task.row);
   finish_row(module, task.item, task.row, std::move(value), false);

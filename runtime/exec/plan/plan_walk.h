@@ -62,6 +62,18 @@ class PlanWalk : public Walk {
   void find_named_instances();
   void report_unnamed(const TargetAddress& option, const std::vector<InstanceAddress>& instances);
 
+  // --- plan_provider_keys.cpp: providers with `for_each`
+  // The provider instance of an instance's task, once provider_for() has given it.
+  const ProviderConfig& provider_of(TaskId task);
+  bool has_other_provider_key(TaskId task, const StateInstance* recorded);
+  // Records that the task's provider instance has the object now. `found`: its refresh found the object.
+  void adopt_object(TaskId task, const InstanceAddress& address, bool found);
+  void check_provider_changes();
+  bool involves_provider_keys(const InstanceObject& object, NodeIndex node) const;
+  ConfigIndex provider_instance_of(const Orphan& orphan, NodeIndex node);
+  // False: the task waits, or the instance is gone, which was reported.
+  bool has_provider_instance(TaskId task, const Orphan& orphan);
+
   // --- plan_moves.cpp
   bool move_objects();
   bool check_selected_moves();

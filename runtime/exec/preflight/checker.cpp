@@ -88,7 +88,7 @@ void Checker::check_claim(Inspection& inspection, const BoundRule& rule) {
 
 bool Checker::is_claimed_twice(const Case& c, const Claim& claim) {
   const passes::Order& order = *walk_.context.order;
-  const passes::ConfigIndex config = order.config_of(c.inspection.node);
+  const passes::ConfigIndex config = c.inspection.config;
   Claimant other{c.inspection.change->address.to_string(), place_of(c.inspection.node, c.target.path)};
   // A provider whose configuration is unknown may be about to point somewhere else.
   const runtime::InstanceChange* keeper =
@@ -117,7 +117,7 @@ void Checker::judge_claim(const Case& c, const Claim& claim, const Answer& answe
     return record(c, Status::Passed);
   if (!found) return report(c, finding(c).probably_taken());
   // A duplicate that only got a warning needs no request, so it may have created the object meanwhile.
-  const passes::ConfigIndex config = walk_.context.order->config_of(inspection.node);
+  const passes::ConfigIndex config = inspection.config;
   if (applying_ && c.rule->only_warns && claimed_.at({config, claim.key, claim.location}).has_duplicate)
     return record(c, Status::Passed);
   if (std::ranges::count(releasers, inspection.change) > 0) return report(c, finding(c).created_before_destroy());
@@ -171,7 +171,7 @@ void Checker::ask(const Case& c, Request request, RequestQueue::Done done) {
   request.provider_meta =
       walk_.metas.find(inspection.change->address.resource, order.graph.info(inspection.node).provider_address);
   ++inspection.open_requests;
-  requests_.add(*inspection.provider, order.config_of(inspection.node), std::move(request),
+  requests_.add(*inspection.provider, inspection.config, std::move(request),
                 [&inspection, done = std::move(done)](const Answer& answer) {
                   done(answer);
                   if (--inspection.open_requests == 0 && inspection.on_answered) inspection.on_answered();

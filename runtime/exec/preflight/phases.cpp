@@ -55,14 +55,14 @@ void PlanPhase::provider_configured(const std::string& name, const Value& config
 
 void PlanPhase::add(const runtime::InstanceChange& change, passes::NodeIndex node, const Value& config) {
   if (!checker_ || change.action == runtime::Action::NoOp || !change.after.is_compound()) return;
-  const passes::Order& order = *walk_.context.order;
+  passes::Order& order = *walk_.context.order;
   const TypeRules& rules = checker_->rules_of(order.graph.info(node));
   if (rules.rules.empty()) return;
-  const passes::ConfigIndex index = order.config_of(node);
+  const passes::ConfigIndex index = order.configs.instance(order.config_of(node), change.provider_key);
   const bool known = !unknown_providers_.contains(order.configs[index].name);
   if (known && held_.insert(index).second) providers_.hold({index, false});
   inspections_.emplace(change.address, Inspection{nullptr, node, subject_of(rules, change, config),
-                                                  known ? &providers_.running({index, false}) : nullptr});
+                                                  known ? &providers_.running({index, false}) : nullptr, index});
 }
 
 void PlanPhase::check_all(runtime::PreflightResults& out) {
@@ -105,8 +105,10 @@ bool ApplyPhase::admits(runtime::TaskId task, const runtime::InstanceChange& cha
   if (found == waiting_.end()) return true;
   std::optional<Inspection>& inspection = found->second.inspection;
   if (!inspection) {
-    const TypeRules& rules = checker_->rules_of(walk_.context.order->graph.info(node));
-    inspection = Inspection{&change, node, subject_of(rules, change, config), &provider};
+    passes::Order& order = *walk_.context.order;
+    const TypeRules& rules = checker_->rules_of(order.graph.info(node));
+    inspection = Inspection{&change, node, subject_of(rules, change, config), &provider,
+                            order.configs.instance(order.config_of(node), change.provider_key)};
     std::set<std::string> gone = found->second.rules;
     for (const BoundRule& rule : rules.rules)
       if (found->second.rules.contains(rule->name)) {

@@ -56,7 +56,8 @@ void PlanEffects::index_claims() {
 const PlanEffects::Change* PlanEffects::keeper(const Claim& claim, passes::ConfigIndex config) {
   index_claims();
   for (auto [at, end] = kept_.equal_range(claim.key); at != end; ++at)
-    if (at->second.location == claim.location && at->second.change->provider == order_.configs[config].recorded)
+    if (at->second.location == claim.location && at->second.change->provider == order_.configs[config].recorded &&
+        at->second.change->provider_key == order_.configs[config].key)
       return at->second.change;
   return nullptr;
 }

@@ -36,9 +36,12 @@ bool has_same_endpoint(const SchemaBlock& schema, const Value& prior, const Valu
 }
 
 ProviderUse DestroyProviders::choose(const InstanceChange& change, NodeIndex resource) {
-  const bool as_planned = resource == kNoNode || is_cue(plan_.addresses());
-  const ConfigIndex config = as_planned ? configs_.find(change.provider)
-                                        : configs_.of_resource(graph_[resource].module, graph_[resource].resource);
+  const ConfigIndex configured =
+      resource == kNoNode ? kNoConfig : configs_.of_resource(graph_[resource].module, graph_[resource].resource);
+  const bool has_keys = !change.provider_key.is_none() || (configured != kNoConfig && configs_[configured].needs_key());
+  const bool as_planned = resource == kNoNode || is_cue(plan_.addresses()) || has_keys;
+  const ConfigIndex config =
+      as_planned ? configs_.instance(configs_.find(change.provider), change.provider_key) : configured;
   return {config, config != kNoConfig && inputs(config).use_prior_values};
 }
 

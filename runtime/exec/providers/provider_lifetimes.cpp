@@ -1,25 +1,38 @@
 #include "runtime/exec/providers/provider_lifetimes.h"
 
 #include <utility>
+#include <vector>
 
 namespace pravo::runtime {
 
+// Which instances of a block with `for_each` are needed is known only as they are used, so all holds are on the block.
 void ProviderLifetimes::hold(ProviderUse use) {
+  use.config = configs_.block_of(use.config);
   if (use.config != kNoConfig && pool_[use].users++ == 0) listener_.provider_held(use);
 }
 
 void ProviderLifetimes::release(ProviderUse use) {
   if (use.config == kNoConfig) return;
+  use.config = configs_.block_of(use.config);
   ProviderPool::Entry& entry = pool_[use];
   PRAVOC_CHECK(entry.users > 0);
   if (--entry.users > 0) return;
-  std::shared_ptr<LeaseProvider> replacement;
-  if (auto node = lease_providers_.extract(use.index())) replacement = std::move(node.mapped());
-  std::shared_ptr<provider::Provider> instance = pool_.take(use);
-  const bool at_once = instance == nullptr || instance->immediate();
-  auto stop = [instance = std::move(instance), replacement = std::move(replacement)]() mutable {
-    replacement.reset();
-    instance.reset();
+  std::vector<std::shared_ptr<LeaseProvider>> replacements;
+  std::vector<std::shared_ptr<provider::Provider>> instances;
+  auto take = [&](ProviderUse one) {
+    if (auto node = lease_providers_.extract(one.index())) replacements.push_back(std::move(node.mapped()));
+    if (std::shared_ptr<provider::Provider> instance = pool_.take(one)) instances.push_back(std::move(instance));
+  };
+  take(use);
+  if (configs_[use.config].expand.valid())
+    pool_.for_each([&](ProviderUse other, ProviderPool::Entry&) {
+      if (other.recorded == use.recorded && other.config != kNoConfig && configs_[other.config].block == use.config)
+        take(other);
+    });
+  const bool at_once = instances.empty() || instances.front()->immediate();
+  auto stop = [instances = std::move(instances), replacements = std::move(replacements)]() mutable {
+    replacements.clear();
+    instances.clear();
   };
   if (!at_once) return scheduler_.offload_end(std::move(stop), [this, use] { listener_.provider_ended(use); });
   stop();
@@ -37,10 +50,10 @@ void ProviderLifetimes::release_all_except(const std::map<uint32_t, uint32_t>& k
 }
 
 ProviderLifetimes::Status ProviderLifetimes::request(ProviderUse use) {
-  const ProviderPool::Entry& entry = pool_[use];
-  if (entry.refused) return Status::Failed;
-  if (entry.users == 0) hold(use);
-  return entry.state;
+  const ProviderPool::Entry& block = pool_[{configs_.block_of(use.config), use.recorded}];
+  if (block.refused) return Status::Failed;
+  if (block.users == 0) hold(use);
+  return pool_[use].state;
 }
 
 void ProviderLifetimes::start(ProviderUse use, const Value& config,

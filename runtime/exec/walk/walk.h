@@ -114,6 +114,19 @@ class Walk : public EffectSource, public TaskRunner, protected InstanceSteps, pr
   // The one for an object of the state: of its resource, where the configuration has that, else as recorded. kNoConfig
   // where that is gone.
   ConfigIndex config_of_recorded(const ResourceAddress& address, std::string_view recorded);
+  // --- walk_provider_keys.cpp: providers with `for_each`. False: the task waits, or has `failed`.
+  // Turns a block into the instance that `key`, an instruction of `module`, selects.
+  bool select_provider(TaskId task, ModuleInstance& module, InstId key, uint32_t row, ProviderUse& use, bool& failed);
+  // The same for the provider of a resource's instance. It leaves a provider without `for_each` as it is.
+  bool select_provider_of(TaskId task, ModuleInstance& module, uint32_t resource, uint32_t row, ProviderUse& use,
+                          bool& failed);
+  // The same for the task of an instance. provider_instance() has the result.
+  bool choose_provider_instance(TaskId task, bool& failed);
+  // The row of a provider instance in its block's `for_each`, 0 without one; kNoIndex if there is no such instance.
+  bool find_provider_row(TaskId task, ProviderUse use, uint32_t& row, bool& failed);
+  // The instance of a module that has provider blocks: there is one. Null: `result` says why, or there is none.
+  ModuleInstance* only_instance(Interpreter& interpreter, uint32_t module, Evaluated& result) const;
+
   // A configuration with the values of a state, and unknowns for ephemeral resources. Nothing where evaluation fails.
   std::optional<Value> prior_provider_config(const ProviderConfig& config, const SchemaBlock& schema,
                                              const State& state);

@@ -27,6 +27,10 @@ provider::Provider* Walk::provider_for(TaskId task, ProviderUse use, bool& faile
   }
   if (context_.doubles != nullptr)
     if (provider::Provider* mock = context_.doubles->mock(configs_[use.config])) return mock;
+  if (tasks_[task].kind == TaskKind::Instance && configs_[use.config].needs_key()) {
+    if (!choose_provider_instance(task, failed)) return nullptr;
+    use.config = provider_instance(task, use.config);
+  }
   const ProviderLifetimes::Status status = providers_.request(use);
   failed = status == ProviderLifetimes::Status::Failed;
   if (failed) return nullptr;
@@ -62,13 +66,9 @@ ConfigIndex Walk::config_of_recorded(const ResourceAddress& address, std::string
   return configs_.find(recorded);
 }
 
-namespace {
-
-// The instance of a module that has provider blocks: there is one. Null: `result` says why, or there is none.
-ModuleInstance* only_instance(Interpreter& interpreter, const StaticModules& modules, uint32_t module,
-                              Evaluated& result) {
+ModuleInstance* Walk::only_instance(Interpreter& interpreter, uint32_t module, Evaluated& result) const {
   std::vector<uint32_t> calls;
-  for (uint32_t m = module; modules[m].parent != UINT32_MAX; m = modules[m].parent) calls.push_back(modules[m].call);
+  for (uint32_t m = module; modules_[m].parent != UINT32_MAX; m = modules_[m].parent) calls.push_back(modules_[m].call);
   ModuleInstance* at = &interpreter.root();
   result.state = Slot::State::Ready;
   for (size_t i = calls.size(); i-- > 0;) {
@@ -78,8 +78,6 @@ ModuleInstance* only_instance(Interpreter& interpreter, const StaticModules& mod
   }
   return at;
 }
-
-}  // namespace
 
 Interpreter& Walk::interpreter_of_state() {
   if (!of_state_) {
@@ -100,9 +98,12 @@ std::optional<Value> Walk::prior_provider_config(const ProviderConfig& config, c
   StateEffects effects(context_.program, providers_.registry(), state);
   Interpreter interpreter(context_.program, effects, host_, interpreter_options(context_, applying_));
   Evaluated result;
-  ModuleInstance* module = only_instance(interpreter, modules_, config.module, result);
+  ModuleInstance* module = only_instance(interpreter, config.module, result);
   if (module == nullptr) return std::nullopt;
-  result = interpreter.evaluate(*module, module->body().operand(config.inst, 0));
+  const Domain* instances = interpreter.expand(*module, config.expand, result);
+  const uint32_t row = instances == nullptr ? kNoIndex : instances->find(config.key);
+  if (row == kNoIndex) return std::nullopt;
+  result = interpreter.evaluate(*module, module->body().operand(config.inst, 0), row);
   if (!result.ready()) return std::nullopt;
   provider::Messages messages;
   Value coerced = coerce_config(schema, result.value, messages);
@@ -121,13 +122,20 @@ bool Walk::configure_provider(TaskId task, ProviderUse use, bool& failed) {
   const ModuleBody& body = modules_.body(config.module);
   InstId written = config.inst.valid() ? body.operand(config.inst, 0) : InstId();
   SourceRange place = config.inst.valid() ? body.range(config.inst) : SourceRange();
+  uint32_t row = 0;
+  if (!find_provider_row(task, use, row, failed)) return false;
+  if (row == kNoIndex) {
+    diags_.emit(place, diag::NoProviderInstance, config.name);
+    failed = true;
+    return false;
+  }
   Value value = empty_block(schema->provider);
   // The built-in provider takes whatever is written, as it always did.
   if (written.valid() && config.address != kBuiltinProvider) {
     Interpreter& interpreter = use.recorded ? interpreter_of_state() : interpreter_;
     Evaluated result;
-    ModuleInstance* module = only_instance(interpreter, modules_, config.module, result);
-    if (module != nullptr) result = interpreter.evaluate(*module, written);
+    ModuleInstance* module = only_instance(interpreter, config.module, result);
+    if (module != nullptr) result = interpreter.evaluate(*module, written, row);
     if (!settle(task, result, failed, interpreter)) return false;
     if (module != nullptr) value = std::move(result.value);
     provider::Messages messages;

@@ -7,6 +7,7 @@
 #include "frontend/hcl/char_class.h"
 #include "frontend/terraform/load/address.h"
 #include "ir/functions/functions.h"
+#include "ir/program/address.h"
 #include "tools/pravoc/terminal/terminal.h"
 
 namespace pravo::cli {
@@ -40,7 +41,8 @@ class Completer {
     for (const ModuleCallInfo& call : root.calls) {
       if (base_ == "module")
         add(program_.text(call.name));
-      else if (call.expand.valid() && base_ == fmt::format("module.{}", program_.text(call.name)))
+      else if (key_kind(root, call.expand) != InstanceKey::Kind::None &&
+               base_ == fmt::format("module.{}", program_.text(call.name)))
         repeated_ = true;
     }
     for (const ResourceInfo& resource : root.resources) this->resource(resource);
@@ -80,7 +82,9 @@ class Completer {
     if (base_.empty()) add(mode.empty() ? type : mode, ".");
     if (!mode.empty() && base_ == mode) add(type, ".");
     if (base_ == first) add(name);
-    if (resource.expand.valid() && base_ == fmt::format("{}.{}", first, name)) repeated_ = true;
+    if (key_kind(program_.body(ModuleId(0)), resource.expand) != InstanceKey::Kind::None &&
+        base_ == fmt::format("{}.{}", first, name))
+      repeated_ = true;
   }
 
   void parts(const Outline& outline) {
