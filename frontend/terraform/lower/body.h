@@ -14,7 +14,6 @@
 //   resources.cpp    resources, providers, provisioners
 //   modules.cpp      module calls
 //   actions.cpp      action triggers
-
 //   instances.cpp    `enabled`, and the instances of providers
 //   conditions.cpp   validations, preconditions, postconditions, assertions
 //   imports.cpp      import, moved and removed blocks

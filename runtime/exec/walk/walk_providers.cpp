@@ -27,7 +27,7 @@ provider::Provider* Walk::provider_for(TaskId task, ProviderUse use, bool& faile
   }
   if (context_.doubles != nullptr)
     if (provider::Provider* mock = context_.doubles->mock(configs_[use.config])) return mock;
-  if (tasks_[task].kind == TaskKind::Instance && configs_[use.config].needs_key()) {
+  if (tasks_[task].module != nullptr && configs_[use.config].needs_key()) {
     if (!choose_provider_instance(task, failed)) return nullptr;
     use.config = provider_instance(task, use.config);
   }
