@@ -72,7 +72,9 @@ struct Question {
         answer = provider->validate_ephemeral(request);
         return;
       case ResourceMode::List:
-        break;
+        answer =
+            provider->validate_list({type, config, Value::unknown(Type::boolean()), Value::unknown(Type::number())});
+        return;
       case ResourceMode::Action:
         answer = provider->validate_action(request);
         return;
@@ -193,6 +195,7 @@ class Validation {
     const SchemaTable& table = info.mode == ResourceMode::Managed  ? schemas.resources
                                : info.mode == ResourceMode::Data   ? schemas.data_sources
                                : info.mode == ResourceMode::Action ? schemas.actions
+                               : info.mode == ResourceMode::List   ? schemas.list_resources
                                                                    : schemas.ephemeral_resources;
     const std::string_view type = program_.text(info.type);
     const Schema* schema = table.find(type);

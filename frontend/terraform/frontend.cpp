@@ -68,6 +68,7 @@ load::LoadOptions resolve_directories(const LoadOptions& options) {
   out.data_directory = options.environment.get("TF_DATA_DIR", out.data_directory);
   out.threads = options.threads;
   out.tests = options.tests;
+  out.queries = options.queries;
   out.dialect = options.dialect;
   out.statics = options.statics;
   out.test_directory = options.test_directory;

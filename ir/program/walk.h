@@ -77,6 +77,10 @@ inline bool is_expand(OpKind kind) { return kind == OpKind::ExpandCount || kind 
 inline bool is_enabled_switch(const ModuleBody& body, InstId expand) {
   return expand.valid() && body.inst(expand).kind == OpKind::ExpandCount && (body.inst(expand).flags & kEnabled) != 0;
 }
+// A `list` block is a `data` instruction, but nothing of it is stored.
+inline bool is_list_block(const ModuleBody& body, InstId id) {
+  return id.valid() && body.inst(id).kind == OpKind::Data && (body.inst(id).flags & kListBlock) != 0;
+}
 
 // --- rows of side tables, by instruction (rows are in the order of their instructions); null: there is none
 

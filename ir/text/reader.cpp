@@ -98,6 +98,7 @@ bool BodyReader::instruction() {
     uint16_t allowed = allowed_flags(inst.kind);
     for (const FlagWord& word : flag_words())
       if ((allowed & word.flag) != 0 && in_.accept_word(word.word)) inst.flags |= word.flag;
+    if (inst.kind == OpKind::Data && (inst.flags & kListBlock) != 0) body_.resources.back().mode = ResourceMode::List;
     // What a resource is made of stands behind its clauses.
     bool effect = op_info(inst.kind).payload == PayloadKind::Resource;
     if (!effect && !operands(id)) return false;

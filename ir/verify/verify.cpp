@@ -458,7 +458,9 @@ void BodyVerifier::check_resources() {
                                : row.mode == ResourceMode::Data   ? OpKind::Data
                                : row.mode == ResourceMode::Action ? OpKind::Action
                                                                   : OpKind::Ephemeral;
-               if (inst.kind != wanted) report(7, row.inst, "the row has a different mode");
+               if (row.mode == ResourceMode::List) wanted = OpKind::Data;
+               if (inst.kind != wanted || (row.mode == ResourceMode::List) != ((inst.flags & kListBlock) != 0))
+                 report(7, row.inst, "the row has a different mode");
                if (inst.payload != i) report(7, row.inst, "the row is not the one that the instruction names");
                check_unique(seen, std::tuple(row.mode, row.type, row.name), row.inst);
                bool collects = row.collect.valid() && body_.inst(row.collect).kind == OpKind::Collect &&

@@ -68,7 +68,7 @@ void MarkChecker::check_body(ModuleId module) {
       case OpKind::Resource:
       case OpKind::Data:
       case OpKind::Action:
-        resource(module, id);
+        if (!is_list_block(body, id)) resource(module, id);
         break;
       case OpKind::ProviderCall:
         provider_call(module, id);
@@ -298,7 +298,8 @@ void MarkChecker::use(ModuleId module, InstId id) {
     case UseKind::BlockExpand: {
       // The configuration of a provider or an ephemeral resource is neither stored nor shown.
       OpKind user = target.valid() ? body.inst(target).kind : OpKind::Resource;
-      if (user != OpKind::Resource && user != OpKind::Data && user != OpKind::Action) return;
+      if ((user != OpKind::Resource && user != OpKind::Data && user != OpKind::Action) || is_list_block(body, target))
+        return;
       if (facts_.trees.is_clean(tree(module, value)) || makes_only_write_only(module, id)) return;
       if (facts_.trees.has_own(tree(module, value), MarkSet::Ephemeral)) {
         std::string owner = target.valid() ? node_name(program_, module, target) : "a resource";

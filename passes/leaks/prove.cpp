@@ -220,6 +220,13 @@ class Prover {
     std::string name = resource_address(program_, info);
     std::string provider = fmt::format("provider `{}`", program_.text(info.provider_local_name));
     InstId config = body.operand(info.inst, 0);
+    if (info.mode == ResourceMode::List) {
+      const SecretPlace place{PlaceKind::Provider, fmt::format("the arguments of {}", address(module, name)), provider,
+                              info.range};
+      for (InstId value : {info.inst, info.include_resource, info.limit})
+        if (value.valid()) takes(module, body.operand(value, 0), place);
+      return;
+    }
     if (info.mode == ResourceMode::Ephemeral) {
       takes(
           module, config,

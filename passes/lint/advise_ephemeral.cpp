@@ -73,7 +73,10 @@ class ReachWalk {
       case OpKind::Action:
       case OpKind::Data: {
         const ResourceInfo& info = body.resources[inst.payload];
-        config(body, body.operand(id, 0), find_schema(program_, info, schemas_));
+        if (info.mode == ResourceMode::List)
+          ephemeral_.push_back(body.operand(id, 0));
+        else
+          config(body, body.operand(id, 0), find_schema(program_, info, schemas_));
         break;
       }
       case OpKind::Output:

@@ -56,10 +56,11 @@ class SinkFinder {
 
   void instruction(InstId id) {
     const Inst& inst = body_.inst(id);
-    if (inst.kind == OpKind::Resource || inst.kind == OpKind::Data || inst.kind == OpKind::Action) {
+    const bool list = is_list_block(body_, id);
+    if (inst.kind == OpKind::Resource || inst.kind == OpKind::Action || (inst.kind == OpKind::Data && !list)) {
       const ResourceInfo& info = body_.resources[inst.payload];
       block(info, body_.operand(id, 0), find_schema(program_, info, &schemas_), "");
-    } else if (inst.kind == OpKind::Ephemeral) {
+    } else if (inst.kind == OpKind::Ephemeral || list) {
       add(SecretUseKind::Transient, id, 0,
           fmt::format("`{}`", resource_address(program_, body_.resources[inst.payload])));
     } else if (inst.kind == OpKind::Provider) {

@@ -9,6 +9,7 @@ namespace pravo::passes {
 
 MarkTreeId BodyMarks::result(InstId id) {
   const ResourceInfo& info = body_.resources[body_.inst(id).payload];
+  if (info.mode == ResourceMode::List) return listed(info);
   const SchemaBlock* schema = find_schema(program_, info, schemas_);
   MarkTreeId result = trees_.without(recorded(body_.operand(id, 0), schema, 0), MarkSet::Ephemeral);
   // Terraform loses the marks of attributes that repeat others (docs/reference/marks.md).
@@ -24,6 +25,21 @@ MarkTreeId BodyMarks::result(InstId id) {
     result = trees_.join(result, schema_marks(*schema, body_.operand(id, 0), 0));
   if (info.mode == ResourceMode::Ephemeral) result = trees_.with_whole(result, MarkSet::Ephemeral);
   return result;
+}
+
+// `data[*].state` of a list holds objects of the resource type. The arguments are no part of the result.
+MarkTreeId BodyMarks::listed(const ResourceInfo& list) {
+  ResourceInfo resource = list;
+  resource.mode = ResourceMode::Managed;
+  const SchemaBlock* schema = find_schema(program_, resource, schemas_);
+  if (schema == nullptr || !schema->any_sensitive) return trees_.clean();
+  auto within = [&](std::string_view name, MarkTreeId tree) {
+    return trees_.make(MarkSet::None, {{FieldKey::name(program_.names->intern(name)), tree}}, trees_.clean());
+  };
+  MarkTreeId state = schema_marks(*schema, InstId(), 0);
+  for (const SchemaNestedBlock& block : schema->blocks)
+    if (block.block.any_sensitive) state = trees_.join(state, within(block.name, trees_.leaf(MarkSet::Sensitive)));
+  return within("data", trees_.with_each(within("state", state)));
 }
 
 // All blocks of a type as the result holds them, from the tree of one.

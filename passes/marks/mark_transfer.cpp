@@ -40,7 +40,7 @@ bool is_mark_source(const Program& program, const ModuleBody& body, const Inst& 
     case OpKind::Resource:
     case OpKind::Data: {
       const SchemaBlock* schema = find_schema(program, body.resources[inst.payload], schemas);
-      return schema != nullptr && schema->any_sensitive;
+      return (schema != nullptr && schema->any_sensitive) || body.resources[inst.payload].mode == ResourceMode::List;
     }
     case OpKind::Const:
     case OpKind::Unknown:

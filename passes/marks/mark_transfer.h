@@ -65,6 +65,7 @@ class BodyMarks {
 
   // --- mark_results.cpp: what providers give back
   MarkTreeId result(InstId id);
+  MarkTreeId listed(const ResourceInfo& list);
   MarkTreeId recorded(InstId config, const SchemaBlock* schema, unsigned depth);
   MarkTreeId recorded_blocks(InstId blocks, const SchemaNestedBlock* schema, unsigned depth);
   MarkTreeId nested(NestingMode nesting, MarkTreeId one);

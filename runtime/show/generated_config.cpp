@@ -25,6 +25,13 @@ struct Item {
   bool on_one_line() const { return !is_block && text.find('\n') == std::string::npos; }
 };
 
+Item argument_item(std::string name, std::string text) {
+  Item item;
+  item.name = std::move(name);
+  item.text = std::move(text);
+  return item;
+}
+
 // A JSON document in a string is easier to read, and to change, as what it is made of. Only where that makes the very
 // same text: a document that is written in another way would be a change.
 std::string expression(const Value& value) {
@@ -71,13 +78,14 @@ Value nested_value(const SchemaObject& nested, const Value& value) {
   return Value::object(value.keys(), std::move(elements));
 }
 
-std::vector<Item> items_of(const SchemaBlock& schema, const Value& object, bool top) {
+std::vector<Item> items_of(const SchemaBlock& schema, const Value& object, bool top, bool chosen) {
   std::vector<Item> out;
   for (const SchemaAttribute& attribute : schema.attributes) {
     if (!is_configurable(attribute)) continue;
     // Providers of the old SDK let an `id` through here that no configuration can set.
     if (top && attribute.name == "id" && attribute.computed) continue;
     const Value& value = *object.find(attribute.name);
+    if (chosen && value.is_null() && !attribute.required) continue;
     Item item;
     item.name = attribute.name;
     if (attribute.sensitive || attribute.write_only || any(value.deep_marks())) {
@@ -102,7 +110,7 @@ std::vector<Item> items_of(const SchemaBlock& schema, const Value& object, bool 
         append_quoted(item.name, value.key(i).view());
       }
       item.is_block = true;
-      item.block = items_of(nested.block, single ? value : value.element(i), false);
+      item.block = items_of(nested.block, single ? value : value.element(i), false, chosen);
       out.push_back(std::move(item));
     }
   }
@@ -146,16 +154,25 @@ std::string generate_config(const ResourceAddress& address, const SchemaBlock& s
                             std::string_view id, std::string_view provider) {
   std::string out = "# __generated__ by Terraform";
   if (!id.empty()) append_quoted(out.append(" from "), id);
-  out += fmt::format("\nresource \"{}\" \"{}\" {{\n", address.type, address.name);
-  std::vector<Item> items = items_of(schema, object, true);
-  if (!provider.empty()) {
-    Item item;
-    item.name = "provider";
-    item.text = provider;
-    items.insert(items.begin(), std::move(item));
-  }
+  return escape_controls(out) + "\n" + generate_resource_block(address, schema, object, provider, false) + "\n";
+}
+
+std::string generate_resource_block(const ResourceAddress& address, const SchemaBlock& schema, const Value& object,
+                                    std::string_view provider, bool chosen) {
+  std::string out = fmt::format("resource \"{}\" \"{}\" {{\n", address.type, address.name);
+  std::vector<Item> items = items_of(schema, object, true, chosen);
+  if (!provider.empty()) items.insert(items.begin(), argument_item("provider", std::string(provider)));
   write_items(out, items, 2);
-  return escape_controls(out) + "}\n";
+  return escape_controls(out) + "}";
+}
+
+std::string generate_import_block(const ResourceAddress& address, const Value& identity, std::string_view provider) {
+  std::string out = "import {\n";
+  write_items(out,
+              {argument_item("to", address.to_string()), argument_item("provider", std::string(provider)),
+               argument_item("identity", builtin::encode_parsable_expression(identity))},
+              2);
+  return escape_controls(out) + "}";
 }
 
 std::string_view generated_header() {

@@ -16,6 +16,13 @@ namespace pravo::runtime {
 std::string generate_config(const ResourceAddress& address, const SchemaBlock& schema, const Value& object,
                             std::string_view id, std::string_view provider);
 
+// The block alone, without the comment and the last line break. `chosen`: the provider has made `object` a
+// configuration, so its null attributes are left out.
+std::string generate_resource_block(const ResourceAddress& address, const SchemaBlock& schema, const Value& object,
+                                    std::string_view provider, bool chosen);
+// An `import` block for an object with this identity, without the last line break.
+std::string generate_import_block(const ResourceAddress& address, const Value& identity, std::string_view provider);
+
 // What stands at the top of a file of such blocks. Tools look for its first line.
 std::string_view generated_header();
 

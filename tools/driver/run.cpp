@@ -53,6 +53,7 @@ CompileOptions Run::compile_options() const {
   options.tags = settings_.tags;
   options.ask = host_.ask;
   options.deprecations = settings_.deprecations;
+  options.queries = settings_.queries;
   options.planning = true;
   options.keep_syntax = false;
   return options;
@@ -141,7 +142,7 @@ bool Run::lock(std::string_view operation, std::chrono::milliseconds timeout) {
 runtime::PlanResult Run::plan(const runtime::PlanOptions& options, runtime::State prior) {
   runtime::PlanResult result = runtime::make_plan(*context_, *providers_, options, std::move(prior), diags);
   if (result.plan) result.plan->tags = settings_.tags;
-  if (!result.plan || options.import || options.generate_config) return result;
+  if (!result.plan || options.import || options.generate_config || options.query != nullptr) return result;
   // Without a configuration, a refresh must not take the outputs for removed.
   if (options.mode == runtime::PlanMode::RefreshOnly && !compilation_->configuration->has_files())
     result.plan->outputs.clear();

@@ -20,6 +20,8 @@ struct Declarations {
 };
 
 void decode_file(FileContext& context, Declarations& out);
+// A query file (`*.tfquery.hcl`), whose blocks join those of the root module.
+void decode_query_file(FileContext& context, Declarations& out);
 
 // A test file (`*.tftest.hcl`).
 void decode_test_file(FileContext& context, TestFile& out);

@@ -70,6 +70,8 @@ bool sort_into(DirectoryFiles& files, std::string_view name) {
     files.tofu.emplace_back(name);
   } else if (strip(stem, ".tftest.hcl") || strip(stem, ".tftest.json")) {
     files.tests.emplace_back(name);
+  } else if (strip(stem, ".tfquery.hcl") || strip(stem, ".tfquery.json")) {
+    files.queries.emplace_back(name);
   } else if (strip(stem, ".tfmock.hcl") || strip(stem, ".tfmock.json")) {
     files.mocks.emplace_back(name);
   } else if (stem.ends_with(".auto.tfvars") || stem.ends_with(".auto.tfvars.json")) {
@@ -97,7 +99,8 @@ DirectoryFiles list_directory(const std::string& path) {
     if (sort_into(files, entry.name) && entry.kind != FileKind::Regular) files.all_regular = false;
   }
   if (error) files.error = system_error(error.value());
-  for (auto* list : {&files.primary, &files.overrides, &files.tofu, &files.tests, &files.mocks, &files.tfvars})
+  for (auto* list :
+       {&files.primary, &files.overrides, &files.tofu, &files.tests, &files.mocks, &files.tfvars, &files.queries})
     std::sort(list->begin(), list->end());
   return files;
 }

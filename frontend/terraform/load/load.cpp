@@ -85,7 +85,8 @@ class Loader {
       if (const Module* known = main_ == nullptr ? nullptr : main_->known(module.canonical)) {
         module = *known;
       } else {
-        read_module(places_[i].path, i == 0, options_.threads, configuration_, module, sources_, names_, diags_);
+        read_module(places_[i].path, i == 0, options_.threads, configuration_, module, sources_, names_, diags_,
+                    i == 0 && main_ == nullptr && options_.queries);
         read.push_back(&module);
       }
       for (ModuleCall& call : module.calls) resolve(i, call);

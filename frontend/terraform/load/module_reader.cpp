@@ -26,7 +26,7 @@ class ModuleReader {
         names_(names),
         diags_(diags) {}
 
-  void read(bool root) {
+  void read(bool root, bool queries) {
     DirectoryFiles files = list_directory(path_);
     if (!files.error.empty()) {
       diags_.emit({}, diag::DirectoryUnreadable, path_, files.error);
@@ -42,11 +42,14 @@ class ModuleReader {
     module_.tofu_files = std::move(files.tofu);
 
     std::vector<std::string> names = std::move(files.primary);
+    first_query_ = names.size();
+    if (queries) names.insert(names.end(), files.queries.begin(), files.queries.end());
     size_t primaries = names.size();
     names.insert(names.end(), files.overrides.begin(), files.overrides.end());
     if (root) {
       configuration_.root_tests = std::move(files.tests);
       configuration_.root_tfvars = std::move(files.tfvars);
+      configuration_.root_queries = std::move(files.queries);
     }
     auto parsed = parse_files(path_, module_.directory, names, files.all_regular, threads_, configuration_.trees,
                               sources_, diags_);
@@ -77,7 +80,7 @@ class ModuleReader {
       if (parsed[i].tree != nullptr) {
         cancellation_point();
         FileContext context{sources_, names_, diags_, *parsed[i].tree, false, false, module_.dialect};
-        decode_file(context, declarations);
+        (i < first_query_ ? decode_file : decode_query_file)(context, declarations);
       }
     drop_duplicates(module_, names_, diags_);
     for (size_t i = primaries; i < parsed.size(); ++i) {
@@ -109,13 +112,14 @@ class ModuleReader {
   SourceManager& sources_;
   Names& names_;
   Diagnostics& diags_;
+  size_t first_query_ = 0;  // query files follow the other primary files
 };
 
 }  // namespace
 
 void read_module(const std::string& path, bool root, unsigned threads, Configuration& configuration, Module& module,
-                 SourceManager& sources, Names& names, Diagnostics& diags) {
-  ModuleReader(path, threads, configuration, module, sources, names, diags).read(root);
+                 SourceManager& sources, Names& names, Diagnostics& diags, bool queries) {
+  ModuleReader(path, threads, configuration, module, sources, names, diags).read(root, queries);
 }
 
 }  // namespace pravo::load

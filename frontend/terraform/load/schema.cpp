@@ -26,7 +26,6 @@ constexpr BlockRow kFileBlocks[] = {
     {"check", kName},
     {"removed"},
     {"action", kTypeAndName},
-    {"list", kTypeAndName, Newer},
     {"language", {}, NewerRead},
 };
 
@@ -98,6 +97,12 @@ constexpr ArgumentRow kRemovedLifecycleArguments[] = {{"destroy"}};
 constexpr ArgumentRow kLanguageArguments[] = {{"edition"}, {"experiments"}};
 constexpr BlockRow kLanguageBlocks[] = {{"compatible_with"}};
 
+constexpr BlockRow kQueryFileBlocks[] = {{"list", kTypeAndName}, {"provider", kName}, {"variable", kName}, {"locals"}};
+constexpr ArgumentRow kListArguments[] = {
+    {"provider", Required}, {"count"}, {"for_each"}, {"include_resource"}, {"limit"},
+};
+constexpr BlockRow kListBlocks[] = {{"config"}};
+
 constexpr BlockRow kTestFileBlocks[] = {
     {"run", kName},        {"variables"},     {"provider", kName}, {"mock_provider", kName},
     {"override_resource"}, {"override_data"}, {"override_module"}, {"test", {}, Newer},
@@ -150,6 +155,8 @@ const BodySchema kRemovedLifecycle{"a `lifecycle` block", kRemovedLifecycleArgum
 const BodySchema kDynamic{"a `dynamic` block", kDynamicArguments, kDynamicBlocks};
 
 const BodySchema kLanguage{"a `language` block", kLanguageArguments, kLanguageBlocks};
+const BodySchema kQueryFile{"a query file", {}, kQueryFileBlocks};
+const BodySchema kList{"a `list` block", kListArguments, kListBlocks};
 const BodySchema kTestFile{"a test file", {}, kTestFileBlocks};
 const BodySchema kTestRun{"a `run` block", kTestRunArguments, kTestRunBlocks};
 const BodySchema kTestPlanOptions{"a `plan_options` block", kTestPlanOptionsArguments, {}};

@@ -61,6 +61,8 @@ extern const BodySchema kRemoved;
 extern const BodySchema kRemovedLifecycle;
 extern const BodySchema kDynamic;
 extern const BodySchema kLanguage;
+extern const BodySchema kQueryFile;
+extern const BodySchema kList;
 extern const BodySchema kTestFile;
 extern const BodySchema kTestRun;
 extern const BodySchema kTestPlanOptions;

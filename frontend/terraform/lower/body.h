@@ -15,6 +15,7 @@
 //   modules.cpp      module calls
 //   actions.cpp      action triggers
 //   instances.cpp    `enabled`, and the instances of providers
+//   lists.cpp        `list` blocks
 //   conditions.cpp   validations, preconditions, postconditions, assertions
 //   imports.cpp      import, moved and removed blocks
 //   removed.cpp      the provisioners of removed blocks
@@ -355,6 +356,10 @@ class BodyLowering {
   Ref enabled_instance(InstId value, SourceRange range);
   // Invalid where the reference has no key.
   InstId lower_provider_key(const load::ProviderRef& provider, const Context& context, InstId user);
+
+  // --- lists.cpp
+  bool has_lists() const;
+  void lower_list_arguments(uint32_t index, const Context& context);
 
   // --- conditions.cpp
   InstId lower_condition(const load::CheckRule& rule, ConditionKind kind, InstId guarded, const Context& context);

@@ -144,7 +144,7 @@ const BodyLowering::ResourceType& BodyLowering::resource_type(const load::Resour
   if (const ProviderSchema* known = shared_.provider_schema(type.address)) {
     type.schema = schemas_of(*known, resource.mode).find(type_name);
     if (type.schema != nullptr) {
-      type.result = types_.intern(type.schema->block.type);
+      if (resource.mode != load::ResourceMode::List) type.result = types_.intern(type.schema->block.type);
     } else {
       type.unknown_type = true;
     }

@@ -145,6 +145,7 @@ void BodyLowering::lower_resource(uint32_t index) {
   else
     operands[0] = unknown(resource.header);
   if (resource.provider) body_.resources[index].provider_key = lower_provider_key(*resource.provider, context, inst);
+  if (resource.mode == load::ResourceMode::List) lower_list_arguments(index, context);
   InstId provider = provider_of(index);
   if (provider.valid()) {
     operands[1] = {provider, body_.range(provider)};

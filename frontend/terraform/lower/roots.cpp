@@ -43,6 +43,7 @@ BodyLowering::Resolved BodyLowering::resolve(NodeId root, const Steps& steps) {
   if (text == "self") return resolve_self(root, steps);
   if (is_meta_root(text)) return resolve_meta(root, steps);
   if (text == "ephemeral") return resolve_resource(load::ResourceMode::Ephemeral, root, steps, 1);
+  if (text == "list" && has_lists()) return resolve_resource(load::ResourceMode::List, root, steps, 1);
   if (text == "resource") return resolve_resource(load::ResourceMode::Managed, root, steps, 1);
   if (text == "action") {
     report_certain(reference_range(root, steps, steps.size()), diag::ActionAsValue);

@@ -89,6 +89,7 @@ const Schema* resource_schema(provider::Registry& providers, const Program& prog
   const SchemaTable& table = info.mode == ResourceMode::Managed  ? provider->resources
                              : info.mode == ResourceMode::Data   ? provider->data_sources
                              : info.mode == ResourceMode::Action ? provider->actions
+                             : info.mode == ResourceMode::List   ? provider->list_resources
                                                                  : provider->ephemeral_resources;
   return table.find(program.text(info.type));
 }

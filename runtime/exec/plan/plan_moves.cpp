@@ -45,7 +45,7 @@ bool PlanWalk::move_objects() {
   if (paths_) paths_->follow_renamed_instances();
   for (const BlockedMove& blocked : moved_.blocked)
     diags_.emit({}, diag::MoveBlocked, blocked.from, blocked.to).address(blocked.from);
-  return !selection_.active() || check_selected_moves();
+  return !selection_.active() || options_.query != nullptr || check_selected_moves();
 }
 
 // A plan for a part can leave out no object that moves: at its old address it would be destroyed one day, and at the

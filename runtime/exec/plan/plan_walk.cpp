@@ -37,6 +37,8 @@ bool PlanWalk::make() {
       diags_.emit({}, diag::AlreadyManaged, options_.import->address.to_string());
       return true;
     }
+  } else if (options_.query != nullptr) {
+    if (!move_objects()) return true;
   } else {
     if (!find_named()) return true;
     if (plan_.partial() && !plan_.is_invoke()) diags_.emit({}, diag::PartialPlan);
@@ -62,6 +64,11 @@ bool PlanWalk::make() {
     instances_.add_module(interpreter_.root());
   else
     run();
+  // The plan of a query is only the means of evaluating its lists.
+  if (options_.query != nullptr) {
+    end();
+    return !interrupted_ && !context_.stopping();
+  }
   if (!diags_.has_errors() && !interrupted_) {
     if (!on_demand_) find_named_instances();
     check_moved_away();
@@ -133,6 +140,7 @@ void PlanWalk::run_instance(TaskId id) {
     return fail_row(module, task.item, task.row);
   }
   if (info.mode == ResourceMode::Data) return plan_data(id, info, *type);
+  if (info.mode == ResourceMode::List) return run_list(id, info, *type);
   PRAVOC_CHECK(info.mode == ResourceMode::Managed);
   plan_managed(id, info, *type);
 }

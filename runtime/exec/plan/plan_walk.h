@@ -74,6 +74,11 @@ class PlanWalk : public Walk {
   // False: the task waits, or the instance is gone, which was reported.
   bool has_provider_instance(TaskId task, const Orphan& orphan);
 
+  // --- plan_lists.cpp
+  void run_list(TaskId task, const ResourceInfo& info, const Schema& schema);
+  // `include_resource` or `limit`, without marks; it stays as it is where the argument is absent or null.
+  bool list_argument(TaskId task, InstId use, std::string_view name, Value& value, bool& failed);
+
   // --- plan_moves.cpp
   bool move_objects();
   bool check_selected_moves();

@@ -47,7 +47,8 @@ bool Walk::evaluate_config(TaskId id, const ResourceInfo& info, const Schema& sc
     failed = true;
     return false;
   }
-  if (info.mode != ResourceMode::Ephemeral && any(result.value.deep_marks() & MarkSet::Ephemeral)) {
+  if (info.mode != ResourceMode::Ephemeral && info.mode != ResourceMode::List &&
+      any(result.value.deep_marks() & MarkSet::Ephemeral)) {
     // Only a write-only attribute may take what lives in one phase alone.
     for (const PathMarks& marked : result.value.unmark_with_paths().second) {
       if (!any(marked.marks & MarkSet::Ephemeral)) continue;

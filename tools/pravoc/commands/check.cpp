@@ -133,6 +133,7 @@ void add_check_command(CLI::App& app, Session& session) {
       ->type_name("FILE")
       ->allow_extra_args(false);
   command->add_flag("--no-tests", options->no_tests, "Do not read test files (*.tftest.hcl)");
+  command->add_flag("--query", options->root.queries, "Also read query files (*.tfquery.hcl)");
   command
       ->add_option("--test-directory", options->root.test_directory,
                    "Additional directory to search for test files (default: tests)")

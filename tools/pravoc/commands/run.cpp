@@ -34,6 +34,7 @@
 #include "tools/pravoc/ui/ask.h"
 #include "tools/pravoc/ui/json_ui.h"
 #include "tools/pravoc/ui/plan_document_ui.h"
+#include "tools/pravoc/ui/query_ui.h"
 #include "tools/pravoc/ui/text_ui.h"
 
 namespace pravo::cli {
@@ -500,6 +501,38 @@ void run_refresh(const RunOptions& options, Session& session) {
   apply_plan(session, run, *plan, /*destroy=*/false);
 }
 
+// Lists what exists. The state is read for the values that the lists refer to, and is not changed.
+void run_query(const RunOptions& options, Session& session) {
+  Run run(session);
+  if (!prepare(session, run, options, kPlanOperation)) return;
+  const std::string& path = options.generate_config;
+  if (!path.empty() && std::filesystem::exists(path)) {
+    refuse(session, run,
+           fmt::format("`{}` already exists and will not be overwritten; specify a new file", printable(path)));
+    return;
+  }
+  QueryUi results(options.json ? static_cast<JsonUi*>(run.ui.get()) : nullptr, !path.empty());
+  const runtime::PlanOptions query = runtime::query_options(run.work->context().program, results);
+  std::optional<runtime::State> prior;
+  if (query.targets.empty())
+    run.work->diags.emit({}, diag::NothingToQuery);
+  else
+    prior = run.work->read_state(runtime::Recovery::InMemory);
+  const bool ok = prior && run.work->plan(query, std::move(*prior)).ok;
+  if (!options.json) {
+    run.ui->make_room();
+    session.out().write(results.table());
+    results.warn_of_empty_lists(run.work->diags);
+  }
+  if (flush(session, run) || !ok) {
+    session.exit_code = kError;
+    return;
+  }
+  const std::string text = path.empty() ? "" : results.generated_config();
+  if (runtime::FileError error; !text.empty() && !runtime::write_file_atomic(path, text, {}, error))
+    refuse(session, run, fmt::format("cannot write the generated configuration: {}", error.what));
+}
+
 }  // namespace
 
 void add_run_commands(CLI::App& app, Session& session, std::string_view only) {
@@ -516,6 +549,7 @@ void add_run_commands(CLI::App& app, Session& session, std::string_view only) {
       {RunCommand::Destroy, "destroy", "Destroy all managed objects in the state", run_apply},
       {RunCommand::Import, "import", "Import an existing remote object into the state", run_import},
       {RunCommand::Refresh, "refresh", "Update the state to match remote objects, without confirmation", run_refresh},
+      {RunCommand::Query, "query", "List the remote objects that the `list` blocks of query files find", run_query},
   };
   for (const Row& row : kCommands) {
     if (!only.empty() && only != row.name) continue;
@@ -530,7 +564,8 @@ void add_run_commands(CLI::App& app, Session& session, std::string_view only) {
       options->destroy |= options->is_destroy_command;
       options->refresh_only |= row.kind == RunCommand::Refresh;
       // These create nothing, so an invalid rule must not stand in their way.
-      if (options->destroy || options->refresh_only || row.kind == RunCommand::Import)
+      options->queries = row.kind == RunCommand::Query;
+      if (options->destroy || options->refresh_only || options->queries || row.kind == RunCommand::Import)
         options->preflight = PreflightMode::Off;
       options->variables = variables.values();
       row.run(*options, session);

@@ -28,6 +28,7 @@ namespace {
 struct ValidateOptions {
   bool json = false;
   bool no_tests = false;
+  bool query = false;
   std::string test_directory = "tests";
   std::vector<std::string> tags;
   DeprecationScope deprecations = DeprecationScope::All;
@@ -59,6 +60,7 @@ void run_validate(const ValidateOptions& options, Session& session) {
   driver::CompileOptions compile_options;
   compile_options.read_variables = false;
   compile_options.tests = !options.no_tests;
+  compile_options.queries = options.query;
   compile_options.test_directory = options.test_directory;
   compile_options.tags = options.tags;
   compile_options.deprecations = options.deprecations;
@@ -113,6 +115,7 @@ void add_validate_command(CLI::App& app, Session& session) {
   auto options = std::make_shared<ValidateOptions>();
   command->add_flag("--json", options->json, "Print the result in the format of `terraform validate -json`");
   command->add_flag("--no-tests", options->no_tests, "Do not read test files (*.tftest.hcl)");
+  command->add_flag("--query", options->query, "Also read query files (*.tfquery.hcl)");
   command
       ->add_option("--test-directory", options->test_directory,
                    "Additional directory to search for test files (default: tests)")

@@ -57,6 +57,14 @@ void add_run_flags(CLI::App& command, RunCommand kind, RunOptions& options) {
       ->check(CLI::Range(0U, 10000U))
       ->type_name("N")
       ->capture_default_str();
+  if (kind == RunCommand::Query) {
+    command.add_flag("--json", options.json, "Print the results as JSON, one object per line; disables prompts");
+    command
+        .add_option("--generate-config-out", options.generate_config,
+                    "Write a `resource` and an `import` block for each result to this new file")
+        ->type_name("FILE");
+    return;
+  }
   if (kind == RunCommand::Import) {
     command.add_option("ADDRESS", options.import_address, "Address of the resource instance to import into")
         ->required();
@@ -133,7 +141,7 @@ void add_run_flags(CLI::App& command, RunCommand kind, RunOptions& options) {
 }
 
 bool is_run_command(std::string_view name) {
-  return name == "plan" || name == "apply" || name == "destroy" || name == "refresh";
+  return name == "plan" || name == "apply" || name == "destroy" || name == "refresh" || name == "query";
 }
 
 void refuse_contradictions(RunCommand kind, const RunOptions& options) {

@@ -181,6 +181,10 @@ void JsonUi::fault(std::string_view text) { say(Severity::Error, text); }
 
 void JsonUi::warning(std::string_view text) { say(Severity::Warning, text); }
 
+void JsonUi::event(std::string_view type, const std::string& message, Json details) {
+  write("info", message, type, {{type, std::move(details)}});
+}
+
 void JsonUi::log(std::string_view text) { write("info", std::string(text), "log", Json::object()); }
 
 void JsonUi::init_output(std::string_view code, std::string_view text) {

@@ -44,6 +44,8 @@ class JsonUi : public RunUi {
   void applied(const runtime::ApplyResult& result, bool destroy) override;
   // What has no form of its own.
   void log(std::string_view text);
+  // A line whose details stand under the name of its type.
+  void event(std::string_view type, const std::string& message, nlohmann::ordered_json details);
   // A step of `init`.
   void init_output(std::string_view code, std::string_view text);
 

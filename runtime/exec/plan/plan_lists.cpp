@@ -1,0 +1,190 @@
+// Runs the instances of `list` blocks.
+#include <algorithm>
+#include <iterator>
+
+#include <fmt/format.h>
+
+#include "ir/diagnostics/runtime.h"
+#include "runtime/exec/core/object_parts.h"
+#include "runtime/exec/plan/plan_walk.h"
+#include "runtime/exec/plan/query.h"
+#include "runtime/show/generated_config.h"
+
+namespace pravo::runtime {
+
+namespace {
+
+constexpr int64_t kDefaultListLimit = 100;
+
+// The provider calls of one instance, which may run on another thread.
+struct ListCall {
+  std::string type;
+  Value config;  // without marks
+  bool include_resource = false;
+  bool generates = false;
+  int64_t limit = 0;
+
+  provider::Messages messages{};
+  std::vector<provider::ListResult> results{};
+  std::vector<Value> configs{};  // for each result, if the provider generates configuration itself
+
+  bool add(provider::Messages more) {
+    std::ranges::move(more, std::back_inserter(messages));
+    return !provider::has_errors(messages);
+  }
+
+  void run(provider::Provider& provider, const RunContext& context) {
+    if (!add(provider.validate_list({type, config, Value::boolean(include_resource), Value::number(limit)}))) return;
+    const auto receive = [&](provider::ListResult result) {
+      results.push_back(std::move(result));
+      return std::ssize(results) < limit && !context.stopping();
+    };
+    if (!add(provider.list_resource({type, config, include_resource || generates, limit}, receive))) return;
+    for (const provider::ListResult& result : results) {
+      if (result.identity.is_null()) return fail("an object without an identity");
+      if (!generates || context.stopping()) continue;
+      if (result.resource.is_null())
+        return fail("an object without its attributes, so no configuration can be generated");
+      if (!provider.capabilities().generate_resource_config) continue;
+      provider::GenerateConfigResponse generated = provider.generate_resource_config(type, result.resource);
+      if (!add(std::move(generated.messages))) return;
+      configs.push_back(std::move(generated.config));
+    }
+  }
+
+  void fail(std::string_view what) {
+    messages.push_back({Severity::Error, fmt::format("the provider has listed {}", what), "", {}});
+  }
+};
+
+// `list.TYPE.NAME` in expressions.
+Value list_value(const std::vector<FoundObject>& found) {
+  std::vector<Value> data;
+  for (const FoundObject& object : found) {
+    std::vector<std::pair<Str, Value>> entries{{Str("display_name"), Value::string(object.display_name)},
+                                               {Str("identity"), object.identity}};
+    if (!object.resource.is_null()) entries.emplace_back(Str("state"), object.resource);
+    data.push_back(Value::object(std::move(entries)));
+  }
+  return Value::object({{Str("data"), Value::tuple(std::move(data))}});
+}
+
+// `provider` and `prefix` are for generated blocks: the argument, and the start of their names.
+std::vector<FoundObject> found_objects(const ListCall& call, const ProviderSchema& schemas, const std::string& provider,
+                                       const std::string& prefix) {
+  const SchemaBlock& block = schemas.resources.find(call.type)->block;
+  const Schema* identity = schemas.identities.find(call.type);
+  std::vector<FoundObject> found;
+  for (size_t i = 0; i < call.results.size(); ++i) {
+    const provider::ListResult& result = call.results[i];
+    FoundObject& object = found.emplace_back();
+    object.display_name = result.display_name;
+    object.identity = result.identity;
+    object.identity_version = identity == nullptr ? 0 : identity->version;
+    if (call.include_resource && !result.resource.is_null())
+      object.resource = with_schema_marks(block, result.resource);
+    if (!call.generates) continue;
+    const ResourceAddress address{root_module_path(), ResourceMode::Managed, call.type,
+                                  fmt::format("{}_{}", prefix, i)};
+    const bool by_provider = i < call.configs.size() && !call.configs[i].is_null();
+    object.config =
+        generate_resource_block(address, block, by_provider ? call.configs[i] : result.resource, provider, by_provider);
+    object.import_config = generate_import_block(address, result.identity, provider);
+  }
+  return found;
+}
+
+}  // namespace
+
+PlanOptions query_options(const Program& program, QueryListener& listener) {
+  PlanOptions options;
+  options.refresh = false;
+  options.query = &listener;
+  for (const ResourceInfo& info : program.body(ModuleId(0)).resources) {
+    if (info.mode != ResourceMode::List) continue;
+    TargetAddress& target = options.targets.emplace_back();
+    target.mode = info.mode;
+    target.type = program.text(info.type);
+    target.name = program.text(info.name);
+  }
+  return options;
+}
+
+bool PlanWalk::list_argument(TaskId id, InstId use, std::string_view name, Value& value, bool& failed) {
+  if (!use.valid()) return true;
+  const Task task = tasks_[id];
+  const ModuleBody& body = task.module->body();
+  const Evaluated result = interpreter_.evaluate(*task.module, body.operand(use, 0), task.row);
+  if (!settle(id, result, failed)) return false;
+  if (result.value.is_null()) return true;
+  const bool number = value.kind() == ValueKind::Number;
+  const Result<Value> given = convert(result.value.without_deep_marks(), value.type());
+  std::string_view fault;
+  if (!given.ok())
+    fault = number ? "a number is required" : "a bool is required";
+  else if (given->is_unknown())
+    fault = "it depends on values that are known only after apply";
+  else if (number && given->as_number().to_int64().value_or(0) <= 0)
+    fault = "a whole number greater than zero is required";
+  failed = !fault.empty();
+  if (failed) {
+    const std::string where = address(*task.module, task.item, task.row).to_string();
+    diags_.emit(body.use_range(use, 0), diag::InvalidListArgument, name, where, fault).address(where);
+    return false;
+  }
+  value = *given;
+  return true;
+}
+
+void PlanWalk::run_list(TaskId id, const ResourceInfo& info, const Schema& type) {
+  PRAVOC_CHECK(options_.query != nullptr);
+  const Task task = tasks_[id];
+  const InstanceAddress where = address(*task.module, task.item, task.row);
+  bool failed = false;
+  Value config;
+  Value include_resource = Value::boolean(false);
+  Value limit = Value::number(kDefaultListLimit);
+  const bool evaluated = evaluate_config(id, info, type, config, failed) &&
+                         list_argument(id, info.include_resource, "`include_resource`", include_resource, failed) &&
+                         list_argument(id, info.limit, "`limit`", limit, failed);
+  if (evaluated && !config.is_wholly_known()) {
+    diags_
+        .emit(info.range, diag::InvalidListArgument, "`config`", where.to_string(),
+              "it depends on values that are known only after apply")
+        .address(where.to_string());
+    failed = true;
+  }
+  provider::Provider* provider =
+      evaluated && !failed ? provider_for(id, {config_of(node(*task.module, task.item)), false}, failed) : nullptr;
+  if (provider == nullptr) {
+    if (failed) fail_row(*task.module, task.item, task.row);
+    return;
+  }
+  const ModuleBody& body = task.module->body();
+  const InstId written = body.operand(info.inst, 0);
+  options_.query->list_started(
+      where, body.inst(written).operand_count == 0 ? Value() : with_private_marks(type.block, config));
+  auto list =
+      std::make_shared<ListCall>(ListCall{where.resource.type, config.without_deep_marks(), include_resource.as_bool(),
+                                          options_.query->wants_config(), *limit.as_number().to_int64()});
+  call(
+      *provider, [this, provider, list] { list->run(*provider, context_); },
+      [this, id, task, where, config, list, written, &info, &type, &body] {
+        const ProviderSchema& schemas = *providers_.registry().schema(info.provider_address);
+        if (schemas.resources.find(list->type) == nullptr) list->fail("a type that is no resource type of its own");
+        const Value told = with_private_marks(type.block, config);
+        if (reporter_.report(list->messages, body, written, info.range, where.to_string(), {&told, 1}) ||
+            context_.stopping())
+          return fail_row(*task.module, task.item, task.row);
+        std::string argument(context_.program.text(info.provider_local_name));
+        if (info.provider_alias.valid()) argument += fmt::format(".{}", context_.program.text(info.provider_alias));
+        argument += provider_of(id).key.to_string();
+        const std::string prefix = where.resource.name + (info.expand.valid() ? fmt::format("_{}", task.row) : "");
+        std::vector<FoundObject> found = found_objects(*list, schemas, argument, prefix);
+        Value value = list_value(found);
+        options_.query->list_completed(where, std::move(found));
+        finish_row(*task.module, task.item, task.row, std::move(value), false);
+      });
+}
+
+}  // namespace pravo::runtime
