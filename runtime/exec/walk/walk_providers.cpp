@@ -25,12 +25,12 @@ provider::Provider* Walk::provider_for(TaskId task, ProviderUse use, bool& faile
     failed = true;
     return nullptr;
   }
-  if (context_.doubles != nullptr)
-    if (provider::Provider* mock = context_.doubles->mock(configs_[use.config])) return mock;
   if (tasks_[task].module != nullptr && configs_[use.config].needs_key()) {
     if (!choose_provider_instance(task, failed)) return nullptr;
     use.config = provider_instance(task, use.config);
   }
+  if (context_.doubles != nullptr)
+    if (provider::Provider* mock = context_.doubles->mock(configs_[use.config])) return mock;
   const ProviderLifetimes::Status status = providers_.request(use);
   failed = status == ProviderLifetimes::Status::Failed;
   if (failed) return nullptr;

@@ -127,7 +127,7 @@ class OutlineBuilder {
     Item item = leaf(std::move(key), block);
     for (const NodeId node : contents(block)) {
       const std::string_view name = name_of(node);
-      const bool repeats = !is_block(node) && (name == "count" || name == "for_each");
+      const bool repeats = decides_instances(node);
       Use context;
       context.in_header = repeats || name == "provider";
       member(item, node, context);
@@ -191,6 +191,14 @@ class OutlineBuilder {
     return true;
   }
 
+  // `count`, `for_each`, or a `lifecycle` block with `enabled`.
+  bool decides_instances(NodeId member) const {
+    if (!is_block(member)) return name_of(member) == "count" || name_of(member) == "for_each";
+    if (name_of(member) != "lifecycle") return false;
+    const auto inner = contents(member);
+    return std::any_of(inner.begin(), inner.end(), [&](NodeId node) { return name_of(node) == "enabled"; });
+  }
+
   void add_with_parts(std::string key, NodeId block) {
     const std::string_view type = name_of(block);
     const size_t index = out_.items.size();
@@ -202,7 +210,7 @@ class OutlineBuilder {
     for (const NodeId node : contents(block)) {
       if (!add_part(type, item.key, node)) {
         member(item, node, {});
-        item.repeated |= !is_block(node) && (name_of(node) == "count" || name_of(node) == "for_each");
+        item.repeated |= decides_instances(node);
         item.hash = llvm::hash_combine(item.hash, hash_of(node));
         continue;
       }

@@ -177,6 +177,7 @@ const load::BodySchema* nested_schema(const load::BodySchema* parent, std::strin
   const load::BlockRow* row = find_block_row(parent, type);
   if (row == nullptr || row->presence == load::Presence::Reserved) return nullptr;
   if (parent == &schema::kRemoved && type == "lifecycle") return &schema::kRemovedLifecycle;
+  if (parent == &schema::kModule && type == "lifecycle") return &schema::kModuleLifecycle;
   if (parent == &schema::kTestRun && type == "module") return &schema::kTestModule;
   static constexpr std::pair<std::string_view, const load::BodySchema*> kBlocks[] = {
       {"action", &schema::kAction},

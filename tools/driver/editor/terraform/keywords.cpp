@@ -25,6 +25,7 @@ constexpr KeywordRow kBodyKeywords[] = {
     {"depends_on", "Dependencies in addition to those that references imply."},
     {"deprecated", "Warns callers that set this variable or use this output, with this advice."},
     {"dynamic", "Generates one nested block for each element of a collection."},
+    {"enabled", "Whether the block has its one instance. If not, its value is null."},
     {"ephemeral", "Ephemeral values last for one run and are never stored in a plan or a state."},
     {"events", "Any of `before_create`, `after_create`, `before_update` and `after_update`."},
     {"for_each", "Repeats the block for each element of a collection."},

@@ -241,6 +241,7 @@ class BlockWalk {
       if (!item.labels.empty())
         walk_.name(item.argument("alias") ? Role::Label : Role::Declaration,
                    Shape(Kind::Declarations, &module_, Declared::Provider), item.labels[0]);
+      repetition(item, Declared::None, name);
     } else if (inner.language == &schema::kRemoved) {
       self_ = {};
     } else if (type == "locals") {
