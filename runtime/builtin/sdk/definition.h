@@ -109,6 +109,13 @@ struct Declared {
   std::function<void(Call&, const Object& config)> validate;
 };
 
+struct Listing : Call {
+  Object config;  // the `config` block of the `list` block
+  Object blank;   // an object of the resource type with nothing set
+  // Reports one object. False: no more are wanted.
+  std::function<bool(const Object& state, std::string display_name)> found;
+};
+
 // Only `create` is needed. Without the others an object is as it was recorded, changes as planned and goes silently.
 struct Resource : Declared {
   uint64_t version = 0;
@@ -137,6 +144,13 @@ struct Resource : Declared {
     std::function<void(Upgrade&)> upgrade;
   };
   Identity identity{};
+
+  // Finds the existing objects of the type, for `list` blocks. It needs an identity.
+  struct List {
+    Body body;
+    std::function<void(Listing&)> run;
+  };
+  List list{};
 };
 
 struct DataSource : Declared {

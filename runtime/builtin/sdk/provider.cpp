@@ -33,6 +33,7 @@ class SdkProvider : public provider::Provider {
       const auto added = resources_.try_emplace(r.type, r, schema_.resources.find(r.type)->block, stop_, environment_);
       if (const DeclaredIdentity& identity = added.first->second.identity(); identity.exists())
         schema_.identities.add(r.type, identity.schema());
+      if (r.list.run) schema_.list_resources.add(r.type, {0, r.list.body.schema()});
     }
     for (const DataSource& s : d_.data_sources) schema_.data_sources.add(s.type, {0, s.body.schema()});
     for (const Ephemeral& e : d_.ephemerals) schema_.ephemeral_resources.add(e.type, {0, e.body.schema()});
@@ -75,6 +76,18 @@ class SdkProvider : public provider::Provider {
   }
   provider::ImportResponse import_resource_state(const provider::ImportRequest& request) override {
     return on_resource<provider::ImportResponse>(request, &ResourceCalls::import);
+  }
+
+  // --- lists
+
+  Messages validate_list(const provider::ValidateListRequest& request) override {
+    if (schema_.list_resources.find(request.type) == nullptr) return no_such("list resource", request.type);
+    return validate(find_type(d_.resources, request.type)->list.body, {}, request.config);
+  }
+
+  Messages list_resource(const provider::ListRequest& request, const provider::ListReceiver& receive) override {
+    if (schema_.list_resources.find(request.type) == nullptr) return no_such("list resource", request.type);
+    return resources_.find(request.type)->second.list(request, receive);
   }
 
   // --- data sources

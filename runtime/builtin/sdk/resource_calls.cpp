@@ -137,4 +137,18 @@ provider::ImportResponse ResourceCalls::import(const provider::ImportRequest& re
   return response;
 }
 
+provider::Messages ResourceCalls::list(const provider::ListRequest& request, const provider::ListReceiver& receive) {
+  Listing listing{Call(stop_, environment_), Object(request.config), Object(empty_block(schema_)), {}};
+  int64_t count = 0;
+  listing.found = [&](const Object& object, std::string display_name) {
+    const Value state = finished(r_.body, schema_, object, listing);
+    Value identity = identity_.of(state, listing);
+    return !listing.failed() &&
+           receive({std::move(identity), std::move(display_name), request.include_resource ? state : Value()}) &&
+           ++count < request.limit;
+  };
+  run_code(listing, r_.list.run, listing);
+  return std::move(listing.messages);
+}
+
 }  // namespace pravo::sdk

@@ -23,6 +23,7 @@ class ResourceCalls {
   provider::PlanResponse plan(const provider::PlanRequest& request);
   provider::ApplyResponse apply(const provider::ApplyRequest& request);
   provider::ImportResponse import(const provider::ImportRequest& request);
+  provider::Messages list(const provider::ListRequest& request, const provider::ListReceiver& receive);
 
  private:
   void take_what_fits(Upgrade& upgrade) const;

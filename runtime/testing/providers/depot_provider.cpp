@@ -6,6 +6,7 @@
 #include <fstream>
 #include <memory>
 #include <mutex>
+#include <set>
 #include <thread>
 
 #include <fmt/format.h>
@@ -93,6 +94,35 @@ sdk::Resource depot_resource(const std::string& type, bool unique, const DepotZo
   return out;
 }
 
+sdk::Resource depot_key(const DepotZone& zone) {
+  sdk::Resource out = depot_resource("key", true, zone);
+  for (sdk::Attribute& attribute : out.body.attributes)
+    if (attribute.schema.name == "contents") attribute.sensitive();
+  out.identity.attributes = {sdk::required("name", Type::string(), "The name of the file"),
+                             sdk::optional("zone", Type::string(), "In place of the provider's")};
+  out.list.body.attributes = {sdk::optional("prefix", Type::string(), "The start of the names"),
+                              sdk::optional("zone", Type::string(), "In place of the provider's")};
+  out.list.run = [zone](sdk::Listing& listing) {
+    const std::string place = listing.config.text("zone", *zone);
+    std::set<std::string> names;
+    std::error_code none;
+    for (const auto& file : std::filesystem::directory_iterator(depot_path(place, "key", ""), none))
+      names.insert(file.path().filename().string());
+    for (const std::string& name : names) {
+      if (!name.starts_with(listing.config.text("prefix"))) continue;
+      const std::optional<std::string> text = depot_fetch(listing, place, "key", name);
+      if (!text) return;
+      sdk::Object state = listing.blank;
+      state.set("name", Value::string(name));
+      state.set("id", Value::string(name));
+      state.set("zone", listing.config["zone"]);
+      state.set("contents", Value::string(*text));
+      if (!listing.found(state, fmt::format("{} in {}", name, place))) return;
+    }
+  };
+  return out;
+}
+
 }  // namespace
 
 sdk::Definition define_depot() {
@@ -105,6 +135,7 @@ sdk::Definition define_depot() {
                    depot_resource("blob", false, zone)};
   out.resources.back().identity.attributes = {sdk::required("name", Type::string(), "The name of the file"),
                                               sdk::optional("zone", Type::string(), "In place of the provider's")};
+  out.resources.push_back(depot_key(zone));
   sdk::DataSource& kind = out.data_sources.emplace_back();
   kind.type = "depot_kind";
   kind.body.attributes = {sdk::required("name", Type::string(), "The name of the file"),

@@ -37,9 +37,11 @@ sdk::Definition define_ledger();
 // Has objects with unique names, as files in `depot/ZONE/TYPE/`, and logs each read to `depot.log`.
 //
 //   provider "depot"       zone ("main")
-//   resource "depot_item"  name: unique, ignoring case; zone; kinds; size; generation. Imported by `NAME` or
-//   `NAME@ZONE` resource "depot_blob"  name: its identity; a create overwrites resource "depot_kind"  name data
-//   "depot_kind"      name -> secret: the text of its file
+//   resource "depot_item"  name: unique, ignoring case; zone; kinds; size; generation. Imported by `NAME[@ZONE]`
+//   resource "depot_blob"  name: its identity; a create overwrites
+//   resource "depot_kind"  name
+//   resource "depot_key"   name: its identity; contents: sensitive. A `list` block finds them by prefix and zone
+//   data "depot_kind"      name -> secret: the text of its file
 //
 // A read of a name that starts with `denied`, `throttled`, `foreign` or `broken` fails in that way; with `slow` it
 // takes a tenth of a second, with `hung` a minute, and with `crash` it ends the process.
