@@ -42,7 +42,7 @@ Plugins find_plugins(const std::string& directory, const Environment& environmen
   std::vector<provider::PluginOptions>& out = plugins.found;
   std::string fault;
   if (const std::string running = environment.get("TF_REATTACH_PROVIDERS"); !running.empty())
-    out = provider::parse_reattach(running, fault);
+    out = provider::parse_reattach(running, fault, dialect);
   SourceManager sources;
   Diagnostics diags;
   const install::LockFile lock = install::read_lock_file(environment.resolve(directory), sources, diags);
@@ -80,10 +80,10 @@ Plugins find_plugins(const std::string& directory, const Environment& environmen
     if (!install::is_pinned(lock, address)) plugins.own.insert(address.to_string());
   if (std::error_code ignored; lock.providers.empty() && !std::filesystem::exists(data + "/providers", ignored))
     return plugins;
-  // OpenTofu has pinned it, or somebody has lost the lock file, or was not through with `init`. Ours must not come in
-  // the place of what ran so far.
+  // The other dialect has pinned it, or somebody has lost the lock file, or was not through with `init`. Ours must not
+  // come in the place of what ran so far.
   for (const builtin::OwnProvider& own : builtin::own_providers()) {
-    std::string address = own.address();
+    std::string address = own.address(dialect);
     const bool is_known = plugins.own.contains(address) || std::any_of(out.begin(), out.end(), [&](const auto& known) {
                             return known.address == address;
                           });
@@ -93,7 +93,7 @@ Plugins find_plugins(const std::string& directory, const Environment& environmen
       std::error_code ignored;
       return std::filesystem::exists(fmt::format("{}/providers/{}", data, package.to_string()), ignored);
     };
-    if (install::is_pinned(lock, *parsed) || is_installed(*parsed) || is_installed(install::opentofu_address(*parsed)))
+    if (install::is_pinned(lock, *parsed) || is_installed(*parsed) || is_installed(install::twin_address(*parsed)))
       plugins.missing.insert(std::move(address));
   }
   return plugins;

@@ -47,7 +47,7 @@ provider::Registry make_registry(const ProviderSurroundings& around) {
   }
   // Ours stand in where nothing else was chosen, or when they are asked for.
   for (const builtin::OwnProvider& own : builtin::own_providers()) {
-    std::string address = own.address();
+    std::string address = own.address(around.dialect);
     const bool is_free = !registry.has(address) && !plugins.missing.contains(address);
     if (is_free || builtin::is_own_provider_chosen(address, around.environment))
       registry.add(std::move(address), [&own, environment = around.environment] { return own.make(environment); },

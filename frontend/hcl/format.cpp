@@ -144,7 +144,8 @@ bool has_valid_syntax(const std::string& text) {
 
 bool is_formattable(std::string_view name) {
   return name.ends_with(".tf") || name.ends_with(".tfvars") || name.ends_with(".tftest.hcl") ||
-         name.ends_with(".tfmock.hcl") || name.ends_with(".tfquery.hcl");
+         name.ends_with(".tfmock.hcl") || name.ends_with(".tfquery.hcl") || name.ends_with(".tofu") ||
+         name.ends_with(".tofutest.hcl");
 }
 
 std::optional<std::string> format_file(const SourceManager& sources, FileId file, Diagnostics& diags) {

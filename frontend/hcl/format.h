@@ -9,7 +9,8 @@
 
 namespace pravo::hcl {
 
-// Whether `fmt` formats a file of this name: `.tf`, `.tfvars`, `.tftest.hcl`, `.tfmock.hcl` or `.tfquery.hcl`.
+// Whether `fmt` formats a file of this name: `.tf`, `.tfvars`, `.tftest.hcl`, `.tfmock.hcl`, `.tfquery.hcl`,
+// `.tofu` or `.tofutest.hcl`.
 bool is_formattable(std::string_view name);
 
 // The formatted text of a file, or nothing if it has syntax errors, which are reported.

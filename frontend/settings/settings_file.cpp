@@ -28,6 +28,7 @@ constexpr load::BlockRow kSettingsBlocks[] = {{"preflight"},
                                               {"must_not_exist", kNameLabel},
                                               {"must_exist", kNameLabel},
                                               {"must_hold", kNameLabel}};
+constexpr ArgumentRow kSettingsArguments[] = {{"dialect"}};  // see dialect_setting.h
 constexpr ArgumentRow kPreflightArguments[] = {{"mode"}, {"timeout"}, {"request_timeout"}, {"skip"}};
 constexpr ArgumentRow kLocationArguments[] = {{"argument", kRequired}, {"import_id"}};
 constexpr ArgumentRow kReadErrorsArguments[] = {{"present", kRequired}};
@@ -49,7 +50,7 @@ constexpr ArgumentRow kMustExistArguments[] = {{"targets", kRequired},
 constexpr ArgumentRow kMustHoldArguments[] = {
     {"targets", kRequired}, {"noun"}, {"when"}, {"message"}, {"severity"}, {"verified"}, {"condition", kRequired}};
 
-constexpr BodySchema kSettingsBody{"the settings file", {}, kSettingsBlocks};
+constexpr BodySchema kSettingsBody{"the settings file", kSettingsArguments, kSettingsBlocks};
 constexpr BodySchema kPreflightBody{"a `preflight` block", kPreflightArguments};
 constexpr BodySchema kLocationBody{"a `location` block", kLocationArguments};
 constexpr BodySchema kReadErrorsBody{"a `read_errors` block", kReadErrorsArguments};

@@ -10,6 +10,7 @@ namespace pravo::builtin {
 namespace {
 
 constexpr std::string_view kPublisher = "registry.terraform.io/hashicorp/";
+constexpr std::string_view kOpenTofuPublisher = "registry.opentofu.org/hashicorp/";
 
 constexpr std::string_view kExtraTlsArguments[] = {"private_key_pem_wo", "private_key_pem_wo_version",
                                                    "ca_private_key_pem_wo", "ca_private_key_pem_wo_version"};
@@ -25,10 +26,15 @@ constexpr OwnProvider kOwnProviders[] = {
 
 std::string OwnProvider::address() const { return std::string(kPublisher) + std::string(name); }
 
+std::string OwnProvider::address(Dialect dialect) const {
+  return dialect == Dialect::OpenTofu ? in_other_registry(address()) : address();
+}
+
 std::span<const OwnProvider> own_providers() { return kOwnProviders; }
 
 const OwnProvider* find_own_provider(std::string_view name) {
-  if (name.starts_with(kPublisher)) name.remove_prefix(kPublisher.size());
+  for (const std::string_view publisher : {kPublisher, kOpenTofuPublisher})
+    if (name.starts_with(publisher)) name.remove_prefix(publisher.size());
   for (const OwnProvider& provider : kOwnProviders)
     if (provider.name == name) return &provider;
   return nullptr;

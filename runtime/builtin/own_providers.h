@@ -7,6 +7,7 @@
 #include <string>
 #include <string_view>
 
+#include "ir/base/dialect.h"
 #include "runtime/builtin/sdk/definition.h"
 
 namespace pravo::builtin {
@@ -19,6 +20,7 @@ struct OwnProvider {
   std::span<const std::string_view> extra_arguments = {};
 
   std::string address() const;  // "registry.terraform.io/hashicorp/random"
+  std::string address(Dialect dialect) const;
   std::unique_ptr<provider::Provider> make(const Environment& environment = {}) const {
     return sdk::make_provider(define(), environment);
   }

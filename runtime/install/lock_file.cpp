@@ -96,9 +96,10 @@ bool ProviderLock::operator==(const ProviderLock& other) const {
 }
 
 std::string LockFile::text() const {
-  std::string out =
-      "# This file is maintained automatically by \"terraform init\".\n"
-      "# Manual edits may be lost in future updates.\n";
+  std::string out = fmt::format(
+      "# This file is maintained automatically by \"{} init\".\n"
+      "# Manual edits may be lost in future updates.\n",
+      writer == Dialect::OpenTofu ? "tofu" : "terraform");
   for (const auto& [address, lock] : providers) {
     out += fmt::format("\nprovider \"{}\" {{\n", address.to_string());
     if (lock.constraints.empty())
@@ -114,6 +115,12 @@ std::string LockFile::text() const {
     out += "}\n";
   }
   return out;
+}
+
+Dialect lock_file_writer(std::string_view text) {
+  const std::string_view line = text.substr(0, text.find('\n'));
+  if (line.find("by \"tofu init\"") != std::string_view::npos) return Dialect::OpenTofu;
+  return line.find("by \"terraform init\"") == std::string_view::npos ? Dialect::NotChosen : Dialect::Terraform;
 }
 
 LockFile parse_lock_file(const SourceManager& sources, FileId file, Diagnostics& diags) {

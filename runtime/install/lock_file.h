@@ -30,9 +30,12 @@ struct LockFile {
   std::map<ProviderAddress, ProviderLock> providers;
   Dialect writer = Dialect::NotChosen;  // the program that its first line names
 
-  // The text of the file, byte for byte as Terraform writes it.
+  // The text of the file, byte for byte as `writer` writes it.
   std::string text() const;
 };
+
+// The program that the first line of a lock file names.
+Dialect lock_file_writer(std::string_view text);
 
 // Reads the text of a lock file. Faults are reported.
 LockFile parse_lock_file(const SourceManager& sources, FileId file, Diagnostics& diags);

@@ -159,6 +159,8 @@ void stream_records(const Plan& plan, StateSchemas& schemas, TextSink sink) {
     record.text("mode", mode_text(plan.mode));
     record.text("created", plan.created);
     record.text("workspace", plan.workspace);
+    if (plan.dialect != Dialect::NotChosen) record.text("dialect", dialect_keyword(plan.dialect));
+    if (plan.prior.one_line) record.flag("state_on_one_line", true);
     record.text("sources", plan.source_digest);
     record.texts("targets", texts(plan.targets));
     record.texts("excludes", texts(plan.excludes));

@@ -29,6 +29,10 @@ bool write_plan(const Plan& plan, StateSchemas& schemas, const std::string& path
                 const Cipher* cipher = nullptr);
 // A plan to be carried out: one that ended in errors is refused.
 std::optional<Plan> read_plan(const std::string& path, Diagnostics& diags, const Cipher* cipher = nullptr);
+// The two halves of read_plan(), for a caller that needs the cipher only if the file is encrypted.
+std::optional<std::string> read_stored_plan(const std::string& path, Diagnostics& diags);
+std::optional<Plan> open_stored_plan(std::string stored, const std::string& path, Diagnostics& diags,
+                                     const Cipher* cipher);
 // Takes away a saved plan that another one is about to replace. What is no plan of this program stays.
 void discard_plan(const std::string& path);
 

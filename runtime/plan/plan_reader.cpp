@@ -106,6 +106,10 @@ class PlanParser {
         plan_.created = read_text(reader_);
       } else if (key == "workspace") {
         plan_.workspace = read_text(reader_);
+      } else if (key == "dialect") {
+        plan_.dialect = parse_dialect(read_text(reader_)).value_or(Dialect::NotChosen);
+      } else if (key == "state_on_one_line") {
+        plan_.prior.one_line = read_flag(reader_);
       } else if (key == "sources") {
         plan_.source_digest = read_text(reader_);
       } else if (key == "targets") {
@@ -409,6 +413,7 @@ class PlanParser {
       reader_.fail("its state is corrupt");
       return;
     }
+    state->one_line = plan_.prior.one_line;  // a plan has every state on one line
     plan_.prior = std::move(*state);
     has_state_ = true;
   }
@@ -468,14 +473,22 @@ std::optional<std::string> decrypted(std::string stored, std::string_view name, 
 }
 
 std::optional<Plan> read_plan(const std::string& path, Diagnostics& diags, const Cipher* cipher) {
+  std::optional<std::string> stored = read_stored_plan(path, diags);
+  return stored ? open_stored_plan(std::move(*stored), path, diags, cipher) : std::nullopt;
+}
+
+std::optional<std::string> read_stored_plan(const std::string& path, Diagnostics& diags) {
   FileError error;
   std::optional<std::string> text = read_file(path, error);
-  if (!text) {
+  if (!text)
     diags.emit({}, diag::PlanUnreadable,
                error.code == 0 ? fmt::format("plan file `{}` does not exist", path) : error.what);
-    return std::nullopt;
-  }
-  text = decrypted(std::move(*text), path, cipher, diags);
+  return text;
+}
+
+std::optional<Plan> open_stored_plan(std::string stored, const std::string& path, Diagnostics& diags,
+                                     const Cipher* cipher) {
+  const std::optional<std::string> text = decrypted(std::move(stored), path, cipher, diags);
   if (!text) return std::nullopt;
   std::optional<Plan> plan = parse_plan(*text, path, diags);
   if (!plan || !plan->errored) return plan;

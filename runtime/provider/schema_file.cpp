@@ -7,6 +7,7 @@
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
 
+#include "ir/base/dialect.h"
 #include "ir/value/json_reader.h"
 
 namespace pravo::provider {
@@ -258,6 +259,10 @@ std::unique_ptr<SchemaSource> read_schema_file(const std::string& path, std::str
 const ProviderSchema* SchemaSources::find(std::string_view address) {
   for (const auto& source : sources_)
     if (const ProviderSchema* found = source->find(address)) return found;
+  // Both registries publish the same providers, so either program's output describes them.
+  if (const std::string twin = in_other_registry(address); twin != address)
+    for (const auto& source : sources_)
+      if (const ProviderSchema* found = source->find(twin)) return found;
   return nullptr;
 }
 

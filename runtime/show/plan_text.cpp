@@ -214,8 +214,11 @@ std::string output_diff(const OutputChange& change, const RenderOptions& options
 std::string plan_summary(const Plan& plan) {
   PlanCounts counts = count_changes(plan);
   std::string import = counts.import == 0 ? "" : fmt::format("{} to import, ", counts.import);
-  return fmt::format("Plan: {}{} to add, {} to change, {} to destroy.{}", import, counts.add, counts.change,
-                     counts.destroy, counts.invoke == 0 ? "" : fmt::format(" Actions: {} to invoke.", counts.invoke));
+  const std::string forget =
+      counts.forget > 0 && plan.dialect == Dialect::OpenTofu ? fmt::format(", {} to forget", counts.forget) : "";
+  return fmt::format("Plan: {}{} to add, {} to change, {} to destroy{}.{}", import, counts.add, counts.change,
+                     counts.destroy, forget,
+                     counts.invoke == 0 ? "" : fmt::format(" Actions: {} to invoke.", counts.invoke));
 }
 
 void render_plan(const Plan& plan, const RenderOptions& options, TextSink sink) {

@@ -10,7 +10,8 @@ class StateV4Codec : public StateCodec {
     return parse_state(document, name, diags);
   }
   void encode(const State& state, StateSchemas& schemas, TextSink sink) const override {
-    stream_state(state, schemas, StateLayout::File, sink);
+    stream_state(state, schemas, state.one_line ? StateLayout::OneLine : StateLayout::File, sink);
+    if (state.one_line) sink("\n");
   }
   std::string encode_instance(const StateResource& resource, const StateInstance& instance,
                               StateSchemas& schemas) const override {

@@ -1,10 +1,14 @@
 #include "runtime/state/registry_schemas.h"
 
+#include "ir/base/dialect.h"
+
 namespace pravo::runtime {
 
 const ProviderSchema* RegistrySchemas::provider_schema(std::string_view provider_config) {
   std::optional<ProviderConfigAddress> address = ProviderConfigAddress::parse(provider_config);
-  return registry_.schema(address ? address->provider : provider_config);
+  const std::string_view provider = address ? std::string_view(address->provider) : provider_config;
+  // After a change of dialect, the state has the old addresses until the next apply.
+  return registry_.has(provider) ? registry_.schema(provider) : registry_.schema(in_other_registry(provider));
 }
 
 const Schema* RegistrySchemas::identity(std::string_view provider_config, std::string_view type) {

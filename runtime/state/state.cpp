@@ -64,6 +64,7 @@ State State::clone() const {
   out.lineage = lineage;
   out.serial = serial;
   out.terraform_version = terraform_version;
+  out.one_line = one_line;
   out.outputs = outputs;
   out.checks = checks;
   out.transactions = transactions;

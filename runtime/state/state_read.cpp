@@ -403,6 +403,7 @@ std::optional<State> parse_state(std::string_view text, std::string_view name, D
   State state;
   state.addresses = &syntax;
   if (text.find_first_not_of(" \t\r\n") == std::string_view::npos) return state;
+  state.one_line = text.starts_with(R"({"version":4,"terraform_version":")");
   StateParser parser(text);
   bool good = parser.run(state);
   uint64_t version = good ? parser.version() : peek_version(text);

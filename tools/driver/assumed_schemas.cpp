@@ -24,7 +24,7 @@ std::optional<Version> locked_version(const Compilation& compilation, const std:
   const install::LockFile lock = install::read_lock_file(compilation.environment.resolve(directory), sources, ignored);
   const std::optional<install::ProviderAddress> address = install::parse_provider_address(text);
   if (!address) return std::nullopt;
-  for (const install::ProviderAddress& key : {*address, install::opentofu_address(*address)})
+  for (const install::ProviderAddress& key : {*address, install::twin_address(*address)})
     if (const auto found = lock.providers.find(key); found != lock.providers.end()) return found->second.version;
   return std::nullopt;
 }
@@ -54,7 +54,7 @@ class AssumedSchemas : public SchemaSource {
 
  private:
   bool may_use_major_version(const builtin::OwnProvider& own) const {
-    const std::string address = own.address();
+    const std::string address = own.address(compilation_.dialect.dialect);
     const Version ours = parse_version(own.version).value_or(Version());
     auto same_major = [&](const Version& version) { return version.segments.front() == ours.segments.front(); };
     if (const std::optional<Version> locked = locked_version(compilation_, directory_, address))

@@ -7,11 +7,12 @@
 #include <zlib.h>
 #include <nlohmann/json.hpp>
 
-#include "frontend/terraform/load/literal.h"
+#include "frontend/terraform/load/computed_backend.h"
 #include "ir/base/text_encoding.h"
 #include "ir/diagnostics/commands.h"
 #include "ir/diagnostics/install.h"
 #include "ir/diagnostics/runtime.h"
+#include "ir/value/convert.h"
 #include "runtime/install/modules.h"
 #include "runtime/state/state.h"
 #include "runtime/state/state_text.h"
@@ -31,7 +32,9 @@ Json argument(const Compilation& compilation, const load::Backend& backend, std:
   Diagnostics reported;  // by who reads the backend itself
   for (const load::Attribute& attribute : backend.config.attributes)
     if (compilation.names.text(attribute.name.id) == name)
-      if (auto text = load::constant_string(compilation.sources, attribute.value, reported)) return *text;
+      if (const std::optional<Value> value = load::backend_argument(backend, attribute, compilation.sources, reported))
+        if (const Result<Value> text = convert(*value, Type::string()); text.ok() && text->is_scalar())
+          return std::string(text->as_string());
   return nullptr;
 }
 
@@ -145,7 +148,8 @@ std::optional<load::LocalBackend> settled_backend(const Compilation& compilation
   load::LocalBackend settled = place_of(record);
   const Json own = record_of(compilation);
   // Where the files are missing or cannot be read, the record is all there is.
-  if (root.files.empty() || compilation.diags.has_errors() || settled == configured) return settled;
+  const bool is_computed = root.backend && !root.backend->computed.empty();
+  if (root.files.empty() || (compilation.diags.has_errors() && !is_computed) || settled == configured) return settled;
   // `init -backend-config` has said something beyond the block, and does not say anything else now.
   if (!compilation.backend_arguments.given && own.is_object() && own["hash"] == record.value("hash", Json()))
     return settled;

@@ -28,7 +28,7 @@ std::string_view extra_argument_in_use(const builtin::OwnProvider& own, const Co
         const std::string_view type = names.text(resource.type.id);
         const std::string_view local_name =
             resource.provider ? names.text(resource.provider->local_name.id) : type.substr(0, type.find('_'));
-        if (module.provider_address(local_name, names) == own.address()) return name;
+        if (module.provider_address(local_name, names) == own.address(module.dialect)) return name;
       }
   return {};
 }
@@ -42,9 +42,9 @@ std::string builtin_notice(const builtin::OwnProvider& own, bool chosen) {
 
 void announce_builtin_providers(const Compilation& compilation, provider::Registry& providers, const Notice& notice) {
   const runtime::ProviderAddresses used = used_providers(compilation, nullptr);
-  const runtime::Plugins plugins = runtime::find_plugins(".", compilation.environment);
+  const runtime::Plugins plugins = runtime::find_plugins(".", compilation.environment, compilation.dialect.dialect);
   for (const builtin::OwnProvider& own : builtin::own_providers()) {
-    const std::string address = own.address();
+    const std::string address = own.address(compilation.dialect.dialect);
     const bool is_plugin = std::ranges::any_of(
         plugins.found, [&](const provider::PluginOptions& plugin) { return plugin.address == address; });
     const bool chosen = builtin::is_own_provider_chosen(address, compilation.environment);

@@ -24,8 +24,8 @@ void report_missing(const install::ProviderRequirement& requirement, const insta
     built.help(fmt::format("`{}` selects version {}, which is not installed; run `pravoc init`", install::kLockFileName,
                            locked->second.version.to_string()));
   else if (install::is_pinned(lock, requirement.address))
-    built.help(fmt::format("`{}` locks this provider only for OpenTofu, as `{}`; run `pravoc init`",
-                           install::kLockFileName, install::opentofu_address(requirement.address).to_string()));
+    built.help(fmt::format("`{}` locks this provider only as `{}`; run `pravoc init`", install::kLockFileName,
+                           install::twin_address(requirement.address).to_string()));
   else
     built.help(fmt::format("`{}` has no entry for this provider; run `pravoc init` to select and install a version",
                            install::kLockFileName));
@@ -35,7 +35,8 @@ void report_missing(const install::ProviderRequirement& requirement, const insta
 // reason not to run, as for Terraform.
 install::Settings read_settings(Compilation& compilation) {
   Diagnostics found;
-  install::Settings settings = install::read_settings(compilation.sources, found, compilation.environment);
+  install::Settings settings =
+      install::read_settings(compilation.sources, found, compilation.environment, compilation.dialect.dialect);
   for (Diagnostic problem : found.all()) {
     if (problem.kind == diag::UnknownSetting.kind) continue;
     problem.severity = Severity::Warning;

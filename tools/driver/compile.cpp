@@ -6,6 +6,7 @@
 #include <tuple>
 
 #include "ir/diagnostics/commands.h"
+#include "ir/diagnostics/dialect.h"
 #include "ir/diagnostics/load.h"
 #include "ir/diagnostics/passes.h"
 #include "ir/diagnostics/plan_only.h"
@@ -16,11 +17,13 @@
 #include "passes/order/statement.h"
 #include "runtime/run.h"
 #include "tools/driver/assumed_schemas.h"
+#include "tools/driver/choose_dialect.h"
 #include "tools/driver/empty_configuration.h"
 #include "tools/driver/follow_ups.h"
 #include "tools/driver/skipped_blocks.h"
 #include "tools/driver/source_files.h"
 #include "tools/driver/specification_help.h"
+#include "tools/driver/static_evaluation.h"
 
 namespace pravo::driver {
 
@@ -34,8 +37,21 @@ std::string display_prefix(std::string directory) {
   return directory + "/";
 }
 
+// A saved plan keeps its dialect, whatever has become of the evidence.
+void settle_dialect(CompileOptions& options, Compilation& c) {
+  if (options.dialect.reason.empty())
+    options.dialect = choose_dialect(options.directory, options.environment, c.sources, c.names, c.diags);
+  if (const runtime::Plan* plan = options.saved_plan) {
+    if (options.dialect.is_explicit && options.dialect.is_opentofu() != (plan->dialect == Dialect::OpenTofu))
+      c.diags.emit({}, diag::PlanOfOtherDialect, dialect_title(plan->dialect), dialect_title(options.dialect.dialect),
+                   options.dialect.reason);
+    options.dialect = {plan->dialect, true, "recorded in the plan", {}};
+  }
+  c.dialect = options.dialect;
+}
+
 // In the language of the directory, unless that cannot be told or the options are for the other one.
-std::unique_ptr<frontend::Configuration> load_directory(const CompileOptions& options, Compilation& c) {
+std::unique_ptr<frontend::Configuration> load_directory(CompileOptions& options, Compilation& c) {
   const std::optional<DirectoryLanguage> found = find_language(options.directory, options.environment, c.diags);
   if (!found) return unreadable_configuration();
   c.language = found->language;
@@ -43,6 +59,7 @@ std::unique_ptr<frontend::Configuration> load_directory(const CompileOptions& op
     c.diags.emit({}, diag::NotForSpecification, options.variables.front().is_file ? "`-var-file`" : "`-var`",
                  "set a field that has `@tag(NAME)` with `-t NAME=VALUE`, or read the environment with `pravo.#Env`");
   if (!c.is_specification() && !options.tags.empty()) c.diags.emit({}, diag::TagWithoutSpecification);
+  if (!c.is_specification()) settle_dialect(options, c);
   if (c.diags.has_errors()) return unreadable_configuration();
   if (!found->from_state) return frontend_of(c.language).load(options, c.sources, c.names, c.diags);
   c.diags.emit({}, diag::NoConfiguration, options.directory)
@@ -131,12 +148,12 @@ void check_test_modules(Compilation& c, const CompileOptions& options) {
 
 std::unique_ptr<Compilation> load_sources(const CompileOptions& given) {
   CompileOptions options = given;
-  if (const auto named = parse_dialect(options.environment.get("PRAVO_DIALECT")))
-    options.dialect = {*named, true, "set by PRAVO_DIALECT", ""};
   auto result = std::make_unique<Compilation>();
-  result->dialect = options.dialect;
+  if (!options.read_variables) result->variable_arguments = options.variables;
+  options.statics = static_inputs(*result, options);
   result->prefix = display_prefix(options.directory);
   result->environment = options.environment;
+  if (options.language == &frontend::terraform_frontend()) settle_dialect(options, *result);
   result->configuration = options.language == nullptr
                               ? load_directory(options, *result)
                               : options.language->load(options, result->sources, result->names, result->diags);
@@ -186,6 +203,9 @@ std::string source_digest(const Compilation& compilation) {
   std::vector<std::pair<std::string, std::string_view>> files;
   for (FileId file : compilation.configuration->files())
     files.emplace_back(std::string(compilation.sources.name(file)), compilation.sources.text(file));
+  // Two calls may swap their modules without a change of any file.
+  if (compilation.is_terraform())
+    for (const std::string& source : compilation.terraform().computed_sources) files.emplace_back("", source);
   return runtime::digest_sources(std::move(files));
 }
 

@@ -3,11 +3,8 @@
 #include <algorithm>
 
 #include "frontend/terraform/load/literal.h"
-#include "frontend/terraform/lower/standalone.h"
 #include "ir/diagnostics/encryption.h"
-#include "runtime/interp/standalone.h"
-#include "runtime/interp/world_host.h"
-#include "tools/driver/template_compiler.h"
+#include "tools/driver/static_evaluation.h"
 #include "tools/driver/workspaces.h"
 
 namespace pravo::driver {
@@ -70,7 +67,8 @@ std::optional<Value> EncryptionScope::variable(const std::string& name, SourceRa
   // Errors about a marked value do not quote it.
   if (const auto given = c_.inputs.find(id); given != c_.inputs.end())
     return given->second.value.with_marks(MarkSet::Sensitive);
-  if (!ambient_inputs_) ambient_inputs_ = c_.configuration->read_inputs({}, nullptr, ambient_faults_);
+  if (!ambient_inputs_)
+    ambient_inputs_ = c_.configuration->read_inputs(c_.variable_arguments, nullptr, ambient_faults_);
   if (const auto given = ambient_inputs_->find(id); given != ambient_inputs_->end())
     return given->second.value.with_marks(MarkSet::Sensitive);
   if (ambient_faults_.has_errors()) {
@@ -107,30 +105,16 @@ std::optional<Value> EncryptionScope::local(const std::string& name, SourceRange
 }
 
 std::optional<Value> EncryptionScope::run(load::Expr expr, const std::map<std::string, Members>& roots, bool secret) {
-  std::vector<std::string> names;
-  names.reserve(roots.size());
   Members variables;
-  for (const auto& [root, members] : roots) {
-    names.push_back(root);
-    variables[root] = object_of_members(members);
-  }
+  for (const auto& [root, members] : roots) variables[root] = object_of_members(members);
   // The reason may quote a literal.
   auto failed = [&](std::string_view reason) {
     return refuse(expr.range(),
                   secret ? "this expression fails; the reason is not shown, since it may quote a secret" : reason);
   };
-  Diagnostics faults;
-  const Program program = lower::lower_standalone(expr, names, c_.sources, c_.names, faults);
-  for (const Diagnostic& fault : faults.all())
-    if (fault.severity == Severity::Error) return failed(fault.message);
-
-  TemplateCompiler templates;
-  runtime::WorldHost::Options options;
-  if (const load::Module* module = sources_.root()) options.directory = module->canonical;
-  options.environment = c_.environment;
-  options.compiler = &templates;
-  runtime::WorldHost host(std::move(options));
-  const Result<Value> value = runtime::evaluate_standalone(program, object_of_members(variables), host);
+  const load::Module* module = sources_.root();
+  const Result<Value> value =
+      evaluate_static(c_, module == nullptr ? "." : module->canonical, expr, object_of_members(variables));
   if (!value.ok()) return failed(value.error().message);
   if (!value->is_wholly_known()) return refuse(expr.range(), "this value would be different in each run");
   return value->without_deep_marks();

@@ -10,6 +10,7 @@
 
 #include <fmt/format.h>
 
+#include "frontend/terraform/load/file_names.h"
 #include "ir/diagnostics/load.h"
 #include "ir/diagnostics/lower.h"
 #include "ir/diagnostics/syntax.h"
@@ -26,8 +27,7 @@ bool is_one_of(DiagnosticKind kind, std::initializer_list<DiagnosticKind> kinds)
 bool is_lost_file(const Diagnostic& d, const SourceManager& sources) {
   if (!d.range.valid() || !is_one_of(d.kind, {diag::FileUnreadable.kind, diag::FileNotText.kind, diag::Utf16.kind}))
     return false;
-  std::string_view name = sources.name(d.range.file);
-  return name.ends_with(".tf") || name.ends_with(".tf.json");
+  return load::is_configuration_name(sources.name(d.range.file));
 }
 
 std::string_view directory_of(std::string_view file) { return file.substr(0, file.rfind('/') + 1); }

@@ -9,6 +9,7 @@
 #include "frontend/cue/frontend.h"
 #include "frontend/cue/load/package.h"
 #include "frontend/terraform/frontend.h"
+#include "frontend/terraform/load/file_names.h"
 #include "frontend/terraform/load/file_system.h"
 #include "frontend/terraform/load/files.h"
 #include "ir/diagnostics/commands.h"
@@ -33,7 +34,7 @@ FirstSources first_sources(const std::string& directory) {
     const std::string& name = entry.name;
     if (name.starts_with('.')) continue;
     if (name.ends_with(".cue")) cue_files.push_back(name);
-    const bool terraform = name.ends_with(".tf") || name.ends_with(".tf.json");
+    const bool terraform = load::is_configuration_name(name);
     if (terraform && (first.terraform.empty() || name < first.terraform)) first.terraform = name;
   }
   if (cue_files.empty() || !cue::holds_specification(Environment(), directory)) return first;

@@ -116,6 +116,7 @@ class CallWalk {
     } else {
       install::ModuleRequest request{
           call.key, call.name, call.source, call.version, kind == load::ModuleSource::Kind::Registry, call.place};
+      if (c_.dialect.is_opentofu()) request.source = load::with_registry_host(call.source, Dialect::OpenTofu);
       identity = request.canonical_source();
       if (!fresh_.contains(call.key) && (upgrade_ || !install::is_installed(manifest_, request))) {
         if (above_.contains(identity))
@@ -155,6 +156,9 @@ class ModuleLoader {
     compile_options.tests = true;
     compile_options.test_directory = options_.test_directory;
     compile_options.tags = options_.tags;
+    compile_options.variables = options_.variables;
+    compile_options.ask = options_.ask;
+    compile_options.sources = CompileOptions::Sources::Installing;
     manifest_ = read_manifest();
     while (true) {
       auto compilation = compile(compile_options);

@@ -12,6 +12,8 @@ std::unique_ptr<Compilation> sources_of(const runtime::Plan& plan) {
   if (!found || found->language != Language::Terraform) return nullptr;
   CompileOptions options;
   options.language = &frontend::terraform_frontend();
+  options.saved_plan = &plan;
+  options.sources = CompileOptions::Sources::Optional;
   options.read_variables = false;
   options.run_lowering = false;
   std::unique_ptr<Compilation> compilation = compile(options);

@@ -16,6 +16,7 @@
 #include "runtime/support/file_io.h"
 #include "runtime/support/visible.h"
 #include "tools/driver/builtin_providers.h"
+#include "tools/driver/choose_dialect.h"
 #include "tools/driver/module_install.h"
 #include "tools/driver/requirements.h"
 #include "tools/driver/workspaces.h"
@@ -51,7 +52,7 @@ std::string changed_choice(const install::LockFile& before, const install::LockF
 InstallSession::InstallSession(InstallReporter& ui, const std::atomic<int>& stop) : ui_(ui), stop_(stop) {
   // A compilation of its own, since its files are no part of any configuration.
   Compilation files;
-  settings_ = install::read_settings(files.sources, files.diags, Environment());
+  settings_ = install::read_settings(files.sources, files.diags, Environment(), directory_dialect());
   ready_ = !files.diags.has_errors();
   if (!files.diags.all().empty()) ui.report(files);
   http_ = install::make_http(&stop);
@@ -80,8 +81,12 @@ bool InstallSession::copy_module(const std::string& source) {
       options.directory = staging.path("fetched");
       options.stop = &stop_;
       Compilation reports;
-      std::vector<install::ModuleRequest> requests{
-          {"module", "module", source, "", kind == load::ModuleSource::Kind::Registry, {}}};
+      std::vector<install::ModuleRequest> requests{{"module",
+                                                    "module",
+                                                    load::with_registry_host(source, settings_.dialect),
+                                                    "",
+                                                    kind == load::ModuleSource::Kind::Registry,
+                                                    {}}};
       install::install_modules(requests, options, *services_, ui_, manifest, reports.diags);
       if (reports.diags.has_errors()) ui_.report(reports);
       if (manifest.empty()) return false;
@@ -134,7 +139,8 @@ void InstallSession::install_providers(Compilation& compilation, const runtime::
   std::vector<install::InstallMethod> methods;
   for (const std::string& directory : options.plugin_directories)
     methods.push_back({install::InstallMethod::Kind::FilesystemMirror, directory, {}, {}});
-  if (methods.empty()) methods = settings_.methods ? *settings_.methods : install::implied_methods(Environment());
+  if (methods.empty())
+    methods = settings_.methods ? *settings_.methods : install::implied_methods(Environment(), settings_.dialect);
   auto source = install::make_source(methods, *services_);
 
   install::InstallResult result;
@@ -147,7 +153,8 @@ void InstallSession::install_providers(Compilation& compilation, const runtime::
       diags.emit({}, diag::ProviderNotInstalled, requirements[0].address.short_text(), "", fault);
       return;
     }
-    result = install::install_providers(requirements, before, install_options, *source, *http_, ui_, diags);
+    result = install::install_providers(requirements, with_carried_versions(before, requirements), install_options,
+                                        *source, *http_, ui_, diags);
   }
   // Others work without the variables and overrides of this user: what they need of the lock file stays.
   const runtime::ProviderAddresses used = used_providers(compilation, state);
@@ -161,13 +168,29 @@ void InstallSession::install_providers(Compilation& compilation, const runtime::
   }
   for (const install::ProviderAddress& address : chosen) {
     if (!install::is_pinned(before, address)) result.own.insert(address);
-    if (auto pinned = before.providers.find(install::opentofu_address(address)); pinned != before.providers.end())
+    if (auto pinned = before.providers.find(install::twin_address(address)); pinned != before.providers.end())
       result.lock.providers.insert(*pinned);
   }
   if (!result.ok) return;
+  result.lock.writer = settings_.dialect;
   write_lock(before, result, options, diags);
   if (std::string fault = install::record_own_providers(data_directory(), result.own); !fault.empty())
     ui_.say(fmt::format("- cannot record the built-in providers for `pravoc check`: {}", fault));
+}
+
+install::LockFile InstallSession::with_carried_versions(install::LockFile lock,
+                                                        const std::vector<install::ProviderRequirement>& requirements) {
+  if (settings_.dialect == Dialect::NotChosen) return lock;
+  for (const install::ProviderRequirement& requirement : requirements) {
+    const auto twin = lock.providers.find(install::twin_address(requirement.address));
+    if (twin == lock.providers.end() || lock.providers.contains(requirement.address) ||
+        requirement.address.host != default_registry(settings_.dialect) || !accepts(requirement, twin->second.version))
+      continue;
+    ui_.say(fmt::format("- {}: keeping version {} of {}; the checksums are recorded anew",
+                        requirement.address.to_string(), twin->second.version.to_string(), twin->first.to_string()));
+    lock.providers[requirement.address].version = twin->second.version;
+  }
+  return lock;
 }
 
 void InstallSession::write_lock(const install::LockFile& before, const install::InstallResult& result,

@@ -39,6 +39,9 @@ class InstallSession {
   void install_providers(Compilation& compilation, const runtime::State* state, const ProviderInstallOptions& options);
 
  private:
+  // A change of dialect upgrades no provider. The two registries have different builds, so checksums do not carry over.
+  install::LockFile with_carried_versions(install::LockFile lock,
+                                          const std::vector<install::ProviderRequirement>& requirements);
   void write_lock(const install::LockFile& before, const install::InstallResult& result,
                   const ProviderInstallOptions& options, Diagnostics& diags);
 

@@ -90,7 +90,7 @@ std::optional<load::BackendBlock> find_remote_block(Compilation& c, Diagnostics&
     if (!backend || backend->type == "local" || find_kind(backend->type, backend->header, diags) == nullptr)
       return std::nullopt;
     block = load::BackendBlock{backend->type, backend->header, {}};
-    load::add_backend_arguments(*block, backend->config, c.sources, c.names, diags);
+    load::add_backend_arguments(*block, *backend, c.sources, c.names, diags);
   }
   if (diags.error_count() > errors) return std::nullopt;
   return block;

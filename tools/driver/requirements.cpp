@@ -64,13 +64,13 @@ class Collector {
 };
 
 // Providers that somebody else has started.
-std::set<std::string> reattached_providers(const Environment& environment) {
+std::set<std::string> reattached_providers(const Environment& environment, Dialect dialect) {
   std::set<std::string> out;
   const std::string text = environment.get("TF_REATTACH_PROVIDERS");
   if (text.empty()) return out;
   const auto json = nlohmann::json::parse(text, nullptr, false);
   if (json.is_object())
-    for (const auto& [name, ignored] : json.items()) out.insert(load::parse_provider_source(name).address);
+    for (const auto& [name, ignored] : json.items()) out.insert(load::parse_provider_source(name, dialect).address);
   return out;
 }
 
@@ -94,7 +94,7 @@ std::vector<install::ProviderRequirement> provider_requirements(const Compilatio
     collector.add_required(required);
   if (state != nullptr) collector.add_state(*state);
   auto requirements = collector.take();
-  const std::set<std::string> reattached = reattached_providers(compilation.environment);
+  const std::set<std::string> reattached = reattached_providers(compilation.environment, compilation.dialect.dialect);
   std::erase_if(requirements, [&](const install::ProviderRequirement& requirement) {
     return settings.dev_overrides.contains(requirement.address) || reattached.contains(requirement.address.to_string());
   });

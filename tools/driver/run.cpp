@@ -54,6 +54,7 @@ CompileOptions Run::compile_options() const {
   options.ask = host_.ask;
   options.deprecations = settings_.deprecations;
   options.queries = settings_.queries;
+  options.saved_plan = host_.saved_plan;
   options.planning = true;
   options.keep_syntax = false;
   return options;
@@ -64,8 +65,9 @@ Run::Run(RunSettings settings, RunHost host)
   if (compilation_->configuration->readable())
     ephemeral_environment_ = compilation_->configuration->ephemeral_environment();
   compilation_->environment = host_.environment.without(ephemeral_environment_);
-  providers_.emplace(runtime::make_registry({settings_.directory, &templates_, host_.stop, host_.log,
-                                             compilation_->environment, [this] { return encryption_.remote_states; }}));
+  providers_.emplace(
+      runtime::make_registry({settings_.directory, &templates_, host_.stop, host_.log, compilation_->environment,
+                              [this] { return encryption_.remote_states; }, compilation_->dialect.dialect}));
   if (host_.add_providers) host_.add_providers(*providers_);
   provider_schemas_ = runtime::live_schemas(*providers_);
 }
@@ -80,7 +82,7 @@ bool Run::compile(bool for_saved_plan, std::optional<InputsByName> inputs) {
   Compilation& c = *compilation_;
   compile_loaded(c, options);
   drop_missing_configuration(c.diags);
-  if (c.is_terraform()) tofu_.check_configuration(c.terraform(), c.environment, c.diags);
+  if (c.is_terraform() && c.configuration->readable()) tofu_.check_configuration(c);
   if (c.diags.has_errors() || !c.program) return false;
   policies_.load(settings_.policies, c);
   if (settings_.preflight != PreflightMode::Off) preflight_ = load_preflight(c, settings_.directory);
@@ -140,6 +142,9 @@ bool Run::lock(std::string_view operation, std::chrono::milliseconds timeout) {
 }
 
 runtime::PlanResult Run::plan(const runtime::PlanOptions& options, runtime::State prior) {
+  if (compilation_->is_terraform()) tofu_.check_state(prior);
+  if (const std::optional<std::string> notice = tofu_.notice(); notice && !options.generate_config)
+    host_.notice(*notice);
   runtime::PlanResult result = runtime::make_plan(*context_, *providers_, options, std::move(prior), diags);
   if (result.plan) result.plan->tags = settings_.tags;
   if (!result.plan || options.import || options.generate_config || options.query != nullptr) return result;

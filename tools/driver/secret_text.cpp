@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "frontend/hcl/parse.h"
+#include "frontend/terraform/load/file_names.h"
 #include "frontend/terraform/query/find_secrets.h"
 #include "frontend/terraform/query/likely_secrets.h"
 #include "tools/driver/compile.h"
@@ -35,8 +36,8 @@ std::vector<SourceRange> SecretText::masked_ranges(SourceRange within) {
   for (const SourceRange& secret : secrets(within.file))
     if (secret.end > within.begin && secret.begin < within.end) out.push_back(secret);
   const std::string_view name = sources_.name(within.file);
-  const bool json = name.ends_with(".tf.json") || name.ends_with(".tftest.json");
-  if (json || name.ends_with(".tf") || name.ends_with(".hcl")) {
+  const bool json = name.ends_with(".json") && (load::is_configuration_name(name) || load::is_test_name(name));
+  if (json || load::is_configuration_name(name) || name.ends_with(".hcl")) {
     if (Diagnostics ignored; !tree_.root || tree_.file != within.file)
       tree_ =
           json ? hcl::parse_json(sources_, within.file, ignored) : hcl::parse_native(sources_, within.file, ignored);

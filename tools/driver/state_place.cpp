@@ -101,7 +101,17 @@ std::unique_ptr<Compilation> load_for_state(Diagnostics& diags, const std::vecto
   options.run_lowering = false;
   options.read_variables = false;
   options.variables = variables;
-  return compile(options);
+  options.sources = CompileOptions::Sources::Optional;
+  std::unique_ptr<Compilation> compilation = compile(options);
+  if (compilation->configuration->readable()) return compilation;
+  // The dialect is invalid, so it is not known which files have the backend.
+  for (const Diagnostic& fault : compilation->diags.all()) {
+    Diagnostic unplaced(fault.kind, {});
+    unplaced.message = fault.range.valid() ? "`pravoc.hcl`: " + fault.message : fault.message;
+    unplaced.help = fault.help;
+    diags.add(std::move(unplaced));
+  }
+  return nullptr;
 }
 
 StatePlace default_place(const Compilation& compilation) {

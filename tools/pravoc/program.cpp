@@ -21,6 +21,7 @@
 #include "runtime/provider/reattach.h"
 #include "tools/pravoc/commands/install_commands.h"
 #include "tools/pravoc/options/arguments.h"
+#include "tools/pravoc/options/dialect_options.h"
 #include "tools/pravoc/options/help.h"
 #include "tools/pravoc/options/run_flags.h"
 #include "tools/pravoc/options/usage_errors.h"
@@ -138,6 +139,8 @@ int run_program(Session& session, int argc, char** argv) {
     add_run_commands(app, session, argv[1]);
   else
     add_commands(app, session);
+  add_dialect_option(app, stands_in_for());
+  add_static_variable_options(app, session);
   let_last_value_win(app);
 
   std::vector<std::string> arguments(argv + 1, argv + argc);

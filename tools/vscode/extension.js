@@ -7,7 +7,7 @@ const { LanguageClient } = require("vscode-languageclient/node");
 
 // By file name, because other extensions give these files different language ids.
 const documentSelector = [
-  { scheme: "file", pattern: "**/*.{tf,tfvars,cue,tf.json,tfvars.json,tftest.hcl}" },
+  { scheme: "file", pattern: "**/*.{tf,tofu,tfvars,cue,tf.json,tofu.json,tfvars.json,tftest.hcl,tofutest.hcl}" },
   { scheme: "file", pattern: "**/pravoc.hcl" },
   { scheme: "untitled", language: "terraform" },
 ];

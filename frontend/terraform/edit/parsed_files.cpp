@@ -4,6 +4,7 @@
 
 #include "frontend/hcl/char_class.h"
 #include "frontend/hcl/parse.h"
+#include "frontend/terraform/load/file_names.h"
 #include "frontend/terraform/load/files.h"
 
 namespace pravo::edit {
@@ -12,16 +13,11 @@ namespace {
 
 std::string_view directory_part(std::string_view path) { return path.substr(0, path.rfind('/') + 1); }
 
-bool is_editable_name(std::string_view path) {
-  path.remove_prefix(directory_part(path).size());
-  return path.ends_with(".tf") && path != "override.tf" && !path.ends_with("_override.tf");
-}
-
 }  // namespace
 
 const hcl::SyntaxTree* ParsedFiles::tree(FileId file) {
   auto [at, fresh] = trees_.try_emplace(file);
-  if (fresh && is_editable_name(sources_.name(file))) {
+  if (fresh && load::is_plain_configuration_name(sources_.name(file))) {
     Diagnostics diags;
     at->second = hcl::parse_native(sources_, file, diags);
     if (diags.has_errors()) at->second = {};
@@ -39,10 +35,10 @@ const ParsedFiles::ModuleFiles& ParsedFiles::module_of(FileId file) {
     const FileId other(i);
     const std::string_view name = sources_.name(other);
     // A test anywhere can run this module and look at its declarations.
-    const bool is_test = name.ends_with(".tftest.hcl") || name.ends_with(".tftest.json");
-    const bool is_member = directory_part(name) == directory && (name.ends_with(".tf") || name.ends_with(".tf.json"));
+    const bool is_test = load::is_test_name(name);
+    const bool is_member = directory_part(name) == directory && load::is_configuration_name(name);
     if ((!is_test && !is_member) || !loaded.insert(name).second) continue;
-    if (is_editable_name(name))
+    if (load::is_plain_configuration_name(name))
       module.editable.push_back(other);
     else
       module.others.emplace_back(sources_.text(other));
@@ -50,9 +46,12 @@ const ParsedFiles::ModuleFiles& ParsedFiles::module_of(FileId file) {
   for (const std::string& place : {directory, directory + "tests/"}) {
     const std::string path = load::join_path(prefix_.empty() ? "." : prefix_, place.empty() ? "." : place);
     const load::DirectoryFiles listed = load::list_directory(path);
-    for (const std::vector<std::string>* names : {&listed.tofu, &listed.tests})
-      for (const std::string& name : *names)
-        if (!loaded.contains(place + name)) module.others.push_back(load::read_file(load::join_path(path, name)).text);
+    std::vector<std::string> names = listed.tests;
+    names.insert(names.end(), listed.tofu_tests.begin(), listed.tofu_tests.end());
+    // The other dialect reads the other file of each pair.
+    for (const std::string& name : listed.tofu) names.insert(names.end(), {name, load::replaced_name(name)});
+    for (const std::string& name : names)
+      if (!loaded.contains(place + name)) module.others.push_back(load::read_file(load::join_path(path, name)).text);
   }
   return module;
 }

@@ -104,7 +104,9 @@ std::optional<std::string> provider_name_fault(std::string_view name) {
   return std::nullopt;
 }
 
-ProviderSource parse_provider_source(std::string_view text) {
+ProviderSource parse_provider_source(std::string_view text) { return parse_provider_source(text, Dialect::Terraform); }
+
+ProviderSource parse_provider_source(std::string_view text, Dialect dialect) {
   auto parts = split(text, '/');
   ProviderSource result;
   if (text.empty() || parts.size() > 3 ||
@@ -114,7 +116,7 @@ ProviderSource parse_provider_source(std::string_view text) {
   }
   std::string_view type = parts.back();
   std::string_view space = parts.size() > 1 ? parts[parts.size() - 2] : std::string_view("hashicorp");
-  std::string_view host = parts.size() > 2 ? parts[0] : kDefaultRegistry;
+  std::string_view host = parts.size() > 2 ? parts[0] : default_registry(dialect);
   if (auto fault = provider_part_fault(type)) {
     result.fault = fmt::format("its name `{}` {}", type, *fault);
     return result;
@@ -143,6 +145,11 @@ ProviderSource parse_provider_source(std::string_view text) {
 }
 
 std::string implied_provider_address(std::string_view local_name) { return provider_of_shorthand(local_name); }
+
+std::string implied_provider_address(std::string_view local_name, Dialect dialect) {
+  std::string address = implied_provider_address(local_name);
+  return dialect == Dialect::OpenTofu ? in_other_registry(address) : address;
+}
 
 std::string_view short_provider_address(std::string_view address) {
   if (address.starts_with(kDefaultRegistry)) address.remove_prefix(kDefaultRegistry.size() + 1);
@@ -261,6 +268,12 @@ ModuleSource parse_module_source(std::string_view text, bool registry) {
     return result;
   }
   return invalid("it is neither a local path that starts with `./` or `../`, nor a supported remote address");
+}
+
+std::string with_registry_host(std::string_view source, Dialect dialect) {
+  const bool has_host = std::ranges::count(source.substr(0, source.find("//")), '/') > 2;
+  if (has_host || parse_module_source(source, false).kind != ModuleSource::Kind::Registry) return std::string(source);
+  return fmt::format("{}/{}", default_registry(dialect), source);
 }
 
 }  // namespace pravo::load

@@ -5,6 +5,8 @@
 #include <string>
 #include <string_view>
 
+#include "ir/base/dialect.h"
+
 namespace pravo::load {
 
 inline constexpr std::string_view kDefaultRegistry = "registry.terraform.io";
@@ -23,9 +25,11 @@ struct ProviderSource {
   std::string suggestion;  // what was probably meant; may be empty
 };
 ProviderSource parse_provider_source(std::string_view text);
+ProviderSource parse_provider_source(std::string_view text, Dialect dialect);
 
 // The address that a name stands for where nothing requires it.
 std::string implied_provider_address(std::string_view local_name);
+std::string implied_provider_address(std::string_view local_name, Dialect dialect);
 // "hashicorp/aws" of registry.terraform.io/hashicorp/aws: as users write it.
 std::string_view short_provider_address(std::string_view address);
 
@@ -42,5 +46,7 @@ struct ModuleSource {
 };
 // `registry`: a version is given, so nothing but a registry address will do.
 ModuleSource parse_module_source(std::string_view text, bool registry);
+// A registry source with the dialect's host, if it names none. Any other source stays as it is.
+std::string with_registry_host(std::string_view source, Dialect dialect);
 
 }  // namespace pravo::load

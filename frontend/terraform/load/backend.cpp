@@ -4,6 +4,7 @@
 
 #include "frontend/hcl/parse.h"
 #include "frontend/terraform/load/body.h"
+#include "frontend/terraform/load/computed_backend.h"
 #include "frontend/terraform/load/files.h"
 #include "frontend/terraform/load/literal.h"
 #include "frontend/terraform/load/parse_files.h"
@@ -17,9 +18,10 @@ namespace {
 constexpr std::string_view kLocal = "the `local` backend";
 constexpr std::string_view kArguments = "the supported arguments are `path` and `workspace_dir`";
 
-void refuse_computed(const Body& body, const SourceManager& sources, Diagnostics& diags, Quote quote = Quote::Yes) {
-  for (const Attribute& attribute : body.attributes) evaluate_constant(sources, attribute.value, diags, quote);
-  for (const Block& block : body.blocks) refuse_computed(block.body, sources, diags, quote);
+void require_values(const Backend& backend, const Body& body, const SourceManager& sources, Diagnostics& diags,
+                    Quote quote = Quote::Yes) {
+  for (const Attribute& attribute : body.attributes) backend_argument(backend, attribute, sources, diags, quote);
+  for (const Block& block : body.blocks) require_values({}, block.body, sources, diags, quote);
 }
 
 std::optional<std::string>* find_argument(BackendArguments& arguments, std::string_view name) {
@@ -27,8 +29,8 @@ std::optional<std::string>* find_argument(BackendArguments& arguments, std::stri
   return name == "workspace_dir" ? &arguments.workspace_dir : nullptr;
 }
 
-void read_arguments(const Body& body, const SourceManager& sources, const Names& names, Diagnostics& diags,
-                    BackendArguments& out, Quote quote = Quote::Yes) {
+void read_arguments(const Backend& backend, const Body& body, const SourceManager& sources, const Names& names,
+                    Diagnostics& diags, BackendArguments& out, Quote quote = Quote::Yes) {
   for (const Attribute& attribute : body.attributes) {
     std::string_view name = names.text(attribute.name.id);
     std::optional<std::string>* target = find_argument(out, name);
@@ -36,7 +38,7 @@ void read_arguments(const Body& body, const SourceManager& sources, const Names&
       diags.emit(attribute.name.range, diag::UnknownArgument, name, kLocal).help(std::string(kArguments));
       continue;
     }
-    std::optional<Value> value = evaluate_constant(sources, attribute.value, diags, quote);
+    std::optional<Value> value = backend_argument(backend, attribute, sources, diags, quote);
     if (!value || value->is_null()) continue;
     Result<Value> text = convert(*value, Type::string());
     if (text.ok() && !text->is_unknown() && !text->as_string().empty())
@@ -61,9 +63,9 @@ void read_file_of_arguments(const std::string& path, bool local, SourceManager& 
   FileContext context{sources, names, diags, tree};
   const Body body = read_open_body(context, file_body(context));
   if (local)
-    read_arguments(body, sources, names, diags, out, Quote::No);
+    read_arguments({}, body, sources, names, diags, out, Quote::No);
   else
-    refuse_computed(body, sources, diags, Quote::No);
+    require_values({}, body, sources, diags, Quote::No);
 }
 
 }  // namespace
@@ -74,11 +76,11 @@ LocalBackend read_backend(const Configuration& configuration, const SourceManage
   if (configuration.modules.empty() || !configuration.root().backend) return local;
   const Backend& backend = *configuration.root().backend;
   if (backend.type != "local") {
-    refuse_computed(backend.config, sources, diags);
+    require_values(backend, backend.config, sources, diags);
     return local;
   }
   BackendArguments arguments;
-  read_arguments(backend.config, sources, names, diags, arguments);
+  read_arguments(backend, backend.config, sources, names, diags, arguments);
   for (const BackendArguments* each : {&std::as_const(arguments), &given}) {
     if (each->path) local.path = *each->path;
     if (each->workspace_dir) local.workspace_dir = *each->workspace_dir;

@@ -1,5 +1,4 @@
-// The `backend` block of the root module: constants all of them, since the state is found before anything is
-// evaluated. The arguments of the local backend are known here, those of others are not.
+// The `backend` block of the root module. The arguments of the local backend are known here, those of others are not.
 #pragma once
 
 #include <optional>
@@ -27,7 +26,7 @@ struct BackendArguments {
   std::optional<std::string> workspace_dir;
 };
 
-// Reports references, calls, and arguments that the local backend does not have. The result means something only
+// Reports arguments without a value, and those that the local backend does not have. The result means something only
 // where the backend is `local` or there is none.
 LocalBackend read_backend(const Configuration& configuration, const SourceManager& sources, const Names& names,
                           Diagnostics& diags, const BackendArguments& given = {});

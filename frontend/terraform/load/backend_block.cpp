@@ -4,6 +4,7 @@
 
 #include "frontend/hcl/parse.h"
 #include "frontend/terraform/load/body.h"
+#include "frontend/terraform/load/computed_backend.h"
 #include "frontend/terraform/load/files.h"
 #include "frontend/terraform/load/literal.h"
 #include "frontend/terraform/load/parse_files.h"
@@ -43,8 +44,14 @@ SourceRange BackendBlock::range_of(std::string_view name) const {
 
 void add_backend_arguments(BackendBlock& block, const Body& body, const SourceManager& sources, const Names& names,
                            Diagnostics& diags) {
+  add_backend_arguments(block, Backend{block.type, block.header, body}, sources, names, diags);
+}
+
+void add_backend_arguments(BackendBlock& block, const Backend& backend, const SourceManager& sources,
+                           const Names& names, Diagnostics& diags) {
+  const Body& body = backend.config;
   for (const Attribute& attribute : body.attributes)
-    if (std::optional<Value> value = evaluate_constant(sources, attribute.value, diags, Quote::No))
+    if (std::optional<Value> value = backend_argument(backend, attribute, sources, diags, Quote::No))
       block.arguments.push_back({std::string(names.text(attribute.name.id)), std::move(*value), attribute.name.range});
   for (const Block& nested : body.blocks) {
     const std::string_view name = names.text(nested.type.id);

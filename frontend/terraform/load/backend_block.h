@@ -33,6 +33,9 @@ struct BackendBlock {
 // Appends the arguments of a body. No diagnostic quotes a value.
 void add_backend_arguments(BackendBlock& block, const Body& body, const SourceManager& sources, const Names& names,
                            Diagnostics& diags);
+// The same of a `backend` block, whose arguments may be computed.
+void add_backend_arguments(BackendBlock& block, const Backend& backend, const SourceManager& sources,
+                           const Names& names, Diagnostics& diags);
 
 // Appends one `-backend-config`: `NAME=VALUE`, or a file of arguments. VALUE is text unless `is_compound(NAME)`.
 void add_backend_config(BackendBlock& block, const std::string& given,

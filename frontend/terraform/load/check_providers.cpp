@@ -83,7 +83,7 @@ class ProviderCheck {
   std::string address_of(uint32_t i, const Name& local_name) const {
     auto at = declared_[i].required.find(local_name.id.index);
     if (at != declared_[i].required.end()) return at->second->source;
-    return fmt::format("{}/hashicorp/{}", kDefaultRegistry, text(local_name.id));
+    return fmt::format("{}/hashicorp/{}", default_registry(configuration_.dialect.dialect), text(local_name.id));
   }
 
   // --- one module

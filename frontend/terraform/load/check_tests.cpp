@@ -25,7 +25,7 @@ std::map<std::string_view, std::string> named_providers(const Module& module, co
     out.emplace(names.text(required.local_name.id), required.source);
   for (const ProviderConfig& provider : module.providers) {
     std::string_view name = names.text(provider.local_name.id);
-    out.emplace(name, implied_provider_address(name));
+    out.emplace(name, implied_provider_address(name, module.dialect));
   }
   return out;
 }
@@ -82,8 +82,9 @@ class ProviderTypes {
       }
       for (const auto& [inner, outer] : run.providers) {
         auto inside = providers.find(text(inner.local_name));
-        std::string address =
-            inside == providers.end() ? implied_provider_address(text(inner.local_name)) : inside->second;
+        std::string address = inside == providers.end()
+                                  ? implied_provider_address(text(inner.local_name), configuration_.dialect.dialect)
+                                  : inside->second;
         std::string_view name = text(outer.local_name);
         auto known = types_.find(name);
         if (known == types_.end() && declared_.contains(name))
@@ -91,7 +92,8 @@ class ProviderTypes {
         given[r].push_back(known == types_.end() ? address : known->second.address);
       }
     }
-    for (std::string_view name : declared_) types_.try_emplace(name, Type{implied_provider_address(name), nullptr});
+    for (std::string_view name : declared_)
+      types_.try_emplace(name, Type{implied_provider_address(name, configuration_.dialect.dialect), nullptr});
     return given;
   }
 
@@ -110,7 +112,8 @@ class ProviderTypes {
       const auto& [inner, outer] = run.providers[i];
       std::string_view name = text(inner.local_name);
       auto inside = providers.find(name);
-      std::string wanted = inside == providers.end() ? implied_provider_address(name) : inside->second;
+      std::string wanted =
+          inside == providers.end() ? implied_provider_address(name, configuration_.dialect.dialect) : inside->second;
       if (given[i] == wanted) continue;
       auto type = types_.find(text(outer.local_name));
       report(outer.local_name.range, full_name(outer.local_name, outer.alias),

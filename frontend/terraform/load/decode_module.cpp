@@ -3,6 +3,7 @@
 #include "frontend/terraform/load/decode.h"
 #include "frontend/terraform/load/literal.h"
 #include "frontend/terraform/load/static_expr.h"
+#include "frontend/terraform/load/static_scope.h"
 #include "ir/diagnostics/load.h"
 #include "ir/value/convert.h"
 
@@ -23,7 +24,7 @@ class ModuleDecoder {
     Content content = read_body(context_, block_.body, schema::kModule, context_.override_file);
     call_.arguments = std::move(content.rest);
     decode_version(content.find("version"));
-    decode_source(content.find("source"), content.find("version") != nullptr);
+    decode_source(content.find("source"), !call_.version.empty());
     decode_repetition(context_, content, call_.count, call_.for_each);
     if (const Attribute* depends_on = content.find("depends_on")) {
       call_.depends_on_range = depends_on->range;
@@ -67,26 +68,26 @@ class ModuleDecoder {
       return;
     }
     call_.source_range = attribute->value.range();
+    if (is_computed(context_.sources, attribute->value)) {
+      call_.computed_source = attribute->value;
+      return;
+    }
     auto text = constant_string(context_.sources, attribute->value, context_.diags);
     if (!text) {
       call_.source_broken = true;
       return;
     }
-    ModuleSource source = parse_module_source(*text, versioned);
-    if (source.kind == ModuleSource::Kind::Invalid) {
-      call_.source_broken = true;
-      auto built =
-          context_.diags.emit(call_.source_range, diag::InvalidModuleSource, load::quoted(*text), source.fault);
-      if (versioned && parse_module_source(*text, false).kind != ModuleSource::Kind::Invalid)
-        built.help("remove `version`, which applies only to registry modules");
-      else if (!versioned && !text->empty())
-        built.help(fmt::format("for a local directory, write `./{}`", *text));
-    }
+    call_.source_broken = !check_module_source(*text, versioned, call_.source_range, context_.diags);
     call_.source = std::move(*text);
   }
 
   void decode_version(const Attribute* attribute) {
     if (attribute == nullptr) return;
+    call_.version_range = attribute->value.range();
+    if (is_computed(context_.sources, attribute->value)) {
+      call_.computed_version = attribute->value;
+      return;
+    }
     auto value = evaluate_constant(context_.sources, attribute->value, context_.diags);
     if (!value || value->is_null()) return;
     SourceRange range = attribute->value.range();
@@ -105,6 +106,17 @@ class ModuleDecoder {
 };
 
 }  // namespace
+
+bool check_module_source(std::string_view text, bool versioned, SourceRange range, Diagnostics& diags) {
+  const ModuleSource source = parse_module_source(text, versioned);
+  if (source.kind != ModuleSource::Kind::Invalid) return true;
+  auto built = diags.emit(range, diag::InvalidModuleSource, load::quoted(text), source.fault);
+  if (versioned && parse_module_source(text, false).kind != ModuleSource::Kind::Invalid)
+    built.help("remove `version`, which applies only to registry modules");
+  else if (!versioned && !text.empty())
+    built.help(fmt::format("for a local directory, write `./{}`", text));
+  return false;
+}
 
 void decode_module_call(FileContext& context, const RawBlock& block, Declarations& out) {
   out.module.calls.push_back(ModuleDecoder(context, block).decode());

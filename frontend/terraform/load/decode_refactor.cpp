@@ -2,6 +2,7 @@
 #include "frontend/terraform/load/decode.h"
 #include "frontend/terraform/load/static_expr.h"
 #include "frontend/terraform/load/target.h"
+#include "ir/diagnostics/dialect.h"
 #include "ir/diagnostics/load.h"
 
 namespace pravo::load {
@@ -118,6 +119,7 @@ void decode_removed(FileContext& context, const RawBlock& block, Declarations& o
     if (nested.row->name == "lifecycle") {
       Content lifecycle = read_body(context, nested.body, schema::kRemovedLifecycle);
       removed.destroy = decode_bool(context, lifecycle, "destroy").value_or(removed.destroy);
+      removed.destroy_set |= lifecycle.find("destroy") != nullptr;
     } else if (nested.row->name == "connection") {
       if (connection.valid()) {
         report_repeated_block(context, nested, connection, "a `removed` block");
@@ -134,6 +136,10 @@ void decode_removed(FileContext& context, const RawBlock& block, Declarations& o
       if (provisioner->connection) check_destroy_references(context, *provisioner->connection);
       removed.provisioners.push_back(std::move(*provisioner));
     }
+  }
+  if (!removed.destroy_set && context.dialect == Dialect::OpenTofu) {
+    removed.destroy = false;
+    context.diags.emit(block.header, diag::RemovedWithoutDestroy);
   }
   if (target) out.module.removed.push_back(std::move(removed));
 }

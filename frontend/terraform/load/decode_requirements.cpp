@@ -38,7 +38,7 @@ class RequirementReader {
     else
       read_version_only();
     // Without a source it is of the default namespace, save the built-in one.
-    if (requirement_.source.empty()) requirement_.source = implied_provider_address(name);
+    if (requirement_.source.empty()) requirement_.source = implied_provider_address(name, context_.dialect);
     module_.required_providers.push_back(std::move(requirement_));
   }
 
@@ -116,7 +116,7 @@ class RequirementReader {
   void read_source(Expr value) {
     auto text = plain_string(value, "source");
     if (!text) return;
-    ProviderSource source = parse_provider_source(*text);
+    ProviderSource source = parse_provider_source(*text, context_.dialect);
     if (!source.fault.empty()) {
       auto built = context_.diags.emit(value.range(), diag::InvalidProviderSource, load::quoted(*text), source.fault);
       if (!source.suggestion.empty()) built.help(fmt::format("did you mean `{}`?", source.suggestion));
@@ -182,7 +182,7 @@ void decode_required_providers(FileContext& context, const RawBlock& block, Decl
 std::string Module::provider_address(std::string_view local_name, const Names& names) const {
   for (const RequiredProvider& required : required_providers)
     if (names.text(required.local_name.id) == local_name) return required.source;
-  return implied_provider_address(local_name);
+  return implied_provider_address(local_name, dialect);
 }
 
 }  // namespace pravo::load

@@ -5,6 +5,7 @@
 #include "frontend/terraform/load/literal.h"
 #include "frontend/terraform/load/static_expr.h"
 #include "frontend/terraform/load/typeexpr.h"
+#include "ir/diagnostics/dialect.h"
 #include "ir/diagnostics/load.h"
 #include "ir/value/convert.h"
 
@@ -63,6 +64,12 @@ void check_variable_default(const SourceManager& sources, const Names& names, co
   if (value) check_default_value(sources, names, variable, *value, place, diags);
 }
 
+void check_const_variable(const Names& names, const Variable& variable, Diagnostics& diags) {
+  if (variable.is_const && (variable.sensitive || variable.ephemeral))
+    diags.emit(variable.const_range, diag::SecretConstVariable, names.text(variable.name.id),
+               variable.sensitive ? "sensitive" : "ephemeral");
+}
+
 void decode_variable(FileContext& context, const RawBlock& block, Declarations& out) {
   Content content = read_body(context, block.body, schema::kVariable);
   Variable variable;
@@ -79,6 +86,8 @@ void decode_variable(FileContext& context, const RawBlock& block, Declarations& 
   variable.sensitive = decode_bool(context, content, "sensitive", &variable.sensitive_range).value_or(false);
   variable.ephemeral = decode_bool(context, content, "ephemeral", &variable.ephemeral_range).value_or(false);
   variable.nullable = decode_bool(context, content, "nullable", &variable.nullable_range).value_or(true);
+  variable.is_const = decode_bool(context, content, "const", &variable.const_range).value_or(false);
+  check_const_variable(context.names, variable, context.diags);
 
   variable.default_value = content.value("default");
   if (const auto value = evaluate_constant(context.sources, variable.default_value, context.diags))

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "frontend/hcl/foreign_text.h"
+#include "frontend/terraform/load/file_names.h"
 #include "frontend/terraform/load/parse_files.h"
 #include "frontend/terraform/load/static_expr.h"
 #include "ir/base/trim.h"
@@ -17,11 +18,6 @@ std::string_view configuration_stem(std::string_view name) {
   name.remove_prefix(name.rfind('/') + 1);
   if (name.ends_with(".json")) name.remove_suffix(std::string_view(".json").size());
   return name.substr(0, name.rfind('.'));
-}
-
-bool is_override_name(std::string_view name) {
-  const std::string_view stem = configuration_stem(name);
-  return stem == "override" || stem.ends_with("_override");
 }
 
 void add_expressions(const Body& body, std::vector<Expr>& out) {

@@ -11,6 +11,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "frontend/terraform/load/file_names.h"
 #include "frontend/terraform/load/file_system.h"
 #include "ir/base/isolation.h"
 #include "ir/base/side_by_side.h"
@@ -64,14 +65,15 @@ bool sort_into(DirectoryFiles& files, std::string_view name) {
   if (is_ignored(name)) return false;
   std::string_view stem = name;
   if (strip(stem, ".tf") || strip(stem, ".tf.json")) {
-    bool override_file = stem == "override" || stem.ends_with("_override");
-    (override_file ? files.overrides : files.primary).emplace_back(name);
+    (is_override_name(name) ? files.overrides : files.primary).emplace_back(name);
   } else if (strip(stem, ".tofu") || strip(stem, ".tofu.json")) {
     files.tofu.emplace_back(name);
   } else if (strip(stem, ".tftest.hcl") || strip(stem, ".tftest.json")) {
     files.tests.emplace_back(name);
   } else if (strip(stem, ".tfquery.hcl") || strip(stem, ".tfquery.json")) {
     files.queries.emplace_back(name);
+  } else if (strip(stem, ".tofutest.hcl") || strip(stem, ".tofutest.json")) {
+    files.tofu_tests.emplace_back(name);
   } else if (strip(stem, ".tfmock.hcl") || strip(stem, ".tfmock.json")) {
     files.mocks.emplace_back(name);
   } else if (stem.ends_with(".auto.tfvars") || stem.ends_with(".auto.tfvars.json")) {
@@ -100,10 +102,22 @@ DirectoryFiles list_directory(const std::string& path) {
   }
   if (error) files.error = system_error(error.value());
   for (auto* list :
-       {&files.primary, &files.overrides, &files.tofu, &files.tests, &files.mocks, &files.tfvars, &files.queries})
+       {&files.primary, &files.overrides, &files.tofu, &files.tests, &files.tofu_tests, &files.mocks, &files.tfvars,
+        &files.queries})
     std::sort(list->begin(), list->end());
   return files;
 }
+
+void use_tofu_files(DirectoryFiles& files) {
+  auto put = [](std::vector<std::string>& list, const std::string& name) {
+    std::erase(list, replaced_name(name));
+    list.insert(std::ranges::lower_bound(list, name), name);
+  };
+  for (const std::string& name : files.tofu) put(is_override_name(name) ? files.overrides : files.primary, name);
+  for (const std::string& name : files.tofu_tests) put(files.tests, name);
+}
+
+bool ignores_tofu_files(const Environment& environment) { return environment.get("PRAVO_IGNORE_TOFU_FILES") == "1"; }
 
 FileText read_file(const std::string& path) {
   if (std::optional<std::string> text = read_scoped_file(path)) return {std::move(*text), {}};

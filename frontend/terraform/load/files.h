@@ -9,13 +9,15 @@
 
 #include <llvm/ADT/STLFunctionalExtras.h>
 
+#include "ir/base/environment.h"
+
 namespace pravo::load {
 
 // Names of files in one directory, each list in lexical order.
 struct DirectoryFiles {
   std::vector<std::string> primary;     // *.tf, *.tf.json
   std::vector<std::string> overrides;   // override.tf, *_override.tf and their JSON forms
-  std::vector<std::string> tofu;        // *.tofu, *.tofu.json: not read
+  std::vector<std::string> tofu;        // *.tofu, *.tofu.json, until use_tofu_files()
   std::vector<std::string> tests;       // *.tftest.hcl, *.tftest.json
   std::vector<std::string> tofu_tests;  // *.tofutest.hcl, *.tofutest.json
   std::vector<std::string> mocks;       // *.tfmock.hcl, *.tfmock.json
@@ -26,6 +28,10 @@ struct DirectoryFiles {
   bool empty() const { return primary.empty() && overrides.empty(); }
 };
 DirectoryFiles list_directory(const std::string& path);
+// Puts the `.tofu` files and tests into the other lists, each in place of the file that has the same stem and syntax.
+void use_tofu_files(DirectoryFiles& files);
+// Whether PRAVO_IGNORE_TOFU_FILES is set, which holds in every dialect.
+bool ignores_tofu_files(const Environment& environment);
 
 // The text of a file, or why it cannot be read ("no such file or directory", "is a directory"). One that has more than
 // 1 GiB is refused, as is a pipe or a device with more than 64 MiB.

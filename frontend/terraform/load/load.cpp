@@ -6,8 +6,11 @@
 #include <memory>
 #include <unordered_map>
 
+#include "frontend/static_inputs.h"
 #include "frontend/terraform/load/address.h"
 #include "frontend/terraform/load/checks.h"
+#include "frontend/terraform/load/computed_backend.h"
+#include "frontend/terraform/load/computed_calls.h"
 #include "frontend/terraform/load/config.h"
 #include "frontend/terraform/load/file_system.h"
 #include "frontend/terraform/load/files.h"
@@ -16,6 +19,7 @@
 #include "frontend/terraform/load/module_tree_size.h"
 #include "frontend/terraform/load/surplus_attributes.h"
 #include "frontend/terraform/load/test_reader.h"
+#include "ir/diagnostics/dialect.h"
 #include "ir/diagnostics/load.h"
 
 #include <fmt/format.h>
@@ -78,19 +82,68 @@ class Loader {
   };
 
   // A queue: what a module calls comes after it, and after what its siblings before call.
-  void load_modules() {
-    std::vector<const Module*> read;
-    for (size_t i = 0; i < configuration_.modules.size(); ++i) {
+  void read_queued_modules() {
+    while (next_ < configuration_.modules.size()) {
+      const size_t i = next_++;
       Module& module = configuration_.modules[i];
       if (const Module* known = main_ == nullptr ? nullptr : main_->known(module.canonical)) {
         module = *known;
       } else {
         read_module(places_[i].path, i == 0, options_.threads, configuration_, module, sources_, names_, diags_,
                     i == 0 && main_ == nullptr && options_.queries);
-        read.push_back(&module);
       }
-      for (ModuleCall& call : module.calls) resolve(i, call);
+      const std::string above = places_[i].calls.empty() ? "" : places_[i].calls + '.';
+      for (ModuleCall& call : module.calls) {
+        call.status = ModuleStatus::Broken;
+        if (!call.computed_source && !call.computed_version)
+          resolve(i, call, above + std::string(names_.text(call.name.id)));
+      }
     }
+  }
+
+  // Afterwards only the root's entry of `places_` is valid.
+  void evaluate_statically() {
+    StaticContext context{configuration_, options_, sources_, names_, diags_, main_ != nullptr};
+    const std::string root_path = places_[0].calls;
+    resolve_computed_calls(context, root_path, [&](uint32_t caller, ModuleCall& call, const std::string& path) {
+      call.status = ModuleStatus::Broken;
+      if (is_source_unchanged(call, path)) resolve(caller, call, path);
+      read_queued_modules();
+    });
+    if (configuration_.has_static_evaluation) {
+      by_canonical_.clear();
+      for (uint32_t i = 0; i < configuration_.modules.size(); ++i)
+        by_canonical_.emplace(configuration_.modules[i].canonical, i);
+    }
+    if (main_ == nullptr) compute_backend(context);
+  }
+
+  // A value that was forgotten must not select another module, or keep a stale one.
+  bool is_source_unchanged(const ModuleCall& call, const std::string& path) {
+    const InstalledModule* installed = manifest_.find(path);
+    if (installed == nullptr || !call.computed_source || !options_.statics->needs_same_sources) return true;
+    const ModuleSource source = parse_module_source(call.source, false);
+    const bool was_local = parse_module_source(installed->source, false).kind == ModuleSource::Kind::Local;
+    bool same = false;
+    if (source.kind == ModuleSource::Kind::Local)
+      same = was_local && join_path(".", installed->source) == join_path(".", source.path);
+    else if (source.kind == ModuleSource::Kind::Registry)
+      same = why_outdated(*installed, with_registry_host(call.source, options_.dialect.dialect), "").empty() &&
+             parse_module_source(installed->source, false).kind == source.kind;
+    else
+      same = installed->source == options_.statics->canonical_source(call.source);
+    if (!same)
+      diags_.emit(call.source_range, diag::ModuleSourceChanged, path, options_.statics->shown_source(call.source),
+                  options_.statics->shown_source(installed->source));
+    return same;
+  }
+
+  void load_modules() {
+    read_queued_modules();
+    evaluate_statically();
+    std::vector<const Module*> read;
+    for (const Module& module : configuration_.modules)
+      if (main_ == nullptr || main_->known(module.canonical) == nullptr) read.push_back(&module);
     check_required_versions(read, diags_);
     check_call_cycles(configuration_, diags_);
     check_module_tree_size(configuration_, diags_);
@@ -158,6 +211,7 @@ class Loader {
     module.directory = std::move(directory);
     module.canonical = canonical;
     module.dialect = options_.dialect.dialect;
+    module.reads_tofu_files = options_.dialect.is_opentofu() && !ignores_tofu_files(options_.environment);
     by_canonical_.emplace(std::move(canonical), index);
     places_.push_back({std::move(path), std::move(calls)});
     return index;
@@ -168,20 +222,17 @@ class Loader {
   const InstalledModule* find_installed(const std::string& path, const Name& name, const std::string& source,
                                         const std::string& version, SourceRange range) {
     const InstalledModule* installed = manifest_.find(path);
-    std::string why = installed == nullptr ? "is not installed" : why_outdated(*installed, source, version);
+    std::string why = installed == nullptr
+                          ? "is not installed"
+                          : why_outdated(*installed, with_registry_host(source, options_.dialect.dialect), version);
     if (why.empty()) return installed;
     diags_.emit(range, diag::ModuleNotInstalled, names_.text(name.id), source, why).help(kHowToFetch);
     return nullptr;
   }
 
-  void resolve(size_t caller, ModuleCall& call) {
-    call.status = ModuleStatus::Broken;
+  void resolve(size_t caller, ModuleCall& call, std::string calls) {
     if (call.source_broken || call.source.empty()) return;
     ModuleSource source = parse_module_source(call.source, false);
-    std::string calls = places_[caller].calls;
-    if (!calls.empty()) calls += '.';
-    calls += names_.text(call.name.id);
-
     std::string path;
     std::string directory;
     if (source.kind == ModuleSource::Kind::Local) {
@@ -227,6 +278,7 @@ class Loader {
   Manifest manifest_;
   const Loader* main_ = nullptr;
   Configuration configuration_;
+  size_t next_ = 0;            // the first module that is not read yet
   std::vector<Place> places_;  // of each module
   std::unordered_map<std::string, uint32_t> by_canonical_;
   std::unordered_map<std::string, uint32_t> test_modules_;  // by canonical path
@@ -236,7 +288,7 @@ class Loader {
 }  // namespace
 
 std::string run_module_key(const TestFile& file, const TestRun& run, const Names& names) {
-  std::string key = "test." + file.name.substr(0, file.name.rfind(".tftest."));
+  std::string key = "test." + file.name.substr(0, file.name.rfind('.', file.name.rfind('.') - 1));
   std::replace(key.begin(), key.end(), '/', '.');
   return fmt::format("{}.{}", key, names.text(run.name.id));
 }

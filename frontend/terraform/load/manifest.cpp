@@ -46,18 +46,16 @@ const InstalledModule* Manifest::find(const std::string& path) const {
 
 namespace {
 
-// Without what `init` adds to a source: the default registry, how a shorthand is fetched. Empty for what can be written
+// The same for a source and for what `init` records of it. Empty for what can be written
 // in more ways than are known here (archives).
 std::string source_identity(std::string_view source) {
   if (std::string bucket = without_bucket_keys(spell_out_bucket_source(source)); !bucket.empty()) {
     while (bucket.ends_with('/')) bucket.pop_back();
     return bucket;
   }
-  if (parse_module_source(source, false).kind == ModuleSource::Kind::Registry) {
-    std::string_view registry = kDefaultRegistry;
-    if (source.starts_with(registry)) source.remove_prefix(registry.size() + 1);
-    return std::string(source);
-  }
+  const ModuleSource::Kind kind = parse_module_source(source, false).kind;
+  if (kind == ModuleSource::Kind::Local) return std::string(source);
+  if (kind == ModuleSource::Kind::Registry) return with_registry_host(source, Dialect::Terraform);
   std::string_view repository = source;
   const bool forced = repository.starts_with("git::");
   if (forced) repository.remove_prefix(5);

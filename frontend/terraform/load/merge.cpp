@@ -1,6 +1,7 @@
 // Override files. An argument that an override gives replaces the original's; nested blocks of a type replace all
 // that the original has of it.
 #include "frontend/terraform/load/merge.h"
+#include "frontend/terraform/load/decode.h"
 #include "ir/diagnostics/load.h"
 
 #include <algorithm>
@@ -127,6 +128,11 @@ class Merge {
       base->ephemeral = from.ephemeral;
       base->ephemeral_range = from.ephemeral_range;
     }
+    if (from.const_range.valid()) {
+      base->is_const = from.is_const;
+      base->const_range = from.const_range;
+    }
+    check_const_variable(names_, *base, diags_);
     bool check = from.nullable_range.valid() || from.type_expr.valid() || from.default_value.valid();
     if (from.nullable_range.valid()) {
       base->nullable = from.nullable;
@@ -248,8 +254,13 @@ class Merge {
       base->source = std::move(from.source);
       base->source_range = from.source_range;
       base->source_broken = from.source_broken;
+      base->computed_source = from.computed_source;
     }
-    if (!from.version.empty()) base->version = std::move(from.version);
+    if (from.version_range.valid()) {
+      base->version = std::move(from.version);
+      base->version_range = from.version_range;
+      base->computed_version = from.computed_version;
+    }
     if (from.ignore_nested_deprecations_range.valid())
       base->ignore_nested_deprecations = from.ignore_nested_deprecations;
     merge_repetition(*base, from);

@@ -32,8 +32,9 @@ class ModuleReader {
       diags_.emit({}, diag::DirectoryUnreadable, path_, files.error);
       return;
     }
+    if (module_.reads_tofu_files) use_tofu_files(files);
     for (const std::string& name : files.tofu) {
-      if (has_twin(files, name)) continue;
+      if (module_.reads_tofu_files || has_twin(files, name)) continue;
       auto report = diags_.emit({}, diag::TofuFile, join_path(module_.directory, name));
       if (root && may_have_encryption(read_file(join_path(path_, name)).text))
         report.note({}, "an `encryption` block in it still applies");

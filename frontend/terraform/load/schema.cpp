@@ -36,7 +36,7 @@ constexpr BlockRow kTerraformBlocks[] = {
 
 constexpr ArgumentRow kVariableArguments[] = {
     {"description"}, {"default"},   {"type"},       {"sensitive"},
-    {"nullable"},    {"ephemeral"}, {"deprecated"}, {"const", Newer},
+    {"nullable"},    {"ephemeral"}, {"deprecated"}, {"const"},
 };
 constexpr BlockRow kVariableBlocks[] = {{"validation"}};
 

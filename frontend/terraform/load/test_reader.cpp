@@ -44,6 +44,7 @@ class TestReader {
     std::string beside = join_path(".", options_.test_directory);
     if (beside == ".") return names;
     DirectoryFiles files = list_directory(join_path(path_, beside));
+    if (configuration_.root().reads_tofu_files) use_tofu_files(files);
     if (!files.error.empty() && options_.test_directory != kDefaultTestDirectory)
       diags_.emit({}, diag::TestDirectoryMissing, options_.test_directory, files.error);
     for (const std::string& name : files.tests) names.push_back(join_path(beside, name));
@@ -58,6 +59,7 @@ class TestReader {
   FileContext context_of(const ParsedFile& file) {
     FileContext context{sources_, names_, diags_, *file.tree};
     context.test_file = true;
+    context.dialect = options_.dialect.dialect;
     return context;
   }
 

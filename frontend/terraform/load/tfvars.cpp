@@ -7,6 +7,7 @@
 #include <unordered_map>
 
 #include "frontend/hcl/parse.h"
+#include "frontend/static_inputs.h"
 #include "frontend/terraform/load/checks.h"
 #include "frontend/terraform/load/file_system.h"
 #include "frontend/terraform/load/files.h"
@@ -37,12 +38,17 @@ class ValueReader {
     for (const Variable& variable : configuration.root().variables) variables_.emplace(variable.name.id, &variable);
   }
 
+  void restrict_to_static() {
+    is_static_ = true;
+    std::erase_if(variables_, [](const auto& entry) { return entry.second->ephemeral; });
+  }
+
   std::map<NameId, InputValue> read(const std::vector<VarArgument>& arguments, const VariableAsker& ask) {
     read_environment();
     read_default_files();
     for (const VarArgument& argument : arguments) {
       if (argument.is_file)
-        read_file_of_values(options_.environment.resolve(argument.text), argument.text, VariableOrigin::VarFile);
+        read_file_of_values(text_of(argument), argument.text, VariableOrigin::VarFile);
       else
         read_option(argument.text);
     }
@@ -90,15 +96,23 @@ class ValueReader {
     for (std::string_view name : {"terraform.tfvars", "terraform.tfvars.json"}) {
       std::string path = join_path(directory, name);
       if (file_kind(path) != FileKind::Missing)
-        read_file_of_values(path, std::string(name), VariableOrigin::TerraformTfvars);
+        read_file_of_values(read_file(path), std::string(name), VariableOrigin::TerraformTfvars);
     }
     for (const std::string& name : configuration_.root_tfvars)
-      read_file_of_values(join_path(directory, name), name, VariableOrigin::AutoTfvars);
+      read_file_of_values(read_file(join_path(directory, name)), name, VariableOrigin::AutoTfvars);
   }
 
-  void read_file_of_values(const std::string& path, std::string shown, VariableOrigin origin) {
+  FileText text_of(const VarArgument& argument) const {
+    if (*argument.piped) return {**argument.piped, {}};
+    const std::string path = options_.environment.resolve(argument.text);
+    FileText file = read_file(path);
+    if (file.error.empty() && file_kind(path) != FileKind::Regular) *argument.piped = file.text;
+    return file;
+  }
+
+  void read_file_of_values(FileText text, std::string shown, VariableOrigin origin) {
     bool json = shown.ends_with(".json");
-    auto added = add_file(read_file(path), std::move(shown), true, sources_, diags_);
+    auto added = add_file(std::move(text), std::move(shown), true, sources_, diags_);
     if (!added) return;
     FileId file = *added;
     Diagnostics faults;
@@ -201,6 +215,7 @@ class ValueReader {
   }
 
   void report_undeclared(std::string_view name, const Given& given) {
+    if (is_static_) return;
     std::vector<std::string_view> candidates;
     if (guesses_.afford(variables_.size()))
       for (const auto& [id, variable] : variables_) candidates.push_back(names_.text(id));
@@ -264,6 +279,7 @@ class ValueReader {
   Names& names_;
   Diagnostics& diags_;
   Guesses guesses_;
+  bool is_static_ = false;
   std::map<NameId, const Variable*> variables_;
   std::map<std::string, Given> given_;
   std::deque<hcl::SyntaxTree> trees_;
@@ -276,6 +292,14 @@ std::map<NameId, InputValue> load_variable_values(const Configuration& configura
                                                   const std::vector<VarArgument>& arguments, SourceManager& sources,
                                                   Names& names, Diagnostics& diags, const VariableAsker& ask) {
   return ValueReader(configuration, options, sources, names, diags).read(arguments, ask);
+}
+
+std::map<NameId, InputValue> load_static_values(const Configuration& configuration, const LoadOptions& options,
+                                                SourceManager& sources, Names& names, Diagnostics& diags,
+                                                const VariableAsker& ask) {
+  ValueReader reader(configuration, options, sources, names, diags);
+  reader.restrict_to_static();
+  return reader.read(options.statics->arguments, ask);
 }
 
 }  // namespace pravo::load

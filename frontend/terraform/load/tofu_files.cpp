@@ -8,6 +8,7 @@
 #include <fmt/format.h>
 
 #include "frontend/terraform/load/body.h"
+#include "frontend/terraform/load/file_names.h"
 #include "frontend/terraform/load/parse_files.h"
 
 namespace pravo::load {
@@ -104,8 +105,8 @@ class Outline {
 // `a.tofu` replaces `a.tf`, and `a.tofu.json` replaces `a.tf.json`.
 std::vector<std::string> replaced_files(const Module& module) {
   std::vector<std::string> out;
-  for (std::string name : module.tofu_files) {
-    name.replace(name.rfind(".tofu"), std::string_view(".tofu").size(), ".tf");
+  for (const std::string& tofu : module.tofu_files) {
+    std::string name = replaced_name(tofu);
     if (std::error_code ignored; std::filesystem::exists(join_path(module.canonical, name), ignored))
       out.push_back(std::move(name));
   }

@@ -1,5 +1,4 @@
-// OpenTofu reads `NAME.tofu` in place of `NAME.tf`; pravoc, like Terraform, does not. This finds out whether that
-// matters.
+// OpenTofu reads `NAME.tofu` in place of `NAME.tf`; Terraform does not. This finds out whether that matters.
 #pragma once
 
 #include <optional>

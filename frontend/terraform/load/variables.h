@@ -31,4 +31,10 @@ std::map<NameId, InputValue> load_variable_values(const Configuration& configura
                                                   const std::vector<VarArgument>& arguments, SourceManager& sources,
                                                   Names& names, Diagnostics& diags, const VariableAsker& ask = {});
 
+// The same for static evaluation, with the arguments of `options.statics`. Ephemeral variables are left out, and
+// undeclared ones are not reported.
+std::map<NameId, InputValue> load_static_values(const Configuration& configuration, const LoadOptions& options,
+                                                SourceManager& sources, Names& names, Diagnostics& diags,
+                                                const VariableAsker& ask);
+
 }  // namespace pravo::load

@@ -2,6 +2,7 @@
 
 #include "frontend/terraform/lower/body.h"
 #include "frontend/terraform/lower/cycles.h"
+#include "frontend/terraform/lower/static_uses.h"
 
 namespace pravo::lower {
 
@@ -101,6 +102,7 @@ Program lower(const load::Configuration& configuration, const SourceManager& sou
               const LowerOptions& options) {
   Shared shared(configuration, sources, names, diags, options);
   lower_modules(shared);
+  add_static_uses(configuration, sources, shared.program);
   if (options.refactorings != nullptr) *options.refactorings = std::move(shared.refactorings);
   return std::move(shared.program);
 }

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "frontend/hcl/parse.h"
+#include "frontend/terraform/load/file_names.h"
 #include "ir/base/secret_literals.h"
 #include "ir/base/trim.h"
 
@@ -192,7 +193,7 @@ std::vector<SourceRange> find_secrets(const SourceManager& sources, FileId file)
 std::vector<SourceRange> find_secrets(const SourceManager& sources, FileId file, hcl::SyntaxTree& tree) {
   std::vector<SourceRange> out;
   const std::string_view name = sources.name(file);
-  if (!name.ends_with(".tf") && !name.ends_with(".tf.json") && !name.ends_with("pravoc.hcl")) return out;
+  if (!load::is_configuration_name(name) && !name.ends_with("pravoc.hcl")) return out;
   Diagnostics reported_before;
   tree = name.ends_with(".json") ? hcl::parse_json(sources, file, reported_before)
                                  : hcl::parse_native(sources, file, reported_before);

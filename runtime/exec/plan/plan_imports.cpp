@@ -35,9 +35,10 @@ std::string without_keys(std::string_view address) {
 }
 
 // The provider that a resource type belongs to where nothing says another one.
-std::string implied_provider(std::string_view type) {
+std::string implied_provider(std::string_view type, Dialect dialect) {
   std::string name(type.substr(0, type.find('_')));
-  return name == "terraform" ? std::string(kBuiltinProvider) : "registry.terraform.io/hashicorp/" + name;
+  return name == "terraform" ? std::string(kBuiltinProvider)
+                             : fmt::format("{}/hashicorp/{}", default_registry(dialect), name);
 }
 
 // What is wrong with the identity of an import, whatever its schema; empty: nothing.
@@ -259,7 +260,7 @@ void PlanWalk::run_generation(TaskId task) {
   const ImportTarget& info = *generation.import->target;
   const InstanceAddress& target = generation.target;
   std::string name = info.provider_address;
-  if (name.empty()) name = implied_provider(target.resource.type);
+  if (name.empty()) name = implied_provider(target.resource.type, context_.program.dialect);
   name = fmt::format("provider[\"{}\"]", name);
   if (size_t dot = info.provider.find('.'); dot != std::string::npos) name += info.provider.substr(dot);
   const ConfigIndex config = configs_.find(name);

@@ -16,6 +16,7 @@ CompileOptions root_compile_options(const RootOptions& options, CheckedRoot& roo
   static_cast<frontend::LoadOptions&>(out) = static_cast<const frontend::LoadOptions&>(options);
   out.variables = options.variables;
   out.keep_syntax = options.keep_syntax;
+  out.sources = CompileOptions::Sources::Optional;
   out.read_files = true;
   out.files_may_come = true;
   out.prove = options.prove;
@@ -30,8 +31,8 @@ std::unique_ptr<CheckedRoot> load_root(const RootOptions& options) {
   auto root = std::make_unique<CheckedRoot>();
   root->directory = options.directory;
   for (const auto& source : options.schemas) root->schemas.add(source);
-  root->schemas.add(runtime::kept_schemas(options.directory, options.environment));
   root->compilation = load_sources(root_compile_options(options, *root));
+  root->schemas.add(runtime::kept_schemas(options.directory, options.environment, root->compilation->dialect.dialect));
   if (root->compilation->configuration->readable() && root->compilation->is_terraform()) {
     root->library = options.as_module || (options.variables.empty() && looks_like_library(*root->compilation));
     // Now, since the passes give no advice after an error.

@@ -6,6 +6,7 @@
 
 #include <fmt/format.h>
 
+#include "frontend/terraform/load/file_names.h"
 #include "frontend/terraform/load/file_system.h"
 #include "runtime/support/visible.h"
 #include "tools/driver/language.h"
@@ -23,7 +24,7 @@ void add_source_directories(const std::string& directory, std::vector<std::strin
   std::error_code error;
   for (const auto& [name, kind] : load::directory_entries(directory, error)) {
     if (name.starts_with('.') || name == "cue.mod") continue;
-    has_terraform |= name.ends_with(".tf") || name.ends_with(".tf.json");
+    has_terraform |= load::is_configuration_name(name);
     has_cue |= name.ends_with(".cue");
     if (kind == load::FileKind::Regular) continue;
     const std::string path = fmt::format("{}{}{}", directory, directory.ends_with('/') ? "" : "/", name);

@@ -12,6 +12,7 @@
 
 #include "frontend/cue/syntax/lexer.h"
 #include "frontend/hcl/parse.h"
+#include "frontend/terraform/load/file_names.h"
 #include "frontend/terraform/load/files.h"
 #include "ir/diagnostics/load.h"
 #include "runtime/support/digest.h"
@@ -56,7 +57,7 @@ AnchorNames json_anchor(const SourceManager& sources, const hcl::SyntaxTree& tre
   AnchorNames names;
   const auto is_complete = [&] {
     if (names.empty()) return false;
-    if (!sources.name(tree.file).ends_with(".tf.json")) return true;
+    if (!sources.name(tree.file).ends_with(".tf.json") && !sources.name(tree.file).ends_with(".tofu.json")) return true;
     const bool has_type = names[0] == "resource" || names[0] == "data" || names[0] == "ephemeral";
     return names.size() >= (has_type ? 4U : names[0] == "locals" ? 2U : 3U);
   };
@@ -104,7 +105,7 @@ class AnchorFinder {
   std::string at(SourceRange range) {
     const std::string_view name = sources_.name(range.file);
     const bool is_cue = name.ends_with(".cue");
-    const bool is_module_file = is_cue || name.ends_with(".tf") || name.ends_with(".tf.json");
+    const bool is_module_file = is_cue || load::is_configuration_name(name);
     AnchorNames names;
     if (is_module_file || name.ends_with(".hcl") || name.ends_with(".tfvars") || name.ends_with(".json")) {
       if (file_ != range.file) parse(range.file);

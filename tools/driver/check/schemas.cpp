@@ -5,6 +5,7 @@
 #include "runtime/plugins.h"
 #include "runtime/provider/schema_file.h"
 #include "tools/driver/assumed_schemas.h"
+#include "tools/driver/choose_dialect.h"
 
 namespace pravo::driver {
 
@@ -12,7 +13,7 @@ std::unique_ptr<SchemaSource> root_schemas(const std::string& directory, const E
                                            const std::vector<std::shared_ptr<SchemaSource>>& given) {
   auto all = std::make_unique<provider::SchemaSources>();
   for (const std::shared_ptr<SchemaSource>& source : given) all->add(source);
-  all->add(runtime::kept_schemas(directory, environment));
+  all->add(runtime::kept_schemas(directory, environment, directory_dialect(directory, environment)));
   return all;
 }
 

@@ -182,7 +182,8 @@ std::vector<IgnoredRange> read_ignore_comments(const SourceManager& sources, Fil
   const auto is_directive = [](std::string_view body) {
     return starts_with_program_name(body) || contains_text(body, "tflint-ignore");
   };
-  if (!name.ends_with(".tf") && !name.ends_with(".tfvars") && !name.ends_with(".hcl") && !name.ends_with(".cue"))
+  if (!name.ends_with(".tf") && !name.ends_with(".tofu") && !name.ends_with(".tfvars") && !name.ends_with(".hcl") &&
+      !name.ends_with(".cue"))
     return out;
   for (const SourceComment& comment : find_comments(sources, file, is_directive)) {
     if (starts_with_program_name(comment.body))

@@ -48,7 +48,7 @@ void add_local_sources(std::string_view text, std::vector<std::string>& out) {
 std::vector<std::string> guess_local_sources(const std::string& directory) {
   std::vector<std::string> out;
   const load::DirectoryFiles files = load::list_directory(directory);
-  for (const auto* names : {&files.primary, &files.overrides}) {
+  for (const auto* names : {&files.primary, &files.overrides, &files.tofu}) {
     for (const std::string& name : *names) {
       const std::string path = std::filesystem::path(directory) / name;
       // A pipe can be read only once.

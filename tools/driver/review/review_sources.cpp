@@ -136,6 +136,7 @@ void add_review_sources(Review& review, const runtime::Plan& plan, provider::Reg
   CompileOptions options;
   options.schemas = schemas.get();
   options.tags = plan.tags;
+  options.saved_plan = &plan;
   options.read_variables = false;
   options.lenient = true;
   const std::unique_ptr<Compilation> compilation = load_sources(options);

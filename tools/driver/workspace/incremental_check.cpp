@@ -4,6 +4,7 @@
 #include <optional>
 #include <utility>
 
+#include "frontend/terraform/load/file_names.h"
 #include "frontend/terraform/load/file_system.h"
 #include "frontend/terraform/load/files.h"
 #include "ir/base/isolation.h"
@@ -16,14 +17,8 @@ namespace pravo::driver::incremental {
 
 namespace {
 
-// Override files and JSON are decoded in ways that an outline does not follow.
-bool is_plain_file(std::string_view name) {
-  return name.ends_with(".tf") && !name.ends_with("_override.tf") && !name.ends_with("/override.tf") &&
-         name != "override.tf";
-}
-
 bool is_test_source(std::string_view name) {
-  return name.find(".tftest.") != std::string_view::npos || name.find(".tfmock.") != std::string_view::npos;
+  return load::is_test_name(name) || name.find(".tfmock.") != std::string_view::npos;
 }
 
 // An empty range at the start of a file stands for its whole module.
@@ -64,7 +59,7 @@ std::unique_ptr<IncrementalCheck> IncrementalCheck::start(const RootOptions& opt
                                                           std::unique_ptr<IncrementalCheck> previous) {
   const Compilation& compilation = *check.root->compilation;
   if (!compilation.facts || !compilation.is_terraform() || check.structural_error ||
-      compilation.configuration->has_test_modules())
+      compilation.configuration->has_test_modules() || compilation.terraform().has_static_evaluation)
     return nullptr;
   auto out = std::make_unique<IncrementalCheck>();
   out->options_ = options;
@@ -72,6 +67,7 @@ std::unique_ptr<IncrementalCheck> IncrementalCheck::start(const RootOptions& opt
   if (!out->build_graph(compilation, files, previous.get(), table) || !out->adopt(check, table, files)) return nullptr;
   // Slices check no tests, and reuse the schemas that the full check has opened.
   out->options_.tests = false;
+  out->options_.dialect = compilation.dialect;
   out->options_.schemas = {std::make_shared<provider::SchemaSources>(std::move(check.root->schemas))};
   return out;
 }
@@ -86,7 +82,8 @@ bool IncrementalCheck::build_graph(const Compilation& compilation, DocumentFileS
       const std::string_view text = compilation.sources.text(id);
       std::string loader_path = load::join_path(options_.directory, compilation.sources.name(id));
       const std::string& path = files.resolve(loader_path);
-      if (!is_plain_file(loader_path)) return false;
+      // Override files and JSON are decoded in ways that an outline does not follow.
+      if (!load::is_plain_configuration_name(loader_path)) return false;
       std::unique_ptr<Outline> outline = previous == nullptr ? nullptr : previous->graph_.take_outline(path, text);
       if (outline == nullptr) outline = make_outline(path, std::string(text));
       if (outline->incomplete || !graph_.add_file(symbols, std::move(loader_path), std::move(outline))) return false;
@@ -228,7 +225,7 @@ void IncrementalCheck::check_slice(const DocumentTexts& documents, CheckedSlice&
   for (uint32_t i = 0; i < sources.size(); ++i)
     out.table.push_back(files.file(load::join_path(options_.directory, sources.name(FileId(i)))));
   out.usable = compilation.facts && !out.check.structural_error && out.check.root->library == library_ &&
-               !has_provider_error(out.check, out.table);
+               !compilation.terraform().has_static_evaluation && !has_provider_error(out.check, out.table);
 
   RootFindings builder(compilation, options_.directory, *below);
   for (const Diagnostic& diagnostic : compilation.diags.all()) {

@@ -8,6 +8,7 @@
 #include "frontend/hcl/parse.h"
 #include "frontend/settings/preflight_settings.h"
 #include "frontend/terraform/load/address.h"
+#include "frontend/terraform/load/file_names.h"
 #include "frontend/terraform/load/file_system.h"
 #include "frontend/terraform/load/files.h"
 #include "frontend/terraform/load/module_reader.h"
@@ -70,8 +71,8 @@ std::set<std::string> called_directories(const std::string& directory) {
 }  // namespace
 
 bool is_source_file_name(std::string_view path) {
-  static constexpr std::string_view kEndings[] = {".tf",         ".tf.json",     ".tfvars",     ".tfvars.json",
-                                                  ".tftest.hcl", ".tftest.json", ".tfmock.hcl", ".cue"};
+  static constexpr std::string_view kEndings[] = {".tfvars", ".tfvars.json", ".tfmock.hcl", ".cue"};
+  if (load::is_configuration_name(path) || load::is_test_name(path)) return true;
   return std::ranges::any_of(kEndings, [&](std::string_view ending) { return path.ends_with(ending); });
 }
 
@@ -109,9 +110,9 @@ void RootIndex::changed(const std::string& path) {
 }
 
 void RootIndex::apply_edit(const std::string& path, const std::string& text) {
-  if (path.ends_with(".cue") || path.ends_with(".tf.json")) return changed(path);
+  if (path.ends_with(".cue") || path.ends_with(".tf.json") || path.ends_with(".tofu.json")) return changed(path);
   if (path.ends_with("/" + std::string(settings::kSettingsFileName))) current_ = false;
-  if (!path.ends_with(".tf")) return;
+  if (!load::is_configuration_name(path)) return;
   std::string signature = call_signature(text);
   if (const auto known = call_signatures_.find(path); known != call_signatures_.end() && known->second == signature)
     return;

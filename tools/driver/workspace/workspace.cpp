@@ -8,6 +8,7 @@
 #include <fmt/format.h>
 
 #include "frontend/settings/preflight_settings.h"
+#include "frontend/terraform/load/file_names.h"
 #include "frontend/terraform/load/file_system.h"
 #include "frontend/terraform/load/files.h"
 #include "tools/driver/check/fixes.h"
@@ -31,7 +32,7 @@ bool is_read_by_default(std::string_view path) {
 }
 
 bool is_test_file(std::string_view path) {
-  return path.find(".tftest.") != std::string_view::npos || path.find(".tfmock.") != std::string_view::npos;
+  return load::is_test_name(path) || path.find(".tfmock.") != std::string_view::npos;
 }
 
 // The directories that may be a document's root, nearest first. Variable files and tests often lie below it.

@@ -28,11 +28,13 @@ struct AuditOptions {
 // Which secrets of the configuration in this directory reach a place, by the place as `check -prove` names it.
 using Origins = std::map<std::string, std::vector<std::string>>;
 
-Origins find_origins(const AuditOptions& audit, bool specification) {
+Origins find_origins(const AuditOptions& audit, bool specification, const Session& session) {
   driver::CompileOptions options;
   const std::unique_ptr<SchemaSource> schemas = runtime::kept_schemas(".", Environment());
   if (specification) options.schemas = schemas.get();
   options.tags = audit.tags;
+  options.variables = session.variables;
+  options.sources = driver::CompileOptions::Sources::Optional;
   options.read_variables = false;
   options.prove = true;
   std::unique_ptr<driver::Compilation> compilation = driver::compile(options);
@@ -159,7 +161,7 @@ void run_audit(const AuditOptions& options, Session& session) {
   report_faults(session, diags);
   if (diags.has_errors()) return;
   const bool specification = driver::is_specification_directory(".");
-  Origins origins = find_origins(options, specification);
+  Origins origins = find_origins(options, specification, session);
   if (options.json)
     show_json(secrets, origins, session);
   else

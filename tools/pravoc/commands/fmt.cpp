@@ -87,7 +87,8 @@ class FormatCommand {
     else if (hcl::is_formattable(target.string()))
       format_path(target);
     else
-      fail("format", target, "only .tf, .tfvars, .tftest.hcl, .tfmock.hcl and .tfquery.hcl files are formatted");
+      fail("format", target,
+           "only .tf, .tfvars, .tftest.hcl, .tfmock.hcl, .tfquery.hcl, .tofu and .tofutest.hcl files are formatted");
     return !error;
   }
 

@@ -100,13 +100,20 @@ void run_graph(const GraphOptions& options, Session& session) {
     if (known.type == type) kind = &known;
   driver::TemplateCompiler templates;
   std::optional<driver::Encryption> encryption;
-  provider::Registry providers = runtime::make_registry(
-      {".", &templates, nullptr, nullptr, {}, [&] { return encryption ? encryption->remote_states : nullptr; }});
+  provider::Registry providers =
+      runtime::make_registry({".",
+                              &templates,
+                              nullptr,
+                              nullptr,
+                              {},
+                              [&] { return encryption ? encryption->remote_states : nullptr; },
+                              driver::directory_dialect()});
   if (session.add_providers) session.add_providers(providers);
   std::unique_ptr<SchemaSource> schemas = runtime::live_schemas(providers);
   Diagnostics of_saved;
   std::optional<runtime::Plan> saved;
   if (!options.plan_file.empty()) {
+    session.variables = options.variables;
     encryption = find_encryption(session);
     if (!encryption) return;
     saved = runtime::read_plan(options.plan_file, of_saved, encryption->plan.get());
@@ -126,6 +133,7 @@ void run_graph(const GraphOptions& options, Session& session) {
     };
   }
   compile_options.variables = options.variables;
+  if (saved) compile_options.saved_plan = &*saved;
   compile_options.read_variables = kind != nullptr && options.plan_file.empty();
   compile_options.run_passes = kind != nullptr;
   compile_options.lenient = true;

@@ -17,6 +17,7 @@
 #include "tools/driver/provider_install.h"
 #include "tools/driver/requirements.h"
 #include "tools/driver/state_place.h"
+#include "tools/driver/tofu_guard.h"
 #include "tools/driver/workspaces.h"
 #include "tools/pravoc/commands/install_commands.h"
 #include "tools/pravoc/commands/state_session.h"
@@ -26,6 +27,7 @@
 #include "tools/pravoc/process/interrupts.h"
 #include "tools/pravoc/terminal/program_name.h"
 #include "tools/pravoc/terminal/session.h"
+#include "tools/pravoc/ui/ask.h"
 #include "tools/pravoc/ui/install_ui.h"
 
 namespace pravo::cli {
@@ -131,6 +133,8 @@ void run_init(const InitOptions& options, Session& session) {
   modules.upgrade = options.upgrade;
   modules.test_directory = options.test_directory;
   modules.tags = options.tags;
+  modules.variables = session.variables;
+  modules.ask = variable_asker(session, options.input && options.backend && !options.json);
   modules.stop = &interrupts.count();
   bool faults = false;
   if (options.upgrade)
@@ -156,6 +160,10 @@ void run_init(const InitOptions& options, Session& session) {
     if (!backend.valid_arguments || (interrupts.count() != 0 && !backend.state)) return ui.report(*compilation);
     state = std::move(backend.state);
   }
+  if (compilation->is_terraform())
+    if (const std::optional<std::string> notice =
+            driver::dialect_notice_for_init(*compilation, state ? &*state : nullptr))
+      print_note(*notice);
   driver::ProviderInstallOptions providers;
   providers.upgrade = options.upgrade;
   providers.read_only_lock = !options.lockfile.empty();
@@ -200,6 +208,7 @@ void run_get(const GetOptions& options, Session& session) {
   if (!install.ready()) return;
   driver::ModuleInstallOptions modules;
   modules.upgrade = options.update;
+  modules.variables = session.variables;
   modules.test_directory = options.test_directory;
   modules.stop = &interrupts.count();
   bool faults = false;
@@ -237,7 +246,7 @@ void add_init_options(CLI::App& command, InitOptions& options) {
                   "Additional directory to search for test files (default: tests)")
       ->type_name("DIR");
   command.add_flag("--json", options.json, "Print progress as JSON, one object per line");
-  add_switch(command, "--input", options.input, "Ignored; accepted for Terraform compatibility");
+  add_switch(command, "--input", options.input, "Do not ask for the variables that module sources or the backend need");
   command.add_flag("--reconfigure", options.reconfigure, "Use the new backend configuration without migrating state");
   command.add_flag("--migrate-state", options.migrate, "Use the new backend configuration and migrate existing state");
   command.add_flag("--force-copy", options.force_copy, "Migrate, and overwrite a different state at the destination");

@@ -35,6 +35,7 @@ void run_print_after(const IrOptions& options, Session& session) {
   driver::CompileOptions compile_options;
   compile_options.directory = options.directory;
   compile_options.tags = options.tags;
+  compile_options.variables = session.variables;
   compile_options.run_passes = false;
   auto schemas = runtime::kept_schemas(options.directory, Environment());
   compile_options.schemas = schemas.get();
@@ -78,6 +79,7 @@ void run_ir(IrOptions options, Session& session) {
   driver::CompileOptions compile_options;
   compile_options.directory = options.directory;
   compile_options.tags = options.tags;
+  compile_options.variables = session.variables;
   compile_options.run_passes = options.stage == "checked";
   auto schemas = runtime::kept_schemas(options.directory, Environment());
   compile_options.schemas = schemas.get();

@@ -32,8 +32,9 @@ namespace pravo::cli {
 namespace {
 
 // Without a directory of tests, none is loaded.
-std::unique_ptr<driver::Compilation> load_only(const std::string& test_directory) {
+std::unique_ptr<driver::Compilation> load_only(const std::string& test_directory, const Session& session) {
   driver::CompileOptions options;
+  options.variables = session.variables;
   options.tests = !test_directory.empty();
   options.test_directory = test_directory;
   options.read_variables = false;
@@ -133,7 +134,7 @@ class RequirementTree {
 };
 
 void run_providers(const std::string& test_directory, Session& session) {
-  auto compilation = load_only(test_directory);
+  auto compilation = load_only(test_directory, session);
   InstallUi ui(session, InstallWording::Text);
   if (compilation->diags.has_errors()) {
     session.exit_code = kError;
@@ -184,7 +185,7 @@ class PackageWork {
         ui_.fault(fmt::format("`{}` is not a valid platform; use OS_ARCH, such as `linux_amd64`", printable(platform)));
         return false;
       }
-    compilation_ = load_only(options_.test_directory);
+    compilation_ = load_only(options_.test_directory, session_);
     ui_.set_dialect(compilation_->dialect.dialect);
     if (compilation_->diags.has_errors()) return finish();
     requirements_ = driver::provider_requirements(*compilation_, nullptr, install_.settings(), compilation_->diags);
@@ -203,6 +204,7 @@ class PackageWork {
 
   void lock() {
     install::LockFile merged = lock_;
+    merged.writer = compilation_->dialect.dialect;
     for (const std::string& platform : options_.platforms) {
       install::Staging staging(std::filesystem::temp_directory_path().string());
       if (!staging.fault().empty()) return ui_.fault(staging.fault());
@@ -279,7 +281,7 @@ class PackageWork {
   bool select() {
     std::vector<install::ProviderRequirement> chosen;
     for (const std::string& text : options_.providers) {
-      const std::string address = load::parse_provider_source(text).address;
+      const std::string address = load::parse_provider_source(text, compilation_->dialect.dialect).address;
       auto at = std::find_if(requirements_.begin(), requirements_.end(),
                              [&](const auto& requirement) { return requirement.address.to_string() == address; });
       if (at == requirements_.end()) {

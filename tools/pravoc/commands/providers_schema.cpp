@@ -21,6 +21,7 @@ namespace {
 void run_schema(Session& session) {
   session.exit_code = kError;
   driver::CompileOptions options;
+  options.variables = session.variables;
   options.read_variables = false;
   options.run_lowering = false;
   auto compilation = driver::compile(options);

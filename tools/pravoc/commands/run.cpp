@@ -15,6 +15,7 @@
 #include "ir/diagnostics/commands.h"
 #include "ir/diagnostics/encryption.h"
 #include "ir/diagnostics/runtime.h"
+#include "ir/program/cue_addresses.h"
 #include "runtime/exec/graph/lifetimes.h"
 #include "runtime/plan/plan_file.h"
 #include "runtime/show/generated_config.h"
@@ -108,7 +109,7 @@ std::unique_ptr<RunUi> make_ui(Session& session, const RunOptions& options, std:
 
 // With `inputs`, none are read.
 bool prepare(Session& session, Run& run, const RunOptions& options, std::string_view operation,
-             const std::optional<InputsByName>& inputs = std::nullopt) {
+             const std::optional<InputsByName>& inputs = std::nullopt, const Plan* saved = nullptr) {
   run.ui = make_ui(session, options, operation);
   std::string fault;
   run.log = driver::open_provider_log(
@@ -127,7 +128,9 @@ bool prepare(Session& session, Run& run, const RunOptions& options, std::string_
   host.log = run.log.get();
   host.stop = &interrupt_count();
   host.judged_marks = session.judged_marks;
+  host.saved_plan = saved;
   driver::Run& work = run.work.emplace(options, std::move(host));
+  run.ui->dialect = work.compilation().dialect.dialect;
   const frontend::Configuration& configuration = *work.compilation().configuration;
   if (configuration.readable() && configuration.has_ephemeral_values()) overwrite_freed_memory();
   if (work.compilation().is_specification() && !options.generate_config.empty())
@@ -286,7 +289,8 @@ bool write_missing_config(const RunOptions& options, Session& session, std::vect
   if (std::filesystem::exists(path))
     return refuse(session, run,
                   fmt::format("`{}` already exists and will not be overwritten; specify a new file", printable(path)));
-  if (!path.ends_with(".tf") || path.find('/') != std::string::npos)
+  if (!(path.ends_with(".tf") || (path.ends_with(".tofu") && run.work->compilation().dialect.is_opentofu())) ||
+      path.find('/') != std::string::npos)
     return refuse(
         session, run,
         fmt::format("`{}` would not be part of the configuration; specify a .tf file in the working directory",
@@ -396,32 +400,48 @@ void apply_plan(Session& session, Run& run, const Plan& plan, bool destroy) {
   run.ui->applied(result, destroy);
 }
 
+// The plan is read first, since its tags, dialect and variables decide what is loaded. The file may be a pipe, so it is
+// read only once. `plain_start` gets the first line of a plan that is not encrypted. Nothing after an error was shown.
+std::optional<Plan> read_saved_plan(const RunOptions& options, Session& session, std::string& plain_start) {
+  Diagnostics diags;
+  std::optional<std::string> stored = runtime::read_stored_plan(options.plan_file, diags);
+  std::unique_ptr<driver::Compilation> loaded;
+  std::optional<driver::Encryption> encryption;
+  if (stored && runtime::looks_encrypted(*stored)) {
+    overwrite_freed_memory();
+    loaded = driver::load_for_state(diags, options.variables);
+    if (loaded) encryption = driver::load_encryption(*loaded, diags);
+  } else if (stored) {
+    plain_start = stored->substr(0, stored->find('\n'));
+  }
+  std::optional<Plan> plan;
+  if (stored && !diags.has_errors())
+    plan = runtime::open_stored_plan(std::move(*stored), options.plan_file, diags,
+                                     encryption ? encryption->plan.get() : nullptr);
+  if (plan) return plan;
+  if (!loaded) loaded = std::make_unique<driver::Compilation>();
+  make_ui(session, options, driver::kApplyOperation)->report(*loaded, diags);
+  session.exit_code = kError;
+  return std::nullopt;
+}
+
 void apply_saved_plan(const RunOptions& options, Session& session) {
   // Beside the many operations of a large plan it takes no time to give back its text, and the syntax, once they are
   // read.
   constexpr uintmax_t kLargePlan = 256 << 10;
   if (std::error_code error; std::filesystem::file_size(options.plan_file, error) >= kLargePlan && !error)
     return_freed_memory();
-  // A specification is evaluated with the tags of its plan. The file may be a pipe, so it is read only once.
-  const bool plan_first = driver::is_specification_directory(options.directory);
-  Diagnostics of_reading;
-  std::optional<Plan> plan;
-  if (plan_first) {
-    const std::optional<driver::Encryption> encryption = find_encryption(session);
-    if (!encryption) return;
-    plan = runtime::read_plan(options.plan_file, of_reading, encryption->plan.get());
-  }
-  if (plan_first && !plan) {
-    make_ui(session, options, driver::kApplyOperation)->report(driver::Compilation(), of_reading);
-    session.exit_code = kError;
-    return;
-  }
+  std::string plain_start;
+  const std::optional<Plan> plan = read_saved_plan(options, session, plain_start);
+  if (!plan) return;
   RunOptions planned = options;
-  if (plan) planned.tags = plan->tags;
+  if (is_cue(plan->addresses())) planned.tags = plan->tags;
   Run run(session);
-  if (!prepare(session, run, planned, driver::kApplyOperation)) return;
-  if (!plan_first) plan = runtime::read_plan(options.plan_file, run.work->diags, run.work->plan_cipher());
-  if (!plan || !run.work->accept_saved_plan(*plan)) {
+  if (!prepare(session, run, planned, driver::kApplyOperation, std::nullopt, &*plan)) return;
+  // Only now is it known whether the configuration accepts a plan that is not encrypted.
+  const bool allowed = plain_start.empty() ||
+                       runtime::decrypted(plain_start, options.plan_file, run.work->plan_cipher(), run.work->diags);
+  if (!allowed || !run.work->accept_saved_plan(*plan)) {
     flush(session, run);
     session.exit_code = kError;
     return;

@@ -121,7 +121,7 @@ void run_move(const ChangeOptions& options, Session& session) {
 
 // `hashicorp/aws` as states name it. Nothing after a fault was shown.
 std::optional<std::string> full_provider_address(const std::string& text, Session& session) {
-  load::ProviderSource source = load::parse_provider_source(text);
+  load::ProviderSource source = load::parse_provider_source(text, driver::directory_dialect());
   if (source.fault.empty()) return source.address;
   session.err().write(
       fmt::format("error: `{}` is not the address of a provider: {}\n", printable(text), printable(source.fault)));

@@ -49,9 +49,9 @@ bool may_hide_backend(const driver::Compilation& compilation, const Diagnostics&
 }
 
 // A file that a user names can be used from any directory.
-std::unique_ptr<driver::Compilation> load_if_possible() {
+std::unique_ptr<driver::Compilation> load_if_possible(const Session& session) {
   Diagnostics ignored;
-  std::unique_ptr<driver::Compilation> compilation = driver::load_for_state(ignored);
+  std::unique_ptr<driver::Compilation> compilation = driver::load_for_state(ignored, session.variables);
   if (compilation) return compilation;
   compilation = std::make_unique<driver::Compilation>();
   compilation->configuration = driver::unreadable_configuration();
@@ -68,7 +68,7 @@ void report_faults(Session& session, const Diagnostics& diags) {
 std::optional<driver::StatePlace> find_place(Session& session, const std::string& state_path, bool certain, bool keys) {
   Diagnostics diags;
   const std::unique_ptr<driver::Compilation> compilation =
-      state_path.empty() ? driver::load_for_state(diags) : load_if_possible();
+      state_path.empty() ? driver::load_for_state(diags, session.variables) : load_if_possible(session);
   // With -state, a directory of both languages is still refused.
   if (!state_path.empty()) driver::find_language(".", Environment(), diags);
   if (diags.has_errors()) {
@@ -104,7 +104,7 @@ std::optional<runtime::StateBackend> open_current_state(Session& session, const 
 }
 
 std::optional<driver::Encryption> find_encryption(Session& session) {
-  const std::unique_ptr<driver::Compilation> compilation = load_if_possible();
+  const std::unique_ptr<driver::Compilation> compilation = load_if_possible(session);
   Diagnostics diags;
   std::optional<driver::Encryption> encryption = driver::load_encryption(*compilation, diags);
   report(session, compilation->sources, diags);

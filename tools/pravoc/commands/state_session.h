@@ -7,6 +7,7 @@
 #include <string_view>
 
 #include "runtime/run.h"
+#include "tools/driver/choose_dialect.h"
 #include "tools/driver/encryption.h"
 #include "tools/driver/state_place.h"
 #include "tools/pravoc/process/interrupts.h"
@@ -31,7 +32,7 @@ struct ProviderSchemas {
  private:
   static provider::Registry open(runtime::RunContext& context, const std::atomic<int>* stop) {
     context.stop = stop;
-    return runtime::make_registry(context);
+    return runtime::make_registry({.stop = stop, .dialect = driver::directory_dialect()});
   }
 };
 

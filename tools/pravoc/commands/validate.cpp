@@ -9,6 +9,7 @@
 #include "ir/schema/builtin_schemas.h"
 #include "runtime/plugins.h"
 #include "runtime/validate.h"
+#include "tools/driver/choose_dialect.h"
 #include "tools/driver/chosen_providers.h"
 #include "tools/driver/compile.h"
 #include "tools/driver/requirements.h"
@@ -53,11 +54,13 @@ void run_validate(const ValidateOptions& options, Session& session) {
   InterruptWatch interrupts;
   driver::TemplateCompiler templates;
   // Providers say what their resources take before the configuration is looked at.
-  provider::Registry providers = runtime::make_registry({".", &templates, &interrupts.count()});
+  provider::Registry providers = runtime::make_registry(
+      {.compiler = &templates, .stop = &interrupts.count(), .dialect = driver::directory_dialect()});
   if (session.add_providers) session.add_providers(providers);
   std::unique_ptr<SchemaSource> schemas = runtime::live_schemas(providers);
 
   driver::CompileOptions compile_options;
+  compile_options.variables = session.variables;
   compile_options.read_variables = false;
   compile_options.tests = !options.no_tests;
   compile_options.queries = options.query;

@@ -4,6 +4,8 @@
 #include <csignal>
 #include <cstdlib>
 #include <iostream>
+#include <map>
+#include <memory>
 
 #include <fmt/format.h>
 #include <poll.h>
@@ -77,7 +79,10 @@ frontend::InputAsker variable_asker(Session& session, bool allowed) {
   if (const char* input = std::getenv("TF_INPUT"))
     if (std::string_view(input) == "0" || std::string_view(input) == "false") allowed = false;
   if (!allowed || ::isatty(STDIN_FILENO) == 0) return {};
-  return [&session](const frontend::InputQuestion& variable) -> std::optional<std::string> {
+  // Loading may need a value before the run asks for it. It needs no secret, so none is kept.
+  auto answers = std::make_shared<std::map<std::string, std::string>>();
+  return [&session, answers](const frontend::InputQuestion& variable) -> std::optional<std::string> {
+    if (const auto known = answers->find(variable.address); known != answers->end()) return known->second;
     const bool hidden = variable.secret;
     std::string question = session.out().paint(Style::Bold, variable.address) + "\n";
     if (variable.description) question += fmt::format("  {}\n", printable(*variable.description));
@@ -87,6 +92,7 @@ frontend::InputAsker variable_asker(Session& session, bool allowed) {
         },
         hidden);
     session.out().write(hidden || !answer ? "\n\n" : "\n");
+    if (answer && !hidden) answers->emplace(variable.address, *answer);
     return answer;
   };
 }

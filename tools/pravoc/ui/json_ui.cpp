@@ -238,8 +238,9 @@ void JsonUi::planned(const runtime::Plan& plan) {
   changes(plan);
   if (!summaries_) return;
   runtime::PlanCounts counts = runtime::count_changes(plan);
-  write("info", runtime::plan_summary(plan), "change_summary",
-        {{"changes", counts_json(counts.add, counts.change, counts.import, counts.destroy, counts.invoke, "plan")}});
+  Json changes = counts_json(counts.add, counts.change, counts.import, counts.destroy, counts.invoke, "plan");
+  if (plan.dialect == Dialect::OpenTofu) changes["forget"] = counts.forget;
+  write("info", runtime::plan_summary(plan), "change_summary", {{"changes", changes}});
   if (plan.outputs.empty()) return;
   Json outputs = Json::object();
   for (const runtime::OutputChange& change : plan.outputs)
@@ -372,13 +373,14 @@ void JsonUi::tick() {
 
 void JsonUi::applied(const runtime::ApplyResult& result, bool destroy) {
   std::string_view how = result.interrupted ? "interrupted" : result.ok ? "complete" : "stopped after errors";
+  Json changes = counts_json(result.added, result.changed, result.imported, result.destroyed, result.invoked, destroy ? "destroy" : "apply");
+  if (dialect == Dialect::OpenTofu) changes["forget"] = result.forgotten;
   if (summaries_)
     write("info",
           fmt::format("{} {}: {} added, {} changed, {} destroyed", destroy ? "Destroy" : "Apply", how, result.added,
                       result.changed, result.destroyed),
           "change_summary",
-          {{"changes", counts_json(result.added, result.changed, result.imported, result.destroyed, result.invoked,
-                                   destroy ? "destroy" : "apply")}});
+          {{"changes", changes}});
   if (!result.ok || destroy || result.state.outputs.empty()) return;
   Json outputs = Json::object();
   for (const auto& [name, output] : result.state.outputs) {

@@ -322,6 +322,8 @@ void TextUi::applied(const runtime::ApplyResult& result, bool destroy) {
       destroy ? fmt::format("{} destroyed", result.destroyed)
               : fmt::format("{} added, {} changed, {} destroyed", result.added, result.changed, result.destroyed);
   if (result.imported > 0) counts = fmt::format("{} imported, {}", result.imported, counts);
+  const bool counts_forgotten = result.forgotten > 0 && dialect == Dialect::OpenTofu;
+  if (counts_forgotten) counts += fmt::format(", {} forgotten", result.forgotten);
   std::string_view verdict = !result.ok           ? "Apply stopped after errors."
                              : result.interrupted ? "Apply interrupted."
                              : destroy            ? "Destroy complete!"
@@ -331,7 +333,8 @@ void TextUi::applied(const runtime::ApplyResult& result, bool destroy) {
                         result.invoked == 0 ? "" : fmt::format(" Actions: {} invoked.", result.invoked),
                         transaction.empty() ? "" : fmt::format(" [txn {}]", transaction)));
   // On a line of its own: programs read the one above.
-  if (result.forgotten > 0) out.write(fmt::format("{} removed from the state but not destroyed.\n", result.forgotten));
+  if (result.forgotten > 0 && !counts_forgotten)
+    out.write(fmt::format("{} removed from the state but not destroyed.\n", result.forgotten));
   if (!result.ok || destroy) return;
   std::string outputs = runtime::render_outputs(result.state);
   if (!outputs.empty()) out.write("\nOutputs:\n\n" + outputs);

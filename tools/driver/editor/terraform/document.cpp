@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "frontend/hcl/parse.h"
+#include "frontend/terraform/load/file_names.h"
 #include "ir/base/unicode.h"
 #include "ir/diagnostics/diagnostics.h"
 
@@ -104,11 +105,10 @@ FileKind file_kind(std::string_view path) {
   auto ends = [&](auto... suffixes) { return (name.ends_with(suffixes) || ...); };
   if (ends(".tfvars", ".tfvars.json")) return FileKind::Variables;
   if (name.starts_with('.')) return FileKind::Other;
-  if (ends(".tf", ".tf.json")) return FileKind::Configuration;
-  if (ends(".tftest.hcl", ".tftest.json")) return FileKind::Test;
+  if (load::is_configuration_name(name)) return FileKind::Configuration;
+  if (load::is_test_name(name)) return FileKind::Test;
   if (ends(".tfmock.hcl", ".tfmock.json")) return FileKind::Mock;
-  if (ends(".tofu", ".tofu.json", ".tofutest.hcl", ".tofutest.json", ".tfquery.hcl", "terragrunt.hcl"))
-    return FileKind::Foreign;
+  if (ends(".tfquery.hcl", "terragrunt.hcl")) return FileKind::Foreign;
   return FileKind::Other;
 }
 
@@ -153,11 +153,7 @@ std::optional<Word> Document::literal(const Item& block, std::string_view argume
   return word(item->value);
 }
 
-bool Document::is_override() const {
-  const std::string_view name = file_name(path);
-  const std::string_view stem = name.substr(0, name.rfind(".tf"));
-  return kind == FileKind::Configuration && (stem == "override" || stem.ends_with("_override"));
-}
+bool Document::is_override() const { return kind == FileKind::Configuration && load::is_override_name(path); }
 
 const load::BodySchema* file_schema(FileKind kind) {
   if (kind == FileKind::Configuration) return &load::schema::kFile;

@@ -18,6 +18,7 @@ constexpr KeywordRow kBodyKeywords[] = {
     {"backend", "Where the state is stored."},
     {"check", "Conditions that are reported as warnings after each plan and apply."},
     {"connection", "How provisioners reach the remote machine."},
+    {"const", "Whether the value must be known before the run, so that module sources can use it."},
     {"count", "Creates this number of instances, which `count.index` tells apart."},
     {"create_before_destroy", "Creates the replacement before the old object is destroyed."},
     {"data", "Reads an existing object. The result is stored in the state."},

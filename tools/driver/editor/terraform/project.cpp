@@ -8,8 +8,10 @@
 #include <fmt/format.h>
 
 #include "frontend/terraform/load/address.h"
+#include "frontend/terraform/load/file_names.h"
 #include "frontend/terraform/load/files.h"
 #include "frontend/terraform/load/manifest.h"
+#include "tools/driver/choose_dialect.h"
 #include "tools/driver/workspace/documents.h"
 #include "tools/driver/workspace/workspace.h"
 
@@ -187,6 +189,17 @@ std::string Project::canonical(const std::string& directory) const {
   return real;
 }
 
+// A module has no lock file of its own, so the directory of the request counts too.
+bool Project::prefers_tofu_files(const std::string& directory) const {
+  return load::is_tofu_name(path_) || directory_dialect(directory) == Dialect::OpenTofu ||
+         (!path_.empty() && directory_dialect(real_directory_) == Dialect::OpenTofu);
+}
+
+bool Project::is_ignored_twin(const Document& document) {
+  const std::vector<std::string>& others = module(parent_directory(document.path)).other_files;
+  return document.kind == FileKind::Configuration && std::ranges::count(others, document.path) > 0;
+}
+
 void Project::list(Module& module, std::vector<std::string>& configuration) {
   std::set<std::string> paths;
   module.links.clear();
@@ -199,8 +212,16 @@ void Project::list(Module& module, std::vector<std::string>& configuration) {
   if (const auto open = open_.find(module.directory); open != open_.end())
     for (const std::string& name : open->second) paths.insert(load::join_path(module.directory, name));
   module.other_files.clear();
+  std::set<std::string> ignored;  // of two twins, the one that the dialect does not read
+  for (const std::string& path : paths) {
+    if (!load::is_tofu_name(path) || !paths.contains(load::replaced_name(path))) continue;
+    const bool reads_tofu =
+        path_ == path || (path_ != load::replaced_name(path) && prefers_tofu_files(module.directory));
+    ignored.insert(reads_tofu ? load::replaced_name(path) : path);
+  }
   for (const std::string& path : paths)
-    (file_kind(path) == FileKind::Configuration ? configuration : module.other_files).push_back(path);
+    (file_kind(path) == FileKind::Configuration && !ignored.contains(path) ? configuration : module.other_files)
+        .push_back(path);
 }
 
 const Module& Project::module(const std::string& directory) {

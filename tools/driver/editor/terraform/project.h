@@ -88,7 +88,9 @@ class Project {
   const Module& module(const std::string& directory);
   // The module that a file is part of, tests, or gives values to.
   const Module& owner(const Document& document);
-  // The same, with the modules that its tests run.
+  // Whether the dialect reads the `.tf` or `.tofu` file of the same name instead.
+  bool is_ignored_twin(const Document& document);
+  // The owner, with the modules that its tests run.
   const Modules& consumers(const Document& document);
   // Null if the module is missing or not installed.
   const Module* callee(const Module& caller, const std::string& call);
@@ -117,6 +119,7 @@ class Project {
 
   std::shared_ptr<const Document> load(const std::string& path);
   std::string canonical(const std::string& directory) const;
+  bool prefers_tofu_files(const std::string& directory) const;
   void list(Module& module, std::vector<std::string>& configuration);
   const Module* local_module(const Module& base, const std::optional<Word>& source);
   const Scan& scan();

@@ -131,6 +131,7 @@ class Renamer {
   void visit_file(const Document& file) {
     if (file.first_error) return refuse("{}", syntax_error(project_, file));
     if (file.kind == FileKind::Foreign) return refuse_if_mentioned(file, "pravoc does not read such files");
+    if (project_.is_ignored_twin(file)) return refuse_if_mentioned(file, "only the other dialect reads it");
     if (file.tree.json && file.kind != FileKind::Variables)
       refuse_if_mentioned(file, "configuration in JSON is not edited");
     each_occurrence(resolver_, file, [&](const Occurrence& at) { visit(at); });
@@ -190,10 +191,11 @@ class Renamer {
                project_.place(*source.document, source.name.begin));
     for (const std::string& path : module.other_files) {
       const Document& file = project_.document(path);
-      const bool is_opaque = file.kind == FileKind::Foreign || (file.kind == FileKind::Test && file.first_error);
+      const bool is_opaque = file.kind == FileKind::Foreign || file.kind == FileKind::Configuration ||
+                             (file.kind == FileKind::Test && file.first_error);
       if (is_opaque && mentions(file, file_name(old_.module->directory)) &&
           (mentions(file, old_name_) || mentions(module, old_name_)))
-        refuse("{} may call the module, and pravoc cannot parse it", project_.relative(path));
+        refuse("{} may call the module, and pravoc does not read it", project_.relative(path));
     }
   }
 

@@ -1,0 +1,223 @@
+#include "frontend/terraform/load/computed_calls.h"
+
+#include <algorithm>
+#include <deque>
+#include <map>
+#include <optional>
+#include <utility>
+#include <vector>
+
+#include <fmt/format.h>
+
+#include "frontend/static_inputs.h"
+#include "frontend/terraform/load/decode.h"
+#include "frontend/terraform/load/version.h"
+#include "ir/diagnostics/dialect.h"
+#include "ir/diagnostics/load.h"
+
+namespace pravo::load {
+
+namespace {
+
+constexpr unsigned kMaxComputedDepth = 100;
+constexpr unsigned kMaxComputedVisits = 50'000;
+
+// A module, and which of its variants.
+using VariantId = std::pair<uint32_t, uint32_t>;
+
+// What one call of a variant leads to.
+struct CallLink {
+  std::string source;
+  std::string version;
+  bool source_broken = false;
+  ModuleStatus status = ModuleStatus::Broken;
+  VariantId target;
+  bool operator==(const CallLink&) const = default;
+};
+
+CallLink link_of(const ModuleCall& call) {
+  return {call.source, call.version, call.source_broken, call.status, {call.target, 0}};
+}
+
+class ComputedCalls {
+ public:
+  ComputedCalls(StaticContext& context, CallResolver resolve)
+      : context_(context), modules_(context.configuration.modules), resolve_(resolve) {}
+
+  void run(const std::string& root_path) {
+    classify_new_modules();
+    if (!needs_values_[0]) return;
+    context_.configuration.has_static_evaluation = true;
+    StaticScope root(context_);
+    visit(0, root, root_path, 0);
+    rebuild_modules();
+  }
+
+ private:
+  // Only a module at or above a computed call or a `const` variable is visited once for each path of calls.
+  void classify_new_modules() {
+    const size_t first = needs_values_.size();
+    needs_values_.resize(modules_.size());
+    variants_.resize(modules_.size());
+    for (size_t i = first; i < modules_.size(); ++i)
+      has_const_.push_back(std::ranges::any_of(modules_[i].variables, &Variable::is_const));
+    auto needs_values = [&](const ModuleCall& call) {
+      return call.computed_source || call.computed_version ||
+             (call.status == ModuleStatus::Loaded && (needs_values_[call.target] || has_const_[call.target]));
+    };
+    for (bool changed = true; changed;) {
+      changed = false;
+      for (size_t i = modules_.size(); i-- > first;)
+        if (!needs_values_[i] && std::ranges::any_of(modules_[i].calls, needs_values))
+          changed = needs_values_[i] = true;
+    }
+  }
+
+  // Returns the variant of the module that has the calls of this scope.
+  uint32_t visit(uint32_t module, StaticScope& scope, const std::string& path, unsigned depth) {
+    std::vector<CallLink> links;
+    links.reserve(modules_[module].calls.size());
+    for (const ModuleCall& call : modules_[module].calls) {
+      const std::string inner = fmt::format("{}{}{}", path, path.empty() ? "" : ".", context_.names.text(call.name.id));
+      CallLink link =
+          call.computed_source || call.computed_version ? compute(module, call, scope, inner) : link_of(call);
+      if (link.status == ModuleStatus::Loaded) enter(call, link, scope, inner, depth + 1);
+      links.push_back(std::move(link));
+    }
+    std::vector<std::vector<CallLink>>& known = variants_[module];
+    const auto index = static_cast<size_t>(std::ranges::find(known, links) - known.begin());
+    if (index == known.size()) known.push_back(std::move(links));
+    return static_cast<uint32_t>(index);
+  }
+
+  void enter(const ModuleCall& call, CallLink& link, StaticScope& caller, const std::string& path, unsigned depth) {
+    const uint32_t target = link.target.first;
+    if (has_const_[target]) check_const_arguments(call, modules_[target], caller);
+    if (!needs_values_[target]) return;
+    if (!gave_up_ && (depth > kMaxComputedDepth || ++visits_ > kMaxComputedVisits)) {
+      gave_up_ = true;
+      if (depth > kMaxComputedDepth)
+        context_.diags.emit(call.source_range, diag::ModuleCycle, modules_[target].directory);
+      else
+        context_.diags.emit(call.header, diag::ModuleTreeTooLarge, kMaxComputedVisits,
+                            "calls that need values to load");
+    }
+    if (gave_up_) {
+      link.status = ModuleStatus::Broken;
+      return;
+    }
+    StaticScope scope(caller, call, modules_[target]);
+    link.target.second = visit(target, scope, path, depth);
+  }
+
+  void check_const_arguments(const ModuleCall& call, const Module& target, StaticScope& caller) {
+    for (const Variable& variable : target.variables) {
+      const Attribute* argument = variable.is_const ? call.arguments.find(variable.name.id) : nullptr;
+      if (argument == nullptr || !is_computed(context_.sources, argument->value)) continue;
+      // Lowering reports what fails, and a value that is missing matters only where it is used.
+      const StaticGap gap = caller.evaluate(argument->value).gap;
+      if (gap.kind != StaticGap::Kind::Dynamic) continue;
+      context_.diags
+          .emit(argument->value.range(), diag::NotStatic,
+                fmt::format("the value of `const` variable `{}`", context_.names.text(variable.name.id)), gap.text)
+          .note(variable.const_range, "declared `const` here");
+    }
+  }
+
+  CallLink compute(uint32_t caller, const ModuleCall& written, StaticScope& scope, const std::string& path) {
+    ModuleCall call;
+    call.name = written.name;
+    call.source = written.source;
+    call.source_range = written.source_range;
+    call.version = written.version;
+    call.computed_source = written.computed_source;
+    call.computed_version = written.computed_version;
+    Diagnostics faults;
+    if (call.computed_source) call.source = compute_text(call.computed_source, "source", path, scope, faults);
+    if (call.computed_version) call.version = compute_text(call.computed_version, "version", path, scope, faults);
+    if (faults.empty() && !written.source_broken) {
+      if (!call.version.empty() && !parse_version_constraints(call.version))
+        faults.emit(written.version_range, diag::InvalidVersionConstraint, load::quoted(call.version));
+      check_module_source(call.source, !call.version.empty(), call.source_range, faults);
+    }
+    if (!faults.empty() || written.source_broken) return without_source(faults);
+    context_.configuration.computed_sources.push_back(fmt::format("{}={}", path, call.source));
+    resolve_(caller, call, path);
+    classify_new_modules();
+    return link_of(call);
+  }
+
+  // Empty for a null version, and after a fault.
+  static std::string compute_text(Expr expr, std::string_view argument, const std::string& path, StaticScope& scope,
+                                  Diagnostics& faults) {
+    const std::optional<Value> value =
+        scope.require(expr, fmt::format("the {} of module `{}`", argument, path), faults);
+    if (!value || (value->is_null() && argument == "version")) return {};
+    const Result<Value> text = convert(*value, Type::string());
+    if (text.ok() && !text->is_null()) return std::string(text->as_string());
+    faults.emit(expr.range(), diag::UnsuitableValue, "a string");
+    return {};
+  }
+
+  // A command that does not need the module treats it as one that is not installed.
+  CallLink without_source(const Diagnostics& faults) {
+    const bool required = context_.options.statics != nullptr && context_.options.statics->needs_values;
+    bool broken = faults.empty();
+    for (Diagnostic fault : faults.all()) {
+      if (fault.kind == diag::StaticValueMissing.kind && !required) {
+        fault.severity = Severity::Warning;
+        fault.message += ", so the module is not checked and its outputs are unknown";
+      } else {
+        broken = true;
+      }
+      context_.diags.add(std::move(fault));
+    }
+    return {"", "", broken, broken ? ModuleStatus::Broken : ModuleStatus::NotInstalled, {UINT32_MAX, 0}};
+  }
+
+  // Breadth first, as they were loaded, so that a module still comes after its first caller.
+  void rebuild_modules() {
+    std::deque<Module> rebuilt;
+    std::vector<VariantId> order{{0, 0}};
+    std::map<VariantId, uint32_t> indexes{{order.front(), 0}};
+    for (size_t i = 0; i < order.size(); ++i) {
+      const VariantId id = order[i];
+      const std::vector<std::vector<CallLink>>& variants = variants_[id.first];
+      const bool is_shared = variants.size() > 1;
+      context_.configuration.has_variants |= is_shared;
+      Module& module =
+          is_shared ? rebuilt.emplace_back(modules_[id.first]) : rebuilt.emplace_back(std::move(modules_[id.first]));
+      for (size_t c = 0; c < module.calls.size(); ++c) {
+        ModuleCall& call = module.calls[c];
+        CallLink link = variants.empty() ? link_of(call) : variants[id.second][c];
+        call.source = std::move(link.source);
+        call.version = std::move(link.version);
+        call.source_broken = link.source_broken;
+        call.status = link.status;
+        call.target = UINT32_MAX;
+        if (link.status != ModuleStatus::Loaded) continue;
+        const auto [at, fresh] = indexes.try_emplace(link.target, static_cast<uint32_t>(order.size()));
+        if (fresh) order.push_back(link.target);
+        call.target = at->second;
+      }
+    }
+    modules_ = std::move(rebuilt);
+  }
+
+  StaticContext& context_;
+  std::deque<Module>& modules_;
+  CallResolver resolve_;
+  std::vector<bool> needs_values_;  // by module, as are the next two
+  std::vector<bool> has_const_;
+  std::vector<std::vector<std::vector<CallLink>>> variants_;
+  unsigned visits_ = 0;
+  bool gave_up_ = false;
+};
+
+}  // namespace
+
+void resolve_computed_calls(StaticContext& context, const std::string& root_path, CallResolver resolve) {
+  ComputedCalls(context, resolve).run(root_path);
+}
+
+}  // namespace pravo::load
