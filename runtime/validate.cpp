@@ -116,6 +116,8 @@ class Validation {
       if (bodies.insert(modules_[m].body.index).second) look_at(m);
     }
     used.erase(kNoConfig);
+    // A test may replace any of them. Those that remain are validated when they are configured.
+    if (context_.test != nullptr) used.clear();
     for (ConfigIndex config : used) add_provider(configs_[config]);
     const bool finished = ask_all();
     for (const Question& question : questions_)

@@ -60,6 +60,7 @@ Result<Value> Interpreter::Machine::compute(const Operands& operands) {
     case OpKind::Use:
       return operands[0];
     case OpKind::Env:
+      if (const auto given = in_.inputs_.find(NameId(inst.payload)); given != in_.inputs_.end()) return *given->second;
       return fail(EvalErrorKind::Refused, "values of the environment are not available here");
     case OpKind::Meta:
       return meta(operands.module, in_.program_.text(NameId(inst.payload)));

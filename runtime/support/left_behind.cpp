@@ -52,7 +52,8 @@ std::span<const pid_t> process_family(pid_t root, std::span<pid_t> room) noexcep
 LeftBehind::Open* LeftBehind::opened(std::string address) {
   Open* open = new Open{std::move(address)};
   open->next = last_.load(std::memory_order_relaxed);
-  last_.store(open, std::memory_order_release);
+  while (!last_.compare_exchange_weak(open->next, open, std::memory_order_release, std::memory_order_relaxed)) {
+  }
   return open;
 }
 

@@ -23,7 +23,7 @@ class LeftBehind {
     std::atomic<bool> closed{false};
     Open* next = nullptr;
   };
-  // On one thread only.
+  // From any thread.
   Open* opened(std::string address);
 
   // A command, which leads a group of its own or not. From any thread.

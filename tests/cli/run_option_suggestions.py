@@ -35,7 +35,6 @@ def body(directory):
         (["plan", "-parallelism=x"], "invalid value `x` for `-parallelism`; expected a whole number from 0 to 10000"),
         (["graph", "-type=zzz"], "invalid value `zzz` for `-type`; expected one of configuration, plan"),
         (["plan", "-auto-approve"], "unknown option `-auto-approve`"),
-        (["test"], "`test` is not implemented"),
     ]:
         answer = run(*arguments)
         expect(message, answer.returncode == 1 and message in " ".join(answer.stderr.split()), answer)

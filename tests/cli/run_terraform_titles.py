@@ -15,6 +15,7 @@ SOURCE = pathlib.Path(__file__).parents[2] / "tools/pravoc/ui/terraform_titles.c
 DATA = 'resource "terraform_data" "a" {\n%s\n}\n'
 ONE = 'variable "v" {\n  default = 1\n}\n'
 SECRET = 'variable "v" {\n  default = "x"\n  %s = true\n}\n'
+TEST = '=== a.tftest.hcl\nrun "a" {\n  %s\n}\n'
 VALIDATE, PLAN, APPLY = ("validate",), ("plan",), ("apply", "-auto-approve")
 
 # A lock file that is older than the configuration, beside a package that nobody starts.
@@ -66,6 +67,8 @@ ROWS = [
     (DATA % "" + DATA.replace('"a"', '"b"') % "", (*APPLY, "-target=terraform_data.a")),
     (DATA % "", APPLY, ("locked", *PLAN)),
     (LOCKED, PLAN),
+    (ONE + TEST % 'assert {\n    condition = var.v == 2\n    error_message = "No."\n  }', ("test",)),
+    (ONE + TEST % "expect_failures = [var.v]", ("test",)),
     (DATA % "", APPLY, ("plan", "-destroy", "-out=saved"), ("apply", "saved"), ("apply", "saved")),
 ]
 
@@ -84,11 +87,14 @@ def noted(answer):
 def compare(root, number, row):
     configuration, *commands = row
     configuration, _, lock = configuration.partition("=== .terraform.lock.hcl\n")
+    configuration, _, test = configuration.partition("=== a.tftest.hcl\n")
     answers = []
     for tool in (TERRAFORM, PRAVOC):
         place = root / f"{number}-{pathlib.Path(tool).name}"
         (place / "m").mkdir(parents=True)
         (place / "main.tf").write_text(configuration)
+        if test:
+            (place / "a.tftest.hcl").write_text(test)
         if lock:
             (place / ".terraform.lock.hcl").write_text(lock)
             package = place / ".terraform/providers/registry.terraform.io/acme/x/1.0.0" / SYSTEM

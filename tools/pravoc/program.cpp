@@ -98,6 +98,7 @@ void add_commands(CLI::App& app, Session& session) {
   add_init_command(app, session);
   add_get_command(app, session);
   add_validate_command(app, session);
+  add_test_command(app, session);
   add_fmt_command(app, session);
   add_providers_commands(app, session);
   add_run_commands(app, session);

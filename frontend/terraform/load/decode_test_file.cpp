@@ -1,4 +1,4 @@
-// Test files: `variables`, `provider`, `run` and the blocks in them.
+// Test files: `test`, `variable`, `variables`, `provider`, `run` and the blocks in them.
 #include <vector>
 
 #include "frontend/terraform/load/address.h"
@@ -77,6 +77,7 @@ class RunDecoder {
     run_.plan_only = decode_choice(context_, content, "command", "plan", "apply").value_or(false);
     if (Expr providers = content.value("providers")) run_.providers = decode_provider_map(context_, providers);
     run_.state_key = decode_string(context_, content, "state_key");
+    run_.parallel = decode_bool(context_, content, "parallel");
     run_.expect_failures = decode_references(context_, content.find("expect_failures"));
     std::erase_if(run_.expect_failures, [&](Expr expr) { return refuse_expected(expr); });
     for (const RawBlock& nested : content.blocks) decode_block(nested);
@@ -164,6 +165,10 @@ class TestFileDecoder {
         add_run(RunDecoder(context_, block).decode());
       else if (kind == "variables")
         add_variables(block);
+      else if (kind == "variable")
+        add_declaration(block);
+      else if (kind == "test")
+        add_settings(block);
       else if (kind == "provider")
         add_real_provider(block);
       else if (kind == "mock_provider")
@@ -172,11 +177,36 @@ class TestFileDecoder {
         decode_override(context_, block, out_.overrides);
     }
     drop_repeated_overrides(context_, out_.overrides);
+    check_variable_names();
   }
 
  private:
   void add_variables(const RawBlock& block) {
     if (is_first(context_, block, variables_, "a test file")) out_.variables = decode_variables(context_, block);
+  }
+
+  void add_declaration(const RawBlock& block) {
+    Module scratch;
+    Declarations declarations{scratch, {}, {}};
+    decode_variable(context_, block, declarations);
+    for (Variable& variable : scratch.variables) out_.declared.push_back(std::move(variable));
+  }
+
+  // A `variable` block and an argument of `variables` both declare a name.
+  void check_variable_names() {
+    llvm::DenseMap<uint32_t, SourceRange> seen;
+    for (const Attribute& attribute : out_.variables) seen.try_emplace(attribute.name.id.index, attribute.range);
+    for (const Variable& variable : out_.declared)
+      if (auto [first, fresh] = seen.try_emplace(variable.name.id.index, variable.header); !fresh)
+        context_.diags
+            .emit(variable.header, diag::DuplicateDeclaration, "variable", context_.names.text(variable.name.id))
+            .note(first->second, "also declared here");
+  }
+
+  void add_settings(const RawBlock& block) {
+    if (!is_first(context_, block, settings_, "a test file")) return;
+    const Content content = read_body(context_, block.body, schema::kTestSettings);
+    out_.parallel = decode_bool(context_, content, "parallel").value_or(false);
   }
 
   void add_run(TestRun run) {
@@ -217,6 +247,7 @@ class TestFileDecoder {
   FileContext& context_;
   TestFile& out_;
   SourceRange variables_;
+  SourceRange settings_;
   llvm::DenseMap<uint32_t, SourceRange> runs_;
   llvm::DenseMap<std::pair<uint32_t, uint32_t>, SourceRange> providers_;
 };

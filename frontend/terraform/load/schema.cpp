@@ -105,16 +105,17 @@ constexpr BlockRow kListBlocks[] = {{"config"}};
 
 constexpr BlockRow kTestFileBlocks[] = {
     {"run", kName},        {"variables"},     {"provider", kName}, {"mock_provider", kName},
-    {"override_resource"}, {"override_data"}, {"override_module"}, {"test", {}, Newer},
+    {"override_resource"}, {"override_data"}, {"override_module"}, {"test"}, {"variable", kName},
 };
 constexpr ArgumentRow kTestRunArguments[] = {
-    {"command"}, {"providers"}, {"expect_failures"}, {"state_key"}, {"parallel", Newer},
+    {"command"}, {"providers"}, {"expect_failures"}, {"state_key"}, {"parallel"},
 };
 constexpr BlockRow kTestRunBlocks[] = {
     {"plan_options"},      {"variables"},     {"module"},          {"assert"},
     {"override_resource"}, {"override_data"}, {"override_module"},
 };
 constexpr ArgumentRow kTestPlanOptionsArguments[] = {{"mode"}, {"refresh"}, {"replace"}, {"target"}};
+constexpr ArgumentRow kTestSettingsArguments[] = {{"parallel"}};
 constexpr ArgumentRow kTestModuleArguments[] = {{"source"}, {"version"}};
 constexpr ArgumentRow kMockProviderArguments[] = {{"alias"}, {"source"}, {"override_during"}, {"for_each"}};
 constexpr BlockRow kMockDataBlocks[] = {
@@ -158,6 +159,7 @@ const BodySchema kLanguage{"a `language` block", kLanguageArguments, kLanguageBl
 const BodySchema kQueryFile{"a query file", {}, kQueryFileBlocks};
 const BodySchema kList{"a `list` block", kListArguments, kListBlocks};
 const BodySchema kTestFile{"a test file", {}, kTestFileBlocks};
+const BodySchema kTestSettings{"a `test` block", kTestSettingsArguments, {}};
 const BodySchema kTestRun{"a `run` block", kTestRunArguments, kTestRunBlocks};
 const BodySchema kTestPlanOptions{"a `plan_options` block", kTestPlanOptionsArguments, {}};
 const BodySchema kTestModule{"a `module` block of a run", kTestModuleArguments, {}};

@@ -64,6 +64,7 @@ extern const BodySchema kLanguage;
 extern const BodySchema kQueryFile;
 extern const BodySchema kList;
 extern const BodySchema kTestFile;
+extern const BodySchema kTestSettings;
 extern const BodySchema kTestRun;
 extern const BodySchema kTestPlanOptions;
 extern const BodySchema kTestModule;

@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <deque>
 #include <unordered_map>
+#include <utility>
 
 #include "frontend/hcl/parse.h"
 #include "frontend/static_inputs.h"
@@ -14,6 +15,7 @@
 #include "frontend/terraform/load/literal.h"
 #include "frontend/terraform/load/parse_files.h"
 #include "frontend/terraform/load/static_expr.h"
+#include "frontend/terraform/load/test_inputs.h"
 #include "frontend/terraform/load/typeexpr.h"
 #include "ir/base/unicode.h"
 #include "ir/diagnostics/load.h"
@@ -44,14 +46,7 @@ class ValueReader {
   }
 
   std::map<NameId, InputValue> read(const std::vector<VarArgument>& arguments, const VariableAsker& ask) {
-    read_environment();
-    read_default_files();
-    for (const VarArgument& argument : arguments) {
-      if (argument.is_file)
-        read_file_of_values(text_of(argument), argument.text, VariableOrigin::VarFile);
-      else
-        read_option(argument.text);
-    }
+    gather(arguments);
     if (ask) ask_for_missing(ask);
     // Only what wins in the end is looked at, so a wrong value that another one replaces is no fault.
     for (const auto& [name, given] : given_) evaluate(name, given);
@@ -59,6 +54,19 @@ class ValueReader {
   }
 
  private:
+  friend class load::TestInputs;
+
+  void gather(const std::vector<VarArgument>& arguments) {
+    read_environment();
+    read_default_files(".", configuration_.root_tfvars);
+    for (const VarArgument& argument : arguments) {
+      if (argument.is_file)
+        read_file_of_values(text_of(argument), argument.text, VariableOrigin::VarFile);
+      else
+        read_option(argument.text);
+    }
+  }
+
   // A value as it was given: an expression in a file, or text.
   struct Given {
     VariableOrigin origin;
@@ -84,22 +92,23 @@ class ValueReader {
       if (equals == std::string_view::npos) continue;
       std::string name = normalize_nfc(text.substr(0, equals));
       // One that is not declared is for another configuration.
-      if (find(name) != nullptr)
+      if (takes_undeclared_ || find(name) != nullptr)
         given_[name] = {VariableOrigin::Environment, {}, {}, std::string(text.substr(equals + 1))};
     }
   }
 
   // --- files
 
-  void read_default_files() {
-    const std::string& directory = options_.directory;
+  // Of a directory that is relative to the root module's.
+  void read_default_files(std::string_view relative, const std::vector<std::string>& automatic) {
+    const std::string directory = join_path(options_.directory, relative);
     for (std::string_view name : {"terraform.tfvars", "terraform.tfvars.json"}) {
       std::string path = join_path(directory, name);
       if (file_kind(path) != FileKind::Missing)
-        read_file_of_values(read_file(path), std::string(name), VariableOrigin::TerraformTfvars);
+        read_file_of_values(read_file(path), join_path(relative, name), VariableOrigin::TerraformTfvars);
     }
-    for (const std::string& name : configuration_.root_tfvars)
-      read_file_of_values(read_file(join_path(directory, name)), name, VariableOrigin::AutoTfvars);
+    for (const std::string& name : automatic)
+      read_file_of_values(read_file(join_path(directory, name)), join_path(relative, name), VariableOrigin::AutoTfvars);
   }
 
   FileText text_of(const VarArgument& argument) const {
@@ -190,6 +199,10 @@ class ValueReader {
   void evaluate(const std::string& name, const Given& given) {
     const Variable* variable = find(name);
     if (variable == nullptr) return report_undeclared(name, given);
+    evaluate(variable, name, given);
+  }
+
+  void evaluate(const Variable* variable, const std::string& name, const Given& given) {
     if (given.expr) {
       auto value = evaluate_constant(sources_, given.expr, diags_, Quote::No);
       if (value) accept(*variable, *value, given.expr, given.expr.range(), given.origin);
@@ -280,6 +293,7 @@ class ValueReader {
   Diagnostics& diags_;
   Guesses guesses_;
   bool is_static_ = false;
+  bool takes_undeclared_ = false;
   std::map<NameId, const Variable*> variables_;
   std::map<std::string, Given> given_;
   std::deque<hcl::SyntaxTree> trees_;
@@ -287,6 +301,66 @@ class ValueReader {
 };
 
 }  // namespace
+
+struct TestInputs::Sources {
+  Sources(const Configuration& configuration, LoadOptions load_options, SourceManager& sources, Names& names)
+      : options(std::move(load_options)), reader(configuration, options, sources, names, found) {}
+
+  const LoadOptions options;
+  Diagnostics found;
+  ValueReader reader;
+  std::map<std::string, ValueReader::Given> outside;  // for test files that are not in the test directory
+
+  const ValueReader::Given* find(const TestFile& file, std::string_view name) const {
+    const bool inside = join_path(".", options.test_directory) == join_path(file.name, "..");
+    const auto& given = inside ? reader.given_ : outside;
+    const auto at = given.find(std::string(name));
+    return at == given.end() ? nullptr : &at->second;
+  }
+};
+
+TestInputs::TestInputs(const Configuration& configuration, const LoadOptions& options,
+                       const std::vector<VarArgument>& arguments, SourceManager& sources, Names& names,
+                       Diagnostics& diags)
+    : sources_(std::make_unique<Sources>(configuration, options, sources, names)) {
+  ValueReader& reader = sources_->reader;
+  reader.takes_undeclared_ = true;
+  reader.gather(arguments);
+  sources_->outside = reader.given_;
+  if (const std::string directory = join_path(".", options.test_directory); directory != ".")
+    reader.read_default_files(directory, list_directory(join_path(options.directory, directory)).tfvars);
+  diags.append(std::exchange(sources_->found, {}));
+}
+
+TestInputs::~TestInputs() = default;
+
+bool TestInputs::has(const TestFile& file, std::string_view name) const {
+  return sources_->find(file, name) != nullptr;
+}
+
+std::optional<Value> TestInputs::value(const TestFile& file, const Variable& variable, Diagnostics& diags) {
+  ValueReader& reader = sources_->reader;
+  const std::string name(reader.names_.text(variable.name.id));
+  reader.values_.clear();
+  reader.evaluate(&variable, name, *sources_->find(file, name));
+  const bool failed = sources_->found.has_errors();
+  diags.append(std::exchange(sources_->found, {}));
+  if (failed) return std::nullopt;
+  return reader.values_.empty() ? Value() : reader.values_.begin()->second.value;
+}
+
+std::optional<Value> TestInputs::untyped_value(const TestFile& file, std::string_view name, Diagnostics& diags) {
+  SourceManager& sources = sources_->reader.sources_;
+  const ValueReader::Given& given = *sources_->find(file, name);
+  if (given.expr) return evaluate_constant(sources, given.expr, diags, Quote::No);
+  Diagnostics faults;
+  const hcl::SyntaxTree tree =
+      hcl::parse_expression(sources, sources.add(fmt::format("<var.{}>", name), given.text, true), faults);
+  std::optional<Value> value;
+  if (!faults.has_errors() && tree.root.valid())
+    value = evaluate_constant(sources, {&tree, tree.root}, faults, Quote::No);
+  return value ? *value : Value::string(given.text);
+}
 
 std::map<NameId, InputValue> load_variable_values(const Configuration& configuration, const LoadOptions& options,
                                                   const std::vector<VarArgument>& arguments, SourceManager& sources,

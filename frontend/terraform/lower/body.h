@@ -19,6 +19,7 @@
 //   conditions.cpp   validations, preconditions, postconditions, assertions
 //   imports.cpp      import, moved and removed blocks
 //   removed.cpp      the provisioners of removed blocks
+//   test_scope.cpp   assertions, variables and provider blocks of test files
 //   inherited.cpp    the providers that a module takes from its caller
 #pragma once
 

@@ -8,6 +8,7 @@ ExpressionScope::ExpressionScope(const load::Configuration& configuration, const
                                  Diagnostics& diags, const LowerOptions& options)
     : shared_(std::make_unique<Shared>(configuration, sources, names, collected_, options)),
       root_(lower_modules(*shared_)) {
+  if (options.refactorings != nullptr) *options.refactorings = shared_->refactorings;
   diags.append(std::exchange(collected_, {}));
 }
 
@@ -23,6 +24,25 @@ InstId ExpressionScope::add(load::Expr expr, Diagnostics& diags) {
 
 InstId ExpressionScope::add_local(std::string_view name, load::Expr expr, Diagnostics& diags) {
   InstId value = root_->add_local(name, expr);
+  diags.append(std::exchange(collected_, {}));
+  return value;
+}
+
+InstId ExpressionScope::add_assertion(load::Expr expr, Diagnostics& diags) {
+  InstId value = root_->add_test_expression(expr, TestPlace::Assertion);
+  diags.append(std::exchange(collected_, {}));
+  return value;
+}
+
+InstId ExpressionScope::add_test_input(load::Expr expr, Diagnostics& diags) {
+  InstId value = root_->add_test_expression(expr, TestPlace::Input);
+  diags.append(std::exchange(collected_, {}));
+  return value;
+}
+
+InstId ExpressionScope::add_test_provider(const load::ProviderConfig& provider, const std::string& address,
+                                          Diagnostics& diags) {
+  InstId value = root_->add_test_provider(provider, address);
   diags.append(std::exchange(collected_, {}));
   return value;
 }

@@ -29,6 +29,12 @@ class ExpressionScope {
   // The same under a name: a `local` that only the printed program shows.
   InstId add_local(std::string_view name, load::Expr expr, Diagnostics& diags);
 
+  // Parts of a test file. There `var.NAME` and `run.NAME` become `env` instructions of these names, whose values the
+  // runner supplies. An assertion also sees the module and `output.NAME`; the other two see nothing else.
+  InstId add_assertion(load::Expr expr, Diagnostics& diags);
+  InstId add_test_input(load::Expr expr, Diagnostics& diags);
+  InstId add_test_provider(const load::ProviderConfig& provider, const std::string& address, Diagnostics& diags);
+
  private:
   Diagnostics collected_;  // where the lowering reports
   std::unique_ptr<Shared> shared_;

@@ -33,6 +33,8 @@ BodyLowering::Resolved BodyLowering::resolve(NodeId root, const Steps& steps) {
       for (auto it = bindings_.rbegin(); it != bindings_.rend(); ++it)
         if (it->name == id) return binding_value(*it, root, steps);
   }
+  if (test_place_ != TestPlace::None)
+    if (std::optional<Resolved> resolved = resolve_in_test(root, steps)) return *resolved;
   if (module_.is_template) return resolve_template_variable(root, steps);
   if (text == "var") return resolve_variable(root, steps);
   if (text == "local") return resolve_local(root, steps);

@@ -130,6 +130,7 @@ void ApplyWalk::run_output(TaskId id) {
   if (promised) result.value = planned->after;
   bool failed = false;
   if (!settle(id, result, failed) || module.parent != nullptr) return;
+  if (any(body.inst(info.inst).marks & MarkSet::Ephemeral)) return;  // of a module under test
   if (!is_recordable(result.value, body.use_range(info.inst, 0), local)) return;
   bool sensitive = shown_as_sensitive(module, info);
   if (!sensitive && any(result.value.deep_marks() & MarkSet::Sensitive)) {

@@ -14,7 +14,7 @@ namespace pravo::runtime {
 // With these, root outputs may be ephemeral, and a destroy plan ignores `prevent_destroy`.
 struct TestHooks {
   struct Provider {
-    std::optional<Value> config;  // nothing: the module expects this configuration, and the run passes none
+    std::optional<Value> config;  // coerced to the schema; nothing: the module needs one, and the run has none
     SourceRange range;
   };
   // Replace provider configurations of the root module, by ProviderConfigAddress.
@@ -24,6 +24,11 @@ struct TestHooks {
   // Called when the walk has nothing left to do, also after errors. A value that the walk did not get to is pending or
   // failed. May be empty.
   std::function<void(Interpreter&)> inspect;
+
+  const Provider* provider(const std::string& name) const {
+    const auto found = providers.find(name);
+    return found == providers.end() ? nullptr : &found->second;
+  }
 };
 
 }  // namespace pravo::runtime

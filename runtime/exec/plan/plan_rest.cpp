@@ -177,7 +177,8 @@ void PlanWalk::plan_deletion(TaskId id) {
   NodeIndex n = graph_.find(orphan.address.resource.static_text());
   const bool goes = options_.mode != PlanMode::RefreshOnly;
   const NodeIndex declared = declared_for(orphan.address.resource);
-  if (goes && declared != kNoNode && graph_.info(declared).prevent_destroy && orphan.deposed.empty()) {
+  const bool cleans_up = context_.test != nullptr && options_.mode == PlanMode::Destroy;
+  if (goes && !cleans_up && declared != kNoNode && graph_.info(declared).prevent_destroy && orphan.deposed.empty()) {
     InstanceChange change;
     change.address = orphan.address;
     change.action = Action::Delete;
@@ -292,6 +293,7 @@ void PlanWalk::run_output(TaskId id) {
       plan_.module_outputs[module.path->text()].insert(std::move(name));
     return;
   }
+  if (any(body.inst(info.inst).marks & MarkSet::Ephemeral)) return;  // of a module under test
   if (!is_recordable(result.value, body.use_range(info.inst, 0), local)) return;
   bool declared = shown_as_sensitive(module, info);
   if (!declared && any(result.value.deep_marks() & MarkSet::Sensitive)) {

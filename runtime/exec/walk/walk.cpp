@@ -8,6 +8,7 @@
 #include "ir/program/walk.h"
 #include "runtime/exec/core/provider_functions.h"
 #include "runtime/mocks/test_doubles.h"
+#include "runtime/exec/core/test_hooks.h"
 #include "runtime/support/diagnose.h"
 #include "runtime/support/utc.h"
 
@@ -153,6 +154,7 @@ void Walk::run() {
     }
   }
   begin();
+  if (context_.test != nullptr) observe_for_test();
   start(root);
   completion_.finish_root();
   scheduler_.run();
@@ -214,7 +216,10 @@ void Walk::run_task(TaskId id) {
       break;
     case TaskKind::Check:
       ephemerals_.set_opens(Ephemerals::Opens::Last);
-      run_check(id);
+      if (task.row == kObserves)
+        run_observation(id);
+      else
+        run_check(id);
       break;
     case TaskKind::Action:
       action_runner_->run_task(id);
@@ -361,6 +366,11 @@ void Walk::found_ephemeral(ModuleInstance& module, uint32_t resource, uint32_t r
 }
 
 void Walk::end() {
+  if (context_.test != nullptr && context_.test->inspect) {
+    ephemerals_.set_opens(Ephemerals::Opens::Never);
+    context_.test->inspect(interpreter_);
+    ephemerals_.set_opens(Ephemerals::Opens::Now);
+  }
   ephemerals_.end();
   reporter_.flush_provider_logs();
 }

@@ -8,6 +8,7 @@
 #include "ir/schema/builtin_schemas.h"
 #include "runtime/exec/core/object_parts.h"
 #include "runtime/exec/core/provider_words.h"
+#include "runtime/exec/core/test_hooks.h"
 #include "runtime/exec/walk/walk.h"
 #include "runtime/mocks/test_doubles.h"
 
@@ -130,6 +131,17 @@ bool Walk::configure_provider(TaskId task, ProviderUse use, bool& failed) {
     return false;
   }
   Value value = empty_block(schema->provider);
+  if (const TestHooks::Provider* passed = context_.test == nullptr ? nullptr : context_.test->provider(config.name)) {
+    failed = !passed->config;
+    if (failed) {
+      diags_.emit(passed->range, diag::ProviderNotConfigured, config.name)
+          .help("declare it in the test file, or pass one with the `providers` argument of the run");
+      return false;
+    }
+    written = InstId();
+    place = passed->range;
+    value = *passed->config;
+  }
   // The built-in provider takes whatever is written, as it always did.
   if (written.valid() && config.address != kBuiltinProvider) {
     Interpreter& interpreter = use.recorded ? interpreter_of_state() : interpreter_;

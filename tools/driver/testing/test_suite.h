@@ -18,6 +18,7 @@ struct TestSettings {
   std::vector<std::string> filters;  // names of test files; none: all
   std::vector<frontend::VarArgument> variables;
   unsigned parallelism = 10;  // of the operations of one run, and of parallel runs
+  bool cleanup = false;  // clean_up() is called instead of run()
 };
 
 struct TestHost : RunHost {
@@ -30,6 +31,7 @@ struct TestHost : RunHost {
 // The values in an assertion that failed, as text. They hold nothing that is marked.
 struct AssertionValues {
   SourceRange condition;
+  std::string message;
   std::vector<std::pair<std::string, std::string>> references;  // as written, and the value
   std::optional<std::pair<std::string, std::string>> compared;  // the operands of `==`
 };
@@ -44,22 +46,6 @@ struct RunReport {
   std::chrono::steady_clock::duration elapsed{};
 };
 
-struct FileReport {
-  std::string name;
-  TestStatus status = TestStatus::Pending;
-  std::vector<RunReport> runs;
-  Diagnostics diags;  // of no single run
-  bool interrupted = false;
-};
-
-// What a run produced: the plan of `command = plan`, else the state. Both may be null after an error.
-struct RunProducts {
-  const runtime::Plan* plan = nullptr;
-  const runtime::State* state = nullptr;
-  const load::Configuration* tested = nullptr;
-  provider::Registry* providers = nullptr;
-};
-
 // The outcome of destroying one state.
 struct CleanupReport {
   struct Object {
@@ -71,6 +57,22 @@ struct CleanupReport {
   Diagnostics diags;
   std::vector<Object> left;
   std::string state_file;  // that records them; empty if none does
+};
+
+struct FileReport {
+  std::string name;
+  TestStatus status = TestStatus::Pending;
+  std::vector<RunReport> runs;
+  Diagnostics diags;  // of no single run
+  std::vector<CleanupReport> cleanups;
+  bool interrupted = false;
+};
+
+// What a run produced: the plan of `command = plan`, else the state. Both may be null after an error.
+struct RunProducts {
+  const runtime::Plan* plan = nullptr;
+  const runtime::State* state = nullptr;
+  provider::Registry* providers = nullptr;
 };
 
 // All calls come on the thread that called TestSuite::run().

@@ -10,9 +10,7 @@
 
 namespace pravo::cli {
 
-namespace {
-
-// `text` is printable. XML 1.0 also forbids U+FFFE and U+FFFF, even as references.
+// XML 1.0 also forbids U+FFFE and U+FFFF, even as references.
 std::string escape_junit_text(std::string_view text) {
   std::string out;
   for (const char c : text) {
@@ -25,6 +23,8 @@ std::string escape_junit_text(std::string_view text) {
 }
 
 std::string junit_attribute(std::string_view text) { return escape_junit_text(runtime::visible_line(text)); }
+
+namespace {
 
 struct JunitSuite {
   std::string cases;

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "tools/pravoc/formats/ci_report.h"
@@ -10,5 +11,9 @@ namespace pravo::cli {
 
 // The findings need their identity.
 std::string render_junit(const std::vector<driver::Finding>& findings, RepositoryPaths& paths);
+
+// `text` is printable.
+std::string escape_junit_text(std::string_view text);
+std::string junit_attribute(std::string_view text);
 
 }  // namespace pravo::cli

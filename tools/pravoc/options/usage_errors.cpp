@@ -33,7 +33,6 @@ std::string unknown_command(const CLI::App& app, const std::vector<std::string>&
                            [](const std::string& argument) { return !argument.starts_with('-'); });
   std::string before = named.words.empty() ? "" : named.words + " ";
   if (word == arguments.end()) return before.empty() ? "" : fmt::format("`{}` requires a subcommand", named.words);
-  if (before.empty() && *word == "test") return fmt::format("`{0}` is not implemented; use `terraform {0}`", *word);
   std::vector<std::string_view> views(names.begin(), names.end());
   std::string_view near = closest_name(*word, views);
   std::string unknown = fmt::format("unknown command `{}{}`", before, printable(*word));

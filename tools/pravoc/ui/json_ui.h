@@ -48,16 +48,17 @@ class JsonUi : public RunUi {
   void event(std::string_view type, const std::string& message, nlohmann::ordered_json details);
   // A step of `init`.
   void init_output(std::string_view code, std::string_view text);
+  using Json = nlohmann::ordered_json;
+  // One line, with the members of `payload`.
+  void write(std::string_view level, const std::string& message, std::string_view type, Json payload);
 
  private:
-  using Json = nlohmann::ordered_json;
   void provisioner(const ProvisionerEvent& event, std::string_view type, std::string_view what);
   // `fields` are added to the hook.
   void action(const runtime::ActionInvocation& invocation, std::string_view type, std::string_view what, Json fields);
   void say(Severity severity, std::string_view text);
   void changes(const runtime::Plan& plan);
   void write_outputs(Json outputs);
-  void write(std::string_view level, const std::string& message, std::string_view type, Json payload);
 
   Session& session_;
   RunningOperations running_;

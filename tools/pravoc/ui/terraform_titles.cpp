@@ -9,6 +9,7 @@
 #include "ir/diagnostics/lower.h"
 #include "ir/diagnostics/passes.h"
 #include "ir/diagnostics/runtime.h"
+#include "ir/diagnostics/testing.h"
 
 namespace pravo::cli {
 
@@ -57,6 +58,9 @@ constexpr Title kTitles[] = {
     {diag::PartialApply.kind, "Applied changes may be incomplete"},
     {diag::StateLocked.kind, "Error acquiring the state lock"},
     {diag::PlanStale.kind, "Saved plan is stale"},
+    // Tests.
+    {diag::AssertionFailed.kind, "Test assertion failed"},
+    {diag::ExpectedFailureMissing.kind, "Missing expected failure"},
     // Providers.
     {diag::LockedVersionRefused.kind, "Inconsistent dependency lock file"},
     {diag::PlanOfOtherProvider.kind, "Inconsistent dependency lock file"},

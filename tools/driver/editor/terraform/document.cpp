@@ -203,6 +203,7 @@ const load::BodySchema* nested_schema(const load::BodySchema* parent, std::strin
       {"resource", &schema::kResource},
       {"run", &schema::kTestRun},
       {"terraform", &schema::kTerraform},
+      {"test", &schema::kTestSettings},
       {"validation", &schema::kCheckRule},
       {"variable", &schema::kVariable},
   };

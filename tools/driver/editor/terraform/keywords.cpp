@@ -39,6 +39,7 @@ constexpr KeywordRow kBodyKeywords[] = {
     {"moved", "Gives objects in the state a new address instead of replacing them."},
     {"nullable", "Whether the variable may be null. If not, null selects the default."},
     {"output", "A value that the module returns."},
+    {"parallel", "Lets runs that share neither a state nor outputs execute at the same time."},
     {"postcondition", "A condition that is checked after the object is planned, read or changed."},
     {"precondition", "A condition that is checked before the block is evaluated."},
     {"prevent_destroy", "Refuses any plan that destroys the object."},

@@ -1,0 +1,24 @@
+// Makes the ephemeral values that a test looks at available at the end of a walk.
+#include "runtime/exec/core/test_hooks.h"
+#include "runtime/exec/walk/walk.h"
+
+namespace pravo::runtime {
+
+void Walk::observe_for_test() {
+  if (!ephemerals_.any()) return;
+  for (const InstId value : context_.test->observed) {
+    const auto& needed = order_.uses.of_value(0, value);
+    if (needed.empty()) continue;
+    // Never released, so that they are closed only when the walk ends.
+    for (const NodeIndex ephemeral : needed) ephemerals_.lifetimes().hold({ephemeral, false});
+    tasks_.add(TaskKind::Check, &interpreter_.root(), value.index, kObserves, UINT32_MAX);
+  }
+}
+
+// An error in the value is for the test to report.
+void Walk::run_observation(TaskId id) {
+  const Evaluated result = interpreter_.evaluate(interpreter_.root(), InstId(tasks_[id].item));
+  if (bool failed = false; result.pending()) settle(id, result, failed);
+}
+
+}  // namespace pravo::runtime

@@ -1,0 +1,53 @@
+#!/usr/bin/env python3
+"""The suites of cases.py give the results that Terraform 1.15 gave, which are in recorded.json.
+
+usage: run_recorded_suites.py [--record] [CASE...]
+"""
+import json
+import os
+import pathlib
+import sys
+import tempfile
+
+from cases import CASES
+from suite_results import execute, peers, results, write_files
+
+RECORDED = pathlib.Path(__file__).with_name("recorded.json")
+
+# What pravoc gives where it differs on purpose (docs/reference/deviations.md, "Tests"). None: anything.
+DIFFERENT = {
+}
+
+
+def observe(program, name, work, environment):
+    case = CASES[name]
+    path = write_files(work / name, case.files)
+    environment = environment | case.environment
+    if program != os.environ["PRAVOC"]:
+        execute(program, path, "init", "-backend=false", environment=environment)
+    done = execute(program, path, "test", "-json", *case.arguments, environment=environment)
+    assert "marked-" not in done.stdout + done.stderr or program != os.environ["PRAVOC"], f"{name} shows a marked value"
+    return results(done, path, ordered=name != "parallel")
+
+
+def main():
+    names = [name for name in sys.argv[1:] if name != "--record"] or list(CASES)
+    recorded = json.loads(RECORDED.read_text())
+    problems = []
+    with tempfile.TemporaryDirectory() as work:
+        if "--record" in sys.argv:
+            terraform, environment = peers.program("terraform-1.15"), peers.environment("random", "tls")
+            recorded |= {name: observe(terraform, name, pathlib.Path(work), environment) for name in names}
+            RECORDED.write_text(json.dumps({name: recorded[name] for name in CASES}, indent=1) + "\n")
+            return 0
+        for name in names:
+            wanted = recorded[name] | DIFFERENT.get(name, {})
+            found = observe(os.environ["PRAVOC"], name, pathlib.Path(work), peers.environment())
+            problems += [f"{name}, {key}:\n  wanted {wanted.get(key)}\n  found  {found.get(key)}"
+                         for key in {**wanted, **found} if wanted.get(key, "") not in (None, found.get(key))]
+    print(*problems, f"{len(names)} suites, {len(problems)} differences", sep="\n")
+    return 1 if problems else 0
+
+
+if __name__ == "__main__":
+    sys.exit(main())

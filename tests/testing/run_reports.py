@@ -1,0 +1,113 @@
+#!/usr/bin/env python3
+"""The output of `pravoc test`: text, JSON events and JUnit XML beside Terraform's; its diagnostics; marked values."""
+import pathlib
+import re
+from xml.etree import ElementTree
+
+from suite_results import events_of, execute, peers, write_files
+from expectations import PRAVOC, expect as require, main
+from suites import block, data, expect, output, plan, rule, run, variable, variables
+
+MODULE = (variable("n", rule("validation", "var.n < 9"), default="1") + data("a", input="var.n") +
+          'locals {\n  l = { a = [1, 2], b = "x" }\n}\n' + output("late", "terraform_data.a.output"))
+FORMS = {
+    "main.tf": MODULE,
+    "empty.tftest.hcl": "",
+    "tests/a.tftest.hcl": run("a") + plan("b", expect('local.l == { a = [1, 3], b = "x" }', '"<not> & ]]> equal"')) +
+    plan("c", variables(n="9")) + run("d"),
+}
+
+
+def comparable(event):
+    """Diagnostics have pravoc's wording, except for assertions."""
+    event = {key: value for key, value in event.items() if key != "@timestamp"}
+    if event["type"] == "diagnostic":
+        diagnostic = event.pop("diagnostic")
+        if diagnostic["summary"] == "Test assertion failed":
+            return event | {key: diagnostic[key] for key in ("detail", "range", "snippet")}
+        del event["@message"]
+    for key in ("relevant_attributes", "provider_schemas"):
+        event.get("test_plan", event.get("test_state", {})).pop(key, None)
+    return event
+
+
+def without_ids(text):
+    return re.sub(r"[0-9a-f]{8}-[0-9a-f-]{27}", "ID", text)
+
+
+def outline(element):
+    attributes = {key: "" if key in ("time", "timestamp") else value for key, value in element.attrib.items()}
+    return element.tag, attributes, [outline(child) for child in element]
+
+
+def forms(root):
+    seen = []
+    for program in (peers.program("terraform-1.15"), PRAVOC):
+        path = write_files(root / pathlib.Path(program).name, FORMS)
+        text = execute(program, path, "test", "-no-color", "-junit-xml=report.xml")
+        events = events_of(without_ids(execute(program, path, "test", "-json", "-verbose").stdout))
+        # Only pravoc leaves out the plan of a run that has not planned anything.
+        events = [comparable(event) for event in events[1:] if (event["type"], event.get("@testrun")) != ("test_plan", "c")]
+        seen.append({"text": (text.returncode, text.stdout), "events": events,
+                     "junit": outline(ElementTree.parse(path / "report.xml").getroot())})
+    for form in ("text", "junit"):
+        require(f"the {form} is Terraform's", seen[0][form] == seen[1][form], f"{seen[0][form]}\n  {seen[1][form]}")
+    different = [pair for pair in zip(seen[0]["events"], seen[1]["events"]) if pair[0] != pair[1]]
+    require("the events are Terraform's", len(seen[0]["events"]) == len(seen[1]["events"]) and not different, str(different))
+    require("a failed assertion shows the difference", re.search(r"-    2\n.*\+    3\n", text.stderr), text)
+    verbose = execute(PRAVOC, path, "test", "-verbose")
+    require("-verbose shows states and plans", "# terraform_data.a:" in verbose.stdout and "No changes." in verbose.stdout, verbose)
+
+
+DIAGNOSTICS = {
+    "assertion-failed": plan("a", expect("var.n == 2")),
+    "assertion-invalid": plan("a", expect("local.l")),
+    "condition-unknown": plan("a", expect("output.late == 1")),
+    "expected-failure-missing": plan("a", expect_failures="[var.n]"),
+    "expected-failure-in-plan": run("a", variables(n="9"), expect_failures="[var.n]"),
+    "invalid-test-reference": plan("a", variables(n="local.l")),
+    "test-cycle": plan("a", variables(n="run.b.late")) + plan("b"),
+    "test-value-unknown": plan("a") + plan("b", variables(n="run.a.late")),
+    "unused-run-variable": plan("a", variables(m="1")),
+    "invalid-test-address": plan("a", block("plan_options", replace="[module.m]")),
+}
+
+
+def diagnostics(root):
+    path = write_files(root, {"main.tf": MODULE} | {f"{code}.tftest.hcl": text for code, text in DIAGNOSTICS.items()})
+    answer = execute(PRAVOC, path, "test", "-json")
+    found = {(event["@testfile"], event["diagnostic"]["code"], event["diagnostic"]["range"]["filename"])
+             for event in events_of(answer.stdout) if event["type"] == "diagnostic"}
+    for code in DIAGNOSTICS:
+        require(f"{code} is reported in its file", (f"{code}.tftest.hcl", code, f"{code}.tftest.hcl") in found, str(found))
+    answer = execute(PRAVOC, path, "test", "-filter=absent")
+    require("a filter without a file is a warning", answer.returncode == 0 and "[test-filter-unmatched]" in answer.stderr, answer)
+    for option in ("-cloud-run=x", "-junit-xml=absent/report.xml"):
+        answer = execute(PRAVOC, path, "test", "-filter=unused-run-variable.tftest.hcl", option)
+        require(f"{option} is an error", answer.returncode == 1 and "error: " in answer.stderr, answer)
+
+
+def marked_values(root):
+    subjects = ["var.s", "var.e", "output.s", "terraform_data.a", "run.first", "[var.s]", "{ (var.s) = 1 }", "var.declared"]
+    path = write_files(root, {
+        "main.tf": variable("s", sensitive="true") + variable("e", ephemeral="true") + data("a", input="{ k = var.s }") +
+        output("s", "{ (var.s) = var.s }", sensitive="true") + variable("typed", type="map(number)", default="{}"),
+        "a.tftest.hcl": variable("declared", sensitive="true") + run("first") +
+        "".join(step(f"{step.__name__}{index}", expect(f"{subject} == 1", f"jsonencode({subject})"))
+                for step in (plan, run) for index, subject in enumerate(subjects)) +
+        run("mistyped", variables(typed="run.first.s"))})
+    environment = peers.environment() | {f"TF_VAR_{name}": f"zq7{name}-x91kk" for name in ("s", "e", "declared")}
+    for arguments in (["-junit-xml=report.xml"], ["-json"]):
+        answer = execute(PRAVOC, path, "test", "-verbose", *arguments, environment=environment)
+        shown = answer.stdout + answer.stderr + (path / "report.xml").read_text()
+        require(f"{arguments} shows no marked value", "1 passed, 17 failed." in answer.stdout and "zq7" not in shown,
+                "\n".join(re.findall(".{0,200}zq7.*", shown)) or answer)
+
+
+def body(directory):
+    for part in (diagnostics, marked_values, forms):
+        part(pathlib.Path(directory, part.__name__))
+
+
+if __name__ == "__main__":
+    raise SystemExit(main(body))

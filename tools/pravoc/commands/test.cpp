@@ -1,0 +1,120 @@
+// `pravoc test`: runs the test files of a module.
+#include <fmt/format.h>
+#include <CLI/CLI.hpp>
+
+#include "frontend/terraform/load/files.h"
+#include "runtime/support/file_io.h"
+#include "tools/driver/provider_log.h"
+#include "tools/pravoc/formats/junit_of_tests.h"
+#include "tools/pravoc/options/arguments.h"
+#include "tools/pravoc/process/freed_memory.h"
+#include "tools/pravoc/process/interrupts.h"
+#include "tools/pravoc/process/secrecy.h"
+#include "tools/pravoc/ui/test_ui.h"
+
+namespace pravo::cli {
+
+namespace {
+
+struct TestOptions : driver::TestSettings {
+  bool json = false;
+  bool verbose = false;
+  std::string junit;
+  std::string cloud_run;
+};
+
+// Empty if the options can be used.
+std::string fault_of_test_options(const TestOptions& options) {
+  if (!options.cloud_run.empty()) return "`-cloud-run` needs HCP Terraform, which pravoc does not use; omit it to test locally";
+  const std::string directory = load::join_path(".", options.test_directory);
+  if (directory.starts_with('/') || directory == ".." || directory.starts_with("../"))
+    return "`-test-directory` must be a relative path inside the configuration directory";
+  return options.cleanup && !options.junit.empty() ? "`-cleanup` runs no tests, so it writes no `-junit-xml` report" : "";
+}
+
+bool write_junit_report(const TestOptions& options, driver::TestSuite& suite, TestUi& ui) {
+  runtime::WriteOptions how;
+  how.new_mode = 0644;
+  how.durable = false;
+  runtime::FileError error;
+  if (runtime::write_file_atomic(options.junit, render_test_junit(suite.files(), suite.compilation()), how, error))
+    return true;
+  ui.fault(fmt::format("cannot write the JUnit report: {}", error.what));
+  return false;
+}
+
+bool clean_up_tests(driver::TestSuite& suite, TestUi& ui) {
+  driver::TestStatus status = driver::TestStatus::Pending;
+  const size_t count = suite.clean_up(ui, status);
+  if (status != driver::TestStatus::Pass) return false;
+  ui.note(count == 0 ? "Nothing to clean up." : fmt::format("Cleaned up {} state{}.", count, count == 1 ? "" : "s"));
+  return true;
+}
+
+bool run_tests(const TestOptions& options, Session& session) {
+  std::string fault = fault_of_test_options(options);
+  std::unique_ptr<provider::RunLog> log;
+  if (fault.empty())
+    log = driver::open_provider_log(Environment(), [&err = session.err()](std::string_view line) { err.write(line); }, fault);
+  InterruptWatch interrupts;
+  driver::TestHost host;
+  host.add_providers = session.add_providers;
+  host.notice = print_note;
+  host.log = log.get();
+  host.stop = &interrupts.count();
+  host.stop_was_sent = &interrupts.was_sent();
+  host.terminating = &termination_requested();
+  host.left_behind = &interrupts.left_behind();
+  driver::TestSuite suite(options, std::move(host));
+  driver::Compilation& compilation = suite.compilation();
+  const std::unique_ptr<TestUi> ui = (options.json ? make_json_test_ui : make_text_test_ui)(session, compilation, options.verbose);
+  if (!fault.empty()) {
+    ui->fault(fault);
+    return false;
+  }
+  if (compilation.configuration->readable() && compilation.configuration->has_ephemeral_values()) overwrite_freed_memory();
+  const bool prepared = suite.prepare();
+  erase_from_environment(suite.ephemeral_environment());
+  compilation.diags.sort(compilation.sources);
+  ui->report(compilation.diags);
+  if (!prepared) return false;
+  if (options.cleanup) return clean_up_tests(suite, *ui);
+  ui->found(suite.files());
+  const driver::TestStatus status = suite.run(*ui);
+  ui->concluded(suite.files(), status);
+  const bool reported = options.junit.empty() || write_junit_report(options, suite, *ui);
+  return reported && status == driver::TestStatus::Pass;
+}
+
+}  // namespace
+
+void add_test_command(CLI::App& app, Session& session) {
+  auto* command = app.add_subcommand("test", "Run the test files (*.tftest.hcl) of a module");
+  auto options = std::make_shared<TestOptions>();
+  command->add_option("--filter", options->filters, "Run only this test file; repeatable")
+      ->type_name("FILE")
+      ->allow_extra_args(false);
+  command
+      ->add_option("--test-directory", options->test_directory,
+                   "Additional directory to search for test files (default: tests)")
+      ->type_name("DIR");
+  const VariableOptions variables(*command);
+  command->add_flag("--verbose", options->verbose, "Print the plan or the state of each run");
+  command->add_flag("--json", options->json, "Print the events of `terraform test -json`, one on each line");
+  command->add_option("--junit-xml", options->junit, "Also write the results to this file as JUnit XML")->type_name("FILE");
+  command
+      ->add_option("--parallelism", options->parallelism,
+                   "Maximum number of concurrent operations in a run, and of parallel runs")
+      ->check(CLI::Range(0U, 10000U))
+      ->type_name("N")
+      ->capture_default_str();
+  command->add_flag("--cleanup", options->cleanup, "Run no tests; destroy the objects that earlier tests left behind");
+  command->add_option("--cloud-run", options->cloud_run)->group("");
+  command->callback([options, variables, &session] {
+    options->variables = variables.values();
+    if (options->parallelism == 0) options->parallelism = driver::TestSettings().parallelism;
+    if (!run_tests(*options, session)) session.exit_code = kError;
+  });
+}
+
+}  // namespace pravo::cli
