@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "ir/diagnostics/runtime.h"
+#include "runtime/support/utc.h"
 
 namespace pravo::runtime {
 
@@ -42,31 +43,34 @@ std::vector<Diagnostic> errors_by_place(const Diagnostics& diags) {
   return out;
 }
 
-WorldHost::Options host_options(const RunContext& context) {
+WorldHost::Options host_options(const RunContext& context, const Plan* plan) {
   WorldHost::Options options;
   options.dialect = context.program.dialect;
   options.directory = context.directory;
   options.environment = context.environment;
   options.compiler = context.compiler;
   options.stop = context.stop;
-  options.defer_impure = false;
+  options.defer_impure = plan != nullptr;
   options.plan_moment.seconds =
       std::chrono::duration_cast<std::chrono::seconds>(std::chrono::system_clock::now().time_since_epoch()).count();
+  if (plan != nullptr) options.plan_moment.seconds = seconds_of_utc(plan->created).value_or(0);
   return options;
 }
 
 }  // namespace
 
 Expressions::Expressions(const RunContext& context, provider::Registry& providers, const State& state,
-                         const Diagnostics& refused)
+                         const Diagnostics& refused, const Plan* plan)
     : refused_(errors_by_place(refused)),
       effects_(context.program, providers, state),
-      host_(host_options(context)),
+      host_(host_options(context, plan)),
       interpreter_(context.program, effects_, host_, [&] {
         InterpreterOptions options = interpreter_options(context);
         if (!refused_.empty()) options.refused = [this](SourceRange range) { return refused_at(range); };
         return options;
-      }()) {}
+      }()) {
+  if (plan != nullptr) effects_.assume_planned();
+}
 
 // What has no value spans what was wrong in it: `local.o.b` the `.b`.
 const Diagnostic* Expressions::refused_at(SourceRange range) const {

@@ -15,9 +15,10 @@ namespace pravo::runtime {
 class Expressions {
  public:
   // The program may grow while this lives. A root variable without a value is unknown. `refused` is what was reported
-  // of the configuration: an expression that needs what is wrong there gets the same report.
+  // of the configuration: an expression that needs what is wrong there gets the same report. With `plan`, `state` is
+  // its planned state, and impure functions give what they give in that plan.
   Expressions(const RunContext& context, provider::Registry& providers, const State& state,
-              const Diagnostics& refused = {});
+              const Diagnostics& refused = {}, const Plan* plan = nullptr);
 
   // The value of an instruction of the root's body; values of the instructions from `first` on, which are the
   // expression's own, are forgotten again. Nothing: the faults were added to `diags`. Once the context's `stop` is

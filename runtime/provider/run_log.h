@@ -29,6 +29,8 @@ class RunLog {
   // Writes what was kept, each line after `hide` has had the provider's words in it.
   void hand_on(const std::function<void(std::string&)>& hide);
   void discard();
+  // Writes a line of pravoc's own at once. It must not contain a value.
+  void write_unredacted(LogLevel level, std::string_view message);
 
   // The number of lines that were added so far.
   size_t position();
@@ -42,6 +44,8 @@ class RunLog {
     std::string words;
     std::string original;  // with LogFormat::Json: the line as the provider wrote it
   };
+  void write_note(std::string_view message);
+
   const LogLevel level_;
   const LogFormat format_;
   const std::function<void(std::string_view)> write_;

@@ -130,6 +130,35 @@ std::string render_change(const InstanceChange& change, const RenderOptions& opt
   return out + change_diff(change, options);
 }
 
+// Tools search plans for some of Terraform's sentences. With no product to imitate, those that Atlantis and Terratest
+// need are added to pravoc's own, which programs may parse too.
+struct PlanWording {
+  std::string drift_note;
+  std::string legend = "Resource actions are indicated with the following symbols:\n";
+  std::string actions = "These actions will be performed:\n\n";
+  std::string only_outputs = "\nOnly output values will change; infrastructure is not affected.\n";
+};
+
+PlanWording plan_wording(const RenderOptions& options) {
+  PlanWording wording;
+  if (options.syntax == Syntax::Cue) return wording;
+  const std::string_view product = dialect_title(options.headings);
+  wording.drift_note = fmt::format("Note: Objects have changed outside of {}\n\n", product);
+  const std::string can_apply = fmt::format(
+      "You can apply this plan to save these new output values to the {}\n"
+      "state, without changing any real infrastructure.\n",
+      product);
+  if (options.headings == Dialect::NotChosen) {
+    wording.only_outputs += can_apply;
+    return wording;
+  }
+  wording.legend = fmt::format("{} used the selected providers to generate the following execution\nplan. {}", product,
+                               wording.legend);
+  wording.actions = fmt::format("{} will perform the following actions:\n\n", product);
+  wording.only_outputs = "\n" + can_apply;
+  return wording;
+}
+
 std::string render_outputs_change(const std::vector<OutputChange>& outputs, const RenderOptions& options) {
   TextTree tree(0, options.color, options.syntax);
   DiffOptions diff_options;
@@ -149,7 +178,8 @@ std::string render_outputs_change(const std::vector<OutputChange>& outputs, cons
     // A specification's lines read `name: value`, as in the list of outputs.
     diff.assign(tree.is_cue() ? 0 : width - count_code_points(change.name));
     MarkSet marks = change.sensitive ? MarkSet::Sensitive : MarkSet::None;
-    auto [before, after] = hide_alike(change.before.with_marks(marks), change.after.with_marks(marks));
+    auto [before, after] = hide_alike(as_shown(change.before.with_marks(marks), options),
+                                      as_shown(change.after.with_marks(marks), options));
     if (mark == Mark::Create) {
       diff.value(after, 1, mark);
     } else if (mark == Mark::Update) {
@@ -190,7 +220,8 @@ std::string change_diff(const InstanceChange& change, const RenderOptions& optio
                                                                                 : Mark::None;
   // What is forgotten stays as it is.
   const Value& then = change.action == Action::Forget ? change.before : change.after;
-  auto [before, after] = hide_alike(change.action == Action::Read ? Value() : change.before, then);
+  auto [before, after] =
+      hide_alike(change.action == Action::Read ? Value() : as_shown(change.before, options), as_shown(then, options));
   Diff::Style style;
   style.skip_null = true;
   style.hide_unchanged = true;
@@ -226,6 +257,7 @@ void render_plan(const Plan& plan, const RenderOptions& options, TextSink sink) 
   auto bold = [&](std::string_view text) {
     return options.color ? fmt::format("\033[1m{}\033[0m", text) : std::string(text);
   };
+  const PlanWording wording = plan_wording(options);
   const std::vector<InstanceChange> drift = drift_to_tell(plan, options.relevant);
   std::string moved;
   for (const InstanceChange& change : drift)
@@ -233,6 +265,7 @@ void render_plan(const Plan& plan, const RenderOptions& options, TextSink sink) 
   if (!moved.empty()) out += bold("These objects will move to new addresses in the state:") + "\n\n" + moved;
   const bool drifted = std::any_of(drift.begin(), drift.end(), [](const auto& c) { return c.action != Action::NoOp; });
   if (drifted) {
+    out += wording.drift_note;
     out += bold("Objects have changed outside of this configuration since the last apply:") + "\n\n";
     for (const InstanceChange& change : drift) {
       if (change.action == Action::NoOp) continue;
@@ -257,8 +290,8 @@ void render_plan(const Plan& plan, const RenderOptions& options, TextSink sink) 
       legend += options.color ? fmt::format("{}{}\033[0m {}\n", how.color, how.symbol, how.legend)
                               : fmt::format("{} {}\n", how.symbol, how.legend);
     }
-    if (!legend.empty()) out += "Resource actions are indicated with the following symbols:\n" + legend + "\n";
-    out += "These actions will be performed:\n\n";
+    if (!legend.empty()) out += wording.legend + legend + "\n";
+    out += wording.actions;
     out += render_invoked(plan, options);
     const InvocationsByResource triggered = group_by_resource(plan.invocations);
     std::unordered_set<std::string> gone;
@@ -280,7 +313,7 @@ void render_plan(const Plan& plan, const RenderOptions& options, TextSink sink) 
   if (!outputs.empty()) {
     if (acts) out += '\n';
     out += bold("Changes to Outputs:") + "\n" + outputs;
-    if (!acts) out += "\nOnly output values will change; infrastructure is not affected.\n";
+    if (!acts) out += wording.only_outputs;
   }
   if (!acts && outputs.empty()) {
     if (plan.mode == PlanMode::Destroy)

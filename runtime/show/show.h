@@ -29,6 +29,8 @@ struct RenderOptions {
 
 // --- for people
 
+// Without its sensitive marks, if the options ask for that.
+Value as_shown(const Value& value, const RenderOptions& options);
 // The changes of a plan with their differences, what happens to outputs, and the summary. Without any: a sentence
 // that says so. Nothing sensitive is in it, only that it changes.
 void render_plan(const Plan& plan, const RenderOptions& options, TextSink sink);
@@ -40,6 +42,7 @@ std::string render_object(const InstanceAddress& address, const InstanceObject& 
                           const Schema* schema, const RenderOptions& options);
 // `name = value` for each output; sensitive ones only by name.
 std::string render_outputs(const State& state);
+std::string render_outputs(const State& state, bool show_sensitive);
 // One output as the console would print it.
 std::string render_output(const StateOutput& output);
 // The same in CUE syntax.

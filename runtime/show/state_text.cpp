@@ -13,18 +13,26 @@ namespace pravo::runtime {
 
 namespace {
 
-std::string render_cue_outputs(const State& state, bool color) {
-  TextTree tree(0, color, Syntax::Cue);
+Value shown_output(const StateOutput& output, const RenderOptions& options) {
+  return as_shown(output.sensitive ? output.value.with_marks(MarkSet::Sensitive) : output.value, options);
+}
+
+std::string render_cue_outputs(const State& state, const RenderOptions& options) {
+  TextTree tree(0, options.color, Syntax::Cue);
   Diff diff(tree, {});
   for (const auto& [name, output] : state.outputs) {
     tree.new_line();
     tree.text(name + ": ");
-    diff.value(output.sensitive ? output.value.with_marks(MarkSet::Sensitive) : output.value, 0, Mark::None);
+    diff.value(shown_output(output, options), 0, Mark::None);
   }
   return std::move(tree).take();
 }
 
 }  // namespace
+
+Value as_shown(const Value& value, const RenderOptions& options) {
+  return options.show_sensitive ? value.without_deep_marks(MarkSet::Sensitive) : value;
+}
 
 std::string render_object(const InstanceAddress& address, const InstanceObject& object, std::string_view deposed,
                           const Schema* schema, const RenderOptions& options) {
@@ -43,6 +51,7 @@ std::string render_object(const InstanceAddress& address, const InstanceObject& 
   // Terraform records them without a mark.
   if (block == "data" && address.resource.type == "terraform_remote_state")
     value = builtin::with_sensitive_credentials(value);
+  value = as_shown(value, options);
   TextTree tree(0, options.color, cue ? Syntax::Cue : Syntax::Terraform);
   Diff diff(tree, {});
   Diff::Style style;
@@ -70,22 +79,28 @@ std::string render_state(const State& state, RegistrySchemas& schemas, const Ren
   if (state.outputs.empty()) return out;
   if (!out.empty()) out += '\n';
   out += "\nOutputs:\n\n";
-  if (is_cue(*state.addresses)) return out + render_cue_outputs(state, options.color);
+  if (is_cue(*state.addresses)) return out + render_cue_outputs(state, options);
   TextTree tree(0, options.color);
   Diff diff(tree, {});
   for (const auto& [name, output] : state.outputs) {
     tree.new_line();
     tree.text(name + " = ");
-    diff.value(output.sensitive ? output.value.with_marks(MarkSet::Sensitive) : output.value, 0, Mark::None);
+    diff.value(shown_output(output, options), 0, Mark::None);
   }
   return out + std::move(tree).take();
 }
 
-std::string render_outputs(const State& state) {
-  if (is_cue(*state.addresses)) return render_cue_outputs(state, false);
+std::string render_outputs(const State& state) { return render_outputs(state, false); }
+
+std::string render_outputs(const State& state, bool show_sensitive) {
+  RenderOptions options;
+  options.show_sensitive = show_sensitive;
+  if (is_cue(*state.addresses)) return render_cue_outputs(state, options);
   std::string out;
   for (const auto& [name, output] : state.outputs)
-    out += fmt::format("{} = {}\n", name, output.sensitive ? "<sensitive>" : visible(format_value(output.value)));
+    out += fmt::format(
+        "{} = {}\n", name,
+        output.sensitive && !show_sensitive ? "<sensitive>" : visible(format_value(as_shown(output.value, options))));
   return out;
 }
 

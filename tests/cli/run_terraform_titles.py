@@ -33,6 +33,11 @@ provider "registry.terraform.io/acme/x" {
 }
 """
 
+REQUIRED = 'terraform {\n  required_providers {\n    x = { source = "acme/%s" }\n  }\n}\n'
+OTHER_CHECKSUM = 'provider "registry.terraform.io/acme/x" {\n  version = "1.0.0"\n  hashes = ["h1:%s="]\n}\n' % ("A" * 43)
+# These need a provider that misbehaves: tests/automation/run_providers_output.py compares them.
+ELSEWHERE = {"Provider produced inconsistent result after apply"}
+
 # The configuration, then what is run: the last command is compared. `locked`: while another program has the state.
 ROWS = [
     (DATA % "inptu = 1", VALIDATE),
@@ -69,6 +74,10 @@ ROWS = [
     (LOCKED, PLAN),
     (ONE + TEST % 'assert {\n    condition = var.v == 2\n    error_message = "No."\n  }', ("test",)),
     (ONE + TEST % "expect_failures = [var.v]", ("test",)),
+    ('module "m" {\n  source = "a/b/c"\n}\n', PLAN),
+    ('module "m" {\n  source = "git::file:///nonexistent/m"\n}\n', ("get",)),
+    (REQUIRED % "y", ("init", "-plugin-dir=m")),
+    (REQUIRED % "x" + '=== .terraform.lock.hcl\n' + OTHER_CHECKSUM, ("init", "-plugin-dir=packages")),
     (DATA % "", APPLY, ("plan", "-destroy", "-out=saved"), ("apply", "saved"), ("apply", "saved")),
 ]
 
@@ -100,6 +109,7 @@ def compare(root, number, row):
             package = place / ".terraform/providers/registry.terraform.io/acme/x/1.0.0" / SYSTEM
             package.mkdir(parents=True)
             (package / "terraform-provider-x").write_text("")
+            shutil.copytree(place / ".terraform/providers", place / "packages")
         (place / "m/main.tf").write_text('variable "a" { }\n')
         for command in commands:
             locked = command[0] == "locked"
@@ -118,7 +128,7 @@ def body(directory):
     root = pathlib.Path(directory)
     with concurrent.futures.ThreadPoolExecutor(2) as pool:
         found = set().union(*pool.map(lambda numbered: compare(root, *numbered), enumerate(ROWS, 1)))
-    known = set(re.findall(r'(?:kind, |return |[?:] )"([A-Z][^"]+)"', SOURCE.read_text()))
+    known = set(re.findall(r'(?:kind, |return |[?:] )"([A-Z][^"]+)"', SOURCE.read_text())) - ELSEWHERE
     expect("every title was compared", len(known) > 20 and known <= found, str(sorted(known - found)))
 
 

@@ -116,6 +116,15 @@ void drop_follow_ups(Diagnostics& diags, const SourceManager& sources) {
   diags = std::move(kept);
 }
 
+void require_installed_modules(Diagnostics& diags) {
+  Diagnostics judged;
+  for (Diagnostic d : diags.all()) {
+    if (d.kind == diag::ModuleNotInstalled.kind) d.severity = Severity::Error;
+    judged.add(std::move(d));
+  }
+  diags = std::move(judged);
+}
+
 void drop_missing_configuration(Diagnostics& diags) {
   Diagnostics kept;
   for (const Diagnostic& d : diags.all())

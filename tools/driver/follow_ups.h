@@ -23,4 +23,7 @@ void drop_missing_configuration(Diagnostics& diags);
 // Whether a diagnostic says that a text could not be parsed.
 bool is_syntax_error(DiagnosticKind kind);
 
+// For a command whose result would lack the contents of a module that is not installed.
+void require_installed_modules(Diagnostics& diags);
+
 }  // namespace pravo::driver

@@ -12,5 +12,8 @@ namespace pravo::driver {
 // Null where none is asked for, and, with `fault`, where its file cannot be written. Without a file lines go to `show`.
 std::unique_ptr<provider::RunLog> open_provider_log(const Environment& environment,
                                                     std::function<void(std::string_view)> show, std::string& fault);
+// The same with another variable in place of TF_LOG_PROVIDER.
+std::unique_ptr<provider::RunLog> open_log(const Environment& environment, const char* variable,
+                                           std::function<void(std::string_view)> show, std::string& fault);
 
 }  // namespace pravo::driver

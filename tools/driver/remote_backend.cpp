@@ -98,8 +98,13 @@ std::optional<load::BackendBlock> find_remote_block(Compilation& c, Diagnostics&
 
 const remote::BackendKind* find_kind(const std::string& type, SourceRange range, Diagnostics& diags) {
   const remote::BackendKind* kind = remote::find_backend_kind(type);
-  if (kind == nullptr) diags.emit(range, diag::BackendNotSupported, printable(type), remote::backend_names());
-  return kind;
+  if (kind != nullptr) return kind;
+  auto report = diags.emit(range, diag::BackendNotSupported, printable(type), remote::backend_names());
+  if (type == "cloud" || type == "remote")
+    report.note({},
+                "pravoc does not connect to HCP Terraform or Terraform Enterprise; use Terraform, or migrate the state "
+                "with it");
+  return nullptr;
 }
 
 std::optional<Value> conform_block(const remote::BackendKind& kind, const load::BackendBlock& block,

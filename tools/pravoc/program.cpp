@@ -4,6 +4,7 @@
 
 #include <fcntl.h>
 
+#include <algorithm>
 #include <cerrno>
 #include <cstdio>
 #include <cstdlib>
@@ -22,10 +23,13 @@
 #include "tools/pravoc/commands/install_commands.h"
 #include "tools/pravoc/options/arguments.h"
 #include "tools/pravoc/options/dialect_options.h"
+#include "tools/pravoc/options/display_flags.h"
 #include "tools/pravoc/options/help.h"
 #include "tools/pravoc/options/run_flags.h"
 #include "tools/pravoc/options/usage_errors.h"
+#include "tools/pravoc/process/core_log.h"
 #include "tools/pravoc/process/out_of_memory.h"
+#include "tools/pravoc/terminal/program_name.h"
 #include "tools/pravoc/terminal/session.h"
 #include "tools/pravoc/ui/json_ui.h"
 
@@ -72,6 +76,14 @@ void rewrite_help(const CLI::App& app, std::vector<std::string>& arguments) {
   if (word == arguments.end() || (named.command != nullptr && !unknown_subcommand)) arguments.emplace_back("--help");
 }
 
+// `-version` and `-v` in place of a command are `version`.
+void rewrite_version(std::vector<std::string>& arguments) {
+  const bool only_options = std::ranges::all_of(arguments, [](const std::string& a) { return a.starts_with('-'); });
+  if (only_options &&
+      std::ranges::any_of(arguments, [](const std::string& a) { return a == "--version" || a == "-v"; }))
+    arguments.insert(arguments.begin(), "version");
+}
+
 // Who starts a provider in a debugger wants that one, and none that would be started in its place. Empty: all is well.
 std::string fault_of_reattach() {
   std::string fault;
@@ -101,6 +113,7 @@ void add_commands(CLI::App& app, Session& session) {
   add_test_command(app, session);
   add_fmt_command(app, session);
   add_providers_commands(app, session);
+  add_modules_command(app, session);
   add_run_commands(app, session);
   add_show_commands(app, session);
   add_graph_command(app, session);
@@ -126,6 +139,7 @@ int run_program(Session& session, int argc, char** argv) {
   exit_when_out_of_memory();
   use_large_pages();
   occupy_standard_descriptors();
+  if (argc > 0) set_program_name(argv[0]);
   CLI::App app{std::string(kIntroduction), "pravoc"};
   app.require_subcommand(1);
   set_help_form(app);
@@ -142,6 +156,7 @@ int run_program(Session& session, int argc, char** argv) {
     add_commands(app, session);
   add_dialect_option(app, stands_in_for());
   add_static_variable_options(app, session);
+  add_display_flags(app, session.display);
   let_last_value_win(app);
 
   std::vector<std::string> arguments(argv + 1, argv + argc);
@@ -178,9 +193,10 @@ int run_program(Session& session, int argc, char** argv) {
     std::fprintf(stderr, "error: %s\n", printable(fault).c_str());
     return kError;
   }
-  // Terraform's users type `-version` too.
-  if (arguments.size() == 1 && (arguments[0] == "--version" || arguments[0] == "-v")) arguments[0] = "version";
+  rewrite_version(arguments);
   if (arguments.empty()) arguments.emplace_back("--help");
+  open_core_log();
+  log_stage(fmt::format("pravoc {}, command `{}`", PRAVO_VERSION, find_command(app, arguments).words));
 
   try {
     settle_empty_values(app, arguments);
@@ -203,6 +219,7 @@ int run_program(Session& session, int argc, char** argv) {
     session.err().write(fmt::format("Run `pravoc {}-help` for usage.\n", command));
     return kError;
   }
+  log_stage(fmt::format("exiting with code {}", session.exit_code));
   return exit_code(session.exit_code);
 }
 

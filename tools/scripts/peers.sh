@@ -29,7 +29,7 @@ providers=(
 )
 used_by_tests=(
   tflint sarif-schema
-  cue tofu terraform-1.15 vault consul weed azurite-blob nvim
+  cue tofu terraform-1.15 terragrunt vault consul weed azurite-blob nvim
   provider-{random,tls,local,null,time,external,consul,vault,postgresql,aws}
 )
 

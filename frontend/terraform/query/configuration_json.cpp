@@ -33,8 +33,9 @@ struct ProviderEntry {
 
 class Writer {
  public:
-  Writer(const Loaded& loaded)
-      : sources_(loaded.sources),
+  Writer(const Loaded& loaded, Subject subject)
+      : subject_(subject),
+        sources_(loaded.sources),
         names_(loaded.names),
         configuration_(loaded.configuration),
         schema_(loaded.schema),
@@ -44,7 +45,7 @@ class Writer {
     const Scope root{configuration_.root(), nullptr, nullptr, {}};
     for (const load::RequiredProvider& required : root.module.required_providers) {
       std::string name(names_.text(required.local_name.id));
-      if (schema_(required.source) != nullptr) add_provider(name, entry(root, name, {}));
+      if (subject_ != Subject::Plan || schema_(required.source) != nullptr) add_provider(name, entry(root, name, {}));
     }
     // First, because it finds the provider configurations that nobody wrote.
     std::string modules;
@@ -220,16 +221,34 @@ class Writer {
       w.key("sensitive");
       w.flag(true);
     }
-    w.key("expression");
-    write_expression(w, describe_expression(sources_, output.value));
+    if (subject_ != Subject::Module) {
+      w.key("expression");
+      write_expression(w, describe_expression(sources_, output.value));
+    }
     write_dependencies(w, output.depends_on);
     if (output.description && !output.description->empty()) w.member("description", *output.description);
     w.close('}');
   }
 
+  static void write_variable_interface(JsonWriter& w, const load::Variable& variable) {
+    if (variable.type.type != Type::dynamic()) {
+      w.key("type");
+      w.raw(variable.type.type.to_json());
+    }
+    if (!variable.default_value) {
+      w.key("required");
+      w.flag(true);
+    }
+    if (variable.ephemeral) {
+      w.key("ephemeral");
+      w.flag(true);
+    }
+  }
+
   void write_variable(JsonWriter& w, const load::Variable& variable) {
     w.key(text(variable.name));
     w.open('{');
+    if (subject_ != Subject::Plan) write_variable_interface(w, variable);
     if (variable.default_value && !variable.ephemeral) {
       Diagnostics ignored;
       if (std::optional<Value> value = load::evaluate_constant(sources_, variable.default_value, ignored)) {
@@ -247,6 +266,7 @@ class Writer {
   }
 
   void write_repetition(JsonWriter& w, load::Expr count, load::Expr for_each) {
+    if (subject_ == Subject::Module) return;
     auto write = [&](std::string_view name, load::Expr expr) {
       ExpressionText expression = describe_expression(sources_, expr);
       if (expression.empty()) return;
@@ -261,8 +281,9 @@ class Writer {
     w.key(text(call.name));
     w.open('{');
     w.member("source", call.source);
-    const load::Module* target =
-        call.status == load::ModuleStatus::Loaded ? &configuration_.modules[call.target] : nullptr;
+    const load::Module* target = call.status == load::ModuleStatus::Loaded && subject_ != Subject::Module
+                                     ? &configuration_.modules[call.target]
+                                     : nullptr;
     if (target != nullptr) {
       // The variables of the module are the schema of the call.
       SchemaBlock arguments;
@@ -294,7 +315,8 @@ class Writer {
     for (const load::Resource* resource :
          sorted(scope.module.resources, [&](const auto&a, const auto&b) { return place(a) < place(b); })) {
       // What lives in one phase only is no part of a plan.
-      if (resource->mode == load::ResourceMode::Ephemeral || resource->mode == load::ResourceMode::Action) continue;
+      if (resource->mode == load::ResourceMode::Ephemeral && subject_ == Subject::Plan) continue;
+      if (resource->mode == load::ResourceMode::Action) continue;
       if (!any) {
         w.key("resources");
         w.open('[');
@@ -340,8 +362,10 @@ class Writer {
       if (resource.provider->alias.valid()) alias = text(resource.provider->alias);
     }
     w.open('{');
-    w.member("address", fmt::format("{}{}.{}", data ? "data." : "", type, text(resource.name)));
-    w.member("mode", data ? "data" : "managed");
+    const bool ephemeral = resource.mode == load::ResourceMode::Ephemeral;
+    const std::string_view prefix = data ? "data." : ephemeral ? "ephemeral." : "";
+    w.member("address", fmt::format("{}{}.{}", prefix, type, text(resource.name)));
+    w.member("mode", data ? "data" : ephemeral ? "ephemeral" : "managed");
     w.member("type", type);
     w.member("name", text(resource.name));
     w.member("provider_config_key", provider_key(scope, local_name, alias));
@@ -351,7 +375,8 @@ class Writer {
       for (const load::Provisioner& provisioner : resource.provisioners) {
         w.open('{');
         w.member("type", text(provisioner.type));
-        if (const SchemaBlock* schema = find_provisioner_schema(text(provisioner.type)))
+        if (const SchemaBlock* schema = find_provisioner_schema(text(provisioner.type));
+            schema != nullptr && subject_ != Subject::Module)
           bodies_.write_member(w, provisioner.config, *schema);
         w.close('}');
       }
@@ -359,18 +384,29 @@ class Writer {
     }
     uint64_t version = 0;
     if (const ProviderSchema* provider = schema_(scope.module.provider_address(local_name, names_))) {
-      if (const Schema* schema = (data ? provider->data_sources : provider->resources).find(type)) {
-        bodies_.write_member(w, resource.config, schema->block);
+      const SchemaTable& table = data        ? provider->data_sources
+                                 : ephemeral ? provider->ephemeral_resources
+                                             : provider->resources;
+      if (const Schema* schema = table.find(type)) {
+        // As for a provider, the secrets among these arguments are stored nowhere.
+        if (ephemeral)
+          BodyExpressions(sources_, names_, BodyExpressions::Sensitive::LeftOut)
+              .write_member(w, resource.config, schema->block);
+        else
+          bodies_.write_member(w, resource.config, schema->block);
         version = schema->version;
       }
     }
-    w.key("schema_version");
-    w.number(version);
+    if (subject_ != Subject::Module) {
+      w.key("schema_version");
+      w.number(version);
+    }
     write_repetition(w, resource.count, resource.for_each);
     write_dependencies(w, resource.depends_on);
     w.close('}');
   }
 
+  const Subject subject_;
   const SourceManager& sources_;
   Names& names_;
   const load::Configuration& configuration_;
@@ -381,6 +417,8 @@ class Writer {
 
 }  // namespace
 
-std::string configuration_json(const Loaded& loaded) { return Writer(loaded).run(); }
+std::string configuration_json(const Loaded& loaded) { return Writer(loaded, Subject::Plan).run(); }
+
+std::string configuration_json(const Loaded& loaded, Subject subject) { return Writer(loaded, subject).run(); }
 
 }  // namespace pravo::query

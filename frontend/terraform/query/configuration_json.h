@@ -2,6 +2,7 @@
 // shows it reads the configuration again (docs/decisions/configuration-of-plans.md).
 #pragma once
 
+#include <cstdint>
 #include <string>
 
 #include "frontend/terraform/query/loaded.h"
@@ -11,5 +12,10 @@ namespace pravo::query {
 // No value of a variable is in it, nor the default of one
 // that is ephemeral.
 std::string configuration_json(const Loaded& loaded);
+
+// Without a plan the format is OpenTofu's, which also has ephemeral resources and the types of variables. That of a
+// module has neither expressions nor the modules that it calls.
+enum class Subject : uint8_t { Plan, Configuration, Module };
+std::string configuration_json(const Loaded& loaded, Subject subject);
 
 }  // namespace pravo::query

@@ -14,6 +14,7 @@
 #include "tools/pravoc/console/completion.h"
 #include "tools/pravoc/console/input.h"
 #include "tools/pravoc/console/line_editor.h"
+#include "tools/pravoc/console/planned.h"
 #include "tools/pravoc/options/arguments.h"
 #include "tools/pravoc/terminal/input_lines.h"
 
@@ -45,13 +46,14 @@ std::vector<std::string> complete_word(ExpressionSession& expressions, std::stri
   return found;
 }
 
-// Only the last answer is shown, and the first fault ends it all.
+// Terraform shows only the last answer, and OpenTofu each one. The first fault ends it all.
 void run_piped(ExpressionSession& expressions, Session& session) {
+  const bool shows_each = expressions.compilation().dialect.is_opentofu();
   std::string last;
   for (std::string line;;) {
-    InputEnd end = read_line(std::cin, line);
+    InputEnd end = read_expression(std::cin, line);
     if (end == InputEnd::TooLong) {
-      session.err().write("error: " + too_long_message(true) + "\n");
+      session.err().write("error: " + too_long_message(line.find('\n') == std::string::npos) + "\n");
       session.exit_code = kError;
       return;
     }
@@ -62,18 +64,19 @@ void run_piped(ExpressionSession& expressions, Session& session) {
     if (input.empty()) continue;
     if (input == "help") {
       last = kHelp;
-      continue;
+    } else {
+      Diagnostics diags;
+      std::optional<Answer> answer = expressions.evaluate(std::string(input), diags);
+      report_text(session, expressions.compilation(), diags);
+      if (!answer) {
+        session.exit_code = kError;
+        return;
+      }
+      last = shown(session, *answer);
     }
-    Diagnostics diags;
-    std::optional<Answer> answer = expressions.evaluate(std::string(input), diags);
-    report_text(session, expressions.compilation(), diags);
-    if (!answer) {
-      session.exit_code = kError;
-      return;
-    }
-    last = shown(session, *answer);
+    if (shows_each) session.out().write_verbatim(last + "\n");
   }
-  session.out().write_verbatim(last + "\n");
+  if (!shows_each) session.out().write_verbatim(last + "\n");
 }
 
 // Text that may be long, up to an interrupt.
@@ -152,8 +155,11 @@ void add_console_command(CLI::App& app, Session& session) {
   auto options = std::make_shared<ExpressionOptions>();
   command->add_option("--state", options->state_path, "Read this state file")->type_name("FILE");
   auto variables = std::make_shared<VariableOptions>(*command);
-  command->callback([options, variables, &session] {
+  auto plan = std::make_shared<bool>(false);
+  command->add_flag("--plan", *plan, "Create a plan, and evaluate against its result instead of the current state");
+  command->callback([options, variables, plan, &session] {
     options->variables = variables->values();
+    if (*plan) options->planner = console_planner(options->state_path, session);
     run_console(*options, session);
   });
 }

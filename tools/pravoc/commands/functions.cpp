@@ -77,6 +77,11 @@ void add_functions_command(CLI::App& app, Session& session) {
   command->add_option("NAME", *name, "Function to describe (default: list all functions)");
   command->add_flag("--json", *json, "Print the result in the format of `terraform metadata functions -json`");
   command->callback([name, json, &session] { run_functions(*name, *json, session); });
+
+  auto* metadata = app.add_subcommand("metadata", "Describe the language for other programs")->require_subcommand(1);
+  auto* signatures = metadata->add_subcommand("functions", "Print the signatures of the built-in functions");
+  signatures->add_flag("--json")->description("Print JSON, which is the only format")->required();
+  signatures->callback([&session] { run_functions("", true, session); });
 }
 
 }  // namespace pravo::cli

@@ -177,6 +177,9 @@ void add_graph_command(CLI::App& app, Session& session) {
   command->add_flag("--json", options->json, "Print the nodes and their dependencies as JSON");
   command->add_flag("--draw-cycles", options->draw_cycles,
                     "Ignored; a dependency cycle is always reported as an error");
+  // Terraform ignores them too.
+  command->add_option("--module-depth")->group("");
+  command->add_flag("--verbose")->group("");
   command->add_option("--state", options->state_path, "Read this state file instead of terraform.tfstate")
       ->type_name("FILE");
   add_tag_option(*command, options->tags);

@@ -26,12 +26,16 @@
 #include "tools/driver/state_place.h"
 #include "tools/pravoc/commands/state_session.h"
 #include "tools/pravoc/options/arguments.h"
+#include "tools/pravoc/options/display_flags.h"
 #include "tools/pravoc/options/run_flags.h"
 #include "tools/pravoc/options/run_options.h"
 #include "tools/pravoc/options/saved_plan_options.h"
+#include "tools/pravoc/options/target_files.h"
+#include "tools/pravoc/process/core_log.h"
 #include "tools/pravoc/process/freed_memory.h"
 #include "tools/pravoc/process/interrupts.h"
 #include "tools/pravoc/process/secrecy.h"
+#include "tools/pravoc/terminal/program_name.h"
 #include "tools/pravoc/ui/ask.h"
 #include "tools/pravoc/ui/json_ui.h"
 #include "tools/pravoc/ui/plan_document_ui.h"
@@ -101,9 +105,9 @@ using driver::kRefreshOperation;
 using InputsByName = driver::Run::InputsByName;
 
 std::unique_ptr<RunUi> make_ui(Session& session, const RunOptions& options, std::string_view operation) {
-  if (!options.json) return std::make_unique<TextUi>(session, options.compact_warnings);
+  if (!options.json) return std::make_unique<TextUi>(session);
   if (operation == kPlanOperation && driver::is_specification_directory(options.directory))
-    return std::make_unique<PlanDocumentUi>(session, options.compact_warnings);
+    return std::make_unique<PlanDocumentUi>(session);
   return std::make_unique<JsonUi>(session);
 }
 
@@ -154,6 +158,7 @@ bool prepare(Session& session, Run& run, const RunOptions& options, std::string_
     return refuse(
         session, run,
         fmt::format("`{}` is not a valid duration; use a value such as 30s or 2m", printable(options.lock_timeout)));
+  log_stage("the configuration is valid; opening the state");
   if (work.open_state()) {
     run.interrupts.emplace();
     work.context().observer = run.ui.get();
@@ -224,11 +229,15 @@ std::unique_ptr<Plan> find_plan(Session& session, Run& run, const RunOptions& op
       !parse_targets(session, run, options.targets, plan_options.targets) ||
       !parse_targets(session, run, options.excludes, plan_options.excludes))
     return nullptr;
+  if (!options.target_files.empty() && options.targets.empty())
+    run.ui->warning("-target-file lists no address, so the plan covers the whole configuration");
   std::optional<runtime::State> prior = run.work->read_state(recovery);
   if (!prior) {
     flush(session, run);
     return nullptr;
   }
+  log_stage(
+      fmt::format("planning from a state with serial {} and {} resources", prior->serial, prior->resource_count()));
   run.ui->planning(*prior);
   runtime::PlanResult result = run.work->plan(plan_options, std::move(*prior));
   if (!result.plan || !result.ok) {
@@ -378,6 +387,12 @@ bool approve(Session& session, const RunOptions& options, bool destroy) {
     return false;
   }
   auto ask = [&] {
+    // Wrappers wait for Terraform's prompt.
+    if (stands_in_for() != Dialect::NotChosen)
+      return session.out().write(fmt::format(
+          "\n{}\n  Only 'yes' will be accepted to {}.\n\n  Enter a value: ",
+          destroy ? "Do you really want to destroy all resources?" : "Do you want to perform these actions?",
+          destroy ? "confirm" : "approve"));
     session.out().write(
         fmt::format("\n{} Type `yes` to confirm: ", destroy ? "Destroy these resources?" : "Apply these changes?"));
   };
@@ -394,6 +409,7 @@ void apply_plan(Session& session, Run& run, const Plan& plan, bool destroy) {
   const std::string earlier = run.work->state().last_transaction();
   runtime::ApplyResult result = run.work->apply(plan);
   flush(session, run);
+  log_stage(fmt::format("applied: {} added, {} changed, {} destroyed", result.added, result.changed, result.destroyed));
   if (!result.ok || result.interrupted) session.exit_code = kError;
   // A transaction that could not be written has no id of its own.
   if (std::string id = run.work->state().last_transaction(); id != earlier) run.ui->transaction = std::move(id);
@@ -578,6 +594,7 @@ void add_run_commands(CLI::App& app, Session& session, std::string_view only) {
     VariableOptions variables(*command);
     add_tag_option(*command, options->tags);
     add_run_flags(*command, row.kind, *options);
+    if (row.kind != RunCommand::Import) add_show_sensitive_flag(*command, session.display);
     command->callback([options, variables, &row, &session] {
       refuse_contradictions(row.kind, *options);
       options->is_destroy_command = row.kind == RunCommand::Destroy;
@@ -588,6 +605,7 @@ void add_run_commands(CLI::App& app, Session& session, std::string_view only) {
       if (options->destroy || options->refresh_only || options->queries || row.kind == RunCommand::Import)
         options->preflight = PreflightMode::Off;
       options->variables = variables.values();
+      read_target_files(*options);
       row.run(*options, session);
     });
   }

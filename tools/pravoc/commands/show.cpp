@@ -8,7 +8,9 @@
 #include "runtime/support/file_io.h"
 #include "tools/driver/plan_sources.h"
 #include "tools/driver/review/review.h"
+#include "tools/pravoc/commands/show_configuration.h"
 #include "tools/pravoc/commands/state_session.h"
+#include "tools/pravoc/options/display_flags.h"
 #include "tools/pravoc/ui/show_plan.h"
 
 namespace pravo::cli {
@@ -20,6 +22,10 @@ struct ShowOptions {
   bool json = false;
   bool html = false;
   bool markdown = false;
+  bool state = false;
+  bool config = false;
+  std::optional<std::string> plan;
+  std::optional<std::string> module;
 };
 
 // What the sources say, for programs that read plans. Empty where they are not those of the plan any more.
@@ -47,6 +53,7 @@ void run_show(const ShowOptions& options, Session& session) {
   Diagnostics diags;
   ProviderSchemas schemas;
   runtime::RenderOptions render{session.out().color(), session.out().width(), &schemas.registry};
+  render.show_sensitive = session.display.show_sensitive;
   std::optional<runtime::State> state;
   const bool review = options.html || options.markdown;
   auto refuse_review = [&] {
@@ -54,7 +61,7 @@ void run_show(const ShowOptions& options, Session& session) {
                                     options.html ? "html" : "markdown"));
     session.exit_code = kError;
   };
-  if (!options.path.empty() && !driver::is_state_directory(options.path)) {
+  if (options.plan || (!options.path.empty() && !driver::is_state_directory(options.path))) {
     runtime::FileError error;
     std::optional<std::string> text = runtime::read_file(options.path, error);
     if (!text) {
@@ -65,7 +72,7 @@ void run_show(const ShowOptions& options, Session& session) {
     }
     text = plain_text(session, std::move(*text), options.path);
     if (!text) return;
-    if (runtime::looks_like_plan(*text) || runtime::is_plan_of_terraform(*text)) {
+    if (options.plan || runtime::looks_like_plan(*text) || runtime::is_plan_of_terraform(*text)) {
       std::optional<runtime::Plan> plan = runtime::parse_plan(*text, options.path, diags);
       report_faults(session, diags);
       if (!plan) return;
@@ -92,6 +99,19 @@ void run_show(const ShowOptions& options, Session& session) {
                                    : runtime::render_state(*state, schemas.registry, render));
 }
 
+void check_show_options(const ShowOptions& options, const Display& display) {
+  if (options.json + options.html + options.markdown > 1)
+    throw CLI::ValidationError("-json, -html and -markdown are mutually exclusive");
+  if (options.state + options.config + options.plan.has_value() + options.module.has_value() + !options.path.empty() >
+      1)
+    throw CLI::ValidationError("-state, -plan, -config, -module and a path are mutually exclusive");
+  if (options.plan == "" || options.module == "") throw CLI::ValidationError("-plan and -module require a path");
+  if ((options.config || options.module) && !options.json)
+    throw CLI::ValidationError("-config and -module require -json");
+  if (display.show_sensitive && (options.html || options.markdown))
+    throw CLI::ValidationError("-show-sensitive cannot be used with -html or -markdown, which never hold secrets");
+}
+
 struct OutputOptions {
   std::string name;
   std::string state_path;
@@ -116,7 +136,7 @@ void run_output(const OutputOptions& options, Session& session) {
   if (options.name.empty()) {
     if (options.raw) return fail("-raw requires an output name");
     if (options.json) return session.out().write(runtime::outputs_json(*state));
-    std::string text = runtime::render_outputs(*state);
+    std::string text = runtime::render_outputs(*state, session.display.show_sensitive);
     if (text.empty() && specification)
       session.err().write("warning: the state has no outputs; declare a `pravo.#Output` and run `pravoc apply`\n");
     else if (text.empty())
@@ -153,9 +173,19 @@ void add_show_commands(CLI::App& app, Session& session) {
     command->add_flag("--json", options->json, "Print the result in Terraform's JSON format; reveals sensitive values");
     command->add_flag("--html", options->html, "Print a saved plan as a self-contained page for review");
     command->add_flag("--markdown", options->markdown, "Print a saved plan as a pull request comment");
+    command->add_flag("--state", options->state, "Show the current state, as without a path");
+    command->add_option("--plan", options->plan, "Show this saved plan")->type_name("FILE");
+    command->add_flag("--config", options->config, "With -json, show the configuration with all its modules");
+    command
+        ->add_option("--module", options->module,
+                     "With -json, show the declarations of the module in this directory; needs no `init`")
+        ->type_name("DIR");
+    add_show_sensitive_flag(*command, session.display);
     command->callback([options, &session] {
-      if (options->json + options->html + options->markdown > 1)
-        throw CLI::ValidationError("-json, -html and -markdown are mutually exclusive");
+      check_show_options(*options, session.display);
+      if (options->config) return show_configuration({}, session);
+      if (options->module) return show_module(*options->module, session);
+      if (options->plan) options->path = *options->plan;
       run_show(*options, session);
     });
   }
@@ -165,6 +195,7 @@ void add_show_commands(CLI::App& app, Session& session) {
   command->add_flag("--json", options->json, "Print the result as JSON; reveals sensitive values");
   command->add_flag("--raw", options->raw, "Print a string, number or bool without quotes or a trailing newline");
   command->add_option("--state", options->state_path, "Read this state file")->type_name("FILE");
+  add_show_sensitive_flag(*command, session.display);
   command->callback([options, &session] { run_output(*options, session); });
 }
 

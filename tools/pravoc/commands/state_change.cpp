@@ -188,7 +188,9 @@ void add_change_flags(CLI::App& command, ChangeOptions& options) {
 
 void add_state_changing_commands(CLI::App& group, Session& session) {
   {
-    auto* command = group.add_subcommand("rm", "Remove resource instances from the state without destroying them");
+    auto* command =
+        group.add_subcommand("rm", "Remove resource instances from the state without destroying them; also `remove`")
+            ->alias("remove");
     auto options = std::make_shared<ChangeOptions>();
     command->add_option("ADDRESS", options->addresses, "Addresses of the modules, resources or instances to remove")
         ->required();
@@ -197,7 +199,9 @@ void add_state_changing_commands(CLI::App& group, Session& session) {
     command->callback([options, &session] { run_remove(*options, session); });
   }
   {
-    auto* command = group.add_subcommand("mv", "Move a module, a resource or an instance to another address");
+    auto* command =
+        group.add_subcommand("mv", "Move a module, a resource or an instance to another address; also `move`")
+            ->alias("move");
     auto options = std::make_shared<ChangeOptions>();
     command->add_option("SOURCE", options->from, "Address of the module, resource or instance to move")->required();
     command->add_option("DESTINATION", options->to, "New address, which must not be in use")->required();

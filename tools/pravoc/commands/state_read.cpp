@@ -11,6 +11,7 @@
 #include "runtime/state/edit.h"
 #include "tools/pravoc/commands/state_commands.h"
 #include "tools/pravoc/commands/state_session.h"
+#include "tools/pravoc/options/display_flags.h"
 
 namespace pravo::cli {
 
@@ -96,8 +97,9 @@ void run_state_show(const StateShowOptions& options, Session& session) {
   const runtime::StateResource& record = *read->state.find(address->resource);
   address->resource = record.address;  // a path tells neither type nor mode
   const Schema* schema = schemas.registry.schema(record.provider, address->resource.mode, address->resource.type);
-  session.out().write(
-      runtime::render_object(*address, *instance->current, "", schema, runtime::RenderOptions{session.out().color()}));
+  runtime::RenderOptions render{session.out().color()};
+  render.show_sensitive = session.display.show_sensitive;
+  session.out().write(runtime::render_object(*address, *instance->current, "", schema, render));
 }
 
 void run_pull(Session& session) {
@@ -130,7 +132,7 @@ std::shared_ptr<ListOptions> add_list_options(CLI::App& command) {
 
 void add_state_reading_commands(CLI::App& group, Session& session) {
   {
-    auto* command = group.add_subcommand("list", "List the resource instances in the state");
+    auto* command = group.add_subcommand("list", "List the resource instances in the state; also `ls`")->alias("ls");
     command->callback([options = add_list_options(*command), &session] { run_list(*options, session); });
   }
   {
@@ -144,6 +146,7 @@ void add_state_reading_commands(CLI::App& group, Session& session) {
     auto options = std::make_shared<StateShowOptions>();
     command->add_option("ADDRESS", options->address, "Address of the resource instance")->required();
     add_state_path(*command, options->state_path);
+    add_show_sensitive_flag(*command, session.display);
     command->callback([options, &session] { run_state_show(*options, session); });
   }
   auto* command = group.add_subcommand("pull", "Print the raw state; reveals sensitive values");

@@ -14,7 +14,7 @@
 #include "tools/driver/follow_ups.h"
 #include "tools/driver/language.h"
 #include "tools/driver/workspaces.h"
-#include "tools/pravoc/ui/render_text.h"
+#include "tools/pravoc/ui/diagnostic_list.h"
 
 namespace pravo::cli {
 
@@ -22,7 +22,7 @@ namespace {
 
 void report(Session& session, const SourceManager& sources, const Diagnostics& diags) {
   RenderContext context{sources, "", session.err()};
-  for (const Diagnostic& diagnostic : diags.all()) session.err().write(render_text(context, diagnostic) + "\n");
+  session.err().write(render_list(context, session.display, diags.all()));
   if (diags.has_errors()) session.exit_code = kError;
 }
 

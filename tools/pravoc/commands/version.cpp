@@ -5,6 +5,7 @@
 
 #include "frontend/terraform/load/version.h"
 #include "runtime/install/lock_file.h"
+#include "tools/pravoc/terminal/program_name.h"
 #include "tools/pravoc/terminal/session.h"
 
 namespace pravo::cli {
@@ -16,19 +17,26 @@ void run_version(bool json, Session& session) {
   SourceManager sources;
   Diagnostics faults;
   const install::LockFile lock = install::read_lock_file(".", sources, faults);
+  const Dialect product = stands_in_for();
+  const std::string_view version = product == Dialect::OpenTofu ? kOpenTofuVersion : load::kLanguageVersion;
   if (json) {
     auto selections = nlohmann::ordered_json::object();
     for (const auto& [address, provider] : lock.providers)
       selections[address.to_string()] = provider.version.to_string();
     nlohmann::ordered_json out{{"pravo_version", PRAVO_VERSION},
-                               {"terraform_version", load::kLanguageVersion},
+                               {"terraform_version", version},
                                {"platform", install::current_platform()},
                                {"provider_selections", std::move(selections)}};
+    if (product == Dialect::Terraform) out["terraform_outdated"] = false;
     session.out().write(out.dump(2) + "\n");
     return;
   }
-  session.out().write(fmt::format("pravoc {} on {}\nsupports Terraform language version {}\n", PRAVO_VERSION,
-                                  install::current_platform(), load::kLanguageVersion));
+  if (product == Dialect::NotChosen)
+    session.out().write(fmt::format("pravoc {} on {}\nsupports Terraform language version {}\n", PRAVO_VERSION,
+                                    install::current_platform(), version));
+  else
+    session.out().write(fmt::format("{} v{} (pravoc {})\non {}\n", dialect_title(product), version, PRAVO_VERSION,
+                                    install::current_platform()));
   for (const auto& [address, provider] : lock.providers)
     session.out().write(fmt::format("+ provider {} v{}\n", address.to_string(), provider.version.to_string()));
 }
@@ -39,6 +47,7 @@ void add_version_command(CLI::App& app, Session& session) {
   auto* command = app.add_subcommand("version", "Show the pravoc, Terraform language and provider versions");
   auto json = std::make_shared<bool>(false);
   command->add_flag("--json", *json, "Print the result in the format of `terraform version -json`");
+  command->add_flag("-v,--version")->group("");
   command->callback([json, &session] { run_version(*json, session); });
 }
 

@@ -8,6 +8,7 @@
 #include "ir/functions/functions.h"
 #include "ir/value/json_shapes.h"
 #include "tools/driver/follow_ups.h"
+#include "tools/pravoc/ui/diagnostic_list.h"
 #include "tools/pravoc/ui/render_json.h"
 #include "tools/pravoc/ui/render_text.h"
 
@@ -128,8 +129,7 @@ std::string answer_json(const driver::Compilation& compilation, const std::optio
 
 void report_text(Session& session, const driver::Compilation& compilation, const Diagnostics& diags) {
   RenderContext context{compilation.sources, compilation.prefix, session.err()};
-  std::string out;
-  for (const Diagnostic& diagnostic : diags.all()) out += render_text(context, diagnostic) + "\n";
+  const std::string out = render_list(context, session.display, diags.all());
   if (!out.empty()) session.err().write(out);
 }
 

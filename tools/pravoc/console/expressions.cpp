@@ -49,6 +49,7 @@ bool is_of_syntax(DiagnosticKind kind) {
   static constexpr DiagnosticKind kKinds[] = {
 #define PRAVO_DIAG(Name, ...) diag::Name.kind,
 #include "ir/diagnostics/syntax.def"
+#include "runtime/plan/planned_state.h"
 #undef PRAVO_DIAG
   };
   return std::find(std::begin(kKinds), std::end(kKinds), kind) != std::end(kKinds);
@@ -106,13 +107,8 @@ bool ExpressionSession::prepare(const ExpressionOptions& options, Diagnostics& p
   if (hopeless) return false;
 
   workspace_ = driver::current_workspace();
-  driver::StateOptions state_options;
-  state_options.state_path = options.state_path;
-  std::optional<runtime::State> state = driver::read_current_state(c, state_options, problems);
-  if (!state) return false;
-  state_ = std::move(*state);
-
   context_.emplace(context(scope_->program()));
+  if (!read_scope_state(options, problems)) return false;
   providers_.emplace(runtime::make_registry(*context_));
   // Who needs no function of a provider needs no provider.
   const auto& bodies = scope_->program().bodies;
@@ -122,8 +118,31 @@ bool ExpressionSession::prepare(const ExpressionOptions& options, Diagnostics& p
   return true;
 }
 
+bool ExpressionSession::read_scope_state(const ExpressionOptions& options, Diagnostics& problems) {
+  if (!options.planner) {
+    driver::StateOptions state_options;
+    state_options.state_path = options.state_path;
+    std::optional<runtime::State> state = driver::read_current_state(*compilation_, state_options, problems);
+    if (state) state_ = std::move(*state);
+    return state.has_value();
+  }
+  if (refused_.has_errors() && compilation_->configuration->has_files()) return false;
+  std::map<std::string, runtime::RootVariable> inputs;
+  for (const runtime::RootVariable& input : context_->variables)
+    inputs.emplace(compilation_->names.text(input.name), input);
+  // As without a plan, a required variable that has no value is unknown.
+  for (const load::Variable& variable : compilation_->terraform().root().variables)
+    if (!variable.default_value)
+      inputs.try_emplace(
+          std::string(compilation_->names.text(variable.name.id)),
+          runtime::RootVariable{variable.name.id, Value::unknown(variable.type.type.without_optional()), std::nullopt});
+  plan_ = options.planner(std::move(inputs));
+  if (plan_) state_ = runtime::planned_state(*plan_);
+  return plan_ != nullptr;
+}
+
 void ExpressionSession::start() {
-  expressions_.emplace(*context_, *providers_, state_, refused_);
+  expressions_.emplace(*context_, *providers_, state_, refused_, plan_.get());
   if (!has_accepted_providers_) expressions_->refuse_provider_functions();
 }
 

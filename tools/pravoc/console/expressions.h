@@ -3,6 +3,8 @@
 #pragma once
 
 #include <atomic>
+#include <functional>
+#include <map>
 #include <memory>
 #include <optional>
 #include <string>
@@ -18,11 +20,15 @@
 
 namespace pravo::cli {
 
+// Plans with these values of the root variables. Null after errors that leave no plan, which it has reported.
+using Planner = std::function<std::unique_ptr<runtime::Plan>(std::map<std::string, runtime::RootVariable>)>;
+
 struct ExpressionOptions {
   std::vector<frontend::VarArgument> variables;
   std::string state_path;
   // Above 0, what is evaluated has no answer any more, and ends soon; may be null.
   const std::atomic<int>* stop = nullptr;
+  Planner planner;  // empty: expressions see the current state
 };
 
 // What an expression is about: its value, or with `type(...)`, which only a prompt has, the type of its value.
@@ -75,6 +81,7 @@ class ExpressionSession {
   bool prepare(const ExpressionOptions& options, Diagnostics& problems);
   std::optional<Value> evaluate(const Parsed& parsed, InstId& inst, Diagnostics& diags);
   bool is_stopped() const { return stop_ != nullptr && stop_->load() > 0; }
+  bool read_scope_state(const ExpressionOptions& options, Diagnostics& problems);
   void start();
   // Before a provider is started. False, after errors: it is not the one that the configuration asks for.
   bool accept_providers(Diagnostics& diags);
@@ -83,6 +90,7 @@ class ExpressionSession {
   std::optional<lower::ExpressionScope> scope_;
   std::string workspace_;
   runtime::State state_;
+  std::unique_ptr<runtime::Plan> plan_;
   driver::TemplateCompiler templates_;
   const std::atomic<int>* stop_ = nullptr;
   Diagnostics refused_;  // what was reported of the configuration

@@ -6,14 +6,26 @@
 #include <cstdlib>
 
 #include "frontend/hcl/parse.h"
+#include "frontend/terraform/load/address.h"
+#include "ir/base/trim.h"
 #include "ir/diagnostics/syntax.h"
 #include "runtime/support/file_io.h"
 
 namespace pravo::cli {
 
 namespace {
+
 constexpr size_t kMaxInputs = 1000;
+
+// Whether a line can end a bracket, a comment or a heredoc. Parsing a long expression again after every line would take
+// quadratic time.
+bool may_close(std::string_view line) {
+  line = trim(line);
+  if (line.empty() || line.ends_with(',')) return false;
+  return line.find_first_of(")]}/") != std::string_view::npos || load::is_identifier(line);
 }
+
+}  // namespace
 
 bool wants_more(std::string_view input) {
   SourceManager sources;
@@ -33,6 +45,25 @@ bool wants_more(std::string_view input) {
       more = true;
   }
   return more;
+}
+
+InputEnd read_expression(std::istream& in, std::string& input) {
+  const InputEnd first = read_line(in, input);
+  if (first != InputEnd::None) return first;
+  bool open = wants_more(input);
+  for (std::string line; open || input.ends_with('\\');) {
+    const InputEnd next = read_line(in, line);
+    // What is still open at the end is reported as a syntax error.
+    if (next == InputEnd::End) break;
+    if (open)
+      input += '\n';
+    else
+      input.back() = ' ';
+    input += line;
+    if (next == InputEnd::TooLong || input.size() > kMaxInput) return InputEnd::TooLong;
+    if (!open || may_close(line)) open = wants_more(input);
+  }
+  return InputEnd::None;
 }
 
 InputHistory::InputHistory() {

@@ -16,11 +16,10 @@ NamedCommand find_command(const CLI::App& app, const std::vector<std::string>& a
   for (size_t i = 0; i < arguments.size() && arguments[i] != "--"; ++i) {
     if (arguments[i].starts_with('-')) continue;
     const std::string& word = arguments[i];
-    std::vector<const CLI::App*> found =
-        group->get_subcommands([&](const CLI::App* c) { return c->get_name() == word; });
+    std::vector<const CLI::App*> found = group->get_subcommands([&](const CLI::App* c) { return c->check_name(word); });
     if (found.empty()) return out;
     group = found.front();
-    out = {i + 1, group, (out.words.empty() ? "" : out.words + " ") + word};
+    out = {i + 1, group, (out.words.empty() ? "" : out.words + " ") + group->get_name()};
   }
   return out;
 }

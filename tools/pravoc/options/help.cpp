@@ -40,7 +40,7 @@ class HelpForm : public CLI::Formatter {
   }
   std::string make_subcommand(const CLI::App* command) const override {
     std::ostringstream out;
-    CLI::detail::format_help(out, command->get_display_name(true),
+    CLI::detail::format_help(out, command->get_name(),
                              wrap_text(command->get_description(), 0, columns() - column_width_), column_width_);
     return out.str();
   }

@@ -48,10 +48,6 @@ void add_run_flags(CLI::App& command, RunCommand kind, RunOptions& options) {
     command.add_option("--backup", options.backup_path, "Write the state backup to this file; `-` disables the backup")
         ->type_name("FILE");
   };
-  // Warnings of a run that goes well are for people; those who call it from scripts often want less of them.
-  if (kind != RunCommand::Import)
-    command.add_flag("--compact-warnings", options.compact_warnings,
-                     "Show each warning on one line, unless there are errors");
   add_deprecation_flag(command, options.deprecations);
   command.add_option("--parallelism", options.parallelism, "Maximum number of concurrent operations")
       ->check(CLI::Range(0U, 10000U))
@@ -88,6 +84,12 @@ void add_run_flags(CLI::App& command, RunCommand kind, RunOptions& options) {
                       ? "Exclude this address and its dependencies; may be repeated"
                       : "Exclude this address and its dependents (with -destroy, its dependencies); may be repeated")
       ->type_name("ADDRESS")
+      ->allow_extra_args(false);
+  command.add_option("--target-file", options.target_files, "Read -target addresses from this file, one per line")
+      ->type_name("FILE")
+      ->allow_extra_args(false);
+  command.add_option("--exclude-file", options.exclude_files, "Read -exclude addresses from this file, one per line")
+      ->type_name("FILE")
       ->allow_extra_args(false);
 
   command

@@ -23,7 +23,6 @@ struct RunOptions : driver::RunSettings {
   bool auto_approve = false;
   bool detailed_exitcode = false;
   bool json = false;
-  bool compact_warnings = false;
   bool ignore_remote_version = false;  // taken for Terraform's sake: it is about backends that are not local
   std::string out;
   std::string plan_file;

@@ -10,6 +10,7 @@
 
 #include "ir/diagnostics/diagnostics.h"
 #include "tools/pravoc/options/arguments.h"
+#include "tools/pravoc/options/left_out.h"
 #include "tools/pravoc/terminal/terminal.h"
 
 namespace pravo::cli {
@@ -33,6 +34,7 @@ std::string unknown_command(const CLI::App& app, const std::vector<std::string>&
                            [](const std::string& argument) { return !argument.starts_with('-'); });
   std::string before = named.words.empty() ? "" : named.words + " ";
   if (word == arguments.end()) return before.empty() ? "" : fmt::format("`{}` requires a subcommand", named.words);
+  if (std::string message = left_out_message(before + *word); !message.empty()) return message;
   std::vector<std::string_view> views(names.begin(), names.end());
   std::string_view near = closest_name(*word, views);
   std::string unknown = fmt::format("unknown command `{}{}`", before, printable(*word));
@@ -113,6 +115,10 @@ std::string value_error(llvm::StringRef text) {
 }  // namespace
 
 std::string usage_error(const CLI::App& app, const std::vector<std::string>& arguments, const CLI::ParseError& error) {
+  for (const std::string& argument : app.remaining(true))
+    if (argument.starts_with("--"))
+      if (std::string message = left_out_message(argument.substr(0, argument.find('='))); !message.empty())
+        return message;
   std::string message = unknown_command(app, arguments);
   if (message.empty()) message = mistyped_option(app, arguments);
   if (message.empty())

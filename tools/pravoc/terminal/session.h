@@ -79,6 +79,7 @@ void add_graph_command(CLI::App& app, Session& session);
 void add_init_command(CLI::App& app, Session& session);
 void add_ir_command(CLI::App& app, Session& session);
 void add_lsp_command(CLI::App& app, Session& session);
+void add_modules_command(CLI::App& app, Session& session);
 // plan, apply, destroy, refresh, import; or `only` one of them
 void add_run_commands(CLI::App& app, Session& session, std::string_view only = {});
 void add_show_commands(CLI::App& app, Session& session);   // show, output

@@ -10,6 +10,7 @@
 
 #include "ir/base/unicode.h"
 #include "runtime/support/visible.h"
+#include "tools/pravoc/terminal/program_name.h"
 
 namespace pravo::cli {
 
@@ -69,7 +70,15 @@ std::string Terminal::paint(Style style, std::string_view text) const {
   return out;
 }
 
-void Terminal::write(std::string_view text) const { write_verbatim(escaped(text)); }
+void Terminal::write(std::string_view text) const {
+  std::string out = escaped(text);
+  // Scripts search for Terraform's spelling. This covers the messages that are not diagnostics.
+  if (stream_ == stderr && stands_in_for() != Dialect::NotChosen) {
+    if (out.starts_with("error: ")) out[0] = 'E';
+    if (out.starts_with("warning: ")) out[0] = 'W';
+  }
+  write_verbatim(out);
+}
 
 std::string Terminal::escaped(std::string_view text) const { return runtime::escape_controls(text, color_); }
 

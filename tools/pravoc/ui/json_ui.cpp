@@ -9,6 +9,7 @@
 #include "runtime/backend/state_manager.h"
 #include "runtime/show/show.h"
 #include "runtime/support/utc.h"
+#include "tools/pravoc/terminal/program_name.h"
 #include "tools/pravoc/ui/render_json.h"
 
 namespace pravo::cli {
@@ -147,7 +148,8 @@ std::string line_type(Operation operation, std::string_view what) {
 }  // namespace
 
 void JsonUi::write(std::string_view level, const std::string& message, std::string_view type, Json payload) {
-  Json line{{"@level", level}, {"@message", message}, {"@module", "terraform.ui"}, {"@timestamp", timestamp()}};
+  const char* module = stands_in_for() == Dialect::OpenTofu ? "tofu.ui" : "terraform.ui";
+  Json line{{"@level", level}, {"@message", message}, {"@module", module}, {"@timestamp", timestamp()}};
   for (auto& [key, value] : payload.items()) line[key] = value;
   line["type"] = type;
   // What is not UTF-8 has come from outside; a line must be readable all the same.
@@ -155,8 +157,9 @@ void JsonUi::write(std::string_view level, const std::string& message, std::stri
 }
 
 JsonUi::JsonUi(Session& session) : session_(session) {
-  write("info", fmt::format("pravoc {}", PRAVO_VERSION), "version",
-        {{"pravoc", PRAVO_VERSION}, {"terraform", load::kLanguageVersion}, {"ui", kUiVersion}});
+  Json versions{{"pravoc", PRAVO_VERSION}, {"terraform", load::kLanguageVersion}, {"ui", kUiVersion}};
+  if (stands_in_for() == Dialect::OpenTofu) versions["tofu"] = kOpenTofuVersion;
+  write("info", fmt::format("pravoc {}", PRAVO_VERSION), "version", std::move(versions));
 }
 
 void JsonUi::report(const driver::Compilation& compilation, const Diagnostics& diags) {

@@ -10,7 +10,7 @@ namespace pravo::cli {
 
 class PlanDocumentUi : public TextUi {
  public:
-  PlanDocumentUi(Session& session, bool compact) : TextUi(session, compact), out_(session.out()) {}
+  explicit PlanDocumentUi(Session& session) : TextUi(session), out_(session.out()) {}
 
   void planned(const runtime::Plan& plan) override { out_.write(runtime::plan_json(plan, *schemas, {})); }
 

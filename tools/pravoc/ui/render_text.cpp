@@ -4,6 +4,8 @@
 #include <vector>
 
 #include <fmt/format.h>
+#include "tools/pravoc/terminal/program_name.h"
+#include "tools/pravoc/ui/terraform_titles.h"
 
 namespace pravo::cli {
 
@@ -65,6 +67,19 @@ void add_snippet(std::string& out, const Terminal& t, const driver::Finding& fin
                      t.paint(style, carets + onwards));
 }
 
+// Scripts search a log for Terraform's `Error: ` and `Warning: `, followed by its summary.
+std::string_view heading_word(Severity severity) {
+  if (stands_in_for() == Dialect::NotChosen || severity == Severity::Note) return severity_word(severity);
+  return severity == Severity::Error ? "Error" : "Warning";
+}
+
+driver::Finding titled_finding(const RenderContext& context, const Diagnostic& diagnostic, driver::Excerpts excerpts) {
+  driver::Finding finding = context.findings.make(diagnostic, excerpts);
+  const std::string_view title = stands_in_for() == Dialect::NotChosen ? "" : terraform_title(diagnostic);
+  if (!title.empty()) finding.message = fmt::format("{}: {}", title, finding.message);
+  return finding;
+}
+
 }  // namespace
 
 std::string_view severity_word(Severity severity) {
@@ -89,12 +104,12 @@ std::string place_text(const RenderContext& context, SourceRange range) {
 }
 
 std::string render_text(const RenderContext& context, const Diagnostic& diagnostic) {
-  return render_text(context.terminal, context.findings.make(diagnostic, driver::Excerpts::FirstLine));
+  return render_text(context.terminal, titled_finding(context, diagnostic, driver::Excerpts::FirstLine));
 }
 
 std::string render_text(const Terminal& t, const driver::Finding& d) {
   Style style = severity_style(d.severity);
-  const std::string_view word = severity_word(d.severity);
+  const std::string_view word = heading_word(d.severity);
   const std::string id = fmt::format("[{}]", diagnostic_id(d.kind));
   std::string head = t.wrap(fmt::format("{}: {} {}", word, printable(d.message), id));
   head.resize(head.size() - id.size());
@@ -143,10 +158,10 @@ std::string render_text(const Terminal& t, const driver::Finding& d) {
 }
 
 std::string render_compact(const RenderContext& context, const Diagnostic& diagnostic) {
-  const driver::Finding d = context.findings.make(diagnostic);
+  const driver::Finding d = titled_finding(context, diagnostic, driver::Excerpts::None);
   std::string where = place_text(d.location);
   if (where.empty()) where = printable(d.address);
-  return fmt::format("{}{} {}{}\n", context.terminal.paint(severity_style(d.severity), severity_word(d.severity)),
+  return fmt::format("{}{} {}{}\n", context.terminal.paint(severity_style(d.severity), heading_word(d.severity)),
                      ": " + printable(d.message),
                      context.terminal.paint(Style::Faint, fmt::format("[{}]", diagnostic_id(d.kind))),
                      where.empty() ? "" : fmt::format(" ({})", where));

@@ -1,5 +1,6 @@
 #include "tools/pravoc/ui/report.h"
 
+#include "tools/pravoc/ui/diagnostic_list.h"
 #include "tools/pravoc/ui/render_json.h"
 #include "tools/pravoc/ui/render_text.h"
 
@@ -7,11 +8,7 @@ namespace pravo::cli {
 
 void report_text(Session& session, const driver::Compilation& compilation) {
   RenderContext context{compilation.sources, compilation.prefix, session.err()};
-  std::string out;
-  for (const Diagnostic& diagnostic : compilation.diags.all()) {
-    out += render_text(context, diagnostic);
-    out += '\n';
-  }
+  const std::string out = render_list(context, session.display, compilation.diags.all());
   if (!out.empty()) session.err().write(out);
 }
 

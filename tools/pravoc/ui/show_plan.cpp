@@ -4,11 +4,13 @@
 
 #include "ir/program/cue_addresses.h"
 #include "tools/driver/plan_sources.h"
+#include "tools/pravoc/terminal/program_name.h"
 
 namespace pravo::cli {
 
 void show_plan(const runtime::Plan& plan, runtime::RenderOptions options, const Terminal& out) {
   if (is_cue(plan.addresses())) options.syntax = runtime::Syntax::Cue;
+  options.headings = stands_in_for();
   std::vector<RelevantAttribute> relevant;
   const bool drifted = std::any_of(plan.drift.begin(), plan.drift.end(),
                                    [](const auto& change) { return change.action == runtime::Action::Update; });

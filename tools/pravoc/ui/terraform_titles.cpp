@@ -10,6 +10,7 @@
 #include "ir/diagnostics/passes.h"
 #include "ir/diagnostics/runtime.h"
 #include "ir/diagnostics/testing.h"
+#include "tools/pravoc/terminal/program_name.h"
 
 namespace pravo::cli {
 
@@ -64,6 +65,12 @@ constexpr Title kTitles[] = {
     // Providers.
     {diag::LockedVersionRefused.kind, "Inconsistent dependency lock file"},
     {diag::PlanOfOtherProvider.kind, "Inconsistent dependency lock file"},
+    // Installation. Terratest retries after some of these.
+    {diag::ProviderNotFound.kind, "Failed to query available provider packages"},
+    {diag::NoAcceptableVersion.kind, "Failed to query available provider packages"},
+    {diag::ProviderNotInstalled.kind, "Failed to install provider"},
+    {diag::ProviderChecksum.kind, "Failed to install provider"},
+    {diag::ModuleNotFetched.kind, "Failed to download module"},
 };
 
 }  // namespace
@@ -74,12 +81,22 @@ std::string_view terraform_title(const Diagnostic& diagnostic) {
     if (diagnostic.message.starts_with("post")) return "Resource postcondition failed";
     return output ? "Module output value precondition failed" : "Resource precondition failed";
   }
+  if (diagnostic.kind == diag::NotSupportedYet.kind &&
+      diagnostic.message.find("which is not installed") != std::string::npos)
+    return "Module not installed";
+  if (diagnostic.kind == diag::ProviderError.kind &&
+      diagnostic.message == "the provider returned an invalid result after apply")
+    return diagnostic.help.find("unknown values") == std::string::npos
+               ? "Provider produced inconsistent result after apply"
+               : "";
   for (const Title& title : kTitles)
     if (title.kind == diagnostic.kind) return title.text;
   return {};
 }
 
 void add_terraform_titles(std::vector<Diagnostic>& diagnostics) {
+  // Then each heading has its title.
+  if (stands_in_for() != Dialect::NotChosen) return;
   std::set<std::string_view> told;
   for (Diagnostic& diagnostic : diagnostics) {
     const std::string_view title = terraform_title(diagnostic);

@@ -2,10 +2,12 @@
 
 #include <fmt/format.h>
 
+#include "ir/base/environment.h"
 #include "ir/diagnostics/lint.h"
 #include "runtime/show/show.h"
 #include "runtime/support/visible.h"
-#include "tools/driver/follow_ups.h"
+#include "tools/pravoc/terminal/program_name.h"
+#include "tools/pravoc/ui/diagnostic_list.h"
 #include "tools/pravoc/ui/render_text.h"
 #include "tools/pravoc/ui/show_plan.h"
 #include "tools/pravoc/ui/terraform_titles.h"
@@ -69,11 +71,12 @@ Words words(Operation operation) {
 // --- what is done
 
 void TextUi::write_refreshed() {
-  if (!refreshed_.empty()) session_.out().write(refreshed_);
+  if (!refreshed_.empty() && !session_.display.concise) session_.out().write(refreshed_);
   refreshed_.clear();
 }
 
 void TextUi::say(std::string_view text) {
+  if (session_.display.concise) return;
   write_refreshed();
   if (!phase_.empty() && live_.possible()) {
     live_.print(text);
@@ -111,7 +114,7 @@ void TextUi::redraw(bool now) {
 }
 
 void TextUi::begin(std::string_view what, size_t total) {
-  phase_ = what;
+  if (!session_.display.concise) phase_ = what;
   total_ = total;
   done_ = 0;
   begun_ = std::chrono::steady_clock::now();
@@ -251,6 +254,7 @@ void TextUi::tick() {
                                   "immediately; the next `pravoc apply` recovers completed changes from the journal.") +
         "\n");
   }
+  if (session_.display.concise) return;
   if (live_.possible()) return redraw(true);
   for (const RunningOperation& running : running_.take_long_ones()) {
     std::string doing(words(running.operation).doing);
@@ -265,13 +269,10 @@ void TextUi::tick() {
 void TextUi::report(const driver::Compilation& compilation, const Diagnostics& diags) {
   end();
   RenderContext context{compilation.sources, compilation.prefix, session_.err()};
-  std::string out;
-  std::vector<Diagnostic> told = driver::join_repetitions(diags);
+  std::vector<Diagnostic> told = join_instances(diags, session_.display);
   if (!compilation.is_specification()) add_terraform_titles(told);
-  for (const Diagnostic& diagnostic : told)
-    if (!is_lint(diagnostic.kind))
-      out += compact_ && !diags.has_errors() ? render_compact(context, diagnostic)
-                                             : render_text(context, diagnostic) + "\n";
+  std::erase_if(told, [](const Diagnostic& diagnostic) { return is_lint(diagnostic.kind); });
+  const std::string out = render_list(context, session_.display, std::move(told));
   if (!out.empty()) session_.err().write(out);
 }
 
@@ -292,6 +293,7 @@ void TextUi::planned(const runtime::Plan& plan) {
   runtime::RenderOptions options{session_.out().color(), session_.out().width(), schemas};
   const std::string graph = specification == nullptr ? "" : graph_.text(*specification, plan);
   options.after_summary = graph;
+  options.show_sensitive = session_.display.show_sensitive;
   show_plan(plan, options, session_.out());
 }
 
@@ -311,8 +313,14 @@ void TextUi::policy_satisfied(std::string_view name) {
 }
 
 void TextUi::saved(std::string_view plan_file) {
-  session_.out().write(
-      fmt::format("\nSaved the plan to {0}. To apply it, run: pravoc apply {0}\n", printable(plan_file)));
+  const std::string file = printable(plan_file);
+  const bool automated = !Environment().get("TF_IN_AUTOMATION").empty();
+  if (stands_in_for() != Dialect::NotChosen)
+    session_.out().write(fmt::format("\nSaved the plan to: {}\n", file));
+  else if (automated)
+    session_.out().write(fmt::format("\nSaved the plan to {}.\n", file));
+  else
+    session_.out().write(fmt::format("\nSaved the plan to {0}. To apply it, run: pravoc apply {0}\n", file));
 }
 
 void TextUi::applied(const runtime::ApplyResult& result, bool destroy) {
@@ -336,7 +344,7 @@ void TextUi::applied(const runtime::ApplyResult& result, bool destroy) {
   if (result.forgotten > 0 && !counts_forgotten)
     out.write(fmt::format("{} removed from the state but not destroyed.\n", result.forgotten));
   if (!result.ok || destroy) return;
-  std::string outputs = runtime::render_outputs(result.state);
+  std::string outputs = runtime::render_outputs(result.state, session_.display.show_sensitive);
   if (!outputs.empty()) out.write("\nOutputs:\n\n" + outputs);
 }
 

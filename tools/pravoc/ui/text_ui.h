@@ -17,8 +17,7 @@ namespace pravo::cli {
 
 class TextUi : public RunUi {
  public:
-  // `compact`: warnings take one line each where there are no errors.
-  TextUi(Session& session, bool compact) : session_(session), compact_(compact), live_(session.out()) {}
+  explicit TextUi(Session& session) : session_(session), live_(session.out()) {}
 
   void started(const Event& event) override;
   void completed(const Event& event) override;
@@ -58,7 +57,6 @@ class TextUi : public RunUi {
   void end();
 
   Session& session_;
-  bool compact_;
   LiveArea live_;
   std::string_view phase_;  // "Planning", "Applying"; empty: nothing runs
   size_t actions_running_ = 0;

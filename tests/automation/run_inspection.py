@@ -1,0 +1,210 @@
+#!/usr/bin/env python3
+# ctest-labels: cli
+"""console, modules, providers, metadata and show, against Terraform 1.15 and OpenTofu."""
+import json
+import shutil
+import unittest
+
+from workspace_case import WorkspaceCase, peers
+
+PLANNED = """
+variable "size" { default = 2 }
+variable "unset" {}
+variable "secret" {
+  default   = "s3cret"
+  sensitive = true
+}
+resource "terraform_data" "many" {
+  count = var.size
+  input = count.index
+}
+resource "terraform_data" "none" { count = 0 }
+resource "terraform_data" "secret" { input = [var.secret, "plain"] }
+module "m" {
+  source   = "./m"
+  for_each = toset(["x"])
+}
+"""
+CHILD = 'resource "terraform_data" "a" { input = "in" }\noutput "o" { value = terraform_data.a.input }\n'
+DESCRIBED = """
+terraform {
+  required_providers {
+    random = { source = "example.com/acme/random", version = ">= 3" }
+  }
+}
+provider "random" { alias = "x" }
+ephemeral "random_password" "e" { length = 3 }
+resource "random_pet" "p" {
+  provider = random.x
+  count    = 2
+  provisioner "local-exec" { command = "true" }
+}
+module "absent" {
+  source     = "a/b/c"
+  version    = "~> 1.0"
+  depends_on = [random_pet.p]
+}
+module "missing" { source = "./missing" }
+"""
+INTERFACE = """
+variable "names" {
+  type        = list(string)
+  description = "Names."
+}
+variable "shape" {
+  type    = object({ a = optional(number, 1) })
+  default = {}
+}
+variable "token" { ephemeral = true }
+output "o" {
+  value     = var.names
+  sensitive = true
+}
+"""
+
+
+class Console(WorkspaceCase):
+    def setUp(self):
+        super().setUp()
+        self.write("main.tf", PLANNED)
+        self.write("m/main.tf", CHILD)
+
+    def test_plan_agrees_with_terraform(self):
+        terraform = peers.program("terraform-1.15")
+        self.out("init", program=terraform)
+        question = ("[terraform_data.many, terraform_data.none, terraform_data.secret.input, module.m, var.unset, "
+                    "timestamp()]\n")
+        for size in (2, 3, 1):
+            arguments = ("console", "-plan", f"-var=size={size}")
+            self.assertEqual(self.out(*arguments, stdin=question),
+                             self.out(*arguments, stdin=question, program=terraform))
+            if size == 2:
+                self.assertFalse((self.work / "terraform.tfstate").exists() and
+                                 (self.work / "terraform.tfstate").read_text())
+                self.out("apply", "-auto-approve", "-var=unset=1")
+
+    def test_plan_follows_moves_and_survives_errors(self):
+        self.write("main.tf", CHILD)
+        self.out("apply", "-auto-approve")
+        identifier = self.out("console", stdin="terraform_data.a.id\n")
+        self.write("main.tf", CHILD.replace('"a"', '"b"').replace(".a.", ".b.") + """
+moved {
+  from = terraform_data.a
+  to   = terraform_data.b
+}
+resource "terraform_data" "c" { count = terraform_data.d.id == "" ? 1 : 0 }
+resource "terraform_data" "d" {}
+""")
+        answer = self.call("console", "-plan", stdin="terraform_data.b.id\n")
+        self.assertEqual(answer.stdout, identifier)
+        self.assertIn("the plan is incomplete", answer.stderr)
+        self.write("main.tf", "locals { a = var.none }\n")
+        self.assertEqual(self.refuses("none", "console", "-plan", stdin="1\n").count("error: "), 1)
+
+    def test_expressions_of_several_lines(self):
+        for text, value in (("sum([\n1, # )\r\n\n2,\n])\n", "3"), ("1 + \\\n2", "3"), ("/* a\nb */ 3\n", "3"),
+                            ('trimspace(<<E\n]\\\nexit\nE\n)\n[\n]\nlength(\n"abc")\n', "3"),
+                            ("length([\n" + "{ a = 1 },\n" * 20000 + "])\n", "20000")):
+            self.assertEqual(self.out("console", stdin=text), value + "\n", text[:60])
+        self.refuses("<console-input>:1:1", "console", stdin="[1,\n2\n")
+
+
+class Modules(WorkspaceCase):
+    def test_agrees_with_terraform(self):
+        terraform = peers.program("terraform-1.15")
+        self.write("main.tf", CHILD)
+        self.assertEqual(self.out("modules", "-json"), '{"format_version":"1.0","modules":null}\n')
+        self.write("main.tf", 'module "r" {\n  source = "a/b/c"\n  version = "~> 1.0"\n}\n'
+                              'module "l" { source = "./l" }\n')
+        self.write("l/main.tf", "")
+        self.refuses("module-not-installed", "modules")
+        self.write(".terraform/modules/r/main.tf", 'module "k" { source = "example.com/x/y/z//sub" }\n')
+        self.write(".terraform/modules/r.k/main.tf", "")
+        self.write(".terraform/modules/modules.json", json.dumps({"Modules": [
+            {"Key": "l", "Source": "./l", "Dir": "l"}, {"Key": "old", "Source": "./old", "Dir": "old"},
+            {"Key": "r", "Source": "registry.terraform.io/a/b/c", "Version": "1.2.0", "Dir": ".terraform/modules/r"},
+            {"Key": "r.k", "Source": "example.com/x/y/z//sub", "Version": "2.0.0", "Dir": ".terraform/modules/r.k"}]}))
+        self.assertEqual(self.out("modules"), self.out("modules", program=terraform))
+        # Terraform's order varies from run to run.
+        ours, theirs = (json.loads(self.out("modules", "-json", program=p))["modules"] for p in (None, terraform))
+        self.assertCountEqual(ours, theirs)
+        self.assertEqual(len(ours), 3)
+
+    def test_metadata(self):
+        self.assertEqual(self.out("metadata", "functions", "-json"), self.out("functions", "-json"))
+        self.refuses("-json", "metadata", "functions")
+
+
+class Providers(WorkspaceCase):
+    providers = ("null",)
+
+    def setUp(self):
+        super().setUp()
+        self.write("main.tf", CHILD)
+        self.write("setup/main.tf", 'resource "null_resource" "a" {}\n')
+        self.write("checks/a.tftest.hcl", 'run "first" {\n  module { source = "./setup" }\n}\nrun "second" {}\n')
+
+    def test_test_directory(self):
+        self.assertNotIn("null", self.out("providers"))
+        self.assertIn("└── test.checks.a\n    └── run.first\n        └── provider[registry.terraform.io/hashicorp/null]",
+                      self.out("providers", "-test-directory=checks"))
+        self.out("providers", "lock", "-test-directory=checks", f"-fs-mirror={peers.MIRROR}")
+        self.assertIn("hashicorp/null", (self.work / ".terraform.lock.hcl").read_text())
+
+    def test_lock_from_the_plugin_cache(self):
+        name = "registry.terraform.io/hashicorp/null"
+        shutil.copytree(peers.MIRROR / name, self.home / "plugins" / name)
+        program = next((self.home / "plugins").glob("*/*/*/*/*/terraform-provider-*"))
+        program.unlink()
+        program.write_text("another package")
+        locks = []
+        for flags in ([], ["-enable-plugin-cache"]):
+            self.out("providers", "lock", f"-fs-mirror={peers.MIRROR}", *flags, cwd="setup",
+                     TF_PLUGIN_CACHE_DIR=str(self.home / "plugins"))
+            locks.append((self.work / "setup/.terraform.lock.hcl").read_text())
+            (self.work / "setup/.terraform.lock.hcl").unlink()
+        self.assertNotEqual(*locks)
+
+
+class Show(WorkspaceCase):
+    def agrees(self, *arguments):
+        ours, theirs = (json.loads(self.out("show", "-json", *arguments, program=program))
+                        for program in (None, peers.program("tofu")))
+        self.assertEqual(ours, theirs)
+
+    def test_module(self):
+        self.write("sub/main.tf", DESCRIBED + INTERFACE)
+        self.agrees("-module=sub")
+        self.refuses("none", "show", "-json", "-module=none")
+        self.write("sub/broken.tf", "variable {")
+        self.refuses("sub/broken.tf:1", "show", "-json", "-module=sub")
+
+    def test_config(self):
+        self.write("main.tf", PLANNED + INTERFACE)
+        self.write("m/main.tf", CHILD)
+        self.out("init", program=peers.program("tofu"))
+        self.agrees("-config")
+        self.write("main.tf", DESCRIBED.replace("./missing", "./m"))
+        self.refuses("module-not-installed", "show", "-json", "-config")
+
+    def test_ephemeral_default_is_omitted(self):
+        self.write("main.tf", 'variable "t" {\n  ephemeral = true\n  default = "t0ken"\n}\n')
+        for subject in ("-config", "-module=."):
+            self.assertEqual(json.loads(self.out("show", "-json", subject))["root_module"],
+                             {"variables": {"t": {"ephemeral": True}}})
+
+    def test_state_and_plan(self):
+        self.write("main.tf", CHILD)
+        self.out("apply", "-auto-approve")
+        self.out("plan", "-destroy", "-out=saved")
+        for flags in ([], ["-json"]):
+            self.assertEqual(self.out("show", "-state", *flags), self.out("show", *flags))
+            self.assertEqual(self.out("show", "-plan=saved", *flags), self.out("show", *flags, "saved"))
+        self.refuses("terraform.tfstate", "show", "-plan=terraform.tfstate")
+        self.refuses("mutually exclusive", "show", "-state", "saved")
+        self.refuses("require a path", "show", "-plan=")
+        self.refuses("require -json", "show", "-config")
+
+
+if __name__ == "__main__":
+    unittest.main()

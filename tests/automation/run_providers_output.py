@@ -1,0 +1,81 @@
+#!/usr/bin/env python3
+# ctest-labels: cli
+"""What a plugin logs and gets wrong, as other programs read it: TF_LOG=json, and the error that Terratest retries."""
+import json
+import os
+import platform
+import shlex
+import unittest
+
+from workspace_case import WorkspaceCase, peers
+
+SYSTEM = "linux_" + {"x86_64": "amd64", "aarch64": "arm64"}.get(platform.machine(), platform.machine())
+CONFIGURATION = """
+variable "password" { sensitive = true }
+variable "pin" {
+  type      = number
+  sensitive = true
+}
+variable "token" { ephemeral = true }
+resource "fake_object" "a" { name = "a" }
+"""
+PASSWORD, PIN, TOKEN = 'pa"ss\\wörd-7f3a91', 73519046, "token-5c20e8d4"
+VALUES = (f"-var=password={PASSWORD}", f"-var=pin={PIN}", f"-var=token={TOKEN}")
+LOGGED = [
+    json.dumps({"@level": "warn", "@message": f"logs in with {PASSWORD}", "attempt": 2, "pin": PIN, TOKEN: True,
+                "nested": {"list": [PASSWORD, TOKEN]}, "http.response.body": "of an earlier run"}),
+    f"2026/01/01 00:00:00 [TRACE] plain \x1b[31m {TOKEN}",
+    json.dumps({"@message": "cut short", "a": PASSWORD, "b": "x" * 5000}),
+]
+
+
+class Plugin(WorkspaceCase):
+    def setUp(self):
+        super().setUp()
+        plugin = os.environ.get("FAKE_PLUGIN") or peers.skip("terraform-provider-fake is not built")
+        name = f"mirror/registry.terraform.io/hashicorp/fake/1.0.0/{SYSTEM}/terraform-provider-fake"
+        lines = " ".join(map(shlex.quote, LOGGED))
+        self.write(name, f"#!/bin/sh\nprintf '%s\\n' {lines} >&2\nexec {shlex.quote(plugin)}\n")
+        (self.work / name).chmod(0o755)
+        self.write("main.tf", CONFIGURATION)
+        (self.home / "cloud").mkdir()
+        self.environment["CLOUD"] = str(self.home / "cloud")
+        self.out("init", "-plugin-dir=mirror")
+
+    def entries(self, text):
+        for secret in ("7f3a91", str(PIN), "5c20e8d4", "earlier run", "\x1b"):
+            self.assertNotIn(secret, text)
+        entries = [json.loads(line) for line in text.splitlines()]
+        for entry in entries:
+            self.assertIn(entry["@level"], ("trace", "debug", "info", "warn", "error"))
+            self.assertRegex(entry["@timestamp"], r"^\d{4}-\d\d-\d\dT[\d:.]+Z$")
+            self.assertIsInstance(entry["@message"], str)
+        return entries
+
+    def test_json_log(self):
+        entries = self.entries(self.call("apply", "-auto-approve", *VALUES, TF_LOG="json").stderr)
+        self.assertRegex(entries[0]["@message"], r"^pravoc \S+, command `apply`$")
+        self.assertEqual(entries[-1]["@message"], "exiting with code 0")
+        login = next(entry for entry in entries if entry["@message"].startswith("logs in with"))
+        self.assertEqual((login["@level"], login["@module"], login["attempt"]), ("warn", "provider.fake", 2))
+        self.assertTrue(any(entry["@level"] == "trace" and "plain" in entry["@message"] for entry in entries))
+
+    def test_log_file_and_the_two_logs(self):
+        for settings, modules in (({"TF_LOG": "JSON"}, {"pravoc", "provider.fake"}),
+                                  ({"TF_LOG_CORE": "json"}, {"pravoc"}),
+                                  ({"TF_LOG": "json", "TF_LOG_CORE": "off"}, {"provider.fake"}),
+                                  ({"TF_LOG": "info", "TF_LOG_PROVIDER": "json"}, {"pravoc", "provider.fake"})):
+            log = self.home / "log"
+            self.assertEqual(self.call("plan", *VALUES, TF_LOG_PATH=str(log), **settings).stderr, "")
+            self.assertEqual({entry["@module"] for entry in self.entries(log.read_text())}, modules)
+            self.assertEqual(log.stat().st_mode & 0o777, 0o600)
+            log.unlink()
+
+    def test_inconsistent_result(self):
+        for program in (peers.program("terraform-1.15"), self.link("terraform")):
+            self.refuses("Error: Provider produced inconsistent result after apply", "apply", "-auto-approve",
+                         "-no-color", *VALUES, program=program, FAKE_FAULT="other-result")
+
+
+if __name__ == "__main__":
+    unittest.main()

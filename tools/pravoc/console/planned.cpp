@@ -1,0 +1,75 @@
+#include "tools/pravoc/console/planned.h"
+
+#include <memory>
+#include <optional>
+#include <utility>
+
+#include "tools/driver/provider_log.h"
+#include "tools/driver/run.h"
+#include "tools/pravoc/process/freed_memory.h"
+#include "tools/pravoc/process/interrupts.h"
+#include "tools/pravoc/process/secrecy.h"
+#include "tools/pravoc/ui/text_ui.h"
+
+namespace pravo::cli {
+
+namespace {
+
+std::unique_ptr<runtime::Plan> plan_compiled(driver::Run& run, const InterruptWatch& interrupts) {
+  if (!run.open_state() || !run.lock(driver::kPlanOperation, {})) return nullptr;
+  runtime::RunContext& context = run.context();
+  context.stop_was_sent = &interrupts.was_sent();
+  context.terminating = &termination_requested();
+  context.left_behind = &interrupts.left_behind();
+  std::optional<runtime::State> prior = run.read_state(runtime::Recovery::InMemory);
+  if (!prior) return nullptr;
+  runtime::PlanResult result = run.plan({}, std::move(*prior));
+  return result.interrupted ? nullptr : std::move(result.plan);
+}
+
+std::unique_ptr<runtime::Plan> plan_for_console(const std::string& state_path, driver::Run::InputsByName inputs,
+                                                Session& session) {
+  TextUi ui(session);
+  std::string fault;
+  const std::unique_ptr<provider::RunLog> log = driver::open_provider_log(
+      Environment(), [&](std::string_view line) { session.err().write(line); }, fault);
+  if (!fault.empty()) {
+    ui.fault(fault);
+    return nullptr;
+  }
+  driver::RunSettings settings;
+  settings.state_path = state_path;
+  settings.preflight = PreflightMode::Off;
+  driver::RunHost host;
+  host.add_providers = session.add_providers;
+  host.notice = print_note;
+  host.log = log.get();
+  host.stop = &interrupt_count();
+  const InterruptWatch interrupts;
+  driver::Run run(std::move(settings), std::move(host));
+  const frontend::Configuration& configuration = *run.compilation().configuration;
+  if (configuration.readable() && configuration.has_ephemeral_values()) overwrite_freed_memory();
+  const bool compiled = run.compile(false, std::move(inputs));
+  erase_from_environment(run.ephemeral_environment());
+  // The console has loaded the configuration too, and reports its warnings.
+  if (!compiled) {
+    ui.report(run.compilation(), run.compilation().diags);
+    return nullptr;
+  }
+  std::unique_ptr<runtime::Plan> plan = plan_compiled(run, interrupts);
+  run.unlock();
+  ui.report(run.compilation(), run.diags);
+  if (plan && run.diags.has_errors())
+    ui.warning("the plan is incomplete, so some results may be unknown or out of date");
+  return plan;
+}
+
+}  // namespace
+
+Planner console_planner(const std::string& state_path, Session& session) {
+  return [state_path, &session](driver::Run::InputsByName inputs) {
+    return plan_for_console(state_path, std::move(inputs), session);
+  };
+}
+
+}  // namespace pravo::cli

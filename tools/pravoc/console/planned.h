@@ -1,0 +1,13 @@
+// The plan that `console -plan` evaluates expressions against.
+#pragma once
+
+#include <string>
+
+#include "tools/pravoc/console/expressions.h"
+
+namespace pravo::cli {
+
+// It plans as `plan` does, and saves nothing. After errors it returns what could be planned, as Terraform does.
+Planner console_planner(const std::string& state_path, Session& session);
+
+}  // namespace pravo::cli

@@ -1,0 +1,50 @@
+#include "tools/pravoc/options/display_flags.h"
+
+#include <string>
+
+#include <CLI/CLI.hpp>
+
+#include "tools/pravoc/options/run_flags.h"
+
+namespace pravo::cli {
+
+namespace {
+
+void add_diagnostic_flags(CLI::App& command, Display& display, const std::string& group) {
+  command
+      .add_flag("--compact-warnings", display.compact_warnings,
+                "Show each warning on one line, unless there are errors")
+      ->group(group);
+  command
+      .add_flag("--consolidate-warnings", display.consolidate_warnings,
+                "Show one warning for all similar ones; with `=false`, show one for every instance")
+      ->group(group);
+  command.add_flag("--consolidate-errors", display.consolidate_errors, "The same for errors")->group(group);
+}
+
+void add_concise_flag(CLI::App& command, Display& display, const std::string& group) {
+  command.add_flag("--concise", display.concise, "Omit progress messages")->group(group);
+}
+
+}  // namespace
+
+void add_display_flags(CLI::App& app, Display& display) {
+  const std::string hidden;
+  const std::string listed = "Options";
+  add_diagnostic_flags(app, display, hidden);
+  add_concise_flag(app, display, hidden);
+  for (CLI::App* command : app.get_subcommands([](CLI::App*) { return true; })) {
+    const std::string& name = command->get_name();
+    const bool runs = is_run_command(name) || name == "import";
+    if (runs || name == "init" || name == "validate" || name == "console")
+      add_diagnostic_flags(*command, display, listed);
+    if (runs) add_concise_flag(*command, display, listed);
+  }
+}
+
+void add_show_sensitive_flag(CLI::App& command, Display& display) {
+  command.add_flag("--show-sensitive", display.show_sensitive,
+                   "Show sensitive values in the text output; ephemeral values are never shown");
+}
+
+}  // namespace pravo::cli

@@ -1,0 +1,31 @@
+#include "tools/pravoc/process/core_log.h"
+
+#include <cstdio>
+#include <memory>
+
+#include "tools/driver/provider_log.h"
+
+namespace pravo::cli {
+
+namespace {
+
+std::unique_ptr<provider::RunLog>& core_log() {
+  static std::unique_ptr<provider::RunLog> log;
+  return log;
+}
+
+}  // namespace
+
+void open_core_log() {
+  // A log file that cannot be written fails the commands that run providers, and no others.
+  std::string ignored;
+  core_log() = driver::open_log(
+      Environment(), "TF_LOG_CORE", [](std::string_view line) { std::fwrite(line.data(), 1, line.size(), stderr); },
+      ignored);
+}
+
+void log_stage(std::string_view message) {
+  if (core_log()) core_log()->write_unredacted(provider::LogLevel::Info, message);
+}
+
+}  // namespace pravo::cli

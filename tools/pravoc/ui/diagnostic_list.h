@@ -1,0 +1,17 @@
+// A list of diagnostics as text, shortened as -compact-warnings, -consolidate-warnings and -consolidate-errors ask.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "tools/pravoc/terminal/session.h"
+#include "tools/pravoc/ui/render_text.h"
+
+namespace pravo::cli {
+
+std::string render_list(const RenderContext& context, const Display& display, std::vector<Diagnostic> diagnostics);
+
+// Joins the diagnostics that the instances of one block repeat, unless consolidation is set for their severity.
+std::vector<Diagnostic> join_instances(const Diagnostics& diags, const Display& display);
+
+}  // namespace pravo::cli
