@@ -8,6 +8,7 @@
 #include "ir/value/json_shapes.h"
 #include "runtime/show/diff.h"
 #include "runtime/state/registry_schemas.h"
+#include "runtime/support/visible.h"
 
 namespace pravo::runtime {
 
