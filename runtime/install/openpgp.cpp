@@ -1,12 +1,15 @@
 #include "runtime/install/openpgp.h"
 
 #include <algorithm>
+#include <cstdio>
 #include <memory>
+#include <mutex>
 #include <vector>
 
 #include <rnp/rnp.h>
 #include <rnp/rnp_err.h>
 
+#include "runtime/install/openpgp_packets.h"
 #include "runtime/support/late_library.h"
 
 namespace pravo::install::openpgp {
@@ -95,72 +98,41 @@ bool holds(rnp_result_t (*ask)(rnp_key_handle_t, bool*), const Key& key) {
   return ask(key.get(), &result) == RNP_SUCCESS && result;
 }
 
-// --- packets (RFC 4880, section 4.2)
+// Debian's librnp always logs to C's standard error, also about signatures that are valid, and has no switch for that.
+class MutedLog {
+ public:
+  MutedLog() : lock_(mutex()) {
+    static std::FILE* const kNowhere = std::fopen("/dev/null", "we");
+    saved_ = stderr;
+    if (kNowhere != nullptr) stderr = kNowhere;
+  }
+  ~MutedLog() { stderr = saved_; }
+  MutedLog(const MutedLog&) = delete;
+  MutedLog& operator=(const MutedLog&) = delete;
 
-constexpr unsigned kSignatureTag = 2;
-constexpr unsigned kSecretKeyTag = 5;
-constexpr unsigned kPublicKeyTag = 6;
-constexpr unsigned kPublicSubkeyTag = 14;
+ private:
+  static std::mutex& mutex() {
+    static std::mutex one;
+    return one;
+  }
 
-struct Packet {
-  unsigned tag = 0;
-  std::string_view body;
+  std::lock_guard<std::mutex> lock_;
+  std::FILE* saved_ = nullptr;
 };
-
-// Nothing if one is cut short or has no definite length, which neither keys nor signatures may lack.
-std::optional<std::vector<Packet>> split_packets(std::string_view bytes) {
-  bool truncated = false;
-  const auto take = [&](size_t count) {
-    truncated |= count > bytes.size();
-    size_t number = 0;
-    for (; count > 0 && !bytes.empty(); --count, bytes.remove_prefix(1))
-      number = number << 8 | static_cast<unsigned char>(bytes.front());
-    return number;
-  };
-  std::vector<Packet> packets;
-  while (!bytes.empty()) {
-    const unsigned head = take(1);
-    const bool old_format = (head & 0x40) == 0;
-    if ((head & 0x80) == 0 || (old_format && (head & 3) == 3)) return std::nullopt;
-    size_t length = take(old_format ? 1U << (head & 3) : 1);
-    if (!old_format && length >= 224 && length != 255) return std::nullopt;
-    if (!old_format && length >= 192) length = length == 255 ? take(4) : ((length - 192) << 8) + take(1) + 192;
-    if (truncated || length > bytes.size()) return std::nullopt;
-    packets.push_back({old_format ? (head >> 2) & 15 : head & 63, bytes.substr(0, length)});
-    bytes.remove_prefix(length);
-  }
-  return packets;
-}
-
-// Each key without its self-signatures, and so without an expiry date. librnp trusts such a key only if it is a secret
-// one, so each gets GnuPG's marker for a secret that is stored elsewhere.
-std::string without_expiry(std::string_view keys) {
-  using namespace std::string_view_literals;
-  constexpr std::string_view kAbsentSecret = "\xff\x00\x65\x02GNU\x01"sv;
-  std::string out;
-  for (const Packet& packet : split_packets(keys).value_or(std::vector<Packet>())) {
-    if (packet.tag != kPublicKeyTag && packet.tag != kPublicSubkeyTag) continue;
-    const size_t length = packet.body.size() + kAbsentSecret.size();
-    out += {static_cast<char>(0xc0 | kSecretKeyTag), '\xff'};
-    for (int shift = 24; shift >= 0; shift -= 8) out += static_cast<char>(length >> shift);
-    out.append(packet.body).append(kAbsentSecret);
-  }
-  return out;
-}
 
 // --- verification
 
 // One check of signatures against keys.
 class Check {
  public:
-  Check(std::string_view document, std::string_view signatures, std::string_view keys, uint32_t key_kind)
+  Check(std::string_view document, std::string_view signatures, std::string_view keys)
       : document_(input_of(document)), signatures_(input_of(signatures)) {
     rnp_ffi_t ffi = nullptr;
     rnp().rnp_ffi_create(&ffi, "GPG", "GPG");
     ffi_.reset(ffi);
     // Terraform and OpenTofu accept SHA-1, which the keys of many older providers use.
     rnp().rnp_remove_security_rule(ffi, RNP_FEATURE_HASH_ALG, "SHA1", 0, RNP_SECURITY_REMOVE_ALL, 0, nullptr);
-    has_keys_ = rnp().rnp_load_keys(ffi, "GPG", input_of(keys).get(), key_kind) == RNP_SUCCESS;
+    has_keys_ = rnp().rnp_load_keys(ffi, "GPG", input_of(keys).get(), RNP_LOAD_SAVE_PUBLIC_KEYS) == RNP_SUCCESS;
     rnp_op_verify_t operation = nullptr;
     rnp().rnp_op_verify_detached_create(&operation, ffi, document_.get(), signatures_.get());
     operation_.reset(operation);
@@ -237,6 +209,7 @@ bool may_sign(const Key& key) {
 std::string library_fault() { return rnp().fault; }
 
 std::optional<std::string> dearmor(std::string_view text) {
+  const MutedLog muted;
   rnp_output_t made = nullptr;
   rnp().rnp_output_to_memory(&made, 0);
   const Handle<rnp_output_st> output(made, rnp().rnp_output_destroy);
@@ -255,7 +228,8 @@ Verdict verify(std::string_view document, std::string_view signatures, std::stri
   if (!packets || packets->empty() ||
       std::ranges::any_of(*packets, [](const Packet& packet) { return packet.tag != kSignatureTag; }))
     return {Kind::MalformedSignature};
-  const Check check(document, signatures, keys, RNP_LOAD_SAVE_PUBLIC_KEYS);
+  const MutedLog muted;
+  const Check check(document, signatures, keys);
   if (!check.has_keys()) return {Kind::MalformedKey};
   if (check.count() == 0) return {Kind::MalformedSignature};
   for (size_t i = 0; i < check.count(); ++i) {
@@ -273,7 +247,7 @@ Verdict verify(std::string_view document, std::string_view signatures, std::stri
     // An author who extends a key often leaves the old copy in the registry. librnp rejects what was signed after that
     // copy's expiry, and the peers do not.
     if (status == RNP_ERROR_SIGNATURE_INVALID && verdict.key_expired) {
-      const Check again(document, signatures, without_expiry(keys), RNP_LOAD_SAVE_SECRET_KEYS);
+      const Check again(document, signatures, without_expiry(keys));
       if (i < again.count() && text_from(rnp().rnp_key_get_fprint, again.issuer(i)) == own) status = again.status(i);
     }
     verdict.signature_expired = status == RNP_ERROR_SIGNATURE_EXPIRED;

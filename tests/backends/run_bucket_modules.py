@@ -46,7 +46,9 @@ class Directory:
         return (self.path / ".terraform/modules/modules.json").read_text()
 
     def modules(self):
-        files = tree_of(self.path / ".terraform/modules")
+        """Terraform makes the objects of a prefix writable for everybody."""
+        files = {name: text.replace("666", "644", 1) if text.startswith("666") else text
+                 for name, text in tree_of(self.path / ".terraform/modules").items()}
         return {**files, "modules.json": str(sorted(map(str, json.loads(self.manifest())["Modules"])))}
 
 

@@ -17,7 +17,7 @@ from site_of_packages import Site, zip_of  # noqa: E402
 OMITTED = ("Partner and community providers", "terraform.io/builtin/terraform")
 PROGRESS = re.compile(r"^(?:- (?!Obtained)|Downloading |Initializing |Upgrading ).*"
                       r"|^Successfully configured the backend \S+!"
-                      r"|^Terraform has been successfully initialized!|(?<=Error: |form: )Failed to .*", re.M)
+                      r"|^Terraform has been successfully initialized!|(?:(?<=Error: )|(?<=Terraform: ))Failed to .*", re.M)
 
 
 class Both(Pair):

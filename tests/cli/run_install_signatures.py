@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""`init` accepts and refuses the same signatures of providers as Terraform and, in its dialect, OpenTofu."""
+"""The signatures of providers that `init` accepts and refuses in each dialect. The soak test asks the peers too."""
 # ctest-timeout: 600
 import concurrent.futures
 import dataclasses
@@ -132,24 +132,33 @@ def signer_in(answer):
     return re.findall(r"- Installed .* \((.*key ID \w+)\)", answer.stdout)
 
 
-def compare(registry, number, case):
+def compare_with_peer(registry, what, case, source, peer, ours, answer):
+    theirs = registry.directory(f"{ours.name}-peer", source)
+    verdict = registry.run(peers.program(peer), theirs, "init", "-no-color", **case.environment)
+    expect(f"{what}: the peer's verdict", verdict.returncode == answer.returncode, verdict)
+    expect(f"{what}: the same lock file", locked_hashes(ours) == locked_hashes(theirs), answer)
+    expect(f"{what}: the signer is {signer_in(verdict)}", signer_in(answer) == signer_in(verdict), answer)
+    expect(f"{what}: the same warning", bool(answer.stderr) == bool(verdict.stderr or "key expired" in verdict.stdout),
+           answer)
+
+
+def check_case(registry, with_peers, number, case):
     source = registry.publish(f"case{number}", case)
-    for dialect, peer in (("terraform", "terraform-1.15"), ("opentofu", "tofu")):
+    for dialect, peer, signed in (("terraform", "terraform-1.15", "self-signed"), ("opentofu", "tofu", "signed")):
         words = case.terraform if dialect == "terraform" or case.opentofu is ... else case.opentofu
-        what = f"{case.name}, {dialect}"
-        ours, theirs = (registry.directory(f"{number}-{name}", source) for name in (dialect, peer))
+        what, ours = f"{case.name}, {dialect}", registry.directory(f"{number}-{dialect}", source)
         answer = registry.run(PRAVOC, ours, "init", PRAVO_DIALECT=dialect, **case.environment)
-        verdict = registry.run(peers.program(peer), theirs, "init", "-no-color", **case.environment)
-        expect(f"{what}: the peer's verdict", verdict.returncode == (words is not None), verdict)
-        expect(f"{what}: the same lock file", locked_hashes(ours) == locked_hashes(theirs), answer)
-        expect(f"{what}: the signer is {signer_in(verdict)}", signer_in(answer) == signer_in(verdict), answer)
-        expect(f"{what}: the same warning",
-               ("[provider-key-expired]" in answer.stderr) == ("key expired" in verdict.stdout), answer)
+        if with_peers:
+            compare_with_peer(registry, what, case, source, peer, ours, answer)
         if words is None:
-            expect(f"{what}: installed", answer.returncode == 0 and "HashiCorp" not in answer.stdout, answer)
+            expect(f"{what}: installed", answer.returncode == 0 and len(locked_hashes(ours)) == 3
+                   and (f"({signed}, key ID " if case.keys else "signing skipped") in answer.stdout, answer)
+            warns = dialect == "opentofu" and "expir" in case.name
+            expect(f"{what}: warnings", "[provider-key-expired]" in answer.stderr if warns else not answer.stderr,
+                   answer)
         else:
-            expect(f"{what}: refused", answer.returncode == 1 and "[provider-signature]" in answer.stderr
-                   and words in answer.stderr and "main.tf:" in answer.stderr, answer)
+            expect(f"{what}: refused", answer.returncode == 1 and answer.stderr.startswith("error: ")
+                   and "[provider-signature]" in answer.stderr and words in answer.stderr, answer)
             expect(f"{what}: nothing is written", files_of(ours) == ["main.tf"], str(files_of(ours)))
 
 
@@ -190,7 +199,7 @@ def damaged_input(registry, good, count):
            and refused + len(signers) == len(variants) and refused > count // 2 and len(set(signers)) == 1, answer)
 
 
-def body(root):
+def body(root, with_peers=False, damaged=30):
     root = pathlib.Path(root)
     peers.program("gpg")
     site = Site(root / "site")
@@ -199,10 +208,10 @@ def body(root):
         with Keyring(root / "keys") as ring:
             rows = cases(ring, registry.sums)
         with concurrent.futures.ThreadPoolExecutor(4) as pool:
-            list(pool.map(lambda row: compare(registry, *row), enumerate(rows)))
+            list(pool.map(lambda row: check_case(registry, with_peers, *row), enumerate(rows)))
         named = {case.name: case for case in rows}
         other_commands(registry, named["good"], named["other document"])
-        damaged_input(registry, named["good"], int(sys.argv[1]) if len(sys.argv) > 1 else 30)
+        damaged_input(registry, named["good"], damaged)
     finally:
         site.close()
 

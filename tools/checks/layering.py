@@ -66,6 +66,8 @@ PRINTING = re.compile(
     r"|\bllvm::(outs|errs|dbgs)\s*\("
     r"|\b(stdout|stderr)\b"
 )
+# It names the standard error only to keep librnp from printing there.
+MUTES_A_LIBRARY = "runtime/install/openpgp.cpp"
 # Tests, fuzzers and benchmarks are programs of their own, so they may print.
 PROGRAM = re.compile(r"^(tools/(?!driver/)|tests/)|_(test|fuzz|bench)\.cpp$")
 
@@ -128,7 +130,7 @@ def find_problems(files):
                 problems.append(f"{where}: include of {target} is not from the project root: {hint}")
             if target == "iostream" and not PROGRAM.search(path):
                 problems.append(f"{where}: only tools print, so only they include <iostream>")
-        if not PROGRAM.search(path):
+        if not PROGRAM.search(path) and path != MUTES_A_LIBRARY:
             bare = _sources.code_only(text)
             for match in PRINTING.finditer(bare):
                 problems.append(f"{path}:{line_of(bare, match.start())}: only tools print (`{match.group(0).strip()}`)")
