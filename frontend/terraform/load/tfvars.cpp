@@ -31,6 +31,8 @@ namespace {
 
 constexpr std::string_view kEnvironmentPrefix = "TF_VAR_";
 
+}  // namespace
+
 class ValueReader {
  public:
   ValueReader(const Configuration& configuration, const LoadOptions& options, SourceManager& sources, Names& names,
@@ -299,8 +301,6 @@ class ValueReader {
   std::deque<hcl::SyntaxTree> trees_;
   std::map<NameId, InputValue> values_;
 };
-
-}  // namespace
 
 struct TestInputs::Sources {
   Sources(const Configuration& configuration, LoadOptions load_options, SourceManager& sources, Names& names)

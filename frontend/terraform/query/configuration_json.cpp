@@ -33,7 +33,7 @@ struct ProviderEntry {
 
 class Writer {
  public:
-  Writer(const Loaded& loaded, Subject subject)
+  Writer(const Loaded& loaded, JsonSubject subject)
       : subject_(subject),
         sources_(loaded.sources),
         names_(loaded.names),
@@ -45,7 +45,8 @@ class Writer {
     const Scope root{configuration_.root(), nullptr, nullptr, {}};
     for (const load::RequiredProvider& required : root.module.required_providers) {
       std::string name(names_.text(required.local_name.id));
-      if (subject_ != Subject::Plan || schema_(required.source) != nullptr) add_provider(name, entry(root, name, {}));
+      if (subject_ != JsonSubject::Plan || schema_(required.source) != nullptr)
+        add_provider(name, entry(root, name, {}));
     }
     // First, because it finds the provider configurations that nobody wrote.
     std::string modules;
@@ -221,7 +222,7 @@ class Writer {
       w.key("sensitive");
       w.flag(true);
     }
-    if (subject_ != Subject::Module) {
+    if (subject_ != JsonSubject::Module) {
       w.key("expression");
       write_expression(w, describe_expression(sources_, output.value));
     }
@@ -248,7 +249,7 @@ class Writer {
   void write_variable(JsonWriter& w, const load::Variable& variable) {
     w.key(text(variable.name));
     w.open('{');
-    if (subject_ != Subject::Plan) write_variable_interface(w, variable);
+    if (subject_ != JsonSubject::Plan) write_variable_interface(w, variable);
     if (variable.default_value && !variable.ephemeral) {
       Diagnostics ignored;
       if (std::optional<Value> value = load::evaluate_constant(sources_, variable.default_value, ignored)) {
@@ -266,7 +267,7 @@ class Writer {
   }
 
   void write_repetition(JsonWriter& w, load::Expr count, load::Expr for_each) {
-    if (subject_ == Subject::Module) return;
+    if (subject_ == JsonSubject::Module) return;
     auto write = [&](std::string_view name, load::Expr expr) {
       ExpressionText expression = describe_expression(sources_, expr);
       if (expression.empty()) return;
@@ -281,7 +282,7 @@ class Writer {
     w.key(text(call.name));
     w.open('{');
     w.member("source", call.source);
-    const load::Module* target = call.status == load::ModuleStatus::Loaded && subject_ != Subject::Module
+    const load::Module* target = call.status == load::ModuleStatus::Loaded && subject_ != JsonSubject::Module
                                      ? &configuration_.modules[call.target]
                                      : nullptr;
     if (target != nullptr) {
@@ -315,7 +316,7 @@ class Writer {
     for (const load::Resource* resource :
          sorted(scope.module.resources, [&](const auto&a, const auto&b) { return place(a) < place(b); })) {
       // What lives in one phase only is no part of a plan.
-      if (resource->mode == load::ResourceMode::Ephemeral && subject_ == Subject::Plan) continue;
+      if (resource->mode == load::ResourceMode::Ephemeral && subject_ == JsonSubject::Plan) continue;
       if (resource->mode == load::ResourceMode::Action) continue;
       if (!any) {
         w.key("resources");
@@ -376,7 +377,7 @@ class Writer {
         w.open('{');
         w.member("type", text(provisioner.type));
         if (const SchemaBlock* schema = find_provisioner_schema(text(provisioner.type));
-            schema != nullptr && subject_ != Subject::Module)
+            schema != nullptr && subject_ != JsonSubject::Module)
           bodies_.write_member(w, provisioner.config, *schema);
         w.close('}');
       }
@@ -397,7 +398,7 @@ class Writer {
         version = schema->version;
       }
     }
-    if (subject_ != Subject::Module) {
+    if (subject_ != JsonSubject::Module) {
       w.key("schema_version");
       w.number(version);
     }
@@ -406,7 +407,7 @@ class Writer {
     w.close('}');
   }
 
-  const Subject subject_;
+  const JsonSubject subject_;
   const SourceManager& sources_;
   Names& names_;
   const load::Configuration& configuration_;
@@ -417,8 +418,8 @@ class Writer {
 
 }  // namespace
 
-std::string configuration_json(const Loaded& loaded) { return Writer(loaded, Subject::Plan).run(); }
+std::string configuration_json(const Loaded& loaded) { return Writer(loaded, JsonSubject::Plan).run(); }
 
-std::string configuration_json(const Loaded& loaded, Subject subject) { return Writer(loaded, subject).run(); }
+std::string configuration_json(const Loaded& loaded, JsonSubject subject) { return Writer(loaded, subject).run(); }
 
 }  // namespace pravo::query

@@ -15,7 +15,7 @@ std::string configuration_json(const Loaded& loaded);
 
 // Without a plan the format is OpenTofu's, which also has ephemeral resources and the types of variables. That of a
 // module has neither expressions nor the modules that it calls.
-enum class Subject : uint8_t { Plan, Configuration, Module };
-std::string configuration_json(const Loaded& loaded, Subject subject);
+enum class JsonSubject : uint8_t { Plan, Configuration, Module };
+std::string configuration_json(const Loaded& loaded, JsonSubject subject);
 
 }  // namespace pravo::query

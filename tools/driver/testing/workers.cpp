@@ -16,7 +16,8 @@ TestWorker::TestWorker(const SuiteContext& suite) : suite_(suite) {
   addresses.emplace(kBuiltinProvider);
   for (const std::string& address : addresses)
     if (shared.has(address))
-      providers_.add(address, [&shared, address] { return shared.create(address); }, shared.release(address));
+      providers_.add(
+          address, [&shared, address] { return shared.create(address); }, shared.release(address));
 }
 
 runtime::RunContext TestWorker::context(const PreparedRun& run, runtime::TestHooks& hooks) {
@@ -43,7 +44,7 @@ runtime::RunContext TestWorker::context(const PreparedRun& run, runtime::TestHoo
 
 bool TestWorker::validate(const PreparedRun& run, const runtime::RunContext& context, Diagnostics& diags) {
   if (valid_.contains(run.module)) return true;
-  SourceFiles files(".", context.environment);
+  SourceFiles files(".", context.environment, context.program.dialect);
   Diagnostics found;
   if (!runtime::validate(context, providers_, files, found)) found.emit({}, diag::Interrupted);
   // The plan repeats the warnings.

@@ -5,6 +5,8 @@
 
 #include "frontend/terraform/query/configuration_json.h"
 #include "ir/diagnostics/commands.h"
+#include "ir/diagnostics/runtime.h"
+#include "runtime/provider/plugin.h"
 #include "tools/driver/chosen_providers.h"
 #include "tools/driver/follow_ups.h"
 #include "tools/driver/requirements.h"
@@ -73,7 +75,7 @@ void show_configuration(const std::vector<frontend::VarArgument>& variables, Ses
   if (refuse_to_describe(*c, session)) return;
   const query::Loaded loaded{c->terraform(), c->sources, c->names,
                              [&](std::string_view address) { return known.providers.schema(address); }};
-  session.out().write(query::configuration_json(loaded, query::Subject::Configuration) + "\n");
+  session.out().write(query::configuration_json(loaded, query::JsonSubject::Configuration) + "\n");
 }
 
 void show_module(const std::string& directory, Session& session) {
@@ -84,7 +86,7 @@ void show_module(const std::string& directory, Session& session) {
   if (refuse_to_describe(*c, session)) return;
   const query::Loaded loaded{c->terraform(), c->sources, c->names,
                              [](std::string_view) -> const ProviderSchema* { return nullptr; }};
-  session.out().write(query::configuration_json(loaded, query::Subject::Module) + "\n");
+  session.out().write(query::configuration_json(loaded, query::JsonSubject::Module) + "\n");
 }
 
 }  // namespace pravo::cli

@@ -12,6 +12,7 @@
 #include "ir/functions/functions.h"
 #include "ir/value/type_shape.h"
 #include "runtime/backend/state_manager.h"
+#include "runtime/plan/planned_state.h"
 #include "tools/driver/chosen_providers.h"
 #include "tools/driver/follow_ups.h"
 #include "tools/driver/state_place.h"
@@ -49,7 +50,6 @@ bool is_of_syntax(DiagnosticKind kind) {
   static constexpr DiagnosticKind kKinds[] = {
 #define PRAVO_DIAG(Name, ...) diag::Name.kind,
 #include "ir/diagnostics/syntax.def"
-#include "runtime/plan/planned_state.h"
 #undef PRAVO_DIAG
   };
   return std::find(std::begin(kKinds), std::end(kKinds), kind) != std::end(kKinds);
