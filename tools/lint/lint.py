@@ -27,6 +27,8 @@ ROOT = HERE.parents[1]
 EXEMPT = HERE / "exempt.txt"
 CLANG_TIDY = "clang-tidy-14"
 BATCH = 16
+# With its default of 225,000 steps for each function, the static analyzer takes three quarters of the lint's time.
+ANALYZER_LIMIT = ["-Xclang", "-analyzer-config", "-Xclang", "max-nodes=20000"]
 Command = list[str]
 
 
@@ -79,7 +81,7 @@ def tidy(files: list[str], flags: list[str], batch: list[str]) -> str:
         unit.flush()
         result = run([CLANG_TIDY, "--quiet", f"--config-file={ROOT}/.clang-tidy", "--header-filter=.*",
                       f"--line-filter={reported}", unit.name if len(batch) > 1 else str(ROOT / batch[0]),
-                      "--", "-xc++", "-w", *flags])
+                      "--", "-xc++", "-w", *ANALYZER_LIMIT, *flags])
     if result.returncode != 1 or "Error while processing" in result.stdout:
         if result.returncode == 0 or len(batch) == 1:
             return failure(result)
