@@ -247,6 +247,14 @@ CASES = {
         *(step("a", variables(v=v), expect("var.v == 1"), expect_failures=expected) + plan("b")
           for step in (run, plan) for v in ('"x"', '"y"') for expected in ("[]", "[check.c]")),
         run("a") + run("b", variables(v='"x"'), block("plan_options", mode="refresh-only"))),
+    "checks_of_modules": suite(
+        variable("n", default="1") + block('module "child"', source='"./c"', n="var.n"), plan("unknown"), run("known"),
+        run("failed", variables(n="2")), run("not_the_root", variables(n="2"), expect_failures="[check.c]"),
+        more={"c/main.tf": variable("n") + data("a", input="var.n") + block('check "c"', expect("terraform_data.a.output == 1"))}),
+    "computed_source": suite(
+        variable("d", const="true") + block('module "m"', source='"./${var.d}"'),
+        variable("other") + plan("a", expect("module.m.n == var.other")), more=CHILD,
+        arguments=["-var=other=1"], environment={"TF_VAR_d": "child"}),
     "check_without_data": suite(
         block('check "c"', block('data "terraform_remote_state" "s"', backend='"local"', config='{ path = "absent" }'),
               expect("data.terraform_remote_state.s.backend == 1")),

@@ -44,6 +44,17 @@ void select_test_files(SuiteContext& suite) {
   std::ranges::sort(suite.files, {}, &load::TestFile::name);
 }
 
+std::vector<std::string> ephemeral_test_environment(const Compilation& c) {
+  std::vector<std::string> out = c.configuration->ephemeral_environment();
+  auto add = [&](const std::vector<load::Variable>& variables) {
+    for (const load::Variable& variable : variables)
+      if (variable.ephemeral) out.push_back(fmt::format("TF_VAR_{}", c.names.text(variable.name.id)));
+  };
+  for (const load::TestFile& file : c.terraform().tests) add(file.declared);
+  for (const auto& helper : c.terraform().test_modules) add(helper->root().variables);
+  return out;
+}
+
 struct AbandonedState {
   std::unique_ptr<KeptState> kept;
   StateOrigin origin;
@@ -108,7 +119,7 @@ TestSuite::TestSuite(TestSettings settings, TestHost host)
   options.test_directory = context_->settings.test_directory;
   context_->compilation = load_sources(options);
   Compilation& c = *context_->compilation;
-  if (c.configuration->readable()) context_->ephemeral_environment = c.configuration->ephemeral_environment();
+  if (c.is_terraform() && c.configuration->readable()) context_->ephemeral_environment = ephemeral_test_environment(c);
   c.environment = context_->host.environment.without(context_->ephemeral_environment);
 }
 
@@ -133,13 +144,14 @@ bool TestSuite::prepare() {
   options.test_directory = suite.settings.test_directory;
   suite.inputs.emplace(c.terraform(), options, suite.settings.variables, c.sources, c.names, c.diags);
   suite.providers.emplace(runtime::make_registry({".", &suite.templates, &suite.stop, suite.host.log, c.environment,
-                                                  [&suite] { return suite.encryption.remote_states; }}));
+                                                  [&suite] { return suite.encryption.remote_states; }, c.dialect.dialect}));
   if (suite.host.add_providers) suite.host.add_providers(*suite.providers);
   suite.validator.emplace(*suite.providers, provider::cache_directory(c.environment));
   suite.schemas = runtime::live_schemas(*suite.providers);
   for (frontend::ProviderRequirement& required : c.configuration->providers(true))
     suite.provider_addresses.insert(std::move(required.address));
   check_chosen_providers(c, *suite.providers, suite.host.notice);
+  TofuGuard().check_configuration(c);
   if (c.diags.has_errors()) return false;
   std::optional<Encryption> encryption = load_encryption(c, c.diags);
   if (!encryption) return false;

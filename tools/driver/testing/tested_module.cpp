@@ -5,6 +5,7 @@
 #include "frontend/terraform/load/static_expr.h"
 #include "ir/diagnostics/load.h"
 #include "ir/diagnostics/plan_only.h"
+#include "passes/lint/deprecations.h"
 #include "tools/driver/assumed_schemas.h"
 #include "tools/driver/testing/suite_context.h"
 
@@ -134,6 +135,7 @@ void TestedModule::check() {
   options.runs_next = true;
   for (const NameId name : passes::check(program(), c.sources, diags_, options).marks.hidden_outputs)
     hidden_outputs_.emplace_back(program().text(name));
+  passes::report_deprecations(program(), options.schemas, DeprecationScope::All, diags_);
 }
 
 void TestedModule::lower_assertions(const load::TestRun& run) {
