@@ -23,7 +23,8 @@ OperandForm operand_form(OpKind kind) {
     case PayloadKind::Region:
       return OperandForm::Bare;
     case PayloadKind::None:
-      return kind == OpKind::Yield || info.max_operands == 1 ? OperandForm::Bare : OperandForm::Paren;
+      return kind == OpKind::Yield || kind == OpKind::Convert || info.max_operands == 1 ? OperandForm::Bare
+                                                                                        : OperandForm::Paren;
     case PayloadKind::Const:
     case PayloadKind::Name:
     case PayloadKind::Function:

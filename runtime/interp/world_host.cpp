@@ -1,6 +1,8 @@
 #include "runtime/interp/world_host.h"
 
+#include <algorithm>
 #include <chrono>
+#include <cstdint>
 #include <cstdlib>
 #include <filesystem>
 
@@ -20,10 +22,20 @@ namespace pravo::runtime {
 
 namespace {
 
-constexpr unsigned kMaxTemplateDepth = 32;  // each level may recurse as deep as its expressions nest
+constexpr unsigned kMaxTemplateDepth = 100;
+// Each template also recurses as deep as its expressions nest, so the number of levels alone does not bound the stack.
+constexpr uintptr_t kMaxTemplateStack = uintptr_t{2} << 20;
 constexpr size_t kMaxTemplates = 1000;
 constexpr size_t kMaxKeptTemplate = size_t{64} << 10;
 constexpr uint64_t kStepsPerTemplate = 200;  // what rendering costs beside its text
+
+// The bytes of stack in use since the call that was told that it is the outermost.
+uintptr_t template_stack_use(bool is_outermost) {
+  thread_local uintptr_t outermost = 0;
+  const auto here = reinterpret_cast<uintptr_t>(__builtin_frame_address(0));
+  if (is_outermost) outermost = here;
+  return std::max(outermost, here) - std::min(outermost, here);
+}
 
 }  // namespace
 
@@ -120,8 +132,8 @@ Result<Value> WorldHost::render_template(std::string_view text, std::string_view
   if (options_.compiler == nullptr) return fail(EvalErrorKind::Refused, "templates cannot be read here");
   if (template_depth_ > 0 && options_.dialect != Dialect::OpenTofu)
     return fail(EvalErrorKind::Value, "a template cannot call a template function, except in OpenTofu's dialect");
-  if (template_depth_ == kMaxTemplateDepth)
-    return fail(EvalErrorKind::Limit, fmt::format("templates are nested more than {} levels deep", kMaxTemplateDepth));
+  if (template_stack_use(template_depth_ == 0) > kMaxTemplateStack || template_depth_ == kMaxTemplateDepth)
+    return fail(EvalErrorKind::Limit, "templates are nested too deeply");
   if (variables.kind() != ValueKind::Object && variables.kind() != ValueKind::Map)
     return fail(EvalErrorKind::Type, "the variables of a template must be an object or a map", 1);
   if (!spend(kStepsPerTemplate + text.size())) return too_many_steps();

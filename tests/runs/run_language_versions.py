@@ -84,8 +84,9 @@ class Dialects(Project):
 
     def test_endless_templates_end(self):
         nested = "[for a in [1] : " * 100 + 'templatefile("deep", {})' + "]" * 100
-        self.write({"main.tf": "", "deep": "${jsonencode(%s)}" % nested})
-        self.assertIn("levels deep", self.pravoc("eval", 'templatefile("deep", {})', code=1, **OPENTOFU).stderr)
+        for text in ('templatefile("deep", {})', f"jsonencode({nested})"):
+            self.write({"main.tf": "", "deep": "${%s}" % text})
+            self.assertIn("too deeply", self.pravoc("eval", 'templatefile("deep", {})', code=1, **OPENTOFU).stderr)
 
 
 if __name__ == "__main__":

@@ -501,7 +501,7 @@ TEST_CASE("a version that several modules refuse") {
   Loaded loaded(files);
   loaded.load();
   CHECK(loaded.report() ==
-        "main.tf:2:3 error: the configuration requires Terraform `> 2`, but pravoc implements language version 1.11.4 "
+        "main.tf:2:3 error: the configuration requires Terraform `> 2`, but pravoc implements language version 1.15.5 "
         "[unsupported-version]\n");
   const auto& notes = loaded.diags.all()[0].notes;
   REQUIRE(notes.size() == 6);
