@@ -14,7 +14,7 @@ REGISTRIES = ("registry.terraform.io", "registry.opentofu.org")
 
 class OpenTofu(StackCase):
     def test_lifecycle(self):
-        self.check_lifecycle("tofu", "terraform-1.15", destroying_link="terraform")
+        self.check_lifecycle("tofu", "tofu", destroying_link="tofu")
 
 
 class ProviderCache(StackCase):

@@ -159,7 +159,7 @@ void add_console_command(CLI::App& app, Session& session) {
   command->add_flag("--plan", *plan, "Create a plan, and evaluate against its result instead of the current state");
   command->callback([options, variables, plan, &session] {
     options->variables = variables->values();
-    if (*plan) options->planner = console_planner(options->state_path, session);
+    if (*plan) options->planner = console_planner(*options, session);
     run_console(*options, session);
   });
 }

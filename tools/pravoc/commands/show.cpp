@@ -183,7 +183,7 @@ void add_show_commands(CLI::App& app, Session& session) {
     add_show_sensitive_flag(*command, session.display);
     command->callback([options, &session] {
       check_show_options(*options, session.display);
-      if (options->config) return show_configuration({}, session);
+      if (options->config) return show_configuration(session);
       if (options->module) return show_module(*options->module, session);
       if (options->plan) options->path = *options->plan;
       run_show(*options, session);

@@ -2,6 +2,8 @@
 
 #include <algorithm>
 #include <memory>
+#include <utility>
+#include <vector>
 
 #include "frontend/terraform/query/configuration_json.h"
 #include "ir/diagnostics/commands.h"
@@ -53,9 +55,9 @@ void keep_own_diagnostics(driver::Compilation& compilation) {
 
 }  // namespace
 
-void show_configuration(const std::vector<frontend::VarArgument>& variables, Session& session) {
+void show_configuration(Session& session) {
   driver::CompileOptions options;
-  options.variables = variables;
+  options.variables = session.variables;
   const std::unique_ptr<driver::Compilation> c = load_to_describe(std::move(options));
   driver::require_installed_modules(c->diags);
   if (refuse_to_describe(*c, session)) return;

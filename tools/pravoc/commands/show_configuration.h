@@ -2,15 +2,13 @@
 #pragma once
 
 #include <string>
-#include <vector>
 
-#include "frontend/inputs.h"
 #include "tools/pravoc/terminal/session.h"
 
 namespace pravo::cli {
 
 // The working directory's configuration with all its modules. It needs their providers, for the schemas.
-void show_configuration(const std::vector<frontend::VarArgument>& variables, Session& session);
+void show_configuration(Session& session);
 
 // The declarations of one module, without expressions. It needs neither providers nor the modules that it calls.
 void show_module(const std::string& directory, Session& session);

@@ -27,7 +27,7 @@ std::unique_ptr<runtime::Plan> plan_compiled(driver::Run& run, const InterruptWa
   return result.interrupted ? nullptr : std::move(result.plan);
 }
 
-std::unique_ptr<runtime::Plan> plan_for_console(const std::string& state_path, driver::Run::InputsByName inputs,
+std::unique_ptr<runtime::Plan> plan_for_console(driver::RunSettings settings, driver::Run::InputsByName inputs,
                                                 Session& session) {
   TextUi ui(session);
   std::string fault;
@@ -37,9 +37,6 @@ std::unique_ptr<runtime::Plan> plan_for_console(const std::string& state_path, d
     ui.fault(fault);
     return nullptr;
   }
-  driver::RunSettings settings;
-  settings.state_path = state_path;
-  settings.preflight = PreflightMode::Off;
   driver::RunHost host;
   host.add_providers = session.add_providers;
   host.notice = print_note;
@@ -66,9 +63,13 @@ std::unique_ptr<runtime::Plan> plan_for_console(const std::string& state_path, d
 
 }  // namespace
 
-Planner console_planner(const std::string& state_path, Session& session) {
-  return [state_path, &session](driver::Run::InputsByName inputs) {
-    return plan_for_console(state_path, std::move(inputs), session);
+Planner console_planner(const ExpressionOptions& options, Session& session) {
+  driver::RunSettings settings;
+  settings.state_path = options.state_path;
+  settings.variables = options.variables;  // for computed module sources and backends
+  settings.preflight = PreflightMode::Off;
+  return [settings, &session](driver::Run::InputsByName inputs) {
+    return plan_for_console(settings, std::move(inputs), session);
   };
 }
 
