@@ -39,11 +39,10 @@ std::string invocation_block(const ActionInvocation& invocation, const RenderOpt
   TextTree tree(4, options.color, options.syntax);
   DiffOptions diff_options;
   diff_options.width = options.width;
+  const Value config = as_shown(invocation.config, options);
   Diff::Style style;
   style.skip_null = true;
-  Diff(tree, diff_options)
-      .block(schema == nullptr ? nullptr : &schema->block, &invocation.config, &invocation.config, 2, Mark::None,
-             style);
+  Diff(tree, diff_options).block(schema == nullptr ? nullptr : &schema->block, &config, &config, 2, Mark::None, style);
   return fmt::format("    action \"{}\" \"{}\" {{\n        config {{\n{}        }}\n    }}\n", action.type, action.name,
                      std::move(tree).take());
 }

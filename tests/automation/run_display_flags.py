@@ -24,18 +24,7 @@ output "secret" {
 }
 """
 TOKEN = {"TF_VAR_token": "t0ken-value"}
-FAILING = """
-variable "limit" { default = 0 }
-resource "terraform_data" "%s" {
-  count = 2
-  lifecycle {
-    precondition {
-      condition     = var.limit > 0
-      error_message = "Too low."
-    }
-  }
-}
-"""
+FAILING = 'resource "terraform_data" "%s" {\n  count = 2\n  input = [var.none, var.none][count.index].x\n}\n'
 CHECK = 'check "%s" {\n  assert {\n    condition = path.module == ""\n    error_message = "Odd."\n  }\n}\n'
 THREE = 'resource "terraform_data" "a" { for_each = toset(["x#1", "y"]) }\nresource "terraform_data" "b" {}\n'
 
@@ -71,9 +60,9 @@ class Shorter(WorkspaceCase):
         self.assertIn("terraform_data.a: Creating...", self.out("apply", "-auto-approve", "-concise=false"))
 
     def test_consolidate_errors(self):
-        self.write("main.tf", FAILING % "a" + FAILING.split("\n", 2)[2] % "b")
+        self.write("main.tf", 'variable "none" { default = null }\n' + FAILING % "a" + FAILING % "b")
         for flags, count in (([], 2), (["-consolidate-errors=false"], 4), (["-consolidate-warnings"], 2),
-                             (["-consolidate-errors"], 1)):
+                             (["-consolidate-errors=false", "-consolidate-errors"], 1)):
             errors = self.call("plan", *flags, code=1).stderr
             self.assertEqual(len(re.findall(r"(?m)^error: ", errors)), count, errors)
         self.assertIn("and 3 more similar errors elsewhere", errors)

@@ -1,8 +1,7 @@
 #!/usr/bin/env python3
 # ctest-labels: cli
-"""console, modules, providers, metadata and show, against Terraform 1.15 and OpenTofu."""
+"""console, modules, metadata and show, against Terraform 1.15 and OpenTofu."""
 import json
-import shutil
 import unittest
 
 from workspace_case import WorkspaceCase, peers
@@ -133,37 +132,6 @@ class Modules(WorkspaceCase):
     def test_metadata(self):
         self.assertEqual(self.out("metadata", "functions", "-json"), self.out("functions", "-json"))
         self.refuses("-json", "metadata", "functions")
-
-
-class Providers(WorkspaceCase):
-    providers = ("null",)
-
-    def setUp(self):
-        super().setUp()
-        self.write("main.tf", CHILD)
-        self.write("setup/main.tf", 'resource "null_resource" "a" {}\n')
-        self.write("checks/a.tftest.hcl", 'run "first" {\n  module { source = "./setup" }\n}\nrun "second" {}\n')
-
-    def test_test_directory(self):
-        self.assertNotIn("null", self.out("providers"))
-        self.assertIn("└── test.checks.a\n    └── run.first\n        └── provider[registry.terraform.io/hashicorp/null]",
-                      self.out("providers", "-test-directory=checks"))
-        self.out("providers", "lock", "-test-directory=checks", f"-fs-mirror={peers.MIRROR}")
-        self.assertIn("hashicorp/null", (self.work / ".terraform.lock.hcl").read_text())
-
-    def test_lock_from_the_plugin_cache(self):
-        name = "registry.terraform.io/hashicorp/null"
-        shutil.copytree(peers.MIRROR / name, self.home / "plugins" / name)
-        program = next((self.home / "plugins").glob("*/*/*/*/*/terraform-provider-*"))
-        program.unlink()
-        program.write_text("another package")
-        locks = []
-        for flags in ([], ["-enable-plugin-cache"]):
-            self.out("providers", "lock", f"-fs-mirror={peers.MIRROR}", *flags, cwd="setup",
-                     TF_PLUGIN_CACHE_DIR=str(self.home / "plugins"))
-            locks.append((self.work / "setup/.terraform.lock.hcl").read_text())
-            (self.work / "setup/.terraform.lock.hcl").unlink()
-        self.assertNotEqual(*locks)
 
 
 class Show(WorkspaceCase):

@@ -21,20 +21,27 @@ class PeerOptions(WorkspaceCase):
             if name not in LEFT_OUT:
                 yield from self.commands(peer, (*words, name))
 
+    def complaint(self, *arguments):
+        """The unknown option keeps the command from running."""
+        result = self.call(*arguments, "-zzzz", code=1)
+        return result.stdout + result.stderr
+
     def test_options(self):
         missing = []
         count = 0
         for peer in map(peers.program, ("terraform-1.15", "tofu")):
             for words, options in self.commands(peer):
-                self.assertIn("Usage: pravoc", self.out(*words, "-help"))
-                for option in options:
-                    count += 1
-                    # The first unknown option keeps the command from running.
-                    result = subprocess.run([self.link("pravoc"), *words, "-0", f"{option}=false"], cwd=self.work,
-                                            env=self.environment, capture_output=True, text=True)
-                    self.assertEqual(result.returncode, 1)
-                    if re.search(rf"(unknown option|unexpected argument).*`{option}`", result.stdout + result.stderr):
-                        missing.append(" ".join((*words, option)))
+                usage = re.search(r"Usage: pravoc.*", self.out(*words, "-help"))[0]
+                if not options:
+                    continue
+                required = ["x" for _ in re.findall(r" [A-Z]+\b", usage)]
+                if "-json is required" in self.complaint(*words, *required):
+                    required.append("-json")
+                self.assertIn("zzzz", self.complaint(*words, *required))
+                count += len(options)
+                missing += [" ".join((*words, option)) for option in options if re.search(
+                    rf"(unknown option|unexpected argument).*`{option}`",
+                    self.complaint(*words, *required, f"{option}=false"))]
         self.assertGreater(count, 300)
         self.assertEqual(sorted(set(missing)), [])
 

@@ -122,6 +122,8 @@ class StackCase(WorkspaceCase):
             directory, = (self.work / "live" / unit).glob(".terragrunt-cache/*/*/unit")
             inputs = {"name": unit, "upstream": json.dumps([expected_id(name) for name in DEPENDENCIES[unit]]),
                       "log": str(self.log), "release": "1"}
+            if peer == "tofu":  # its record of an s3 backend has other attributes than Terraform's
+                self.out("init", "-reconfigure", program=peers.program(peer), cwd=directory)
             self.out("plan", "-detailed-exitcode", program=peers.program(peer), cwd=directory,
                      **{f"TF_VAR_{name}": value for name, value in inputs.items()})
 

@@ -25,6 +25,7 @@
 #include "tools/pravoc/options/dialect_options.h"
 #include "tools/pravoc/options/display_flags.h"
 #include "tools/pravoc/options/help.h"
+#include "tools/pravoc/options/left_out.h"
 #include "tools/pravoc/options/run_flags.h"
 #include "tools/pravoc/options/usage_errors.h"
 #include "tools/pravoc/process/core_log.h"
@@ -199,6 +200,8 @@ int run_program(Session& session, int argc, char** argv) {
   log_stage(fmt::format("pravoc {}, command `{}`", PRAVO_VERSION, find_command(app, arguments).words));
 
   try {
+    // Otherwise `login -help` would show the general help.
+    if (const std::string why = left_out_message(arguments.front()); !why.empty()) throw CLI::ValidationError(why);
     settle_empty_values(app, arguments);
     std::vector<std::string> reversed(arguments.rbegin(), arguments.rend());
     app.parse(reversed);

@@ -1,5 +1,7 @@
 #include "tools/pravoc/options/display_flags.h"
 
+#include <cstdint>
+#include <optional>
 #include <string>
 
 #include <CLI/CLI.hpp>
@@ -15,11 +17,18 @@ void add_diagnostic_flags(CLI::App& command, Display& display, const std::string
       .add_flag("--compact-warnings", display.compact_warnings,
                 "Show each warning on one line, unless there are errors")
       ->group(group);
-  command
-      .add_flag("--consolidate-warnings", display.consolidate_warnings,
-                "Show one warning for all similar ones; with `=false`, show one for every instance")
-      ->group(group);
-  command.add_flag("--consolidate-errors", display.consolidate_errors, "The same for errors")->group(group);
+  // Bound to an optional, CLI11 would count the flag, and so set it to false at once.
+  auto add_choice = [&](const std::string& name, std::optional<bool>& choice, const std::string& help) {
+    command
+        .add_flag_function(
+            name, [&choice](std::int64_t count) { choice = count > 0; }, help)
+        ->take_last()
+        ->group(group);
+  };
+  add_choice("--consolidate-warnings", display.consolidate_warnings,
+             "Show one warning for all similar ones; with `=false`, show one for every instance");
+  add_choice("--consolidate-errors", display.consolidate_errors,
+             "Show one error for all similar ones; with `=false`, show one for every instance");
 }
 
 void add_concise_flag(CLI::App& command, Display& display, const std::string& group) {

@@ -33,7 +33,10 @@ std::string unknown_command(const CLI::App& app, const std::vector<std::string>&
   auto word = std::find_if(arguments.begin() + static_cast<ptrdiff_t>(named.end), arguments.end(),
                            [](const std::string& argument) { return !argument.starts_with('-'); });
   std::string before = named.words.empty() ? "" : named.words + " ";
-  if (word == arguments.end()) return before.empty() ? "" : fmt::format("`{}` requires a subcommand", named.words);
+  if (word == arguments.end())
+    return before.empty() || group.get_require_subcommand_min() == 0
+               ? ""
+               : fmt::format("`{}` requires a subcommand", named.words);
   if (std::string message = left_out_message(before + *word); !message.empty()) return message;
   std::vector<std::string_view> views(names.begin(), names.end());
   std::string_view near = closest_name(*word, views);
