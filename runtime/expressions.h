@@ -26,6 +26,7 @@ class Expressions {
   std::optional<Value> evaluate(InstId inst, InstId first, Diagnostics& diags);
   // Where the providers are not those that the configuration asks for.
   void refuse_provider_functions() { effects_.refuse_functions(); }
+  Interpreter& interpreter() { return interpreter_; }
 
  private:
   const Diagnostic* refused_at(SourceRange range) const;

@@ -224,6 +224,15 @@ CASES = {
         proxy("run.a.h") + run("a", module("./helper"), variables(h='"http://x"')) + plan("b"),
         proxy("local.x") + plan("a") + plan("b"), proxy("run.a.h") + plan("a", module("./helper")) + plan("unknown"),
         more=HELPER),
+    "provider_of_later_runs": suite(
+        block('resource "tls_private_key" "k"', algorithm='"ED25519"', provider="tls.late") +
+        block("terraform", block("required_providers", tls='{ source = "hashicorp/tls", configuration_aliases = [tls.late] }')),
+        proxy("run.setup.u", alias='"late"') + run("setup", module("./key")) + run("main"), more={"key/main.tf": KEY}),
+    "postcondition_in_plan": suite(
+        variable("n") + data("a", block("lifecycle", rule("postcondition", "self.input != 1")), input="var.n") +
+        data("b", input="terraform_data.a.input"),
+        *(plan("a", variables(n="1"), expect(f"terraform_data.{name}.input == 1"), expect_failures="[terraform_data.a]")
+          for name in "ab")),
     "provider_replaced": suite(
         KEY + proxy('"bad"'),
         proxy('"http://x"') + plan("by_name"), proxy('"http://x"', alias='"z"') + plan("passed", providers="{ tls = tls.z }")),

@@ -184,8 +184,9 @@ def killed_at_any_time(path):
         project.finish()
         answer = project.test("-cleanup")
         doubtful = answer.stderr.count("[possibly-created]")
-        expect(f"killed after {lines} lines: {project.objects()} are left",
-               len(project.objects()) <= doubtful and answer.returncode == (1 if doubtful else 0), answer)
+        left = list(project.path.glob("objects/[!.]*"))  # the kill may have cut one short
+        expect(f"killed after {lines} lines: {len(left)} objects are left",
+               len(left) <= doubtful and answer.returncode == (1 if doubtful else 0), answer)
 
 
 def encrypted(path):

@@ -7,8 +7,8 @@
 #include "ir/diagnostics/runtime.h"
 #include "ir/program/walk.h"
 #include "runtime/exec/core/provider_functions.h"
-#include "runtime/mocks/test_doubles.h"
 #include "runtime/exec/core/test_hooks.h"
+#include "runtime/mocks/test_doubles.h"
 #include "runtime/support/diagnose.h"
 #include "runtime/support/utc.h"
 
@@ -38,7 +38,8 @@ InterpreterOptions interpreter_options(const RunContext& context, bool applying)
   InterpreterOptions options;
   for (const RootVariable& variable : context.variables) options.inputs.push_back({variable.name, variable.value});
   options.workspace = context.workspace;
-  options.root_directory = ".";
+  // The root of a test's run may be a module in another directory.
+  options.root_directory = context.test == nullptr ? "." : context.program.body(ModuleId(0)).directory;
   options.working_directory = context.environment.absolute_directory();
   options.applying = applying;
   options.oracle = context.oracle;

@@ -58,8 +58,12 @@ class RunInspector {
     for (uint32_t m = 0; m < interpreter_.module_count(); ++m)
       for (const CheckInfo& check : interpreter_.module(m).body().checks) inspect_check(interpreter_.module(m), check);
     std::vector<std::pair<Str, Value>> outputs;
-    for (const OutputInfo& output : body_.outputs)
-      outputs.emplace_back(Str(interpreter_.program().text(output.name)), value_of(output.inst).value_or(Value::unknown()));
+    for (const OutputInfo& output : body_.outputs) {
+      const std::string_view name = interpreter_.program().text(output.name);
+      const bool refused = has_false_precondition(output);
+      if (refused) refused_outputs_.push_back(fmt::format("output.{}", name));
+      outputs.emplace_back(Str(name), refused ? Value::unknown() : value_of(output.inst).value_or(Value::unknown()));
+    }
     out_.outputs = Value::object(std::move(outputs));
     for (const LoweredAssertion& assertion : run.assertions) out_.status = std::max(out_.status, judge(assertion));
     return std::move(out_);
@@ -73,9 +77,26 @@ class RunInspector {
     return result.ready() ? std::optional(std::move(result.value)) : std::nullopt;
   }
 
+  bool has_false_precondition(const OutputInfo& output) {
+    return std::ranges::any_of(output.preconditions, [&](InstId condition) {
+      Result<Value> flag = convert(value_of(body_.operand(condition, 0)).value_or(Value()), Type::boolean());
+      return flag.ok() && flag->kind() == ValueKind::Bool && !flag->as_bool();
+    });
+  }
+
+  bool uses_refused_output(const LoweredAssertion& assertion) const {
+    for (const auto& reference : assertion.references) {
+      const std::string& text = reference.first;
+      if (std::ranges::count(refused_outputs_, text.substr(0, text.find_first_of(".[", text.find('.') + 1))) > 0)
+        return true;
+    }
+    return false;
+  }
+
   void inspect_check(runtime::ModuleInstance& module, const CheckInfo& check) {
     const ModuleBody& body = module.body();
-    const std::string address = in_scope(module.path->text(), address_of(interpreter_.program(), NameKind::Check, check.name));
+    const std::string address =
+        in_scope(module.path->text(), address_of(interpreter_.program(), NameKind::Check, check.name));
     for (const uint32_t condition : body.operand_indexes(check.inst)) {
       const Value* value = interpreter_.computed(module, body.operand(InstId(condition), 0));
       if (value == nullptr || value->is_known()) continue;
@@ -105,6 +126,7 @@ class RunInspector {
   TestStatus judge(const LoweredAssertion& assertion) {
     const SourceRange range = assertion.rule->condition.range();
     const SourceRange message_range = assertion.rule->error_message.range();
+    if (uses_refused_output(assertion)) return refuse(range, "it needs an output whose precondition failed");
     const std::optional<Value> condition = evaluate(assertion.condition, range);
     if (!condition) return TestStatus::Error;
     // As in Terraform, the message must be valid even if it is not needed.
@@ -157,6 +179,7 @@ class RunInspector {
   runtime::Interpreter& interpreter_;
   const ModuleBody& body_;
   const bool applied_;
+  std::vector<std::string> refused_outputs_;
   Inspection out_;
 };
 

@@ -4,6 +4,8 @@
 
 #include "ir/diagnostics/runtime.h"
 #include "ir/diagnostics/testing.h"
+#include "runtime/expressions.h"
+#include "runtime/plan/planned_state.h"
 #include "tools/driver/testing/inspection.h"
 
 namespace pravo::driver {
@@ -49,7 +51,24 @@ Diagnostics without_failed_checks(const Diagnostics& diags) {
   return out;
 }
 
-void judge_run(const PreparedRun& run, const Diagnostics& found, std::optional<Inspection>& inspection, RunOutcome& out) {
+// An object whose postcondition failed has no value in the walk, so that nothing is built on it. But it exists, or is
+// planned, and assertions may look at it.
+void inspect_failed_objects(const PreparedRun& run, const runtime::RunContext& context, provider::Registry& providers,
+                            const runtime::State& state, const runtime::Plan* plan, Inspection& inspection) {
+  const runtime::State planned = plan == nullptr ? runtime::State() : runtime::planned_state(*plan);
+  runtime::Expressions recorded(context, providers, plan == nullptr ? state : planned, {}, plan);
+  Inspection again = inspect_run(recorded.interpreter(), run.module->run(*run.run), plan == nullptr);
+  again.outputs = std::move(inspection.outputs);
+  inspection = std::move(again);
+}
+
+bool is_failed_postcondition(const Diagnostic& diagnostic) {
+  return diagnostic.kind == diag::ConditionFailed.kind &&
+         diagnostic.message.starts_with(condition_kind_text(ConditionKind::Postcondition));
+}
+
+void judge_run(const PreparedRun& run, const Diagnostics& found, std::optional<Inspection>& inspection,
+               RunOutcome& out) {
   const std::vector<ExpectedFailure> missing = drop_expected(found, run.expected, out.diags);
   const bool failed = out.diags.has_errors();
   const bool interrupted = std::ranges::count(found.all(), diag::Interrupted.kind, &Diagnostic::kind) > 0;
@@ -84,7 +103,8 @@ RunOutcome execute_run(TestWorker& worker, const std::shared_ptr<const PreparedR
   if (!worker.validate(*run, context, out.diags)) return out;
   Diagnostics found;
   if (plan_decides) inspect_next();
-  runtime::PlanResult planned = runtime::make_plan(context, worker.providers(), run->options, state.state().clone(), found);
+  runtime::PlanResult planned =
+      runtime::make_plan(context, worker.providers(), run->options, state.state().clone(), found);
   if (!applies) {
     if (planned.plan) report_silent_checks(planned.plan->checks, found);
     if (inspection) found.append(std::move(inspection->checks));
@@ -99,6 +119,9 @@ RunOutcome execute_run(TestWorker& worker, const std::shared_ptr<const PreparedR
     report_failed_plan(*run, std::move(found), out.diags);
     return out;
   }
+  if (inspection && inspection->status == TestStatus::Error &&
+      std::ranges::any_of(found.all(), is_failed_postcondition))
+    inspect_failed_objects(*run, context, worker.providers(), state.state(), out.plan.get(), *inspection);
   judge_run(*run, found, inspection, out);
   return out;
 }

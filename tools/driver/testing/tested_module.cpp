@@ -23,7 +23,8 @@ std::set<std::string> providers_of_modules(const load::Configuration& configurat
   for (const load::Module& module : configuration.modules) {
     std::set<std::string_view> local_names;
     for (const load::RequiredProvider& required : module.required_providers) out.insert(required.source);
-    for (const load::ProviderConfig& provider : module.providers) local_names.insert(names.text(provider.local_name.id));
+    for (const load::ProviderConfig& provider : module.providers)
+      local_names.insert(names.text(provider.local_name.id));
     for (const load::Resource& resource : module.resources) {
       const std::string_view type = names.text(resource.type.id);
       local_names.insert(resource.provider ? names.text(resource.provider->local_name.id)
@@ -36,13 +37,26 @@ std::set<std::string> providers_of_modules(const load::Configuration& configurat
 
 // What the root module means by a local name. If no module uses that provider, what the first one that has the name
 // means; else empty.
-std::string address_of_test_provider(const load::Configuration& configuration, const std::set<std::string>& used, NameId name, const Names& names) {
+std::string address_of_test_provider(const load::Configuration& configuration, const std::set<std::string>& used,
+                                     NameId name, const Names& names) {
   std::string address = configuration.root().provider_address(names.text(name), names);
   if (used.contains(address)) return address;
   for (const load::Module& module : configuration.modules)
     for (const load::RequiredProvider& required : module.required_providers)
       if (required.local_name.id == name) return required.source;
   return {};
+}
+
+bool mentions_alias(const load::Module& module, NameId name, NameId alias) {
+  const auto is_it = [&](const auto& provider) { return provider.local_name.id == name && provider.alias.id == alias; };
+  const auto is_used_by = [&](const auto& block) { return block.provider && is_it(*block.provider); };
+  for (const load::RequiredProvider& required : module.required_providers)
+    if (std::ranges::any_of(required.configuration_aliases, is_it)) return true;
+  for (const load::ModuleCall& call : module.calls)
+    for (const auto& entry : call.providers)
+      if (is_it(entry.second)) return true;
+  return std::ranges::any_of(module.providers, is_it) || std::ranges::any_of(module.resources, is_used_by) ||
+         std::ranges::any_of(module.imports, is_used_by);
 }
 
 // The innermost node with exactly this range; invalid if there is none.
@@ -110,11 +124,14 @@ void TestedModule::pass_provider(const load::TestProvider& block, const load::Na
                                  LoweredRun& out) {
   load::Module& root = blocks_.root();
   const std::string address = address_of_test_provider(blocks_, used_providers_, name.id, suite_.compilation->names);
-  if (address.empty()) return;
+  // A run must not wait for the inputs of a provider that it does not use.
+  if (address.empty() || (alias.valid() && !mentions_alias(root, name.id, alias.id))) return;
   const std::string config =
       ProviderConfigAddress{{}, address, std::string(alias.valid() ? suite_.text(alias) : "")}.to_string();
   out.providers.push_back({&block, address, config});
-  const auto is_same = [&](const load::ProviderConfig& p) { return p.local_name.id == name.id && p.alias.id == alias.id; };
+  const auto is_same = [&](const load::ProviderConfig& p) {
+    return p.local_name.id == name.id && p.alias.id == alias.id;
+  };
   if (!alias.valid() || std::ranges::any_of(root.providers, is_same)) return;
   // An alias exists only through a block. This one is empty, and each run supplies its value.
   load::ProviderConfig& placeholder = root.providers.emplace_back();
