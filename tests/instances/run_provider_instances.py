@@ -99,6 +99,13 @@ class ProviderInstances(Case):
         self.apply(zones("x", "y", "z"))
         self.assertEqual(self.here.files(), [])
 
+    def test_a_module_that_gains_count_is_not_destroyed_in_doubt(self):
+        passed = 'providers = { depot = depot.zone["x"] }'
+        self.apply(zones("x") + call("m", "count = 1", passed))
+        self.assertIn("0 destroyed", self.apply(zones("x") + call("m", passed, lifecycle("enabled = true"))))
+        self.refused(zones("x") + call("m", "count = 1", passed), "module-move-in-doubt")
+        self.assertIn("1 to destroy", self.pravoc(None, "plan", "-dialect=terraform"))
+
     def test_state_commands_and_imports(self):
         self.here.write("", "depot/y/item/found")
         self.apply(zones("x", "y") + plain("p", "p") + in_each("a", "x") + item("p", "count = 1", "provider = depot.p"))

@@ -53,7 +53,7 @@ void TofuGuard::check_configuration(Compilation& compilation) {
   if (compilation.program && !compilation.diags.has_errors() &&
       std::ranges::any_of(configuration.modules, has_undecided_removal))
     add_removals(compilation, 0, "");
-  if (!undecided_removals_.empty() && !choice_.is_opentofu() && choice_.doubt.empty())
+  if (!choice_.is_opentofu() && choice_.doubt.empty())
     choice_.doubt = evidence_for_opentofu(compilation, ignores_tofu_files);
   if (ignores_tofu_files) return;
   for (const load::Module& module : configuration.modules) {
@@ -95,6 +95,10 @@ void TofuGuard::check_plan(const runtime::Plan& plan, Diagnostics& diags) const 
   }
   // Both programs destroy everything in a destroy.
   if (!in_doubt || plan.mode == runtime::PlanMode::Destroy) return;
+  // A copy, because errors are added meanwhile.
+  for (const Diagnostic& warning : std::vector<Diagnostic>(diags.all()))
+    if (warning.kind == diag::ModuleKeyChanged.kind && !choice_.is_opentofu())
+      diags.emit(warning.range, diag::ModuleMoveInDoubt, printable(warning.address), choice_.doubt);
   for (const auto& removal : undecided_removals_) {
     const auto affected = std::ranges::find_if(plan.changes, [&](const runtime::InstanceChange& change) {
       return (change.action == runtime::Action::Delete || change.action == runtime::Action::Forget) &&
