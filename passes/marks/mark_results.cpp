@@ -27,19 +27,21 @@ MarkTreeId BodyMarks::result(InstId id) {
   return result;
 }
 
-// `data[*].state` of a list holds objects of the resource type. The arguments are no part of the result.
+// A list has its arguments as `config`, and objects of the resource type as `data[*].state`.
 MarkTreeId BodyMarks::listed(const ResourceInfo& list) {
-  ResourceInfo resource = list;
-  resource.mode = ResourceMode::Managed;
-  const SchemaBlock* schema = find_schema(program_, resource, schemas_);
-  if (schema == nullptr || !schema->any_sensitive) return trees_.clean();
   auto within = [&](std::string_view name, MarkTreeId tree) {
     return trees_.make(MarkSet::None, {{FieldKey::name(program_.names->intern(name)), tree}}, trees_.clean());
   };
+  const MarkTreeId config =
+      within("config", recorded(body_.operand(list.inst, 0), find_schema(program_, list, schemas_), 0));
+  ResourceInfo resource = list;
+  resource.mode = ResourceMode::Managed;
+  const SchemaBlock* schema = find_schema(program_, resource, schemas_);
+  if (schema == nullptr || !schema->any_sensitive) return config;
   MarkTreeId state = schema_marks(*schema, InstId(), 0);
   for (const SchemaNestedBlock& block : schema->blocks)
     if (block.block.any_sensitive) state = trees_.join(state, within(block.name, trees_.leaf(MarkSet::Sensitive)));
-  return within("data", trees_.with_each(within("state", state)));
+  return trees_.join(config, within("data", trees_.with_each(within("state", state))));
 }
 
 // All blocks of a type as the result holds them, from the tree of one.

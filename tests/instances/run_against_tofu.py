@@ -40,11 +40,11 @@ class AgainstTofu(Case):
             self.assertEqual(results[1], results[0], f"step {number}")
 
     def test_enabled(self):
-        def blocks(meta):
-            return item("a", meta) + call("m", meta)
+        def blocks(meta, index="0"):
+            return item("a", meta, name=f'"a{index}"') + call("m", f'name = "m{index}"', meta)
         values = output("[depot_item.a == null, depot_item.a[*].name, try(depot_item.a.name, 0), module.m, module.m[*].name,"
                         " try(module.m.name, 0), [for i in [1] : depot_item.a == null ? i : depot_item.a.name]]")
-        self.compare(blocks("count = 2"),
+        self.compare(blocks("count = 2", "${count.index}"),
                      blocks(switch('"true"')) + values,
                      "# refused\n" + item("a", switch("false", "prevent_destroy = true")) + call("m"),
                      blocks(switch("false")) + values)
@@ -54,7 +54,7 @@ class AgainstTofu(Case):
             return (item("a", f"size = {size}", switch(on))
                     + item("b", "depends_on = [depot_item.a]", lifecycle("replace_triggered_by = [depot_item.a.size]"))
                     + block('data "depot_kind" "k"', 'name = "k"', switch(on)) + output("try(data.depot_kind.k.name, 0)"))
-        self.compare(blocks("true", 1) + block("import", "to = depot_item.a", 'id = "a"'), blocks("true", 2),
+        self.compare(blocks("true", "null") + block("import", "to = depot_item.a", 'id = "a"'), blocks("true", 2),
                      blocks("false", 2), files=["main/item/a", "main/kind/k"])
 
     def test_provider_instances(self):

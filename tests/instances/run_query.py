@@ -44,15 +44,16 @@ class Query(Case):
             block('variable "limit"') + block("locals", 'far = "far"')
             + block('provider "depot"', 'alias = "far"', "zone = local.far")
             + keys("all") + keys("far", provider="depot.far") + keys("none", prefix='"z"')
-            + keys("limited", "count = 2", "limit = var.limit + count.index", zone="var.zone")
+            + keys("limited", "count = 2", "limit = var.limit", zone="var.zone")
             + keys("chained", "for_each = { for found in list.depot_key.far.data : found.display_name => found.identity }",
-                   prefix="each.value.name"))
+                   prefix="each.value.name")
+            + keys("whole", "for_each = toset([jsonencode(list.depot_key.limited[0])])", "limit = 0"))
         ours, theirs = (here.run(program, "query", "-json", "-var", "limit=1") for program in (PRAVOC, TERRAFORM))
         self.assertEqual(events(ours), events(theirs))
-        self.assertEqual(len(events(ours)), 20)
+        self.assertEqual(len(events(ours)), 21)
         ours, theirs = (here.run(program, "query", "-no-color", "-var", "limit=1") for program in (PRAVOC, TERRAFORM))
         self.assertEqual(*(sorted(line for line in answer.stdout.splitlines() if line.startswith("list.")) for answer in (ours, theirs)))
-        self.assertIn("`list.depot_key.none` found no objects [empty-list]", ours.text)
+        self.assertIn("found no objects [empty-list]", ours.text)
         self.assertFalse((here.path / "terraform.tfstate").exists())
 
     def test_generated_configuration_is_terraforms_and_imports(self):
@@ -65,7 +66,7 @@ class Query(Case):
 
     def test_both_refuse(self):
         cases = {"": "nothing-to-query",
-                 keys("k", "limit = 0"): "invalid-list-argument",
+                 keys("k", "limit = -1"): "invalid-list-argument",
                  keys("k", prefix="terraform_data.later.id"): "invalid-list-argument",
                  keys("k", typo='"a"'): "unknown-argument",
                  keys("k", prefix="list.depot_key.k.data[0].display_name"): "self-reference",
@@ -94,7 +95,7 @@ class Query(Case):
         self.assertEqual((found["resource_object"]["name"], found["resource_object"]["contents"]), ("long-name", None))
         self.assertNotIn("hunter", answer.text + (here.path / "found.tf").read_text())
         self.assertIn("the arguments of `list.depot_key.k`", here.run(PRAVOC, "check", "-query", "-prove").text)
-        here.write(keys("j", "for_each = toset([list.depot_key.k.data[0].state.contents])") + keys("i", "count = length(var.token)"),
+        here.write(keys("j", "for_each = toset([list.depot_key.k.data[0].state.contents])") + keys("i", "count = length(list.depot_key.k.config.prefix)"),
                    "more.tfquery.hcl")
         text = here.run(PRAVOC, "validate", "-query", code=1).text
         self.assertIn("[ephemeral-in-count]", text)

@@ -33,8 +33,9 @@ class RefactoringCheck {
       Unknown,  // behind a module that is not there
     } state = State::Missing;
     SourceRange header;
-    bool repeats = false;  // the resource or module has count or for_each
-    bool inside = false;   // it lies in a module that has
+    std::optional<ProviderRef> provider;  // of a resource
+    bool repeats = false;                 // the resource or module has count or for_each
+    bool inside = false;                  // it lies in a module that has
     bool in_root = false;
   };
 
@@ -98,8 +99,15 @@ class RefactoringCheck {
     found.state = Found::State::Declared;
     found.inside |= found.repeats;
     found.header = resource->header;
+    found.provider = resource->provider;
     found.repeats = resource->count.valid() || resource->for_each.valid();
     return found;
+  }
+
+  // Generated configuration repeats the resource's argument in the `import` block.
+  static bool is_same_provider(const std::optional<ProviderRef>& of_resource, const ProviderRef& of_import) {
+    return of_resource && of_resource->local_name.id == of_import.local_name.id &&
+           of_resource->alias.id == of_import.alias.id;
   }
 
   void check_imports() {
@@ -116,7 +124,8 @@ class RefactoringCheck {
       // The configuration of a resource in the root module can be generated; no other one's.
       if (found.state == Found::State::Missing && !found.in_root)
         diags_.emit(import.to.range(), diag::ImportTargetMissing, to->text());
-      if (found.state == Found::State::Declared && import.provider)
+      if (found.state == Found::State::Declared && import.provider &&
+          !is_same_provider(found.provider, *import.provider))
         diags_.emit(import.provider_range, diag::ImportProvider).note(found.header, "declared here");
     }
   }

@@ -36,7 +36,7 @@ struct ListCall {
   void run(provider::Provider& provider, const RunContext& context) {
     if (!add(provider.validate_list({type, config, Value::boolean(include_resource), Value::number(limit)}))) return;
     const auto receive = [&](provider::ListResult result) {
-      results.push_back(std::move(result));
+      if (limit > 0) results.push_back(std::move(result));
       return std::ssize(results) < limit && !context.stopping();
     };
     if (!add(provider.list_resource({type, config, include_resource || generates, limit}, receive))) return;
@@ -58,15 +58,14 @@ struct ListCall {
 };
 
 // `list.TYPE.NAME` in expressions.
-Value list_value(const std::vector<FoundObject>& found) {
+Value list_value(const Value& config, const std::vector<FoundObject>& found) {
   std::vector<Value> data;
-  for (const FoundObject& object : found) {
-    std::vector<std::pair<Str, Value>> entries{{Str("display_name"), Value::string(object.display_name)},
-                                               {Str("identity"), object.identity}};
-    if (!object.resource.is_null()) entries.emplace_back(Str("state"), object.resource);
-    data.push_back(Value::object(std::move(entries)));
-  }
-  return Value::object({{Str("data"), Value::tuple(std::move(data))}});
+  data.reserve(found.size());
+  for (const FoundObject& object : found)
+    data.push_back(Value::object({{Str("display_name"), Value::string(object.display_name)},
+                                  {Str("identity"), object.identity},
+                                  {Str("state"), object.resource}}));
+  return Value::object({{Str("config"), config}, {Str("data"), Value::tuple(std::move(data))}});
 }
 
 // `provider` and `prefix` are for generated blocks: the argument, and the start of their names.
@@ -116,16 +115,15 @@ bool PlanWalk::list_argument(TaskId id, InstId use, std::string_view name, Value
   const ModuleBody& body = task.module->body();
   const Evaluated result = interpreter_.evaluate(*task.module, body.operand(use, 0), task.row);
   if (!settle(id, result, failed)) return false;
-  if (result.value.is_null()) return true;
   const bool number = value.kind() == ValueKind::Number;
   const Result<Value> given = convert(result.value.without_deep_marks(), value.type());
   std::string_view fault;
-  if (!given.ok())
+  if (!given.ok() || given->is_null())
     fault = number ? "a number is required" : "a bool is required";
   else if (given->is_unknown())
     fault = "it depends on values that are known only after apply";
-  else if (number && given->as_number().to_int64().value_or(0) <= 0)
-    fault = "a whole number greater than zero is required";
+  else if (number && given->as_number().to_int64().value_or(-1) < 0)
+    fault = "a non-negative whole number is required";
   failed = !fault.empty();
   if (failed) {
     const std::string where = address(*task.module, task.item, task.row).to_string();
@@ -181,7 +179,7 @@ void PlanWalk::run_list(TaskId id, const ResourceInfo& info, const Schema& type)
         argument += provider_of(id).key.to_string();
         const std::string prefix = where.resource.name + (info.expand.valid() ? fmt::format("_{}", task.row) : "");
         std::vector<FoundObject> found = found_objects(*list, schemas, argument, prefix);
-        Value value = list_value(found);
+        Value value = list_value(config, found);
         options_.query->list_completed(where, std::move(found));
         finish_row(*task.module, task.item, task.row, std::move(value), false);
       });

@@ -76,7 +76,7 @@ class PlanWalk : public Walk {
 
   // --- plan_lists.cpp
   void run_list(TaskId task, const ResourceInfo& info, const Schema& schema);
-  // `include_resource` or `limit`, without marks; it stays as it is where the argument is absent or null.
+  // `include_resource` or `limit`, without marks; it stays as it is where the argument is absent.
   bool list_argument(TaskId task, InstId use, std::string_view name, Value& value, bool& failed);
 
   // --- plan_moves.cpp
