@@ -1,7 +1,7 @@
 """Random histories of `enabled` and provider instances, which OpenTofu and pravoc apply in turn to one state.
 
-In each step both plan, and must plan the same or both refuse. One of them applies, and then the files of `depot` must be
-those of a model that knows neither program. The seed alone determines a history.
+In each step both plan, and must plan the same or both refuse. One of them applies, and then the files of `depot` must
+be those of a model that knows neither program. The seed alone determines a history.
 """
 import argparse
 import json
@@ -50,7 +50,8 @@ class Block:
         rules = lifecycle(f"enabled = {json.dumps(self.enabled)}" * (self.form == "enabled"),
                           "create_before_destroy = true" * self.first)
         if self.is_call:
-            return call(self.label, f"name = {name}", f"providers = {{ depot = {provider} }}", repetition.get(self.form), rules)
+            passed = f"providers = {{ depot = {provider} }}"
+            return call(self.label, f"name = {name}", passed, repetition.get(self.form), rules)
         return item(self.label, f"provider = {provider}", repetition.get(self.form), rules, name=name)
 
 

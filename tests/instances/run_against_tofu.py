@@ -3,6 +3,7 @@
 
 After each step the plans, the objects and the providers in the state must be equal, or both must have refused.
 """
+import json
 import unittest
 
 from zones import PRAVOC, Case, block, call, in_each, item, lifecycle, peers, zones
@@ -42,8 +43,9 @@ class AgainstTofu(Case):
     def test_enabled(self):
         def blocks(meta, index="0"):
             return item("a", meta, name=f'"a{index}"') + call("m", f'name = "m{index}"', meta)
-        values = output("[depot_item.a == null, depot_item.a[*].name, try(depot_item.a.name, 0), module.m, module.m[*].name,"
-                        " try(module.m.name, 0), [for i in [1] : depot_item.a == null ? i : depot_item.a.name]]")
+        values = output("[depot_item.a == null, depot_item.a[*].name, try(depot_item.a.name, 0), module.m,"
+                        " module.m[*].name, try(module.m.name, 0),"
+                        " [for i in [1] : depot_item.a == null ? i : depot_item.a.name]]")
         self.compare(blocks("count = 2", "${count.index}"),
                      blocks(switch('"true"')) + values,
                      "# refused\n" + item("a", switch("false", "prevent_destroy = true")) + call("m"),
@@ -53,14 +55,16 @@ class AgainstTofu(Case):
         def blocks(on, size):
             return (item("a", f"size = {size}", switch(on))
                     + item("b", "depends_on = [depot_item.a]", lifecycle("replace_triggered_by = [depot_item.a.size]"))
-                    + block('data "depot_kind" "k"', 'name = "k"', switch(on)) + output("try(data.depot_kind.k.name, 0)"))
+                    + block('data "depot_kind" "k"', 'name = "k"', switch(on))
+                    + output("try(data.depot_kind.k.name, 0)"))
         self.compare(blocks("true", "null") + block("import", "to = depot_item.a", 'id = "a"'), blocks("true", 2),
                      blocks("false", 2), files=["main/item/a", "main/kind/k"])
 
     def test_provider_instances(self):
         def blocks(*keys):
             return (in_each("a", *keys)
-                    + call("m", f"for_each = toset({list(keys)})".replace("'", '"'), "providers = { depot = depot.zone[each.key] }")
+                    + call("m", f"for_each = toset({json.dumps(keys)})",
+                           "providers = { depot = depot.zone[each.key] }")
                     + block('data "depot_kind" "k"', 'provider = depot.zone["x"]', 'name = "k"'))
         self.compare(zones("x", "y") + blocks("x", "y"),
                      "# refused\n" + zones("x") + blocks("x"),

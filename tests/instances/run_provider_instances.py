@@ -43,7 +43,8 @@ class ProviderInstances(Case):
         self.refused("", "provider-config-removed")
         both = zones("x", "y") + zones("x", "y", alias="other").replace("each.key", '"elsewhere"')
         self.refused(both + in_each("a", "x", alias="other"), "provider-block-changed")
-        self.refused(both + in_each("a", "x", "y", alias="other"), "provider-block-changed", '-target=depot_item.a["x"]')
+        self.refused(both + in_each("a", "x", "y", alias="other"), "provider-block-changed",
+                     '-target=depot_item.a["x"]')
         # Without declared instances the resource keeps its recorded block.
         self.apply(both + in_each("a", alias="other"))
         self.assertEqual(self.here.files(), [])
@@ -59,7 +60,8 @@ class ProviderInstances(Case):
 
     def test_a_changed_key_is_recorded_or_reported(self):
         def configuration(key, zone):
-            return zones(key).replace("zone = each.key", f'zone = "{zone}"') + item("a", f'provider = depot.zone["{key}"]')
+            provider = zones(key).replace("zone = each.key", f'zone = "{zone}"')
+            return provider + item("a", f'provider = depot.zone["{key}"]')
         self.apply(configuration("old", "x"))
         self.assertIn("No changes", self.apply(configuration("new", "x")))
         self.assertEqual(self.here.providers(), {("managed.a", None, False): (None, '.zone["new"]')})
@@ -90,9 +92,9 @@ class ProviderInstances(Case):
 
     def test_nested_modules(self):
         self.here.write(self.here.path.joinpath("child/main.tf").read_text(), "child/child/main.tf")
-        self.here.write('terraform {\n required_providers {\n depot = { source = "hashicorp/depot", configuration_aliases = '
-                        "[depot.far] }\n }\n}\n" + item("near") + call("c", "count = 1", "providers = { depot = depot.far }"),
-                        "child/main.tf")
+        self.here.write('terraform {\n required_providers {\n depot = { source = "hashicorp/depot", '
+                        "configuration_aliases = [depot.far] }\n }\n}\n" + item("near")
+                        + call("c", "count = 1", "providers = { depot = depot.far }"), "child/main.tf")
         passed = 'providers = { depot = depot.zone[each.key], depot.far = depot.zone[each.value] }'
         self.apply(zones("x", "y", "z") + call("m", 'for_each = { x = "y", y = "z" }', passed))
         self.assertEqual(self.here.files(), ["x/near", "y/child", "y/near", "z/child"])
@@ -122,8 +124,8 @@ class ProviderInstances(Case):
 
     def test_a_killed_run_is_recovered_with_its_instances(self):
         hang = block('provisioner "local-exec"', 'command = "touch started; exec sleep 60"')
-        self.pravoc(zones("x") + in_each("a", "x") + block('resource "terraform_data" "t"', "depends_on = [depot_item.a]", hang),
-                    "validate")
+        last = block('resource "terraform_data" "t"', "depends_on = [depot_item.a]", hang)
+        self.pravoc(zones("x") + in_each("a", "x") + last, "validate")
         process = subprocess.Popen([PRAVOC, "apply", "-auto-approve"], cwd=self.here.path, env=self.environment,
                                    stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL, start_new_session=True)
         while process.poll() is None and not (self.here.path / "started").exists():
@@ -137,11 +139,12 @@ class ProviderInstances(Case):
     def test_preflight_checks_ask_each_instance(self):
         self.here.write(RULES, "pravoc.hcl")
         self.here.write("", "depot/y/item/a")
-        text = self.pravoc(zones("x", "y", "z") + in_each("a", "x", "y", "z") + item("b", 'provider = depot.zone["z"]', name='"a"'),
-                           "plan", "-json", code=1)
-        found = [(d["code"], d["address"]) for d in (json.loads('{"@level"' + line).get("diagnostic") for line in
-                                                     text.split('{"@level"')[1:]) if d]
-        self.assertEqual(sorted(found), [("already-exists", 'depot_item.a["y"]'), ("duplicate-identity", "depot_item.b")])
+        twin = item("b", 'provider = depot.zone["z"]', name='"a"')
+        self.pravoc(zones("x", "y", "z") + in_each("a", "x", "y", "z") + twin, "validate")
+        lines = map(json.loads, self.here.run(PRAVOC, "plan", "-json", code=1).stdout.splitlines())
+        found = [(line["diagnostic"]["code"], line["diagnostic"]["address"]) for line in lines if "diagnostic" in line]
+        self.assertEqual(sorted(found),
+                         [("already-exists", 'depot_item.a["y"]'), ("duplicate-identity", "depot_item.b")])
 
 
 if __name__ == "__main__":

@@ -25,8 +25,8 @@ def keys(label, *lines, provider="depot", **config):
 def events(answer):
     """The details of the lines about lists, by address; concurrent lists interleave."""
     lines = [json.loads(line) for line in answer.stdout.splitlines()]
-    return sorted(((line["type"], line["@message"], line[line["type"]]) for line in lines if line["type"].startswith("list_")),
-                  key=lambda event: event[2]["address"])
+    found = [(line["type"], line["@message"], line[line["type"]]) for line in lines if line["type"].startswith("list_")]
+    return sorted(found, key=lambda event: event[2]["address"])
 
 
 class Query(Case):
@@ -45,14 +45,15 @@ class Query(Case):
             + block('provider "depot"', 'alias = "far"', "zone = local.far")
             + keys("all") + keys("far", provider="depot.far") + keys("none", prefix='"z"')
             + keys("limited", "count = 2", "limit = var.limit", zone="var.zone")
-            + keys("chained", "for_each = { for found in list.depot_key.far.data : found.display_name => found.identity }",
+            + keys("chained", "for_each = { for o in list.depot_key.far.data : o.display_name => o.identity }",
                    prefix="each.value.name")
             + keys("whole", "for_each = toset([jsonencode(list.depot_key.limited[0])])", "limit = 0"))
         ours, theirs = (here.run(program, "query", "-json", "-var", "limit=1") for program in (PRAVOC, TERRAFORM))
         self.assertEqual(events(ours), events(theirs))
         self.assertEqual(len(events(ours)), 21)
         ours, theirs = (here.run(program, "query", "-no-color", "-var", "limit=1") for program in (PRAVOC, TERRAFORM))
-        self.assertEqual(*(sorted(line for line in answer.stdout.splitlines() if line.startswith("list.")) for answer in (ours, theirs)))
+        self.assertEqual(*(sorted(line for line in answer.stdout.splitlines() if line.startswith("list."))
+                           for answer in (ours, theirs)))
         self.assertIn("found no objects [empty-list]", ours.text)
         self.assertFalse((here.path / "terraform.tfstate").exists())
 
@@ -95,8 +96,8 @@ class Query(Case):
         self.assertEqual((found["resource_object"]["name"], found["resource_object"]["contents"]), ("long-name", None))
         self.assertNotIn("hunter", answer.text + (here.path / "found.tf").read_text())
         self.assertIn("the arguments of `list.depot_key.k`", here.run(PRAVOC, "check", "-query", "-prove").text)
-        here.write(keys("j", "for_each = toset([list.depot_key.k.data[0].state.contents])") + keys("i", "count = length(list.depot_key.k.config.prefix)"),
-                   "more.tfquery.hcl")
+        here.write(keys("j", "for_each = toset([list.depot_key.k.data[0].state.contents])")
+                   + keys("i", "count = length(list.depot_key.k.config.prefix)"), "more.tfquery.hcl")
         text = here.run(PRAVOC, "validate", "-query", code=1).text
         self.assertIn("[ephemeral-in-count]", text)
         self.assertIn("[sensitive-in-for-each]", text)
@@ -104,7 +105,8 @@ class Query(Case):
     def test_provider_instances_and_json_syntax(self):
         here = self.prepare("", zones("far", "main"))
         here.write(json.dumps({"list": {"depot_key": {"k": {
-            "for_each": {"far": 1}, "provider": "depot.zone[each.key]", "config": {"prefix": "a"}}}}}), "more.tfquery.json")
+            "for_each": {"far": 1}, "provider": "depot.zone[each.key]", "config": {"prefix": "a"}}}}}),
+                   "more.tfquery.json")
         self.assertIn("a in far", here.run(PRAVOC, "query", "-generate-config-out=found.tf").text)
         self.assertIn('provider = depot.zone["far"]', (here.path / "found.tf").read_text())
 

@@ -1,6 +1,6 @@
 #!/usr/bin/env python3
 # ctest-labels: soak
-"""`query` with hashicorp/aws 6 on moto_server: Terraform 1.15's results and generated configuration, which then imports."""
+"""`query` with hashicorp/aws 6 on moto_server: the results and the generated configuration of Terraform 1.15."""
 import pathlib
 import tempfile
 

@@ -77,11 +77,11 @@ class Directory:
 
     def run(self, program, *arguments, code=0):
         """A `code` of None accepts any."""
-        answer = subprocess.run([program, arguments[0], *arguments[1:]], cwd=self.path, env=self.environment,
+        answer = subprocess.run([program, *arguments], cwd=self.path, env=self.environment,
                                 stdin=subprocess.DEVNULL, capture_output=True, text=True, timeout=300)
         answer.text = " ".join((answer.stdout + answer.stderr).split())
         if code not in (None, answer.returncode):
-            raise AssertionError(f"{program} {arguments} exits with {answer.returncode}\n{answer.stdout}{answer.stderr}")
+            raise AssertionError(f"{program} {arguments} exits with {answer.returncode}\n{answer.text}")
         return answer
 
     def plan(self, program, *arguments):
@@ -89,9 +89,11 @@ class Directory:
         if self.run(program, "plan", "-out=saved", *arguments, code=None).returncode:
             return None
         plan = json.loads(self.run(program, "show", "-json", "saved").stdout)
-        changes = sorted((c["address"], c.get("previous_address", ""), c["change"]["actions"], c.get("action_reason", ""))
+        changes = sorted((c["address"], c.get("previous_address", ""), c["change"]["actions"],
+                          c.get("action_reason", ""))
                          for c in plan.get("resource_changes", []) if c["mode"] != "ephemeral")
-        return changes, {name: (c.get("after"), c["after_unknown"]) for name, c in plan.get("output_changes", {}).items()}
+        outputs = plan.get("output_changes", {})
+        return changes, {name: (c.get("after"), c["after_unknown"]) for name, c in outputs.items()}
 
     def files(self):
         """`ZONE/NAME` of each item."""
