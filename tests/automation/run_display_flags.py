@@ -51,7 +51,8 @@ class ShowSensitive(WorkspaceCase):
 
 class Shorter(WorkspaceCase):
     def test_concise(self):
-        self.write("main.tf", 'resource "terraform_data" "a" {\n  provisioner "local-exec" { command = "echo hi" }\n}\n')
+        self.write("main.tf",
+                   'resource "terraform_data" "a" {\n  provisioner "local-exec" { command = "echo hi" }\n}\n')
         for command, summary in ((["apply", "-auto-approve"], "1 added"), (["plan"], "No changes."),
                                  (["refresh"], "No changes."), (["destroy", "-auto-approve"], "1 destroyed")):
             text = self.out(*command, "-concise")

@@ -2,7 +2,6 @@
 # ctest-labels: cli soak
 """Terragrunt through the link `tofu`, and with its provider cache server."""
 import json
-import pathlib
 import unittest
 import zipfile
 
@@ -42,8 +41,8 @@ class ProviderCache(StackCase):
         self.run_all(self.link(link), "apply", options=options)
         self.check_applied()
         for unit in WITH_PROVIDER:
-            installed, = (self.work / "live" / unit).glob(".terragrunt-cache/*/*/unit/.terraform/providers/*/*/time/*/*")
-            self.assertTrue(pathlib.Path(installed).resolve().is_relative_to(cache.resolve()), installed)
+            installed, = self.work.glob(f"live/{unit}/.terragrunt-cache/*/*/unit/.terraform/providers/*/*/time/*/*")
+            self.assertTrue(installed.resolve().is_relative_to(cache.resolve()), installed)
 
     def test_as_terraform(self):
         self.check_cache(LINKS[0])

@@ -129,7 +129,7 @@ class Headings(WorkspaceCase):
 
 class LeftOut(WorkspaceCase):
     def test_commands_say_so(self):
-        for command in (["login"], ["login", "example.com"], ["logout"], ["stacks", "init"], ["rpcapi"], ["env", "list"]):
+        for command in (["login"], ["login", "example.com"], ["logout"], ["stacks", "init"], ["rpcapi"], ["env"]):
             self.refuses(f"`{command[0]}` is not supported by pravoc; ", *command)
         self.refuses("`login` is not supported by pravoc; ", "login", "-help")
         self.refuses("`-install-autocomplete` is not supported by pravoc; ", "-install-autocomplete")

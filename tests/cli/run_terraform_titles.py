@@ -6,6 +6,7 @@ import concurrent.futures
 import contextlib
 import pathlib
 import re
+import shutil
 
 from beside_terraform import TERRAFORM, held_lock, run, skip_without_terraform
 from expectations import PRAVOC, expect, main
@@ -34,7 +35,8 @@ provider "registry.terraform.io/acme/x" {
 """
 
 REQUIRED = 'terraform {\n  required_providers {\n    x = { source = "acme/%s" }\n  }\n}\n'
-OTHER_CHECKSUM = 'provider "registry.terraform.io/acme/x" {\n  version = "1.0.0"\n  hashes = ["h1:%s="]\n}\n' % ("A" * 43)
+OTHER_CHECKSUM = ('provider "registry.terraform.io/acme/x" {\n  version = "1.0.0"\n  hashes = ["h1:%s="]\n}\n'
+                  % ("A" * 43))
 # These need a provider that misbehaves: tests/automation/run_providers_output.py compares them.
 ELSEWHERE = {"Provider produced inconsistent result after apply"}
 
