@@ -90,7 +90,7 @@ class Commands(Project):
         for command in ("plan -out=p", "plan -json", "show p", "show -html p", "show -markdown p", "graph", "graph -plan=p",
                         "audit p", "check -prove", "apply p", f"apply -auto-approve -json -invoke={NOTIFY}"):
             with self.subTest(command):
-                result = self.pravoc(*command.split(), code=int(command == "audit p"))
+                result = self.pravoc(*command.split())
                 self.assertRegex(result.stdout, r'local_command(\.|" ")notify')
                 for part in ("horse", "Y29ycmVjdC1ob3Jz"):
                     self.assertNotIn(part, result.stdout + result.stderr)
@@ -104,6 +104,14 @@ class Commands(Project):
         names = [node["address"].split(".")[-1] for node in nodes]
         self.assertEqual({name: {names[n] for n in node["needs"]} for name, node in zip(names, nodes)},
                          {"base": set(), "first": {"base"}, "second": {"first"}, "a": {"base", "second"}, "last": {"a"}})
+
+    def test_a_mock_provider_runs_no_command(self):
+        self.write({"main.tf": CONFIGURATION, "mocked.tftest.hcl": 'mock_provider "local" {}\nrun "r" {}\n'})
+        self.pravoc("test")
+        self.assertEqual(self.log(), [])
+        self.write({"mocked.tftest.hcl": 'run "r" {}\n'})
+        self.pravoc("test")
+        self.assertEqual(self.log(), ["ran 1"])
 
     def test_json_and_override_files(self):
         lifecycle = {"action_trigger": {"events": ["after_create"], "actions": ["action.local_command.j[count.index]"]}}

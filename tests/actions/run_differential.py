@@ -42,6 +42,11 @@ def plan_document(place, options):
     document = without_ids(place.json("show -json saved"))
     del document["timestamp"]
     document.get("relevant_attributes", []).sort(key=json.dumps)
+    # In Terraform's, the order changes between runs.
+    document.get("action_invocations", []).sort(key=lambda row: json.dumps(row, sort_keys=True))
+    # Terraform adds what `before_` actions refer to (docs/reference/deviations.md).
+    for row in document.get("prior_state", {}).get("values", {}).get("root_module", {}).get("resources", []):
+        row.pop("depends_on", None)
     return document
 
 
@@ -65,6 +70,17 @@ def generated(place):
                                           for address, events in histories(answer.stdout).items()}
 
 
+def differences(ours, theirs, path=""):
+    if isinstance(ours, dict) and isinstance(theirs, dict):
+        for key in sorted(ours.keys() | theirs.keys()):
+            yield from differences(ours.get(key, "absent"), theirs.get(key, "absent"), f"{path}.{key}")
+    elif isinstance(ours, list) and isinstance(theirs, list) and len(ours) == len(theirs):
+        for index, pair in enumerate(zip(ours, theirs)):
+            yield from differences(*pair, f"{path}[{index}]")
+    elif ours != theirs:
+        yield f"{path}: {ours} is not {theirs}"
+
+
 def test(base):
     programs = {"pravoc": PRAVOC, "terraform": peers.program("terraform-1.15")}
     environment = peers.environment("local")
@@ -74,7 +90,7 @@ def test(base):
         pathlib.Path(base, name, "m/main.tf").write_text(MODULE)
         places.append(Workplace(base, name, program, environment, ROOT))
     for (what, ours), (_, theirs) in zip(*map(history, places)):
-        expect_equal(what, ours, theirs)
+        expect_equal(what, list(differences(ours, theirs)), [])
     for seed in SEEDS:
         places = [Workplace(base, f"{name}{seed}", program, environment, generate(seed, failures=False))
                   for name, program in programs.items()]

@@ -5,6 +5,8 @@ import pathlib
 import signal
 import subprocess
 import sys
+import threading
+import time
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "identity"))
 from workplace import PRAVOC, Workplace, expect, expect_equal, main, plugin_environment  # noqa: E402
@@ -35,11 +37,17 @@ def check_stop(place):
     """The progress message arrives while the action runs, and the second interrupt reaches the provider."""
     with subprocess.Popen([PRAVOC, *INVOKE.split(), "-json", "-var=name=stuck"], cwd=place.path, env=place.environment,
                           stdout=subprocess.PIPE, text=True) as process:
+        watchdog = threading.Timer(60, process.send_signal, [signal.SIGTERM])
+        watchdog.start()
         types = []
         for line in map(json.loads, process.stdout):
             types.append(line["type"])
-            if line["type"] == "action_progress" or line["@message"].startswith("interrupted:"):
+            if line["type"] == "action_progress":
                 process.send_signal(signal.SIGINT)
+            elif line["@message"].startswith("interrupted:"):
+                time.sleep(1.1)  # signals in quick succession count as one
+                process.send_signal(signal.SIGINT)
+        watchdog.cancel()
     expect_equal("a stopped action", ([name for name in types if name.startswith("action_")], process.returncode),
                  (["action_start", "action_progress", "action_errored"], 1))
 
@@ -50,7 +58,7 @@ def check_old_cache(place, base):
     expect("the schemas are cached", len(entries) == 1, entries)
     entries[0].write_bytes(b"pravosc3" + entries[0].read_bytes()[8:])
     place.run("validate")
-    expect("the old entry is replaced", not entries[0].read_bytes().startswith(b"pravosc3"))
+    expect("the old entry is replaced", not entries[0].read_bytes().startswith(b"pravosc3"), entries)
 
 
 def test(base):

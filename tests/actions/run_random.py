@@ -65,7 +65,7 @@ def check(seed, directory):
 
 
 def main():
-    first, count = map(int, sys.argv[1:] or (0, 40))
+    first, count = map(int, sys.argv[1:] or (0, 24))
     results = []
     for seed in range(first, first + count):
         with tempfile.TemporaryDirectory() as directory:

@@ -344,9 +344,12 @@ class Writer {
       w.member("address", address);
       w.member("type", type);
       w.member("name", text(action->name));
-      w.member("provider_config_key",
-               provider_key(scope, provider ? text(provider->local_name) : type.substr(0, type.find('_')),
-                            provider && provider->alias.valid() ? text(provider->alias) : ""));
+      const std::string_view local_name = provider ? text(provider->local_name) : type.substr(0, type.find('_'));
+      const std::string_view alias = provider && provider->alias.valid() ? text(provider->alias) : "";
+      // The configuration gets its entry, but Terraform's key of an action does not follow it to a calling module.
+      provider_key(scope, local_name, alias);
+      w.member("provider_config_key", fmt::format("{}{}{}", scope.address, scope.address.empty() ? "" : ":",
+                                                  provider_name(local_name, alias)));
       write_repetition(w, action->count, action->for_each);
       w.close('}');
     }

@@ -232,13 +232,13 @@ void JsonUi::changes(const runtime::Plan& plan) {
     write("info", fmt::format("{}: plan to {}", object_label(change.address, change.deposed), word(change)),
           "planned_change", {{"change", std::move(payload)}});
   }
-  for (const runtime::ActionInvocation& invocation : plan.invocations)
-    write("info", "planned action invocation: " + invocation.address.to_string(), "planned_action_invocation",
-          {{"invocation", invocation_json(invocation)}});
 }
 
 void JsonUi::planned(const runtime::Plan& plan) {
   changes(plan);
+  for (const runtime::ActionInvocation& invocation : plan.invocations)
+    write("info", "planned action invocation: " + invocation.address.to_string(), "planned_action_invocation",
+          {{"invocation", invocation_json(invocation)}});
   if (!summaries_) return;
   runtime::PlanCounts counts = runtime::count_changes(plan);
   Json changes = counts_json(counts.add, counts.change, counts.import, counts.destroy, counts.invoke, "plan");
@@ -376,14 +376,14 @@ void JsonUi::tick() {
 
 void JsonUi::applied(const runtime::ApplyResult& result, bool destroy) {
   std::string_view how = result.interrupted ? "interrupted" : result.ok ? "complete" : "stopped after errors";
-  Json changes = counts_json(result.added, result.changed, result.imported, result.destroyed, result.invoked, destroy ? "destroy" : "apply");
+  Json changes = counts_json(result.added, result.changed, result.imported, result.destroyed, result.invoked,
+                             destroy ? "destroy" : "apply");
   if (dialect == Dialect::OpenTofu) changes["forget"] = result.forgotten;
   if (summaries_)
     write("info",
           fmt::format("{} {}: {} added, {} changed, {} destroyed", destroy ? "Destroy" : "Apply", how, result.added,
                       result.changed, result.destroyed),
-          "change_summary",
-          {{"changes", changes}});
+          "change_summary", {{"changes", changes}});
   if (!result.ok || destroy || result.state.outputs.empty()) return;
   Json outputs = Json::object();
   for (const auto& [name, output] : result.state.outputs) {
