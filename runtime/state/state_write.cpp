@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include "ir/base/encoding.h"
+#include "ir/base/reported_versions.h"
 #include "ir/value/json_codec.h"
 #include "runtime/state/state_text.h"
 #include "runtime/support/json_fields.h"
@@ -261,7 +262,8 @@ namespace {
 void write_state(Writer& w, const State& state, StateSchemas& schemas) {
   w.open('{');
   w.member("version", kStateVersion);
-  w.member("terraform_version", kTerraformVersion);
+  // OpenTofu rewrites a state that names another version, even without a change.
+  w.member("terraform_version", state.one_line ? kOpenTofuVersion : kTerraformVersion);
   w.member("serial", state.serial);
   w.member("lineage", state.lineage);
   w.key("outputs");

@@ -118,7 +118,7 @@ def workspaces_and_backends():
         expect("a path is a constant", answer.returncode == 0 and pathlib.Path(root, "sub/a.tfstate").exists(), answer)
         main.write_text('terraform {\n  backend "local" {\n    path = var.p\n    pth  = "x"\n  }\n}\n')
         answer = run("plan", cwd=root)
-        expect("not a variable", "main.tf:3:12" in answer.stderr and "[not-constant]" in answer.stderr, answer)
+        expect("not a variable", "main.tf:3:12" in answer.stderr and "[not-static]" in answer.stderr, answer)
 
 
 def arguments_of_the_environment():

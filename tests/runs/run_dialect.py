@@ -2,6 +2,7 @@
 """How the dialect is chosen, and what follows from it, beside OpenTofu and Terraform."""
 import json
 import random
+import re
 import shutil
 import unittest
 
@@ -135,6 +136,10 @@ class Files(SharedProject):
         (self.path / "root/a.tftest.hcl").unlink()
         self.assertEqual(self.pravoc("fmt", "-recursive").stdout.split(), ["root/a.tofutest.hcl", "root/main.tofu"])
         self.tofu("fmt", "-check", "-recursive")
+        self.write({"root/main.tofu": 'output "a" {\n  value = 1\n}\n', "root/a.tftest.hcl": "broken {",
+                    "root/a.tofutest.hcl": block('run "a"', block("assert", "condition = output.a == 1",
+                                                                  'error_message = "no"'))})
+        self.assertIn("1 passed, 0 failed", self.pravoc("-chdir=root", "test").stdout)
 
     def test_a_saved_plan_covers_tofu_files(self):
         self.write({"main.tf": KEPT, "main.tofu": OLD, LOCK: TOFU_LOCK})
@@ -173,7 +178,10 @@ class Turns(SharedProject):
             state = self.state_text()
             self.assertEqual(state.count(f"registry.{host}/hashicorp/null"), 2)
             peer("apply", "-auto-approve")
-            self.assertEqual((self.read(LOCK), self.state_text()), (lock, state))
+            self.assertEqual(self.read(LOCK), lock)
+            # Terraform adds this to an object without an identity; pravoc keeps it, but does not add it.
+            added = re.compile(r',\s*"identity_schema_version": 0|"serial": \d+' if peer == self.terraform else "^$")
+            self.assertEqual(added.sub("", self.state_text()), added.sub("", state))
 
     def test_moving_to_opentofu(self):
         self.write(NULL + OLD + 'resource "null_resource" "orphan" {}\n')

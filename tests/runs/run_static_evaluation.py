@@ -57,6 +57,7 @@ class Sources(SharedProject):
             self.pravoc("init", value)
             self.pravoc("plan", value, "-out=p")
             self.pravoc("apply", "p")
+            self.pravoc("ir", value)
             ours = self.manifest()
             (self.path / MANIFEST).unlink()
             peer("get", value)
@@ -110,13 +111,14 @@ class Sources(SharedProject):
         self.assertEqual(codes("-var=d=b", code=1), [("error", "undeclared-variable")])
 
     def test_what_cannot_be_computed(self):
-        rest = 'resource "terraform_data" "x" {}\n' + block(
-            "locals", 'partly = { k = "a", id = terraform_data.x.id }', "loop = local.loop")
+        rest = 'resource "terraform_data" "x" {}\n' + block("locals", 'partly = { k = "a", id = terraform_data.x.id }')
         for text, diagnostic in (
             (call('"./${true ? "a" : terraform_data.x.id}"'), "not-static"),
             (call('"./${try(local.partly.id, "a")}"'), "not-static"),
             (call('"./${uuid()}"'), "not-static"),
-            (call("local.loop"), "not-static"),
+            (call("local.loop") + block("locals", "loop = local.loop"), "not-static"),
+            (call("var.v") + block('variable "v"', 'default = "./a"', block(
+                "validation", 'condition = var.v != "./a"', 'error_message = "no"')), "not-static"),
             (call("var.nope"), "not-static"),
             (call('file("missing")'), "not-static"),
             (call("tostring(null)"), "unsuitable-value"),

@@ -30,6 +30,13 @@ bool names_opentofu_registry(const std::string& directory) {
   });
 }
 
+bool has_only_tofu_files(const std::string& directory) {
+  // Listing thousands of files takes a while.
+  if (load::file_kind(load::join_path(directory, "main.tf")) == load::FileKind::Regular) return false;
+  const load::DirectoryFiles files = load::list_directory(directory);
+  return files.empty() && !files.tofu.empty();
+}
+
 // The text is searched, not parsed: a lock file with a merge conflict still says whose it is.
 DialectChoice choice_of_lock_file(const std::string& directory) {
   const std::string text = regular_file_text(directory, install::kLockFileName);
@@ -88,8 +95,7 @@ DialectChoice choose_dialect(const std::string& directory, const Environment& en
   }
   DialectChoice choice = infer_dialect(path, environment);
   if (choice.dialect != Dialect::NotChosen) return choice;
-  const load::DirectoryFiles files = load::list_directory(path);
-  const bool only_tofu = files.empty() && !files.tofu.empty();
+  const bool only_tofu = has_only_tofu_files(path);
   if (only_tofu) choice.dialect = Dialect::OpenTofu;
   choice.reason = only_tofu ? "the directory has only `.tofu` files" : "the default";
   return choice;

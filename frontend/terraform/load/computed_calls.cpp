@@ -184,7 +184,6 @@ class ComputedCalls {
       const VariantId id = order[i];
       const std::vector<std::vector<CallLink>>& variants = variants_[id.first];
       const bool is_shared = variants.size() > 1;
-      context_.configuration.has_variants |= is_shared;
       Module& module =
           is_shared ? rebuilt.emplace_back(modules_[id.first]) : rebuilt.emplace_back(std::move(modules_[id.first]));
       for (size_t c = 0; c < module.calls.size(); ++c) {

@@ -111,7 +111,10 @@ StaticValue StaticScope::resolve(std::string_view root, const std::string& name,
   if (root == "var") {
     if (const auto known = variables_.find(name); known != variables_.end()) return known->second;
     StaticValue found = variable(name, use);
-    return variables_[name] = std::move(found);
+    variables_[name] = found;
+    if (std::optional<StaticValue> failed = failed_validation(name))
+      variables_[name] = {failed->value.with_marks(found.value.deep_marks()), std::move(failed->gap)};
+    return variables_[name];
   }
   if (root == "local") return local(name, use);
   if (root != "path") return {Value::string(context_.options.statics->workspace)};
@@ -148,14 +151,27 @@ StaticValue StaticScope::variable(const std::string& name, SourceRange use) {
   return result;
 }
 
+std::optional<StaticValue> StaticScope::failed_validation(const std::string& name) {
+  const auto declared =
+      std::ranges::find(module_.variables, context_.names.find(name), [](const Variable& v) { return v.name.id; });
+  if (declared == module_.variables.end()) return std::nullopt;
+  for (const CheckRule& rule : declared->validations) {
+    if (!rule.condition || !rule.error_message) continue;
+    const Value holds = evaluate(rule.condition).value;
+    if (holds.kind() != ValueKind::Bool || holds.as_bool()) continue;
+    std::string reason = fmt::format("variable `{}` fails its validation", name);
+    if (const Value message = evaluate(rule.error_message).value;
+        message.kind() == ValueKind::String && !any(message.marks()))
+      reason += fmt::format(": {:?}", message.as_string());
+    return with_gap(StaticGap::Kind::Failed, rule.condition.range(), std::move(reason));
+  }
+  return std::nullopt;
+}
+
 StaticValue StaticScope::root_variable(const Variable& declared, SourceRange use) {
   const frontend::StaticInputs& statics = *context_.options.statics;
   const std::string name(context_.names.text(declared.name.id));
-  auto keep = [&](StaticValue result) {
-    context_.configuration.static_values.emplace_back(declared.name.id, result.value);
-    return result;
-  };
-  if (const auto planned = statics.planned.find(name); planned != statics.planned.end()) return keep({planned->second});
+  if (const auto planned = statics.planned.find(name); planned != statics.planned.end()) return {planned->second};
   // A prompt adds a value, so the sources are read again with it.
   auto read = [&](const VariableAsker& ask) {
     Diagnostics faults;
@@ -177,8 +193,8 @@ StaticValue StaticScope::root_variable(const Variable& declared, SourceRange use
   // The wrong value may be this one, and the default would select another module or state.
   if (context_.fault_of_inputs) return with_gap(StaticGap::Kind::Failed, use, "the variable values have errors");
   if (const auto given = context_.inputs->find(declared.name.id); given != context_.inputs->end())
-    return keep({given->second.value});
-  return declared.default_value ? keep(default_of(declared)) : with_gap(StaticGap::Kind::NoValue, use, name);
+    return {given->second.value};
+  return declared.default_value ? default_of(declared) : with_gap(StaticGap::Kind::NoValue, use, name);
 }
 
 StaticValue StaticScope::default_of(const Variable& declared) const {

@@ -55,6 +55,8 @@ class StaticScope {
  private:
   StaticValue resolve(std::string_view root, const std::string& name, SourceRange use);
   StaticValue variable(const std::string& name, SourceRange use);
+  // The first validation that is known to fail. A source must not be fetched for a value that is refused later.
+  std::optional<StaticValue> failed_validation(const std::string& name);
   StaticValue root_variable(const Variable& declared, SourceRange use);
   StaticValue default_of(const Variable& declared) const;
   StaticValue local(const std::string& name, SourceRange use);

@@ -1,5 +1,9 @@
 #include "frontend/terraform/lower/lower.h"
 
+#include <string>
+#include <string_view>
+#include <unordered_map>
+
 #include "frontend/terraform/lower/body.h"
 #include "frontend/terraform/lower/cycles.h"
 #include "frontend/terraform/lower/static_uses.h"
@@ -72,10 +76,12 @@ void reserve(ModuleBody& body, size_t words) {
 
 std::unique_ptr<BodyLowering> lower_modules(Shared& shared) {
   const load::Configuration& configuration = shared.configuration;
+  std::unordered_map<std::string_view, unsigned> copies;  // of a module whose computed calls differ
   for (const load::Module& module : configuration.modules) {
     auto body = std::make_unique<ModuleBody>();
     body->root = shared.program.bodies.empty();
     body->label = body->root ? "root" : module.directory;
+    if (const unsigned copy = ++copies[module.directory]; copy > 1) body->label += "#" + std::to_string(copy);
     body->directory = module.directory;
     shared.program.bodies.push_back(std::move(body));
   }

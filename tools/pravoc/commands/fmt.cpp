@@ -13,6 +13,7 @@
 #include "frontend/hcl/format.h"
 #include "frontend/hcl/redact.h"
 #include "frontend/terraform/load/files.h"
+#include "tools/driver/choose_dialect.h"
 #include "tools/driver/fix/line_diff.h"
 #include "tools/driver/fix/replace_file.h"
 #include "tools/pravoc/terminal/session.h"
@@ -92,6 +93,13 @@ class FormatCommand {
     return !error;
   }
 
+  // As with Terraform, `.tofu` files must not fail the `fmt -check` of a repository that does not use them itself.
+  static bool is_left_to_opentofu(const Path& directory, std::string_view name) {
+    return (name.ends_with(".tofu") || name.ends_with(".tofutest.hcl")) &&
+           driver::directory_dialect() != Dialect::OpenTofu &&
+           driver::directory_dialect(directory.string()) != Dialect::OpenTofu;
+  }
+
   void format_directory(const Path& directory) {
     std::error_code error;
     std::vector<std::filesystem::directory_entry> entries;
@@ -104,7 +112,7 @@ class FormatCommand {
       if (name.starts_with('.') || name.ends_with('~') || (name.starts_with('#') && name.ends_with('#'))) continue;
       if (entry.is_directory(error) && !entry.is_symlink(error)) {
         if (options_.recursive) format_directory(entry.path());
-      } else if (hcl::is_formattable(name)) {
+      } else if (hcl::is_formattable(name) && !is_left_to_opentofu(directory, name)) {
         format_path(entry.path());
       }
     }

@@ -72,7 +72,7 @@ class RequirementTree {
 
   // A test file has a line for each run with a module of its own.
   void add_test(const load::TestFile& file, bool last) {
-    std::string name = "test." + file.name.substr(0, file.name.rfind(".tftest."));
+    std::string name = "test." + file.name.substr(0, file.name.rfind('.', file.name.rfind('.') - 1));
     std::replace(name.begin(), name.end(), '/', '.');
     line("", last, name);
     const std::string indent = last ? "    " : "│   ";

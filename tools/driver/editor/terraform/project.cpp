@@ -212,9 +212,9 @@ void Project::list(Module& module, std::vector<std::string>& configuration) {
   if (const auto open = open_.find(module.directory); open != open_.end())
     for (const std::string& name : open->second) paths.insert(load::join_path(module.directory, name));
   module.other_files.clear();
-  std::set<std::string> ignored;  // of two twins, the one that the dialect does not read
+  std::set<std::string> ignored;  // the files that the dialect does not read
   for (const std::string& path : paths) {
-    if (!load::is_tofu_name(path) || !paths.contains(load::replaced_name(path))) continue;
+    if (!load::is_tofu_name(path)) continue;
     const bool reads_tofu =
         path_ == path || (path_ != load::replaced_name(path) && prefers_tofu_files(module.directory));
     ignored.insert(reads_tofu ? load::replaced_name(path) : path);

@@ -88,7 +88,7 @@ class Project {
   const Module& module(const std::string& directory);
   // The module that a file is part of, tests, or gives values to.
   const Module& owner(const Document& document);
-  // Whether the dialect reads the `.tf` or `.tofu` file of the same name instead.
+  // Whether it is a `.tofu` file that the dialect ignores, or a `.tf` file that one replaces.
   bool is_ignored_twin(const Document& document);
   // The owner, with the modules that its tests run.
   const Modules& consumers(const Document& document);
