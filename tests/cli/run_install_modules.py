@@ -104,6 +104,8 @@ def of_tests(root, site):
                                  'run "reg" {\n  module {\n    source  = "reg.example.com/acme/net/aws"\n'
                                  '    version = "1.0.0"\n  }\n}\n'})
     pair.both("init", **site.settings)
+    answer = pair.run(PRAVOC, pair.ours, "test", **site.settings)
+    expect("runs use the installed modules", "Success! 3 passed" in answer.stdout, answer)
 
 
 def told_faults(root, site):

@@ -20,7 +20,8 @@ def suite(main, *tests, more=None, arguments=(), environment=None):
 
 ECHO = variable("v", default='"default"') + data("a", input="var.v") + output("v", "var.v") + \
     output("late", "terraform_data.a.output") + output("nothing", "null")
-HELPER = {"helper/main.tf": variable("h", default='"helper"') + logged("h", "var.h") + output("h", "terraform_data.h.output")}
+HELPER = {"helper/main.tf": variable("h", default='"helper"') + logged("h", "var.h") +
+          output("h", "terraform_data.h.output")}
 CHILD = {"child/main.tf": variable("n", rule("validation", "var.n < 50"), default="1") + data("c", input="var.n") +
          output("n", "var.n") + output("s", '"hidden"', sensitive="true")}
 CHECKED = (
@@ -52,10 +53,12 @@ CASES = {
         ECHO + 'locals {\n  l = [1, 2]\n}\n' + data("many", count="2", input="count.index") +
         data("none", count="0") + data("keyed", for_each='toset(["x"])', input="each.key") +
         block('module "child"', source='"./child"') + block('module "children"', source='"./child"', count="2"),
-        run("a", expect('output.late == "default"'), expect("local.l[1] == 2"), expect("length(terraform_data.none) == 0"),
+        run("a", expect('output.late == "default"'), expect("local.l[1] == 2"),
+            expect("length(terraform_data.none) == 0"),
             expect("terraform_data.many[1].output == 1"), expect('terraform_data.keyed["x"].output == "x"'),
             expect("module.child.n == 1"), expect("length(module.children) == 2"), expect("output.nothing == null"),
-            expect('path.module == "."'), expect('terraform.workspace == "default"'), expect('module.child.s == "hidden"'),
+            expect('path.module == "."'), expect('terraform.workspace == "default"'),
+            expect('module.child.s == "hidden"'),
             expect('fileexists("${path.module}/main.tf")')) +
         run("unchanged", expect("terraform_data.many[*].output == [0, 1]")) +
         plan("planned", expect('output.late == "default"'), expect("run.a.nothing == null")),
@@ -91,7 +94,8 @@ CASES = {
         plan("run", variables(v='upper("run")'), expect('output.v == "RUN"')) +
         plan("from_file", variables(v='"${var.v}!"'), expect('var.v == "file!"')) +
         plan("from_run", variables(v="run.run.v"), expect('var.v == "RUN"')),
-        variables(extra="1") + plan("undeclared", variables(more="2"), expect("var.extra == 1"), expect("var.more == 2")),
+        variables(extra="1") +
+        plan("undeclared", variables(more="2"), expect("var.extra == 1"), expect("var.more == 2")),
         plan("sibling", variables(w='"x"', v="var.w")) + plan("next"),
         variables(w='"x"', v='"${var.w}y"') + plan("file_sibling", expect('var.v == "xy"')),
         variables(w="var.v", v="var.w") + plan("cycle") + plan("next"),
@@ -117,9 +121,11 @@ CASES = {
         plan("provider_function", variables(v="provider::terraform::encode_expr(1)")) + plan("next"),
         plan("unused_error", variables(w="[][0]")) + plan("next")),
     "declared_twice": suite(ECHO, variable("d", default="5") + variables(d="6") + plan("a")),
-    "required": suite(variable("r") + logged("a"), run("missing") + run("next"), run("given", variables(r="1")) + run("missing")),
+    "required": suite(variable("r") + logged("a"), run("missing") + run("next"), run("given", variables(r="1")) +
+                      run("missing")),
     "precedence": suite(
-        "".join(variable(name, default='"default"') for name in "abcdefg") + variable("l", type="list(number)", default="[]") +
+        "".join(variable(name, default='"default"') for name in "abcdefg") +
+        variable("l", type="list(number)", default="[]") +
         output("all", 'join(" ", [var.a, var.b, var.c, var.d, var.e, var.f, var.g])'),
         variables(f='"file"') + plan("a", expect('output.all == ""', "output.all"), expect("var.l[0] == 1")),
         plan("undeclared", expect('var.x == "1"'), expect("var.y == 2"), expect('var.z == "[3]"')),
@@ -134,14 +140,16 @@ CASES = {
     "declared": suite(
         ECHO,
         variable("x", type="list(number)") + plan("typed", variables(v="var.x[0]"), expect("var.v == 1")),
-        variable("d", default="5", type="string") + plan("default", variables(v="var.d"), expect("var.v == 0", "jsonencode(var.v)")),
+        variable("d", default="5", type="string") +
+        plan("default", variables(v="var.d"), expect("var.v == 0", "jsonencode(var.v)")),
         variable("v", default='"declared"') + plan("input", expect("var.v == 0", "var.v")),
         variable("r") + plan("unused") + plan("required", variables(v="var.r")) + plan("next"),
         variable("v") + plan("required_input") + plan("next"),
         variable("x", sensitive="true") + plan("sensitive", expect("issensitive(var.x)")),
         variable("y", rule("validation", 'var.y == "no"')) + plan("validated", variables(v="var.y")) + plan("next"),
         variable("y", type="number") + plan("mistyped", variables(v="var.y")) + plan("next"),
-        variable("o", type="object({a = optional(number, 3)})", default="{}") + plan("optional", expect("var.o.a == 3")),
+        variable("o", type="object({a = optional(number, 3)})", default="{}") +
+        plan("optional", expect("var.o.a == 3")),
         arguments=["-var=x=[1]", "-var=y=yes"]),
     "expected_plan": suite(
         CHECKED, failing(1, "var.n"), failing(2, "terraform_data.pre"), failing(3, "terraform_data.post"),
@@ -150,14 +158,17 @@ CASES = {
         failing(1, "var.n, var.m"), failing(1, "var.m"), failing(50, "var.n"), failing(0, "var.absent"),
         failing(0, "terraform_data.absent"), failing('"x"', "var.n"),
         failing(1, "var.n", expect("var.n == 1")), failing(1, "var.n", expect("var.m == 1")),
-        failing(1, "var.n", expect("local.twice == 2")), failing(1, "var.n", expect('terraform_data.first.input == "first"')),
-        failing(2, "terraform_data.pre", expect('output.plain == "plain"'), expect('terraform_data.first.input == "first"')),
+        failing(1, "var.n", expect("local.twice == 2")),
+        failing(1, "var.n", expect('terraform_data.first.input == "first"')),
+        failing(2, "terraform_data.pre", expect('output.plain == "plain"'),
+                expect('terraform_data.first.input == "first"')),
         failing(2, "terraform_data.pre", expect("terraform_data.pre.input == null")),
         failing(5, "output.o", expect("output.o == 5")), failing(6, "check.c", expect("output.o == 5")),
         failing(2, "terraform_data.pre") + plan("outputs", expect("run.a.plain == 0", "jsonencode(keys(run.a))")),
         failing(0, "var.n", expect("var.n == 9")), failing(1, "var.n, var.n"), failing(2, "terraform_data.pre.id"),
         more=CHILD),
-    "expected_unknown": suite(CHECKED + LATE, failing(7, "check.late"), failing(0, ""), failing(1, "var.n"), more=CHILD),
+    "expected_unknown": suite(CHECKED + LATE, failing(7, "check.late"), failing(0, ""), failing(1, "var.n"),
+                              more=CHILD),
     "expected_apply": suite(
         CHECKED + LATE, *(failing(n, expected, command="apply") for n, expected in [
             (1, "var.n"), (2, "terraform_data.pre"), (3, "terraform_data.post"), (5, "output.o"), (6, "check.c"),
@@ -168,13 +179,15 @@ CASES = {
     "states": suite(
         variable("v", default='"main"') + logged("a", "var.v") + output("id", "terraform_data.a.id"),
         run("setup", module("./helper")) + run("main") + run("other", variables(v='"other"'), state_key='"other"') +
-        run("again", module("./helper"), expect('output.h == "helper"')) + run("same", expect("output.id == run.main.id")) +
+        run("again", module("./helper"), expect('output.h == "helper"')) +
+        run("same", expect("output.id == run.main.id")) +
         plan("last", module("./helper"), variables(h='"planned"')),
         run("a", module("./helper"), state_key='"k"') + run("b", state_key='"k"'),
         run("a") + run("b", module("./helper"), state_key='""'),
         run("a", module("./helper")) + run("b", module("./helper/")) + run("c", module("./tests/../helper")),
         run("a") + run("b", module("./"), expect("output.id != run.a.id")),
-        run("a", module("./helper")) + run("b", variables(v="run.a.h")) + run("c", module("./helper"), variables(h="run.b.id != 0")),
+        run("a", module("./helper")) + run("b", variables(v="run.a.h")) +
+        run("c", module("./helper"), variables(h="run.b.id != 0")),
         run("a", module("./helper"), expect('path.module == ""', '"${path.module} ${path.root}"')),
         run("a") + run("b", module("./helper")) + run("c", variables(v="[][0]")) + run("d"),
         run("a") + run("b", module("./helper")) + plan("c"),
@@ -186,7 +199,8 @@ CASES = {
             expect("output.b == run.all.b")) +
         run("refresh", block("plan_options", mode="refresh-only"), expect("output.a == run.replace.a")) +
         plan("stale", block("plan_options", refresh="false"), expect("output.b == run.all.b")),
-        run("part", block("plan_options", target="[terraform_data.a]"), expect('terraform_data.b.input == "b"')) + plan("next"),
+        run("part", block("plan_options", target="[terraform_data.a]"), expect('terraform_data.b.input == "b"')) +
+        plan("next"),
         run("part", block("plan_options", target="[terraform_data.a]"), expect("output.b == null")) + plan("next"),
         plan("absent", block("plan_options", target="[terraform_data.absent]")) + plan("next"),
         plan("no_address", block("plan_options", target="[var.x]")) + plan("next"),
@@ -199,7 +213,8 @@ CASES = {
         variables(e='"marked-e"') + run("a", expect("issensitive(output.declared)"), expect("issensitive(var.s)")) +
         plan("b", expect("issensitive(run.a.declared)")) + plan("c", expect('var.s == "x"', "var.s")) +
         plan("d", expect('var.e == "x"', "var.e")) + plan("e", expect('[run.a.s] == ["x"]')),
-        variables(e="1") + run("a") + run("passed", variables(v="run.a.s"), expect("issensitive(var.v)"), expect("issensitive(terraform_data.a.input)")),
+        variables(e="1") + run("a") + run("passed", variables(v="run.a.s"), expect("issensitive(var.v)"),
+                                          expect("issensitive(terraform_data.a.input)")),
         variables(w='sensitive("marked-w")', e="1") + run("a", variables(v="var.w"), expect("issensitive(var.v)")),
         run("a", variables(e='"marked-given"'), expect("length(var.e) == 12")),
         variable("x", ephemeral="true", default='"marked-x"') + run("a", variables(v="var.x")) + plan("next"),
@@ -207,7 +222,8 @@ CASES = {
         run("a", module("./echo")) + run("b", module("./echo"), variables(v='sensitive("marked-v")')) + plan("next"),
         more={"echo/main.tf": ECHO}),
     "providers": suite(
-        block("terraform", block("required_providers", aws='{ source = "hashicorp/random", configuration_aliases = [aws.b] }')) +
+        block("terraform",
+              block("required_providers", aws='{ source = "hashicorp/random", configuration_aliases = [aws.b] }')) +
         block('resource "random_id" "a"', byte_length="1", provider="aws") +
         block('resource "random_id" "b"', byte_length="1", provider="aws.b"),
         run("none"),
@@ -217,7 +233,8 @@ CASES = {
         block('provider "aws"', alias='"x"') + run("absent", providers="{ aws.b = aws.y }") + run("next"),
         block('provider "aws"', alias='"b"', absent="1") + run("wrong") + run("next"),
         block('provider "aws"', alias='"b"') + block('provider "null"', absent="1") + run("unused"),
-        block('provider "aws"', alias='"b"') + block('provider "aws"', alias='"c"', absent="var.absent") + run("unused")),
+        block('provider "aws"', alias='"b"') + block('provider "aws"', alias='"c"', absent="var.absent") +
+        run("unused")),
     "provider_values": suite(
         KEY, proxy("var.u") + plan("no_default"), variables(w='"http://x"') + proxy("var.w") + plan("file"),
         proxy("var.w") + plan("run", variables(w='"http://x"')), proxy("run.a.u") + plan("a") + plan("b"),
@@ -226,7 +243,8 @@ CASES = {
         more=HELPER),
     "provider_of_later_runs": suite(
         block('resource "tls_private_key" "k"', algorithm='"ED25519"', provider="tls.late") +
-        block("terraform", block("required_providers", tls='{ source = "hashicorp/tls", configuration_aliases = [tls.late] }')),
+        block("terraform",
+              block("required_providers", tls='{ source = "hashicorp/tls", configuration_aliases = [tls.late] }')),
         proxy("run.setup.u", alias='"late"') + run("setup", module("./key")) + run("main"), more={"key/main.tf": KEY}),
     "postcondition_in_plan": suite(
         variable("n") + data("a", block("lifecycle", rule("postcondition", "self.input != 1")), input="var.n") +
@@ -235,7 +253,8 @@ CASES = {
           for name in "ab")),
     "provider_replaced": suite(
         KEY + proxy('"bad"'),
-        proxy('"http://x"') + plan("by_name"), proxy('"http://x"', alias='"z"') + plan("passed", providers="{ tls = tls.z }")),
+        proxy('"http://x"') + plan("by_name"), proxy('"http://x"', alias='"z"') +
+        plan("passed", providers="{ tls = tls.z }")),
     "alias_of_the_test": suite(block('resource "random_id" "a"', provider="random.x", byte_length="1"),
                                block('provider "random"', alias='"x"') + run("a"), run("b")),
     "validated_without_instances": suite(block('resource "random_string" "a"', count="0", length="0"), plan("a")),
@@ -246,7 +265,8 @@ CASES = {
         variables(w="1") + plan("a", variables(w="2", v="var.w"), expect("var.v == 0", "var.v")),
         plan("a", expect("check.c == 1")), variables(v="run.absent.v") + plan("a")),
     "ephemeral": suite(
-        block('ephemeral "random_password" "p"', length="5") + "locals {\n  l = ephemeral.random_password.p.result\n}\n" +
+        block('ephemeral "random_password" "p"', length="5") +
+        "locals {\n  l = ephemeral.random_password.p.result\n}\n" +
         output("e", "local.l", ephemeral="true") + variable("e", ephemeral="true", default='""'),
         plan("local", expect("length(local.l) == 5")) + plan("output", expect("length(output.e) == 5")),
         run("local", variables(e="1"), expect("length(local.l) == 5")),
@@ -259,7 +279,8 @@ CASES = {
     "checks_of_modules": suite(
         variable("n", default="1") + block('module "child"', source='"./c"', n="var.n"), plan("unknown"), run("known"),
         run("failed", variables(n="2")), run("not_the_root", variables(n="2"), expect_failures="[check.c]"),
-        more={"c/main.tf": variable("n") + data("a", input="var.n") + block('check "c"', expect("terraform_data.a.output == 1"))}),
+        more={"c/main.tf": variable("n") + data("a", input="var.n") +
+              block('check "c"', expect("terraform_data.a.output == 1"))}),
     "computed_source": suite(
         variable("d", const="true") + block('module "m"', source='"./${var.d}"'),
         variable("other") + plan("a", expect("module.m.n == var.other")), more=CHILD,
@@ -269,9 +290,11 @@ CASES = {
               expect("data.terraform_remote_state.s.backend == 1")),
         *(step("a", expect_failures=expected) for step in (run, plan) for expected in ("[]", "[check.c]"))),
     "expected_late": suite(
-        variable("n", rule("validation", "var.n != terraform_data.a.output"), default="1") + variable("k", default="0") +
+        variable("n", rule("validation", "var.n != terraform_data.a.output"), default="1") +
+        variable("k", default="0") +
         data("a", input="var.k") + output("o", "1", rule("precondition", "terraform_data.a.output != 2")) +
-        data("keyed", block("lifecycle", rule("precondition", 'var.k != 4 || each.key != "x"')), for_each='toset(["x", "y"])') +
+        data("keyed", block("lifecycle", rule("precondition", 'var.k != 4 || each.key != "x"')),
+             for_each='toset(["x", "y"])') +
         block('data "terraform_remote_state" "s"', block("lifecycle", rule("precondition", "var.k != 3")),
               backend='"local"', count="var.k == 3 ? 1 : 0"),
         run("variable", variables(k="1"), expect_failures="[var.n]"),
@@ -283,13 +306,17 @@ CASES = {
                     run("a", expect("terraform_data.a.output == local.id"))),
     "parallel": suite(
         ECHO,
-        block("test", parallel="true") + run("a", state_key='"a"') + run("b", variables(v="run.a.late"), state_key='"b"') +
+        block("test", parallel="true") + run("a", state_key='"a"') +
+        run("b", variables(v="run.a.late"), state_key='"b"') +
         run("c", expect("var.v == 1"), state_key='"c"') + run("d", parallel="false") + run("e"),
-        block("test", parallel="true") + run("a", variables(v="[][0]")) + run("b") + run("c", parallel="false", state_key='"c"')),
+        block("test", parallel="true") + run("a", variables(v="[][0]")) + run("b") +
+        run("c", parallel="false", state_key='"c"')),
     "destroy_fails": suite(
-        data("a", block('provisioner "local-exec"', when="destroy", command='"false"')) + logged("b"), run("a"), plan("b")),
+        data("a", block('provisioner "local-exec"', when="destroy", command='"false"')) + logged("b"), run("a"),
+        plan("b")),
     "protected": suite(data("a", block("lifecycle", prevent_destroy="true")), run("a")),
-    "apply_fails": suite(logged("a") + data("b", block('provisioner "local-exec"', command='"false"'), input="terraform_data.a.id"),
+    "apply_fails": suite(logged("a") +
+                         data("b", block('provisioner "local-exec"', command='"false"'), input="terraform_data.a.id"),
                          run("a") + run("next")),
     "json": suite(ECHO, more={"tests/j.tftest.json": json.dumps({
         "variables": {"v": "file"}, "run": {
@@ -302,7 +329,8 @@ CASES = {
     "filter_dot": suite(ECHO, run("a"), arguments=["-filter=./tests/t00.tftest.hcl"]),
     "directory": suite(ECHO, run("a"), more={"other/o.tftest.hcl": run("o")}, arguments=["-test-directory=other"]),
     "directory_outside": suite(ECHO, run("a"), arguments=["-test-directory=../other"]),
-    "invalid_module": suite(ECHO + output("bad", "var.absent"), run("a") + run("b"), run("c", module("./helper")), more=HELPER),
+    "invalid_module": suite(ECHO + output("bad", "var.absent"), run("a") + run("b"), run("c", module("./helper")),
+                            more=HELPER),
     "invalid_helper": suite(ECHO, run("a") + run("b", module("./bad")) + run("c"), run("d"),
                             more={"bad/main.tf": output("bad", "var.absent")}),
     "only_tests": Case({"a.tftest.hcl": run("a", module("./helper")) + run("b"), **HELPER}),

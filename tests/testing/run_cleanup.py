@@ -12,7 +12,7 @@ import time
 
 from suite_results import events_of, execute, peers, write_files
 from expectations import expect, main
-from suites import block, data, module, output, plan, run, variable, variables
+from suites import block, data, expect as condition, module, output, plan, run, variable, variables
 
 PROGRAM = os.environ.get("PRAVOC_WITH_TEST_PROVIDER")
 
@@ -28,7 +28,8 @@ def gate(name, **arguments):
 
 
 FILES = {
-    "setup/main.tf": ledger("base") + output("id", "ledger_object.base.id") + output("secret", '"marked"', sensitive="true"),
+    "setup/main.tf": ledger("base") + output("id", "ledger_object.base.id") +
+    output("secret", '"marked"', sensitive="true"),
     "main.tf": variable("base") + ledger("first", gate("destroy", when="destroy"), links="var.base") +
     data("pause", gate("create"), input="ledger_object.first.id") + ledger("last", links="terraform_data.pause.id"),
     "a.tftest.hcl": run("setup", module("./setup")) + run("main", variables(base="run.setup.id")) +
@@ -47,7 +48,8 @@ class Project:
 
     def start(self, *holds, arguments=()):
         write_files(self.path, {f"hold-{name}": "" for name in holds})
-        self.process = subprocess.Popen([PROGRAM, "test", *arguments], cwd=self.path, env=peers.environment(), text=True,
+        self.process = subprocess.Popen([PROGRAM, "test", *arguments], cwd=self.path, env=peers.environment(),
+                                        text=True,
                                         stdout=subprocess.PIPE, stderr=subprocess.PIPE, start_new_session=True)
 
     def reach(self, name):
@@ -77,7 +79,8 @@ class Project:
     def expect_clean(self, what, answer):
         expect(f"{what}: nothing is left, but there are {self.objects()}",
                not self.objects() and not (self.path / ".pravoc-test").exists(), answer)
-        expect(f"{what}: the real state is untouched", (self.path / "terraform.tfstate").read_text() == FILES["terraform.tfstate"],
+        expect(f"{what}: the real state is untouched",
+               (self.path / "terraform.tfstate").read_text() == FILES["terraform.tfstate"],
                answer)
 
     def expect_recovery(self, what):
@@ -93,7 +96,8 @@ def success(path):
     answer = project.test()
     log = [line.split()[1:] for line in (path / "ledger.log").read_text().splitlines() if line.startswith("end")]
     created, deleted = ([name for action, name in log if action == wanted] for wanted in ("create", "delete"))
-    expect("objects are destroyed in reverse order", answer.returncode == 0 and len(created) == 3 and deleted == created[::-1], answer)
+    expect("objects are destroyed in reverse order", answer.returncode == 0 and len(created) == 3 and
+           deleted == created[::-1], answer)
     project.expect_clean("success", answer)
     expect("there is nothing to clean up", project.test("-cleanup").stdout == "Nothing to clean up.\n", answer)
 
@@ -114,9 +118,11 @@ def failed_destroy(path):
            [entry["failed_resources"] for entry in left] == [[{"instance": "ledger_object.first"}]], answer)
     listed = execute(PROGRAM, path, "state", "list", f"-state={left[0]['state_file']}")
     expect("the file is an ordinary state", listed.stdout == "ledger_object.first\n", listed)
-    expect("only the user can read it", not any(file.stat().st_mode & 0o077 for file in path.glob(".pravoc-test/*/*.tfstate")), "")
+    expect("only the user can read it",
+           not any(file.stat().st_mode & 0o077 for file in path.glob(".pravoc-test/*/*.tfstate")), "")
     answer = project.test("-cleanup", LEDGER_FAIL="delete first")
-    expect("a clean-up that fails says so", answer.returncode == 1 and "  - ledger_object.first\n" in answer.stderr, answer)
+    expect("a clean-up that fails says so", answer.returncode == 1 and "  - ledger_object.first\n" in answer.stderr,
+           answer)
     write_files(path, {"a.tftest.hcl": run("other")})
     answer = project.test("-cleanup")
     expect("it needs the run", answer.returncode == 1 and "[test-state-orphaned]" in answer.stderr, answer)
@@ -154,8 +160,10 @@ def interrupted_twice(path):
     project.reach("destroy")
     project.interrupt()
     answer = project.finish()
-    expect("a second interrupt lists what is left", answer.returncode == 1 and project.objects() == ["base", "first"] and
-           all(text in answer.stderr for text in ("- ledger_object.base", "- ledger_object.first", "test -cleanup")), answer)
+    expect("a second interrupt lists what is left", answer.returncode == 1 and
+           project.objects() == ["base", "first"] and
+           all(text in answer.stderr for text in ("- ledger_object.base", "- ledger_object.first", "test -cleanup")),
+           answer)
     project.expect_recovery("two interrupts")
 
 
@@ -212,9 +220,26 @@ def parallel(path):
     project.expect_clean("parallel", answer)
 
 
+def provider_inputs(path):
+    """A provider of the test file gets a run's output, also from -cleanup, and its ephemeral input is never stored."""
+    config = block('provider "echo"', data="{ id = run.setup.id, length = length(var.token) }")
+    project = Project(path, {
+        "main.tf": block('resource "echo" "e"') + ledger("a") + block('provider "echo"', data='"of the module"'),
+        "a.tftest.hcl": variable("token", ephemeral="true") + config + run("setup", module("./setup")) +
+        run("main", condition("echo.e.data == { id = run.setup.id, length = 9 }"))})
+    answer = project.test(LEDGER_FAIL="delete a", TF_VAR_token="zq7-token")
+    expect("the provider is replaced", "2 passed, 0 failed" in answer.stdout and project.objects() == ["a"], answer)
+    expect("no file has the token", not any("zq7" in file.read_text() for file in path.glob(".pravoc-test/*/*")),
+           answer)
+    answer = project.test("-cleanup")
+    expect("-cleanup needs the variable again", answer.returncode == 1 and "[missing-variable]" in answer.stderr,
+           answer)
+    project.expect_clean("provider inputs", project.test("-cleanup", TF_VAR_token="other"))
+
+
 def body(directory):
     for scenario in (success, failed_apply, failed_destroy, interrupted, interrupted_cleanup, interrupted_twice, killed,
-                     killed_at_any_time, encrypted, parallel):
+                     killed_at_any_time, encrypted, parallel, provider_inputs):
         scenario(pathlib.Path(directory, scenario.__name__))
 
 

@@ -17,10 +17,12 @@ RECORDED = pathlib.Path(__file__).with_name("recorded.json")
 # What pravoc gives where it differs on purpose (docs/reference/deviations.md, "Tests"). None: anything.
 DIFFERENT = {
     "states": {
-        "tests/t00.tftest.hcl": "pass: setup=pass main=pass other=pass again=pass same=pass last=pass ~same ~again ~other",
+        "tests/t00.tftest.hcl":
+            "pass: setup=pass main=pass other=pass again=pass same=pass last=pass ~same ~again ~other",
         "tests/t07.tftest.hcl": "error: a=pass b=pass c=error d=skip ~b ~a",
         "tests/t08.tftest.hcl": "pass: a=pass b=pass c=pass ~b ~a"},
-    "providers": {"tests/t04.tftest.hcl": "error: absent=error next=skip", "tests/t06.tftest.hcl": "pass: unused=pass ~unused",
+    "providers": {"tests/t04.tftest.hcl": "error: absent=error next=skip",
+                  "tests/t06.tftest.hcl": "pass: unused=pass ~unused",
                   "summary": None},
     "filter_dot": {"tests/t00.tftest.hcl": "pass: a=pass ~a", "summary": None},
 }

@@ -47,16 +47,19 @@ def forms(root):
         text = execute(program, path, "test", "-no-color", "-junit-xml=report.xml")
         events = events_of(without_ids(execute(program, path, "test", "-json", "-verbose").stdout))
         # Only pravoc leaves out the plan of a run that has not planned anything.
-        events = [comparable(event) for event in events[1:] if (event["type"], event.get("@testrun")) != ("test_plan", "c")]
+        events = [comparable(event)
+                  for event in events[1:] if (event["type"], event.get("@testrun")) != ("test_plan", "c")]
         seen.append({"text": (text.returncode, text.stdout), "events": events,
                      "junit": outline(ElementTree.parse(path / "report.xml").getroot())})
     for form in ("text", "junit"):
         require(f"the {form} is Terraform's", seen[0][form] == seen[1][form], f"{seen[0][form]}\n  {seen[1][form]}")
     different = [pair for pair in zip(seen[0]["events"], seen[1]["events"]) if pair[0] != pair[1]]
-    require("the events are Terraform's", len(seen[0]["events"]) == len(seen[1]["events"]) and not different, str(different))
+    require("the events are Terraform's", len(seen[0]["events"]) == len(seen[1]["events"]) and not different,
+            str(different))
     require("a failed assertion shows the difference", re.search(r"-    2\n.*\+    3\n", text.stderr), text)
     verbose = execute(PRAVOC, path, "test", "-verbose")
-    require("-verbose shows states and plans", "# terraform_data.a:" in verbose.stdout and "No changes." in verbose.stdout, verbose)
+    require("-verbose shows states and plans", "# terraform_data.a:" in verbose.stdout and
+            "No changes." in verbose.stdout, verbose)
 
 
 DIAGNOSTICS = {
@@ -79,18 +82,22 @@ def diagnostics(root):
     found = {(event["@testfile"], event["diagnostic"]["code"], event["diagnostic"]["range"]["filename"])
              for event in events_of(answer.stdout) if event["type"] == "diagnostic"}
     for code in DIAGNOSTICS:
-        require(f"{code} is reported in its file", (f"{code}.tftest.hcl", code, f"{code}.tftest.hcl") in found, str(found))
+        require(f"{code} is reported in its file", (f"{code}.tftest.hcl", code, f"{code}.tftest.hcl") in found,
+                str(found))
     answer = execute(PRAVOC, path, "test", "-filter=absent")
-    require("a filter without a file is a warning", answer.returncode == 0 and "[test-filter-unmatched]" in answer.stderr, answer)
+    require("a filter without a file is a warning", answer.returncode == 0 and
+            "[test-filter-unmatched]" in answer.stderr, answer)
     for option in ("-cloud-run=x", "-junit-xml=absent/report.xml"):
         answer = execute(PRAVOC, path, "test", "-filter=unused-run-variable.tftest.hcl", option)
         require(f"{option} is an error", answer.returncode == 1 and "error: " in answer.stderr, answer)
 
 
 def marked_values(root):
-    subjects = ["var.s", "var.e", "output.s", "terraform_data.a", "run.first", "[var.s]", "{ (var.s) = 1 }", "var.declared"]
+    subjects = ["var.s", "var.e", "output.s", "terraform_data.a", "run.first", "[var.s]", "{ (var.s) = 1 }",
+                "var.declared"]
     path = write_files(root, {
-        "main.tf": variable("s", sensitive="true") + variable("e", ephemeral="true") + data("a", input="{ k = var.s }") +
+        "main.tf": variable("s", sensitive="true") + variable("e", ephemeral="true") +
+        data("a", input="{ k = var.s }") +
         output("s", "{ (var.s) = var.s }", sensitive="true") + variable("typed", type="map(number)", default="{}"),
         "a.tftest.hcl": variable("declared", sensitive="true") + run("first") +
         "".join(step(f"{step.__name__}{index}", expect(f"{subject} == 1", f"jsonencode({subject})"))
