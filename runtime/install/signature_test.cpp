@@ -87,7 +87,7 @@ TEST_CASE("a trust signature by another key, or of another text, is an error") {
 
 TEST_CASE("the embedded partner key can be loaded") {
   REQUIRE(openpgp::library_fault().empty());
-  CHECK(openpgp::verify("", openpgp::dearmor(kTrustSignature).value_or(""),
+  CHECK(openpgp::verify("text", openpgp::dearmor(kTrustSignature).value_or(""),
                         openpgp::dearmor(kHashiCorpPartnerKey).value_or(""))
             .kind == openpgp::Verdict::Kind::UnknownIssuer);
 }

@@ -13,11 +13,11 @@ from expectations import PRAVOC, expect, main  # noqa: E402
 import peers  # noqa: E402
 from site_of_packages import Site, zip_of  # noqa: E402
 
-# Of Terraform's lines, only these explain something that pravoc has no reason to say.
-OMITTED = ("Partner and community providers", "terraform.io/builtin/terraform")
+# Two explanations that only Terraform gives, and pravoc's remark that the scripts of the site are no plugins.
+OMITTED = ("Partner and community providers", "terraform.io/builtin/terraform", "- the provider `")
 PROGRESS = re.compile(r"^(?:- (?!Obtained)|Downloading |Initializing |Upgrading ).*"
                       r"|^Successfully configured the backend \S+!"
-                      r"|^Terraform has been successfully initialized!|(?:(?<=Error: )|(?<=Terraform: ))Failed to .*", re.M)
+                      r"|^Terraform has been successfully initialized!|(?<=Error: )Failed to [\w ]*", re.M)
 
 
 class Both(Pair):
@@ -51,7 +51,7 @@ def events(answer):
 
 
 def progress(answer):
-    return sorted(line for line in PROGRESS.findall(answer.stdout + answer.stderr) if not line[2:].startswith(OMITTED))
+    return sorted(line for line in PROGRESS.findall(answer.stdout + answer.stderr) if not any(words in line for words in OMITTED))
 
 
 def configuration(site, version, state):

@@ -148,6 +148,7 @@ def check_case(registry, with_peers, number, case):
         words = case.terraform if dialect == "terraform" or case.opentofu is ... else case.opentofu
         what, ours = f"{case.name}, {dialect}", registry.directory(f"{number}-{dialect}", source)
         answer = registry.run(PRAVOC, ours, "init", PRAVO_DIALECT=dialect, **case.environment)
+        answer.stderr = re.sub(r"note: dialect: .*\n", "", answer.stderr)
         if with_peers:
             compare_with_peer(registry, what, case, source, peer, ours, answer)
         if words is None:

@@ -163,7 +163,7 @@ void run_init(const InitOptions& options, Session& session) {
   if (compilation->is_terraform())
     if (const std::optional<std::string> notice =
             driver::dialect_notice_for_init(*compilation, state ? &*state : nullptr))
-      print_note(*notice);
+      options.json ? ui.say(*notice) : print_note(*notice);
   driver::ProviderInstallOptions providers;
   providers.upgrade = options.upgrade;
   providers.read_only_lock = !options.lockfile.empty();

@@ -1,8 +1,8 @@
 #include "tools/pravoc/ui/install_lines.h"
 
-#include <fmt/format.h>
+#include <string_view>
 
-#include "ir/diagnostics/install.h"
+#include <fmt/format.h>
 
 namespace pravo::cli {
 
@@ -74,17 +74,6 @@ std::string install_line(const InstallEvent& event, InstallWording wording, Dial
       return always("- {0} in {2}");
   }
   return {};
-}
-
-std::string_view install_error_title(const Diagnostic& diagnostic) {
-  const DiagnosticKind kind = diagnostic.kind;
-  if (kind == diag::ProviderNotFound.kind || kind == diag::NoAcceptableVersion.kind ||
-      kind == diag::LockedVersionRefused.kind)
-    return "Failed to query available provider packages";
-  if (kind == diag::ProviderNotInstalled.kind || kind == diag::ProviderChecksum.kind ||
-      kind == diag::ProviderSignature.kind)
-    return "Failed to install provider";
-  return kind == diag::ModuleNotFetched.kind ? "Failed to download module" : "";
 }
 
 }  // namespace pravo::cli

@@ -4,10 +4,8 @@
 
 #include <cstdint>
 #include <string>
-#include <string_view>
 
 #include "ir/base/dialect.h"
-#include "ir/diagnostics/diagnostics.h"
 #include "runtime/install/observer.h"
 
 namespace pravo::cli {
@@ -20,8 +18,5 @@ enum class InstallWording : uint8_t {
 
 // Empty if the event has no line in this wording.
 std::string install_line(const install::InstallEvent& event, InstallWording wording, Dialect dialect);
-
-// Terraform's summary of an error of `init`, by which wrappers decide whether to retry. Empty if there is none.
-std::string_view install_error_title(const Diagnostic& diagnostic);
 
 }  // namespace pravo::cli

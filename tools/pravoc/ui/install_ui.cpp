@@ -1,10 +1,13 @@
 #include "tools/pravoc/ui/install_ui.h"
 
 #include <utility>
+#include <vector>
 
 #include <fmt/format.h>
 
-#include "tools/pravoc/ui/report.h"
+#include "tools/pravoc/ui/diagnostic_list.h"
+#include "tools/pravoc/ui/render_text.h"
+#include "tools/pravoc/ui/terraform_titles.h"
 
 namespace pravo::cli {
 
@@ -58,11 +61,10 @@ void InstallUi::show_heading() {
 void InstallUi::report(const driver::Compilation& compilation) {
   clear_status();
   if (json_) return json_->report(compilation, compilation.diags);
-  report_text(session_, compilation);
-  std::set<std::string_view> titles;
-  for (const Diagnostic& diagnostic : compilation.diags.all())
-    if (const std::string_view title = install_error_title(diagnostic); !title.empty() && titles.insert(title).second)
-      session_.err().write(fmt::format("note: in Terraform: {}\n", title));
+  std::vector<Diagnostic> shown(compilation.diags.all().begin(), compilation.diags.all().end());
+  if (!compilation.is_specification()) add_terraform_titles(shown);
+  RenderContext context{compilation.sources, compilation.prefix, session_.err()};
+  if (!shown.empty()) session_.err().write(render_list(context, session_.display, shown));
 }
 
 void InstallUi::fault(std::string_view text) {

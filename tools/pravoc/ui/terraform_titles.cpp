@@ -70,6 +70,7 @@ constexpr Title kTitles[] = {
     {diag::NoAcceptableVersion.kind, "Failed to query available provider packages"},
     {diag::ProviderNotInstalled.kind, "Failed to install provider"},
     {diag::ProviderChecksum.kind, "Failed to install provider"},
+    {diag::ProviderSignature.kind, "Failed to install provider"},
     {diag::ModuleNotFetched.kind, "Failed to download module"},
 };
 
