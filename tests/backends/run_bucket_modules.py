@@ -105,7 +105,7 @@ def s3_hosts_and_keys(root, recorder, requests):
     keys = "aws_access_key_id=INLINEID&aws_access_key_secret=inlinesecret&aws_access_token=inlinetoken"
     rows = (("s3.amazonaws.com/b-1/m.zip", "AMBIENT", "us-east-1", "ambient-token"),
             ("b-1.s3-eu-west-1.amazonaws.com/m.zip", "AMBIENT", "eu-west-1", "ambient-token"),
-            ("b-1.s3.eu-west-2.amazonaws.com/m.zip?aws_profile=other", "PROFILE", "eu-west-2", None),
+            ("b-1.s3.eu-west-2.amazonaws.com/m.zip//sub/?aws_profile=other", "PROFILE", "eu-west-2", None),
             (f"b-1.s3.amazonaws.com/m.zip?{keys}", "INLINEID", "us-east-1", "inlinetoken"),
             (f"s3::{recorder.url}/b-1/m.zip?region=local&{keys}", "INLINEID", "local", "inlinetoken"))
     for number, (source, key, region, token) in enumerate(rows):

@@ -1,5 +1,6 @@
 #include "frontend/terraform/load/manifest.h"
 
+#include <algorithm>
 #include <utility>
 
 #include <fmt/format.h>
@@ -50,7 +51,10 @@ namespace {
 // in more ways than are known here (archives).
 std::string source_identity(std::string_view source) {
   if (std::string bucket = without_bucket_keys(spell_out_bucket_source(source)); !bucket.empty()) {
-    while (bucket.ends_with('/')) bucket.pop_back();
+    // `init` drops the slashes at the end of a subdirectory.
+    const size_t query = std::min(bucket.find('?'), bucket.size());
+    const size_t end = bucket.find_last_not_of('/', query - 1) + 1;
+    bucket.erase(end, query - end);
     return bucket;
   }
   const ModuleSource::Kind kind = parse_module_source(source, false).kind;
