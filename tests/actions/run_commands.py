@@ -85,15 +85,18 @@ class Commands(Project):
 
     def test_every_view_shows_the_invocation_and_no_secret(self):
         self.write('variable "s" { sensitive = true }\n' + resource("a", "", trigger("before_create", "notify"))
-                   + action("notify", "cat; echo; printf %s $S | base64", "", "stdin = var.s\nenvironment = { S = var.s }"))
+                   + action("notify", "cat; echo; printf %s $S | base64", "",
+                            "stdin = var.s\nenvironment = { S = var.s }"))
         self.environment["TF_VAR_s"] = SECRET
-        for command in ("plan -out=p", "plan -json", "show p", "show -html p", "show -markdown p", "graph", "graph -plan=p",
-                        "audit p", "check -prove", "apply p", f"apply -auto-approve -json -invoke={NOTIFY}"):
+        for command in ("plan -out=p", "plan -json", "show p", "show -html p", "show -markdown p", "graph",
+                        "graph -plan=p", "audit p", "check -prove", "apply p",
+                        f"apply -auto-approve -json -invoke={NOTIFY}"):
             with self.subTest(command):
                 result = self.pravoc(*command.split())
                 self.assertRegex(result.stdout, r'local_command(\.|" ")notify')
                 for part in ("horse", "Y29ycmVjdC1ob3Jz"):
                     self.assertNotIn(part, result.stdout + result.stderr)
+        self.assertIn(f"`{NOTIFY}.stdin`, stored in saved plans", self.pravoc("check", "-prove").stdout)
 
     def test_graph_has_the_order_of_the_apply(self):
         self.write(action("first") + action("second") + action("last") + resource("base")
@@ -103,7 +106,8 @@ class Commands(Project):
         nodes = json.loads(self.pravoc("graph", "-plan=p", "-json").stdout)["nodes"]
         names = [node["address"].split(".")[-1] for node in nodes]
         self.assertEqual({name: {names[n] for n in node["needs"]} for name, node in zip(names, nodes)},
-                         {"base": set(), "first": {"base"}, "second": {"first"}, "a": {"base", "second"}, "last": {"a"}})
+                         {"base": set(), "first": {"base"}, "second": {"first"}, "a": {"base", "second"},
+                          "last": {"a"}})
 
     def test_a_mock_provider_runs_no_command(self):
         self.write({"main.tf": CONFIGURATION, "mocked.tftest.hcl": 'mock_provider "local" {}\nrun "r" {}\n'})

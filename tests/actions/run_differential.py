@@ -20,7 +20,8 @@ ROOT = ('variable "step" { default = 0 }\nmodule "m" {\nsource = "./m"\ncount = 
         + action("counted", "echo ${count.index} ${length(terraform_data.base.id)}", "count = 2")
         + action("own", "test -n ${terraform_data.a.id}", "", 'stdin = sensitive("secret")\nenvironment = { A = "b" }')
         + resource("base") + resource("replaced", "triggers_replace = var.step", trigger("before_create", "counted[1]"))
-        + resource("a", "input = var.step", trigger("before_create, after_create, before_update", "counted[1] counted[0]")
+        + resource("a", "input = var.step",
+                   trigger("before_create, after_create, before_update", "counted[1] counted[0]")
                    + trigger("after_create", "own") + trigger("after_update", "counted[0]", "var.step > 5")))
 
 

@@ -66,7 +66,8 @@ def test(base):
     place = Workplace(base, "pravoc", PRAVOC, environment, CONFIGURATION)
     place.run("plan -out=saved -var=name=bad")
     said = place.says("apply saved", "nobody listens", "action-missed", "-invoke=action.fake_notify.n", status=1)
-    expect("the write-only value is neither shown nor saved", TOKEN not in said + (place.path / "saved").read_text(), said)
+    expect("the write-only value is neither shown nor saved",
+           TOKEN not in said + (place.path / "saved").read_text(), said)
     place.says("plan -detailed-exitcode", "No changes")
     place.says(INVOKE, "Action complete: action.fake_notify.n (triggered by CLI)", "Actions: 1 invoked.")
     place.says(f"{INVOKE} -var=name=fatal", "crashed when asked to invoke an action", status=1)

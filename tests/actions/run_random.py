@@ -33,8 +33,8 @@ def check(seed, directory):
     pathlib.Path(directory, "main.tf").write_text(text)
     invoked = 0
     for step in (0, 1):
-        result = subprocess.run([PRAVOC, "apply", "-auto-approve", "-json", f"-var=step={step}"], cwd=directory, timeout=120,
-                                env=peers.environment(), capture_output=True, text=True)
+        result = subprocess.run([PRAVOC, "apply", "-auto-approve", "-json", f"-var=step={step}"], cwd=directory,
+                                timeout=120, env=peers.environment(), capture_output=True, text=True)
         said = lines(result.stdout)
         errors = {line["diagnostic"]["code"] for line in said if line["@level"] == "error"}
         done = histories(result.stdout)

@@ -10,6 +10,9 @@ import sys
 
 from expectations import PRAVOC, expect, main
 
+sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "support"))
+import peers  # noqa: E402
+
 CONFIGURATION = """
 variable "v" {
   default = "1"
@@ -53,7 +56,7 @@ resource "terraform_data" "in" {
 }
 """
 OTHER = '{"version":4,"terraform_version":"1.11.4","serial":1,"lineage":"x","outputs":{},"resources":[]}'
-TERRAFORM = shutil.which("terraform")
+TERRAFORM = shutil.which("terraform-1.15", path=peers.DIRECTORY / "bin") or shutil.which("terraform-1.15")
 STEPS = (
     ("plan", "-json"),
     ("apply", "-json", "-auto-approve"),

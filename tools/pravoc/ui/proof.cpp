@@ -21,6 +21,15 @@ std::string_view mark_word(const Secret& secret) {
   return secret.mark == MarkSet::Ephemeral ? "ephemeral" : "sensitive";
 }
 
+// `name` is an address in backticks. A resource may have a nested block named `action`.
+bool is_argument_of_action(std::string_view name) {
+  constexpr std::string_view kModule = "module.";
+  name.remove_prefix(name.starts_with('`') ? 1 : 0);
+  while (name.starts_with(kModule) && name.find('.', kModule.size()) != std::string_view::npos)
+    name.remove_prefix(name.find('.', kModule.size()) + 1);
+  return name.starts_with("action.");
+}
+
 // What follows the name of a place.
 std::string_view explanation(const SecretPlace& place) {
   if (place.assumed) return ", assumed write-only from its name";
@@ -32,7 +41,7 @@ std::string_view explanation(const SecretPlace& place) {
     case PlaceKind::Removed:
       return ": the result is explicitly declassified";
     case PlaceKind::Recorded:
-      return ", stored in state";
+      return is_argument_of_action(place.name) ? ", stored in saved plans" : ", stored in state";
     case PlaceKind::Unseen:
       return ", which is not installed";
     case PlaceKind::Provider:
