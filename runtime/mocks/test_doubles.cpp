@@ -33,6 +33,12 @@ provider::Provider* TestDoubles::mock(const passes::ProviderConfig& config) {
   return known = keep(make_simulator(std::move(options)));
 }
 
+std::optional<bool> TestDoubles::has_instance(const passes::ProviderConfig& config) const {
+  const MockedProvider* provider = mocked(config);
+  if (provider == nullptr) return std::nullopt;
+  return config.key.is_none() || provider->keys.contains(config.key.text.view());
+}
+
 provider::Provider* TestDoubles::validator(const passes::ProviderConfig& provider, ResourceMode mode,
                                            const Value& config) {
   StandInOptions options;

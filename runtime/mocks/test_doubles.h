@@ -3,6 +3,8 @@
 
 #include <map>
 #include <memory>
+#include <optional>
+#include <set>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -23,6 +25,7 @@ struct MockedProvider {
   std::map<std::pair<ResourceMode, std::string>, MockValues> defaults;  // by type
   MockValues fallback;                                                  // for the other types
   ObjectOverrides overrides;
+  std::set<std::string, std::less<>> keys;  // of its `for_each`
 };
 
 struct DoubleDeclarations {
@@ -48,6 +51,8 @@ class TestDoubles {
 
   // What replaces a provider configuration, or null.
   provider::Provider* mock(const passes::ProviderConfig& config);
+  // Whether the mock of a configuration has the instance with its key. Nothing if it is not mocked.
+  std::optional<bool> has_instance(const passes::ProviderConfig& config) const;
   // What validates the configuration of a resource before a run. `config` has its private marks.
   provider::Provider* validator(const passes::ProviderConfig& provider, ResourceMode mode, const Value& config);
 

@@ -74,7 +74,8 @@ void PlanWalk::find_orphans() {
   });
   std::sort(resources.begin(), resources.end(), [](const auto* a, const auto* b) { return a->address < b->address; });
   std::unordered_set<std::string_view> modules;
-  for (uint32_t m = 0; m < interpreter_.module_count(); ++m) modules.insert(interpreter_.module(m).path->text());
+  for (uint32_t m = 0; m < interpreter_.module_count(); ++m)
+    if (!is_overridden(interpreter_.module(m))) modules.insert(interpreter_.module(m).path->text());
   for (const StateResource* resource : resources) {
     const bool has_module = modules.contains(resource->address.module->text());
     for (const StateInstance& instance : resource->instances) {
@@ -409,7 +410,7 @@ void PlanWalk::verify() {
       modules.emplace(interpreter_.module(m).path->text(), &interpreter_.module(m));
     const NodeIndex n = graph_.find(where.resource.static_text());
     const auto found = modules.find(where.resource.module->text());
-    if (n == kNoNode || found == modules.end()) return false;
+    if (n == kNoNode || found == modules.end() || is_overridden(*found->second)) return false;
     const InstId expand = graph_.info(n).expand;
     if (!expand.valid()) return where.key.is_none();
     const Domain& domain = found->second->domains[found->second->layout->domain_of_expand(expand)].domain;

@@ -295,8 +295,7 @@ void Walk::expanded(ModuleInstance& parent, uint32_t call) {
   uint32_t child = modules_[parent.static_module].children[call];
   for (ModuleInstance* module : parent.children[call]) {
     module->static_module = child;
-    // Nothing in an overridden module is evaluated.
-    if (on_demand_ || (context_.doubles != nullptr && context_.doubles->module_outputs(*module->path) != nullptr))
+    if (on_demand_ || is_overridden(*module))
       instances_.add_module(*module);
     else
       start(*module);

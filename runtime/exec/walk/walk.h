@@ -139,6 +139,9 @@ class Walk : public EffectSource, public TaskRunner, protected InstanceSteps, pr
 
   ActionWalk action_walk();
 
+  // Whether a test has replaced the module. Nothing in it is evaluated then.
+  bool is_overridden(const ModuleInstance& module) const;
+
   // Runs `work` on a provider: at once where it is immediate, else on another thread; then `finish` on this one.
   template <class Work, class Finish>
   void call(provider::Provider& provider, Work work, Finish finish) {

@@ -2,6 +2,7 @@
 #include "ir/diagnostics/runtime.h"
 #include "ir/value/convert.h"
 #include "runtime/exec/walk/walk.h"
+#include "runtime/mocks/test_doubles.h"
 
 namespace pravo::runtime {
 
@@ -66,6 +67,10 @@ bool Walk::find_provider_row(TaskId task, ProviderUse use, uint32_t& row, bool& 
   const ProviderConfig& config = configs_[use.config];
   row = !config.expand.valid() && config.key.is_none() ? 0 : kNoIndex;
   if (!config.expand.valid()) return true;
+  if (const std::optional<bool> mocked = context_.doubles ? context_.doubles->has_instance(config) : std::nullopt) {
+    row = *mocked ? 0 : kNoIndex;
+    return true;
+  }
   Interpreter& interpreter = use.recorded ? interpreter_of_state() : interpreter_;
   Evaluated result;
   ModuleInstance* module = only_instance(interpreter, config.module, result);

@@ -52,6 +52,10 @@ provider::Provider* Walk::with_double(provider::Provider* provider, ConfigIndex 
   return provider;
 }
 
+bool Walk::is_overridden(const ModuleInstance& module) const {
+  return context_.doubles != nullptr && context_.doubles->module_outputs(*module.path) != nullptr;
+}
+
 // Configurations of what the configuration says; what the state alone needs is the walks' own.
 void Walk::hold_providers() {
   for (uint32_t m = 0; m < modules_.size(); ++m)

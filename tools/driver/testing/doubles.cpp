@@ -1,5 +1,6 @@
 #include "tools/driver/testing/doubles.h"
 
+#include <algorithm>
 #include <utility>
 #include <vector>
 
@@ -32,6 +33,23 @@ class DoubleReader {
         out.defaults[{mode, std::string(compilation_.names.text(mock.type.id))}] =
             values(mock.defaults, mock.header, mock.during_plan ? mock.during_plan : provider.during_plan);
       }
+  }
+
+  void read_keys(load::Expr for_each, runtime::MockedProvider& out) {
+    if (!for_each) return;
+    const std::optional<Value> value = evaluate_(for_each, diags_);
+    failed_ |= !value;
+    if (!value) return;
+    const bool is_set = value->kind() == ValueKind::Set;
+    const auto is_string = [](const Value& element) { return element.kind() == ValueKind::String; };
+    if (any(value->marks()) || !(is_set ? std::ranges::all_of(value->elements(), is_string)
+                                        : value->kind() == ValueKind::Map || value->kind() == ValueKind::Object)) {
+      diags_.emit(for_each.range(), diag::UnsuitableValue, "a map or a set of strings that is not sensitive");
+      failed_ = true;
+      return;
+    }
+    for (size_t i = 0; i < value->length(); ++i)
+      out.keys.emplace(is_set ? value->element(i).as_string() : value->key(i).view());
   }
 
   // Later calls take precedence. `during_plan` is the setting of the enclosing provider.
@@ -108,6 +126,7 @@ std::shared_ptr<runtime::TestDoubles> make_doubles(const DoublesRequest& request
     if (passed.block == nullptr || !passed.block->mocked) continue;
     runtime::MockedProvider& mocked = all.providers[passed.config];
     reader.read_defaults(*passed.block, mocked);
+    reader.read_keys(passed.block->for_each, mocked);
     for (const load::TestMockData* data : {&passed.block->shared, &passed.block->data})
       reader.read_overrides(data->overrides, passed.block->during_plan, mocked.overrides, all);
   }

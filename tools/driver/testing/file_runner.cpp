@@ -25,6 +25,9 @@ class TestFileRunner {
       needs_ = std::move(*needs);
       execute_runs();
       if (suite_.interrupts() == 0) scope_.evaluate_unused();
+    } else if (needs) {
+      progress_.assign(file_.runs.size(), Progress::Waiting);
+      for (size_t i = 0; i < file_.runs.size(); ++i) finish_run(i, TestStatus::Skip, {});
     }
     if (file_.runs.empty())
       raise(TestStatus::Pass);
@@ -41,7 +44,8 @@ class TestFileRunner {
 
   void raise(TestStatus status) { report_.status = std::max(report_.status, status); }
 
-  // Each of `count` jobs begins when those that it waits for are done. `begin` gets the ones that became ready together.
+  // Each of `count` jobs begins when those that it waits for are done. `begin` gets the ones that became ready
+  // together.
   void schedule(size_t count, llvm::function_ref<const std::set<size_t>&(size_t)> waits,
                 llvm::function_ref<void(const std::vector<size_t>&)> begin) {
     progress_.assign(count, Progress::Waiting);
@@ -50,7 +54,8 @@ class TestFileRunner {
     while (!waiting.empty() || !workers_.idle()) {
       std::vector<size_t> ready;
       for (auto at = waiting.begin(); at != waiting.end() && ready.size() < workers_.room();) {
-        const bool may_begin = std::ranges::all_of(waits(*at), [&](size_t i) { return progress_[i] == Progress::Done; });
+        const bool may_begin =
+            std::ranges::all_of(waits(*at), [&](size_t i) { return progress_[i] == Progress::Done; });
         if (may_begin) ready.push_back(*at);
         at = may_begin ? waiting.erase(at) : std::next(at);
       }
@@ -81,7 +86,8 @@ class TestFileRunner {
   // By an error in a variable of the file, or by a run that was skipped for such a reason.
   bool is_blocked(size_t i) {
     return std::ranges::any_of(needs_[i].waits, [&](size_t j) { return report_.runs[j].status == TestStatus::Skip; }) ||
-           !std::ranges::all_of(needs_[i].variables, [&](const std::string& name) { return scope_.variable(name).has_value(); });
+           !std::ranges::all_of(needs_[i].variables,
+                                [&](const std::string& name) { return scope_.variable(name).has_value(); });
   }
 
   // The runs whose outputs a run uses, also through other runs.
@@ -99,7 +105,8 @@ class TestFileRunner {
   void begin_run(size_t i) {
     RunReport& report = report_.runs[i];
     const auto since = std::chrono::steady_clock::now();
-    const std::shared_ptr<const PreparedRun> run = prepare_run(suite_, scope_, file_.runs[i], RunPurpose::Test, report.diags);
+    const std::shared_ptr<const PreparedRun> run =
+        prepare_run(suite_, scope_, file_.runs[i], RunPurpose::Test, report.diags);
     if (run == nullptr && !report.diags.has_errors()) return finish_run(i, TestStatus::Skip, {});
     report.started = std::chrono::system_clock::now();
     observer_.run_started(report_, report);
@@ -111,7 +118,9 @@ class TestFileRunner {
       origin.outputs.emplace(report_.runs[read].name, scope_.outputs().at(report_.runs[read].name));
     const auto outcome = std::make_shared<RunOutcome>();
     TestWorkers::Job job;
-    job.work = [run, origin, outcome, &state](TestWorker& worker) { *outcome = execute_run(worker, run, origin, state); };
+    job.work = [run, origin, outcome, &state](TestWorker& worker) {
+      *outcome = execute_run(worker, run, origin, state);
+    };
     job.still = [this, &report](auto elapsed) { observer_.still_running(report_, report, false, elapsed); };
     job.finish = [this, i, run, outcome, since, &report, &state](TestWorker& worker) {
       report.elapsed = std::chrono::steady_clock::now() - since;

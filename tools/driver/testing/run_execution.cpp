@@ -71,6 +71,7 @@ void judge_run(const PreparedRun& run, const Diagnostics& found, std::optional<I
                RunOutcome& out) {
   const std::vector<ExpectedFailure> missing = drop_expected(found, run.expected, out.diags);
   const bool failed = out.diags.has_errors();
+  if (failed) out.plan.reset();
   const bool interrupted = std::ranges::count(found.all(), diag::Interrupted.kind, &Diagnostic::kind) > 0;
   if (!interrupted)
     for (const ExpectedFailure& expected : missing)

@@ -138,7 +138,6 @@ void TestedModule::pass_provider(const load::TestProvider& block, const load::Na
   placeholder.local_name = name;
   placeholder.alias = alias;
   placeholder.header = block.config.header;
-  placeholder.for_each = block.for_each;
   placeholder.config.omit();
   expected_providers_.emplace(config, runtime::TestHooks::Provider());
 }
