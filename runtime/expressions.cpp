@@ -2,11 +2,13 @@
 
 #include <algorithm>
 #include <chrono>
+#include <functional>
 #include <unordered_set>
 #include <utility>
 
 #include "ir/diagnostics/runtime.h"
 #include "runtime/support/utc.h"
+#include "runtime/mocks/test_doubles.h"
 
 namespace pravo::runtime {
 
@@ -28,6 +30,8 @@ InterpreterOptions interpreter_options(const RunContext& context) {
   options.workspace = context.workspace;
   options.oracle = context.oracle;
   options.stop = context.stop;
+  if (context.doubles != nullptr)
+    options.overridden_outputs = std::bind_front(&TestDoubles::module_outputs, context.doubles);
   options.working_directory = context.environment.absolute_directory();
   return options;
 }
