@@ -16,6 +16,7 @@ const ResourceInfo* written_resource(const ModuleBody& body, InstId id) {
   if (body.inst(id).kind == OpKind::At) id = body.operand(id, 0);
   const Inst& inst = body.inst(id);
   if (inst.kind != OpKind::Resource && inst.kind != OpKind::Data) return nullptr;
+  if (is_list_block(body, id)) return nullptr;  // its attributes are `config` and `data`, not its arguments
   return body.inst(body.operand(id, 0)).kind == OpKind::Object ? &body.resources[inst.payload] : nullptr;
 }
 

@@ -84,6 +84,21 @@ void MarkWalk::resource(InstId id, const Demand& demand) {
   const ModuleBody& body = this->body();
   const ResourceInfo& info = body.resources[body.inst(id).payload];
   std::string address = resource_address(program_, info);
+  if (info.mode == ResourceMode::List) {
+    // As in BodyMarks::listed(): `config` repeats the arguments, and `data` holds objects of the resource type.
+    auto wants = [&](std::string_view name) {
+      return demand.path.empty() || !demand.path[0] || *demand.path[0] == FieldKey::name(program_.names->intern(name));
+    };
+    if (wants("config") && follow(body.operand(id, 0), demand.path.empty() ? demand : demand.of_child(),
+                                  text(fmt::format("as `config` of `{}`", address), info.range)))
+      return;
+    ResourceInfo listed = info;
+    listed.mode = ResourceMode::Managed;
+    const SchemaBlock* schema = find_schema(program_, listed, explainer_.schemas_);
+    if (mark_ == MarkSet::Sensitive && wants("data") && schema != nullptr && schema->any_sensitive)
+      source(address + ".data", info.range, fmt::format("the provider marks it as sensitive in `{}`", address));
+    return;
+  }
   if (mark_ == MarkSet::Ephemeral) {
     if (info.mode == ResourceMode::Ephemeral && demand.wants_own())
       source(address, info.range, fmt::format("`{}` is opened here", address));
