@@ -15,13 +15,15 @@ namespace {
 std::string checkable_address(const load::Reference& reference) {
   const bool named = reference.root == "var" || reference.root == "output" || reference.root == "check";
   if (named) return std::string(reference.root) + "." + reference.steps[0].text;
-  const size_t steps = reference.root == "data" || reference.root == "ephemeral" || reference.root == "resource" ? 2 : 1;
+  const size_t steps =
+      reference.root == "data" || reference.root == "ephemeral" || reference.root == "resource" ? 2 : 1;
   std::string address(reference.root == "resource" ? "" : reference.root);
   for (size_t i = 0; i < steps; ++i) address += (address.empty() ? "" : ".") + reference.steps[i].text;
   if (steps == reference.steps.size()) return address;
   const load::ReferenceStep& key = reference.steps[steps];
   if (key.kind == load::ReferenceStep::Kind::NumberKey) return address + "[" + key.text + "]";
-  return key.kind == load::ReferenceStep::Kind::StringKey ? address + InstanceKey::named(key.text).to_string() : address;
+  return key.kind == load::ReferenceStep::Kind::StringKey ? address + InstanceKey::named(key.text).to_string()
+                                                          : address;
 }
 
 }  // namespace

@@ -43,8 +43,8 @@ SourceRange FileScope::range_of(const std::string& name) const {
 std::optional<Value> FileScope::variable(const std::string& name) {
   FileVariable& variable = variables_.at(name);
   if (!std::exchange(variable.evaluated, true))
-    variable.value =
-        variable.assigned != nullptr ? evaluate_variable(*variable.assigned, diags_) : declared_value(*variable.declared);
+    variable.value = variable.assigned != nullptr ? evaluate_variable(*variable.assigned, diags_)
+                                                  : declared_value(*variable.declared);
   return variable.value;
 }
 
@@ -146,7 +146,8 @@ std::optional<Value> FileScope::provider_config(const load::TestProvider& provid
     return std::nullopt;
   }
   provider::Messages messages;
-  Value config = runtime::coerce_config(schema->provider, schema->configurable ? *written : Value::empty_object(), messages);
+  Value config =
+      runtime::coerce_config(schema->provider, schema->configurable ? *written : Value::empty_object(), messages);
   const runtime::SecretFilter filter(runtime::secret_texts({&*written, 1}));
   const runtime::Asked asked{scope_->program(), scope_->program().body(ModuleId(0)), inst, header, address};
   const auto hide = [&](std::string& text) { filter.hide(text); };
@@ -180,7 +181,8 @@ void FileScope::evaluate_unused() {
   const load::Module& root = suite_.compilation->terraform().root();
   for (const load::TestProvider& provider : file_.providers) {
     if (provider.mocked || providers_.contains(&provider)) continue;
-    const std::string address = root.provider_address(suite_.text(provider.config.local_name), suite_.compilation->names);
+    const std::string address =
+        root.provider_address(suite_.text(provider.config.local_name), suite_.compilation->names);
     TestReferences references;
     references.add(sources_, provider);
     if (suite_.provider_addresses.contains(address) && is_available(references)) provider_config(provider, address);

@@ -145,11 +145,13 @@ std::unique_ptr<KeptState> KeptState::create(const SuiteContext& suite, const st
     for (int attempt = 0; attempt < 3; ++attempt)
       if (std::filesystem::create_directories(directory, error)) return open(suite, directory, diags);
   }
-  diags.emit({}, diag::JournalWriteFailed, fmt::format("cannot create `.pravoc-test`: {}", runtime::error_text(error.value())));
+  diags.emit({}, diag::JournalWriteFailed,
+             fmt::format("cannot create `.pravoc-test`: {}", runtime::error_text(error.value())));
   return nullptr;
 }
 
-std::unique_ptr<KeptState> KeptState::open(const SuiteContext& suite, const std::string& directory, Diagnostics& diags) {
+std::unique_ptr<KeptState> KeptState::open(const SuiteContext& suite, const std::string& directory,
+                                           Diagnostics& diags) {
   auto out = std::make_unique<KeptState>(suite, directory);
   return out->manager_.lock(kApplyOperation, {}, diags) ? std::move(out) : nullptr;
 }
@@ -180,7 +182,8 @@ std::optional<StateOrigin> KeptState::read_origin(Diagnostics& diags) {
   return origin;
 }
 
-bool KeptState::write(const StateOrigin& origin, const State& state, runtime::StateSchemas& schemas, Diagnostics& diags) {
+bool KeptState::write(const StateOrigin& origin, const State& state, runtime::StateSchemas& schemas,
+                      Diagnostics& diags) {
   runtime::StateManager origin_file(backend(kKeptOriginName));
   State described = origin_as_state(origin);
   if (!origin_file.read(diags) || !origin_file.write(described, schemas, true, diags)) return false;

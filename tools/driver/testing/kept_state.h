@@ -16,7 +16,7 @@ namespace pravo::driver {
 // What is needed to evaluate the variables and providers of the runs that were applied to a state.
 struct StateOrigin {
   std::string file;
-  std::vector<std::string> runs;  // in that order
+  std::vector<std::string> runs;         // in that order
   std::map<std::string, Value> outputs;  // of the runs that they refer to
   int64_t time = 0;                      // in microseconds: later states are destroyed first
 };
@@ -37,7 +37,8 @@ class KeptState {
   std::optional<runtime::State> read(Diagnostics& diags);
   // Its `file` is empty if none was written.
   std::optional<StateOrigin> read_origin(Diagnostics& diags);
-  bool write(const StateOrigin& origin, const runtime::State& state, runtime::StateSchemas& schemas, Diagnostics& diags);
+  bool write(const StateOrigin& origin, const runtime::State& state, runtime::StateSchemas& schemas,
+             Diagnostics& diags);
   // After write(): journals one apply. `schemas` must outlive it.
   std::unique_ptr<runtime::StateWriter> writer(runtime::StateSchemas& schemas);
   void remove();

@@ -37,8 +37,9 @@ class RunPreparation {
       if (!set_assertion_values()) return nullptr;
     }
     const auto evaluate = [this](load::Expr expr, Diagnostics& diags) { return scope_.evaluate(expr, diags); };
-    out_.doubles =
-        make_doubles({*suite_.compilation, module_.blocks(), scope_.file(), run_, lowered.providers, evaluate, *suite_.validator}, diags_);
+    out_.doubles = make_doubles(
+        {*suite_.compilation, module_.blocks(), scope_.file(), run_, lowered.providers, evaluate, *suite_.validator},
+        diags_);
     return diags_.has_errors() ? nullptr : std::make_shared<PreparedRun>(std::move(out_));
   }
 
@@ -93,7 +94,8 @@ class RunPreparation {
 
   bool accept(const load::Variable& variable, const Value& given, SourceRange range) {
     auto refuse = [&](const std::string& why) {
-      diags_.emit(range, diag::InvalidVariableValue, suite_.text(variable.name), why).note(variable.header, "declared here");
+      diags_.emit(range, diag::InvalidVariableValue, suite_.text(variable.name), why)
+          .note(variable.header, "declared here");
       return false;
     };
     if (given.is_null() && !variable.nullable) return variable.default_value || refuse("null is not allowed");

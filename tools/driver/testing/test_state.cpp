@@ -44,11 +44,16 @@ bool has_outside_effects(const PreparedRun& run, provider::Registry& providers, 
 
 TestState::TestState(const SuiteContext& suite, std::unique_ptr<KeptState> kept, runtime::State state,
                      StateOrigin origin, std::vector<std::shared_ptr<const PreparedRun>> runs)
-    : suite_(suite), state_(std::move(state)), runs_(std::move(runs)), origin_(std::move(origin)), kept_(std::move(kept)) {}
+    : suite_(suite),
+      state_(std::move(state)),
+      runs_(std::move(runs)),
+      origin_(std::move(origin)),
+      kept_(std::move(kept)) {}
 
 bool TestState::needs_cleanup() const {
   bool managed = false;
-  state_.for_each([&](const runtime::StateResource& resource) { managed |= resource.address.mode == ResourceMode::Managed; });
+  state_.for_each(
+      [&](const runtime::StateResource& resource) { managed |= resource.address.mode == ResourceMode::Managed; });
   return managed || kept_ != nullptr;
 }
 
@@ -72,7 +77,8 @@ void TestState::apply(std::shared_ptr<const PreparedRun> run, StateOrigin origin
   origin.outputs.insert(origin_.outputs.begin(), origin_.outputs.end());
   std::swap(origin_, origin);
   origin_.time =
-      std::chrono::duration_cast<std::chrono::microseconds>(std::chrono::system_clock::now().time_since_epoch()).count();
+      std::chrono::duration_cast<std::chrono::microseconds>(std::chrono::system_clock::now().time_since_epoch())
+          .count();
   if ((kept_ != nullptr || has_outside_effects(*run, providers, plan)) && !keep(providers, diags)) {
     origin_ = std::move(origin);
     return;
@@ -103,7 +109,8 @@ bool TestState::reports_unconfirmed(Diagnostics& diags) {
   for (Diagnostic diagnostic : found.all()) {
     if (diagnostic.kind != diag::PossiblyCreated.kind) continue;
     diagnostic.severity = Severity::Error;
-    diagnostic.help = fmt::format("look for the object and delete it if it exists; then delete `{}`", kept_->directory());
+    diagnostic.help =
+        fmt::format("look for the object and delete it if it exists; then delete `{}`", kept_->directory());
     diags.add(std::move(diagnostic));
     any = true;
   }

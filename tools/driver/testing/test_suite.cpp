@@ -61,7 +61,8 @@ struct AbandonedState {
 };
 
 // The inputs of a run that was applied to a state. Null after an error.
-std::shared_ptr<const PreparedRun> prepare_cleanup(SuiteContext& suite, const AbandonedState& abandoned, const std::string& name, Diagnostics& diags) {
+std::shared_ptr<const PreparedRun> prepare_cleanup(SuiteContext& suite, const AbandonedState& abandoned,
+                                                   const std::string& name, Diagnostics& diags) {
   const StateOrigin& origin = abandoned.origin;
   for (const load::TestFile* file : suite.files)
     for (const load::TestRun& run : file->runs) {
@@ -143,8 +144,9 @@ bool TestSuite::prepare() {
   options.directory = options.environment.resolve(".");
   options.test_directory = suite.settings.test_directory;
   suite.inputs.emplace(c.terraform(), options, suite.settings.variables, c.sources, c.names, c.diags);
-  suite.providers.emplace(runtime::make_registry({".", &suite.templates, &suite.stop, suite.host.log, c.environment,
-                                                  [&suite] { return suite.encryption.remote_states; }, c.dialect.dialect}));
+  suite.providers.emplace(
+      runtime::make_registry({".", &suite.templates, &suite.stop, suite.host.log, c.environment,
+                              [&suite] { return suite.encryption.remote_states; }, c.dialect.dialect}));
   if (suite.host.add_providers) suite.host.add_providers(*suite.providers);
   suite.validator.emplace(*suite.providers, provider::cache_directory(c.environment));
   suite.schemas = runtime::live_schemas(*suite.providers);
@@ -168,7 +170,8 @@ bool TestSuite::prepare() {
     }
   }
   if (!suite.settings.cleanup)
-    for (const std::string& directory : KeptState::find_abandoned(suite)) c.diags.emit({}, diag::TestStateLeft, directory);
+    for (const std::string& directory : KeptState::find_abandoned(suite))
+      c.diags.emit({}, diag::TestStateLeft, directory);
   return true;
 }
 

@@ -18,7 +18,7 @@ struct TestSettings {
   std::vector<std::string> filters;  // names of test files; none: all
   std::vector<frontend::VarArgument> variables;
   unsigned parallelism = 10;  // of the operations of one run, and of parallel runs
-  bool cleanup = false;  // clean_up() is called instead of run()
+  bool cleanup = false;       // clean_up() is called instead of run()
 };
 
 struct TestHost : RunHost {

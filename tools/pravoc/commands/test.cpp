@@ -25,11 +25,13 @@ struct TestOptions : driver::TestSettings {
 
 // Empty if the options can be used.
 std::string fault_of_test_options(const TestOptions& options) {
-  if (!options.cloud_run.empty()) return "`-cloud-run` needs HCP Terraform, which pravoc does not use; omit it to test locally";
+  if (!options.cloud_run.empty())
+    return "`-cloud-run` needs HCP Terraform, which pravoc does not use; omit it to test locally";
   const std::string directory = load::join_path(".", options.test_directory);
   if (directory.starts_with('/') || directory == ".." || directory.starts_with("../"))
     return "`-test-directory` must be a relative path inside the configuration directory";
-  return options.cleanup && !options.junit.empty() ? "`-cleanup` runs no tests, so it writes no `-junit-xml` report" : "";
+  return options.cleanup && !options.junit.empty() ? "`-cleanup` runs no tests, so it writes no `-junit-xml` report"
+                                                   : "";
 }
 
 bool write_junit_report(const TestOptions& options, driver::TestSuite& suite, TestUi& ui) {
@@ -55,7 +57,8 @@ bool run_tests(const TestOptions& options, Session& session) {
   std::string fault = fault_of_test_options(options);
   std::unique_ptr<provider::RunLog> log;
   if (fault.empty())
-    log = driver::open_provider_log(Environment(), [&err = session.err()](std::string_view line) { err.write(line); }, fault);
+    log = driver::open_provider_log(
+        Environment(), [&err = session.err()](std::string_view line) { err.write(line); }, fault);
   InterruptWatch interrupts;
   driver::TestHost host;
   host.add_providers = session.add_providers;
@@ -67,12 +70,14 @@ bool run_tests(const TestOptions& options, Session& session) {
   host.left_behind = &interrupts.left_behind();
   driver::TestSuite suite(options, std::move(host));
   driver::Compilation& compilation = suite.compilation();
-  const std::unique_ptr<TestUi> ui = (options.json ? make_json_test_ui : make_text_test_ui)(session, compilation, options.verbose);
+  const std::unique_ptr<TestUi> ui =
+      (options.json ? make_json_test_ui : make_text_test_ui)(session, compilation, options.verbose);
   if (!fault.empty()) {
     ui->fault(fault);
     return false;
   }
-  if (compilation.configuration->readable() && compilation.configuration->has_ephemeral_values()) overwrite_freed_memory();
+  if (compilation.configuration->readable() && compilation.configuration->has_ephemeral_values())
+    overwrite_freed_memory();
   const bool prepared = suite.prepare();
   erase_from_environment(suite.ephemeral_environment());
   compilation.diags.sort(compilation.sources);
@@ -101,7 +106,8 @@ void add_test_command(CLI::App& app, Session& session) {
   const VariableOptions variables(*command);
   command->add_flag("--verbose", options->verbose, "Print the plan or the state of each run");
   command->add_flag("--json", options->json, "Print the events of `terraform test -json`, one on each line");
-  command->add_option("--junit-xml", options->junit, "Also write the results to this file as JUnit XML")->type_name("FILE");
+  command->add_option("--junit-xml", options->junit, "Also write the results to this file as JUnit XML")
+      ->type_name("FILE");
   command
       ->add_option("--parallelism", options->parallelism,
                    "Maximum number of concurrent operations in a run, and of parallel runs")

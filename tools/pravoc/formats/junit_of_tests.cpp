@@ -31,9 +31,10 @@ class TestJunitWriter {
     }
     if (!problems.empty()) body += fmt::format("    <system-err>{}</system-err>\n", escaped(problems));
     // A run that never got its turn must not look as if it had passed.
-    return fmt::format("  <testsuite name=\"{}\" tests=\"{}\" skipped=\"{}\" failures=\"{}\" errors=\"{}\">\n{}  </testsuite>\n",
-                       junit_attribute(file.name), file.runs.size(),
-                       file.runs.size() - counts.passed - counts.failed - counts.errored, counts.failed, counts.errored, body);
+    return fmt::format(
+        "  <testsuite name=\"{}\" tests=\"{}\" skipped=\"{}\" failures=\"{}\" errors=\"{}\">\n{}  </testsuite>\n",
+        junit_attribute(file.name), file.runs.size(), file.runs.size() - counts.passed - counts.failed - counts.errored,
+        counts.failed, counts.errored, body);
   }
 
  private:

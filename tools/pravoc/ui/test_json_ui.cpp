@@ -86,7 +86,9 @@ class VerboseDocuments {
       for (TestJson& child : module["child_modules"]) clear_module(child);
   }
 
-  void note_type(const TestJson& resource) { types_[resource.value("provider_name", "")].insert(resource.value("type", "")); }
+  void note_type(const TestJson& resource) {
+    types_[resource.value("provider_name", "")].insert(resource.value("type", ""));
+  }
 
   TestJson with_schemas(TestJson document, provider::Registry& providers) {
     std::map<std::string, ProviderSchema> used;
@@ -138,7 +140,9 @@ class JsonTestUi : public TestUi {
           "test_abstract", std::move(names));
   }
 
-  void file_started(const driver::FileReport& file) override { file_event(file, "in progress", {{"progress", "starting"}}); }
+  void file_started(const driver::FileReport& file) override {
+    file_event(file, "in progress", {{"progress", "starting"}});
+  }
   void teardown_started(const driver::FileReport& file) override {
     file_event(file, "tearing down", {{"progress", "teardown"}});
   }
@@ -165,7 +169,8 @@ class JsonTestUi : public TestUi {
     run_event(file, run, status_word(run.status), {{"progress", "complete"}, {"status", status_name(run.status)}});
     const Place place{file.name, run.name};
     if (verbose_ && products.plan != nullptr)
-      write(place, "-verbose flag enabled, printing plan", "test_plan", documents_.plan(*products.plan, *products.providers));
+      write(place, "-verbose flag enabled, printing plan", "test_plan",
+            documents_.plan(*products.plan, *products.providers));
     if (verbose_ && products.state != nullptr)
       write(place, "-verbose flag enabled, printing state", "test_state",
             documents_.state(*products.state, *products.providers));
@@ -213,7 +218,8 @@ class JsonTestUi : public TestUi {
     return status == driver::TestStatus::Error ? "error" : status_word(status);
   }
 
-  void write(Place place, const std::string& message, const char* type, TestJson payload, std::string_view level = "info") {
+  void write(Place place, const std::string& message, const char* type, TestJson payload,
+             std::string_view level = "info") {
     TestJson members = TestJson::object();
     if (!place.file.empty()) members["@testfile"] = place.file;
     if (!place.run.empty()) members["@testrun"] = place.run;
@@ -244,8 +250,10 @@ class JsonTestUi : public TestUi {
     for (const auto& [name, text] : values.references)
       snippet["values"].push_back({{"traversal", name}, {"statement", "is " + text}});
     if (values.compared)
-      snippet["test_assertion_expr"] = {
-          {"lhs", values.compared->first}, {"rhs", values.compared->second}, {"warning", ""}, {"show_verbose", verbose_}};
+      snippet["test_assertion_expr"] = {{"lhs", values.compared->first},
+                                        {"rhs", values.compared->second},
+                                        {"warning", ""},
+                                        {"show_verbose", verbose_}};
   }
 
   void report(Place place, const Diagnostics& diags, const std::vector<driver::AssertionValues>& failed) {
@@ -254,9 +262,11 @@ class JsonTestUi : public TestUi {
     for (const Diagnostic& diagnostic : diags.all()) {
       if (is_lint(diagnostic.kind)) continue;
       TestJson json = diagnostic_to_json(context, diagnostic);
-      if (const driver::AssertionValues* values = values_of_assertion(diagnostic, failed)) describe_assertion(*values, json);
+      if (const driver::AssertionValues* values = values_of_assertion(diagnostic, failed))
+        describe_assertion(*values, json);
       const bool error = diagnostic.severity == Severity::Error;
-      const std::string message = fmt::format("{}: {}", error ? "Error" : "Warning", json["summary"].get<std::string>());
+      const std::string message =
+          fmt::format("{}: {}", error ? "Error" : "Warning", json["summary"].get<std::string>());
       write(place, message, "diagnostic", std::move(json), error ? "error" : "warn");
     }
   }

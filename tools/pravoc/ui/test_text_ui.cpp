@@ -18,7 +18,9 @@ class TextTestUi : public TestUi {
   void note(std::string_view text) override { out_.write(fmt::format("{}\n", text)); }
   void interrupted(int count) override { err_.write(fmt::format("\n{}\n\n", err_.wrap(interrupt_notice(count)))); }
 
-  void file_started(const driver::FileReport& file) override { file_line(file, out_.paint(Style::Faint, "in progress")); }
+  void file_started(const driver::FileReport& file) override {
+    file_line(file, out_.paint(Style::Faint, "in progress"));
+  }
   void teardown_started(const driver::FileReport& file) override {
     file_line(file, out_.paint(Style::Faint, "tearing down"));
   }
@@ -56,8 +58,8 @@ class TextTestUi : public TestUi {
     RunCounts counts;
     for (const driver::FileReport& file : files) counts.add(file);
     const bool passed = status == driver::TestStatus::Pass;
-    out_.write(fmt::format("\n{} {}\n", out_.paint(passed ? Style::Add : Style::Error, passed ? "Success!" : "Failure!"),
-                           counts.text()));
+    out_.write(fmt::format(
+        "\n{} {}\n", out_.paint(passed ? Style::Add : Style::Error, passed ? "Success!" : "Failure!"), counts.text()));
   }
 
  private:

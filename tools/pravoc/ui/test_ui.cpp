@@ -22,7 +22,8 @@ constexpr size_t kMostValueLines = 40;
 
 std::string value_remark(const Terminal& terminal, std::string_view gutter, std::string_view label,
                          std::string_view text) {
-  std::string out = fmt::format("{} {} {}: ", gutter, terminal.paint(Style::Place, "="), terminal.paint(Style::Note, label));
+  std::string out =
+      fmt::format("{} {} {}: ", gutter, terminal.paint(Style::Place, "="), terminal.paint(Style::Note, label));
   const std::vector<std::string_view> lines = driver::lines_with_endings(text);
   for (size_t i = 0; i < lines.size(); ++i) {
     if (i > 0) out += fmt::format("{}     ", gutter);
@@ -78,10 +79,11 @@ std::string_view status_word(TestStatus status) {
 }
 
 std::string_view interrupt_notice(int count) {
-  return count == 1 ? "Interrupt received. Waiting for running operations, then destroying what the tests have created. "
-                      "Interrupt again to stop without cleaning up."
-                    : "Two interrupts received. Stopping without cleaning up; `pravoc test -cleanup` destroys what is "
-                      "left.";
+  return count == 1
+             ? "Interrupt received. Waiting for running operations, then destroying what the tests have created. "
+               "Interrupt again to stop without cleaning up."
+             : "Two interrupts received. Stopping without cleaning up; `pravoc test -cleanup` destroys what is "
+               "left.";
 }
 
 std::string cleanup_advice(const driver::CleanupReport& cleanup) {
