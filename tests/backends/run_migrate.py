@@ -122,7 +122,7 @@ class Migration(WorkingDirectory):
         answer = self.call("init -migrate-state")
         self.assertEqual(answer.returncode, 1, answer)
         self.assertIn("Copied 1 state; the migration is incomplete", answer.stdout)
-        self.assertNotIn("Modules:", answer.stdout)
+        self.assertNotIn("Initializing modules", answer.stdout)
 
     def test_journal_and_unconfirmed_objects(self):
         self.ok("apply -auto-approve")

@@ -51,7 +51,8 @@ def events(answer):
 
 
 def progress(answer):
-    return sorted(line for line in PROGRESS.findall(answer.stdout + answer.stderr) if not any(words in line for words in OMITTED))
+    return sorted(line for line in PROGRESS.findall(answer.stdout + answer.stderr)
+                  if not any(words in line for words in OMITTED))
 
 
 def configuration(site, version, state):

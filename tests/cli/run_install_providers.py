@@ -185,12 +185,12 @@ def told_faults(root, site):
     archive = publish("junk", shasum=hashlib.sha256(junk).hexdigest())
     site.page(archive, junk)
     sums = f"{hashlib.sha256(junk).hexdigest()}  {archive.rsplit('/', 1)[1]}\n".encode()
-    site.page("/files/bad/junk/1.0.0/SHA256SUMS", sums)
+    site.signed_page("/files/bad/junk/1.0.0/SHA256SUMS", sums)
     escaping = zip_of({"../../../../../../../../escaped": "x", **provider_files("escape", "1.0.0")})
     archive = publish("escape", shasum=hashlib.sha256(escaping).hexdigest())
     site.page(archive, escaping)
-    site.page("/files/bad/escape/1.0.0/SHA256SUMS",
-              f"{hashlib.sha256(escaping).hexdigest()}  {archive.rsplit('/', 1)[1]}\n".encode())
+    site.signed_page("/files/bad/escape/1.0.0/SHA256SUMS",
+                     f"{hashlib.sha256(escaping).hexdigest()}  {archive.rsplit('/', 1)[1]}\n".encode())
     site.provider("bad", "elsewhere", ["1.0.0"], platforms=("windows_amd64",))
     site.json("/providers/bad/secret/versions", {"errors": ["unauthorized"]}, status=401)
     site.page("/providers/bad/words/versions", b"<html>")
@@ -452,7 +452,7 @@ def full_disk(root, site):
     path = "/providers/acme/large/1.0.0/download/linux/amd64"
     site.page(f"/files/acme/large/1.0.0/{name}", body)
     site.json(path, {**json.loads(site.pages[path][2]), "shasum": hashlib.sha256(body).hexdigest()})
-    site.page("/files/acme/large/1.0.0/SHA256SUMS", f"{hashlib.sha256(body).hexdigest()}  {name}\n".encode())
+    site.signed_page("/files/acme/large/1.0.0/SHA256SUMS", f"{hashlib.sha256(body).hexdigest()}  {name}\n".encode())
     answer = subprocess.run(["unshare", "-rm", "sh", "-c", script], cwd=pair.ours, capture_output=True, text=True,
                             env=site.environment(pair.home))
     if "code" not in answer.stdout:

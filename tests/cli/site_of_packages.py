@@ -142,6 +142,10 @@ class Site:
     def page(self, path, body, status=200, **headers):
         self.pages[path] = (status, {"Content-Type": "application/octet-stream", **headers}, body)
 
+    def signed_page(self, path, body):
+        self.page(path, body)
+        self.page(f"{path}.sig", self.sign(body))
+
     def json(self, path, document, status=200):
         self.pages[path] = (status, {"Content-Type": "application/json"}, json.dumps(document).encode())
 
@@ -157,8 +161,7 @@ class Site:
                         zip_of({**provider_files(kind, version), "PLATFORM": platform}) for platform in platforms}
             sums = "".join(f"{hashlib.sha256(body).hexdigest()}  {name}\n" for name, body in archives.items()).encode()
             files = f"/files/{space}/{kind}/{version}"
-            self.page(f"{files}/SHA256SUMS", sums)
-            self.page(f"{files}/SHA256SUMS.sig", self.sign(sums))
+            self.signed_page(f"{files}/SHA256SUMS", sums)
             for platform, (name, body) in zip(platforms, archives.items()):
                 system, processor = platform.split("_")
                 self.page(f"{files}/{name}", body)
