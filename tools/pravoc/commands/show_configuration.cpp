@@ -83,6 +83,8 @@ void show_configuration(Session& session) {
 void show_module(const std::string& directory, Session& session) {
   driver::CompileOptions options;
   options.directory = directory;
+  options.variables = session.variables;
+  options.sources = driver::CompileOptions::Sources::Optional;
   const std::unique_ptr<driver::Compilation> c = load_to_describe(std::move(options));
   keep_own_diagnostics(*c);
   if (refuse_to_describe(*c, session)) return;
