@@ -95,7 +95,7 @@ class TargetFiles(WorkspaceCase):
 
     def test_addresses_comments_and_line_endings(self):
         self.write("list", '\ufeff# one\r\n\r\n  terraform_data.a["x#1"] # two\r\n  # three')
-        self.write("other", "terraform_data.b // four")
+        self.write("other", "# four\rterraform_data.b // five\r")
         self.assertEqual(self.planned("-target-file=list"), ['a["x#1"]'])
         self.assertEqual(self.planned("-exclude-file", "list"), ['a["y"]', "b"])
         self.assertEqual(self.planned("-target-file=list", "-target-file=other"), ['a["x#1"]', "b"])

@@ -319,7 +319,7 @@ def history(directory):
 
 def behind_a_pipe(directory):
     for stdin, out, status in [("1\n2\n", "2\n", 0), ("", "\n", 0), ("1\nexit\n3\n", "", 0), ("1\nfoo\n3\n", "", 1),
-                               ("[1,\n2]\n", "", 1), ("1\n\n", "\n", 0), ("  var.name \n", '"box"\n', 0)]:
+                               ("[1,\n2\n", "", 1), ("1\n\n", "\n", 0), ("  var.name \n", '"box"\n', 0)]:
         answer = run("console", cwd=directory, stdin=stdin)
         expect(f"console with {stdin!r}", (answer.stdout, answer.returncode) == (out, status),
                (answer.stdout, answer.returncode, answer.stderr))

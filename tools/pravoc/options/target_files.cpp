@@ -13,6 +13,7 @@
 #include "ir/program/cue_addresses.h"
 #include "ir/program/target.h"
 #include "runtime/support/file_io.h"
+#include "runtime/support/visible.h"
 #include "tools/driver/language.h"
 
 namespace pravo::cli {
@@ -38,8 +39,10 @@ void read_addresses(const std::string& path, const AddressSyntax& syntax, std::v
   llvm::StringRef rest(*text);
   rest.consume_front("\xEF\xBB\xBF");
   for (size_t number = 1; !rest.empty(); ++number) {
-    const auto [whole, following] = rest.split('\n');
-    rest = following;
+    const llvm::StringRef whole = rest.take_front(rest.find_first_of("\r\n"));
+    rest = rest.drop_front(whole.size());
+    rest.consume_front("\r");
+    rest.consume_front("\n");
     const std::string_view line = trim(whole);
     if (line.empty() || line.starts_with('#')) continue;
     std::optional<std::string> address = address_before_comment(line, syntax);
