@@ -59,8 +59,8 @@ class Workplace:
     """A copy of a module in which one program runs its tests."""
 
     def __init__(self, program: str, module: pathlib.Path, folder: pathlib.Path, server: Optional[Server]) -> None:
-        # A module in a subdirectory may call its siblings.
-        top = next((path for path in (module, *module.parents) if (path / "LICENSE").exists()), module)
+        # A module in a repository may call its siblings.
+        top = next((path for path in (module, *module.parents) if (path / ".git").exists()), module)
         shutil.copytree(top, folder / "copy", ignore=shutil.ignore_patterns(".git", ".terraform*"))
         self.program, self.server, self.folder = program, server, folder
         self.path = folder / "copy" / module.relative_to(top)
