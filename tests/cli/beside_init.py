@@ -2,12 +2,14 @@
 import os
 import pathlib
 import re
-import shutil
 import subprocess
+import sys
 
-from expectations import PRAVOC, expect
+sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "support"))
+from expectations import PRAVOC, expect  # noqa: E402
+import peers  # noqa: E402
 
-TERRAFORM = shutil.which("terraform")
+TERRAFORM = peers.program("terraform-1.15")
 
 
 def tree_of(directory):

@@ -169,7 +169,8 @@ def left_to_validate(root, site):
     for name, text in (("argument", module), ("output", calls({"m": f"{site.url}/archives/m.zip"})
                                               + 'output "o" {\n  value     = 1\n  ephemeral = true\n}\n')):
         pair = Pair(root, site, f"faulty-{name}", {"main.tf": text})
-        answer = pair.both("init")
+        # Terraform 1.15 stops at the argument (docs/reference/deviations.md).
+        answer = pair.run(PRAVOC, pair.ours, "init") if name == "argument" else pair.both("init")
         expect(f"init with a faulty {name}", answer.returncode == 0 and (pair.ours / ".terraform/modules/m/main.tf").exists(), answer)
         pair.both("validate", compare=False)
 
