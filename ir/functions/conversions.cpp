@@ -52,6 +52,8 @@ Result<Type> type_Convert(const Call& call) {
 Result<Value> run_Convert(const Call& call, const Type&) {
   if (!call[1].is_known()) return Value::unknown();
   PRAVO_TRY(wanted, constraint(call));
+  // As in Terraform, a mismatch is reported only once the value is known.
+  if (call[0].is_unknown()) return Value::unknown(wanted.type.without_optional());
   Result<Value> converted = convert_with_defaults(call[0], wanted);
   if (converted) return converted;
   // A path goes by keys, which may be as secret as the call.

@@ -1,11 +1,35 @@
 #include "runtime/interp/machine.h"
 
 #include <algorithm>
+#include <array>
 
 #include "ir/diagnostics/runtime.h"
 #include "ir/program/walk.h"
 
 namespace pravo::runtime {
+
+namespace {
+
+// The marks of the operands that stand beside a failed one, in a tree of binary operators. Terraform keeps them.
+MarkSet marks_beside_faults(const ModuleBody& body, InstId root, llvm::function_ref<const Value*(InstId)> ready) {
+  MarkSet marks = MarkSet::None;
+  llvm::SmallVector<InstId, 8> failed{root};
+  while (!failed.empty()) {
+    const InstId id = failed.pop_back_val();
+    if (body.inst(id).kind != OpKind::Binary) continue;
+    const std::array sides{body.operand(id, 0), body.operand(id, 1)};
+    if (ready(sides[0]) != nullptr && ready(sides[1]) != nullptr) continue;
+    for (const InstId side : sides) {
+      if (const Value* value = ready(side))
+        marks |= value->marks();
+      else
+        failed.push_back(side);
+    }
+  }
+  return marks;
+}
+
+}  // namespace
 
 Interpreter::Machine::Machine(Interpreter& interpreter) : in_(interpreter), types_(interpreter.program_) {
   for (const auto& body : in_.program_.bodies)
@@ -311,8 +335,11 @@ void Interpreter::Machine::step_operands() {
   }
   if (const Activation& a = stack_.back(); a.fault != kNoIndex && !a.pending && is_logical(inst)) {
     auto side = [&](uint32_t n) { return ready_value(*a.module, InstId(operands[n]), a.row); };
-    if (std::optional<Value> decided = despite_fault(inst, side(0), side(1), a.fault))
-      return finish_ready(std::move(*decided));
+    if (std::optional<Value> decided = despite_fault(inst, side(0), side(1), a.fault)) {
+      const MarkSet marks =
+          marks_beside_faults(body, a.inst, [&](InstId id) { return ready_value(*a.module, id, a.row); });
+      return finish_ready(decided->with_marks(marks));
+    }
   }
   if (finish_if_blocked()) return;
   const Activation a = stack_.back();

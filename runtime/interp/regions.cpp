@@ -161,7 +161,7 @@ void Interpreter::Machine::run_instruction(Frame& frame, InstId id) {
       return part_state(frame, body.operand(id, n), own) == Slot::State::Ready ? values[n] : nullptr;
     };
     if (std::optional<Value> decided = despite_fault(inst, side(0), side(1), fault))
-      return assign(frame, id, ready(std::move(*decided)));
+      return assign(frame, id, ready(decided->with_marks(values[0]->marks() | values[1]->marks())));
   }
   if (fault != kNoIndex) return assign(frame, id, faulty(fault, stand_in(frame, operands)));
   if (frame.all_ready && !element && !frame.loops.empty()) {
@@ -264,8 +264,8 @@ Slot Interpreter::Machine::run_owner(Frame& frame, InstId owner) {
 // that is not taken must fit the other one all the same. Constructors take what failed as it is, operators and
 // templates tell at least the type.
 Value Interpreter::Machine::stand_in(const Frame& frame, const Operands& operands) {
-  if (frame.arms == 0) return Value::unknown();
   const Inst& inst = operands.inst;
+  if (frame.arms == 0 && inst.kind != OpKind::Binary) return Value::unknown();
   if (inst.kind == OpKind::Binary || inst.kind == OpKind::Unary) {
     // An operator whose operand has failed keeps the marks of the other one.
     const bool keeps_marks = inst.kind == OpKind::Binary && compute(operands).ok();

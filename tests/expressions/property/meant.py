@@ -32,7 +32,17 @@ def fails_earlier(expression, wanted, given):
     return "...)" in expression and wanted in (UNKNOWN, "dynamic") and all(answer == "ERROR" for answer in given)
 
 
-KINDS = (hides_type, null_without_type, checked_later, fails_earlier)
+def splat_of_null(expression, wanted, given):
+    """Whether only the static check fails, for a splat over a null variable whose type lacks what is read."""
+    return bool(re.search(r"var\.\w+_n(\[\*\]|\.\*)", expression)) and given == (wanted, "ERROR")
+
+
+def keeps_mark_of_template(expression, _wanted, given):
+    """Whether pravoc alone marks what a sensitive template gives that is not known yet."""
+    return "templatestring(local.p_text_s" in expression and all("(sensitive value)" in answer for answer in given)
+
+
+KINDS = (keeps_mark_of_template, splat_of_null, hides_type, null_without_type, checked_later, fails_earlier)
 
 
 def is_meant(expression, wanted, given):
