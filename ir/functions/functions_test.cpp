@@ -101,7 +101,7 @@ TEST_CASE("the table is in order and complete") {
   CHECK_FALSE(find_function("nope").has_value());
   CHECK_FALSE(find_function("core::nope").has_value());
   CHECK_FALSE(find_function("UPPER").has_value());
-  CHECK(function_info(FunctionId::Format).signature() == "format(format string, args... any) any");
+  CHECK(function_info(FunctionId::Format).signature() == "format(format string, args... any) string");
 }
 
 TEST_CASE("the number of arguments is checked") {

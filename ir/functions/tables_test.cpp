@@ -95,7 +95,10 @@ Scope marks_scope(EvalHost& host) {
                                {"es", Value::string("both").with_marks(MarkSet::Both)},
                                {"p", p},
                                {"pn", Value::number(2)}});
-  scope.names["terraform_data"] = object({{"u", Value::unknown()}});
+  scope.names["terraform_data"] = object({{"u", object({{"id", Value::unknown(Type::string())},
+                                                        {"input", Value::unknown()},
+                                                        {"output", Value::unknown()},
+                                                        {"triggers_replace", Value::unknown()}})}});
   Scope outer = scope;
   Result<Value> le = evaluate_for_test("\"x-${var.e}\"", outer, host);
   Result<Value> ls = evaluate_for_test("\"x-${var.s}\"", outer, host);

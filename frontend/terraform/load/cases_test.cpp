@@ -1,4 +1,4 @@
-// Runs frontend/terraform/load/cases/*.cases: small configurations, what Terraform 1.11.4 said of each (recorded by
+// Runs frontend/terraform/load/cases/*.cases: small configurations, what Terraform said of each (recorded by
 // record.py), and what the loader says.
 //
 // A case's heading may end with ` | reason`: there the loader and Terraform differ on purpose. In all others both

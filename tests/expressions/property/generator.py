@@ -261,7 +261,7 @@ class Generator:
             return written(term)
         attributes = [f"{name} = " + self.pick(("%s", "%s", "optional(%s)")) % self.constraint(inner) for name, inner in term[1]]
         if self.chance(0.3):
-            attributes.append("extra = " + self.pick(("optional(number, 3)", "optional(list(string), [])", "optional(bool)")))
+            attributes.append(self.pick(("n = optional(number, 3)", "l = optional(list(string), [])", "f = optional(bool)")))
         return "object({ " + ", ".join(attributes) + " })"
 
     def near(self, term):

@@ -47,3 +47,9 @@ KINDS = (keeps_mark_of_template, splat_of_null, hides_type, null_without_type, c
 
 def is_meant(expression, wanted, given):
     return any(kind(expression, wanted, given) for kind in KINDS)
+
+
+def is_meant_when_smallest(expression, wanted, given):
+    """Whether Terraform alone rejects the type of an operand that has failed, beside one that decides the result."""
+    decided = re.fullmatch(r"\((true \|\| .*|.* \|\| true|(false|null) && .*|.* && (false|null))\)", expression, re.DOTALL)
+    return bool(decided) and wanted == "ERROR" and all(answer in ("true", "false") for answer in given)

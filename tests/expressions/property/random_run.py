@@ -8,6 +8,7 @@ import time
 import compare
 import found
 import generator
+import meant
 import programs
 
 ROUND = 5000
@@ -48,12 +49,12 @@ def main(count, seed):
             differing += [(part[place], trees[place]) for place, _, _ in found]
         seconds = time.monotonic() - started
         print(f"{len(differing)} differences", flush=True)
-        report(both, options, differing)
+        unexplained = len(differing) - report(both, options, differing)
     values = len(numbers) - kinds[programs.ERROR] - kinds[programs.CRASH]
     print(f"{len(numbers)} expressions of seed {options.seed}: {values} values ({100 * values // max(len(numbers), 1)}%), of them "
           f"{kinds['unknown']} unknown and {kinds['marked']} marked as a whole; {kinds[programs.ERROR]} errors; "
-          f"{kinds[programs.CRASH]} that terraform broke down on; {len(differing)} differences; {seconds:.1f} s")
-    return 1 if differing or values < len(numbers) * 0.6 else 0
+          f"{kinds[programs.CRASH]} that terraform broke down on; {unexplained} differences; {seconds:.1f} s")
+    return 1 if unexplained or values < len(numbers) * 0.6 else 0
 
 
 def answer_given(options):
@@ -79,13 +80,18 @@ def answer_kind(answer):
 
 
 def report(both, options, differing):
+    """Returns how many of them are meant after all, which only their smallest form shows."""
     chosen = differing[:options.shown]
     if not chosen:
-        return
+        return 0
     for number, tree in chosen:
         print(f"differs: seed {options.seed} number {number}: {tree.text()!r}", flush=True)
     groups = {}
+    explained = 0
     for tree, wanted, answers in compare.shrunk(both, [tree for _, tree in chosen]):
+        if meant.is_meant_when_smallest(tree.text(), wanted, answers):
+            explained += 1
+            continue
         groups.setdefault(compare.skeleton(tree.text()), []).append((tree.text(), wanted, answers))
     print(f"\n{len(groups)} kinds of differences, smallest forms:")
     for examples in sorted(groups.values(), key=len, reverse=True):
@@ -93,4 +99,4 @@ def report(both, options, differing):
             print(f"  {len(examples)} times: {text!r}\n    terraform {wanted}\n    pravoc    {answers[0]}")
             if answers[1] != answers[0]:
                 print(f"    by IR     {answers[1]}")
-
+    return explained

@@ -60,7 +60,8 @@ ThroughIr evaluate_through_ir(ExpressionSession& session, const std::vector<std:
   for (const std::string& fault : verify(lowered)) out.faults.push_back("IR verification failed: " + fault);
   if (!out.faults.empty()) return out;
   Diagnostics certain;
-  passes::report_certain_failures(lowered, passes::index_modules(lowered), certain);
+  passes::report_certain_failures(lowered, passes::index_modules(lowered), certain, nullptr, passes::kLoopSteps,
+                                  /*runs_next=*/true);
   for (const Diagnostic& diagnostic : certain.all()) {
     if (diagnostic.severity != Severity::Error) continue;
     auto line = line_of_file.find(diagnostic.range.file.index);

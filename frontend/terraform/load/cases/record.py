@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Records what Terraform says about the cases in this folder.
+"""Records what Terraform 1.15 says about the cases in this folder.
 
     record.py [--all] FILE.cases...
 
@@ -36,8 +36,8 @@ def terraform(files, want_text=False):
             with open(path, "w", newline="") as out:
                 out.write(text)
         if any("module" in text for text in files.values()):
-            subprocess.run(["terraform", "get"], cwd=folder, env=ENVIRONMENT, capture_output=True)
-        run = subprocess.run(["terraform", "validate", "-json"], cwd=folder, env=ENVIRONMENT, capture_output=True)
+            subprocess.run(["terraform-1.15", "get"], cwd=folder, env=ENVIRONMENT, capture_output=True)
+        run = subprocess.run(["terraform-1.15", "validate", "-json"], cwd=folder, env=ENVIRONMENT, capture_output=True)
     result = []
     for d in json.loads(run.stdout)["diagnostics"]:
         place = d.get("range")
