@@ -126,7 +126,6 @@ TEST_CASE("marks of operands, conditions, arms and keys join the result") {
   CHECK(marks("[for x in [1] : x if s == \"z\"]") == MarkSet::Sensitive);
   CHECK(marks("{for k in [s] : k => 1}") == MarkSet::Sensitive);
   CHECK(marks("true || (s == \"x\")") == MarkSet::Sensitive);
-  // As in Terraform, what is not known yet is not marked yet.
   CHECK(marks("(us == \"x\") && (s == \"sec\")") == MarkSet::Sensitive);
   CHECK(marks("(us == \"x\") && (s == \"x\")") == MarkSet::Sensitive);  // the second operand decides
 }
