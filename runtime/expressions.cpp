@@ -7,8 +7,8 @@
 #include <utility>
 
 #include "ir/diagnostics/runtime.h"
-#include "runtime/support/utc.h"
 #include "runtime/mocks/test_doubles.h"
+#include "runtime/support/utc.h"
 
 namespace pravo::runtime {
 
