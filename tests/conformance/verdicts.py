@@ -49,8 +49,8 @@ def ask(terraform, case):
         directory = pathlib.Path(shutil.copytree(case, pathlib.Path(work, "case")))
         if calls:
             subprocess.run([terraform, "get"], cwd=directory, env=peers.environment(), capture_output=True, timeout=120)
-        run = subprocess.run([terraform, "validate", "-json"], cwd=directory, env=peers.environment(), capture_output=True,
-                             timeout=120)
+        run = subprocess.run([terraform, "validate", "-json"], cwd=directory, env=peers.environment(),
+                             capture_output=True, timeout=120)
     errors = [d for d in json.loads(run.stdout)["diagnostics"] if d["severity"] == "error"]
     real = [d for d in errors if d["summary"] != "Missing required provider"]
     if not real:
@@ -66,4 +66,5 @@ def record(root):
         now = dict(zip(before, pool.map(lambda case: ask(terraform, root / "configs" / case), before)))
     changed = [[case, *answer] for case, answer in now.items() if answer and answer[0] != before[case][0]]
     CHANGED.write_text(HEADER + "".join("\t".join(row) + "\n" for row in changed))
-    print(f"{len(changed)} verdicts differ; {sum(answer is None for answer in now.values())} configurations were not asked about")
+    left_out = sum(answer is None for answer in now.values())
+    print(f"{len(changed)} verdicts differ; {left_out} configurations were not asked about")

@@ -126,7 +126,8 @@ class AgainstTerraform(Project):
         self.pravoc("init")
         run = subprocess.run([terraform, "plan", "-json", "-var=input=2"], cwd=self.path, env=self.environment,
                              capture_output=True, text=True, check=True)
-        wanted = located(d for d in events(run.stdout) if d["summary"].startswith(("Deprecated value", "Deprecated variable")))
+        summaries = ("Deprecated value", "Deprecated variable")
+        wanted = located(d for d in events(run.stdout) if d["summary"].startswith(summaries))
         self.assertGreater(len(wanted), 20)
         self.maxDiff = None
         found = events(self.pravoc("plan", "-json", "-var=input=2").stdout)
@@ -140,7 +141,8 @@ class Warnings(Project):
         return sorted((d["range"]["filename"].split("/")[-2:][0], d["code"]) for d in found if d["code"] in IDS)
 
     def test_ignore_nested_deprecations_silences_only_the_inside(self):
-        root = 'module "a" {\n  source = "./middle"\n  whole = { old = 1, new = 2 }\n%s}\noutput "o" { value = module.a.also_old }\n'
+        root = ('module "a" {\n  source = "./middle"\n  whole = { old = 1, new = 2 }\n%s}\n'
+                'output "o" { value = module.a.also_old }\n')
         self.write(FILES | {"main.tf": root % ""})
         inside = [("middle", "deprecated-value"), ("middle", "deprecated-variable")]
         self.assertEqual(self.warnings("check"), [("main.tf", "deprecated-value"), *inside])
@@ -151,7 +153,8 @@ class Warnings(Project):
 
     def test_the_flag_selects_modules(self):
         self.write({"main.tf": 'module "near" {\n  source = "./m"\n  old = 1\n}\n'
-                               'module "far" {\n  source = "example/far/null"\n}\noutput "o" { value = module.far.old }\n',
+                               'module "far" {\n  source = "example/far/null"\n}\n'
+                               'output "o" { value = module.far.old }\n',
                     "m/main.tf": CHILD, ".terraform/modules/far/main.tf": CHILD,
                     ".terraform/modules/modules.json": json.dumps({"Modules": [
                         {"Key": "near", "Source": "./m", "Dir": "m"},
@@ -179,8 +182,10 @@ class Warnings(Project):
     def test_a_long_chain_and_values_that_double(self):
         chain = "".join(f"  v{i + 1} = {{ a = local.v{i}.a }}\n" for i in range(3000))
         doubled = "".join(f"  d{i + 1} = [local.d{i}, local.d{i}]\n" for i in range(12))
-        self.write({"m/main.tf": CHILD, "main.tf": 'module "m" { source = "./m" }\nlocals {\n  v0 = { a = [module.m.old] }\n'
-                    f'  d0 = local.v0\n{chain}{doubled}}}\noutput "v" {{ value = local.v3000 }}\noutput "d" {{ value = local.d12 }}\n'})
+        self.write({"m/main.tf": CHILD,
+                    "main.tf": 'module "m" { source = "./m" }\nlocals {\n  v0 = { a = [module.m.old] }\n'
+                               f'  d0 = local.v0\n{chain}{doubled}}}\n'
+                               'output "v" { value = local.v3000 }\noutput "d" { value = local.d12 }\n'})
         self.assertEqual(len(self.warnings("check")), 2)
 
 

@@ -10,10 +10,10 @@ OPENTOFU = {"PRAVO_DIALECT": "opentofu"}
 
 class Versions(Project):
     def test_required_version(self):
-        for constraint, terraform, opentofu in ((">= 1.12", True, True), ("~> 1.15", True, True), ("1.15.5", True, True),
-                                                ("~> 1.11.0", True, True), ("= 1.11.4", True, True), ("= 1.11.5", False, True),
-                                                (">= 1.16", False, False), ("< 1.11", False, False),
-                                                ("> 1.12, < 1.15", False, False)):
+        for constraint, terraform, opentofu in (
+                (">= 1.12", True, True), ("~> 1.15", True, True), ("1.15.5", True, True), ("~> 1.11.0", True, True),
+                ("= 1.11.4", True, True), ("= 1.11.5", False, True), (">= 1.16", False, False),
+                ("< 1.11", False, False), ("> 1.12, < 1.15", False, False)):
             self.write(f'terraform {{ required_version = "{constraint}" }}\n')
             for accepted, variables in ((terraform, {}), (opentofu, OPENTOFU)):
                 with self.subTest(constraint=constraint, dialect=variables):
@@ -30,7 +30,8 @@ class Versions(Project):
         self.assertEqual(self.state()["terraform_version"], "1.15.5")
 
     def test_features_of_later_versions_stop_a_run(self):
-        for diagnostic, body in (("newer-argument", "lifecycle { destroy = false }"), ("unknown-block", "store { input = 1 }"),
+        for diagnostic, body in (("newer-argument", "lifecycle { destroy = false }"),
+                                 ("unknown-block", "store { input = 1 }"),
                                  ("not-constant", "lifecycle { prevent_destroy = var.keep }")):
             self.write(f'variable "keep" {{ default = true }}\nresource "terraform_data" "a" {{\n  {body}\n}}\n')
             self.refused(diagnostic, "apply", "-auto-approve")
@@ -46,7 +47,8 @@ class Versions(Project):
 
     def test_a_sensitive_output_of_a_module_stays_sensitive(self):
         root = 'module "m" { source = "./m" }\noutput "o" {\n  value = module.m.s.a\n%s}\n'
-        self.write({"main.tf": root % "", "m/main.tf": 'output "s" {\n  value = { a = "hush" }\n  sensitive = true\n}\n'})
+        self.write({"main.tf": root % "",
+                    "m/main.tf": 'output "s" {\n  value = { a = "hush" }\n  sensitive = true\n}\n'})
         self.assertIn("[declared-sensitive-shown]", self.pravoc("validate").stderr)
         self.assertNotIn("hush", self.refused("sensitive-output-value", "apply", "-auto-approve").stdout)
         self.write(root % "  sensitive = true\n")
