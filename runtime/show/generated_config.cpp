@@ -85,7 +85,7 @@ std::vector<Item> items_of(const SchemaBlock& schema, const Value& object, bool 
     // Providers of the old SDK let an `id` through here that no configuration can set.
     if (top && attribute.name == "id" && attribute.computed) continue;
     const Value& value = *object.find(attribute.name);
-    if (chosen && value.is_null() && !attribute.required) continue;
+    if (chosen && value.is_null() && attribute.computed) continue;
     Item item;
     item.name = attribute.name;
     if (attribute.sensitive || attribute.write_only || any(value.deep_marks())) {

@@ -17,7 +17,7 @@ std::string generate_config(const ResourceAddress& address, const SchemaBlock& s
                             std::string_view id, std::string_view provider);
 
 // The block alone, without the comment and the last line break. `chosen`: the provider has made `object` a
-// configuration, so its null attributes are left out.
+// configuration, so computed attributes that it left null are omitted.
 std::string generate_resource_block(const ResourceAddress& address, const SchemaBlock& schema, const Value& object,
                                     std::string_view provider, bool chosen);
 // An `import` block for an object with this identity, without the last line break.
