@@ -101,9 +101,8 @@ DirectoryFiles list_directory(const std::string& path) {
     if (sort_into(files, entry.name) && entry.kind != FileKind::Regular) files.all_regular = false;
   }
   if (error) files.error = system_error(error.value());
-  for (auto* list :
-       {&files.primary, &files.overrides, &files.tofu, &files.tests, &files.tofu_tests, &files.mocks, &files.tfvars,
-        &files.queries})
+  for (auto* list : {&files.primary, &files.overrides, &files.tofu, &files.tests, &files.tofu_tests, &files.mocks,
+                     &files.tfvars, &files.queries})
     std::sort(list->begin(), list->end());
   return files;
 }

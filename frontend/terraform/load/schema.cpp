@@ -35,8 +35,7 @@ constexpr BlockRow kTerraformBlocks[] = {
 };
 
 constexpr ArgumentRow kVariableArguments[] = {
-    {"description"}, {"default"},   {"type"},       {"sensitive"},
-    {"nullable"},    {"ephemeral"}, {"deprecated"}, {"const"},
+    {"description"}, {"default"}, {"type"}, {"sensitive"}, {"nullable"}, {"ephemeral"}, {"deprecated"}, {"const"},
 };
 constexpr BlockRow kVariableBlocks[] = {{"validation"}};
 
@@ -105,7 +104,8 @@ constexpr BlockRow kListBlocks[] = {{"config"}};
 
 constexpr BlockRow kTestFileBlocks[] = {
     {"run", kName},        {"variables"},     {"provider", kName}, {"mock_provider", kName},
-    {"override_resource"}, {"override_data"}, {"override_module"}, {"test"}, {"variable", kName},
+    {"override_resource"}, {"override_data"}, {"override_module"}, {"test"},
+    {"variable", kName},
 };
 constexpr ArgumentRow kTestRunArguments[] = {
     {"command"}, {"providers"}, {"expect_failures"}, {"state_key"}, {"parallel"},
