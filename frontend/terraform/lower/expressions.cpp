@@ -285,6 +285,9 @@ Ref BodyLowering::binary(NodeId n) {
     const auto op = static_cast<hcl::BinaryOp>(tree_->op(node));
     return op == hcl::BinaryOp::And || op == hcl::BinaryOp::Or;
   };
+  // At a prompt, a call in an operand of `&&` or `||` fails as late as one in an arm.
+  const unsigned as_arm = evaluated_ && is_logical(n) ? 1 : 0;
+  arms_ += as_arm;
   llvm::SmallVector<NodeId, 8> spine;
   NodeId at = n;
   while (tree_->kind(at) == NodeKind::Binary) {
@@ -309,6 +312,7 @@ Ref BodyLowering::binary(NodeId n) {
     SourceRange range = tree_->range(at);
     left = {add(OpKind::Binary, types_.of_binary(kind), {left, right}, range, static_cast<uint32_t>(kind)), range};
   }
+  arms_ -= as_arm;
   return left;
 }
 

@@ -50,6 +50,9 @@ def is_meant(expression, wanted, given):
 
 
 def is_meant_when_smallest(expression, wanted, given):
-    """Whether Terraform alone rejects the type of an operand that has failed, beside one that decides the result."""
+    """Whether Terraform alone rejects a type: of a failed operand beside one that decides the result, or of a set with
+    unknown elements that becomes a list of another element type."""
+    if wanted == "ERROR" and "local.p_set_u" in expression and "tolist(" in expression:
+        return all(UNKNOWN in answer for answer in given)
     decided = re.fullmatch(r"\((true \|\| .*|.* \|\| true|(false|null) && .*|.* && (false|null))\)", expression, re.DOTALL)
     return bool(decided) and wanted == "ERROR" and all(answer in ("true", "false") for answer in given)
