@@ -9,12 +9,6 @@
 
 namespace pravo::load {
 
-namespace {
-
-thread_local DiskCache* current_disk_cache = nullptr;
-
-}  // namespace
-
 template <class T, class Read>
 T DiskCache::remembered(ByPath<T>& known, const std::string& path, Read read) {
   // A root is named both with and without `./`.
@@ -55,11 +49,5 @@ std::vector<DirectoryEntry> DiskCache::entries(const std::string& path, std::err
   error = listing.error;
   return std::move(listing.entries);
 }
-
-ScopedDiskCache::ScopedDiskCache(DiskCache* cache) : previous_(std::exchange(current_disk_cache, cache)) {}
-
-ScopedDiskCache::~ScopedDiskCache() { current_disk_cache = previous_; }
-
-DiskCache* ScopedDiskCache::current() { return current_disk_cache; }
 
 }  // namespace pravo::load

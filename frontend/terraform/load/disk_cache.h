@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "frontend/terraform/load/file_system.h"
+#include "frontend/terraform/load/thread_scope.h"
 
 namespace pravo::load {
 
@@ -43,17 +44,6 @@ class DiskCache {
 
 // While it lives, file_kind(), real_path() and directory_entries() on this thread ask the cache instead of the disk.
 // Null is the disk.
-class ScopedDiskCache {
- public:
-  explicit ScopedDiskCache(DiskCache* cache);
-  ScopedDiskCache(const ScopedDiskCache&) = delete;
-  ScopedDiskCache& operator=(const ScopedDiskCache&) = delete;
-  ~ScopedDiskCache();
-
-  static DiskCache* current();
-
- private:
-  DiskCache* previous_;
-};
+using ScopedDiskCache = ThreadScope<DiskCache>;
 
 }  // namespace pravo::load

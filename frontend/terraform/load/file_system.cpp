@@ -21,8 +21,6 @@ namespace pravo::load {
 
 namespace {
 
-thread_local llvm::vfs::FileSystem* thread_file_system = nullptr;
-
 FileKind kind_of_type(llvm::sys::fs::file_type type) {
   if (type == llvm::sys::fs::file_type::regular_file) return FileKind::Regular;
   return type == llvm::sys::fs::file_type::directory_file ? FileKind::Directory : FileKind::Other;
@@ -52,16 +50,9 @@ std::vector<DirectoryEntry> entries_on_disk(const std::string& path, std::error_
 
 }  // namespace
 
-ScopedFileSystem::ScopedFileSystem(llvm::vfs::FileSystem* files)
-    : previous_(std::exchange(thread_file_system, files)) {}
-
-ScopedFileSystem::~ScopedFileSystem() { thread_file_system = previous_; }
-
-llvm::vfs::FileSystem* scoped_file_system() { return thread_file_system; }
-
 FileKind file_kind(const std::string& path) {
-  if (thread_file_system != nullptr) {
-    const auto status = thread_file_system->status(path);
+  if (ScopedFileSystem::current() != nullptr) {
+    const auto status = ScopedFileSystem::current()->status(path);
     return status ? kind_of_type(status->getType()) : FileKind::Missing;
   }
   if (DiskCache* cache = ScopedDiskCache::current()) return cache->kind(path);
@@ -72,9 +63,9 @@ FileKind file_kind(const std::string& path) {
 }
 
 std::optional<std::string> real_path(const std::string& path) {
-  if (thread_file_system != nullptr) {
+  if (ScopedFileSystem::current() != nullptr) {
     llvm::SmallString<256> real;
-    const std::error_code error = thread_file_system->getRealPath(path, real);
+    const std::error_code error = ScopedFileSystem::current()->getRealPath(path, real);
     if (!error) return std::string(real);
     errno = error.value();
     return std::nullopt;
@@ -88,25 +79,25 @@ std::optional<std::string> real_path(const std::string& path) {
 }
 
 std::vector<DirectoryEntry> directory_entries(const std::string& path, std::error_code& error) {
-  if (thread_file_system == nullptr) {
+  if (ScopedFileSystem::current() == nullptr) {
     DiskCache* cache = ScopedDiskCache::current();
     return cache != nullptr ? cache->entries(path, error) : entries_on_disk(path, error);
   }
   cancellation_point();
   std::vector<DirectoryEntry> entries;
-  for (llvm::vfs::directory_iterator at = thread_file_system->dir_begin(path, error), end; !error && at != end;
+  for (llvm::vfs::directory_iterator at = ScopedFileSystem::current()->dir_begin(path, error), end; !error && at != end;
        at.increment(error))
     entries.push_back({llvm::sys::path::filename(at->path()).str(), kind_of_type(at->type())});
   return entries;
 }
 
 std::optional<std::string> read_scoped_file(const std::string& path) {
-  if (thread_file_system == nullptr) return std::nullopt;
+  if (ScopedFileSystem::current() == nullptr) return std::nullopt;
   cancellation_point();
-  const auto status = thread_file_system->status(path);
+  const auto status = ScopedFileSystem::current()->status(path);
   if (!status || !status->isRegularFile() || status->getSize() > kMaxSourceBytes) return std::nullopt;
   // Volatile: a mapped file that another program truncates would fault.
-  const auto buffer = thread_file_system->getBufferForFile(path, -1, false, true);
+  const auto buffer = ScopedFileSystem::current()->getBufferForFile(path, -1, false, true);
   if (!buffer) return std::nullopt;
   return (*buffer)->getBuffer().str();
 }

@@ -8,6 +8,8 @@
 #include <system_error>
 #include <vector>
 
+#include "frontend/terraform/load/thread_scope.h"
+
 namespace llvm::vfs {
 class FileSystem;
 }  // namespace llvm::vfs
@@ -18,19 +20,7 @@ namespace pravo::load {
 constexpr uint32_t kMaxSourceBytes = uint32_t{1} << 30;
 
 // While it lives, the functions here and in files.h read `files` on this thread. Null is the disk.
-class ScopedFileSystem {
- public:
-  explicit ScopedFileSystem(llvm::vfs::FileSystem* files);
-  ScopedFileSystem(const ScopedFileSystem&) = delete;
-  ScopedFileSystem& operator=(const ScopedFileSystem&) = delete;
-  ~ScopedFileSystem();
-
- private:
-  llvm::vfs::FileSystem* previous_;
-};
-
-// Null: the disk.
-llvm::vfs::FileSystem* scoped_file_system();
+using ScopedFileSystem = ThreadScope<llvm::vfs::FileSystem>;
 
 enum class FileKind : uint8_t { Missing, Regular, Directory, Other };
 

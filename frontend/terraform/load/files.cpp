@@ -175,7 +175,7 @@ FileText read_file(const std::string& path) {
 }
 
 FileText read_regular_file(const std::string& path) {
-  if (scoped_file_system() != nullptr) return read_file(path);
+  if (ScopedFileSystem::current() != nullptr) return read_file(path);
   // One that fits is read at once, and less than was asked for is its end.
   constexpr size_t kSmall = 16 * 1024;
   char buffer[kSmall];
@@ -200,7 +200,7 @@ void parallel_for(size_t count, unsigned threads, llvm::function_ref<void(size_t
   if (threads == 0) threads = std::max(1u, std::thread::hardware_concurrency());
   // A thread costs more than a few small files.
   size_t workers = std::min<size_t>(threads, (count + 3) / 4);
-  if (workers <= 1 || is_isolated() || scoped_file_system() != nullptr) {
+  if (workers <= 1 || is_isolated() || ScopedFileSystem::current() != nullptr) {
     for (size_t i = 0; i < count; ++i) {
       cancellation_point();
       f(i);

@@ -9,12 +9,6 @@
 
 namespace pravo::load {
 
-namespace {
-
-thread_local SyntaxCache* current_syntax_cache = nullptr;
-
-}  // namespace
-
 hcl::SyntaxTree SyntaxCache::parse(const SourceManager& sources, FileId file, Diagnostics& diags) {
   const std::string_view text = sources.text(file);
   const uint64_t hash = llvm::xxHash64(llvm::StringRef(text.data(), text.size()));
@@ -51,11 +45,5 @@ void SyntaxCache::add(std::shared_ptr<const Entry> entry) {
     entries_.pop_back();
   }
 }
-
-ScopedSyntaxCache::ScopedSyntaxCache(SyntaxCache* cache) : previous_(std::exchange(current_syntax_cache, cache)) {}
-
-ScopedSyntaxCache::~ScopedSyntaxCache() { current_syntax_cache = previous_; }
-
-SyntaxCache* ScopedSyntaxCache::current() { return current_syntax_cache; }
 
 }  // namespace pravo::load

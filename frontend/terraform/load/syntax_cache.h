@@ -11,6 +11,7 @@
 #include <unordered_set>
 
 #include "frontend/hcl/syntax.h"
+#include "frontend/terraform/load/thread_scope.h"
 #include "ir/diagnostics/diagnostics.h"
 
 namespace pravo::load {
@@ -43,17 +44,6 @@ class SyntaxCache {
 };
 
 // While it lives, configurations that this thread loads use the cache, which may be null.
-class ScopedSyntaxCache {
- public:
-  explicit ScopedSyntaxCache(SyntaxCache* cache);
-  ScopedSyntaxCache(const ScopedSyntaxCache&) = delete;
-  ScopedSyntaxCache& operator=(const ScopedSyntaxCache&) = delete;
-  ~ScopedSyntaxCache();
-
-  static SyntaxCache* current();
-
- private:
-  SyntaxCache* previous_;
-};
+using ScopedSyntaxCache = ThreadScope<SyntaxCache>;
 
 }  // namespace pravo::load
