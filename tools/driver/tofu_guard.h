@@ -17,8 +17,6 @@ class TofuGuard {
   // In Terraform's dialect, reports an error for each module whose `.tofu` files declare other objects, and a warning
   // for other differences.
   void check_configuration(Compilation& compilation);
-  void check_configuration(const load::Configuration& configuration, const Environment& environment,
-                           Diagnostics& diags);
   // Takes the state's evidence into account; see reconcile_state().
   void check_state(runtime::State& state);
   // Refuses a plan that destroys an object if `.tofu` files may be the reason, or a `removed` block is.

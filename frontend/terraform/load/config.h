@@ -70,10 +70,7 @@ struct Configuration {
   std::vector<std::unique_ptr<Configuration>> test_modules;
   DialectChoice dialect;
   bool has_static_evaluation = false;  // a module source, a `const` variable or the backend needed values to load
-  bool has_variants = false;           // a directory is in `modules` more than once, because its calls differ
-  bool has_reported_inputs = false;    // loading has reported the errors in the values of root variables
   std::vector<std::string> computed_sources;  // "PATH=SOURCE" for each path of calls that ends in a computed source
-  std::vector<std::pair<NameId, Value>> static_values;  // of the root variables that went into module sources
   Module& root() { return modules.front(); }
   const Module& root() const { return modules.front(); }
 };
