@@ -11,7 +11,6 @@
 #include <vector>
 
 #include "runtime/run.h"
-#include "tools/driver/action_triggers.h"
 #include "tools/driver/builtin_providers.h"
 #include "tools/driver/encryption.h"
 #include "tools/driver/policies.h"
@@ -131,7 +130,6 @@ class Run {
   std::unique_ptr<Compilation> compilation_;
   std::vector<std::string> ephemeral_environment_;
   std::optional<InputsByName> inputs_;
-  ActionTriggers action_triggers_;
   TofuGuard tofu_;
   Policies policies_;
   PreflightSettings preflight_;

@@ -171,18 +171,14 @@ struct ActionReference {
   SourceRange range;
 };
 
-// An `action_trigger` block, of which only the events are read. Events that are not understood count as all of them.
 struct ActionTrigger {
   SourceRange header;
-  bool on_create = false;
-  bool on_update = false;
-  bool on_destroy = false;
   bool before_create = false;
   bool after_create = false;
   bool before_update = false;
   bool after_update = false;
-  Expr condition{};
-  std::vector<ActionReference> actions{};
+  Expr condition;
+  std::vector<ActionReference> actions;
 };
 
 struct Resource {
