@@ -2,14 +2,11 @@
 #include <algorithm>
 #include <filesystem>
 #include <map>
-#include <set>
-#include <tuple>
 
 #include <fmt/format.h>
 #include <llvm/Support/BuryPointer.h>
 #include <CLI/CLI.hpp>
 
-#include "ir/base/duration.h"
 #include "ir/base/large_pages.h"
 #include "ir/base/side_by_side.h"
 #include "ir/diagnostics/commands.h"
@@ -21,9 +18,9 @@
 #include "runtime/show/generated_config.h"
 #include "runtime/support/file_io.h"
 #include "runtime/support/paths.h"
-#include "tools/driver/provider_log.h"
-#include "tools/driver/specification_help.h"
 #include "tools/driver/state_place.h"
+#include "tools/pravoc/commands/query.h"
+#include "tools/pravoc/commands/run_session.h"
 #include "tools/pravoc/commands/state_session.h"
 #include "tools/pravoc/options/arguments.h"
 #include "tools/pravoc/options/display_flags.h"
@@ -33,145 +30,17 @@
 #include "tools/pravoc/options/target_files.h"
 #include "tools/pravoc/process/core_log.h"
 #include "tools/pravoc/process/freed_memory.h"
-#include "tools/pravoc/process/interrupts.h"
-#include "tools/pravoc/process/secrecy.h"
 #include "tools/pravoc/terminal/program_name.h"
 #include "tools/pravoc/ui/ask.h"
-#include "tools/pravoc/ui/json_ui.h"
-#include "tools/pravoc/ui/plan_document_ui.h"
-#include "tools/pravoc/ui/query_ui.h"
-#include "tools/pravoc/ui/text_ui.h"
 
 namespace pravo::cli {
 
 namespace {
 
-using runtime::Action;
-using runtime::Plan;
-
-// A run with its terminal and signals. Members are in the order in which they depend on each other.
-struct Run {
-  explicit Run(Session& of) : session(of) {}
-  Run(const Run&) = delete;
-  Run& operator=(const Run&) = delete;
-  ~Run();
-
-  Session& session;
-  std::optional<InterruptWatch> interrupts;  // from where there is something to stop
-  std::unique_ptr<provider::RunLog> log;
-  std::unique_ptr<RunUi> ui;
-  std::optional<driver::Run> work;
-  std::set<std::tuple<uint32_t, std::string, std::string>> told;  // warnings of providers: where, of what, the words
-};
-
-// A provider is asked again when a plan is carried out, and says again what it said then.
-void drop_told_warnings(Run& run) {
-  Diagnostics fresh;
-  for (const Diagnostic& d : run.work->diags.all())
-    if (d.kind != diag::ProviderWarning.kind ||
-        run.told.emplace(d.range.begin, d.address, d.message + "\n" + d.help).second)
-      fresh.add(d);
-  run.work->diags = std::move(fresh);
-}
-
-// Reports and forgets what was collected. True: there were errors.
-bool flush(Session& session, Run& run) {
-  bool errors = run.work->diags.has_errors();
-  drop_told_warnings(run);
-  if (run.work->compilation().is_specification()) driver::use_specification_help(run.work->diags);
-  run.ui->report(run.work->compilation(), run.work->diags);
-  run.work->diags = Diagnostics();
-  for (const std::string& name : run.work->take_unpredicted()) {
-    run.ui->fault(fmt::format("internal error: the marks of {} were not predicted", name));
-    errors = true;
-  }
-  if (errors) session.exit_code = kError;
-  return errors;
-}
-
-Run::~Run() {
-  if (work && !work->unlock()) flush(session, *this);
-}
-
-// The command cannot go on.
-bool refuse(Session& session, Run& run, std::string_view why) {
-  run.ui->fault(why);
-  session.exit_code = kError;
-  return false;
-}
-
 using driver::kPlanOperation;
 using driver::kRefreshOperation;
-using InputsByName = driver::Run::InputsByName;
-
-std::unique_ptr<RunUi> make_ui(Session& session, const RunOptions& options, std::string_view operation) {
-  if (!options.json) return std::make_unique<TextUi>(session);
-  if (operation == kPlanOperation && driver::is_specification_directory(options.directory))
-    return std::make_unique<PlanDocumentUi>(session);
-  return std::make_unique<JsonUi>(session);
-}
-
-// With `inputs`, none are read.
-bool prepare(Session& session, Run& run, const RunOptions& options, std::string_view operation,
-             const std::optional<InputsByName>& inputs = std::nullopt, const Plan* saved = nullptr) {
-  run.ui = make_ui(session, options, operation);
-  std::string fault;
-  run.log = driver::open_provider_log(
-      Environment(),
-      [&](std::string_view line) {
-        run.ui->make_room();
-        session.err().write(line);
-      },
-      fault);
-  if (!fault.empty()) return refuse(session, run, fault);
-  driver::RunHost host;
-  host.add_providers = session.add_providers;
-  // A saved plan has its values, and says itself which ephemeral ones it needs again.
-  host.ask = variable_asker(session, options.input && !options.json && options.plan_file.empty());
-  host.notice = print_note;
-  host.log = run.log.get();
-  host.stop = &interrupt_count();
-  host.judged_marks = session.judged_marks;
-  host.saved_plan = saved;
-  driver::Run& work = run.work.emplace(options, std::move(host));
-  run.ui->dialect = work.compilation().dialect.dialect;
-  const frontend::Configuration& configuration = *work.compilation().configuration;
-  if (configuration.readable() && configuration.has_ephemeral_values()) overwrite_freed_memory();
-  if (work.compilation().is_specification() && !options.generate_config.empty())
-    work.compilation().diags.emit({}, diag::NotForSpecification, "`-generate-config-out`",
-                                  "declare the resource, and give it `$import`");
-  const bool compiled = work.compile(!options.plan_file.empty(), inputs);
-  erase_from_environment(work.ephemeral_environment());
-  run.ui->report(work.compilation(), work.compilation().diags);
-  if (!compiled) {
-    session.exit_code = kError;
-    return false;
-  }
-  // What is only taken away or looked at needs none, and a saved plan says itself which one it is for.
-  const bool needs_files = !options.destroy && options.plan_file.empty() && operation != kRefreshOperation;
-  if (needs_files && !configuration.has_files())
-    return refuse(session, run,
-                  "no configuration files found; change to the configuration directory or use -chdir (`pravoc destroy` "
-                  "does not need a configuration)");
-  std::optional<std::chrono::milliseconds> timeout = parse_timeout(options.lock_timeout);
-  if (!timeout)
-    return refuse(
-        session, run,
-        fmt::format("`{}` is not a valid duration; use a value such as 30s or 2m", printable(options.lock_timeout)));
-  log_stage("the configuration is valid; opening the state");
-  if (work.open_state()) {
-    run.interrupts.emplace();
-    work.context().observer = run.ui.get();
-    work.context().stop_was_sent = &run.interrupts->was_sent();
-    work.context().terminating = &termination_requested();
-    work.context().left_behind = &run.interrupts->left_behind();
-    run.ui->schemas = &work.schemas();
-    if (work.compilation().is_specification()) run.ui->specification = &work.context().program;
-    if (work.lock(operation, *timeout)) return true;
-  }
-  flush(session, run);
-  return false;
-}
+using runtime::Action;
+using runtime::Plan;
 
 const AddressSyntax& addresses(Run& run) { return *run.work->context().program.addresses; }
 
@@ -535,38 +404,6 @@ void run_refresh(const RunOptions& options, Session& session) {
   if (!plan || !show_and_save(session, run, options, *plan)) return;
   if (!run.work->state().found()) run.ui->warning("no state found; there is nothing to refresh");
   apply_plan(session, run, *plan, /*destroy=*/false);
-}
-
-// Lists what exists. The state is read for the values that the lists refer to, and is not changed.
-void run_query(const RunOptions& options, Session& session) {
-  Run run(session);
-  if (!prepare(session, run, options, kPlanOperation)) return;
-  const std::string& path = options.generate_config;
-  if (!path.empty() && std::filesystem::exists(path)) {
-    refuse(session, run,
-           fmt::format("`{}` already exists and will not be overwritten; specify a new file", printable(path)));
-    return;
-  }
-  QueryUi results(options.json ? static_cast<JsonUi*>(run.ui.get()) : nullptr, !path.empty());
-  const runtime::PlanOptions query = runtime::query_options(run.work->context().program, results);
-  std::optional<runtime::State> prior;
-  if (query.targets.empty())
-    run.work->diags.emit({}, diag::NothingToQuery);
-  else
-    prior = run.work->read_state(runtime::Recovery::InMemory);
-  const bool ok = prior && run.work->plan(query, std::move(*prior)).ok;
-  if (!options.json) {
-    run.ui->make_room();
-    session.out().write(results.table());
-    results.warn_of_empty_lists(run.work->diags);
-  }
-  if (flush(session, run) || !ok) {
-    session.exit_code = kError;
-    return;
-  }
-  const std::string text = path.empty() ? "" : results.generated_config();
-  if (runtime::FileError error; !text.empty() && !runtime::write_file_atomic(path, text, {}, error))
-    refuse(session, run, fmt::format("cannot write the generated configuration: {}", error.what));
 }
 
 }  // namespace
