@@ -87,7 +87,7 @@ struct Chain {
     TypeId any = b.type(Type());
     InstId value = b.add(OpKind::Variable, any, {}, b.name("v").index);
     b.body().inst(value).marks = MarkSet::Ephemeral;
-    b.body().variables.push_back({b.name("v"), value, {}, {}, {}});
+    b.body().variables.push_back({b.name("v"), value, {}, {}, {}, {}, {}});
     for (int i = 0; i < length; ++i) value = b.add(OpKind::Local, any, {value}, b.name("l" + std::to_string(i)).index);
     for (int i = 0; i < resources; ++i) {
       b.set_range({FileId(0), static_cast<uint32_t>(i), static_cast<uint32_t>(i)});

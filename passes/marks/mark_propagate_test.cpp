@@ -307,7 +307,7 @@ TEST_CASE("a chain of 100,000 values takes linear time and no stack") {
     locals.push_back(b.reserve(OpKind::Local, any, b.name("l" + std::to_string(i)).index));
   InstId variable = b.add(OpKind::Variable, any, {}, b.name("v").index);
   b.body().inst(variable).marks = MarkSet::Sensitive;
-  b.body().variables.push_back({b.name("v"), variable, {}, {}, {}});
+  b.body().variables.push_back({b.name("v"), variable, {}, {}, {}, {}, {}});
   for (int i = 0; i < kLength; ++i) {
     InstId next = i + 1 < kLength ? locals[static_cast<size_t>(i) + 1] : variable;
     InstId object = b.object(any, std::vector{b.name("x")}, std::vector{next});
