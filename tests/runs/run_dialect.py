@@ -156,6 +156,24 @@ class Files(SharedProject):
         self.apply(PRAVO_IGNORE_TOFU_FILES="1")
         self.assertEqual(self.names(), ["kept", "old"])
 
+    def test_ignored_files_stop_an_update_only_with_evidence_for_opentofu(self):
+        files = {"main.tf": block('resource "terraform_data" "a"', "input = var.n"),
+                 "vars.tf": block('variable "n"', 'default = "dev"'),
+                 "vars.tofu": block('variable "n"', 'default = "prod"')}
+        self.write(files)
+        self.tofu("apply", "-auto-approve")
+        state = self.state_text()
+        self.refused("tofu-file-differs", "apply", "-auto-approve")
+        self.assertEqual(self.state_text(), state)
+        self.write({"vars.tofu": files["vars.tf"]})
+        self.assertIn("1 changed", self.apply().stdout)
+
+        self.fresh_directory()
+        self.write({**files, LOCK: TERRAFORM_LOCK})
+        self.apply()
+        self.assertIn("1 changed", self.apply("-var=n=other").stdout)
+        self.assertIn("[tofu-file-differs]", self.called_as("tofu", "apply", "-auto-approve", code=1).stderr)
+
     def test_secret_literals_are_masked(self):
         self.write({"main.tofu": block('variable "p"', "sensitive = true", "type = number", 'default = "hunter2"')})
         self.assertNotIn("hunter2", self.pravoc("check", code=1).stderr)

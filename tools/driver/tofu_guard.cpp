@@ -18,6 +18,9 @@ namespace pravo::driver {
 
 namespace {
 
+// The weakest doubt: a module that is only ever used from Terraform may have such files.
+constexpr std::string_view kDoubtOfTofuFiles = "the directory has `.tofu` files";
+
 bool has_undecided_removal(const load::Module& module) {
   return !std::ranges::all_of(module.removed, &load::Removed::destroy_set);
 }
@@ -26,7 +29,6 @@ bool has_undecided_removal(const load::Module& module) {
 std::string evidence_for_opentofu(const Compilation& c, bool ignores_tofu_files) {
   const load::Configuration& configuration = c.terraform();
   const load::Module& root = configuration.root();
-  if (!ignores_tofu_files && !root.tofu_files.empty()) return "the directory has `.tofu` files";
   if (root.backend && !root.backend->computed.empty()) return "only OpenTofu allows variables in the backend";
   for (const load::Module& module : configuration.modules) {
     auto is_enabled = [](const auto& block) { return block.enabled.valid(); };
@@ -35,7 +37,12 @@ std::string evidence_for_opentofu(const Compilation& c, bool ignores_tofu_files)
     if (std::ranges::any_of(module.providers, [](const auto& provider) { return provider.for_each.valid(); }))
       return "only OpenTofu has `for_each` in providers";
   }
+  if (!ignores_tofu_files && !root.tofu_files.empty()) return std::string(kDoubtOfTofuFiles);
   return {};
+}
+
+bool updates_objects(const runtime::Plan& plan) {
+  return std::ranges::any_of(plan.changes, [](const auto& change) { return change.action == runtime::Action::Update; });
 }
 
 bool is_at_or_in(std::string_view address, std::string_view outer) {
@@ -83,13 +90,25 @@ void TofuGuard::add_removals(const Compilation& compilation, uint32_t module, co
       add_removals(compilation, call.target, fmt::format("{}module.{}.", prefix, compilation.names.text(call.name.id)));
 }
 
-void TofuGuard::check_state(runtime::State& state) { reconcile_state(choice_, state, providers_); }
+void TofuGuard::check_state(runtime::State& state) {
+  // The state's evidence is stronger than that of the files, and replaces it.
+  const bool only_files = choice_.doubt == kDoubtOfTofuFiles;
+  if (only_files) choice_.doubt.clear();
+  reconcile_state(choice_, state, providers_);
+  if (only_files && choice_.doubt.empty()) choice_.doubt = kDoubtOfTofuFiles;
+}
 
 void TofuGuard::check_plan(const runtime::Plan& plan, Diagnostics& diags) const {
   const bool in_doubt = !choice_.doubt.empty();
   if (!tolerated_.empty() && (in_doubt || !choice_.is_opentofu()) && runtime::count_changes(plan).destroy > 0) {
     // Not a temporary, for which GCC 12 gives a false -Warray-bounds.
     const std::string reason = "the plan destroys objects, possibly because of this difference";
+    for (const load::TofuDifference& difference : tolerated_)
+      diags.emit({}, diag::TofuFileDiffers, printable(difference.file), difference.what).note({}, reason);
+  } else if (!tolerated_.empty() && in_doubt && !choice_.is_opentofu() && choice_.doubt != kDoubtOfTofuFiles &&
+             updates_objects(plan)) {
+    const std::string reason =
+        fmt::format("the plan updates objects, possibly because of this difference, and {}", choice_.doubt);
     for (const load::TofuDifference& difference : tolerated_)
       diags.emit({}, diag::TofuFileDiffers, printable(difference.file), difference.what).note({}, reason);
   }
