@@ -174,6 +174,15 @@ class Files(SharedProject):
         self.assertIn("1 changed", self.apply("-var=n=other").stdout)
         self.assertIn("[tofu-file-differs]", self.called_as("tofu", "apply", "-auto-approve", code=1).stderr)
 
+    def test_an_ignored_backend_is_not_a_reason_to_migrate(self):
+        self.write({"main.tf": KEPT, "backend.tofu": block("terraform", block('backend "local"', 'path = "prod"'))})
+        self.tofu("init")
+        self.tofu("apply", "-auto-approve")
+        for command in (["state", "list"], ["init"]):
+            self.assertRegex(" ".join(self.refused("backend-changed", *command).stderr.split()),
+                             "(?=.*are ignored: backend.tofu).*first choose the dialect")
+        self.assertIn("terraform_data.kept", self.pravoc("state", "list", "-dialect=opentofu").stdout)
+
     def test_secret_literals_are_masked(self):
         self.write({"main.tofu": block('variable "p"', "sensitive = true", "type = number", 'default = "hunter2"')})
         self.assertNotIn("hunter2", self.pravoc("check", code=1).stderr)

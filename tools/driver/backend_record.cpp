@@ -2,6 +2,8 @@
 
 #include <algorithm>
 #include <filesystem>
+#include <string>
+#include <vector>
 
 #include <fmt/format.h>
 #include <zlib.h>
@@ -106,6 +108,22 @@ bool has_objects(const load::LocalBackend& place, const load::LocalBackend& othe
 
 }  // namespace
 
+void advise_on_backend_change(const Compilation& compilation, Diagnostics::Builder report) {
+  if (!compilation.is_terraform()) return;
+  const load::Module& root = compilation.terraform().root();
+  std::vector<std::string> first;
+  if (!root.reads_tofu_files && !root.tofu_files.empty()) {
+    report.note({}, fmt::format("the `.tofu` files, which may configure the backend, are ignored: {}",
+                                printable(fmt::format("{}", fmt::join(root.tofu_files, ", ")))));
+    first.emplace_back("choose the dialect with `-dialect`, PRAVO_DIALECT or `dialect` in `pravoc.hcl`");
+  }
+  if (first.empty()) return;
+  report.help(
+      fmt::format("first {}; only if the backend is meant to change, run `pravoc init -migrate-state` to copy "
+                  "the state, or `pravoc init -reconfigure` to continue without it",
+                  fmt::join(first, ", and ")));
+}
+
 load::LocalBackend configured_backend(const Compilation& compilation, Diagnostics& diags) {
   return load::read_backend(compilation.terraform(), compilation.sources, compilation.names, diags,
                             compilation.backend_arguments);
@@ -121,7 +139,7 @@ std::optional<load::LocalBackend> settled_backend(const Compilation& compilation
   const load::Module& root = compilation.terraform().root();
   const SourceRange range = root.backend ? root.backend->header : SourceRange();
   auto refuse = [&](std::string_view before, std::string_view now) {
-    diags.emit(range, diag::BackendChanged, printable(before), printable(now));
+    advise_on_backend_change(compilation, diags.emit(range, diag::BackendChanged, printable(before), printable(now)));
     return std::nullopt;
   };
   const Json record = read_record(compilation);

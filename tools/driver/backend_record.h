@@ -16,6 +16,10 @@ namespace pravo::driver {
 std::optional<load::LocalBackend> settled_backend(const Compilation& compilation, const load::LocalBackend& configured,
                                                   Diagnostics& diags);
 
+// Replaces the help of an error about a changed backend if the cause may be how pravoc was called. Migrating or
+// reconfiguring would then abandon the real state.
+void advise_on_backend_change(const Compilation& compilation, Diagnostics::Builder report);
+
 // Where the configuration says that the states are, with what `init` is told beyond it.
 load::LocalBackend configured_backend(const Compilation& compilation, Diagnostics& diags);
 

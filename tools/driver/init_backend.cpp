@@ -180,6 +180,7 @@ bool leave_recorded_place(Compilation& c, const std::optional<RemoteRecord>& rec
     auto report =
         c.diags.emit(range, diag::BackendChanged, from ? place_name(*from) : "backend " + printable(record->type),
                      place_name(target.place));
+    advise_on_backend_change(c, report);
     if (!target.changed.empty()) report.note({}, fmt::format("changed: {}", fmt::join(target.changed, ", ")));
     return false;
   }
@@ -188,7 +189,9 @@ bool leave_recorded_place(Compilation& c, const std::optional<RemoteRecord>& rec
   from->cipher = target.place.cipher;
   if (wants_migration(options)) return migrate_states(*from, target.place, options, copied, c.diags);
   const std::optional<std::string> used = workspace_in_use(*from);
-  if (used) c.diags.emit(range, diag::BackendChanged, place_name(*from, *used), place_name(target.place));
+  if (used)
+    advise_on_backend_change(
+        c, c.diags.emit(range, diag::BackendChanged, place_name(*from, *used), place_name(target.place)));
   return !used;
 }
 

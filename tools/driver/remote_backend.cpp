@@ -139,7 +139,8 @@ std::optional<StatePlace> settled_remote_place(const Compilation& compilation,
     if (!denies_remote_backend(compilation)) return remote_place(compilation, record->type, record->config, {}, diags);
     const load::LocalBackend now =
         compilation.is_specification() ? specification_backend() : configured_backend(compilation, diags);
-    diags.emit({}, diag::BackendChanged, "backend " + printable(record->type), printable(now.path));
+    advise_on_backend_change(
+        compilation, diags.emit({}, diag::BackendChanged, "backend " + printable(record->type), printable(now.path)));
     return std::nullopt;
   }
   const remote::BackendKind* kind = find_kind(block->type, block->header, diags);
@@ -147,8 +148,9 @@ std::optional<StatePlace> settled_remote_place(const Compilation& compilation,
   if (!settings) return std::nullopt;
   if (record && is_record_of(*record, *kind, *settings))
     return remote_place(compilation, record->type, record->config, *block, diags);
-  diags.emit(block->header, diag::BackendNotInitialized, block->type,
-             record ? "has changed since `init`" : "is not initialized");
+  const auto report = diags.emit(block->header, diag::BackendNotInitialized, block->type,
+                                 record ? "has changed since `init`" : "is not initialized");
+  if (record) advise_on_backend_change(compilation, report);
   return std::nullopt;
 }
 
