@@ -182,6 +182,9 @@ class Backends(SharedProject):
         self.write(block('variable "e"') + block("locals", 'file = "${var.e}.tfstate"') + leaf("x")
                    + "terraform {\n" + block('backend "local"', "path = local.file") + "}\n")
 
+    def assert_advises_same_values(self, answer):
+        self.assertIn("first pass the backend's variables the same values", " ".join(answer.stderr.split()))
+
     def test_a_changed_value_never_switches_the_state(self):
         self.assertEqual(json.loads(self.pravoc("check", "-json").stdout)["diagnostics"], [])
         self.pravoc("validate")
@@ -193,6 +196,7 @@ class Backends(SharedProject):
         state = self.read("a.tfstate")
         for command in (["init"], ["apply", "-auto-approve"], ["state", "rm"], ["output"]):
             self.refused("backend-changed", *command, "-var=e=b", *["terraform_data.x"] * (command[-1] == "rm"))
+        self.assert_advises_same_values(self.refused("backend-changed", "plan", "-var=e=b"))
         self.refused("static-value-missing", "state", "list")
         self.write({"broken.tf": 'module "m" {}\n'})
         self.refused("backend-changed", "taint", "-var=e=b", "terraform_data.x")
@@ -228,8 +232,8 @@ class Backends(SharedProject):
                    + block('backend "http"', f'address = "{site.url}/${{var.e}}"') + "}\n")
         self.pravoc("init", "-var=e=a")
         self.pravoc("plan", "-var=e=a")
-        self.refused("backend-not-initialized", "plan", "-var=e=b")
-        self.refused("backend-changed", "init", "-var=e=b")
+        self.assert_advises_same_values(self.refused("backend-not-initialized", "plan", "-var=e=b"))
+        self.assert_advises_same_values(self.refused("backend-changed", "init", "-var=e=b"))
         self.assertEqual({path for path, _ in site.requests}, {"/a"})
 
 

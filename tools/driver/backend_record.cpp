@@ -117,6 +117,8 @@ void advise_on_backend_change(const Compilation& compilation, Diagnostics::Build
                                 printable(fmt::format("{}", fmt::join(root.tofu_files, ", ")))));
     first.emplace_back("choose the dialect with `-dialect`, PRAVO_DIALECT or `dialect` in `pravoc.hcl`");
   }
+  if (root.backend && !root.backend->computed.empty())
+    first.emplace_back("pass the backend's variables the same values as to `init`, with `-var` or `-var-file`");
   if (first.empty()) return;
   report.help(
       fmt::format("first {}; only if the backend is meant to change, run `pravoc init -migrate-state` to copy "
