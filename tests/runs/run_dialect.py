@@ -183,6 +183,14 @@ class Files(SharedProject):
                              "(?=.*are ignored: backend.tofu).*first choose the dialect")
         self.assertIn("terraform_data.kept", self.pravoc("state", "list", "-dialect=opentofu").stdout)
 
+    def test_an_override_is_not_called_a_declaration(self):
+        for files, words in (({"main_override.tofu": KEPT}, "is overridden for OpenTofu only"),
+                             ({"override.tf": KEPT, "override.tofu": ""}, "is not overridden for OpenTofu"),
+                             ({"extra.tofu": OLD}, "is declared for OpenTofu only")):
+            self.fresh_directory()
+            self.write({"main.tf": KEPT, **files})
+            self.assertIn(words, " ".join(self.refused("tofu-file-differs", "destroy", "-auto-approve").stderr.split()))
+
     def test_secret_literals_are_masked(self):
         self.write({"main.tofu": block('variable "p"', "sensitive = true", "type = number", 'default = "hunter2"')})
         self.assertNotIn("hunter2", self.pravoc("check", code=1).stderr)

@@ -102,6 +102,12 @@ class Outline {
   std::deque<hcl::SyntaxTree> trees_;
 };
 
+bool only_overrides(const Outline::Entry& entry) {
+  std::filesystem::path name = std::filesystem::path(entry.file).filename();
+  if (name.extension() == ".json") name = name.stem();
+  return name.stem() == "override" || name.stem().string().ends_with("_override");
+}
+
 // `a.tofu` replaces `a.tf`, and `a.tofu.json` replaces `a.tf.json`.
 std::vector<std::string> replaced_files(const Module& module) {
   std::vector<std::string> out;
@@ -132,12 +138,15 @@ std::optional<TofuDifference> compare_tofu_files(const Module& module) {
     if (key == R"(terraform "encryption")") continue;  // it is read from these files too
     const auto twin = loaded.entries.find(key);
     if (twin == loaded.entries.end())
-      found(key, entry, false, "is declared for OpenTofu only");
+      found(key, entry, false,
+            only_overrides(entry) ? "is overridden for OpenTofu only" : "is declared for OpenTofu only");
     else if (twin->second.bodies != entry.bodies)
       found(key, entry, true, "is different for OpenTofu");
   }
   for (const auto& [key, entry] : loaded.entries)
-    if (!tofu.entries.contains(key)) found(key, entry, false, "is not declared for OpenTofu");
+    if (!tofu.entries.contains(key))
+      found(key, entry, false,
+            only_overrides(entry) ? "is not overridden for OpenTofu" : "is not declared for OpenTofu");
   return gravest;
 }
 
