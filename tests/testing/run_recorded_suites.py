@@ -22,7 +22,7 @@ DIFFERENT = {
         "tests/t07.tftest.hcl": "error: a=pass b=pass c=error d=skip ~b ~a",
         "tests/t08.tftest.hcl": "pass: a=pass b=pass c=pass ~b ~a"},
     "providers": {"tests/t04.tftest.hcl": "error: absent=error next=skip",
-                  "tests/t06.tftest.hcl": "pass: unused=pass ~unused",
+                  "tests/t06.tftest.hcl": "error: unused=skip",
                   "summary": None},
     "filter_dot": {"tests/t00.tftest.hcl": "pass: a=pass ~a", "summary": None},
 }

@@ -6,7 +6,7 @@ from xml.etree import ElementTree
 
 from suite_results import events_of, execute, peers, write_files
 from expectations import PRAVOC, expect as require, main
-from suites import block, data, expect, output, plan, rule, run, variable, variables
+from suites import block, data, expect, logged, output, plan, rule, run, variable, variables
 
 MODULE = (variable("n", rule("validation", "var.n < 9"), default="1") + data("a", input="var.n") +
           'locals {\n  l = { a = [1, 2], b = "x" }\n}\n' + output("late", "terraform_data.a.output"))
@@ -111,8 +111,17 @@ def marked_values(root):
                 "\n".join(re.findall(".{0,200}zq7.*", shown)) or answer)
 
 
+def misspelled_providers(root):
+    for kind in ("provider", "mock_provider"):
+        path = write_files(root / kind, {"main.tf": logged("a"),
+                                         "a.tftest.hcl": block(f'{kind} "terrafrm"') + run("a")})
+        answer = execute(PRAVOC, path, "test")
+        require(f"a misspelled {kind} starts no run", answer.returncode == 1 and not (path / "log").exists() and
+                "[test-provider-unknown]" in answer.stderr and "did you mean `terraform`?" in answer.stderr, answer)
+
+
 def body(directory):
-    for part in (diagnostics, marked_values, forms):
+    for part in (diagnostics, marked_values, forms, misspelled_providers):
         part(pathlib.Path(directory, part.__name__))
 
 

@@ -21,7 +21,8 @@ class TestFileRunner {
     observer_.file_started(report_);
     std::optional<std::vector<RunNeeds>> needs = order_runs(suite_, file_, scope_.diags());
     const auto evaluate = [this](load::Expr expr, Diagnostics& diags) { return scope_.evaluate(expr, diags); };
-    if (needs && check_mock_defaults(*suite_.compilation, file_, evaluate, scope_.diags())) {
+    if (needs && check_provider_names(suite_, file_, scope_.diags()) &&
+        check_mock_defaults(*suite_.compilation, file_, evaluate, scope_.diags())) {
       needs_ = std::move(*needs);
       execute_runs();
       if (suite_.interrupts() == 0) scope_.evaluate_unused();

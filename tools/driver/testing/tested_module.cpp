@@ -2,9 +2,12 @@
 
 #include <algorithm>
 
+#include <fmt/format.h>
+
 #include "frontend/terraform/load/static_expr.h"
 #include "ir/diagnostics/load.h"
 #include "ir/diagnostics/plan_only.h"
+#include "ir/diagnostics/testing.h"
 #include "passes/lint/deprecations.h"
 #include "tools/driver/assumed_schemas.h"
 #include "tools/driver/testing/suite_context.h"
@@ -74,7 +77,47 @@ load::Expr expression_at(load::Expr within, SourceRange range) {
   return found;
 }
 
+bool is_passed_by_name(const load::TestFile& file, NameId name) {
+  for (const load::TestRun& run : file.runs)
+    for (const auto& entry : run.providers)
+      if (entry.second.local_name.id == name && entry.first.local_name.id != name) return true;
+  return false;
+}
+
 }  // namespace
+
+bool check_provider_names(const SuiteContext& suite, const load::TestFile& file, Diagnostics& diags) {
+  if (file.providers.empty()) return true;
+  const Compilation& c = *suite.compilation;
+  std::vector<const load::Configuration*> configurations{&c.terraform()};
+  for (const auto& helper : c.terraform().test_modules) configurations.push_back(helper.get());
+  std::set<std::string> used;
+  std::vector<std::string_view> candidates;
+  for (const load::Configuration* configuration : configurations) {
+    used.merge(providers_of_modules(*configuration, c.names));
+    for (const load::Module& module : configuration->modules)
+      for (const load::RequiredProvider& required : module.required_providers)
+        candidates.push_back(suite.text(required.local_name));
+  }
+  for (const std::string_view address : used) candidates.push_back(address.substr(address.rfind('/') + 1));
+  bool good = true;
+  for (const load::TestProvider& provider : file.providers) {
+    const load::Name& name = provider.config.local_name;
+    const auto uses = [&](const load::Configuration* configuration) {
+      return !address_of_test_provider(*configuration, used, name.id, c.names).empty();
+    };
+    if (suite.text(name) == "terraform" || std::ranges::any_of(configurations, uses) ||
+        is_passed_by_name(file, name.id))
+      continue;
+    const std::string_view meant = closest_name(suite.text(name), candidates);
+    // Suites written for OpenTofu may have blocks that nothing needs.
+    if (meant.empty() && c.dialect.is_opentofu()) continue;
+    auto built = diags.emit(provider.config.header, diag::TestProviderUnknown, suite.text(name));
+    if (!meant.empty() && meant != suite.text(name)) built.help(fmt::format("did you mean `{}`?", meant));
+    good = false;
+  }
+  return good;
+}
 
 TestedModule& TestedModule::of(SuiteContext& suite, const load::TestRun& run) {
   load::Configuration& blocks = configuration_of_run(suite, run);

@@ -65,4 +65,7 @@ class TestedModule {
   bool has_provisioners_ = false;
 };
 
+// False if a `provider` or `mock_provider` block of the file could replace nothing in any module of the suite.
+bool check_provider_names(const SuiteContext& suite, const load::TestFile& file, Diagnostics& diags);
+
 }  // namespace pravo::driver
