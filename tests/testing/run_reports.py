@@ -120,8 +120,26 @@ def misspelled_providers(root):
                 "[test-provider-unknown]" in answer.stderr and "did you mean `terraform`?" in answer.stderr, answer)
 
 
+def secret_inputs(root):
+    """A test file sees no marks on inputs, yet its errors do not quote them."""
+    fails = block('provisioner "local-exec"', when="destroy", command='"echo ${self.input}; exit 1"')
+    for mark in ("sensitive", "ephemeral"):
+        path = write_files(root / mark, {
+            "main.tf": variable("pw", **{mark: "true"}) + variable("s", default='""') +
+            data("a", fails, input="var.s"),
+            "run.tftest.hcl": plan("a", variables(s="tonumber(var.pw)")),
+            "derived.tftest.hcl": variables(up="upper(var.pw)") + plan("a", variables(s="tonumber(var.up)")),
+            "provider.tftest.hcl": block('provider "terraform"', x="tonumber(var.pw)") + plan("a"),
+            "left.tftest.hcl": run("a", variables(s='"u:${var.pw}"'))})
+        for argument in ("-junit-xml=report.xml", "-cleanup"):
+            answer = execute(PRAVOC, path, "test", argument, environment=peers.environment() | {"TF_VAR_pw": "zq7x91k"})
+            shown = answer.stdout + answer.stderr + (path / "report.xml").read_text()
+            require(f"{argument} hides the {mark} input", "[provisioner-failed]" in answer.stderr and
+                    "tonumber" in shown and "zq7" not in shown.lower(), shown)
+
+
 def body(directory):
-    for part in (diagnostics, marked_values, forms, misspelled_providers):
+    for part in (diagnostics, marked_values, forms, misspelled_providers, secret_inputs):
         part(pathlib.Path(directory, part.__name__))
 
 

@@ -139,7 +139,8 @@ class TestFileRunner {
     RunReport& report = report_.runs[i];
     report.status = status;
     report.diags = shown(report.diags);
-    if (!scope_.secrets().empty()) hide_secrets(report.failed);
+    const runtime::SecretFilter filter(runtime::secret_texts(scope_.secrets()));
+    hide_values(report.failed, filter);
     raise(status);
     progress_[i] = Progress::Done;
     observer_.run_finished(report_, report, products);
@@ -147,15 +148,10 @@ class TestFileRunner {
 
   // --- messages
 
-  Diagnostics shown(const Diagnostics& diags) const {
+  Diagnostics tidied(const Diagnostics& diags) const {
     Diagnostics out;
-    if (diags.empty()) return out;
-    const runtime::SecretFilter filter(runtime::secret_texts(scope_.secrets()));
     for (Diagnostic diagnostic : diags.all()) {
       if (diagnostic.kind == diag::Interrupted.kind) diagnostic.help.clear();
-      filter.hide(diagnostic.message);
-      filter.hide(diagnostic.help);
-      for (DiagnosticNote& note : diagnostic.notes) filter.hide(note.message);
       out.add(std::move(diagnostic));
     }
     // The plan and the apply of a run may say the same.
@@ -163,8 +159,9 @@ class TestFileRunner {
     return out;
   }
 
-  void hide_secrets(std::vector<AssertionValues>& failed) const {
-    const runtime::SecretFilter filter(runtime::secret_texts(scope_.secrets()));
+  Diagnostics shown(const Diagnostics& diags) const { return without_secrets(tidied(diags), scope_.secrets()); }
+
+  static void hide_values(std::vector<AssertionValues>& failed, const runtime::SecretFilter& filter) {
     for (AssertionValues& values : failed) {
       filter.hide(values.message);
       for (auto& reference : values.references) filter.hide(reference.second);
@@ -222,7 +219,8 @@ class TestFileRunner {
     job.work = [result, state = cleanup.state](TestWorker& worker) { *result = state->clean_up(worker); };
     job.still = [this, &run](auto elapsed) { observer_.still_running(report_, run, true, elapsed); };
     job.finish = [this, i, result](TestWorker& /*worker*/) {
-      result->diags = shown(result->diags);
+      result->diags = tidied(result->diags);
+      hide_secrets(*result, scope_.secrets());
       if (result->diags.has_errors() || !result->left.empty()) raise(TestStatus::Error);
       progress_[i] = Progress::Done;
       observer_.cleanup_finished(report_.cleanups.emplace_back(std::move(*result)));

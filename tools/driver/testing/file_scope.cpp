@@ -10,6 +10,7 @@
 #include "runtime/exec/core/provider_words.h"
 #include "runtime/expressions.h"
 #include "runtime/plan/rules.h"
+#include "runtime/redact/secret_filter.h"
 
 namespace pravo::driver {
 
@@ -19,6 +20,29 @@ Value default_value(const SourceManager& sources, const load::Variable& variable
   if (Result<Value> converted = convert_with_defaults(value, variable.type); converted.ok()) value = *converted;
   if (variable.sensitive) value = value.with_marks(MarkSet::Sensitive);
   return variable.ephemeral ? value.with_marks(MarkSet::Ephemeral) : value;
+}
+
+Diagnostics without_secrets(const Diagnostics& diags, const std::vector<Value>& secrets) {
+  Diagnostics out;
+  if (diags.empty()) return out;
+  const runtime::SecretFilter filter(runtime::secret_texts(secrets));
+  for (Diagnostic diagnostic : diags.all()) {
+    filter.hide(diagnostic.message);
+    filter.hide(diagnostic.help);
+    filter.hide(diagnostic.address);
+    for (DiagnosticNote& note : diagnostic.notes) filter.hide(note.message);
+    out.add(std::move(diagnostic));
+  }
+  return out;
+}
+
+void hide_secrets(CleanupReport& report, const std::vector<Value>& secrets) {
+  report.diags = without_secrets(report.diags, secrets);
+  if (report.left.empty()) return;
+  const runtime::SecretFilter filter(runtime::secret_texts(secrets));
+  // Only instance keys are values.
+  for (CleanupReport::Object& object : report.left)
+    if (object.address.find('"') != std::string::npos) filter.hide(object.address);
 }
 
 FileScope::FileScope(SuiteContext& suite, const load::TestFile& file)
@@ -33,6 +57,13 @@ FileScope::FileScope(SuiteContext& suite, const load::TestFile& file)
     variables_[std::string(suite.text(variable.name))].assigned = &variable;
   for (const load::Variable& variable : file.declared)
     variables_[std::string(suite.text(variable.name))].declared = &variable;
+  const auto note_secrets = [&](const std::vector<load::Variable>& variables) {
+    for (const load::Variable& variable : variables)
+      if (variable.sensitive || variable.ephemeral) secret_names_.emplace(suite.text(variable.name));
+  };
+  note_secrets(file.declared);
+  note_secrets(suite.compilation->terraform().root().variables);
+  for (const auto& helper : suite.compilation->terraform().test_modules) note_secrets(helper->root().variables);
 }
 
 SourceRange FileScope::range_of(const std::string& name) const {
@@ -64,6 +95,15 @@ std::optional<Value> FileScope::declared_value(const load::Variable& variable) {
   return value->without_deep_marks(MarkSet::Sensitive);
 }
 
+std::optional<Value> FileScope::as_secret(const std::string& name, const Value& value) const {
+  if (secret_names_.contains(name)) return value.with_marks(MarkSet::Sensitive);
+  const auto variable = variables_.find(name);
+  if (variable == variables_.end() || variable->second.assigned == nullptr) return std::nullopt;
+  const load::Expr expr = variable->second.assigned->value;
+  const auto found = secret_values_.find({expr.tree, expr.node.index});
+  return found == secret_values_.end() ? std::nullopt : std::optional(found->second);
+}
+
 bool FileScope::resolve(const TestReferences& references, std::vector<runtime::RootVariable>& out, Diagnostics& diags) {
   Names& names = suite_.compilation->names;
   bool good = true;
@@ -76,6 +116,7 @@ bool FileScope::resolve(const TestReferences& references, std::vector<runtime::R
     else
       diags.emit(range, diag::InvalidTestReference, "var." + name, "the test file has no such variable")
           .help("set it in the `variables` block of the file, or declare it there with a `variable` block");
+    if (value && secret_names_.contains(name)) secrets_.push_back(value->with_marks(MarkSet::Sensitive));
     if (value) out.push_back({names.intern("var." + name), std::move(*value), std::nullopt});
     good = good && value.has_value();
   }
@@ -90,15 +131,43 @@ bool FileScope::resolve(const TestReferences& references, std::vector<runtime::R
   return good;
 }
 
-std::optional<Value> FileScope::run_program(InstId inst, const TestReferences& references, Diagnostics& diags) {
-  runtime::RunContext context(scope_->program());
-  if (!resolve(references, context.variables, diags)) return std::nullopt;
+std::optional<Value> FileScope::run_with(InstId inst, std::vector<runtime::RootVariable> inputs, Diagnostics& diags) {
   const ModuleBody& body = scope_->program().body(ModuleId(0));
   if (body.inst(inst).kind == OpKind::Const) return body.constant(inst);
+  runtime::RunContext context(scope_->program());
+  context.variables = std::move(inputs);
   context.environment = suite_.compilation->environment;
   context.compiler = &suite_.templates;
   const runtime::State none;
   return runtime::Expressions(context, *suite_.providers, none).evaluate(inst, inst, diags);
+}
+
+std::optional<Value> FileScope::run_program(InstId inst, const TestReferences& references, std::optional<Value>& secret,
+                                            Diagnostics& diags) {
+  std::vector<runtime::RootVariable> inputs;
+  if (!resolve(references, inputs, diags)) return std::nullopt;
+  std::vector<runtime::RootVariable> marked = inputs;
+  bool has_secrets = false;
+  for (runtime::RootVariable& input : marked) {
+    constexpr std::string_view kPrefix = "var.";
+    const std::string_view name = suite_.compilation->names.text(input.name);
+    if (!name.starts_with(kPrefix)) continue;
+    if (std::optional<Value> value = as_secret(std::string(name.substr(kPrefix.size())), input.value)) {
+      input.value = std::move(*value);
+      has_secrets = true;
+    }
+  }
+  if (!has_secrets) return run_with(inst, std::move(inputs), diags);
+  // Marks would change verdicts, so they get an evaluation of their own. It finds the secret parts of the result, and
+  // its errors quote no secret.
+  Diagnostics of_plain;
+  Diagnostics of_marked;
+  std::optional<Value> value = run_with(inst, std::move(inputs), of_plain);
+  secret = run_with(inst, std::move(marked), of_marked);
+  if (value && !secret) secret = value->with_marks(MarkSet::Sensitive);
+  if (secret) secrets_.push_back(*secret);
+  diags.append(std::move(!value && of_marked.has_errors() ? of_marked : of_plain));
+  return value;
 }
 
 std::optional<Value> FileScope::evaluate(load::Expr expr, Diagnostics& diags) {
@@ -110,7 +179,9 @@ std::optional<Value> FileScope::evaluate(load::Expr expr, Diagnostics& diags) {
   if (diags.error_count() > errors) return std::nullopt;
   TestReferences references;
   references.add(sources_, expr);
-  std::optional<Value> value = run_program(inst, references, diags);
+  std::optional<Value> secret;
+  std::optional<Value> value = run_program(inst, references, secret, diags);
+  if (secret) secret_values_.emplace(key, std::move(*secret));
   if (value) values_.emplace(key, *value);
   return value;
 }
@@ -134,7 +205,8 @@ std::optional<Value> FileScope::provider_config(const load::TestProvider& provid
   if (diags_.error_count() > errors) return std::nullopt;
   TestReferences references;
   references.add(sources_, provider);
-  const std::optional<Value> written = run_program(inst, references, diags_);
+  std::optional<Value> secret;
+  const std::optional<Value> written = run_program(inst, references, secret, diags_);
   if (!written) return std::nullopt;
   if (!written->is_wholly_known()) {
     diags_.emit(header, diag::TestValueUnknown, "this provider configuration");

@@ -3,6 +3,7 @@
 
 #include <map>
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -37,7 +38,8 @@ class FileScope {
   // Evaluates the variables and providers that no run has needed, for their errors.
   void evaluate_unused();
 
-  // The values of `variable` blocks with `sensitive = true`. As in Terraform they carry no mark.
+  // What no output may show: the values of variables that the file or a module declares sensitive or ephemeral, and
+  // what the file computes from them. As in Terraform, runs get these values without the marks that they have here.
   const std::vector<Value>& secrets() const { return secrets_; }
 
  private:
@@ -49,7 +51,12 @@ class FileScope {
   };
 
   std::optional<Value> declared_value(const load::Variable& variable);
-  std::optional<Value> run_program(InstId inst, const TestReferences& references, Diagnostics& diags);
+  // The value of `var.NAME` with the marks that it would have in a module. Nothing if it has them already.
+  std::optional<Value> as_secret(const std::string& name, const Value& value) const;
+  // `secret` becomes the result with such marks, if an input has any.
+  std::optional<Value> run_program(InstId inst, const TestReferences& references, std::optional<Value>& secret,
+                                   Diagnostics& diags);
+  std::optional<Value> run_with(InstId inst, std::vector<runtime::RootVariable> inputs, Diagnostics& diags);
   bool is_available(const TestReferences& references);
 
   SuiteContext& suite_;
@@ -62,8 +69,14 @@ class FileScope {
   std::map<const load::TestProvider*, std::optional<Value>> providers_;
   std::map<std::pair<const hcl::SyntaxTree*, uint32_t>, Value> values_;
   std::map<std::string, Value> outputs_;
+  std::set<std::string> secret_names_;
+  std::map<std::pair<const hcl::SyntaxTree*, uint32_t>, Value> secret_values_;  // marked forms of values_
   std::vector<Value> secrets_;
 };
+
+// Takes the text of FileScope::secrets() out of what is reported.
+Diagnostics without_secrets(const Diagnostics& diags, const std::vector<Value>& secrets);
+void hide_secrets(CleanupReport& report, const std::vector<Value>& secrets);
 
 // The default of a variable, converted and marked as declared.
 Value default_value(const SourceManager& sources, const load::Variable& variable);

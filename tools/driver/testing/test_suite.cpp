@@ -14,6 +14,7 @@
 #include "tools/driver/chosen_providers.h"
 #include "tools/driver/follow_ups.h"
 #include "tools/driver/testing/file_runner.h"
+#include "tools/driver/testing/file_scope.h"
 #include "tools/driver/testing/run_order.h"
 #include "tools/driver/testing/test_state.h"
 #include "tools/driver/workspaces.h"
@@ -62,7 +63,8 @@ struct AbandonedState {
 
 // The inputs of a run that was applied to a state. Null after an error.
 std::shared_ptr<const PreparedRun> prepare_cleanup(SuiteContext& suite, const AbandonedState& abandoned,
-                                                   const std::string& name, Diagnostics& diags) {
+                                                   const std::string& name, std::vector<Value>& secrets,
+                                                   Diagnostics& diags) {
   const StateOrigin& origin = abandoned.origin;
   for (const load::TestFile* file : suite.files)
     for (const load::TestRun& run : file->runs) {
@@ -72,6 +74,7 @@ std::shared_ptr<const PreparedRun> prepare_cleanup(SuiteContext& suite, const Ab
       scope.outputs() = origin.outputs;
       std::shared_ptr<const PreparedRun> prepared = prepare_run(suite, scope, run, RunPurpose::Cleanup, diags);
       diags.append(std::move(scope.diags()));
+      secrets.insert(secrets.end(), scope.secrets().begin(), scope.secrets().end());
       return prepared;
     }
   diags
@@ -92,12 +95,14 @@ CleanupReport clean_up_abandoned(SuiteContext& suite, TestWorkers& workers, Aban
     return out;
   }
   Diagnostics diags;
+  std::vector<Value> secrets;
   std::vector<std::shared_ptr<const PreparedRun>> runs;
   const std::vector<std::string>& names = abandoned.origin.runs;
   // The last run is needed, and earlier ones only seldom.
   for (auto name = names.rbegin(); name != names.rend() && !real_objects(*state).empty(); ++name) {
     Diagnostics ignored;
-    std::shared_ptr<const PreparedRun> run = prepare_cleanup(suite, abandoned, *name, runs.empty() ? diags : ignored);
+    std::shared_ptr<const PreparedRun> run =
+        prepare_cleanup(suite, abandoned, *name, secrets, runs.empty() ? diags : ignored);
     if (run == nullptr) break;
     runs.insert(runs.begin(), std::move(run));
   }
@@ -105,6 +110,7 @@ CleanupReport clean_up_abandoned(SuiteContext& suite, TestWorkers& workers, Aban
   workers.start({[&](TestWorker& worker) { out = restored.clean_up(worker); }, [](TestWorker&) {}, [](auto) {}});
   workers.wait();
   out.diags.append(std::move(diags));
+  hide_secrets(out, secrets);
   return out;
 }
 
