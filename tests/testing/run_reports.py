@@ -138,8 +138,22 @@ def secret_inputs(root):
                     "tonumber" in shown and "zq7" not in shown.lower(), shown)
 
 
+def verbose_secrets(root):
+    value = '{ url = "u:${var.pw}@db", keyed = { (var.k) = upper(var.k) }, x = "open" }'
+    steps = "".join(step(step.__name__, variables(s=value),
+                         expect("!issensitive(var.s.url)")) for step in (plan, run))
+    path = write_files(root, {
+        "main.tf": variable("pw", sensitive="true") + variable("s") + data("a", input="var.s") + output("o", "var.s"),
+        "a.tftest.hcl": variable("k", sensitive="true") + steps})
+    environment = peers.environment() | {"TF_VAR_pw": "zq7x91k", "TF_VAR_k": "zq7-other"}
+    for form in ("-no-color", "-json"):
+        answer = execute(PRAVOC, path, "test", "-verbose", form, environment=environment)
+        require(f"-verbose {form} hides only the secrets", answer.returncode == 0 and '"open"' in answer.stdout and
+                "zq7" not in (answer.stdout + answer.stderr).lower(), answer)
+
+
 def body(directory):
-    for part in (diagnostics, marked_values, forms, misspelled_providers, secret_inputs):
+    for part in (diagnostics, marked_values, forms, misspelled_providers, secret_inputs, verbose_secrets):
         part(pathlib.Path(directory, part.__name__))
 
 

@@ -135,12 +135,13 @@ class TestFileRunner {
     workers_.start(std::move(job));
   }
 
-  void finish_run(size_t i, TestStatus status, const RunProducts& products) {
+  void finish_run(size_t i, TestStatus status, RunProducts products) {
     RunReport& report = report_.runs[i];
     report.status = status;
     report.diags = shown(report.diags);
     const runtime::SecretFilter filter(runtime::secret_texts(scope_.secrets()));
     hide_values(report.failed, filter);
+    products.secrets = &filter;
     raise(status);
     progress_[i] = Progress::Done;
     observer_.run_finished(report_, report, products);

@@ -6,6 +6,7 @@
 #include <string>
 #include <vector>
 
+#include "runtime/redact/secret_filter.h"
 #include "tools/driver/run.h"
 
 namespace pravo::driver {
@@ -73,6 +74,8 @@ struct RunProducts {
   const runtime::Plan* plan = nullptr;
   const runtime::State* state = nullptr;
   provider::Registry* providers = nullptr;
+  // For any text made of them, since the secrets of a test file have no marks.
+  const runtime::SecretFilter* secrets = nullptr;
 };
 
 // All calls come on the thread that called TestSuite::run().

@@ -37,6 +37,54 @@ void clear_sensitive_change(TestJson& change) {
   clear_sensitive_member(change, "after", "after_sensitive");
 }
 
+// In a value, keys and numbers may be secrets too.
+void hide_in_value(TestJson& value, const runtime::SecretFilter& filter) {
+  if (value.is_string()) {
+    filter.hide(value.get_ref<std::string&>());
+  } else if (value.is_number()) {
+    std::string text = value.dump();
+    filter.hide(text);
+    if (text != value.dump()) value = nullptr;
+  } else if (value.is_array()) {
+    for (TestJson& element : value) hide_in_value(element, filter);
+  } else if (value.is_object()) {
+    TestJson out = TestJson::object();
+    for (const auto& entry : value.items()) {
+      std::string key = entry.key();
+      filter.hide(key);
+      hide_in_value(entry.value(), filter);
+      out[key] = std::move(entry.value());
+    }
+    value = std::move(out);
+  }
+}
+
+// Leaves the structure of the document, and the members that hold nothing computed.
+void hide_in_document(TestJson& part, const runtime::SecretFilter& filter) {
+  static const std::set<std::string_view> kStructure{"resource_changes", "resource_drift", "change",
+                                                     "root_module",      "child_modules",  "resources"};
+  static const std::set<std::string_view> kFixed{"mode",          "name",           "provider_name",   "actions",
+                                                 "action_reason", "schema_version", "provider_schemas"};
+  if (part.is_array()) {
+    for (TestJson& element : part) hide_in_document(element, filter);
+    return;
+  }
+  for (const auto& entry : part.items()) {
+    const std::string& key = entry.key();
+    if (kStructure.contains(key))
+      hide_in_document(entry.value(), filter);
+    else if (key == "outputs" || key == "output_changes")
+      for (TestJson& output : entry.value()) hide_in_document(output, filter);
+    else if (!kFixed.contains(key) && !key.ends_with("format_version") && !(key == "type" && entry.value().is_string()))
+      hide_in_value(entry.value(), filter);
+  }
+}
+
+TestJson without_secrets(TestJson document, const runtime::SecretFilter& filter) {
+  if (!filter.empty()) hide_in_document(document, filter);
+  return document;
+}
+
 // Writes the plan or the state of a run for -verbose: as `show -json` has it, without sensitive values, and with the
 // schemas of the types that it mentions.
 class VerboseDocuments {
@@ -170,10 +218,10 @@ class JsonTestUi : public TestUi {
     const Place place{file.name, run.name};
     if (verbose_ && products.plan != nullptr)
       write(place, "-verbose flag enabled, printing plan", "test_plan",
-            documents_.plan(*products.plan, *products.providers));
+            without_secrets(documents_.plan(*products.plan, *products.providers), *products.secrets));
     if (verbose_ && products.state != nullptr)
       write(place, "-verbose flag enabled, printing state", "test_state",
-            documents_.state(*products.state, *products.providers));
+            without_secrets(documents_.state(*products.state, *products.providers), *products.secrets));
     report(place, run.diags, run.failed);
   }
 

@@ -88,6 +88,7 @@ class TextTestUi : public TestUi {
       runtime::render_plan(*products.plan, options, [&](std::string_view part) { text += part; });
     else
       text = runtime::render_state(*products.state, schemas, options);
+    products.secrets->hide(text);
     out_.write(fmt::format("{}{}\n", text.starts_with('\n') ? "" : "\n", text));
   }
 
