@@ -126,6 +126,10 @@ def failed_destroy(path):
     write_files(path, {"a.tftest.hcl": run("other")})
     answer = project.test("-cleanup")
     expect("it needs the run", answer.returncode == 1 and "[test-state-orphaned]" in answer.stderr, answer)
+    write_files(path, {"a.tftest.hcl": block('mock_provider "ledger"') + FILES["a.tftest.hcl"]})
+    answer = project.test("-cleanup")
+    expect("it names a mock that is in the way", answer.returncode == 1 and project.objects() == ["first"] and
+           "now mocks its provider" in " ".join(answer.stderr.split()), answer)
     write_files(path, FILES)
     project.expect_recovery("failed destroy")
 

@@ -5,6 +5,7 @@
 #include <fmt/format.h>
 
 #include "ir/diagnostics/runtime.h"
+#include "ir/diagnostics/testing.h"
 
 namespace pravo::driver {
 
@@ -38,6 +39,21 @@ bool has_outside_effects(const PreparedRun& run, provider::Registry& providers, 
     const provider::Provider* provider = config ? providers.unconfigured(config->provider) : nullptr;
     return run.module->has_provisioners() || provider == nullptr || provider->has_objects();
   });
+}
+
+// For the objects that a destroy without errors has left.
+void report_mocks_in_the_way(const PreparedRun& run, const runtime::State& state, Diagnostics& diags) {
+  for (const PassedTestProvider& passed : run.module->run(*run.run).providers) {
+    const std::vector<const runtime::StateResource*> resources = state.address_order();
+    const auto left = std::ranges::find_if(resources, [&](const runtime::StateResource* resource) {
+      return resource->address.mode == ResourceMode::Managed && resource->provider == passed.config;
+    });
+    if (!passed.block->mocked || left == resources.end()) continue;
+    diags
+        .emit(passed.block->config.header, diag::TestStateOrphaned, (*left)->address.to_string(),
+              "the object is real, but the test file now mocks its provider")
+        .help("a mock cannot destroy a real object; remove this block until `pravoc test -cleanup` has succeeded");
+  }
 }
 
 }  // namespace
@@ -130,6 +146,8 @@ CleanupReport TestState::clean_up(TestWorker& worker) {
   for (const Diagnostic& diagnostic : found.all())
     if (diagnostic.kind != diag::Interrupted.kind) out.diags.add(diagnostic);
   out.left = real_objects(state_);
+  if (!out.left.empty() && !runs_.empty() && !found.has_errors() && suite_.stop == 0)
+    report_mocks_in_the_way(*runs_.front(), state_, out.diags);
   if (!out.left.empty() && (runs_.empty() || keep(worker.providers(), out.diags))) out.state_file = kept_->state_file();
   if (kept_ != nullptr && !reports_unconfirmed(out.diags) && out.left.empty()) kept_->remove();
   kept_.reset();
