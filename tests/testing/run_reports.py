@@ -152,8 +152,18 @@ def verbose_secrets(root):
                 "zq7" not in (answer.stdout + answer.stderr).lower(), answer)
 
 
+def module_sources(root):
+    path = write_files(root, {
+        "main.tf": variable("s", const="true", default='"./m"') + variable("n") + block('module "m"', source="var.s"),
+        "m/main.tf": "", "a.tftest.hcl": plan("a", variables(s='"./other"', n="1"))})
+    answer = execute(PRAVOC, path, "test")
+    require("a run's value for a source is a warning", answer.returncode == 0 and
+            answer.stderr.count("[test-value-not-static]") == 1, answer)
+
+
 def body(directory):
-    for part in (diagnostics, marked_values, forms, misspelled_providers, secret_inputs, verbose_secrets):
+    for part in (diagnostics, marked_values, forms, misspelled_providers, secret_inputs, verbose_secrets,
+                 module_sources):
         part(pathlib.Path(directory, part.__name__))
 
 

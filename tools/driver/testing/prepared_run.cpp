@@ -89,7 +89,22 @@ class RunPreparation {
           .note(variable.header, "declared here")
           .help("set it in a `variables` block of the run or the file, or with `-var`");
     }
+    if (range.valid() && selects_modules(variable)) diags_.emit(range, diag::TestValueNotStatic, name);
     return value && accept(variable, *value, range);
+  }
+
+  // A `const` variable may reach a source through locals and calls.
+  bool selects_modules(const load::Variable& variable) const {
+    for (const load::Module& module : module_.blocks().modules)
+      for (const load::ModuleCall& call : module.calls)
+        for (const load::Expr expr : {call.computed_source, call.computed_version}) {
+          if (!expr) continue;
+          if (variable.is_const) return true;
+          TestReferences references;
+          if (&module == &module_.blocks().root()) references.add(sources_, expr);
+          if (references.variables.contains(std::string(suite_.text(variable.name)))) return true;
+        }
+    return false;
   }
 
   bool accept(const load::Variable& variable, const Value& given, SourceRange range) {
