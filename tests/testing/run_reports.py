@@ -161,9 +161,21 @@ def module_sources(root):
             answer.stderr.count("[test-value-not-static]") == 1, answer)
 
 
+def override_keys(root):
+    targets = {"module.m.terraform_data.a": 1, "module.m[0].terraform_data.a": 1, 'module.m["k"].terraform_data.a': 0,
+               'module.m["k"].terraform_data.a[0]': 1, "module.m": 0}
+    for target, warnings in targets.items():
+        kind = "override_module" if target == "module.m" else "override_resource"
+        path = write_files(root, {"main.tf": block('module "m"', source='"./m"', for_each="{ k = 1 }"),
+                                  "m/main.tf": data("a"), "a.tftest.hcl": block(kind, target=target) + plan("a")})
+        answer = execute(PRAVOC, path, "test")
+        require(f"{target} has {warnings} warnings", answer.returncode == 0 and
+                answer.stderr.count("[override-target-missing]") == warnings, answer)
+
+
 def body(directory):
     for part in (diagnostics, marked_values, forms, misspelled_providers, secret_inputs, verbose_secrets,
-                 module_sources):
+                 module_sources, override_keys):
         part(pathlib.Path(directory, part.__name__))
 
 

@@ -160,32 +160,47 @@ class DeclaredIndex {
       const Module& module = configuration.modules[m];
       for (const ModuleCall& call : module.calls) calls_.emplace(key(m, names.text(call.name.id)), &call);
       for (const Resource& resource : module.resources)
-        resources_.insert(
-            key(m, resource_text(resource.mode, names.text(resource.type.id), names.text(resource.name.id))));
+        resources_.emplace(
+            key(m, resource_text(resource.mode, names.text(resource.type.id), names.text(resource.name.id))),
+            &resource);
     }
   }
 
-  // True also where a module on the way is not there to look at.
-  bool has(const Target& target) const {
+  // True also where a module on the way is not there to look at. `advice` is set if a key is at fault.
+  bool has(const Target& target, std::string& advice) const {
     uint32_t module = 0;
     for (const Target::Step& step : target.modules) {
       auto call = calls_.find(key(module, step.name));
       if (call == calls_.end()) return false;
+      const bool last = !target.resource && &step == &target.modules.back();
+      if (!key_fits(*call->second, step, last, advice)) return false;
       if (call->second->status != ModuleStatus::Loaded) return true;
       module = call->second->target;
     }
-    return !target.resource ||
-           resources_.contains(key(module, resource_text(target.mode, target.type, target.name.name)));
+    if (!target.resource) return true;
+    const auto resource = resources_.find(key(module, resource_text(target.mode, target.type, target.name.name)));
+    return resource != resources_.end() && key_fits(*resource->second, target.name, true, advice);
   }
 
  private:
+  // Only the last step of an address may leave out its key, to mean all instances.
+  template <class Block>
+  static bool key_fits(const Block& block, const Target::Step& step, bool last, std::string& advice) {
+    if (!step.key && (last || (!block.count && !block.for_each))) return true;
+    if (step.key && (step.key->starts_with('"') ? block.for_each : block.count)) return true;
+    advice = block.for_each ? fmt::format("`{0}` has `for_each`, so name an instance: `{0}[\"KEY\"]`", step.name)
+             : block.count  ? fmt::format("`{0}` has `count`, so name an instance: `{0}[0]`", step.name)
+                            : fmt::format("`{}` has neither `count` nor `for_each`, so it takes no key", step.name);
+    return false;
+  }
+
   static std::string key(uint32_t module, std::string_view name) { return fmt::format("{} {}", module, name); }
   static std::string resource_text(ResourceMode mode, std::string_view type, std::string_view name) {
     return fmt::format("{}.{}.{}", static_cast<int>(mode), type, name);
   }
 
   std::unordered_map<std::string, const ModuleCall*> calls_;
-  std::unordered_set<std::string> resources_;
+  std::unordered_map<std::string, const Resource*> resources_;
 };
 
 class OverrideCheck {
@@ -225,8 +240,11 @@ class OverrideCheck {
       auto target = reference ? parse_target(*reference, &fault) : std::nullopt;
       if (!target) continue;
       bool found = false;
-      for (const Configuration* configuration : in) found = found || index(configuration).has(*target);
-      if (!found) diags_.emit(entry.target_range, diag::OverrideTargetMissing, entry.address);
+      std::string advice;
+      for (const Configuration* configuration : in) found = found || index(configuration).has(*target, advice);
+      if (found) continue;
+      auto built = diags_.emit(entry.target_range, diag::OverrideTargetMissing, entry.address);
+      if (!advice.empty()) built.help(advice);
     }
   }
 
