@@ -173,9 +173,19 @@ def override_keys(root):
                 answer.stderr.count("[override-target-missing]") == warnings, answer)
 
 
+def errors_outside_runs(root):
+    fails = block('provisioner "local-exec"', when="destroy", command='"exit 1"')
+    path = write_files(root, {"main.tf": data("a", fails), "a.tftest.hcl": run("a"),
+                              "b.tftest.hcl": variables(x="[][0]") + plan("a")})
+    answer = execute(PRAVOC, path, "test", "-junit-xml=report.xml")
+    found = [(suite.get("tests"), suite.get("errors"), [case.get("name") for case in suite.findall("testcase[error]")])
+             for suite in ElementTree.parse(path / "report.xml").getroot()]
+    require("the report counts them", found == [("2", "1", ["(clean-up)"]), ("2", "1", ["(file)"])], str(found))
+
+
 def body(directory):
     for part in (diagnostics, marked_values, forms, misspelled_providers, secret_inputs, verbose_secrets,
-                 module_sources, override_keys):
+                 module_sources, override_keys, errors_outside_runs):
         part(pathlib.Path(directory, part.__name__))
 
 

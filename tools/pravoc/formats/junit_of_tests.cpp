@@ -23,18 +23,27 @@ class TestJunitWriter {
     std::string body;
     for (const driver::RunReport& run : file.runs) body += test_case(file, run);
     std::string problems = render_test_diagnostics(compilation_, plain_, file.diags);
+    bool unclean = false;
     for (const driver::CleanupReport& cleanup : file.cleanups) {
+      unclean = unclean || cleanup.diags.has_errors() || !cleanup.left.empty();
       problems += render_test_diagnostics(compilation_, plain_, cleanup.diags);
       for (const driver::CleanupReport::Object& object : cleanup.left)
         problems += fmt::format("Not destroyed: {}\n", printable(object.address));
       if (!cleanup.left.empty()) problems += cleanup_advice(cleanup) + "\n";
     }
+    // CI systems judge by test cases, so an error outside the runs needs one of its own.
+    const size_t extra = unclean || file.diags.has_errors() ? 1 : 0;
+    if (extra > 0)
+      body += fmt::format(
+          "    <testcase name=\"{}\" classname=\"{}\">\n      <error message=\"{}\">{}</error>\n    </testcase>\n",
+          unclean ? "(clean-up)" : "(file)", junit_attribute(file.name),
+          unclean ? "The clean-up failed" : "Encountered an error", escaped(problems));
     if (!problems.empty()) body += fmt::format("    <system-err>{}</system-err>\n", escaped(problems));
     // A run that never got its turn must not look as if it had passed.
     return fmt::format(
         "  <testsuite name=\"{}\" tests=\"{}\" skipped=\"{}\" failures=\"{}\" errors=\"{}\">\n{}  </testsuite>\n",
-        junit_attribute(file.name), file.runs.size(), file.runs.size() - counts.passed - counts.failed - counts.errored,
-        counts.failed, counts.errored, body);
+        junit_attribute(file.name), file.runs.size() + extra,
+        file.runs.size() - counts.passed - counts.failed - counts.errored, counts.failed, counts.errored + extra, body);
   }
 
  private:
