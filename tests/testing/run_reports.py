@@ -181,6 +181,7 @@ def errors_outside_runs(root):
     found = [(suite.get("tests"), suite.get("errors"), [case.get("name") for case in suite.findall("testcase[error]")])
              for suite in ElementTree.parse(path / "report.xml").getroot()]
     require("the report counts them", found == [("2", "1", ["(clean-up)"]), ("2", "1", ["(file)"])], str(found))
+    require("the help fits a destroy", "was not destroyed" in answer.stderr and "tainted" not in answer.stderr, answer)
 
 
 def body(directory):

@@ -127,6 +127,10 @@ void ApplyWalk::provision(Provisioning& provisioning) {
                        if (!goes_on) {
                          auto message = diags_.emit(info.range, diag::ProvisionerFailed, call->type, result->fault);
                          message.address(where);
+                         if (info.on_destroy)
+                           message.help(
+                               "the object was not destroyed; fix the provisioner or set `on_failure = continue`, then "
+                               "destroy it again");
                          if (!result->help.empty()) message.help(result->help);
                          return end(false);
                        }
