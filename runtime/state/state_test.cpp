@@ -19,10 +19,10 @@ class BuiltinSchemas : public StateSchemas {
   }
 };
 
-// As Terraform 1.11.4 wrote it.
+// As Terraform writes it.
 constexpr std::string_view kWritten = R"({
   "version": 4,
-  "terraform_version": "1.11.4",
+  "terraform_version": "1.15.5",
   "serial": 8,
   "lineage": "e3f13627-0941-af5b-4177-edf64610609f",
   "outputs": {

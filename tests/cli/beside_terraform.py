@@ -50,12 +50,17 @@ def state_of(path):
     state.pop("terraform_version")
     for resource in state["resources"]:
         resource["instances"].sort(key=lambda instance: json.dumps(instance.get("index_key")))
+        for instance in resource["instances"]:
+            # Terraform records this version even without an identity (docs/reference/deviations.md).
+            if "identity" not in instance:
+                instance.pop("identity_schema_version", None)
     return state
 
 
 def shown(answer):
     """What was printed, without colours and the lines that end it."""
-    return re.sub(r"\x1b\[[0-9;]*m", "", answer.stdout).rstrip("\n")
+    text = re.sub(r',\s*"identity_schema_version": 0', "", answer.stdout)  # see state_of()
+    return re.sub(r"\x1b\[[0-9;]*m", "", text).rstrip("\n")
 
 
 class Pair:

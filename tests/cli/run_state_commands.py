@@ -158,7 +158,7 @@ def listing(root, source):
     d.refuses("no-state", "state", "list")
     answer = d.run("state", "pull")
     expect("no state is nothing to pull", answer.returncode == 0 and answer.stdout == "", answer)
-    (d.path / "terraform.tfstate").write_text(text.replace('"1.11.4"', '"1.99.0"', 1))
+    (d.path / "terraform.tfstate").write_text(text.replace('"1.15.5"', '"1.99.0"', 1))
     answer = d.run("state", "pull")
     expect("a newer program wrote the same format", answer.stdout == text, answer)
 

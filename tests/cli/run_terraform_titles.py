@@ -117,6 +117,9 @@ def compare(root, number, row):
             locked = command[0] == "locked"
             with held_lock(place / "terraform.tfstate") if locked else contextlib.nullcontext():
                 answer = run(tool, place, *command[locked:])
+            # Terraform's `init` already refuses wrong module arguments.
+            if command == ("init",) and answer.returncode != 0:
+                break
         answers.append(answer)
     theirs, ours = titles(answers[0]), noted(answers[1])
     expect(f"row {number}: Terraform says {sorted(theirs)}, pravoc says that it says {sorted(ours)}",

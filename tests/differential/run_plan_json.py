@@ -26,7 +26,10 @@ def argued(document, files):
     # Terraform has no pre-flight checks.
     document.pop("preflight", None)
     # In Terraform's the order changes between runs.
-    document.get("relevant_attributes", []).sort(key=json.dumps)
+    # It also ends a path at an attribute of any type, as all in these cases are.
+    if "relevant_attributes" in document:
+        document["relevant_attributes"] = sorted(
+            {(one["resource"], *one["attribute"][:1]) for one in document["relevant_attributes"]})
     # The default of an ephemeral variable is an ephemeral value: pravoc leaves it out. Terraform shows it even as the
     # value of the variable, whatever that was given.
     for name, variable in document.get("configuration", {}).get("root_module", {}).get("variables", {}).items():
