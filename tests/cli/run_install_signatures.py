@@ -129,7 +129,7 @@ def locked_hashes(directory):
 
 
 def signer_in(answer):
-    return re.findall(r"- Installed .* \((.*key ID \w+)\)", answer.stdout)
+    return re.findall(r"(?:- Installed .*|: installed) \((.*key ID \w+)\)", answer.stdout)
 
 
 def compare_with_peer(registry, what, case, source, peer, ours, answer):
