@@ -138,8 +138,8 @@ def report(figures: Figures) -> None:
 
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
-    parser.add_argument("--pravoc", required=True, type=os.path.abspath, help="the program")
-    parser.add_argument("--barerun", required=True, type=os.path.abspath, help="the program")
+    parser.add_argument("--pravoc", required=True, help="the program")
+    parser.add_argument("--barerun", required=True, help="the program")
     parser.add_argument("--terraform", help="the program (default: the peer), or `none`")
     parser.add_argument("--tofu", help="the program (default: the peer), or `none`")
     parser.add_argument("--repeats", type=int, default=3, help="runs of each step (default 3)")
@@ -148,6 +148,7 @@ def main() -> None:
     parser.add_argument("roots", nargs="+", type=pathlib.Path, metavar="DIR",
                         help="a root module that sets no endpoints or credentials and needs no variables")
     options = parser.parse_args()
+    options.pravoc, options.barerun = os.path.abspath(options.pravoc), os.path.abspath(options.barerun)
     options.terraform = options.terraform or peers.program("terraform-1.15")
     options.tofu = options.tofu or peers.program("tofu")
     peers.program("moto_server")
