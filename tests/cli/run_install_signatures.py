@@ -168,7 +168,7 @@ def other_commands(registry, good, bad):
     directory = registry.directory("later", registry.publish("later", good))
     for arguments in (("providers", "lock"), ("providers", "mirror", "first")):
         answer = registry.run(PRAVOC, directory, *arguments)
-        expect(f"{arguments} names the signer", answer.returncode == 0 and "(self-signed, key ID " in answer.stdout,
+        expect(f"{arguments} names the signer", answer.returncode == 0 and "self-signed, key ID " in answer.stdout,
                answer)
     registry.publish("later", bad)
     before = files_of(directory), locked_hashes(directory)
