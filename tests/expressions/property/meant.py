@@ -55,4 +55,6 @@ def is_meant_when_smallest(expression, wanted, given):
     if wanted == "ERROR" and "local.p_set_u" in expression and "tolist(" in expression:
         return all(UNKNOWN in answer for answer in given)
     decided = re.fullmatch(r"\((true \|\| .*|.* \|\| true|(false|null) && .*|.* && (false|null))\)", expression, re.DOTALL)
-    return bool(decided) and wanted == "ERROR" and all(answer in ("true", "false") for answer in given)
+    # A call without arguments is what minimizing leaves of a failed one. Terraform keeps the marks beside it.
+    failed = wanted == "ERROR" or (wanted in MARKED and "()" in expression)
+    return bool(decided) and failed and all(answer in ("true", "false") for answer in given)
