@@ -68,7 +68,8 @@ bool run_tests(const TestOptions& options, Session& session) {
   host.stop_was_sent = &interrupts.was_sent();
   host.terminating = &termination_requested();
   host.left_behind = &interrupts.left_behind();
-  driver::TestSuite suite(options, std::move(host));
+  const driver::TestSettings& settings = options;
+  driver::TestSuite suite(settings, std::move(host));
   driver::Compilation& compilation = suite.compilation();
   const std::unique_ptr<TestUi> ui =
       (options.json ? make_json_test_ui : make_text_test_ui)(session, compilation, options.verbose);
