@@ -44,7 +44,7 @@ def local_modules(root: pathlib.Path) -> set[pathlib.Path]:
     while pending:
         directory = pending.pop()
         for file in directory.glob("*.tf"):
-            for source in re.findall(r'^\s*source\s*=\s*"(\.\.?(?:/[^"]*)?)"', file.read_text(errors="replace"), re.M):
+            for source in re.findall(r'\bsource\s*=\s*"(\.\.?(?:/[^"]*)?)"', file.read_text(errors="replace")):
                 called = (directory / source).resolve()
                 if called.is_dir() and called not in found:
                     found.add(called)
