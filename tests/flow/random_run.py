@@ -15,6 +15,7 @@ from configurations import configuration
 PRAVOC = os.environ.get("PRAVOC_WITH_TEST_PROVIDER")
 PLUGIN = os.environ.get("PRAVOC_PROVIDER")
 ROUND = 200
+BATCH = 70  # modules of one root: Terraform's time grows faster than their number
 SHARE = 0.15  # of configurations that have a leak at least, and of those that have none
 SHOWN = 10
 
@@ -157,8 +158,11 @@ def one_round(root, cases, compared, total):
             total.add(case, fault if len(total.faults) >= SHOWN else smaller(PRAVOC, case, root) or fault)
     if not compared:
         return
-    found, planned = compare(clean[:compared], root / "terraform")
-    total.planned += planned
+    found = {}
+    for start in range(0, min(compared, len(clean)), BATCH):
+        refused, planned = compare(clean[:compared][start:start + BATCH], root / f"terraform-{start}")
+        found |= refused
+        total.planned += planned
     for case in clean:
         if case.name in found:
             total.add(case, f"terraform refuses what `check` does not: {found[case.name]}")

@@ -50,6 +50,7 @@ class Batch:
         settings.write_text(f'provider_installation {{\n  filesystem_mirror {{\n    path = "{directory}/mirror"\n  }}\n}}\n')
         self.environment = {**{k: v for k, v in os.environ.items() if not k.startswith("TF_")},
                             "TF_CLI_CONFIG_FILE": str(settings), "CHECKPOINT_DISABLE": "1", "TF_IN_AUTOMATION": "1",
+                            "GOGC": "800",  # with the default, garbage collection takes a third of Terraform's time
                             "SAFE_SECRET": canaries.secret("result"), "SAFE_PRIVATE": canaries.secret("private")}
 
     def write(self, values):
