@@ -73,5 +73,7 @@ std::unique_ptr<Provider> make_plugin_client(std::shared_ptr<Plugin> plugin);
 
 // Makes a provider's schemas available, for which a plugin may have to be started. Errors: it cannot be used.
 const Messages& load(Provider& provider);
+// Discards what a plugin has printed so far, so that a later crash does not report it.
+void forget_output(Provider& provider);
 
 }  // namespace pravo::provider

@@ -60,6 +60,15 @@ void PluginLog::line(std::string_view text) {
   if (message.is_string()) keep(errors_, message.get<std::string>());
 }
 
+void PluginLog::clear() {
+  std::lock_guard lock(mutex_);
+  rest_.clear();
+  panicked_ = false;
+  panic_.clear();
+  errors_.clear();
+  plain_.clear();
+}
+
 std::string PluginLog::last_words() {
   std::lock_guard lock(mutex_);
   if (!rest_.empty()) {

@@ -22,6 +22,7 @@ class PluginLog {
   // The beginning of a panic; else the last errors, or the last plain lines. Not more than a screen, without final line
   // break. It may hold anything that the plugin was given.
   std::string last_words();
+  void clear();
 
  private:
   void line(std::string_view text);

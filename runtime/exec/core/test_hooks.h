@@ -3,6 +3,7 @@
 
 #include <functional>
 #include <map>
+#include <memory>
 #include <optional>
 #include <string>
 #include <vector>
@@ -11,11 +12,14 @@
 
 namespace pravo::runtime {
 
+class IdleProviders;
+
 // With these, root outputs may be ephemeral, and a destroy plan ignores `prevent_destroy`.
 struct TestHooks {
   struct Provider {
     std::optional<Value> config;  // coerced to the schema; nothing: the module needs one, and the run has none
     SourceRange range;
+    std::shared_ptr<IdleProviders> idle;  // null: each walk starts its own instance
   };
   // Replace provider configurations of the root module, by ProviderConfigAddress.
   std::map<std::string, Provider> providers;

@@ -57,19 +57,23 @@ ProviderLifetimes::Status ProviderLifetimes::request(ProviderUse use) {
 }
 
 void ProviderLifetimes::start(ProviderUse use, const Value& config,
-                              std::function<bool(const provider::Messages&)> report) {
+                              std::function<bool(const provider::Messages&)> report, IdleProviders* idle) {
   ProviderPool::Entry& entry = pool_[use];
   entry.state = Status::Starting;
   entry.event = scheduler_.new_event();
-  entry.provider = registry().create(configs_[use.config].address);
+  entry.idle = idle;
+  entry.provider = idle == nullptr ? nullptr : idle->take();
+  const bool configured = entry.provider != nullptr;
+  if (!configured) entry.provider = registry().create(configs_[use.config].address);
   PRAVOC_CHECK(entry.provider != nullptr);
   if (restartable_) entry.configured = config;
   auto messages = std::make_shared<provider::Messages>();
-  auto configure = [this, instance = entry.provider, messages, config] {
+  auto configure = [this, instance = entry.provider, messages, config, configured] {
     if (!pool_.enter(*instance)) {
       messages->push_back({Severity::Error, "the run was interrupted while this provider was starting", {}, {}});
       return;
     }
+    if (configured) return;
     *messages = instance->validate_provider(config);
     if (provider::has_errors(*messages)) return;
     for (provider::Message& message : instance->configure(config)) messages->push_back(std::move(message));

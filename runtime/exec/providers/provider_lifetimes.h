@@ -40,8 +40,9 @@ class ProviderLifetimes {
   // the configuration and calls start() or fail().
   Status request(ProviderUse use);
   // Validates and configures a new instance, on another thread unless it is immediate. `report` gets its messages and
-  // returns whether there were errors.
-  void start(ProviderUse use, const Value& config, std::function<bool(const provider::Messages&)> report);
+  // returns whether there were errors. With `idle`, an instance is taken from there if possible, and goes there later.
+  void start(ProviderUse use, const Value& config, std::function<bool(const provider::Messages&)> report,
+             IdleProviders* idle = nullptr);
   void fail(ProviderUse use) { pool_[use].state = Status::Failed; }
   // After start(). Null: it has `failed`, or the task is run again when it has started.
   provider::Provider* await(TaskId task, ProviderUse use, bool& failed);

@@ -11,6 +11,7 @@
 
 #include "runtime/exec/core/order.h"
 #include "runtime/exec/core/scheduler.h"
+#include "runtime/exec/providers/idle_providers.h"
 #include "runtime/provider/provider.h"
 
 namespace pravo::runtime {
@@ -31,8 +32,9 @@ class ProviderPool {
     EventId event = kNoEvent;  // that it is ready, or failed
     uint32_t users = 0;        // that are not done
     std::shared_ptr<provider::Provider> provider;
-    Value configured;      // with what, to start it anew
-    bool refused = false;  // what it was configured from is lost: nobody may begin to use it
+    Value configured;               // with what, to start it anew
+    bool refused = false;           // what it was configured from is lost: nobody may begin to use it
+    IdleProviders* idle = nullptr;  // takes the instance when the walk is done with it; null: it ends then
   };
 
   explicit ProviderPool(provider::Registry& registry) : registry_(registry) {}
@@ -58,6 +60,8 @@ class ProviderPool {
   void stop_all();
 
  private:
+  void pass_on(const Entry& entry);
+
   provider::Registry& registry_;
   std::unordered_map<uint32_t, Entry> entries_;  // by ProviderUse::index()
   std::mutex mutex_;

@@ -135,6 +135,7 @@ bool Walk::configure_provider(TaskId task, ProviderUse use, bool& failed) {
     return false;
   }
   Value value = empty_block(schema->provider);
+  IdleProviders* idle = nullptr;
   if (const TestHooks::Provider* passed = context_.test == nullptr ? nullptr : context_.test->provider(config.name)) {
     failed = !passed->config;
     if (failed) {
@@ -145,6 +146,7 @@ bool Walk::configure_provider(TaskId task, ProviderUse use, bool& failed) {
     written = InstId();
     place = passed->range;
     value = *passed->config;
+    idle = passed->idle.get();
   }
   // The built-in provider takes whatever is written, as it always did.
   if (written.valid() && config.address != kBuiltinProvider) {
@@ -165,10 +167,11 @@ bool Walk::configure_provider(TaskId task, ProviderUse use, bool& failed) {
   }
   configuring(config, schema->provider, value);
   reporter_.add_provider_secrets(with_private_marks(schema->provider, value));
-  providers_.start(use, value.without_deep_marks(), [this, use, written, place](const provider::Messages& messages) {
+  const auto report = [this, use, written, place](const provider::Messages& messages) {
     const ProviderConfig& c = configs_[use.config];
     return reporter_.report(messages, modules_.body(c.module), written, place, c.name, {});
-  });
+  };
+  providers_.start(use, value.without_deep_marks(), report, idle);
   return true;
 }
 

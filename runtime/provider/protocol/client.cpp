@@ -72,6 +72,10 @@ class Client : public Provider {
     std::lock_guard lock(mutex_);
     return session_ != nullptr && session_->broken();
   }
+  void forget_output() {
+    std::lock_guard lock(mutex_);
+    if (session_ != nullptr) session_->forget_output();
+  }
 
   Messages validate_resource(const ConfigRequest& in) override {
     tfplugin6::ValidateResourceConfig::Request request;
@@ -513,6 +517,10 @@ const Messages& load(Provider& provider) {
   static const Messages kNone;
   auto* client = dynamic_cast<Client*>(&provider);
   return client == nullptr ? kNone : client->load();
+}
+
+void forget_output(Provider& provider) {
+  if (auto* client = dynamic_cast<Client*>(&provider)) client->forget_output();
 }
 
 std::unique_ptr<Provider> make_plugin_client(std::shared_ptr<Plugin> plugin) {

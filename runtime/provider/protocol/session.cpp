@@ -217,6 +217,10 @@ bool PluginSession::call(Method method, const std::string& request, std::string&
   return false;
 }
 
+void PluginSession::forget_output() {
+  if (process_ != nullptr) process_->log().clear();
+}
+
 void PluginSession::stop() {
   std::lock_guard lock(stop_mutex_);
   if (stopper_.joinable() || closing_) return;

@@ -37,6 +37,7 @@ class PluginSession {
   void stop();
   // Whether the plugin has ended, though nobody asked it to.
   bool broken() { return process_ != nullptr && !closing_ && !process_->ending().empty(); }
+  void forget_output();
 
  private:
   PluginSession() = default;

@@ -227,6 +227,15 @@ std::optional<Value> FileScope::provider_config(const load::TestProvider& provid
   return known->second = std::move(config);
 }
 
+std::shared_ptr<runtime::IdleProviders> FileScope::idle_instances(const load::TestProvider& provider,
+                                                                  const std::string& address) {
+  // A log line that arrived after its walk would be redacted by the next one, which has other secrets.
+  if (suite_.host.log != nullptr) return nullptr;
+  std::shared_ptr<runtime::IdleProviders>& idle = idle_[{&provider, address}];
+  if (idle == nullptr) idle = std::make_shared<runtime::IdleProviders>();
+  return idle;
+}
+
 // False if it needs a run that did not finish.
 bool FileScope::is_available(const TestReferences& references) {
   for (const auto& entry : references.runs) {

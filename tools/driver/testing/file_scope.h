@@ -2,11 +2,13 @@
 #pragma once
 
 #include <map>
+#include <memory>
 #include <optional>
 #include <set>
 #include <string>
 #include <vector>
 
+#include "runtime/exec/providers/idle_providers.h"
 #include "tools/driver/testing/suite_context.h"
 #include "tools/driver/testing/test_references.h"
 
@@ -30,6 +32,9 @@ class FileScope {
   std::optional<Value> variable(const std::string& name);
   // The configuration, coerced to the provider's schema.
   std::optional<Value> provider_config(const load::TestProvider& provider, const std::string& address);
+  // The running instances of a `provider` block. Null if they must not be shared.
+  std::shared_ptr<runtime::IdleProviders> idle_instances(const load::TestProvider& provider,
+                                                         const std::string& address);
   std::optional<Value> evaluate(load::Expr expr, Diagnostics& diags);
   // The same, and it must be known.
   std::optional<Value> evaluate_variable(const load::Attribute& variable, Diagnostics& diags);
@@ -67,6 +72,7 @@ class FileScope {
   std::optional<lower::ExpressionScope> scope_;
   std::map<std::string, FileVariable> variables_;
   std::map<const load::TestProvider*, std::optional<Value>> providers_;
+  std::map<std::pair<const load::TestProvider*, std::string>, std::shared_ptr<runtime::IdleProviders>> idle_;
   std::map<std::pair<const hcl::SyntaxTree*, uint32_t>, Value> values_;
   std::map<std::string, Value> outputs_;
   std::set<std::string> secret_names_;

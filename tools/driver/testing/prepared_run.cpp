@@ -51,7 +51,8 @@ class RunPreparation {
       if (provider.block->mocked) continue;
       std::optional<Value> config = scope_.provider_config(*provider.block, provider.address);
       if (!config) return false;
-      out_.providers[provider.config] = {std::move(config), provider.block->config.header};
+      out_.providers[provider.config] = {std::move(config), provider.block->config.header,
+                                         scope_.idle_instances(*provider.block, provider.address)};
     }
     return true;
   }
