@@ -50,8 +50,9 @@ void decode_language(FileContext& context, const RawBlock& block, Declarations& 
 
 // --- parts that several kinds of blocks share
 
-// The two labels of a resource of any mode.
-void check_resource_names(FileContext& context, const Resource& resource);
+// What actions and lists share: they have their provider's arguments in a `config` block.
+Resource decode_with_config_block(FileContext& context, const RawBlock& block, const Content& content,
+                                  ResourceMode mode);
 
 // `count` and `for_each`, of which there may be one.
 void decode_repetition(FileContext& context, const Content& content, Expr& count, Expr& for_each);

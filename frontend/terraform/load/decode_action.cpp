@@ -65,25 +65,8 @@ void decode_action_reference(FileContext& context, Expr expr, ActionTrigger& tri
 }  // namespace
 
 void decode_action(FileContext& context, const RawBlock& block, Declarations& out) {
-  Resource action;
-  action.mode = ResourceMode::Action;
-  action.type = block.labels[0];
-  action.name = block.labels[1];
-  action.header = block.header;
-  check_resource_names(context, action);
   const Content content = read_body(context, block.body, schema::kAction);
-  decode_repetition(context, content, action.count, action.for_each);
-  if (const Expr provider = content.value("provider"))
-    action.provider = decode_provider_ref(context, provider, "provider");
-  action.config.range = block.body.missing;
-  action.config.json = context.tree.json;
-  for (const RawBlock& config : content.blocks) {
-    if (&config == &content.blocks.front())
-      action.config = read_open_body(context, config.body);
-    else
-      report_repeated_block(context, config, content.blocks.front().header, "an action");
-  }
-  out.module.resources.push_back(std::move(action));
+  out.module.resources.push_back(decode_with_config_block(context, block, content, ResourceMode::Action));
 }
 
 void decode_action_trigger(FileContext& context, const RawBlock& block, Resource& resource) {

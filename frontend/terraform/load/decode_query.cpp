@@ -8,28 +8,10 @@ namespace pravo::load {
 namespace {
 
 void decode_list(FileContext& context, const RawBlock& block, Declarations& out) {
-  Resource list;
-  list.mode = ResourceMode::List;
-  list.type = block.labels[0];
-  list.name = block.labels[1];
-  list.header = block.header;
-  check_resource_names(context, list);
   const Content content = read_body(context, block.body, schema::kList);
-  decode_repetition(context, content, list.count, list.for_each);
-  if (const Expr provider = content.value("provider"))
-    list.provider = decode_provider_ref(context, provider, "provider");
+  Resource list = decode_with_config_block(context, block, content, ResourceMode::List);
   list.include_resource = content.value("include_resource");
   list.limit = content.value("limit");
-  list.config.range = block.body.missing;
-  SourceRange first;
-  for (const RawBlock& config : content.blocks) {
-    if (first.valid()) {
-      report_repeated_block(context, config, first, "a `list` block");
-      continue;
-    }
-    first = config.header;
-    list.config = read_open_body(context, config.body);
-  }
   out.module.resources.push_back(std::move(list));
 }
 

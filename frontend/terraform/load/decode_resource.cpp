@@ -55,6 +55,18 @@ std::string_view type_noun_of(ResourceMode mode) {
   PRAVOC_UNREACHABLE();
 }
 
+void check_resource_names(FileContext& context, const Resource& resource) {
+  bool type_ok = check_identifier(context, resource.type, type_noun_of(resource.mode));
+  check_identifier(context, resource.name, noun_of(resource.mode));
+  if (!type_ok) return;
+  // The provider is named by the type's first word.
+  std::string_view type = context.names.text(resource.type.id);
+  std::string_view provider = type.substr(0, type.find('_'));
+  if (auto fault = provider_name_fault(provider))
+    context.diags.emit(resource.header, diag::InvalidProviderName, provider, *fault)
+        .help("the first word of a resource type is used as the provider name, unless the `provider` argument is set");
+}
+
 class ResourceDecoder {
  public:
   ResourceDecoder(FileContext& context, const RawBlock& block, ResourceMode mode) : context_(context), block_(block) {
@@ -137,16 +149,26 @@ class ResourceDecoder {
 
 }  // namespace
 
-void check_resource_names(FileContext& context, const Resource& resource) {
-  bool type_ok = check_identifier(context, resource.type, type_noun_of(resource.mode));
-  check_identifier(context, resource.name, noun_of(resource.mode));
-  if (!type_ok) return;
-  // The provider is named by the type's first word.
-  std::string_view type = context.names.text(resource.type.id);
-  std::string_view provider = type.substr(0, type.find('_'));
-  if (auto fault = provider_name_fault(provider))
-    context.diags.emit(resource.header, diag::InvalidProviderName, provider, *fault)
-        .help("the first word of a resource type is used as the provider name, unless the `provider` argument is set");
+Resource decode_with_config_block(FileContext& context, const RawBlock& block, const Content& content,
+                                  ResourceMode mode) {
+  Resource resource;
+  resource.mode = mode;
+  resource.type = block.labels[0];
+  resource.name = block.labels[1];
+  resource.header = block.header;
+  check_resource_names(context, resource);
+  decode_repetition(context, content, resource.count, resource.for_each);
+  if (const Expr provider = content.value("provider"))
+    resource.provider = decode_provider_ref(context, provider, "provider");
+  resource.config.range = block.body.missing;
+  resource.config.json = context.tree.json;
+  for (const RawBlock& config : content.blocks) {
+    if (&config == &content.blocks.front())
+      resource.config = read_open_body(context, config.body);
+    else
+      report_repeated_block(context, config, content.blocks.front().header, content.schema->what);
+  }
+  return resource;
 }
 
 void decode_resource(FileContext& context, const RawBlock& block, ResourceMode mode, Declarations& out) {
