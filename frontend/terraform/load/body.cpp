@@ -365,6 +365,8 @@ class Reader {
       return;
     }
     auto closest = closest_name(name, argument_names());
+    if (closest.empty() && block_row("config") != nullptr)
+      built.help("the provider's arguments belong in a `config { ... }` block");
     if (closest.empty()) return;
     misspelt_.push_back(closest);
     built.help(fmt::format("did you mean `{}`?", closest))
