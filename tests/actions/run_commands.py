@@ -57,7 +57,8 @@ class Commands(Project):
 
     def test_refused_options(self):
         self.write(CONFIGURATION)
-        for other in ("-destroy", "-target=terraform_data.a", "-replace=terraform_data.a", f"-invoke={NOTIFY}"):
+        for other in ("-destroy", "-target=terraform_data.a", "-replace=terraform_data.a", f"-invoke={NOTIFY}",
+                      "-target-file=/dev/null", "-exclude-file=/dev/null"):
             self.assertIn("-invoke", self.apply(f"-invoke={NOTIFY}", other, code=1).stderr)
         self.assertIn("not the address of an action", self.apply("-invoke=terraform_data.a", code=1).stderr)
         self.assertIn("use -invoke", self.apply(f"-target={NOTIFY}", code=1).stderr)

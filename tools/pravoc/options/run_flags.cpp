@@ -168,7 +168,8 @@ void refuse_contradictions(RunCommand kind, const RunOptions& options) {
   if (options.invoke.size() > 1) refuse("-invoke takes one action");
   if (!options.invoke.empty() &&
       (kind == RunCommand::Destroy || options.destroy || replaces || !options.targets.empty() ||
-       !options.excludes.empty() || !options.generate_config.empty()))
+       !options.excludes.empty() || !options.target_files.empty() || !options.exclude_files.empty() ||
+       !options.generate_config.empty()))
     refuse("-invoke cannot be used with -destroy, -replace, -target, -exclude or -generate-config-out");
   if (options.eager_ephemeral && options.lazy_ephemeral)
     refuse("-eager-ephemeral and -lazy-ephemeral are mutually exclusive");
