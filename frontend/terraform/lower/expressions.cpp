@@ -297,12 +297,19 @@ Ref BodyLowering::binary(NodeId n) {
     at = tree_->child(at, 0);
   }
   Ref left = expression(at);
+  const unsigned tests = is_logical(n) && tests_for_faults(n) ? 1 : 0;
   while (!spine.empty()) {
     at = spine.pop_back_val();
     BinaryKind kind = binary_kind(static_cast<hcl::BinaryOp>(tree_->op(at)));
     const bool logical = is_logical(at);
+    // The left operand guards the right one as a condition guards its arms: `!can(a.b) || a.b > 0`.
+    const unsigned guards = logical ? 1 : 0;
+    arms_ += guards;
+    tested_ += guards * tests;
     Ref right = expression(tree_->child(at, 1));
-    guarded_ -= logical ? 1 : 0;
+    tested_ -= guards * tests;
+    arms_ -= guards;
+    guarded_ -= guards;
     if (kind != BinaryKind::Equal && kind != BinaryKind::NotEqual) {
       TypeId wanted = logical ? types_.boolean : types_.number;
       for (const Ref& operand : {left, right})
