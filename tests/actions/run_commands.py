@@ -55,6 +55,16 @@ class Commands(Project):
         self.assertIn("Actions: 1 invoked.", self.pravoc("apply", f"-invoke={NOTIFY}", "p").stdout)
         self.assertEqual(self.log(), ["ran 1"] * 2)
 
+    def test_invoke_records_a_pending_move(self):
+        self.write(CONFIGURATION)
+        self.apply()
+        [before] = self.instances("other")
+        self.write(CONFIGURATION.replace('"other"', '"renamed"')
+                   + "moved {\nfrom = terraform_data.other\nto = terraform_data.renamed\n}\n")
+        self.apply(f"-invoke={NOTIFY}")
+        self.assertEqual((self.log(), self.instances("renamed")), (["ran 1"] * 2, [before]))
+        self.pravoc("plan", "-detailed-exitcode")
+
     def test_refused_options(self):
         self.write(CONFIGURATION)
         for other in ("-destroy", "-target=terraform_data.a", "-replace=terraform_data.a", f"-invoke={NOTIFY}",

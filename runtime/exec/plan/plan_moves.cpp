@@ -45,7 +45,8 @@ bool PlanWalk::move_objects() {
   if (paths_) paths_->follow_renamed_instances();
   for (const BlockedMove& blocked : moved_.blocked)
     diags_.emit({}, diag::MoveBlocked, blocked.from, blocked.to).address(blocked.from);
-  return !selection_.active() || options_.query != nullptr || check_selected_moves();
+  // A query and -invoke change no object, so they cannot mistake a moved one for an orphan.
+  return !selection_.active() || options_.query != nullptr || plan_.is_invoke() || check_selected_moves();
 }
 
 // A plan for a part can leave out no object that moves: at its old address it would be destroyed one day, and at the
