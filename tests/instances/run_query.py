@@ -66,6 +66,20 @@ class Query(Case):
         self.assertIn("already exists", here.run(PRAVOC, "query", "-generate-config-out=found.tf", code=1).text)
         self.assertEqual(here.plan(PRAVOC)[0], [("depot_key.k_0_0", "", ["no-op"], "")])
 
+    def test_names_do_not_shift_under_imported_objects(self):
+        here = self.prepare(keys("k", zone='"far"'))
+        here.run(PRAVOC, "query", "-generate-config-out=found.tf")
+        here.run(PRAVOC, "apply", "-auto-approve")
+        (here.path / "found.tf").unlink()
+        here.write("hunter-e", "depot/far/key/b")
+        here.run(PRAVOC, "query", "-generate-config-out=same")
+        here.write("hunter-f", "depot/far/key/0")
+        refusal = here.run(PRAVOC, "query", "-generate-config-out=shifted", code=1).text
+        self.assertIn("[generated-address-taken]", refusal)
+        self.assertIn("`depot_key.k_0`", refusal)
+        self.assertFalse((here.path / "shifted").exists())
+        here.run(PRAVOC, "query")
+
     def test_both_refuse(self):
         cases = {"": "nothing-to-query",
                  keys("k", "limit = -1"): "invalid-list-argument",

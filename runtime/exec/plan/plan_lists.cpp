@@ -5,6 +5,7 @@
 #include <fmt/format.h>
 
 #include "ir/diagnostics/runtime.h"
+#include "ir/value/json_codec.h"
 #include "runtime/exec/core/object_parts.h"
 #include "runtime/exec/plan/plan_walk.h"
 #include "runtime/exec/plan/query.h"
@@ -68,6 +69,27 @@ Value list_value(const Value& config, const std::vector<FoundObject>& found) {
   return Value::object({{Str("config"), config}, {Str("data"), Value::tuple(std::move(data))}});
 }
 
+ResourceAddress generated_address(const ListCall& call, const std::string& prefix, size_t position) {
+  return {root_module_path(), ResourceMode::Managed, call.type, fmt::format("{}_{}", prefix, position)};
+}
+
+// Names depend on positions, so one more result shifts them. A plan would then replace each recorded object with its
+// neighbour. Returns the first address that the state has for another object, or nothing.
+std::optional<ResourceAddress> find_taken_address(const ListCall& call, const std::string& prefix, const State& state) {
+  for (size_t i = 0; call.generates && i < call.results.size(); ++i) {
+    ResourceAddress address = generated_address(call, prefix, i);
+    const StateResource* recorded = state.find(address);
+    const Value& identity = call.results[i].identity;
+    const auto is_other = [&](const StateInstance& instance) {
+      if (!instance.current) return false;
+      const Result<Value> known = decode_known_attributes(instance.current->identity_json, identity.type());
+      return !known.ok() || !known->equals_raw(identity);
+    };
+    if (recorded != nullptr && std::ranges::any_of(recorded->instances, is_other)) return address;
+  }
+  return std::nullopt;
+}
+
 // `provider` and `prefix` are for generated blocks: the argument, and the start of their names.
 std::vector<FoundObject> found_objects(const ListCall& call, const ProviderSchema& schemas, const std::string& provider,
                                        const std::string& prefix) {
@@ -83,8 +105,7 @@ std::vector<FoundObject> found_objects(const ListCall& call, const ProviderSchem
     if (call.include_resource && !result.resource.is_null())
       object.resource = with_schema_marks(block, result.resource);
     if (!call.generates) continue;
-    const ResourceAddress address{root_module_path(), ResourceMode::Managed, call.type,
-                                  fmt::format("{}_{}", prefix, i)};
+    const ResourceAddress address = generated_address(call, prefix, i);
     const bool by_provider = i < call.configs.size() && !call.configs[i].is_null();
     object.config =
         generate_resource_block(address, block, by_provider ? call.configs[i] : result.resource, provider, by_provider);
@@ -178,6 +199,10 @@ void PlanWalk::run_list(TaskId id, const ResourceInfo& info, const Schema& type)
         if (info.provider_alias.valid()) argument += fmt::format(".{}", context_.program.text(info.provider_alias));
         argument += provider_of(id).key.to_string();
         const std::string prefix = where.resource.name + (info.expand.valid() ? fmt::format("_{}", task.row) : "");
+        if (const std::optional<ResourceAddress> taken = find_taken_address(*list, prefix, plan_.prior)) {
+          diags_.emit(info.range, diag::GeneratedAddressTaken, taken->to_string()).address(where.to_string());
+          return fail_row(*task.module, task.item, task.row);
+        }
         std::vector<FoundObject> found = found_objects(*list, schemas, argument, prefix);
         Value value = list_value(config, found);
         options_.query->list_completed(where, std::move(found));
