@@ -33,7 +33,8 @@ std::string without_bucket_keys(std::string_view source) {
   for (char separator = '?'; !source.empty();) {
     source.remove_prefix(1);
     const std::string_view parameter = source.substr(0, source.find('&'));
-    if (!parameter.starts_with("aws_access_")) out.append(1, std::exchange(separator, '&')).append(parameter);
+    if (!parameter.starts_with("aws_") || parameter.starts_with("aws_profile="))
+      out.append(1, std::exchange(separator, '&')).append(parameter);
     source.remove_prefix(parameter.size());
   }
   return out;

@@ -77,6 +77,7 @@ class BucketDownload {
 
   std::string prefix(const std::string& directory) const {
     if (!fault_.empty()) return fault_;
+    if (!source_.version.empty()) return "a version or a generation applies only to an archive, not to a directory";
     // With the slash, `network` does not include `network-old/`.
     const std::string prefix = source_.key.empty() || source_.key.ends_with('/') ? source_.key : source_.key + "/";
     auto keys = retried([&] { return reader_.list(prefix); });

@@ -1,8 +1,11 @@
 #include "runtime/install/bucket_source.h"
 
 #include <algorithm>
+#include <array>
 #include <optional>
 
+#include <fmt/format.h>
+#include <fmt/ranges.h>
 #include <llvm/ADT/StringRef.h>
 
 #include "runtime/cloud/aws/replies.h"
@@ -32,6 +35,19 @@ std::optional<AwsHost> parse_aws_host(const std::string& host) {
   return AwsHost{rest.take_front(after_dot).trim('.').str(), region.str()};
 }
 
+// Ignoring one of these would install another version, or use other credentials, than the author means.
+std::string misspelt_parameter(const RemoteModule& module) {
+  if (module.url.find("&aws_") != std::string::npos) return "the first parameter must follow `?`, not `&`";
+  constexpr std::array<std::string_view, 4> kCredentials{"aws_access_key_id", "aws_access_key_secret",
+                                                         "aws_access_token", "aws_profile"};
+  for (const auto& [name, value] : module.query) {
+    if (name == "versionId") return "the parameter for the version of an object is `version`, not `versionId`";
+    if (name.starts_with("aws_") && std::ranges::count(kCredentials, name) == 0)
+      return fmt::format("a parameter that starts with `aws_` must be one of `{}`", fmt::join(kCredentials, "`, `"));
+  }
+  return {};
+}
+
 void parse_s3_source(const RemoteModule& module, const std::string& host, BucketSource& out) {
   const std::string path = module.path();
   const std::optional<AwsHost> aws = parse_aws_host(host);
@@ -45,6 +61,7 @@ void parse_s3_source(const RemoteModule& module, const std::string& host, Bucket
   out.version = module.parameter("version");
   if (module.parameter("aws_access_key_id").empty() != module.parameter("aws_access_key_secret").empty())
     out.fault = "`aws_access_key_id` and `aws_access_key_secret` must be given together";
+  if (std::string fault = misspelt_parameter(module); !fault.empty()) out.fault = std::move(fault);
 }
 
 void parse_gcs_source(const RemoteModule& module, const std::string& host, BucketSource& out) {

@@ -275,7 +275,8 @@ std::string without_secrets(std::string url) {
       url.replace(begin, name - begin, "...");
   }
   // Any parameter that is not one of ours may be a token, or the signature of a link.
-  for (size_t at = url.find('?'); at != std::string::npos && at < url.size() && (url[at] == '?' || url[at] == '&');) {
+  for (size_t at = url.find_first_of("?&");
+       at != std::string::npos && at < url.size() && (url[at] == '?' || url[at] == '&');) {
     const size_t end = std::min(url.find_first_of("& '", at + 1), url.size());
     const size_t equals = url.find('=', at);
     const std::string name = url.substr(at + 1, std::min(equals, end) - at - 1);

@@ -72,6 +72,7 @@ def prefixes_and_errors(root, name, base, environment, secrets):
     expect(f"{name}: another source needs init", answer.returncode == 1 and "was installed from" in answer.stderr,
            answer)
     errors = {"escape": "outside the module's directory", "none.zip": "does not exist", "none": "no objects below",
+              "tree?version=1" if name == "s3" else "tree#1": "applies only to an archive",
               "m.zip//none": "no directory `none`", f"m.zip?checksum=md5:{'0' * 32}": "checksum"}
     for number, (path, words) in enumerate(errors.items()):
         directory = Directory(root, f"{name}-error-{number}", [f"{base}/{path}"], environment)
@@ -122,10 +123,19 @@ def s3_hosts_and_keys(root, recorder, requests):
             verdict = directory.run("validate", program=peers.program("terraform-1.15"))
             expect(f"{source}: Terraform accepts the manifest", verdict.returncode == 0, verdict)
             continue
+        described = directory.run("show", "-json", "-config")
+        expect(f"{source} is described", "m.zip" in described.stdout, described)
         directory.write([source.replace("m.zip", "denied.zip")])
         shown = directory.manifest() + "".join(
-            run.stdout + run.stderr for run in (before, answer, directory.run("init"), directory.run("init", "-json")))
+            run.stdout + run.stderr
+            for run in (before, answer, described, directory.run("init"), directory.run("init", "-json")))
         expect(f"{source} shows no key", "AccessDenied" in shown and "inline" not in shown.lower(), shown)
+    for number, rest in enumerate((f"&{keys}", "?aws_session_token=inlinetoken", "?versionId=1")):
+        requests.clear()
+        directory = Directory(root, f"misspelt-{number}", [f"s3::{recorder.url}/b-1/m.zip{rest}"], environment)
+        answer = directory.run("init")
+        expect(f"{rest} is refused", answer.returncode == 1 and "parameter" in answer.stderr and not requests
+               and "inline" not in (answer.stdout + answer.stderr).lower(), answer)
 
 
 def gcs(root, store):

@@ -14,6 +14,7 @@
 #include "runtime/install/module_fetch.h"
 #include "runtime/install/staging.h"
 #include "runtime/support/file_io.h"
+#include "runtime/support/visible.h"
 
 namespace pravo::driver {
 
@@ -104,6 +105,11 @@ class CallWalk {
     manifest_[key] = std::move(fresh);
   }
 
+  void report_unsupported(const Call& call) {
+    auto report = c_.diags.emit(call.place, diag::CannotFetchModule, call.name, install::without_secrets(call.source));
+    if (call.source.starts_with("gs://")) report.help("write `gcs::https://www.googleapis.com/storage/v1/BUCKET/PATH`");
+  }
+
   void visit(const Call& call, const std::string& directory, const load::Configuration* configuration,
              const load::Module* target) {
     const auto kind = load::parse_module_source(call.source, !call.version.empty()).kind;
@@ -122,7 +128,7 @@ class CallWalk {
         if (above_.contains(identity))
           c_.diags.emit(call.place, diag::ModuleCycle, call.name);
         else if (!request.registry && !install::can_fetch(install::parse_remote_module(call.source)))
-          c_.diags.emit(call.place, diag::CannotFetchModule, call.name, install::without_secrets(call.source));
+          report_unsupported(call);
         else
           missing_.push_back(std::move(request));
         return;

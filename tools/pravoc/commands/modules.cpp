@@ -9,6 +9,7 @@
 #include <CLI/CLI.hpp>
 
 #include "frontend/terraform/load/manifest.h"
+#include "ir/base/bucket_address.h"
 #include "ir/diagnostics/commands.h"
 #include "ir/value/json_shapes.h"
 #include "tools/driver/compile.h"
@@ -58,6 +59,7 @@ class ModuleLister {
         listed.source = installed->source;
         listed.version = installed->version;
       }
+      if (!spell_out_bucket_source(listed.source).empty()) listed.source = without_bucket_keys(listed.source);
       modules_.push_back(std::move(listed));
       if (call->status == load::ModuleStatus::Loaded)
         add(compilation_.terraform().modules[call->target], prefix + name + ".", indent + (last ? "    " : "│   "));
