@@ -310,7 +310,9 @@ CASES = {
         run("b", variables(v="run.a.late"), state_key='"b"') +
         run("c", expect("var.v == 1"), state_key='"c"') + run("d", parallel="false") + run("e"),
         block("test", parallel="true") + run("a", variables(v="[][0]")) + run("b") +
-        run("c", parallel="false", state_key='"c"')),
+        run("c", parallel="false", state_key='"c"'),
+        block("test", parallel="true") + run("a", variables(v="[][0]")) + run("b", state_key='"b"') +
+        run("c", state_key='"b"') + run("d") + run("e", parallel="false")),
     "destroy_fails": suite(
         data("a", block('provisioner "local-exec"', when="destroy", command='"false"')) + logged("b"), run("a"),
         plan("b")),

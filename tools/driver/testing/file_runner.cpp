@@ -74,7 +74,7 @@ class TestFileRunner {
     workers_.set_cleaning(false);
     const auto waits = [&](size_t i) -> const std::set<size_t>& { return needs_[i].waits; };
     schedule(needs_.size(), waits, [&](const std::vector<size_t>& ready) {
-      const bool halted = workers_.poll_interrupts() > 0 || report_.status == TestStatus::Error;
+      const bool halted = workers_.poll_interrupts() > 0;
       for (const size_t i : ready) {
         if (halted || is_blocked(i))
           finish_run(i, TestStatus::Skip, {});
@@ -84,9 +84,12 @@ class TestFileRunner {
     });
   }
 
-  // By an error in a variable of the file, or by a run that was skipped for such a reason.
+  // By an error in a variable of the file, or in a run that it waits for. Parallel runs of other states go on.
   bool is_blocked(size_t i) {
-    return std::ranges::any_of(needs_[i].waits, [&](size_t j) { return report_.runs[j].status == TestStatus::Skip; }) ||
+    const auto blocks = [&](size_t j) {
+      return report_.runs[j].status == TestStatus::Skip || report_.runs[j].status == TestStatus::Error;
+    };
+    return std::ranges::any_of(needs_[i].waits, blocks) ||
            !std::ranges::all_of(needs_[i].variables,
                                 [&](const std::string& name) { return scope_.variable(name).has_value(); });
   }
