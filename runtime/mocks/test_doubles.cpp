@@ -54,7 +54,9 @@ provider::Provider* TestDoubles::validator(const passes::ProviderConfig& provide
 const MockValues* TestDoubles::find_override(const TestedObject& object) const {
   const MockedProvider* provider = mocked(object.provider);
   if (declared_.overrides.empty() && (provider == nullptr || provider->overrides.empty())) return nullptr;
-  for (const std::string& address : {object.address.to_string(), object.address.resource.to_string()}) {
+  std::vector<std::string> targets{object.address.to_string(), object.address.resource.to_string()};
+  if (declared_.covers_module_instances) targets.push_back(object.address.resource.static_text());
+  for (const std::string& address : targets) {
     if (const auto found = declared_.overrides.find(address); found != declared_.overrides.end()) return &found->second;
     if (provider == nullptr) continue;
     if (const auto found = provider->overrides.find(address); found != provider->overrides.end()) return &found->second;
@@ -105,6 +107,8 @@ const Value* TestDoubles::module_outputs(const ModulePath& module) const {
   auto found = declared_.modules.find(module.text());
   if (found == declared_.modules.end())
     found = declared_.modules.find(module.parent().child(module.steps().back().name, InstanceKey::none()).text());
+  if (found == declared_.modules.end() && declared_.covers_module_instances)
+    found = declared_.modules.find(module.static_text());
   return found == declared_.modules.end() ? nullptr : &found->second;
 }
 

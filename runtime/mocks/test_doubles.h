@@ -33,6 +33,7 @@ struct DoubleDeclarations {
   std::map<std::string, MockedProvider, std::less<>> providers;  // by ProviderConfigAddress
   ObjectOverrides overrides;                                     // of the file and the run
   std::map<std::string, Value, std::less<>> modules;             // outputs, by the address of an instance or a call
+  bool covers_module_instances = false;  // as in OpenTofu: a target without the keys of its modules matches in all
 };
 
 // An object that a walk is about to plan or apply.

@@ -166,4 +166,14 @@ OPENTOFU_CASES = {
         mock(alias='"r"') + run("a"),
         *(mock(defaults("fake_small", f'{{ {name} = "n" }}'), alias='"r"', for_each=KEYS) + run("a")
           for name in ("name", "absent"))),
+    "opentofu_targets": suite(
+        block('module "z"', source='"./z"', for_each=KEYS) + variable("keys", default='["a", "b"]') +
+        output("all", '[for z in module.z : z.both]'),
+        override("module.z.random_id.r", '{ hex = "r" }') + override_module("module.z.module.n", '{ x = "n" }') +
+        run("covers", expect('output.all == ["rn", "rn"]')),
+        override("module.z.random_id.typo") + run("a") + run("b"),
+        run("first") + run("typo", override_module("module.typo")) + run("last")) | {
+        "z/main.tf": resource("random_id", "r", byte_length="2") + block('module "n"', source='"./n"', count="1") +
+        output("both", '"${random_id.r.hex}${module.n[0].x}"'),
+        "z/n/main.tf": output("x", '"real"')},
 }

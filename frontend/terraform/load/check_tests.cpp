@@ -155,7 +155,8 @@ class ProviderTypes {
 // What a configuration declares, by address.
 class DeclaredIndex {
  public:
-  DeclaredIndex(const Configuration& configuration, const Names& names) {
+  DeclaredIndex(const Configuration& configuration, const Names& names)
+      : opentofu_(configuration.dialect.is_opentofu()) {
     for (uint32_t m = 0; m < configuration.modules.size(); ++m) {
       const Module& module = configuration.modules[m];
       for (const ModuleCall& call : module.calls) calls_.emplace(key(m, names.text(call.name.id)), &call);
@@ -173,7 +174,7 @@ class DeclaredIndex {
       auto call = calls_.find(key(module, step.name));
       if (call == calls_.end()) return false;
       const bool last = !target.resource && &step == &target.modules.back();
-      if (!key_fits(*call->second, step, last, advice)) return false;
+      if (!key_fits(*call->second, step, last || opentofu_, advice)) return false;
       if (call->second->status != ModuleStatus::Loaded) return true;
       module = call->second->target;
     }
@@ -183,10 +184,10 @@ class DeclaredIndex {
   }
 
  private:
-  // Only the last step of an address may leave out its key, to mean all instances.
+  // Without its key, the last step of an address means all instances. In OpenTofu any step does.
   template <class Block>
-  static bool key_fits(const Block& block, const Target::Step& step, bool last, std::string& advice) {
-    if (!step.key && (last || (!block.count && !block.for_each))) return true;
+  static bool key_fits(const Block& block, const Target::Step& step, bool may_omit, std::string& advice) {
+    if (!step.key && (may_omit || (!block.count && !block.for_each))) return true;
     if (step.key && (step.key->starts_with('"') ? block.for_each : block.count)) return true;
     advice = block.for_each ? fmt::format("`{0}` has `for_each`, so name an instance: `{0}[\"KEY\"]`", step.name)
              : block.count  ? fmt::format("`{0}` has `count`, so name an instance: `{0}[0]`", step.name)
@@ -199,6 +200,7 @@ class DeclaredIndex {
     return fmt::format("{}.{}.{}", static_cast<int>(mode), type, name);
   }
 
+  const bool opentofu_;
   std::unordered_map<std::string, const ModuleCall*> calls_;
   std::unordered_map<std::string, const Resource*> resources_;
 };
@@ -232,7 +234,6 @@ class OverrideCheck {
     }
   }
 
- private:
   void check(const std::vector<TestOverride>& overrides, const std::vector<const Configuration*>& in) {
     for (const TestOverride& entry : overrides) {
       auto reference = as_reference(sources_, entry.target);
@@ -248,6 +249,7 @@ class OverrideCheck {
     }
   }
 
+ private:
   const DeclaredIndex& index(const Configuration* configuration) {
     auto at = known_.find(configuration);
     if (at == known_.end()) at = known_.try_emplace(configuration, *configuration, names_).first;
@@ -262,6 +264,19 @@ class OverrideCheck {
 };
 
 }  // namespace
+
+bool require_override_targets(const Configuration& tested, const TestFile& file, const TestRun& run,
+                              const SourceManager& sources, const Names& names, Diagnostics& diags) {
+  Diagnostics missing;
+  OverrideCheck overrides(tested, sources, names, missing);
+  overrides.check(file.overrides, {&tested});
+  overrides.check(run.overrides, {&tested});
+  for (Diagnostic diagnostic : missing.all()) {
+    diagnostic.severity = Severity::Error;
+    diags.add(std::move(diagnostic));
+  }
+  return missing.empty();
+}
 
 void check_tests(const Configuration& configuration, const SourceManager& sources, const Names& names,
                  Diagnostics& diags) {

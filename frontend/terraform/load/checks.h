@@ -38,6 +38,9 @@ void check_refactoring(const Configuration& configuration, const SourceManager& 
 // Test files against the configurations that their runs are of.
 void check_tests(const Configuration& configuration, const SourceManager& sources, const Names& names,
                  Diagnostics& diags);
+// OpenTofu fails a run if its module lacks the target of an override. False after such errors.
+bool require_override_targets(const Configuration& tested, const TestFile& file, const TestRun& run,
+                              const SourceManager& sources, const Names& names, Diagnostics& diags);
 
 // `required_version` of modules, in the order in which calls reach them. What is not met is one error, at the first.
 void check_required_versions(const std::vector<const Module*>& modules, Diagnostics& diags);

@@ -6,6 +6,7 @@
 
 #include <fmt/format.h>
 
+#include "frontend/terraform/load/checks.h"
 #include "ir/diagnostics/load.h"
 #include "runtime/mocks/object_origin.h"
 #include "runtime/mocks/test_doubles.h"
@@ -122,6 +123,11 @@ std::shared_ptr<runtime::TestDoubles> make_doubles(const DoublesRequest& request
   DoubleReader reader(request.compilation, request.evaluate, diags);
   runtime::DoubleDeclarations all;
   all.seed = fmt::format("{}\n{}", request.file.name, request.compilation.names.text(request.run.name.id));
+  all.covers_module_instances = request.compilation.dialect.is_opentofu();
+  if (request.compilation.dialect.is_opentofu() &&
+      !load::require_override_targets(request.tested, request.file, request.run, request.compilation.sources,
+                                      request.compilation.names, diags))
+    return nullptr;
   for (const PassedTestProvider& passed : request.providers) {
     if (passed.block == nullptr || !passed.block->mocked) continue;
     runtime::MockedProvider& mocked = all.providers[passed.config];
