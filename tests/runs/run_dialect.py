@@ -141,6 +141,14 @@ class Files(SharedProject):
                                                                   'error_message = "no"'))})
         self.assertIn("1 passed, 0 failed", self.pravoc("-chdir=root", "test").stdout)
 
+    def test_ignored_tofu_tests_do_not_pass_silently(self):
+        self.write({"main.tf": "", "tests/a.tofutest.hcl": 'run "a" {}\n'})
+        self.refused("tofu-file", "test")
+        self.assertIn("0 passed", self.pravoc("test", "-dialect=terraform").stdout)
+        self.write({"tests/b.tftest.hcl": 'run "b" {}\n'})
+        self.assertIn("[tofu-file]", self.pravoc("test").stderr)
+        self.assertIn("2 passed", self.pravoc("test", "-dialect=opentofu").stdout)
+
     def test_a_saved_plan_covers_tofu_files(self):
         self.write({"main.tf": KEPT, "main.tofu": OLD, LOCK: TOFU_LOCK})
         self.pravoc("plan", "-out=p")

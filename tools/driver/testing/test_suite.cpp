@@ -4,6 +4,7 @@
 
 #include <fmt/format.h>
 
+#include "frontend/terraform/load/file_names.h"
 #include "frontend/terraform/load/files.h"
 #include "ir/diagnostics/commands.h"
 #include "ir/diagnostics/load.h"
@@ -34,6 +35,24 @@ void judge_for_tests(Diagnostics& diags) {
   }
   diags = std::move(judged);
   drop_missing_configuration(diags);
+}
+
+// A suite that runs nothing would pass, so then the dialect must be chosen.
+void report_ignored_tofu_tests(const SuiteContext& suite) {
+  Compilation& c = *suite.compilation;
+  if (c.dialect.is_explicit || c.dialect.is_opentofu() || load::ignores_tofu_files(c.environment)) return;
+  Diagnostics found;
+  for (const std::string& directory : std::set<std::string>{".", load::join_path(".", suite.settings.test_directory)}) {
+    const load::DirectoryFiles files = load::list_directory(c.environment.resolve(directory));
+    for (const std::string& name : files.tofu_tests)
+      if (std::ranges::count(files.tests, load::replaced_name(name)) == 0)
+        found.emit({}, diag::TofuFile, load::join_path(directory, name))
+            .help("choose `-dialect=opentofu` to run it, or `-dialect=terraform` to ignore it");
+  }
+  for (Diagnostic diagnostic : found.all()) {
+    if (suite.files.empty() && !suite.settings.cleanup) diagnostic.severity = Severity::Error;
+    c.diags.add(std::move(diagnostic));
+  }
 }
 
 void select_test_files(SuiteContext& suite) {
@@ -167,6 +186,8 @@ bool TestSuite::prepare() {
   suite.workspace = current_workspace(c.environment);
 
   select_test_files(suite);
+  report_ignored_tofu_tests(suite);
+  if (c.diags.has_errors()) return false;
   for (const load::TestFile* file : suite.files) {
     FileReport& report = files_.emplace_back();
     report.name = file->name;
