@@ -118,6 +118,13 @@ def misspelled_providers(root):
         answer = execute(PRAVOC, path, "test")
         require(f"a misspelled {kind} starts no run", answer.returncode == 1 and not (path / "log").exists() and
                 "[test-provider-unknown]" in answer.stderr and "did you mean `terraform`?" in answer.stderr, answer)
+    for alias, warns in (("esat", True), ("east", False)):
+        path = write_files(root / alias, {
+            "main.tf": block('provider "terraform"', alias='"east"') + logged("a"),
+            "a.tftest.hcl": block('mock_provider "terraform"', alias=f'"{alias}"') + run("a", command="plan")})
+        answer = execute(PRAVOC, path, "test")
+        require(f"a mock with the alias {alias} {'warns' if warns else 'is silent'}",
+                answer.returncode == 0 and ("[unused-mock-alias]" in answer.stderr) == warns, answer)
 
 
 def secret_inputs(root):

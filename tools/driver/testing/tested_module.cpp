@@ -1,6 +1,7 @@
 #include "tools/driver/testing/tested_module.h"
 
 #include <algorithm>
+#include <span>
 
 #include <fmt/format.h>
 
@@ -84,6 +85,27 @@ bool is_passed_by_name(const load::TestFile& file, NameId name) {
   return false;
 }
 
+bool is_passed(const load::TestFile& file, const load::ProviderConfig& provider) {
+  for (const load::TestRun& run : file.runs)
+    for (const auto& entry : run.providers)
+      if (entry.second.local_name.id == provider.local_name.id && entry.second.alias.id == provider.alias.id)
+        return true;
+  return false;
+}
+
+// Terraform accepts it, but with a misspelt alias the real provider creates the objects.
+void warn_of_unused_mock(const SuiteContext& suite, const load::TestFile& file, const load::TestProvider& provider,
+                         std::span<const load::Configuration* const> configurations, Diagnostics& diags) {
+  const load::ProviderConfig& config = provider.config;
+  const auto mentions = [&](const load::Configuration* configuration) {
+    return mentions_alias(configuration->root(), config.local_name.id, config.alias.id);
+  };
+  if (!provider.mocked || !config.alias.valid() || is_passed(file, config) ||
+      std::ranges::any_of(configurations, mentions))
+    return;
+  diags.emit(config.header, diag::UnusedMockAlias, suite.text(config.local_name), suite.text(config.alias));
+}
+
 }  // namespace
 
 bool check_provider_names(const SuiteContext& suite, const load::TestFile& file, Diagnostics& diags) {
@@ -102,6 +124,7 @@ bool check_provider_names(const SuiteContext& suite, const load::TestFile& file,
   for (const std::string_view address : used) candidates.push_back(address.substr(address.rfind('/') + 1));
   bool good = true;
   for (const load::TestProvider& provider : file.providers) {
+    warn_of_unused_mock(suite, file, provider, configurations, diags);
     const load::Name& name = provider.config.local_name;
     const auto uses = [&](const load::Configuration* configuration) {
       return !address_of_test_provider(*configuration, used, name.id, c.names).empty();
