@@ -234,7 +234,9 @@ CASES = {
         block('provider "aws"', alias='"b"', absent="1") + run("wrong") + run("next"),
         block('provider "aws"', alias='"b"') + block('provider "null"', absent="1") + run("unused"),
         block('provider "aws"', alias='"b"') + block('provider "aws"', alias='"c"', absent="var.absent") +
-        run("unused")),
+        run("unused"),
+        block('provider "aws"', alias='"b"') + run("first") +
+        run("misspelt", providers="{ aws.b = aws.b, aws.bb = aws.b }") + run("next")),
     "provider_values": suite(
         KEY, proxy("var.u") + plan("no_default"), variables(w='"http://x"') + proxy("var.w") + plan("file"),
         proxy("var.w") + plan("run", variables(w='"http://x"')), proxy("run.a.u") + plan("a") + plan("b"),

@@ -125,6 +125,13 @@ def misspelled_providers(root):
         answer = execute(PRAVOC, path, "test")
         require(f"a mock with the alias {alias} {'warns' if warns else 'is silent'}",
                 answer.returncode == 0 and ("[unused-mock-alias]" in answer.stderr) == warns, answer)
+    path = write_files(root / "key", {
+        "main.tf": block('provider "terraform"', alias='"east"') + logged("a"),
+        "a.tftest.hcl": block('mock_provider "terraform"') + plan("a", providers="{ terraform.esat = terraform }")})
+    for dialect, code in (("terraform", 1), ("opentofu", 0)):
+        answer = execute(PRAVOC, path, "test", f"-dialect={dialect}")
+        require(f"{dialect}: a misspelt key of `providers` is reported",
+                answer.returncode == code and "[test-provider-unexpected]" in answer.stderr, answer)
 
 
 def secret_inputs(root):

@@ -106,6 +106,14 @@ void warn_of_unused_mock(const SuiteContext& suite, const load::TestFile& file, 
   diags.emit(config.header, diag::UnusedMockAlias, suite.text(config.local_name), suite.text(config.alias));
 }
 
+void report_unexpected_provider(const Compilation& c, const load::ProviderRef& key, Diagnostics& diags) {
+  Diagnostics found;
+  found.emit(key.range, diag::TestProviderUnexpected, c.sources.text(key.range));
+  Diagnostic diagnostic = found.all().front();
+  if (c.dialect.is_opentofu()) diagnostic.severity = Severity::Warning;
+  diags.add(std::move(diagnostic));
+}
+
 }  // namespace
 
 bool check_provider_names(const SuiteContext& suite, const load::TestFile& file, Diagnostics& diags) {
@@ -178,27 +186,27 @@ void TestedModule::pass_providers(const load::TestFile& file, const load::TestRu
     const auto block = std::ranges::find_if(file.providers, [&](const load::TestProvider& provider) {
       return provider.config.local_name.id == outer.local_name.id && provider.config.alias.id == outer.alias.id;
     });
-    if (block != file.providers.end())
-      pass_provider(*block, entry.first.local_name, entry.first.alias, out);
-    else
+    if (block == file.providers.end())
       out.provider_errors.emit(outer.range, diag::ProviderNotConfigured, suite_.compilation->sources.text(outer.range))
           .help("declare it in a `provider` or `mock_provider` block of the test file");
+    else if (!pass_provider(*block, entry.first.local_name, entry.first.alias, out))
+      report_unexpected_provider(*suite_.compilation, entry.first, out.provider_errors);
   }
 }
 
-void TestedModule::pass_provider(const load::TestProvider& block, const load::Name& name, const load::Name& alias,
+bool TestedModule::pass_provider(const load::TestProvider& block, const load::Name& name, const load::Name& alias,
                                  LoweredRun& out) {
   load::Module& root = blocks_.root();
   const std::string address = address_of_test_provider(blocks_, used_providers_, name.id, suite_.compilation->names);
   // A run must not wait for the inputs of a provider that it does not use.
-  if (address.empty() || (alias.valid() && !mentions_alias(root, name.id, alias.id))) return;
+  if (address.empty() || (alias.valid() && !mentions_alias(root, name.id, alias.id))) return false;
   const std::string config =
       ProviderConfigAddress{{}, address, std::string(alias.valid() ? suite_.text(alias) : "")}.to_string();
   out.providers.push_back({&block, address, config});
   const auto is_same = [&](const load::ProviderConfig& p) {
     return p.local_name.id == name.id && p.alias.id == alias.id;
   };
-  if (!alias.valid() || std::ranges::any_of(root.providers, is_same)) return;
+  if (!alias.valid() || std::ranges::any_of(root.providers, is_same)) return true;
   // An alias exists only through a block. This one is empty, and each run supplies its value.
   load::ProviderConfig& placeholder = root.providers.emplace_back();
   placeholder.local_name = name;
@@ -206,6 +214,7 @@ void TestedModule::pass_provider(const load::TestProvider& block, const load::Na
   placeholder.header = block.config.header;
   placeholder.config.omit();
   expected_providers_.emplace(config, runtime::TestHooks::Provider());
+  return true;
 }
 
 void TestedModule::check() {

@@ -49,7 +49,8 @@ class TestedModule {
 
  private:
   void pass_providers(const load::TestFile& file, const load::TestRun& run);
-  void pass_provider(const load::TestProvider& block, const load::Name& name, const load::Name& alias, LoweredRun& out);
+  // False if the module has no such provider.
+  bool pass_provider(const load::TestProvider& block, const load::Name& name, const load::Name& alias, LoweredRun& out);
   void check();
   void lower_assertions(const load::TestRun& run);
 
