@@ -48,7 +48,7 @@ function(pravo_unit_test name program library labels)
   add_executable(${program} ${ARGN})
   pravo_own_target(${program})
   # At -O1, GCC 12 wrongly reports string concatenation as out of bounds.
-  target_compile_options(${program} PRIVATE -O1 -Wno-array-bounds -Wno-stringop-overflow)
+  target_compile_options(${program} PRIVATE $<$<CONFIG:Release>:-O1> -Wno-array-bounds -Wno-stringop-overflow)
   # Tests may look behind a layer's interface, so they get what the layer itself links.
   target_link_libraries(${program} PRIVATE ${library} pravo_doctest_main
     pravo::doctest pravo::json pravo::re2 pravo::utf8proc pravo::yaml pravo::crypto pravo::zlib)

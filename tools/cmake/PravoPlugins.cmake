@@ -28,7 +28,7 @@ add_library(pravo_protocol STATIC ${protocol_sources})
 add_dependencies(pravo_protocol pravo_protocol_headers)
 target_include_directories(pravo_protocol SYSTEM PUBLIC "$<BUILD_INTERFACE:${protocol_out}>")
 # Most of it is never called, and optimising it takes minutes.
-target_compile_options(pravo_protocol PRIVATE -w -O1)
+target_compile_options(pravo_protocol PRIVATE -w $<$<CONFIG:Release>:-O1>)
 target_link_libraries(pravo_protocol PUBLIC pravo::protobuf)
 
 # --- gRPC, in a shared object that the program carries with it and loads when the first plugin is started

@@ -10,10 +10,10 @@ set(CMAKE_CXX_SCAN_FOR_MODULES OFF)
 set(CMAKE_POSITION_INDEPENDENT_CODE ON)
 set(CMAKE_RUNTIME_OUTPUT_DIRECTORY "${CMAKE_BINARY_DIR}/bin")
 
-# -O2: -O3 makes the binary larger and slower to start, for no gain in the hot loops. Debug keeps -O1, because
-# goldens under the sanitizers take minutes without it.
+# -O2: -O3 makes the binary larger and slower to start, for no gain in the hot loops. Debug is optimised a little,
+# because goldens under the sanitizers take minutes at -O0; -O1 takes nearly twice as long to compile as -Og.
 set(CMAKE_CXX_FLAGS_RELEASE "-O2 -DNDEBUG")
-set(CMAKE_CXX_FLAGS_DEBUG "-O1 -g1 -fno-omit-frame-pointer")
+set(CMAKE_CXX_FLAGS_DEBUG "-Og -g1 -fno-omit-frame-pointer")
 
 # A value is two words that are written one by one; reading both at once right after that makes the processor wait.
 if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
