@@ -185,6 +185,12 @@ def override_keys(root):
         answer = execute(PRAVOC, path, "test")
         require(f"{target} has {warnings} warnings", answer.returncode == 0 and
                 answer.stderr.count("[override-target-missing]") == warnings, answer)
+    for target, code in (("module.m.terraform_data.b", 0), ("module.m.terraform_data.b[0]", 1)):
+        write_files(root, {"m/b.tf": data("b", count="1"),
+                           "a.tftest.hcl": block("override_resource", target=target) + plan("a")})
+        answer = execute(PRAVOC, root, "test", "-dialect=opentofu")
+        require(f"for OpenTofu, {target} gives exit code {code}", answer.returncode == code and
+                ("[override-target-missing]" in answer.stderr) == bool(code), answer)
 
 
 def errors_outside_runs(root):

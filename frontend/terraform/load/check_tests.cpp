@@ -1,5 +1,6 @@
 // Test files against the configurations that their runs are of: which provider a name stands for, what overrides
 // override.
+#include <algorithm>
 #include <map>
 #include <set>
 #include <string>
@@ -170,11 +171,12 @@ class DeclaredIndex {
   // True also where a module on the way is not there to look at. `advice` is set if a key is at fault.
   bool has(const Target& target, std::string& advice) const {
     uint32_t module = 0;
+    const bool covers_instances = opentofu_ && !has_key(target);
     for (const Target::Step& step : target.modules) {
       auto call = calls_.find(key(module, step.name));
       if (call == calls_.end()) return false;
       const bool last = !target.resource && &step == &target.modules.back();
-      if (!key_fits(*call->second, step, last || opentofu_, advice)) return false;
+      if (!key_fits(*call->second, step, last || covers_instances, advice)) return false;
       if (call->second->status != ModuleStatus::Loaded) return true;
       module = call->second->target;
     }
@@ -184,7 +186,11 @@ class DeclaredIndex {
   }
 
  private:
-  // Without its key, the last step of an address means all instances. In OpenTofu any step does.
+  static bool has_key(const Target& target) {
+    return target.name.key || std::ranges::any_of(target.modules, [](const auto& step) { return bool(step.key); });
+  }
+
+  // Without its key, the last step of an address means all instances. In OpenTofu any step does, if none has a key.
   template <class Block>
   static bool key_fits(const Block& block, const Target::Step& step, bool may_omit, std::string& advice) {
     if (!step.key && (may_omit || (!block.count && !block.for_each))) return true;
