@@ -171,7 +171,7 @@ BodyLowering::Resolved BodyLowering::resolve_module(NodeId root, const Steps& st
   // A key too many or too few fails when the value is evaluated, which `try` and `can` may be there for.
   const bool wrong_key =
       expanded ? by_attribute && !key_as_attribute : steps.size() > 1 && literal_key(steps[1]) && !output_as_key;
-  const bool late = lenient_ > 0 || left_to_run();
+  const bool late = lenient_ > 0 || tested_ > 0 || left_to_run();
   if (wrong_key && late) return {whole(reference_range(root, steps, 1)), 1};
   if (expanded) {
     if (steps.size() == 1) return {{call.object, reference_range(root, steps, 1)}, 1};
