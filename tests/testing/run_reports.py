@@ -191,6 +191,11 @@ def override_keys(root):
         answer = execute(PRAVOC, root, "test", "-dialect=opentofu")
         require(f"for OpenTofu, {target} gives exit code {code}", answer.returncode == code and
                 ("[override-target-missing]" in answer.stderr) == bool(code), answer)
+    write_files(root, {f"tests/{name}.tftest.hcl": block("override_module", target=f"module.{name}") + plan("a")
+                       for name in ("selected", "other")})
+    answer = execute(PRAVOC, root, "test", "-filter=tests/selected.tftest.hcl")
+    require("a file that is not selected has no warnings",
+            "module.selected" in answer.stderr and "module.other" not in answer.stderr, answer)
 
 
 def errors_outside_runs(root):

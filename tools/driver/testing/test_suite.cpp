@@ -55,11 +55,26 @@ void report_ignored_tofu_tests(const SuiteContext& suite) {
   }
 }
 
+// Errors stay, since Terraform too refuses a suite with an invalid file that it would not run.
+void drop_warnings_in(const std::set<std::string>& files, Compilation& c) {
+  Diagnostics kept;
+  for (const Diagnostic& diagnostic : c.diags.all())
+    if (diagnostic.severity == Severity::Error || !diagnostic.range.valid() ||
+        !files.contains(load::join_path(".", c.sources.name(diagnostic.range.file))))
+      kept.add(diagnostic);
+  c.diags = std::move(kept);
+}
+
 void select_test_files(SuiteContext& suite) {
   std::set<std::string> wanted;
+  std::set<std::string> unselected;
   for (const std::string& filter : suite.settings.filters) wanted.insert(load::join_path(".", filter));
   for (const load::TestFile& file : suite.compilation->terraform().tests)
-    if (wanted.erase(file.name) > 0 || suite.settings.filters.empty()) suite.files.push_back(&file);
+    if (wanted.erase(file.name) > 0 || suite.settings.filters.empty())
+      suite.files.push_back(&file);
+    else
+      unselected.insert(file.name);
+  drop_warnings_in(unselected, *suite.compilation);
   for (const std::string& name : wanted) suite.compilation->diags.emit({}, diag::TestFilterUnmatched, name);
   std::ranges::sort(suite.files, {}, &load::TestFile::name);
 }
