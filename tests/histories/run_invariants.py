@@ -3,4 +3,4 @@
 import histories
 
 if __name__ == "__main__":
-    raise SystemExit(histories.main(count=150, regressions=[333]))
+    raise SystemExit(histories.main(count=150, regressions=[333, 2979]))

@@ -209,7 +209,9 @@ class OrderBuilder {
     const NodeIndex n = batch.resource->node;
     if (n != kNoNode && graph_.info(n).in_check) return;  // read after everything else
     const InstanceObject* object = prior_object(plan_, change);
-    batch.dependencies = object != nullptr ? object->dependencies : n != kNoNode ? dependencies_.of(n) : nullptr;
+    // Like a new object, one that is being imported has no recorded dependencies.
+    const bool recorded = object != nullptr && !change.is_import();
+    batch.dependencies = recorded ? object->dependencies : n != kNoNode ? dependencies_.of(n) : nullptr;
     if (change.action != Action::Delete) placements_[index].change = join(batch, index);
     if (!destroys_object(change)) return;
     size_t first = index;

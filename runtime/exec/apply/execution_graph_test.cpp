@@ -92,6 +92,17 @@ TEST_CASE("with create_before_destroy the old object outlives the update of its 
   CHECK(t.graph.changes[0].followers.size() == 1);
 }
 
+TEST_CASE("an imported object is ordered by its configuration") {
+  for (const Action action : {Action::Update, Action::DeleteThenCreate}) {
+    Planned t;
+    t.add("t.a", Action::CreateThenDelete);
+    t.add("t.b", action);
+    t.plan.changes.back().import.id = "found";
+    t.build();
+    CHECK(t.precedes(t.change("t.b"), t.destroy("t.a")));
+  }
+}
+
 TEST_CASE("instances share a stage, and order passes through objects that stay") {
   Planned t;
   t.add("t.x", Action::Delete);
