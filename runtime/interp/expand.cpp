@@ -340,15 +340,12 @@ Interpreter::Machine::Found Interpreter::Machine::demand_rows(ModuleInstance& mo
   DomainState& state = module.domains[module.layout->domain_of_expand(expand)];
   if (std::find(state.complete.begin(), state.complete.end(), base) != state.complete.end())
     return {Slot::State::Ready};
-  bool pending = false;
-  while (stack_.back().inner < state.domain.rows && !in_.waiting_truncated()) {
-    Found found = demand(module, base, stack_.back().inner);
-    if (found.state == Slot::State::Empty) return found;
-    pending |= found.state == Slot::State::Pending;
-    ++stack_.back().inner;
-  }
+  for (; stack_.back().inner < state.domain.rows; ++stack_.back().inner)
+    if (Found found = demand(module, base, stack_.back().inner); found.state == Slot::State::Empty) return found;
   stack_.back().inner = 0;
-  if (pending) return {Slot::State::Pending};
+  // The loop above is left and resumed for each row that it pushes, so only the slots know about the earlier rows.
+  for (uint32_t row = 0; row < state.domain.rows; ++row)
+    if (slot(module, base, row).state == Slot::State::Pending) return {Slot::State::Pending};
   state.complete.push_back(base);
   return {Slot::State::Ready};
 }

@@ -29,6 +29,14 @@ MarkSet marks_beside_faults(const ModuleBody& body, InstId root, llvm::function_
   return marks;
 }
 
+// Whether the regions of `owner` select a row of `base` by key.
+bool is_indexed_in(const ModuleBody& body, InstId owner, InstId base) {
+  const InstId end = next_inst(body, owner);
+  for (InstId id(owner.index + 1); id.index < end.index; ++id.index)
+    if (body.inst(id).kind == OpKind::At && body.operand(id, 0) == base) return true;
+  return false;
+}
+
 }  // namespace
 
 Interpreter::Machine::Machine(Interpreter& interpreter) : in_(interpreter), types_(interpreter.program_) {
@@ -446,7 +454,9 @@ Interpreter::Machine::Found Interpreter::Machine::demand_external(Activation& a,
   if (is_expand(inst.kind)) return demand(module, external, 0);
   // An instance, whose value nobody reads by itself.
   if (inst.kind == OpKind::ModuleInstance) return {Slot::State::Ready};
-  if (!inst.domain.valid() || inst.domain == own) return demand(module, external, a.row);
+  // The arguments of a module call may read the outputs of its other instances.
+  if (!inst.domain.valid() || (inst.domain == own && (is_effect(inst.kind) || !is_indexed_in(body, a.inst, external))))
+    return demand(module, external, a.row);
   Found found = demand(module, inst.domain, 0);
   if (found.state != Slot::State::Ready || is_effect(inst.kind)) return found;
   return demand_rows(module, external);
