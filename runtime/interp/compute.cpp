@@ -255,8 +255,12 @@ Result<Value> Interpreter::Machine::call(const Operands& operands) {
     if (type.valid() && !in_.program_.type(type).has_dynamic()) return ephemeral_as_null(args[0], true);
   }
   const bool watched = in_.options_.call_file_function && reads_files(*function);
-  Result<Value> result = watched ? in_.options_.call_file_function(operands.module, operands.id, *function, args)
-                                 : call_function(*function, args, in_.host_);
+  MarkSet of_loops = MarkSet::None;
+  for (size_t i = 0; watched && i < frame_.loops.size(); ++i)
+    if (const Iteration* over = frame_.loops[i].over) of_loops |= over->marks;
+  Result<Value> result = watched
+                             ? in_.options_.call_file_function(operands.module, operands.id, *function, args, of_loops)
+                             : call_function(*function, args, in_.host_);
   if (!result.ok()) {
     // Elements of an expanded list have no place of their own.
     std::unique_ptr<EvalError> error = result.take_error();

@@ -128,8 +128,9 @@ struct InterpreterOptions {
   ValidationSink* validations = nullptr;  // null: variables are not validated
   // Called with the rows that an expansion gave, before anybody uses them; it may put others in their place.
   std::function<void(ModuleInstance&, InstId expand, Domain&)> on_domain;
-  // Takes the place of call_function() for functions that read files.
-  std::function<Result<Value>(const ModuleInstance&, InstId call, FunctionId, std::span<const Value>)>
+  // Takes the place of call_function() for functions that read files. `of_loops` are the marks of the collections that
+  // enclosing loops iterate over, which the arguments do not carry.
+  std::function<Result<Value>(const ModuleInstance&, InstId call, FunctionId, std::span<const Value>, MarkSet of_loops)>
       call_file_function;
   // Called when the instances of a module call were made.
   std::function<void(ModuleInstance& parent, uint32_t call)> on_expanded;

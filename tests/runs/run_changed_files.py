@@ -105,6 +105,31 @@ class ChangedFiles(Project):
         self.write({"data/a.txt": "afterthought"})
         self.assertNotIn("a.txt", self.refused("file-changed-after-plan", "apply", "p").stderr)
 
+    def test_a_path_from_a_sensitive_loop_is_not_shown(self):
+        self.plan(joined('join(",", [for path in sensitive(["data/a.txt"]) : file(path)])'))
+        self.write({"data/a.txt": "afterthought"})
+        self.assertNotIn("a.txt", self.refused("file-changed-after-plan", "apply", "p").stderr)
+
+    def test_a_read_in_an_ephemeral_loop_is_not_recorded(self):
+        for read in ('fileexists(given) ? file(given) : given', 'try(filesha256(given), "")',
+                     'join(",", fileset(".", given))', 'try(templatefile(given, {}), "")',
+                     'join(",", [for part in [given] : fileexists("data/${part}")])', 'fileexists(name)'):
+            with self.subTest(read):
+                self.fresh_directory()
+                self.environment["TF_VAR_credentials"] = '{ Kw82nKey = "Kw82nValue" }'
+                self.plan("""
+                    variable "credentials" {
+                      type      = map(string)
+                      ephemeral = true
+                    }
+                    locals {
+                      service = { name = "shop", given = [for name, given in var.credentials : %s] }
+                    }
+                    resource "terraform_data" "service" { input = local.service.name }
+                    """ % read)
+                self.assertNotIn("Kw82n", (self.path / "p").read_text())
+                self.pravoc("apply", "p")
+
 
 if __name__ == "__main__":
     unittest.main()

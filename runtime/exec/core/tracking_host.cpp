@@ -28,7 +28,7 @@ TrackingHost::TrackingHost(const Options& options, Diagnostics& diags)
 }
 
 Result<Value> TrackingHost::call(CallSite site, SourceRange range, FunctionId function,
-                                 std::span<const Value> arguments) {
+                                 std::span<const Value> arguments, MarkSet of_loops) {
   if (applying_ && !checked_sites_.contains(site)) return call_function(function, arguments, *this);
   Result<Value> result = Value();
   std::vector<PlannedFile> reads = observe([&] {
@@ -39,7 +39,7 @@ Result<Value> TrackingHost::call(CallSite site, SourceRange range, FunctionId fu
   for (PlannedFile& file : reads) {
     // A template's own path is the first argument. Paths that it reads may come from its variables.
     const bool is_template = function == FunctionId::Templatefile && &file == reads.data();
-    const MarkSet marks = is_template ? arguments[0].deep_marks() : all_marks;
+    const MarkSet marks = of_loops | (is_template ? arguments[0].deep_marks() : all_marks);
     if (any(marks & MarkSet::Ephemeral)) continue;
     if (applying_) {
       Recorded* before = planned(file);

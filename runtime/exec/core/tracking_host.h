@@ -17,8 +17,10 @@ class TrackingHost : public WorldHost {
   TrackingHost(const Options& options, Diagnostics& diags);
 
   // Calls a function that reads files. A plan records what it reads. In an apply `fileset` and `fileexists` give the
-  // planned answers; contents that have changed are reported, and the result is unknown.
-  Result<Value> call(CallSite site, SourceRange range, FunctionId function, std::span<const Value> arguments);
+  // planned answers; contents that have changed are reported, and the result is unknown. `of_loops` count as marks of
+  // every argument.
+  Result<Value> call(CallSite site, SourceRange range, FunctionId function, std::span<const Value> arguments,
+                     MarkSet of_loops);
 
   // After a plan: whether anything was read, and what these calls have read.
   bool has_reads() const { return !recorded_.empty(); }

@@ -65,19 +65,19 @@ Walk::Walk(const RunContext& context, provider::Registry& providers, Diagnostics
       recorded_(context.program, providers, plan.prior),
       providers_(providers, configs_, scheduler_, *this, order_.uses.any()),
       host_(host_options(context, plan, applying), diags),
-      interpreter_(
-          context.program, *this, host_,
-          [&] {
-            InterpreterOptions options = runtime::interpreter_options(context, applying);
-            options.validations = &conditions_;
-            options.call_file_function = [this](const ModuleInstance& module, InstId call, FunctionId function,
-                                                std::span<const Value> arguments) {
-              return host_.call({module.static_module, call.index}, module.body().range(call), function, arguments);
-            };
-            options.on_domain = std::bind_front(&Walk::evaluated_domain, this);
-            options.on_expanded = [this](ModuleInstance& parent, uint32_t call) { expanded(parent, call); };
-            return options;
-          }()),
+      interpreter_(context.program, *this, host_,
+                   [&] {
+                     InterpreterOptions options = runtime::interpreter_options(context, applying);
+                     options.validations = &conditions_;
+                     options.call_file_function = [this](const ModuleInstance& module, InstId call, FunctionId function,
+                                                         std::span<const Value> arguments, MarkSet of_loops) {
+                       return host_.call({module.static_module, call.index}, module.body().range(call), function,
+                                         arguments, of_loops);
+                     };
+                     options.on_domain = std::bind_front(&Walk::evaluated_domain, this);
+                     options.on_expanded = [this](ModuleInstance& parent, uint32_t call) { expanded(parent, call); };
+                     return options;
+                   }()),
       scheduler_(*this, context.parallelism),
       tasks_(scheduler_),
       instances_(scheduler_),
