@@ -108,6 +108,23 @@ def settings(root):
     expect("an import", json.loads(outputs.stdout).get("p", {}).get("value") == "00000000", outputs)
 
 
+def optional_and_computed(root):
+    directory = Directory(root / "computed")
+    file = HEAD + '_mode: string @tag(mode)\n#Mode: =~"^0"\nf: _file & {filename: "f", content: "x", %s}\n'
+    directory.write("main.cue", file % "file_permission: _mode")
+    directory.run("apply", "-auto-approve", "-t", "mode=0600")
+    for unset in ("file_permission: _mode", "file_permission: string @tag(other)", "file_permission: file_permission",
+                  "file_permission: #Mode & _mode", "file_permission: _mode | null", "file_permission: {m: string}.m",
+                  "let m = _mode, file_permission: m", "for k, v in {file_permission: string} {(k): v}"):
+        directory.write("main.cue", file % unset)
+        for command in ("check", "apply -auto-approve"):
+            directory.says(command, "[cue-", "file_permission", status=1)
+    expect("the file keeps its mode", (directory.path / "f").stat().st_mode & 0o777 == 0o600, "it was replaced")
+    for constraint in ("string", "#Mode", 'string & =~"^0"', '"0777" | "0600"'):
+        directory.write("main.cue", file % f"file_permission: {constraint}")
+        directory.run("plan")
+
+
 def guarded_files(root):
     directory = Directory(root / "guarded")
     directory.write("main.cue", HEAD + "a: _id\n")
@@ -137,7 +154,7 @@ def environment(root):
 
 
 def body(directory):
-    for part in (declared, refused, checked_before_use, settings, guarded_files, environment):
+    for part in (declared, refused, checked_before_use, settings, optional_and_computed, guarded_files, environment):
         part(pathlib.Path(directory))
 
 

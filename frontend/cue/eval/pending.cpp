@@ -5,10 +5,51 @@
 #include "frontend/cue/eval/schedule.h"
 #include "frontend/cue/eval/term.h"
 #include "frontend/cue/eval/unify.h"
+#include "frontend/cue/load/package.h"
 
 namespace pravo::cue {
 
 namespace {
+
+// Whether an expression stands for a value from elsewhere, as opposed to a type, a bound or a definition.
+bool names_value(const Node& node) {
+  if (const auto* reference = node.get_if<syntax::Reference>()) {
+    if (reference->binding == syntax::Binding::Field) return !reference->label.is_definition();
+    return reference->binding != syntax::Binding::Predeclared;
+  }
+  if (const auto* selector = node.get_if<syntax::Selector>()) {
+    const auto* base = selector->base->get_if<syntax::Reference>();
+    const Package* package = base != nullptr && base->import != nullptr ? base->import->package : nullptr;
+    return !selector->label.is_definition() && (package == nullptr || package->origin == Package::Origin::Files);
+  }
+  if (const auto* all = node.get_if<syntax::Conjunction>())
+    return llvm::any_of(all->operands, [](const Node* operand) { return names_value(*operand); });
+  if (const auto* any = node.get_if<syntax::Disjunction>())
+    return llvm::any_of(any->terms, [](const auto& term) { return names_value(*term.value); });
+  if (const auto* alias = node.get_if<syntax::Alias>()) return names_value(*alias->value);
+  return node.kind == NodeKind::Index;
+}
+
+bool has_tag(const Conjunct& conjunct) {
+  const auto is_tagged = [&](const Node* declaration) {
+    const auto* field = declaration->get_if<syntax::Field>();
+    return field != nullptr && field->value == conjunct.expression &&
+           llvm::any_of(field->attributes, [](const Attribute& attribute) { return attribute.name == "tag"; });
+  };
+  for (const Env* env = conjunct.env; env != nullptr; env = env->up)
+    if (const auto* scope = env->scope != nullptr ? env->scope->get_if<syntax::Struct>() : nullptr)
+      return llvm::any_of(scope->declarations, is_tagged);
+  return false;
+}
+
+// Whether the author meant to give a value that turned out not to be concrete. Leaving the argument to the provider
+// would apply its default without a word.
+bool lacks_intended_value(const Vertex& vertex) {
+  return vertex.computed == Computed::UnlessSet && llvm::any_of(vertex.conjuncts, [](const Conjunct& conjunct) {
+           return !conjunct.from_schema && conjunct.declares &&
+                  (names_value(*conjunct.expression) || has_tag(conjunct));
+         });
+}
 
 // Whether the author's conjuncts give a value, as opposed to constraints.
 bool is_set_by_author(Context& cx, Vertex& vertex) {
@@ -28,14 +69,16 @@ bool is_set_by_author(Context& cx, Vertex& vertex) {
   if (probe->solved) {
     const Vec<Detail::Disjunct>& disjuncts = probe->rare().disjuncts;
     if (disjuncts.size() > 1)
-      return vertex.computed != Computed::Always && llvm::any_of(disjuncts, [](auto one) { return one.is_default; });
+      return lacks_intended_value(vertex) ||
+             (vertex.computed != Computed::Always && llvm::any_of(disjuncts, [](auto one) { return one.is_default; }));
     probe = disjuncts[0].vertex;
   }
   if (probe->scalar != nullptr || is_pending(*probe)) return true;
   // `[...string]` and `{[string]: int}` are constraints; `[]` and `{}` are values.
   if (probe->is_list) return probe->fixed_length;
-  return probe->is_struct && (llvm::any_of(probe->arcs, [](const Vertex* arc) { return arc->is_field(); }) ||
-                              (probe->arcs.empty() && probe->details().patterns.empty()));
+  if (!probe->is_struct) return lacks_intended_value(vertex);
+  return llvm::any_of(probe->arcs, [](const Vertex* arc) { return arc->is_field(); }) ||
+         (probe->arcs.empty() && probe->details().patterns.empty());
 }
 
 }  // namespace
