@@ -2,6 +2,7 @@
 #include <algorithm>
 #include <map>
 #include <set>
+#include <utility>
 
 #include <fmt/format.h>
 #include <unistd.h>
@@ -138,8 +139,9 @@ class Replay {
 
   // For a state that somebody else went on with: it holds, since the next refresh reads what was changed or destroyed,
   // and what lives in a state alone is what that says. Only what was created is still missing. It takes its address
-  // where that is free; what is real and finds another object there is in beside().
-  void yield_to_state(const JournalContents& journal, size_t start) {
+  // unless the next plan could then destroy it, or the state may have it already; what is real is then in beside().
+  void yield_to_state(const JournalContents& journal, size_t start,
+                      const std::function<bool(const ResourceAddress&)>& is_declared) {
     std::set<std::string> created;
     for (size_t i = 0; i < journal.records.size(); ++i) {
       const JournalRecord& record = journal.records[i];
@@ -147,16 +149,20 @@ class Replay {
       if (i >= start && record.kind == RecordKind::Result && record.action == Action::Create)
         created.insert(record.address);
     }
+    const ObjectsById taken = objects_by_id();
     std::erase_if(missing_, [&](const auto& missing) {
-      const auto& [where, record] = missing;
+      const InstanceAddress& where = missing.first;
+      const JournalRecord* record = missing.second;
       if (record->resource.empty() || !created.contains(record->address)) return true;
-      const StateInstance* there = state_.find(where);
-      if (there == nullptr) return false;
-      const std::string id = id_of(where);
-      // An id may be unique only within a region or a parent. That of `local_file` is a hash of its content.
-      const bool same = !id.empty() && there->current && id_text(*there->current) == id &&
-                        differing_attribute(*recorded_.find(where)->current, *there->current).empty();
-      if (!same && real_.contains(record->address)) beside_.emplace_back(where, record);
+      // It may have been renamed since. An id may be unique only within a region or a parent, and that of `local_file`
+      // is a hash of its content.
+      const auto [first, last] = taken.equal_range({recorded_.find(where.resource)->address.type, id_of(where)});
+      const auto is_same = [&](const auto& other) {
+        return differing_attribute(*recorded_.find(where)->current, *other.second).empty();
+      };
+      if (std::any_of(first, last, is_same)) return true;
+      if (state_.find(where) == nullptr && first == last && (!is_declared || is_declared(where.resource))) return false;
+      if (real_.contains(record->address)) beside_.emplace_back(where, record);
       return true;
     });
   }
@@ -199,6 +205,25 @@ class Replay {
   }
 
  private:
+  // By resource type and id_text().
+  using ObjectsById = std::multimap<std::pair<std::string, std::string>, const InstanceObject*>;
+
+  ObjectsById objects_by_id() const {
+    ObjectsById out;
+    std::as_const(state_).for_each([&](const StateResource& resource) {
+      if (resource.address.mode != ResourceMode::Managed) return;
+      const auto add = [&](const InstanceObject& object) {
+        if (std::string id = id_text(object); !id.empty())
+          out.insert({{resource.address.type, std::move(id)}, &object});
+      };
+      for (const StateInstance& instance : resource.instances) {
+        if (instance.current) add(*instance.current);
+        for (const auto& deposed : instance.deposed) add(deposed.second);
+      }
+    });
+    return out;
+  }
+
   // Whether the state says of an instance what the journal does.
   bool has(const InstanceAddress& where) {
     const StateInstance* now = recorded_.find(where);
@@ -311,7 +336,7 @@ bool StateManager::recover_from(const LeftJournal& left, State& state, Recovery 
   // A state that the journal does not know: somebody else put it there. What it has of the run's is fine, however it
   // came about; what it lacks is recovered where both are the same state, and must not be forgotten where they are not.
   const Replay::Missing missing = known ? Replay::Missing() : replay.missing();
-  if (!known) replay.yield_to_state(*journal, start);
+  if (!known) replay.yield_to_state(*journal, start, is_declared_);
   if (!known && !same_lineage && !replay.lacks_real_objects()) replay.forget_missing();
   if (!known && !same_lineage && replay.lacks_real_objects()) {
     auto report =
@@ -345,8 +370,9 @@ bool StateManager::recover_from(const LeftJournal& left, State& state, Recovery 
     const StateInstance* recorded = replay.recorded(where);
     std::string id = recorded->current ? id_in_file(*recorded->current) : "";
     // With the plain id, it would count as imported.
-    if (const auto& there = state.find(where)->current; !id.empty() && there && id_in_file(*there) == id)
-      id += fmt::format(" (with another `{}`)", differing_attribute(*recorded->current, *there));
+    const StateInstance* there = state.find(where);
+    if (!id.empty() && there != nullptr && there->current && id_in_file(*there->current) == id)
+      id += fmt::format(" (with another `{}`)", differing_attribute(*recorded->current, *there->current));
     beside.push_back({record->address, journal->header.begun, journal->header.who, state.lineage, id});
   }
   replay.carry_out();

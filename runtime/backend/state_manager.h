@@ -3,6 +3,7 @@
 
 #include <atomic>
 #include <chrono>
+#include <functional>
 #include <memory>
 #include <optional>
 #include <string>
@@ -41,6 +42,9 @@ class StateManager {
   bool is_remote() const { return backend_.store->is_remote(); }
   // Who else holds the lock now. Nothing: nobody. An information file that a dead process left says nothing.
   std::optional<LockInfo> holder() const { return backend_.lock->holder(); }
+
+  // Which resources the configuration declares. Recovery adds no other to a state that somebody else has written.
+  void set_declared(std::function<bool(const ResourceAddress&)> is_declared) { is_declared_ = std::move(is_declared); }
 
   // Reads the state; an absent file is an empty state. Nothing, after a diagnostic, when it cannot be used.
   std::optional<State> read(Diagnostics& diags, Recovery recovery = Recovery::None);
@@ -112,6 +116,7 @@ class StateManager {
   std::vector<Transaction> log_with_transaction(uint64_t serial);
 
   StateBackend backend_;
+  std::function<bool(const ResourceAddress&)> is_declared_;  // empty: the command has no configuration
   std::unique_ptr<JournalStore> local_journals_;
   JournalStore* journals_ = nullptr;  // null: this state has none
   bool outdated_ = false;             // it is stored with another encryption than it should have

@@ -1,9 +1,11 @@
 #include "tools/driver/run.h"
 
+#include <algorithm>
 #include <utility>
 
 #include "ir/diagnostics/encryption.h"
 #include "ir/diagnostics/runtime.h"
+#include "passes/analysis/static_modules.h"
 #include "runtime/plugins.h"
 #include "runtime/support/digest.h"
 #include "tools/driver/backend_record.h"
@@ -13,6 +15,21 @@
 #include "tools/driver/workspaces.h"
 
 namespace pravo::driver {
+
+namespace {
+
+bool declares_resource(const Program& program, const ResourceAddress& address) {
+  const passes::StaticModules modules(program);
+  const std::string module = address.module->static_text();
+  const std::string local = address.local_text();
+  for (uint32_t i = 0; i < modules.size(); ++i)
+    if (modules[i].address == module)
+      return std::ranges::any_of(modules.body(i).resources,
+                                 [&](const ResourceInfo& info) { return resource_address(program, info) == local; });
+  return false;
+}
+
+}  // namespace
 
 runtime::RunContext make_context(const Compilation& compilation, const std::string& workspace,
                                  const RunSettings& settings) {
@@ -110,6 +127,7 @@ bool Run::open_state() {
   }
   if (!backend) return false;
   state_.emplace(std::move(*backend));
+  state_->set_declared([&c](const ResourceAddress& address) { return declares_resource(*c.program, address); });
   schemas_.emplace(*providers_);
 
   runtime::RunContext& context = context_.emplace(make_context(c, workspace, settings_));

@@ -1,0 +1,68 @@
+#!/usr/bin/env python3
+"""A journal that is older than the state brings in no object that the plan then destroys."""
+import subprocess
+import unittest
+
+from project import PRAVOC, Project, peers
+
+MAIN = """
+resource "local_file" "%s" {
+  filename = "settings.conf"
+  content  = "%s"
+}
+"""
+# Its provisioner kills pravoc, so that only the journal has the file.
+KILLER = """
+resource "terraform_data" "killer" {
+  input = local_file.settings.id
+  provisioner "local-exec" { command = "kill -9 $(cat pid)" }
+}
+"""
+
+
+class StaleJournal(Project):
+    providers = ("local",)
+
+    def terraform(self, *arguments):
+        subprocess.run([peers.program("terraform-1.15"), *arguments], cwd=self.path, env=self.environment, check=True,
+                       capture_output=True)
+
+    def setUp(self):
+        super().setUp()
+        self.write({"main.tf": MAIN % ("settings", "live"), "first.tf": 'resource "terraform_data" "first" {}'})
+        self.terraform("init")
+        self.apply("-target=terraform_data.first")
+        self.write({"killer.tf": KILLER})
+        killed = subprocess.run(["sh", "-c", 'echo $$ >pid; exec "$0" apply -auto-approve', PRAVOC], cwd=self.path,
+                                env=self.environment, capture_output=True)
+        self.assertEqual(killed.returncode, -9, killed.stderr)
+        self.assertEqual(self.instances("settings"), [])
+        (self.path / "killer.tf").unlink()
+        self.terraform("apply", "-auto-approve")
+
+    def test_renamed(self):
+        self.terraform("state", "mv", "local_file.settings", "local_file.renamed")
+        self.write(MAIN % ("renamed", "live"))
+        result = self.apply()
+        self.assertIn("0 added, 0 changed, 0 destroyed", result.stdout)
+        self.assertNotIn("possibly-created", result.stderr)
+        self.assertEqual((self.path / "settings.conf").read_text(), "live")
+
+    def test_given_a_key(self):
+        self.write((MAIN % ("settings", "live")).replace("{", "{\n  count = 1"))
+        self.terraform("apply", "-auto-approve")
+        self.assertIn("0 added, 0 changed, 0 destroyed", self.apply().stdout)
+        self.assertEqual((self.path / "settings.conf").read_text(), "live")
+
+    def test_renamed_and_given_another_id(self):
+        self.terraform("state", "mv", "local_file.settings", "local_file.renamed")
+        self.write(MAIN % ("renamed", "edited"))
+        self.terraform("apply", "-auto-approve")
+        result = self.apply()
+        self.assertIn("0 added, 0 changed, 0 destroyed", result.stdout)
+        self.assertIn("possibly-created", result.stderr)
+        self.assertEqual((self.path / "settings.conf").read_text(), "edited")
+
+
+if __name__ == "__main__":
+    unittest.main()
