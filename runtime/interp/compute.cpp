@@ -203,7 +203,7 @@ Result<Value> Interpreter::Machine::build_blocks(const Operands& operands) {
   }
   if (unknown) return Value::unknown().with_marks(marks);
   // No blocks are the same as none written. For an attribute in block form, `[]` would mean "remove all elements".
-  if (blocks.empty()) return Value::null().with_marks(marks);
+  if (blocks.empty()) return Value::null();
   PRAVO_TRY(out, make_tuple(std::move(blocks)));
   return out.with_marks(marks);
 }
