@@ -128,16 +128,17 @@ enum class UseKind : uint8_t {
 std::string_view use_kind_text(UseKind kind);
 
 enum InstFlags : uint16_t {
-  kExpandLast = 1,    // call, provider.call: the last argument is `list...`
-  kGrouped = 2,       // for.object: values with equal keys are grouped
-  kHasDefault = 4,    // variable: operand 0 is the default
-  kHasProvider = 8,   // resource, data, ephemeral: operand 1 is the provider
-  kNotNullable = 16,  // variable
-  kSplatFull = 32,    // splat: `[*]`, not `.*`
-  kTupleSplat = 64,   // reserved
-  kFromSyntax = 128,  // template: quoted template with at least one sequence (result is a string)
-  kEnabled = 512,     // expand.count: the operand is a bool, and the one instance has no key
-  kListBlock = 1024,  // data: a `list` block of a query
+  kExpandLast = 1,      // call, provider.call: the last argument is `list...`
+  kGrouped = 2,         // for.object: values with equal keys are grouped
+  kHasDefault = 4,      // variable: operand 0 is the default
+  kHasProvider = 8,     // resource, data, ephemeral: operand 1 is the provider
+  kNotNullable = 16,    // variable
+  kSplatFull = 32,      // splat: `[*]`, not `.*`
+  kTupleSplat = 64,     // reserved
+  kFromSyntax = 128,    // template: quoted template with at least one sequence (result is a string)
+  kEnabled = 512,       // expand.count: the operand is a bool, and the one instance has no key
+  kListBlock = 1024,    // data: a `list` block of a query
+  kPlaceholder = 2048,  // blocks: one block stands for an unknown list of them
 };
 
 struct Inst {

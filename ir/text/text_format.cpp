@@ -40,8 +40,8 @@ OperandForm operand_form(OpKind kind) {
 
 namespace {
 constexpr FlagWord kFlagWords[] = {
-    {kGrouped, "grouped"},   {kNotNullable, "not_nullable"}, {kSplatFull, "full"},
-    {kFromSyntax, "quoted"}, {kEnabled, "enabled"},          {kListBlock, "list"},
+    {kGrouped, "grouped"}, {kNotNullable, "not_nullable"}, {kSplatFull, "full"},          {kFromSyntax, "quoted"},
+    {kEnabled, "enabled"}, {kListBlock, "list"},           {kPlaceholder, "placeholder"},
 };
 }  // namespace
 
@@ -59,12 +59,13 @@ uint16_t allowed_flags(OpKind kind) {
       return kind == OpKind::ForObject ? kGrouped : kind == OpKind::Splat ? kSplatFull : 0;
     case PayloadKind::None:
       return kind == OpKind::Template ? kFromSyntax : kind == OpKind::ExpandCount ? kEnabled : 0;
+    case PayloadKind::Spread:
+      return kPlaceholder;
     case PayloadKind::Const:
     case PayloadKind::Field:
     case PayloadKind::Fields:
     case PayloadKind::Binary:
     case PayloadKind::Unary:
-    case PayloadKind::Spread:
     case PayloadKind::ModuleCall:
     case PayloadKind::Condition:  // a ConditionKind
     case PayloadKind::Use:        // a UseKind

@@ -46,6 +46,26 @@ bool reads_files(FunctionId function) {
   return purity == Purity::Files || purity == Purity::Template;
 }
 
+// One block with an unknown value for each argument that is written. `written` is a body, or a `dynamic` block's loop.
+Value placeholder_block(const Program& program, const ModuleBody& body, InstId written) {
+  if (body.inst(written).kind == OpKind::ForList)
+    written = body.operand(body.regions[body.inst(written).payload].yield, 0);
+  if (body.inst(written).kind != OpKind::Object) return Value::unknown();
+  std::vector<std::pair<Str, Value>> arguments;
+  for (uint32_t i = 0; i < body.inst(written).operand_count; ++i) {
+    const InstId argument = body.operand(written, i);
+    Value value = Value::unknown();
+    if (body.inst(argument).kind == OpKind::Blocks && (body.inst(argument).flags & kPlaceholder) != 0) {
+      std::vector<Value> nested;
+      for (const uint32_t block : body.operand_indexes(argument))
+        nested.push_back(placeholder_block(program, body, InstId(block)));
+      value = Value::tuple(std::move(nested));
+    }
+    arguments.emplace_back(Str(program.text(body.fields(written)[i])), std::move(value));
+  }
+  return Value::object(std::move(arguments));
+}
+
 }  // namespace
 
 Result<Value> Interpreter::Machine::compute(const Operands& operands) {
@@ -194,7 +214,10 @@ Result<Value> Interpreter::Machine::build_blocks(const Operands& operands) {
     }
     if (v.is_unknown() || v.is_null()) {
       marks |= v.marks();
-      unknown = true;
+      if ((operands.inst.flags & kPlaceholder) != 0)
+        blocks.push_back(placeholder_block(in_.program_, body, body.operand(operands.id, i)));
+      else
+        unknown = true;
       continue;
     }
     // What may only be in write-only arguments makes blocks beside others, which are recorded.

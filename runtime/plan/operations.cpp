@@ -423,7 +423,8 @@ bool plan_again(provider::Provider& provider, const ApplyInput& input, ApplyOutp
     out.messages.push_back(std::move(message));
     return false;
   }
-  std::vector<std::string> faults = compatibility_faults(schema, input.planned, planned.planned);
+  std::vector<std::string> faults =
+      compatibility_faults(schema, without_placeholders(schema, input.planned, input.config), planned.planned);
   for (const std::string& fault : faults) {
     provider::Message message;
     message.summary = "the provider's final plan differs from the original plan";

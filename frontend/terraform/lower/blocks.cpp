@@ -30,6 +30,13 @@ std::string help_for_meta_block(std::string_view name) {
   return fmt::format("`{0}` is a block: write `{0}{1} {{ ... }}` without `=`", name, label);
 }
 
+// Providers get a collection of blocks as unknown if its size is. A single block, and an attribute that is written as
+// blocks, they get from Terraform with one element whose arguments are unknown.
+bool has_placeholder(const SchemaBlock& parent, const SchemaNestedBlock& nested) {
+  return nested.nesting == NestingMode::Single || nested.nesting == NestingMode::Group ||
+         parent.block(nested.name) == nullptr;
+}
+
 }  // namespace
 
 // Whether a value is certainly not null, by the look of it.
@@ -383,6 +390,8 @@ Ref BodyLowering::finish_group(const BlockGroup& group, SourceRange range) {
 Ref BodyLowering::finish_body(BodyBuild& build) {
   for (const BlockGroup& group : build.groups) {
     Ref blocks = finish_group(group, group.values.front().range);
+    if (group.schema != nullptr && has_placeholder(*build.schema, *group.schema))
+      body_.inst(blocks.id).flags |= kPlaceholder;
     build.names.push_back(group.type.id);
     build.values.push_back(blocks);
   }
