@@ -76,6 +76,25 @@ bool plan_once(provider::Provider& provider, std::string_view type, const Schema
       .has_value();
 }
 
+// Gives the private data for the destroy of `prior`. False: it failed.
+bool plan_destroy(provider::Provider& provider, std::string_view type, const Value& prior, const PriorNotes& notes,
+                  const Value& provider_meta, provider::Messages& messages, std::string& planned_private) {
+  planned_private = notes.private_data;
+  if (!provider.capabilities().plan_destroy) return true;
+  const Value none = Value::null(prior.type());
+  provider::PlanResponse response =
+      provider.plan_resource_change({type, prior, none, none, notes.private_data, provider_meta, notes.identity});
+  const bool failed = provider::has_errors(response.messages);
+  append(messages, std::move(response.messages));
+  if (refuse_deferral(messages, response.deferred) || failed) return false;
+  if (!response.planned.is_null()) {
+    provider_fault(messages, "during plan", {"the planned state is not null for an object that is to be destroyed"});
+    return false;
+  }
+  planned_private = std::move(response.planned_private);
+  return true;
+}
+
 struct Planned {
   bool good = false;
   Action action = Action::NoOp;
@@ -302,26 +321,11 @@ PlanOutput plan_object(provider::Provider& provider, const PlanInput& input) {
 
   if (input.config.is_null()) {
     out.planned = Value::null(schema.type);
-    out.planned_private = out.refreshed.private_data;
     out.action = current.is_null() ? Action::NoOp : Action::Delete;
-    if (out.action == Action::NoOp || !provider.capabilities().plan_destroy) return out;
-    provider::PlanRequest request{input.type,
-                                  current,
-                                  Value::null(schema.type),
-                                  Value::null(schema.type),
-                                  out.refreshed.private_data,
-                                  refresh.provider_meta,
-                                  out.refreshed.identity.value};
-    provider::PlanResponse response = provider.plan_resource_change(request);
-    out.failed = provider::has_errors(response.messages);
-    append(out.messages, std::move(response.messages));
-    out.failed |= refuse_deferral(out.messages, response.deferred);
-    if (!out.failed && !response.planned.is_null()) {
-      provider_fault(out.messages, "during plan",
-                     {"the planned state is not null for an object that is to be destroyed"});
-      out.failed = true;
-    }
-    out.planned_private = std::move(response.planned_private);
+    if (out.action == Action::Delete)
+      out.failed =
+          !plan_destroy(provider, input.type, current, {out.refreshed.private_data, out.refreshed.identity.value},
+                        refresh.provider_meta, out.messages, out.planned_private);
     return out;
   }
 
@@ -375,10 +379,17 @@ void take_applied_identity(provider::Provider& provider, const ApplyInput& input
 ApplyOutput destroy_object(provider::Provider& provider, const ApplyInput& input) {
   ApplyOutput out;
   const SchemaBlock& schema = input.schema->block;
-  provider::ApplyRequest request{
-      input.type,          input.before,  Value::null(schema.type), Value::null(schema.type), input.planned_private,
-      input.provider_meta, input.identity};
+  std::string planned_private = input.planned_private;
   out.called = true;
+  // The plan of a replacement is that of the new object, so its private data does not describe the deposed one.
+  if (input.deposed && !plan_destroy(provider, input.type, input.before, {input.prior_private, input.identity},
+                                     input.provider_meta, out.messages, planned_private)) {
+    out.failed = true;
+    return out;
+  }
+  const Value none = Value::null(schema.type);
+  provider::ApplyRequest request{input.type,      input.before,        none,          none,
+                                 planned_private, input.provider_meta, input.identity};
   provider::ApplyResponse response = provider.apply_resource_change(request);
   out.failed = provider::has_errors(response.messages);
   append(out.messages, std::move(response.messages));

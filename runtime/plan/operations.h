@@ -108,6 +108,7 @@ struct ApplyInput {
   std::string planned_private;
   ChangeOptions options;
   Value provider_meta;
+  bool deposed = false;  // of a delete, which is then planned again from `prior_private`
 };
 
 struct ApplyOutput {

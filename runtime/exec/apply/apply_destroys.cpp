@@ -92,6 +92,8 @@ void ApplyWalk::run_destroy(TaskId id) {
   input->planned = input->config;
   input->identity = change.before_identity;
   input->planned_private = change.planned_private;
+  input->deposed = !destroy.deposed.empty();
+  if (input->deposed && object != nullptr) input->prior_private = object->private_data;
   input->provider_meta = metas_.find(change.address.resource, provider_address);
   auto output = std::make_shared<ApplyOutput>();
   call(*provider, apply_call(*provider, *intent, input, output), [this, id, output, since] {
