@@ -1,4 +1,6 @@
 // Rules about parts of objects: what is ignored, what forces a replacement.
+#include <utility>
+
 #include <fmt/format.h>
 
 #include "runtime/plan/rules.h"
@@ -24,11 +26,26 @@ const Value* follow_path(const Value& value, std::span<const PathStep> path) {
 
 namespace {
 
+// An element that was added or removed against the will of the configuration stays so. Either map may be null.
+Value keep_prior_element(const Value& prior, const Value& config, const Str& key) {
+  const Type element = config.type().element();
+  const Value* kept = prior.is_compound() ? prior.find(key.view()) : nullptr;
+  if (kept != nullptr ? !(kept->type() == element) : config.is_null()) return config;
+  std::vector<std::pair<Str, Value>> entries;
+  for (size_t i = 0; !config.is_null() && i < config.length(); ++i)
+    if (!(config.key(i) == key)) entries.emplace_back(config.key(i), config.element(i));
+  if (kept != nullptr) entries.emplace_back(key, *kept);
+  return Value::map(element, std::move(entries));
+}
+
 // `config` with what is at `path` taken from `prior`. Only maps gain or lose elements by that.
 Value keep_prior(const Value& prior, const Value& config, std::span<const PathStep> path) {
   if (path.empty()) return prior;
-  if (!prior.is_compound() || !config.is_compound()) return config;
   const PathStep& step = path.front();
+  if (path.size() == 1 && step.kind != PathStep::Kind::Index && config.has_type(TypeKind::Map) &&
+      !config.is_unknown() && prior.has_type(TypeKind::Map))
+    return keep_prior_element(prior, config, step.name);
+  if (!prior.is_compound() || !config.is_compound()) return config;
   std::span<const PathStep> rest = path.subspan(1);
   if (step.kind == PathStep::Kind::Index) {
     bool sequence = config.kind() == ValueKind::List || config.kind() == ValueKind::Tuple;
@@ -46,19 +63,7 @@ Value keep_prior(const Value& prior, const Value& config, std::span<const PathSt
   const Value* p = prior.find(step.name.view());
   const Value* c = config.find(step.name.view());
   bool map = config.kind() == ValueKind::Map;
-  if (p == nullptr && c == nullptr) return config;
-  if (p == nullptr || c == nullptr) {
-    if (!map || !rest.empty()) return config;
-    // An element that was added or removed against the will of the configuration stays so.
-    std::vector<std::pair<Str, Value>> entries;
-    for (size_t i = 0; i < config.length(); ++i)
-      if (!(config.key(i) == step.name)) entries.emplace_back(config.key(i), config.element(i));
-    if (p != nullptr) {
-      if (!(p->type() == config.type().element())) return config;
-      entries.emplace_back(step.name, *p);
-    }
-    return Value::map(config.type().element(), std::move(entries));
-  }
+  if (p == nullptr || c == nullptr) return config;
   std::vector<Value> values(config.elements().begin(), config.elements().end());
   size_t at = config.keys().find(step.name.view());
   values[at] = keep_prior(*p, *c, rest);
@@ -67,30 +72,40 @@ Value keep_prior(const Value& prior, const Value& config, std::span<const PathSt
   return Value::map(config.type().element(), config.keys(), std::move(values));
 }
 
-// The schema's attribute that a path ends at or passes through, as far as it names attributes.
-bool passes_write_only(const SchemaBlock& schema, std::span<const PathStep> path) {
+using AttributeTest = bool (*)(const SchemaAttribute&);
+
+// Whether a path ends at, or passes through, an attribute that satisfies `test`.
+bool passes_through(const SchemaBlock& schema, std::span<const PathStep> path, AttributeTest test) {
   const SchemaBlock* block = &schema;
+  NestingMode nesting = NestingMode::Single;
   for (const PathStep& step : path) {
+    // Blocks with values of any type form an object, whose keys are attribute steps too.
+    if (std::exchange(nesting, NestingMode::Single) == NestingMode::Map) continue;
     if (step.kind != PathStep::Kind::Attribute || block == nullptr) continue;
-    const SchemaAttribute* attribute = block->attribute(step.name.view());
-    if (attribute != nullptr) {
-      if (attribute->write_only) return true;
+    if (const SchemaAttribute* attribute = block->attribute(step.name.view())) {
+      if (test(*attribute)) return true;
       block = attribute->nested == nullptr ? nullptr : &attribute->nested->block;
-      continue;
+      if (block != nullptr) nesting = attribute->nested->nesting;
+    } else {
+      const SchemaNestedBlock* nested = block->block(step.name.view());
+      block = nested == nullptr ? nullptr : &nested->block;
+      if (block != nullptr) nesting = nested->nesting;
     }
-    const SchemaNestedBlock* nested = block->block(step.name.view());
-    block = nested == nullptr ? nullptr : &nested->block;
   }
   return false;
+}
+
+Value without_attributes(const SchemaBlock& schema, const Value& value, AttributeTest test) {
+  return value.transform([&](std::span<const PathStep> path, const Value& part) {
+    return passes_through(schema, path, test) ? Value::null(part.type()) : part;
+  });
 }
 
 }  // namespace
 
 Value without_write_only(const SchemaBlock& schema, const Value& value) {
   if (!schema.any_write_only) return value;
-  return value.transform([&](std::span<const PathStep> path, const Value& part) {
-    return passes_write_only(schema, path) ? Value::null(part.type()) : part;
-  });
+  return without_attributes(schema, value, [](const SchemaAttribute& attribute) { return attribute.write_only; });
 }
 
 Value ignore_changes(const Value& prior, const Value& config, std::span<const Path> paths) {
@@ -101,14 +116,7 @@ Value ignore_changes(const Value& prior, const Value& config, std::span<const Pa
 }
 
 Value ignore_all_changes(const SchemaBlock& schema, const Value& prior) {
-  if (!prior.is_compound()) return prior;
-  std::vector<Value> values(prior.elements().begin(), prior.elements().end());
-  for (size_t i = 0; i < schema.members.size(); ++i) {
-    if (schema.members[i] < 0) continue;
-    const SchemaAttribute& attribute = schema.attributes[static_cast<size_t>(schema.members[i])];
-    if (attribute.computed_only()) values[i] = Value::null(attribute.type);
-  }
-  return Value::object(schema.keys, std::move(values));
+  return without_attributes(schema, prior, [](const SchemaAttribute& attribute) { return attribute.computed_only(); });
 }
 
 std::vector<Path> effective_replace_paths(const SchemaBlock& schema, std::span<const Path> requires_replace,
@@ -116,7 +124,7 @@ std::vector<Path> effective_replace_paths(const SchemaBlock& schema, std::span<c
   std::vector<Path> out;
   if (prior.is_null()) return out;
   for (const Path& path : requires_replace) {
-    if (passes_write_only(schema, path)) {
+    if (passes_through(schema, path, [](const SchemaAttribute& attribute) { return attribute.write_only; })) {
       out.push_back(path);
       continue;
     }

@@ -273,6 +273,11 @@ TEST_CASE("changes that are ignored") {
   CHECK(ignore_changes(m({{Str("k"), s("1")}}), m({{Str("x"), s("2")}}), k)
             .equals_raw(m({{Str("k"), s("1")}, {Str("x"), s("2")}})));
   CHECK(ignore_changes(m({{Str("x"), s("1")}}), m({{Str("k"), s("2")}}), k).equals_raw(m({})));
+  // The same where either map is null.
+  const Value no_map = object({{"m", Value::null(Type::map(Type::string()))}});
+  CHECK(ignore_changes(m({{Str("k"), s("1")}, {Str("x"), s("1")}}), no_map, k).equals_raw(m({{Str("k"), s("1")}})));
+  CHECK(ignore_changes(no_map, m({{Str("k"), s("2")}}), k).equals_raw(m({})));
+  CHECK(ignore_changes(m({{Str("x"), s("1")}}), no_map, k).equals_raw(no_map));
   Value nested_prior = object({{"i", object({{"keep", s("1")}, {"go", s("1")}})}});
   Value nested_config = object({{"i", object({{"keep", s("2")}, {"go", s("2")}})}});
   std::vector<Path> inner{path({PathStep::attribute(Str("i")), PathStep::attribute(Str("keep"))})};
