@@ -35,7 +35,7 @@ bool could_come_from(const SchemaBlock& schema, const Value& prior, const Value&
 bool nested_could_come_from(NestingMode nesting, const SchemaBlock& inside, const Value& prior, const Value& config) {
   // Which element of a set became which cannot be told.
   if (nesting == NestingMode::Set) return false;
-  if (!prior.is_compound()) return true;
+  if (!prior.is_compound() || prior.length() == 0) return true;
   if (!config.is_compound()) return false;
   if (nesting == NestingMode::Single || nesting == NestingMode::Group) return could_come_from(inside, prior, config);
   for (size_t i = 0; i < prior.length(); ++i) {
@@ -57,7 +57,7 @@ bool could_come_from(const SchemaBlock& schema, const Value& prior, const Value&
     if (p.equals_raw(c)) continue;
     bool fits = attribute.nested != nullptr
                     ? nested_could_come_from(attribute.nested->nesting, attribute.nested->block, p, c)
-                    : attribute.computed && c.is_null();
+                    : attribute.computed && c.is_null() && !c.has_type(TypeKind::Set);
     if (!fits) return false;
   }
   for (const SchemaNestedBlock& nested : schema.blocks) {
