@@ -349,7 +349,8 @@ class Decoder {
     for (bool more = reader_.begin_object(key); more; more = reader_.next_in_object(key)) {
       if (key.view() == "type") {
         PRAVO_TRY(read, type_here());
-        type = std::move(read);
+        // Terraform leaves `optional` in the type of a module without instances. It belongs to constraints only.
+        type = read.without_optional();
         continue;
       }
       if (key.view() != "value") return misfit("an object with only `value` and `type` is required");

@@ -310,11 +310,13 @@ void Interpreter::Machine::step_collect() {
     for (uint32_t row = 0; row < domain.rows; ++row)
       if (!absent(row)) keys.push_back(domain.keys.str(row));
     finish(make_object(KeySet(std::move(keys)), std::move(values)));
-  } else if (keyed) {
-    finish(make_object(domain.keys, std::move(values)));
-  } else {
-    finish(make_tuple(std::move(values)));
+    return;
   }
+  Result<Value> all = keyed ? make_object(domain.keys, std::move(values)) : make_tuple(std::move(values));
+  // Instances of a declared type form a list or a map.
+  if (const TypeId type = body.inst(stack_.back().inst).type; all.ok() && type.valid())
+    all = convert(*all, in_.program_.type(type));
+  finish(std::move(all));
 }
 
 bool Interpreter::Machine::make_children(ModuleInstance& module, uint32_t call_index) {

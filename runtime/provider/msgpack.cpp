@@ -356,7 +356,7 @@ class Decoder {
       return misfit("a dynamically typed value must include its type");
     Result<Type> type = Type::from_json(text.text());
     if (!type) return misfit(fmt::format("its type is malformed: {}", type.error().message));
-    return value(*type);
+    return value(type->without_optional());  // as in a state
   }
 
   Result<Value> sequence(const Token& token, const Type& type) {

@@ -78,7 +78,8 @@ class StateParser {
       });
       if (!read) return;
       Result<Type> parsed = Type::from_json(type);
-      Result<Value> decoded = parsed.ok() ? decode_typed_json(value, *parsed) : Result<Value>(parsed.take_error());
+      Result<Value> decoded =
+          parsed.ok() ? decode_typed_json(value, parsed->without_optional()) : Result<Value>(parsed.take_error());
       if (!decoded.ok()) {
         reader_.fail(fmt::format("the value of output `{}` does not match its type", name));
         return;

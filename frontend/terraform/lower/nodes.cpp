@@ -8,6 +8,24 @@
 
 namespace pravo::lower {
 
+namespace {
+
+// The instances of a repeated module form a list or a map if the declarations of its outputs fix their type. Otherwise
+// they form a tuple or an object, whose type only a run knows. A provider sees the difference in a dynamic attribute.
+Type instances_type(const load::ModuleCall& call, const load::Module& module, const Shared& shared) {
+  // OpenTofu has no typed outputs, and so no such rule for a module without outputs.
+  if (call.enabled || (module.outputs.empty() && shared.program.dialect == Dialect::OpenTofu)) return Type::dynamic();
+  std::vector<Type::Attribute> attributes;
+  for (const load::Output& output : module.outputs) {
+    if (output.type.type.has_dynamic()) return Type::dynamic();
+    attributes.emplace_back(shared.program.text(output.name.id), output.type.type.without_optional());
+  }
+  Type instance = Type::object(std::move(attributes));
+  return call.count ? Type::list(std::move(instance)) : Type::map(std::move(instance));
+}
+
+}  // namespace
+
 void BodyLowering::reserve_nodes() {
   reserve_variables();
   reserve_locals();
@@ -243,7 +261,8 @@ void BodyLowering::reserve_calls() {
     info.object = object;
     if (info.expand.valid()) {
       const InstId one[] = {object};
-      info.object = builder_.add(OpKind::Collect, types_.any, one);
+      const Type all = instances_type(call, shared_.configuration.modules[call.target], shared_);
+      info.object = builder_.add(OpKind::Collect, all.is_dynamic() ? types_.any : builder_.type(all), one);
       set_element_hint(info.object, body_.inst(object).type);
     }
     body_.calls[i] = std::move(info);
