@@ -245,9 +245,7 @@ PlanResult make_plan(const RunContext& context, provider::Registry& providers, c
   // Of a plan that was broken off nobody knows what else it would have held.
   for (const InstanceAddress& wanted : options.replace) {
     if (plan.errored) break;
-    bool planned = std::any_of(plan.changes.begin(), plan.changes.end(),
-                               [&](const InstanceChange& change) { return change.address == wanted; });
-    if (planned) continue;
+    if (std::ranges::binary_search(plan.changes, wanted, {}, &InstanceChange::address)) continue;
     auto report = found.emit({}, diag::ReplaceUnmatched, wanted.to_string());
     std::vector<std::string> there;
     for (const InstanceChange& change : plan.changes)

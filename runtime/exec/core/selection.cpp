@@ -30,16 +30,14 @@ void Selection::select_targets() {
   nodes_.assign(graph_.size(), Part::None);
   std::vector<NodeIndex> todo;
   for (NodeIndex n = 0; n < graph_.size() && graph_[n].is_resource(); ++n) {
-    const std::string address = graph_.address(n);
-    if (std::none_of(targets_.begin(), targets_.end(), [&](const auto& target) { return target.touches(address); }))
-      continue;
+    if (targets_.touching(graph_.address(n)).empty()) continue;
     nodes_[n] = Part::Some;
     todo.push_back(n);
   }
   // What is needed is needed whole: which instance an expression picks is not known before it is evaluated. But in a
   // module instance that is a target, things need those beside them and not those of the module's other instances.
-  const bool single = std::any_of(targets_.begin(), targets_.end(),
-                                  [](const TargetAddress& target) { return target.whole_module && target.has_keys(); });
+  const bool single = std::ranges::any_of(
+      targets_.addresses(), [](const TargetAddress& target) { return target.whole_module && target.has_keys(); });
   std::vector<NodeIndex> whole;
   for (NodeIndex n : todo) {
     std::vector<NodeIndex> parts = needs_with_triggers(graph_, n);
@@ -72,9 +70,9 @@ void Selection::select_targets() {
 }
 
 // Whether everything in `by` that names a resource names the other one as well, in the same instances of modules.
-bool Selection::beside(const std::vector<TargetAddress>& by, std::string_view resource, std::string_view other) {
-  return std::all_of(by.begin(), by.end(), [&](const TargetAddress& target) {
-    return !target.touches(resource) || (target.whole_module && target.touches(other));
+bool Selection::beside(const TargetSet& by, std::string_view resource, std::string_view other) {
+  return std::ranges::all_of(by.touching(resource), [&](const TargetSet::Scope* scope) {
+    return scope->whole_module && by.addresses()[scope->members.front()].touches(other);
   });
 }
 
@@ -82,12 +80,10 @@ void Selection::select_excludes() {
   nodes_.assign(graph_.size(), Part::All);
   std::vector<NodeIndex> todo;
   for (NodeIndex n = 0; n < graph_.size() && graph_[n].is_resource(); ++n) {
-    const std::string address = graph_.address(n);
-    for (const TargetAddress& exclude : excludes_) {
-      if (!exclude.touches(address)) continue;
-      nodes_[n] = exclude.has_keys() && nodes_[n] != Part::None ? Part::Some : Part::None;
-      todo.push_back(n);
-    }
+    const TargetSet::Scopes scopes = excludes_.touching(graph_.address(n));
+    if (scopes.empty()) continue;
+    nodes_[n] = std::ranges::all_of(scopes, &TargetSet::Scope::all_have_keys) ? Part::Some : Part::None;
+    todo.push_back(n);
   }
   // What needs something excluded is left out whole. But of a module of which single instances are excluded, things
   // need those beside them and not those of its other instances.
@@ -127,16 +123,12 @@ void Selection::select_excludes() {
   }
 }
 
-bool Selection::named(const std::vector<TargetAddress>& by, const InstanceAddress& instance) const {
-  return std::any_of(by.begin(), by.end(), [&](const TargetAddress& target) { return target.contains(instance); });
-}
-
 bool Selection::includes(NodeIndex resource, const InstanceAddress& instance) const {
   switch (nodes_[resource]) {
     case Part::None:
       return false;
     case Part::Some:
-      return has_targets() ? named(targets_, instance) : !named(excludes_, instance);
+      return names(instance);
     case Part::All:
       return true;
   }
@@ -161,8 +153,7 @@ bool Selection::includes_value(NodeIndex needs) const {
 }
 
 bool Selection::includes_orphan(NodeIndex resource, const InstanceAddress& instance) const {
-  if (resource != kNoNode) return includes(resource, instance);
-  return has_targets() ? named(targets_, instance) : !named(excludes_, instance);
+  return resource != kNoNode ? includes(resource, instance) : names(instance);
 }
 
 // A state records what an object depends on without keys. In an instance of a module that means those beside it; of
@@ -194,7 +185,7 @@ void Selection::follow_state(const State& state) {
       }
     };
     for (const StateInstance& instance : resource->instances) {
-      if (named(up ? targets_ : excludes_, {address, instance.key})) todo.push_back(own);
+      if (named().contains({address, instance.key})) todo.push_back(own);
       if (instance.current) note(*instance.current);
       for (const auto& [key, object] : instance.deposed) note(object);
     }
@@ -211,15 +202,19 @@ void Selection::follow_state(const State& state) {
 
 bool Selection::destroys(const InstanceAddress& instance) const {
   const bool followed = followed_.contains(instance.resource.to_string());
-  return has_targets() ? followed || named(targets_, instance) : !followed && !named(excludes_, instance);
+  return has_targets() ? followed || names(instance) : !followed && names(instance);
 }
 
-bool Selection::is_known(const TargetAddress& option, const State& state) const {
-  for (NodeIndex n = 0; n < graph_.size() && graph_[n].is_resource(); ++n)
-    if (option.touches(graph_.address(n))) return true;
-  const std::vector<const StateResource*> recorded = state.address_order();
-  return std::any_of(recorded.begin(), recorded.end(),
-                     [&](const StateResource* resource) { return option.touches(resource->address.static_text()); });
+std::vector<bool> Selection::known(const State& state) const {
+  std::vector<bool> out(named().addresses().size());
+  auto note = [&](std::string_view resource) {
+    for (const TargetSet::Scope* scope : named().touching(resource))
+      if (!out[scope->members.front()])
+        for (const size_t member : scope->members) out[member] = true;
+  };
+  for (NodeIndex n = 0; n < graph_.size() && graph_[n].is_resource(); ++n) note(graph_.address(n));
+  state.for_each([&](const StateResource& resource) { note(resource.address.static_text()); });
+  return out;
 }
 
 }  // namespace pravo::runtime

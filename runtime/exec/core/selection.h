@@ -9,8 +9,8 @@
 #include <unordered_set>
 #include <vector>
 
-#include "ir/program/target.h"
 #include "runtime/exec/core/order.h"
+#include "runtime/exec/core/target_set.h"
 #include "runtime/state/state.h"
 
 namespace pravo::runtime {
@@ -28,7 +28,7 @@ class Selection {
   bool includes(NodeIndex resource, const InstanceAddress& instance) const;
   // Whether the options themselves say so of an instance, and not what it has to do with others.
   bool names(const InstanceAddress& instance) const {
-    return has_targets() ? named(targets_, instance) : !named(excludes_, instance);
+    return has_targets() ? targets_.contains(instance) : !excludes_.contains(instance);
   }
   // A value that depends on `needs` (kNoNode: on no resource): with targets, only what they bring about is looked at.
   bool includes_value(NodeIndex needs) const;
@@ -40,21 +40,20 @@ class Selection {
   bool destroys(const InstanceAddress& instance) const;
 
   // The targets, or else the excludes.
-  const std::vector<TargetAddress>& named() const { return has_targets() ? targets_ : excludes_; }
-  // Whether one of them names a module or a resource of the configuration or the state, whatever its keys.
-  bool is_known(const TargetAddress& option, const State& state) const;
+  const TargetSet& named() const { return has_targets() ? targets_ : excludes_; }
+  // For each of them, whether it names a module or a resource of the configuration or the state, whatever its keys.
+  std::vector<bool> known(const State& state) const;
 
  private:
   enum class Part : uint8_t { None, Some, All };
 
-  bool named(const std::vector<TargetAddress>& by, const InstanceAddress& instance) const;
   void select_targets();
-  static bool beside(const std::vector<TargetAddress>& by, std::string_view resource, std::string_view other);
+  static bool beside(const TargetSet& by, std::string_view resource, std::string_view other);
   void select_excludes();
 
   const DependencyGraph& graph_;
-  std::vector<TargetAddress> targets_;
-  std::vector<TargetAddress> excludes_;
+  TargetSet targets_;
+  TargetSet excludes_;
   std::vector<Part> nodes_;
   std::unordered_set<std::string>
       followed_;  // resources (with the keys of modules) that a destroy takes, or leaves, as well

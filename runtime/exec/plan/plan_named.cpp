@@ -9,46 +9,74 @@
 
 namespace pravo::runtime {
 
+namespace {
+
+// To find the closest address means to compare all, so only the first reports list any.
+constexpr size_t kMaxListings = 10;
+
+// What the state and the configuration have in the scope of some addresses.
+struct Candidates {
+  std::vector<InstanceAddress> instances;
+  bool complete = true;
+};
+
+}  // namespace
+
 // Of names alone, before anything is read. False: there is nothing to plan.
 bool PlanWalk::find_named() {
-  if (plan_.is_invoke()) return true;  // see ActionPlanner::finish()
+  if (!selection_.active() || plan_.is_invoke()) return true;  // see ActionPlanner::finish()
   const size_t errors = diags_.error_count();
-  for (const TargetAddress& option : selection_.named())
-    if (!selection_.is_known(option, plan_.prior)) report_unnamed(option, {});
+  const std::vector<bool> known = selection_.known(plan_.prior);
+  for (size_t i = 0; i < known.size(); ++i)
+    if (!known[i]) report_unnamed(selection_.named().addresses()[i], {});
   return diags_.error_count() == errors;
 }
 
 // Of keys, when the instances are known: those of the state, and those that the configuration has now.
 void PlanWalk::find_named_instances() {
-  if (plan_.is_invoke()) return;
-  for (const TargetAddress& option : selection_.named()) {
-    if (!option.has_keys() || !selection_.is_known(option, plan_.prior)) continue;
-    std::vector<InstanceAddress> instances;
-    for (const StateResource* resource : plan_.prior.address_order())
-      if (option.touches(resource->address.static_text()))
-        for (const StateInstance& instance : resource->instances)
-          instances.push_back({resource->address, instance.key});
-    bool all_known = true;
-    for (NodeIndex n = 0; !on_demand_ && n < graph_.size() && graph_[n].is_resource(); ++n) {
-      if (!option.touches(graph_.address(n))) continue;
-      // Left out as a whole, for another reason: nobody asked for its instances.
-      all_known &= selection_.includes(n);
-      for (uint32_t m = 0; m < instances_.module_count(); ++m) {
-        ModuleInstance& module = interpreter_.module(m);
-        if (module.static_module != graph_[n].module || !instances_.has_module(m)) continue;
-        for (uint32_t row = 0; row < instances_.group(module, graph_[n].resource).rows.size(); ++row)
-          instances.push_back(address(module, graph_[n].resource, row));
-      }
-    }
-    const bool found = std::any_of(instances.begin(), instances.end(),
-                                   [&](const InstanceAddress& instance) { return option.contains(instance); });
+  if (!selection_.active() || plan_.is_invoke()) return;
+  const TargetSet& named = selection_.named();
+  std::unordered_map<const TargetSet::Scope*, Candidates> candidates;
+  std::vector<bool> found(named.addresses().size());
+  auto add = [&](const TargetSet::Scopes& scopes, const InstanceAddress& instance) {
+    for (const TargetSet::Scope* scope : scopes) candidates[scope].instances.push_back(instance);
+    named.for_each_containing(instance, [&](size_t index) { found[index] = true; });
+  };
+  plan_.prior.for_each([&](const StateResource& resource) {
+    const TargetSet::Scopes scopes = named.touching(resource.address.static_text());
+    if (scopes.empty()) return;
+    for (const StateInstance& instance : resource.instances) add(scopes, {resource.address, instance.key});
+  });
+  std::vector<std::vector<ModuleInstance*>> instances_of(modules_.size());
+  for (uint32_t m = 0; !on_demand_ && m < instances_.module_count(); ++m)
+    if (instances_.has_module(m)) instances_of[interpreter_.module(m).static_module].push_back(&interpreter_.module(m));
+  for (NodeIndex n = 0; n < graph_.size() && graph_[n].is_resource(); ++n) {
+    const TargetSet::Scopes scopes = named.touching(graph_.address(n));
+    if (scopes.empty()) continue;
+    // Left out as a whole, for another reason: nobody asked for its instances.
+    for (const TargetSet::Scope* scope : scopes) candidates[scope].complete &= on_demand_ || selection_.includes(n);
+    for (ModuleInstance* module : instances_of[graph_[n].module])
+      for (uint32_t row = 0; row < instances_.group(*module, graph_[n].resource).rows.size(); ++row)
+        add(scopes, address(*module, graph_[n].resource, row));
+  }
+  std::vector<const Candidates*> candidates_of(found.size());
+  for (const auto& [scope, of_scope] : candidates)
+    for (const size_t member : scope->members) candidates_of[member] = &of_scope;
+  size_t reports = 0;
+  for (size_t i = 0; i < found.size(); ++i) {
+    const TargetAddress& option = named.addresses()[i];
+    const Candidates* there = candidates_of[i];
+    if (found[i] || there == nullptr) continue;
+    const std::span<const InstanceAddress> listed(there->instances.data(),
+                                                  reports < kMaxListings ? there->instances.size() : 0);
     // Where there is no instance at all, an exclude leaves nothing to chance.
-    if (found || !all_known || (instances.empty() && !selection_.has_targets())) continue;
-    report_unnamed(option, instances);
+    if (!option.has_keys() || !there->complete || (there->instances.empty() && !selection_.has_targets())) continue;
+    report_unnamed(option, listed);
+    ++reports;
   }
 }
 
-void PlanWalk::report_unnamed(const TargetAddress& option, const std::vector<InstanceAddress>& instances) {
+void PlanWalk::report_unnamed(const TargetAddress& option, std::span<const InstanceAddress> instances) {
   auto report = selection_.has_targets() ? diags_.emit({}, diag::TargetUnmatched, option.to_string())
                                          : diags_.emit({}, diag::ExcludeUnmatched, option.to_string());
   std::vector<std::string> there;

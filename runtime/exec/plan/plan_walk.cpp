@@ -213,8 +213,7 @@ void PlanWalk::plan_managed(TaskId id, const ResourceInfo& info, const Schema& t
   input->options.ignore = info.ignore_changes;
   input->options.ignore_all = info.ignore_all_changes;
   input->options.create_before_destroy = graph_.create_before_destroy(node(module, task.item));
-  if (std::find(options_.replace.begin(), options_.replace.end(), where) != options_.replace.end())
-    input->options.replace = ActionReason::ReplaceByRequest;
+  if (to_replace_.contains(where)) input->options.replace = ActionReason::ReplaceByRequest;
   if (trigger) input->options.replace = ActionReason::ReplaceByTriggers;
   auto output = std::make_shared<PlanOutput>();
   auto since = std::chrono::steady_clock::now();

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <deque>
+#include <set>
 #include <unordered_map>
 #include <unordered_set>
 
@@ -60,7 +61,7 @@ class PlanWalk : public Walk {
   // --- plan_named.cpp: what `-target` and `-exclude` name has to be there
   bool find_named();
   void find_named_instances();
-  void report_unnamed(const TargetAddress& option, const std::vector<InstanceAddress>& instances);
+  void report_unnamed(const TargetAddress& option, std::span<const InstanceAddress> instances);
 
   // --- plan_provider_keys.cpp: providers with `for_each`
   // The provider instance of an instance's task, once provider_for() has given it.
@@ -152,6 +153,7 @@ class PlanWalk : public Walk {
 
   const PlanOptions& options_;
   Plan& plan_;
+  const std::set<InstanceAddress> to_replace_{options_.replace.begin(), options_.replace.end()};
   PendingDestroys pending_destroys_{plan_.prior};
   preflight::PlanPhase preflight_{
       {context_, plan_, providers_.registry(), scheduler_, dependencies_, metas_, diags_}, providers_, options_};

@@ -1,0 +1,107 @@
+#!/usr/bin/env python3
+# ctest-labels: limits
+# ctest-timeout: 600
+"""Plans in which the number of addresses, blocks or arguments grows with the number of instances stay linear.
+
+As in the other growth tests, the measure is the ratio of processor times. Arguments select cases.
+"""
+import json
+import os
+import pathlib
+import resource
+import subprocess
+import sys
+import tempfile
+
+PRAVOC = os.environ.get("PRAVOC")
+SMALL, LARGE = 1_000, 10_000
+MAX_RATIO = 30  # linear growth gives 10, quadratic growth 100
+SHORT = 0.03  # seconds: a shorter run is mostly the start of the program
+
+ONE = 'resource "terraform_data" "r" {}\n'
+
+
+def lines(count, template):
+    return "".join(template.replace("#", str(i)) + "\n" for i in range(count))
+
+
+def counted(count):
+    return f'resource "terraform_data" "r" {{\n count = {count}\n}}\n'
+
+
+def called(repetition):
+    return f'module "m" {{\n source = "./m"\n {repetition}\n}}\n'
+
+
+def state(*resources):
+    """Each resource is its module, its name and its keys."""
+    attributes = {"id": "i", "input": None, "output": None, "triggers_replace": None}
+    return json.dumps({"version": 4, "terraform_version": "1.15.5", "serial": 1, "lineage": "l", "resources": [
+        {**({"module": module} if module else {}), "mode": "managed", "type": "terraform_data", "name": name,
+         "provider": 'provider["terraform.io/builtin/terraform"]',
+         "instances": [{**({} if key is None else {"index_key": key}), "schema_version": 0, "attributes": attributes}
+                       for key in keys]} for module, name, keys in resources]})
+
+
+# A case gives the files, the options of `plan` and a part of its output.
+def target_file(n):
+    return ({"main.tf": counted(2 * n), "list": lines(n, "terraform_data.r[#]")}, ["-target-file=list"], f"{n} to add")
+
+
+def target_file_of_missing_keys(n):
+    return ({"main.tf": counted(n), "list": lines(n, 'terraform_data.r["#"]')}, ["-target-file=list"], "No changes")
+
+
+def exclude_file_of_modules(n):
+    return ({"main.tf": called(f"count = {2 * n}"), "m/main.tf": ONE, "list": lines(n, "module.m[#]")},
+            ["-exclude-file=list"], f"{n} to add")
+
+
+def destroy_of_many_resources(n):
+    return ({"main.tf": lines(n, 'resource "terraform_data" "r#" {}'), "list": lines(n, "terraform_data.r#"),
+             "terraform.tfstate": state(*(("", f"r{i}", [None]) for i in range(n)))},
+            ["-destroy", "-target-file=list"], f"{n} to destroy")
+
+
+def replace(n):
+    return ({"main.tf": counted(n), "terraform.tfstate": state(("", "r", range(n)))},
+            lines(n, "-replace=terraform_data.r[#]").split(), f"{n} to destroy")
+
+
+CASES = [
+    target_file, target_file_of_missing_keys, exclude_file_of_modules, destroy_of_many_resources, replace,
+]
+
+
+def seconds(case, count):
+    files, options, expected = case(count)
+    with tempfile.TemporaryDirectory() as directory:
+        for name, text in files.items():
+            path = pathlib.Path(directory, name)
+            path.parent.mkdir(exist_ok=True)
+            path.write_text(text, encoding="utf-8")
+        before = resource.getrusage(resource.RUSAGE_CHILDREN)
+        result = subprocess.run([PRAVOC, "plan", *options], cwd=directory, capture_output=True, text=True, check=False)
+        after = resource.getrusage(resource.RUSAGE_CHILDREN)
+    if result.returncode != 0 or expected not in result.stdout:
+        sys.exit(f"{case.__name__}: no `{expected}`\n{result.stdout[-1000:]}\n{result.stderr[:1000]}")
+    return after.ru_utime + after.ru_stime - before.ru_utime - before.ru_stime
+
+
+def main():
+    if not PRAVOC:
+        print("skipped: pravoc is not built (PRAVOC is not set)")
+        return 77
+    failed = False
+    for case in CASES:
+        if sys.argv[1:] and case.__name__ not in sys.argv[1:]:
+            continue
+        few, many = seconds(case, SMALL), seconds(case, LARGE)
+        linear = many <= MAX_RATIO * max(few, SHORT)
+        failed |= not linear
+        print(f"{'ok' if linear else 'FAILED'} {case.__name__}: {few:.2f} s, with ten times the input {many:.2f} s")
+    return 1 if failed else 0
+
+
+if __name__ == "__main__":
+    sys.exit(main())
