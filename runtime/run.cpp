@@ -248,8 +248,10 @@ PlanResult make_plan(const RunContext& context, provider::Registry& providers, c
     if (std::ranges::binary_search(plan.changes, wanted, {}, &InstanceChange::address)) continue;
     auto report = found.emit({}, diag::ReplaceUnmatched, wanted.to_string());
     std::vector<std::string> there;
+    const std::string resource = wanted.resource.static_text();
     for (const InstanceChange& change : plan.changes)
-      if (change.address.resource == wanted.resource) there.push_back(change.address.to_string());
+      if (change.address.resource.name == wanted.resource.name && change.address.resource.static_text() == resource)
+        there.push_back(change.address.to_string());
     if (!there.empty())
       report.help(fmt::format("available addresses: {}; specify one, quoted for the shell, or repeat `-replace`",
                               choices(wanted.to_string(), std::move(there))));

@@ -11,7 +11,9 @@
 
 namespace pravo {
 
-std::optional<TargetAddress> TargetAddress::parse(std::string_view text, const AddressSyntax& syntax) {
+namespace {
+
+std::optional<TargetAddress> parse_without_wildcards(std::string_view text, const AddressSyntax& syntax) {
   TargetAddress out;
   if (std::optional<InstanceAddress> instance = syntax.parse_instance(text)) {
     out.module = instance->resource.module;
@@ -28,9 +30,56 @@ std::optional<TargetAddress> TargetAddress::parse(std::string_view text, const A
   return out;
 }
 
+// The text with `key` in place of each `[*]` outside quotes.
+std::string fill_wildcards(std::string_view text, std::string_view key) {
+  constexpr std::string_view kWildcard = "[*]";
+  std::string out;
+  bool quoted = false;
+  while (!text.empty()) {
+    const bool wildcard = !quoted && text.starts_with(kWildcard);
+    const std::string_view part = wildcard ? kWildcard : text.substr(0, text.front() == '\\' ? 2 : 1);
+    quoted ^= part == "\"";
+    out += wildcard ? key : part;
+    text.remove_prefix(part.size());
+  }
+  return out;
+}
+
+}  // namespace
+
+std::optional<TargetAddress> TargetAddress::parse(std::string_view text, const AddressSyntax& syntax) {
+  std::optional<TargetAddress> out = parse_without_wildcards(text, syntax);
+  if (out || is_cue(syntax)) return out;
+  // The wildcards are where two different fillings give different keys.
+  out = parse_without_wildcards(fill_wildcards(text, "[0]"), syntax);
+  const std::optional<TargetAddress> other = parse_without_wildcards(fill_wildcards(text, "[1]"), syntax);
+  if (!out || !other) return std::nullopt;
+  std::vector<ModulePath::Step> steps = out->module->steps();
+  for (size_t i = 0; i < steps.size(); ++i) {
+    if (steps[i].key == other->module->steps()[i].key) continue;
+    steps[i].key = InstanceKey::none();
+    if (!out->is_wildcard(i)) out->wildcards.push_back(i);
+  }
+  out->module = std::make_shared<const ModulePath>(std::move(steps));
+  if (out->key != other->key) out->key = InstanceKey::none();
+  return out;
+}
+
 std::string TargetAddress::to_string() const {
-  if (whole_module) return module->text();
-  return InstanceAddress{{module, mode, type, name}, key}.to_string();
+  std::string scope;
+  for (size_t i = 0; i < module->steps().size(); ++i) {
+    const ModulePath::Step& step = module->steps()[i];
+    scope = in_scope(scope, module->syntax().named(NameKind::ModuleCall, step.name));
+    scope += std::ranges::count(wildcards, i) > 0 ? "[*]" : step.key.to_string();
+  }
+  return whole_module ? scope
+                      : in_scope(scope, ResourceAddress{module, mode, type, name}.local_text()) + key.to_string();
+}
+
+bool TargetAddress::is_wildcard(size_t step) const {
+  if (!module->steps()[step].key.is_none()) return false;
+  const bool last = whole_module && step + 1 == module->steps().size();
+  return last || implied_wildcards || std::ranges::count(wildcards, step) > 0;
 }
 
 bool TargetAddress::contains(const InstanceAddress& instance) const {

@@ -17,11 +17,18 @@ struct TargetAddress {
   std::string type;
   std::string name;
   InstanceKey key;
+  std::vector<size_t> wildcards;  // the module steps that have `[*]`
+  // From a plan that was saved before `[*]` existed, when every omitted key had its meaning.
+  bool implied_wildcards = false;
 
-  // `module.a["k"]`, `module.a.data.t.n`, `t.n[0]`: where a key may stand and does not, every key is meant.
+  // `module.a["k"]`, `module.a[*].data.t.n`, `t.n[0]`
   static std::optional<TargetAddress> parse(std::string_view text, const AddressSyntax& syntax = terraform_addresses());
   std::string to_string() const;
 
+  // Whether a module step matches every key: it has `[*]`, or it ends the address and has no key. Any other step
+  // without a key matches only the instance without one.
+  bool is_wildcard(size_t step) const;
+  // Whether it contains the instance if every omitted key is taken for `[*]`.
   bool contains(const InstanceAddress& instance) const;
   // Whether it contains some instance of a resource (`module.a.t.n`, without keys).
   bool touches(std::string_view resource) const;

@@ -164,6 +164,7 @@ void stream_records(const Plan& plan, StateSchemas& schemas, TextSink sink) {
     record.text("sources", plan.source_digest);
     record.texts("targets", texts(plan.targets));
     record.texts("excludes", texts(plan.excludes));
+    if (plan.partial()) record.flag("explicit_wildcards", true);
     record.flag("ahead", plan.is_ahead);
     record.flag("errored", plan.errored);
     record.flag("triggers_planned", plan.triggers_planned);

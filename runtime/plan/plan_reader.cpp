@@ -91,6 +91,7 @@ class PlanParser {
   TargetAddress read_target() { return known(TargetAddress::parse(read_text(reader_), plan_.addresses()), "target"); }
 
   void read_plan() {
+    bool explicit_wildcards = false;
     read_members(reader_, [&](std::string_view key) {
       if (key == "language") {
         if (read_text(reader_) != kSpecificationLanguage) reader_.fail("it has an unknown language");
@@ -116,6 +117,8 @@ class PlanParser {
         read_elements(reader_, [&] { plan_.targets.push_back(read_target()); });
       } else if (key == "excludes") {
         read_elements(reader_, [&] { plan_.excludes.push_back(read_target()); });
+      } else if (key == "explicit_wildcards") {
+        explicit_wildcards = read_flag(reader_);
       } else if (key == "ahead") {
         plan_.is_ahead = read_flag(reader_);
       } else if (key == "triggers_planned") {
@@ -138,6 +141,8 @@ class PlanParser {
         reader_.skip_value();
       }
     });
+    for (std::vector<TargetAddress>* addresses : {&plan_.targets, &plan_.excludes})
+      for (TargetAddress& address : *addresses) address.implied_wildcards = !explicit_wildcards;
   }
 
   void read_planned_file() {

@@ -25,7 +25,10 @@ TargetSet::TargetSet(std::vector<TargetAddress> addresses) : addresses_(std::mov
     scope.all_have_keys &= address.has_keys();
     scope.members.push_back(index);
     std::vector<bool> any;
-    for (const ModulePath::Step& step : address.module->steps()) any.push_back(step.key.is_none());
+    // -invoke checks the keys of modules itself, and needs the other instances to list them.
+    const bool invoked = address.mode == ResourceMode::Action;
+    for (size_t step = 0; step < address.module->steps().size(); ++step)
+      any.push_back(invoked ? address.module->steps()[step].key.is_none() : address.is_wildcard(step));
     if (!address.whole_module) any.push_back(address.key.is_none());
     scope.by_keys[any][keys_to_match(any, *address.module, address.key)].push_back(index);
   }

@@ -18,7 +18,28 @@ constexpr size_t kMaxListings = 10;
 struct Candidates {
   std::vector<InstanceAddress> instances;
   bool complete = true;
+  std::vector<bool> keyed;  // by module step: one of the instances has a key there
+
+  void add(const InstanceAddress& instance) {
+    instances.push_back(instance);
+    const std::vector<ModulePath::Step>& steps = instance.resource.module->steps();
+    keyed.resize(std::max(keyed.size(), steps.size()));
+    for (size_t i = 0; i < steps.size(); ++i)
+      if (!steps[i].key.is_none()) keyed[i] = true;
+  }
 };
+
+// The addresses of the instances, cut to the depth of `option`, for a note.
+std::string available(const TargetAddress& option, std::span<const InstanceAddress> instances) {
+  std::vector<std::string> there;
+  for (const InstanceAddress& instance : instances) {
+    const std::vector<ModulePath::Step>& steps = instance.resource.module->steps();
+    const auto depth = static_cast<std::ptrdiff_t>(option.module->steps().size());
+    there.push_back(option.whole_module ? ModulePath({steps.begin(), steps.begin() + depth}).text()
+                                        : instance.to_string());
+  }
+  return "available addresses: " + choices(option.to_string(), std::move(there));
+}
 
 }  // namespace
 
@@ -39,7 +60,7 @@ void PlanWalk::find_named_instances() {
   std::unordered_map<const TargetSet::Scope*, Candidates> candidates;
   std::vector<bool> found(named.addresses().size());
   auto add = [&](const TargetSet::Scopes& scopes, const InstanceAddress& instance) {
-    for (const TargetSet::Scope* scope : scopes) candidates[scope].instances.push_back(instance);
+    for (const TargetSet::Scope* scope : scopes) candidates[scope].add(instance);
     named.for_each_containing(instance, [&](size_t index) { found[index] = true; });
   };
   plan_.prior.for_each([&](const StateResource& resource) {
@@ -47,6 +68,10 @@ void PlanWalk::find_named_instances() {
     if (scopes.empty()) return;
     for (const StateInstance& instance : resource.instances) add(scopes, {resource.address, instance.key});
   });
+  // A plan with a move has to name the old address as well.
+  for (const auto& [now, before] : moved_.previous)
+    named.for_each_containing(*context_.program.addresses->parse_instance(before),
+                              [&](size_t index) { found[index] = true; });
   std::vector<std::vector<ModuleInstance*>> instances_of(modules_.size());
   for (uint32_t m = 0; !on_demand_ && m < instances_.module_count(); ++m)
     if (instances_.has_module(m)) instances_of[interpreter_.module(m).static_module].push_back(&interpreter_.module(m));
@@ -69,6 +94,13 @@ void PlanWalk::find_named_instances() {
     if (found[i] || there == nullptr) continue;
     const std::span<const InstanceAddress> listed(there->instances.data(),
                                                   reports < kMaxListings ? there->instances.size() : 0);
+    if (const std::optional<TargetAddress> all = with_missing_wildcards(option, there->keyed)) {
+      auto report = diags_.emit({}, diag::ModuleKeyRequired, selection_.has_targets() ? "-target" : "-exclude",
+                                option.to_string(), all->to_string());
+      if (!listed.empty()) report.note({}, available(option, listed));
+      ++reports;
+      continue;
+    }
     // Where there is no instance at all, an exclude leaves nothing to chance.
     if (!option.has_keys() || !there->complete || (there->instances.empty() && !selection_.has_targets())) continue;
     report_unnamed(option, listed);
@@ -76,17 +108,32 @@ void PlanWalk::find_named_instances() {
   }
 }
 
+// The address with `[*]` for each key that it omits of a module which is repeated, or whose instances have keys
+// (`seen_keys`, by step). Nothing if it omits none.
+std::optional<TargetAddress> PlanWalk::with_missing_wildcards(const TargetAddress& option,
+                                                              const std::vector<bool>& seen_keys) const {
+  TargetAddress all = option;
+  uint32_t module = 0;
+  for (size_t i = 0; i < option.module->steps().size(); ++i) {
+    const ModulePath::Step& step = option.module->steps()[i];
+    bool keyed = i < seen_keys.size() && seen_keys[i];
+    const uint32_t caller = std::exchange(module, UINT32_MAX);
+    for (size_t c = 0; caller != UINT32_MAX && c < modules_.body(caller).calls.size(); ++c) {
+      const ModuleCallInfo& call = modules_.body(caller).calls[c];
+      if (context_.program.text(call.name) != step.name) continue;
+      keyed |= key_kind(modules_.body(caller), call.expand) != InstanceKey::Kind::None;
+      module = modules_[caller].children[c];
+    }
+    if (keyed && step.key.is_none() && !option.is_wildcard(i)) all.wildcards.push_back(i);
+  }
+  if (all.wildcards.size() == option.wildcards.size()) return std::nullopt;
+  return all;
+}
+
 void PlanWalk::report_unnamed(const TargetAddress& option, std::span<const InstanceAddress> instances) {
   auto report = selection_.has_targets() ? diags_.emit({}, diag::TargetUnmatched, option.to_string())
                                          : diags_.emit({}, diag::ExcludeUnmatched, option.to_string());
-  std::vector<std::string> there;
-  for (const InstanceAddress& instance : instances) {
-    const std::vector<ModulePath::Step>& steps = instance.resource.module->steps();
-    const auto depth = static_cast<std::ptrdiff_t>(option.module->steps().size());
-    there.push_back(option.whole_module ? ModulePath({steps.begin(), steps.begin() + depth}).text()
-                                        : instance.to_string());
-  }
-  if (!there.empty()) report.note({}, "available addresses: " + choices(option.to_string(), std::move(there)));
+  if (!instances.empty()) report.note({}, available(option, instances));
 }
 
 }  // namespace pravo::runtime

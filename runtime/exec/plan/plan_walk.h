@@ -61,6 +61,8 @@ class PlanWalk : public Walk {
   // --- plan_named.cpp: what `-target` and `-exclude` name has to be there
   bool find_named();
   void find_named_instances();
+  std::optional<TargetAddress> with_missing_wildcards(const TargetAddress& option,
+                                                      const std::vector<bool>& seen_keys) const;
   void report_unnamed(const TargetAddress& option, std::span<const InstanceAddress> instances);
 
   // --- plan_provider_keys.cpp: providers with `for_each`
