@@ -75,7 +75,9 @@ NEW = ("-target=terraform_data.a", "-target=terraform_data.b", "-target=terrafor
        '-target=terraform_data.many["y"]', "-target=terraform_data.many", "-target=module.m", "-target=module.n",
        '-target=module.n["k1"]', "-target=module.m.terraform_data.p", "-target=terraform_data.nope",
        '-target=terraform_data.many["zz"]')
-CHANGED = ("-target=terraform_data.c", "-target=terraform_data.c[1]", "-target=terraform_data.a", "-target=module.n",
+# `many` is a target too, or pravoc would keep many["y"] for c[0] (tests/runs/run_objects_in_use.py).
+CHANGED = ("-target=terraform_data.c", "-target=terraform_data.c[1] -target=terraform_data.many",
+           "-target=terraform_data.a", "-target=module.n",
            "-destroy -target=terraform_data.a", '-destroy -target=terraform_data.many["x"]',
            "-destroy -target=module.m.terraform_data.p", "-destroy -target=module.n", "-refresh-only -target=module.n")
 TERRAFORM = shutil.which("terraform")

@@ -4,7 +4,7 @@
 #include <unordered_map>
 #include <utility>
 
-#include <fmt/format.h>
+#include "runtime/exec/core/dependency_scope.h"
 
 namespace pravo::runtime {
 
@@ -156,31 +156,20 @@ bool Selection::includes_orphan(NodeIndex resource, const InstanceAddress& insta
   return resource != kNoNode ? includes(resource, instance) : names(instance);
 }
 
-// A state records what an object depends on without keys. In an instance of a module that means those beside it; of
-// other modules it may mean any instance.
 void Selection::follow_state(const State& state) {
   const bool up = has_targets();  // from a target to what depends on it; from an exclude to what it depends on
-  // By address with the keys of modules, and, behind a `*`, without them: all instances of the module together.
+  // By the names of dependency_scope.h.
   std::unordered_map<std::string, std::vector<std::string>> next;
   std::vector<std::string> todo;
   for (const StateResource* resource : state.address_order()) {
     const ResourceAddress& address = resource->address;
     const std::string own = address.to_string();
-    const std::string any = "*" + address.static_text();
+    const std::string any = in_any_instance(address.static_text());
     (up ? next[own] : next[any]).push_back(up ? any : own);
-    const std::string module = address.module->static_text();
-    const std::string inside = address.module->text();
     auto note = [&](const InstanceObject& object) {
       if (!object.dependencies) return;
       for (const Str& dependency : *object.dependencies) {
-        std::string_view text = dependency.view();
-        std::string_view local = text;
-        bool here = module.empty() || (text.starts_with(module) && text.substr(module.size()).starts_with('.'));
-        if (here && !module.empty()) local.remove_prefix(module.size() + 1);
-        here = here && !local.starts_with("module.");
-        std::string other = !here            ? fmt::format("*{}", text)
-                            : inside.empty() ? std::string(local)
-                                             : fmt::format("{}.{}", inside, local);
+        const std::string other = scoped_dependency(*address.module, dependency.view());
         (up ? next[other] : next[own]).push_back(up ? own : other);
       }
     };

@@ -85,6 +85,8 @@ void PlanWalk::find_orphans() {
       add_orphans(*resource, instance, reason);
     }
   }
+  if (leaves_dependents()) remove_orphans_in_use();
+  for (Orphan& orphan : std::exchange(proposed_orphans_, {})) start_deletion(std::move(orphan));
 }
 
 bool PlanWalk::is_selected(const InstanceAddress& recorded) {
@@ -116,6 +118,13 @@ void PlanWalk::add_orphans(const StateResource& resource, const StateInstance& i
 }
 
 void PlanWalk::add_orphan(Orphan orphan) {
+  if (leaves_dependents())
+    proposed_orphans_.push_back(std::move(orphan));
+  else
+    start_deletion(std::move(orphan));
+}
+
+void PlanWalk::start_deletion(Orphan orphan) {
   if (paths_) orphan.config = paths_->earlier_instance(orphan.address.resource);
   if (const NodeIndex n = declared_for(orphan.address.resource); involves_provider_keys(*orphan.object, n))
     orphan.config = provider_instance_of(orphan, n);
@@ -403,7 +412,7 @@ void PlanWalk::finish_prior() {
 void PlanWalk::verify() {
   PlanFacts facts;
   facts.object_count = object_count_;
-  facts.is_selected = [&](const InstanceAddress& where) { return is_selected(where); };
+  facts.is_selected = [&](const InstanceAddress& where) { return is_selected(where) && !postponed_.contains(where); };
   std::unordered_map<std::string_view, ModuleInstance*> modules;
   facts.is_configured = [&](const InstanceAddress& where) {
     for (auto m = static_cast<uint32_t>(modules.size()); m < interpreter_.module_count(); ++m)

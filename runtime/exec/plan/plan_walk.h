@@ -65,6 +65,13 @@ class PlanWalk : public Walk {
                                                       const std::vector<bool>& seen_keys) const;
   void report_unnamed(const TargetAddress& option, std::span<const InstanceAddress> instances);
 
+  // --- plan_in_use.cpp: a partial plan does not destroy, unasked, what the rest of the state depends on
+  bool leaves_dependents() const { return selection_.active() && options_.mode == PlanMode::Normal; }
+  bool is_targeted(const InstanceAddress& address) const {
+    return selection_.has_targets() && selection_.names(address);
+  }
+  void remove_orphans_in_use();
+
   // --- plan_provider_keys.cpp: providers with `for_each`
   // The provider instance of an instance's task, once provider_for() has given it.
   const ProviderConfig& provider_of(TaskId task);
@@ -138,6 +145,7 @@ class PlanWalk : public Walk {
   NodeIndex declared_for(const ResourceAddress& address) const;
   void add_orphans(const StateResource& resource, const StateInstance& instance, ActionReason reason);
   void add_orphan(Orphan orphan);
+  void start_deletion(Orphan orphan);
   static constexpr uint32_t kGenerates = 1;  // the row of a task of kind Other that is no deletion
   void plan_deletion(TaskId task);
   // Whether an object that is as it was recorded is told all the same: because it has moved, and nothing else will.
@@ -166,7 +174,9 @@ class PlanWalk : public Walk {
   std::unordered_map<std::string, std::vector<uint32_t>> imports_of_;  // by address without keys
   bool imported_ = false;                                              // what the options say
   std::vector<Generation> generations_;
-  std::deque<Orphan> orphans_;  // calls on other threads refer to its elements while it grows
+  std::vector<Orphan> proposed_orphans_;  // of a partial plan, until their dependents are known
+  std::set<InstanceAddress> postponed_;   // those whose current object stays
+  std::deque<Orphan> orphans_;            // calls on other threads refer to its elements while it grows
   // Changes of instances, to answer replace_triggered_by: index in plan_.changes by module instance, resource, row.
   std::vector<std::vector<std::vector<uint32_t>>> change_of_;
   std::vector<std::vector<const StateResource*>> state_of_;  // by module instance, resource
