@@ -3,8 +3,9 @@
 #include <algorithm>
 #include <map>
 #include <set>
-#include <unordered_set>
 #include <utility>
+
+#include "runtime/state/rename_dependencies.h"
 
 namespace pravo::runtime {
 
@@ -87,7 +88,7 @@ class Mover {
   }
 
   MoveRecord take_record() {
-    rename_dependencies();
+    rename_dependencies(state_, renamed_);
     return std::move(record_);
   }
 
@@ -131,9 +132,7 @@ class Mover {
     }
     std::string now = to.to_string();
     if (now != previous) record_.previous[std::move(now)] = std::move(previous);
-    std::string old_name = from.resource.static_text();
-    std::string new_name = to.resource.static_text();
-    if (old_name != new_name) renamed_.emplace_back(std::move(old_name), std::move(new_name));
+    renamed_.emplace(from.resource.static_text(), to.resource.static_text());
   }
 
   void move_whole(const ResourceAddress& from, const ResourceAddress& to) {
@@ -208,59 +207,9 @@ class Mover {
     note(from, to, provider);
   }
 
-  // Objects that depend on what moved depend on it under its new name. Where the old name still stands for something,
-  // on both.
-  void rename_dependencies() {
-    if (renamed_.empty()) return;
-    std::sort(renamed_.begin(), renamed_.end());
-    renamed_.erase(std::unique(renamed_.begin(), renamed_.end()), renamed_.end());
-    std::unordered_map<std::string, std::vector<std::string>> names;
-    for (auto& [from, to] : renamed_) names[from].push_back(to);
-    std::unordered_set<std::string> there;
-    state_.for_each([&](const StateResource& resource) {
-      std::string name = resource.address.static_text();
-      if (names.contains(name)) there.insert(std::move(name));
-    });
-    auto renew = [&](const std::vector<Str>& list) -> DependencyList {
-      std::set<std::string> out;
-      std::set<std::string> seen;
-      std::vector<std::string> todo;
-      for (const Str& name : list) todo.emplace_back(name.view());
-      bool changed = false;
-      while (!todo.empty()) {
-        std::string name = std::move(todo.back());
-        todo.pop_back();
-        if (!seen.insert(name).second) continue;
-        auto found = names.find(name);
-        if (found == names.end() || there.contains(name)) out.insert(name);
-        if (found == names.end()) continue;
-        changed = true;
-        todo.insert(todo.end(), found->second.begin(), found->second.end());
-      }
-      if (!changed) return nullptr;
-      std::vector<Str> sorted;
-      for (const std::string& name : out) sorted.emplace_back(name);
-      return std::make_shared<const std::vector<Str>>(std::move(sorted));
-    };
-    // Instances share their lists; each is held until the end, so that its address stays its own.
-    std::unordered_map<DependencyList, DependencyList> lists;
-    state_.for_each([&](StateResource& resource) {
-      auto update = [&](InstanceObject& object) {
-        if (!object.dependencies) return;
-        auto [at, fresh] = lists.try_emplace(object.dependencies);
-        if (fresh) at->second = renew(*at->first);
-        if (at->second) object.dependencies = at->second;
-      };
-      for (StateInstance& instance : resource.instances) {
-        if (instance.current) update(*instance.current);
-        for (auto& [key, object] : instance.deposed) update(object);
-      }
-    });
-  }
-
   State& state_;
   std::map<std::string, std::map<std::string, Module>> modules_;  // by static_text(), by text(): those with objects
-  std::vector<std::pair<std::string, std::string>> renamed_;      // resources without keys
+  ResourceRenames renamed_;
   MoveRecord record_;
 };
 

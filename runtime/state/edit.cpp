@@ -3,14 +3,13 @@
 #include <algorithm>
 #include <map>
 #include <set>
-#include <unordered_map>
-#include <unordered_set>
 
 #include <fmt/format.h>
 
 #include "ir/diagnostics/runtime.h"
 #include "ir/program/cue_addresses.h"
 #include "runtime/state/paths.h"
+#include "runtime/state/rename_dependencies.h"
 
 namespace pravo::runtime {
 
@@ -104,32 +103,6 @@ void forget(State& state, std::span<const InstanceAddress> instances) {
 
 namespace {
 
-// What moved, as dependencies name it.
-struct Touched {
-  std::unordered_set<std::string> resources;
-  std::vector<std::string> modules;  // with the dot behind them
-
-  bool holds(std::string_view dependency) const {
-    if (resources.contains(std::string(dependency))) return true;
-    return std::any_of(modules.begin(), modules.end(), [&](const std::string& m) { return dependency.starts_with(m); });
-  }
-};
-
-void drop_dependencies(State& state, const Touched& touched) {
-  // Instances of a resource share their lists; each is held until all are judged, so that its address stays its own.
-  std::unordered_map<DependencyList, bool> verdicts;
-  state.for_each([&](StateResource& resource) {
-    for (StateInstance& instance : resource.instances) {
-      if (!instance.current || !instance.current->dependencies) continue;
-      DependencyList& list = instance.current->dependencies;
-      auto [at, fresh] = verdicts.try_emplace(list, false);
-      if (fresh)
-        at->second = std::any_of(list->begin(), list->end(), [&](const Str& d) { return touched.holds(d.view()); });
-      if (at->second) list.reset();
-    }
-  });
-}
-
 class Move {
  public:
   Move(State& from, State& to, const StateAddress& source, const StateAddress& destination, Diagnostics& diags)
@@ -137,28 +110,28 @@ class Move {
 
   std::optional<std::vector<MovedObject>> run() {
     size_t errors = diags_.error_count();
-    Touched touched;
     switch (source_.kind) {
       case StateAddress::Kind::Module:
-        modules(touched);
+        modules();
         break;
       case StateAddress::Kind::Resource: {
         const StateResource* resource = from_.find(source_.resource);
         if (resource == nullptr || instances_of(from_, source_).empty()) {
           report_missing(from_, source_.to_string(), diags_);
         } else if (resource->find(InstanceKey::none()) != nullptr) {
-          instance(InstanceKey::none(), touched);
+          instance(InstanceKey::none());
         } else {
-          whole_resource(touched);
+          whole_resource();
         }
         break;
       }
       case StateAddress::Kind::Instance:
-        instance(source_.key, touched);
+        instance(source_.key);
         break;
     }
     if (diags_.error_count() > errors) return std::nullopt;
-    drop_dependencies(to_, touched);
+    rename_dependencies(to_, renames_);
+    if (&from_ != &to_) rename_in_source();
     return std::move(moved_);
   }
 
@@ -167,7 +140,16 @@ class Move {
     diags_.emit({}, diag::MoveRefused, source_.to_string(), destination_.to_string(), why);
   }
 
-  void modules(Touched& touched) {
+  // The dependents that stay behind may follow later, and then need the new names. Here such a name must not stand for
+  // another resource.
+  void rename_in_source() {
+    std::set<std::string> taken;
+    from_.for_each([&](const StateResource& resource) { taken.insert(resource.address.static_text()); });
+    std::erase_if(renames_, [&](const auto& rename) { return taken.contains(rename.second); });
+    rename_dependencies(from_, renames_);
+  }
+
+  void modules() {
     std::map<std::string, ModulePathRef> paths;
     std::vector<ResourceAddress> resources;
     for (const StateResource* resource : from_.address_order()) {
@@ -195,16 +177,13 @@ class Move {
     for (const ResourceAddress& address : resources) {
       taken.push_back(from_.take(address));
       taken.back()->address.module = renamed[address.module->text()];
+      renames_.emplace(address.static_text(), taken.back()->address.static_text());
     }
     for (std::unique_ptr<StateResource>& resource : taken) to_.put(std::move(resource));
     std::vector<const ModulePath*> sorted;
     for (const auto& [text, path] : paths) sorted.push_back(path.get());
     std::sort(sorted.begin(), sorted.end(), [](const ModulePath* a, const ModulePath* b) { return *a < *b; });
-    for (const ModulePath* path : sorted) {
-      moved_.push_back({path->text(), renamed[path->text()]->text()});
-      // Dependencies name no instances, so one instance of a module is not what they mean.
-      if (path->static_text() == path->text()) touched.modules.push_back(path->text() + ".");
-    }
+    for (const ModulePath* path : sorted) moved_.push_back({path->text(), renamed[path->text()]->text()});
   }
 
   // A type stays a type, a data source a data source.
@@ -223,7 +202,7 @@ class Move {
     return a.mode == b.mode && a.type == b.type;
   }
 
-  void whole_resource(Touched& touched) {
+  void whole_resource() {
     if (destination_.kind != StateAddress::Kind::Resource)
       return refuse(destination_.kind == StateAddress::Kind::Module
                         ? "a resource cannot be moved to a module address"
@@ -235,10 +214,10 @@ class Move {
     resource->address = destination_.resource;
     to_.put(std::move(resource));
     moved_.push_back({source_.to_string(), destination_.to_string()});
-    touched.resources.insert(source_.resource.static_text());
+    renames_.emplace(source_.resource.static_text(), destination_.resource.static_text());
   }
 
-  void instance(const InstanceKey& key, Touched& touched) {
+  void instance(const InstanceKey& key) {
     if (destination_.kind == StateAddress::Kind::Module)
       return refuse("a resource instance cannot be moved to a module address");
     InstanceAddress source{source_.resource, key};
@@ -260,7 +239,7 @@ class Move {
     slot = std::move(taken);
     from_.compact();
     moved_.push_back({source.to_string(), destination_.to_string()});
-    touched.resources.insert(source.resource.static_text());
+    renames_.emplace(source.resource.static_text(), destination.resource.static_text());
   }
 
   State& from_;
@@ -269,6 +248,7 @@ class Move {
   const StateAddress& destination_;
   Diagnostics& diags_;
   std::vector<MovedObject> moved_;
+  ResourceRenames renames_;
 };
 
 }  // namespace

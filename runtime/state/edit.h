@@ -34,7 +34,7 @@ struct MovedObject {
 // Moves what `source` names: a module with those in it, a resource, or an instance (a resource without count and
 // for_each is its only instance). `to` may be `from` itself. What moved, one entry a module, resource or instance;
 // nothing, after diagnostics, when it is refused, and then nothing has changed.
-// Objects that depend on what moved lose their dependencies, which the next apply records anew.
+// Recorded dependencies get the new addresses, in both states.
 std::optional<std::vector<MovedObject>> move_objects(State& from, State& to, const StateAddress& source,
                                                      const StateAddress& destination, Diagnostics& diags);
 

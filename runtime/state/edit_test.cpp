@@ -46,8 +46,11 @@ std::string move(State& state, const char* from, const char* to) {
   return diags.has_errors() ? std::string(diagnostic_id(diags.all().front().kind)) : "";
 }
 
-bool depends(const State& state, const char* address) {
-  return state.find(*InstanceAddress::parse(address))->current->dependencies != nullptr;
+List dependencies(const State& state, const char* address) {
+  List out;
+  if (const DependencyList& list = state.find(*InstanceAddress::parse(address))->current->dependencies)
+    for (const Str& name : *list) out.emplace_back(name.view());
+  return out;
 }
 
 }  // namespace
@@ -118,21 +121,24 @@ TEST_CASE("a refused move changes nothing") {
   CHECK(names(state) == before);
 }
 
-TEST_CASE("who depends on what moved loses its dependencies") {
+TEST_CASE("dependencies follow what moves") {
   State state = state_of({{"t.a", ""},
                           {"t.b", "t.a"},
                           {"t.c", "t.other"},
                           {"module.m[0].t.a", ""},
                           {"module.m[0].t.b", "module.m.t.a"},
+                          {"module.m[1].t.a", ""},
                           {"module.m[1].t.b", "module.m.t.a"}});
   CHECK(move(state, "t.a", "t.z") == "");
-  CHECK_FALSE(depends(state, "t.b"));
-  CHECK(depends(state, "t.c"));
-  // A whole instance of a module is not what a dependency without keys names.
+  CHECK(dependencies(state, "t.b") == List{"t.z"});
+  CHECK(dependencies(state, "t.c") == List{"t.other"});
   CHECK(move(state, "module.m[0]", "module.m[2]") == "");
-  CHECK(depends(state, "module.m[1].t.b"));
-  CHECK(move(state, "module.m[2].t.a", "module.m[2].t.z") == "");
-  CHECK_FALSE(depends(state, "module.m[1].t.b"));
+  CHECK(dependencies(state, "module.m[2].t.b") == List{"module.m.t.a"});
+  // The old name still stands for an object in the other instance.
+  CHECK(move(state, "module.m[2]", "module.n") == "");
+  CHECK(dependencies(state, "module.n.t.b") == List{"module.m.t.a", "module.n.t.a"});
+  CHECK(move(state, "t.z", "t.b[0]") == "");
+  CHECK(dependencies(state, "t.b").empty());
 }
 
 TEST_CASE("a state between two others moves its provider along, and nothing else") {

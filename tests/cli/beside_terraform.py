@@ -41,7 +41,7 @@ def skip_without_terraform(what):
     return True
 
 
-def state_of(path):
+def state_of(path, ignored=()):
     """A state as data, without what says who wrote it. (Terraform sorts instances only of one kind of keys.)"""
     text = path.read_text() if path.exists() else ""
     if not text:
@@ -51,6 +51,8 @@ def state_of(path):
     for resource in state["resources"]:
         resource["instances"].sort(key=lambda instance: json.dumps(instance.get("index_key")))
         for instance in resource["instances"]:
+            for field in ignored:
+                instance.pop(field, None)
             # Terraform records this version even without an identity (docs/reference/deviations.md).
             if "identity" not in instance:
                 instance.pop("identity_schema_version", None)
@@ -66,8 +68,10 @@ def shown(answer):
 class Pair:
     """`source` is copied twice. Each step runs in both, and has to leave the same behind."""
 
-    def __init__(self, root, name, source):
+    def __init__(self, root, name, source, ignored=()):
+        """`ignored`: fields of instances that the states may differ in."""
         self.name = name
+        self.ignored = ignored
         self.directories = {}
         self.tools = (PRAVOC, TERRAFORM)
         for tool in self.tools:
@@ -90,7 +94,7 @@ class Pair:
         expect(f"{what}: the same exit code", ours.returncode == theirs.returncode, told)
         if output and ours.returncode == 0 == theirs.returncode:
             expect(f"{what}: the same output", shown(ours) == shown(theirs), told)
-        states = [state_of(directory / state) for directory in self.directories.values()]
+        states = [state_of(directory / state, self.ignored) for directory in self.directories.values()]
         expect(f"{what}: the same state", states[0] == states[1],
                told + "\n" + "\n".join(json.dumps(s, indent=1)[:6000] for s in states))
         return ours

@@ -362,7 +362,8 @@ def beside_terraform(root, source):
                       ["terraform_data.counted", "terraform_data.nope"], ["data.terraform_remote_state.r"],
                       ["-lock=false", 'terraform_data.keyed["a\\"b"]'], ["module.cnt.terraform_data.in"], ["bad"]):
         p.step("state", "rm", *arguments)
-    p = Pair(root, "moving", source)
+    # Terraform erases the dependencies that pravoc renames (tests/runs/run_state_moves.py).
+    p = Pair(root, "moving", source, ignored=["dependencies"])
     for arguments, output in (
             (["terraform_data.single", "terraform_data.renamed"], True),
             (["terraform_data.renamed", "module.one.terraform_data.renamed"], True),
