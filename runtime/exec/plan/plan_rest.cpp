@@ -185,17 +185,6 @@ void PlanWalk::plan_deletion(TaskId id) {
     return;
   }
   NodeIndex n = graph_.find(orphan.address.resource.static_text());
-  const bool goes = options_.mode != PlanMode::RefreshOnly;
-  const NodeIndex declared = declared_for(orphan.address.resource);
-  const bool cleans_up = context_.test != nullptr && options_.mode == PlanMode::Destroy;
-  if (goes && !cleans_up && declared != kNoNode && graph_.info(declared).prevent_destroy && orphan.deposed.empty()) {
-    InstanceChange change;
-    change.address = orphan.address;
-    change.action = Action::Delete;
-    change.reason = orphan.reason;
-    report_protected(graph_.info(declared), change);
-    return;
-  }
   bool failed = false;
   provider::Provider* provider = provider_for(id, {config, false}, failed);
   if (provider == nullptr) return;
@@ -268,6 +257,10 @@ void PlanWalk::plan_deletion(TaskId id) {
         change.before_identity = output->refreshed.identity.value;
         change.planned_private = std::move(output->planned_private);
         change.schema_version = type->version;
+        const NodeIndex declared = declared_for(o.address.resource);
+        const bool cleans_up = context_.test != nullptr && options_.mode == PlanMode::Destroy;
+        if (!cleans_up && declared != kNoNode && graph_.info(declared).prevent_destroy && o.deposed.empty())
+          report_protected(graph_.info(declared), change);
         plan_.changes.push_back(std::move(change));
       });
 }

@@ -313,6 +313,8 @@ void PlanWalk::planned(TaskId id, const InstanceAddress& where, const StateInsta
     change.computed = computed_attributes(block, config, change.after);
   if (info.prevent_destroy && is_replace(change.action)) {
     report_protected(info, change);
+    // The plan has failed and cannot be applied, but it shows what forces the replacement.
+    plan_.changes.push_back(std::move(change));
     return fail_row(module, task.item, task.row);
   }
 
