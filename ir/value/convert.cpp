@@ -118,6 +118,10 @@ class Converter {
     }
     if (has_exact_type(v, to)) return v;
     if (v.is_null() || v.is_unknown()) return run_absent(v, to);
+    // A collection that has every optional attribute already, as after an earlier conversion, is not copied.
+    if (to.is_collection() && to.has_optional() && !to.has_dynamic() && !any(v.deep_marks()) &&
+        has_exact_type(v, to.without_optional()))
+      return v;
     switch (to.kind()) {
       case TypeKind::Bool:
       case TypeKind::Number:

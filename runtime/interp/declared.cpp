@@ -73,7 +73,8 @@ void Interpreter::Machine::step_variable() {
     }
   }
   if (not_nullable && given->is_null() && !is_default) return refuse("it must not be null");
-  Result<Value> converted = convert_with_defaults(*given, info.type);
+  const ModuleCallInfo* called_by = module.parent == nullptr ? nullptr : &module.parent->body().calls[module.call];
+  Result<Value> converted = conversions_.convert(called_by, info, *given);
   if (!converted.ok()) return refuse(converted.error().text());
   types_.redact(*converted, *given);
   // What the type has no place for is gone, and its marks with it.

@@ -8,6 +8,7 @@
 #include <llvm/ADT/SmallVector.h>
 
 #include "runtime/interp/call_memo.h"
+#include "runtime/interp/conversion_memo.h"
 #include "runtime/interp/interpreter.h"
 #include "runtime/interp/type_redactor.h"
 #include "runtime/support/diagnose.h"
@@ -243,6 +244,7 @@ class Interpreter::Machine {
   std::vector<Activation> stack_;
   Frame frame_;
   CallMemo calls_;
+  ConversionMemo conversions_;
   TypeRedactor types_;
 };
 

@@ -68,8 +68,36 @@ def replace(n):
             lines(n, "-replace=terraform_data.r[#]").split(), f"{n} to destroy")
 
 
+def map_for_each_instance(n, attribute, argument="var.services", wrap="{}", step=""):
+    kind = f"map(object({{ port = number, replicas = {attribute} }}))"
+    services = {f"s{i}": {"port": i, "replicas": 1} for i in range(n)}
+    return ({"main.tf": f'variable "services" {{ type = {kind} }}\n'
+             + called(f"for_each = var.services\n name = each.key\n peers = {argument}"),
+             "m/main.tf": f'variable "name" {{}}\nvariable "peers" {{ type = {wrap.format(kind)} }}\n'
+             f'resource "terraform_data" "r" {{ input = var.peers{step}[var.name].port }}\n',
+             "terraform.tfvars.json": json.dumps({"services": services})}, [], f"{n} to add")
+
+
+def optional_map(n):
+    return map_for_each_instance(n, "optional(number)")
+
+
+def map_with_defaults(n):
+    return map_for_each_instance(n, "optional(number, 2)")
+
+
+def object_as_map(n):
+    return map_for_each_instance(n, "number", "{ for name, service in var.services : name => service }")
+
+
+def optional_map_in_an_object(n):
+    return map_for_each_instance(n, "optional(number)", "{ own = each.key, all = var.services }",
+                                 "object({{ own = string, all = {} }})", ".all")
+
+
 CASES = [
     target_file, target_file_of_missing_keys, exclude_file_of_modules, destroy_of_many_resources, replace,
+    optional_map, map_with_defaults, object_as_map, optional_map_in_an_object,
 ]
 
 
