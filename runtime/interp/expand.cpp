@@ -153,14 +153,13 @@ void Interpreter::Machine::step_expand() {
   const Value& v = value(module, operand, 0);
   // Only imports go through lists: what neither a resource nor a call repeats.
   const bool list = v.kind() == ValueKind::List || v.kind() == ValueKind::Tuple;
-  const bool import = list && !body.imports.empty() && !header_of_expand(body, id).range.valid();
+  const BodyLayout::Repeated repeated = module.layout->repeated(id);
+  const bool makes_instances = repeated.resource != kNoIndex || repeated.call != kNoIndex;
+  const bool import = list && !makes_instances && std::ranges::count(body.providers, id, &ProviderInfo::expand) == 0;
   const bool enabled = is_enabled_switch(body, id);
   Expansion expansion = enabled ? enabled_domain(v) : count ? count_domain(v) : for_each_domain(v, import);
   if (expansion.refused.empty()) {
-    const BodyLayout::Repeated repeated = module.layout->repeated(id);
     const ModuleId target = repeated.call == kNoIndex ? ModuleId() : body.calls[repeated.call].target;
-    // An `import` block makes no instances of its own.
-    const bool makes_instances = repeated.resource != kNoIndex || repeated.call != kNoIndex;
     if (makes_instances && !in_.instance_budget_.take(in_.program_, expansion.domain.rows, target))
       expansion =
           refusal(fmt::format("more than {} resource and module instances in total", InstanceBudget::kMaxInstances));

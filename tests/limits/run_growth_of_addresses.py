@@ -95,9 +95,38 @@ def optional_map_in_an_object(n):
                                  "object({{ own = string, all = {} }})", ".all")
 
 
+def imports(count, target):
+    return lines(count, f'import {{\n to = {target}\n id = "i#"\n}}')
+
+
+def imports_of_instances(n):
+    return {"main.tf": counted(n) + imports(n, "terraform_data.r[#]")}, [], f"{n} to import"
+
+
+def imports_into_modules(n):
+    return ({"main.tf": called(f"count = {n}") + imports(n, "module.m[#].terraform_data.r"), "m/main.tf": ONE}, [],
+            f"{n} to import")
+
+
+def imports_of_resources(n):
+    return ({"main.tf": lines(n, 'resource "terraform_data" "r#" {}') + imports(n, "terraform_data.r#")}, [],
+            f"{n} to import")
+
+
+def imports_with_for_each(n):
+    block = "import {\n for_each = [2 * #, 2 * # + 1]\n to = terraform_data.r[each.value]\n id = each.key\n}"
+    return {"main.tf": counted(n) + lines(n // 2, block)}, [], f"{n} to import"
+
+
+def one_import_with_for_each(n):
+    block = f"import {{\n for_each = {list(range(n))}\n to = terraform_data.r[each.key]\n id = each.value\n}}\n"
+    return {"main.tf": counted(n) + block}, [], f"{n} to import"
+
+
 CASES = [
     target_file, target_file_of_missing_keys, exclude_file_of_modules, destroy_of_many_resources, replace,
     optional_map, map_with_defaults, object_as_map, optional_map_in_an_object,
+    imports_of_instances, imports_into_modules, imports_of_resources, imports_with_for_each, one_import_with_for_each,
 ]
 
 

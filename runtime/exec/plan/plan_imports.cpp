@@ -64,7 +64,7 @@ void PlanWalk::find_imports() {
   const ModuleBody& root = context_.program.body(ModuleId(0));
   for (size_t i = 0; i < root.imports.size(); ++i) {
     const ImportTarget& target = context_.refactorings->imports[i];
-    imports_of_[paths_ ? target.to : without_keys(target.to)].push_back(static_cast<uint32_t>(i));
+    imports_of_[paths_ ? target.to : without_keys(target.to)].blocks.push_back(static_cast<uint32_t>(i));
     imports_.push_back({&target, root.imports[i].id, root.imports[i].range, {}, false});
   }
 }
@@ -137,20 +137,25 @@ bool PlanWalk::import_key(TaskId task, const InstanceAddress& where, const std::
   if (imports_.empty()) return true;
   auto found = imports_of_.find(where.resource.static_text());
   if (found == imports_of_.end()) return true;
+  ImportsOfResource& imports = found->second;
+  for (; imports.indexed < imports.blocks.size(); ++imports.indexed) {
+    const uint32_t index = imports.blocks[imports.indexed];
+    if (!find_import_targets(task, imports_[index], failed)) return false;
+    for (const auto& [target, row] : imports_[index].targets) imports.by_target[target].push_back(index);
+  }
   const std::string text = where.to_string();
+  const auto blocks = imports.by_target.find(text);
+  if (blocks == imports.by_target.end()) return true;
   const Import* by = nullptr;
-  for (uint32_t index : found->second) {
-    Import& import = imports_[index];
-    if (!find_import_targets(task, import, failed)) return false;
-    auto target = import.targets.find(text);
-    if (target == import.targets.end()) continue;
+  for (const uint32_t index : blocks->second) {
+    const Import& import = imports_[index];
     if (by != nullptr) {
       failed = true;
       diags_.emit(import.range, diag::ImportTwice, text).note(by->range, "the other import is here").address(text);
       return false;
     }
     by = &import;
-    if (!read_import_key(task, import, target->second, text, key, failed)) return false;
+    if (!read_import_key(task, import, import.targets.at(text), text, key, failed)) return false;
     failed = !fit_identity(import, where, provider, key);
     if (failed) return false;
   }

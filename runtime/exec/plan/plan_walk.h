@@ -112,6 +112,11 @@ class PlanWalk : public Walk {
     std::unordered_map<std::string, uint32_t> targets;  // by address: the row of its `for_each`
     bool known = false;
   };
+  struct ImportsOfResource {
+    std::vector<uint32_t> blocks;  // indexes in imports_
+    size_t indexed = 0;            // how many of them are in by_target
+    std::unordered_map<std::string, std::vector<uint32_t>> by_target;
+  };
   void find_imports();
   bool is_there(TaskId task, const Evaluated& value, bool& failed);
   bool find_import_targets(TaskId task, Import& import, bool& failed);
@@ -171,8 +176,8 @@ class PlanWalk : public Walk {
   MoveRecord moved_;
   std::optional<PathChanges> paths_;  // of a specification
   std::vector<Import> imports_;
-  std::unordered_map<std::string, std::vector<uint32_t>> imports_of_;  // by address without keys
-  bool imported_ = false;                                              // what the options say
+  std::unordered_map<std::string, ImportsOfResource> imports_of_;  // by address without keys
+  bool imported_ = false;                                          // what the options say
   std::vector<Generation> generations_;
   std::vector<Orphan> proposed_orphans_;  // of a partial plan, until their dependents are known
   std::set<InstanceAddress> postponed_;   // those whose current object stays
