@@ -1,6 +1,7 @@
 #include "passes/order/statement.h"
 
 #include <algorithm>
+#include <map>
 #include <queue>
 #include <set>
 #include <unordered_map>
@@ -136,36 +137,56 @@ namespace {
 class EndIndex {
  public:
   void add(const MoveEnd& end, uint32_t statement) {
-    // A key that is left open may be any.
-    bool open = end.is_resource && !end.key;
-    for (const MoveEnd::Step& step : end.modules) open |= !step.key;
-    Bucket& bucket = buckets_[end.static_text()];
-    (open ? bucket.open : bucket.exact[end.text()]).push_back(statement);
+    Keys keys = keys_of(end);
+    Group& group = groups_[end.static_text()][given(keys)];
+    group.ends.emplace_back(std::move(keys), statement);
+    group.by_common_keys.clear();
   }
 
-  // The statements with an end that may meet this one.
+  // The statements with an end that may meet this one: both have the same keys wherever both have one.
   template <class F>
   void each(const MoveEnd& end, F&& visit) const {
-    auto found = buckets_.find(end.static_text());
-    if (found == buckets_.end()) return;
-    const Bucket& bucket = found->second;
-    for (uint32_t statement : bucket.open) visit(statement);
-    bool open = end.is_resource && !end.key;
-    for (const MoveEnd::Step& step : end.modules) open |= !step.key;
-    if (open) {
-      for (const auto& [text, statements] : bucket.exact)
-        for (uint32_t statement : statements) visit(statement);
-    } else if (auto exact = bucket.exact.find(end.text()); exact != bucket.exact.end()) {
-      for (uint32_t statement : exact->second) visit(statement);
+    const auto found = groups_.find(end.static_text());
+    if (found == groups_.end()) return;
+    const Keys keys = keys_of(end);
+    for (const auto& [positions, group] : found->second) {
+      const Keys wanted = only(keys, positions);
+      const auto [index, added] = group.by_common_keys.try_emplace(given(wanted));
+      if (added)
+        for (const auto& [other, statement] : group.ends) index->second[only(other, index->first)].push_back(statement);
+      if (const auto same = index->second.find(wanted); same != index->second.end())
+        for (const uint32_t statement : same->second) visit(statement);
     }
   }
 
  private:
-  struct Bucket {
-    std::vector<uint32_t> open;
-    std::unordered_map<std::string, std::vector<uint32_t>> exact;
+  using Keys = std::vector<std::optional<InstanceKey>>;  // by step; one that is left open may be any
+  using Positions = std::vector<bool>;
+  // The ends that have keys at the same positions.
+  struct Group {
+    std::vector<std::pair<Keys, uint32_t>> ends;
+    mutable std::map<Positions, std::map<Keys, std::vector<uint32_t>>> by_common_keys;  // made on demand
   };
-  std::unordered_map<std::string, Bucket> buckets_;
+
+  static Keys keys_of(const MoveEnd& end) {
+    Keys keys;
+    for (const MoveEnd::Step& step : end.modules) keys.push_back(step.key);
+    if (end.is_resource) keys.push_back(end.key);
+    return keys;
+  }
+  static Positions given(const Keys& keys) {
+    Positions positions;
+    for (const std::optional<InstanceKey>& key : keys) positions.push_back(key.has_value());
+    return positions;
+  }
+  static Keys only(Keys keys, const Positions& positions) {
+    keys.resize(positions.size());
+    for (size_t i = 0; i < keys.size(); ++i)
+      if (!positions[i]) keys[i].reset();
+    return keys;
+  }
+
+  std::unordered_map<std::string, std::map<Positions, Group>> groups_;  // by address without keys
 };
 
 // Whether `second` expects what `first` has done.

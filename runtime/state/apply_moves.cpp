@@ -68,6 +68,10 @@ class Mover {
     passes::MoveEnd around = statement.from;
     around.is_resource = false;
     const std::string text = around.static_text();
+    // The instances that the statement can mean begin with its keys, up to the first one that it leaves open.
+    const auto open = std::ranges::find_if(around.modules, [](const passes::MoveEnd::Step& step) { return !step.key; });
+    around.modules.erase(open, around.modules.end());
+    const std::string prefix = around.text();
     std::vector<ModulePathRef> found;
     for (auto at = modules_.lower_bound(text); at != modules_.end(); ++at) {
       const std::string& other = at->first;
@@ -75,8 +79,9 @@ class Mover {
         if (!inside || !other.starts_with(text)) break;
         continue;  // module.ab behind module.a
       }
-      for (const auto& [name, module] : at->second)
-        if (statement.from.holds(*module.path)) found.push_back(module.path);
+      for (auto module = at->second.lower_bound(prefix);
+           module != at->second.end() && module->first.starts_with(prefix); ++module)
+        if (statement.from.holds(*module->second.path)) found.push_back(module->second.path);
     }
     for (const ModulePathRef& module : found) {
       auto destination = std::make_shared<const ModulePath>(moved_path(*module, statement));
@@ -88,6 +93,7 @@ class Mover {
   }
 
   MoveRecord take_record() {
+    while (!opened_.empty()) close(opened_.begin()->first);
     rename_dependencies(state_, renamed_);
     return std::move(record_);
   }
@@ -97,6 +103,22 @@ class Mover {
     ModulePathRef path;
     std::set<std::string> resources;  // local_text()
   };
+
+  // A resource has its instances in a sorted vector, where each insertion shifts the rest. While single instances
+  // move, they are kept in a map instead.
+  using Instances = std::map<InstanceKey, StateInstance>;
+  Instances& instances_of(StateResource& resource) {
+    const auto [entry, added] = opened_.try_emplace(&resource);
+    if (!added) return entry->second;
+    for (StateInstance& instance : std::exchange(resource.instances, {}))
+      if (const InstanceKey key = instance.key; !instance.empty()) entry->second.emplace(key, std::move(instance));
+    resource.emptied = 0;
+    return entry->second;
+  }
+  void close(StateResource* resource) {
+    if (auto opened = opened_.extract(resource))
+      for (auto& [key, instance] : opened.mapped()) resource->instances.push_back(std::move(instance));
+  }
 
   void enter(const ResourceAddress& address) {
     Module& module = modules_[address.module->static_text()][address.module->text()];
@@ -137,6 +159,8 @@ class Mover {
 
   void move_whole(const ResourceAddress& from, const ResourceAddress& to) {
     leave(from);
+    close(state_.find(from));
+    close(state_.find(to));
     std::unique_ptr<StateResource> resource = state_.take(from);
     resource->address = to;
     for (const StateInstance& instance : resource->instances)
@@ -184,31 +208,33 @@ class Mover {
 
   void move_instance(const InstanceAddress& from, const InstanceAddress& to) {
     StateResource* resource = state_.find(from.resource);
-    StateInstance* instance = resource == nullptr ? nullptr : resource->find(from.key);
-    if (instance == nullptr || instance->empty()) return;
-    if (const StateInstance* there = state_.find(to); there != nullptr && !there->empty()) {
+    if (resource == nullptr || !instances_of(*resource).contains(from.key)) return;
+    if (StateResource* there = state_.find(to.resource); there != nullptr && instances_of(*there).contains(to.key)) {
       record_.blocked.push_back({from.to_string(), to.to_string()});
       return;
     }
-    // The emptied entry keeps its key: it stays in a sorted vector until prune() removes it.
-    StateInstance taken{to.key, std::move(instance->current), std::exchange(instance->deposed, {})};
-    instance->current.reset();
+    StateInstance taken = std::move(instances_of(*resource).extract(from.key).mapped());
+    taken.key = to.key;
     const std::string provider = resource->provider;
-    state_.prune(from);
-    if (state_.find(from.resource) == nullptr) leave(from.resource);
+    if (instances_of(*resource).empty()) {
+      close(resource);
+      state_.remove(from.resource);
+      leave(from.resource);
+    }
     StateResource& destination = state_.get(to.resource, provider);
     // A key of one provider block means nothing in another.
     if (destination.provider != provider) {
       if (taken.current) taken.current->provider_key = {};
       for (auto& [key, object] : taken.deposed) object.provider_key = {};
     }
-    destination.get(to.key) = std::move(taken);
+    instances_of(destination).emplace(to.key, std::move(taken));
     enter(to.resource);
     note(from, to, provider);
   }
 
   State& state_;
   std::map<std::string, std::map<std::string, Module>> modules_;  // by static_text(), by text(): those with objects
+  std::unordered_map<StateResource*, Instances> opened_;
   ResourceRenames renamed_;
   MoveRecord record_;
 };

@@ -123,10 +123,46 @@ def one_import_with_for_each(n):
     return {"main.tf": counted(n) + block}, [], f"{n} to import"
 
 
+def moves(count, source, destination):
+    return lines(count, f"moved {{\n from = {source}\n to = {destination}\n}}")
+
+
+def each_of(count):
+    return f"for_each = toset({json.dumps([f'k{i}' for i in range(count)])})"
+
+
+def moves_of_instances_in_a_module(n):
+    source = (f'resource "terraform_data" "r" {{ {each_of(n)} }}\n'
+              + moves(n, "terraform_data.r[#]", 'terraform_data.r["k#"]'))
+    return ({"main.tf": called(""), "m/main.tf": source, "terraform.tfstate": state(("module.m", "r", range(n)))}, [],
+            "0 to add")
+
+
+def moves_of_modules(n):
+    return ({"main.tf": called(each_of(n)) + moves(n, "module.m[#]", 'module.m["k#"]'), "m/main.tf": ONE,
+             "terraform.tfstate": state(*((f"module.m[{i}]", "r", [None]) for i in range(n)))}, [], "0 to add")
+
+
+def moves_of_resources_into_modules(n):
+    return ({"main.tf": called(f"count = {n}") + moves(n, "terraform_data.r#", "module.m[#].terraform_data.r"),
+             "m/main.tf": ONE, "terraform.tfstate": state(*(("", f"r{i}", [None]) for i in range(n)))}, [], "0 to add")
+
+
+def renames(n):
+    source = lines(n, 'resource "terraform_data" "s#" {}') + moves(n, "terraform_data.r#", "terraform_data.s#")
+    return ({"main.tf": source, "terraform.tfstate": state(*(("", f"r{i}", [None]) for i in range(n)))}, [], "0 to add")
+
+
+def removed(n):
+    return ({"main.tf": lines(n, "removed {\n from = terraform_data.r#\n lifecycle { destroy = true }\n}"),
+             "terraform.tfstate": state(*(("", f"r{i}", [None]) for i in range(n)))}, [], f"{n} to destroy")
+
+
 CASES = [
     target_file, target_file_of_missing_keys, exclude_file_of_modules, destroy_of_many_resources, replace,
     optional_map, map_with_defaults, object_as_map, optional_map_in_an_object,
     imports_of_instances, imports_into_modules, imports_of_resources, imports_with_for_each, one_import_with_for_each,
+    moves_of_instances_in_a_module, moves_of_modules, moves_of_resources_into_modules, renames, removed,
 ]
 
 

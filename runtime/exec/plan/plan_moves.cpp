@@ -75,16 +75,17 @@ bool PlanWalk::check_selected_moves() {
 void PlanWalk::check_moved_away() {
   if (moves_.empty() || options_.mode == PlanMode::Destroy) return;
   std::unordered_map<std::string, ModuleInstance*> modules;
+  std::unordered_map<uint32_t, std::vector<const ModuleInstance*>> instances_of;  // by static module
   for (size_t m = 0; m < interpreter_.module_count(); ++m) {
     ModuleInstance& module = interpreter_.module(static_cast<uint32_t>(m));
     modules.emplace(module.path->text(), &module);
+    instances_of[module.static_module].push_back(&module);
   }
   for (const passes::MoveStatement& statement : moves_) {
     const passes::MoveEnd& from = statement.from;
     // The module with the block may have many instances; one that still has the object is enough.
-    const bool there = std::any_of(modules.begin(), modules.end(), [&](const auto& scope) {
-      if (scope.second->static_module != statement.module) return false;
-      std::vector<ModulePath::Step> steps = scope.second->path->steps();
+    const bool there = std::ranges::any_of(instances_of[statement.module], [&](const ModuleInstance* scope) {
+      std::vector<ModulePath::Step> steps = scope->path->steps();
       const size_t around = from.modules.size() - (from.is_resource ? 0 : 1);
       for (size_t i = statement.depth; i < around; ++i) steps.push_back({from.modules[i].name, *from.modules[i].key});
       auto found = modules.find(ModulePath(steps).text());
@@ -109,18 +110,12 @@ bool PlanWalk::declares_call(const ModuleInstance& module, std::string_view name
 // A resource, or the instance of it that `end` names.
 bool PlanWalk::declares(ModuleInstance& module, const passes::MoveEnd& end) {
   if (paths_) return graph_.find(end.name) != kNoNode;
-  const std::vector<ResourceInfo>& resources = module.body().resources;
-  for (uint32_t r = 0; r < resources.size(); ++r) {
-    const ResourceInfo& info = resources[r];
-    if (info.mode != end.mode || context_.program.text(info.type) != end.type ||
-        context_.program.text(info.name) != end.name)
-      continue;
-    if (!end.key) return true;
-    const Group& instances = instances_.group(module, r);
-    for (uint32_t row = 0; row < instances.rows.size(); ++row)
-      if (interpreter_.key_of(module, info.expand, row) == *end.key) return true;
-  }
-  return false;
+  const NodeIndex n = graph_.find(end.static_text());
+  if (n == kNoNode || !end.key) return n != kNoNode;
+  const size_t rows = instances_.group(module, graph_[n].resource).rows.size();
+  const InstId expand = graph_.info(n).expand;
+  if (rows == 0 || !expand.valid()) return rows > 0 && end.key->is_none();
+  return module.domains[module.layout->domain_of_expand(expand)].domain.find(*end.key) < rows;
 }
 
 // The address that the state had an object at before this run; empty where it has not moved.
