@@ -228,7 +228,7 @@ PlanResult make_plan(const RunContext& context, provider::Registry& providers, c
   record_variables(context, plan);
   Diagnostics found;
   PlanWalk walk(context, providers, found, options, plan);
-  result.interrupted = !walk.make();
+  result.interrupted = !walk.make() || context.stopping();
   if (!result.interrupted && !found.has_errors()) report_action_cycles(plan, *context.order, found);
   builtin::withhold_credentials(plan);
   if (options.import) {

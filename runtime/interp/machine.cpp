@@ -55,7 +55,7 @@ Evaluated Interpreter::Machine::run(ModuleInstance& module, InstId inst, uint32_
       abandon();
       break;
     }
-    step();
+    if (!step()) return give_up();
   }
   if (found.state == Slot::State::Empty) found = demand(module, inst, row);
   Evaluated out;
@@ -69,6 +69,17 @@ Evaluated Interpreter::Machine::run(ModuleInstance& module, InstId inst, uint32_
 // Leaves every value that is being computed for a later attempt.
 void Interpreter::Machine::abandon() {
   while (!stack_.empty()) finish_pending();
+}
+
+// No slot keeps the fault, so no `try` can catch it.
+Evaluated Interpreter::Machine::give_up() {
+  if (interrupted_ == kNoIndex) {
+    const Activation& a = stack_.back();
+    interrupted_ = add_fault(make_diagnostic(a.module->body().range(a.inst), a.module->path->text(),
+                                             diag::EvaluationFailed, "the evaluation was interrupted"));
+  }
+  abandon();
+  return {Slot::State::Fault, Value(), interrupted_};
 }
 
 std::unique_ptr<Slot[]> Interpreter::Machine::new_row(const BodyLayout& layout, DomainIndex domain) {
@@ -242,8 +253,16 @@ void Interpreter::Machine::wait_for(uint32_t what) {
 
 // --- steps, by kind of instruction
 
-void Interpreter::Machine::step() {
-  EvalHost::Budget budget(in_.host_);
+bool Interpreter::Machine::step() {
+  const EvalHost::Budget budget(in_.host_);
+  interruption_.begin_step();
+  if (interruption_.cuts_step()) return false;
+  dispatch();
+  interruption_.end_step();
+  return true;
+}
+
+void Interpreter::Machine::dispatch() {
   const Activation& a = stack_.back();
   const Inst& inst = a.module->body().inst(a.inst);
   switch (inst.kind) {
@@ -355,6 +374,7 @@ void Interpreter::Machine::step_operands() {
   if (inst.kind != OpKind::Key && inst.kind != OpKind::Each)
     for (uint32_t i = 0; i < count; ++i) values.push_back(&value(*a.module, InstId(operands[i]), a.row));
   Result<Value> result = compute({*a.module, a.row, a.inst, inst, values});
+  if (interruption_.cuts_step()) return;
   const bool ready = result.ok();
   finish(std::move(result));
   if (ready && !inst.domain.valid()) release_operands(a);
@@ -529,6 +549,7 @@ void Interpreter::Machine::step_regions() {
   Slot result = run_owner(frame_, id);
   frame_.spared.clear();
   frame_.registers.clear();
+  if (interruption_.cuts_step()) return;
   switch (result.state) {
     case Slot::State::Ready:
       finish_ready(std::move(result.value));

@@ -10,6 +10,7 @@
 #include "runtime/interp/call_memo.h"
 #include "runtime/interp/conversion_memo.h"
 #include "runtime/interp/interpreter.h"
+#include "runtime/interp/interruption.h"
 #include "runtime/interp/type_redactor.h"
 #include "runtime/support/diagnose.h"
 
@@ -101,7 +102,10 @@ class Interpreter::Machine {
     return rows[row][column];
   }
   static std::unique_ptr<Slot[]> new_row(const BodyLayout& layout, DomainIndex domain);
-  void step();
+  // False: the run was interrupted, and no step was taken.
+  bool step();
+  void dispatch();
+  Evaluated give_up();
   Found activate(const Activation& a, Slot::State& state, uint32_t detail);
   Found demand(ModuleInstance& module, InstId inst, uint32_t row);
   Found demand_rows(ModuleInstance& module, InstId base);
@@ -182,9 +186,8 @@ class Interpreter::Machine {
 
   // --- regions.cpp
   // Whether a loop may run its region once more.
-  bool spend(const Region& region) const {
-    const bool stopped = in_.options_.stop != nullptr && in_.options_.stop->load(std::memory_order_relaxed) > 0;
-    return !stopped && in_.host_.spend(region.end.index - region.begin.index);
+  bool spend(const Region& region) {
+    return !interruption_.cuts_step() && in_.host_.spend(region.end.index - region.begin.index);
   }
   Slot run_owner(Frame& frame, InstId owner);
   void run_all(Frame& frame, std::span<const InstId> insts);
@@ -240,6 +243,9 @@ class Interpreter::Machine {
   }
 
   Interpreter& in_;
+  Interruption interruption_{in_.options_.stop, in_.host_};
+  // Shared by all evaluations that an interrupt ends, so it is reported once.
+  FaultIndex interrupted_ = kNoIndex;
   bool opens_ = false;  // the program has ephemeral resources
   std::vector<Activation> stack_;
   Frame frame_;

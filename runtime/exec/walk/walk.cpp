@@ -27,6 +27,7 @@ WorldHost::Options host_options(const RunContext& context, const Plan& plan, boo
   options.directory = context.directory;
   options.environment = context.environment;
   options.compiler = context.compiler;
+  options.stop = context.stop;
   options.defer_impure = !applying;
   options.plan_moment.seconds = seconds_of_utc(plan.created).value_or(0);
   return options;
@@ -43,6 +44,7 @@ InterpreterOptions interpreter_options(const RunContext& context, bool applying)
   options.working_directory = context.environment.absolute_directory();
   options.applying = applying;
   options.oracle = context.oracle;
+  options.stop = context.stop;
   if (context.doubles != nullptr)
     options.overridden_outputs = std::bind_front(&TestDoubles::module_outputs, context.doubles);
   return options;
