@@ -1,5 +1,6 @@
 #include "runtime/exec/core/scheduler.h"
 
+#include <algorithm>
 #include <chrono>
 
 #include "ir/base/check.h"
@@ -51,6 +52,7 @@ void Scheduler::signal(EventId event) {
   Event& e = events_[event];
   if (e.signaled) return;
   e.signaled = true;
+  e.signaled_in = callbacks_;
   std::vector<TaskId> waiters = std::move(e.waiters);
   e.waiters.clear();
   for (TaskId task : waiters) release(task);
@@ -60,6 +62,12 @@ void Scheduler::wait(TaskId task, std::span<const EventId> events) {
   // One hold of its own, so that it does not become ready half way through.
   tasks_[task].holds = 1;
   tasks_[task].ran = false;
+  // Evaluation can itself complete something that it found pending a moment earlier.
+  auto is_news = [this](EventId event) { return !events_[event].signaled || events_[event].signaled_in == callbacks_; };
+  if (std::ranges::none_of(events, is_news)) {
+    if (stall_) stall_(task);
+    return;
+  }
   for (EventId event : events) {
     if (events_[event].signaled) continue;
     ++tasks_[task].holds;
@@ -120,6 +128,7 @@ void Scheduler::run() {
     }
     for (Finished& done : finished) {
       --done.lane->under_way;
+      ++callbacks_;
       done.finish();
     }
     if (!finished.empty()) continue;
@@ -131,6 +140,7 @@ void Scheduler::run() {
     TaskId task = ready_.top().second;
     ready_.pop();
     tasks_[task].ran = true;
+    ++callbacks_;
     runner_.run_task(task);
   }
 }

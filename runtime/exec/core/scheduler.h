@@ -43,7 +43,8 @@ class Scheduler {
   EventId new_event();
   void signal(EventId event);
   bool signaled(EventId event) const { return events_[event].signaled; }
-  // Runs the task again when all of the events have happened.
+  // Runs the task again when all of the events have happened. If there are none, or all had happened before the task
+  // looked, it would only find the same again: it is not run any more, and on_stall() is told.
   void wait(TaskId task, std::span<const EventId> events);
 
   // Runs `work` on another thread, then `finish` on this one. The task counts as running meanwhile.
@@ -55,6 +56,8 @@ class Scheduler {
   void run();
   // Called now and then while run() waits for work, so that others get their turn (progress, checkpoints).
   void on_idle(std::function<void()> idle) { idle_ = std::move(idle); }
+  // Takes each task that waits for nothing, which is a bug. Without it, such a task is only among the stuck ones.
+  void on_stall(std::function<void(TaskId)> stall) { stall_ = std::move(stall); }
 
   // Tasks that never became ready: they wait for each other.
   std::vector<TaskId> stuck() const;
@@ -69,6 +72,7 @@ class Scheduler {
   };
   struct Event {
     bool signaled = false;
+    uint32_t signaled_in = 0;  // the value of `callbacks_` then
     std::vector<TaskId> waiters;
   };
   struct Work {
@@ -96,7 +100,9 @@ class Scheduler {
   using Ready = std::pair<std::pair<uint32_t, uint32_t>, TaskId>;
   std::priority_queue<Ready, std::vector<Ready>, std::greater<>> ready_;
   uint32_t sequence_ = 0;
+  uint32_t callbacks_ = 0;  // how often a task or a `finish` was called
   std::function<void()> idle_;
+  std::function<void(TaskId)> stall_;
 
   std::mutex mutex_;
   std::condition_variable work_there_;

@@ -91,6 +91,7 @@ Walk::Walk(const RunContext& context, provider::Registry& providers, Diagnostics
                   applying) {
   // What providers of the plan logged as they ended may hold secrets that this walk does not know.
   if (applying && context.log != nullptr) context.log->discard();
+  scheduler_.on_stall(std::bind_front(&Walk::report_stalled, this));
   scheduler_.on_idle([this] {
     idle();
     ephemerals_.take_news();
@@ -183,7 +184,48 @@ void Walk::run() {
       break;
     }
   }
+  if (names.empty()) return report_stalled(stuck.front());
   diags_.emit(first, diag::InstanceCycle, names);
+}
+
+// The rest of the walk goes on as after any other error, so the state is written and the lock released.
+void Walk::report_stalled(TaskId id) {
+  const Task task = tasks_[id];
+  SourceRange range;
+  std::string what = "an operation";
+  switch (task.kind) {
+    case TaskKind::Instance:
+      what = fmt::format("`{}`", instance_address(interpreter_of(id), *task.module, task.item, task.row).to_string());
+      range = task.module->body().resources[task.item].range;
+      break;
+    case TaskKind::ExpandResource:
+      what = "the expansion of this resource";
+      range = task.module->body().resources[task.item].range;
+      break;
+    case TaskKind::ExpandCall:
+      what = "the expansion of this module call";
+      range = task.module->body().calls[task.item].range;
+      break;
+    case TaskKind::Variable:
+      what = "this variable";
+      range = task.module->body().variables[task.item].range;
+      break;
+    case TaskKind::Local:
+      what = "this local value";
+      range = task.module->body().range(InstId(task.item));
+      break;
+    case TaskKind::Output:
+      what = "this output";
+      range = task.module->body().range(task.module->body().outputs[task.item].inst);
+      break;
+    case TaskKind::Check:
+      what = "a check";
+      break;
+    case TaskKind::Action:
+    case TaskKind::Other:
+      break;
+  }
+  diags_.emit(range, diag::InternalError, what + " is pending, but has nothing to wait for");
 }
 
 void Walk::run_task(TaskId id) {
@@ -374,6 +416,13 @@ void Walk::end() {
     ephemerals_.set_opens(Ephemerals::Opens::Now);
   }
   ephemerals_.end();
+  // Destroys are also scheduled outside run(), and one that never started must not pass for a success.
+  if (!diags_.has_errors() && !context_.stopping())
+    for (TaskId task : scheduler_.stuck())
+      if (tasks_[task].kind == TaskKind::Other) {
+        report_stalled(task);
+        break;
+      }
   reporter_.flush_provider_logs();
 }
 

@@ -187,6 +187,7 @@ class Walk : public EffectSource, public TaskRunner, protected InstanceSteps, pr
 
  private:
   void start(ModuleInstance& module);  // adds the tasks of a module instance
+  void report_stalled(TaskId task);
   void skip_row(ModuleInstance& module, uint32_t resource, uint32_t row);
   bool selects_call(uint32_t static_module) const;
   void run_expand_resource(TaskId task);
