@@ -27,7 +27,7 @@ int main(int argc, char** argv) {
     registry.add("registry.terraform.io/hashicorp/fake", [&] { return testing::make_fake_provider(b, log); });
     registry.add("registry.terraform.io/hashicorp/echo", [] { return sdk::make_provider(testing::define_echo()); });
     registry.add("registry.terraform.io/hashicorp/lease", [] { return sdk::make_provider(testing::define_lease()); });
-    registry.add("registry.terraform.io/hashicorp/ledger", [] { return sdk::make_provider(testing::define_ledger()); });
+    registry.add("registry.terraform.io/hashicorp/ledger", testing::make_ledger);
     registry.add("registry.terraform.io/hashicorp/safe", [] { return sdk::make_provider(testing::define_safe()); });
   };
   return cli::run_program(session, argc, argv);

@@ -1,6 +1,8 @@
 // pravoc-provider: the providers of runtime/builtin as plugins, for Terraform and whoever else speaks protocol 6.
 #include <cstdio>
 #include <filesystem>
+#include <functional>
+#include <memory>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -27,7 +29,6 @@ int fail(std::string_view why) {
 constexpr builtin::OwnProvider kForTests[] = {{"depot", "1.0.0", testing::define_depot},
                                               {"echo", "1.0.0", testing::define_echo},
                                               {"lease", "1.0.0", testing::define_lease},
-                                              {"ledger", "1.0.0", testing::define_ledger},
                                               {"safe", "1.0.0", testing::define_safe}};
 
 int usage() {
@@ -45,14 +46,19 @@ int usage() {
   return 0;
 }
 
+int serve(const std::function<std::unique_ptr<provider::Provider>()>& make) {
+  std::string fault;
+  const int result = provider::serve(make, nullptr, fault);
+  return fault.empty() ? result : fail(fault);
+}
+
 int serve(std::string_view name) {
+  if (name == "ledger") return serve(testing::make_ledger);
   const builtin::OwnProvider* provider = builtin::find_own_provider(name);
   for (const builtin::OwnProvider& other : kForTests)
     if (other.name == name) provider = &other;
   if (provider == nullptr) return fail(fmt::format("unknown provider `{}`; see `pravoc-provider help`", name));
-  std::string fault;
-  const int result = provider::serve([&] { return provider->make(); }, nullptr, fault);
-  return fault.empty() ? result : fail(fault);
+  return serve([&] { return provider->make(); });
 }
 
 // The layout of a filesystem mirror, with this program in each place.

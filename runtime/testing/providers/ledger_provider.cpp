@@ -28,8 +28,14 @@ bool ledger_fails(std::string_view action, const sdk::Object& object) {
   return failure != nullptr && fmt::format("{} {}", action, object.text("label")) == failure;
 }
 
+std::string new_ledger_id(const std::string& label) {
+  const char* salt = std::getenv("LEDGER_IDS");
+  if (salt == nullptr) return runtime::new_uuid().substr(0, 13);
+  return fmt::format("{:016x}", std::hash<std::string>()(fmt::format("{} {}", salt, label)));
+}
+
 void ledger_change(std::string_view action, sdk::Change& change) {
-  if (action == "create") change.state.set("id", Value::string(runtime::new_uuid().substr(0, 13)));
+  if (action == "create") change.state.set("id", Value::string(new_ledger_id(change.state.text("label"))));
   const sdk::Object& object = action == "delete" ? change.prior : change.state;
   const std::string id = object.text("id");
   ledger_log("begin", action, id);
