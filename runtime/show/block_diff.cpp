@@ -1,5 +1,6 @@
 // Blocks as a configuration writes them: attributes, then nested blocks.
 #include <algorithm>
+#include <utility>
 
 #include "ir/program/address.h"
 #include "ir/value/quoted.h"
@@ -111,7 +112,7 @@ size_t Diff::nested_blocks(const SchemaNestedBlock& nested, const Value* before,
   if (closed(before) || closed(after)) {
     // Nobody can look inside, so they are told of like an attribute.
     path_.pop_back();
-    if (each && before != nullptr && after != nullptr && same_value(*before, *after)) return 1;
+    if (each && !in_full_ && before != nullptr && after != nullptr && same_value(*before, *after)) return 1;
     out_.blank_line();
     Style plain = style;
     plain.hide_unchanged = each;
@@ -122,15 +123,17 @@ size_t Diff::nested_blocks(const SchemaNestedBlock& nested, const Value* before,
   size_t hidden = 0;
   bool first = true;
   Style inner = style;
-  const bool several = nested.nesting == NestingMode::List || nested.nesting == NestingMode::Set;
-  const Names apart = several && after != nullptr ? telling_names(after->elements()) : Names();
+  const Names apart =
+      nested.nesting == NestingMode::List && after != nullptr ? telling_names(after->elements()) : Names();
   if (!apart.empty() && !style.always.empty()) inner.always = apart;
+  // A block of a set is identified only by its whole content.
+  const bool in_full = std::exchange(in_full_, in_full_ || nested.nesting == NestingMode::Set);
   for (const BlockChange& change : blocks_of(nested, before, after)) {
-    if (each && change.same) {
+    if (each && change.same && !in_full) {
       ++hidden;
       continue;
     }
-    Mark mark = !each                      ? whole
+    Mark mark = !each || change.same       ? whole
                 : change.before == nullptr ? Mark::Create
                 : change.after == nullptr  ? Mark::Delete
                                            : Mark::Update;
@@ -141,10 +144,12 @@ size_t Diff::nested_blocks(const SchemaNestedBlock& nested, const Value* before,
     if (change.has_step) path_.push_back(change.step);
     replaces_ = all_replace || (options_.forces_replacement && options_.forces_replacement(path_));
     end_of_line();
-    block(&nested.block, change.before, change.after, level + 1, mark == Mark::Update ? Mark::None : mark, inner);
+    block(&nested.block, each && change.same ? change.after : change.before, change.after, level + 1,
+          mark == Mark::Update ? Mark::None : mark, inner);
     if (change.has_step) path_.pop_back();
     out_.plain_line(level, "}");
   }
+  in_full_ = in_full;
   path_.pop_back();
   return hidden;
 }

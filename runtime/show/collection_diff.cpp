@@ -1,5 +1,6 @@
 // Lists and sets: which elements went, which came, and which are new versions of old ones.
 #include <algorithm>
+#include <utility>
 
 #include "runtime/show/diff.h"
 #include "runtime/show/sequence_match.h"
@@ -270,7 +271,7 @@ void Diff::sequence_change(const Value& before, const Value& after, unsigned lev
     if (entry.same) {
       // The neighbours of a change help to find it, unless they are long themselves.
       bool neighbour = (e > 0 && !entries[e - 1].same) || (e + 1 < entries.size() && !entries[e + 1].same);
-      if (!neighbour || entry.after->is_compound()) {
+      if (!in_full_ && (!neighbour || entry.after->is_compound())) {
         ++hidden;
         continue;
       }
@@ -303,20 +304,25 @@ void Diff::set_change(const Value& before, const Value& after, unsigned level) {
   out_.text("[");
   end_of_line();
   size_t stay = 0;
-  const Names apart = telling_names(after.elements());
+  // An element of a set is identified only by its whole value.
+  const bool in_full = std::exchange(in_full_, true);
   for (const ElementChange& entry : set_elements(before.elements(), after.elements())) {
-    if (entry.same) {
+    if (entry.same && !in_full) {
       ++stay;
       continue;
     }
-    Mark mark = entry.after == nullptr ? Mark::Delete : entry.before == nullptr ? Mark::Create : Mark::Update;
+    Mark mark = entry.same                ? Mark::None
+                : entry.after == nullptr  ? Mark::Delete
+                : entry.before == nullptr ? Mark::Create
+                                          : Mark::Update;
     out_.line(level + 1, mark);
     if (mark == Mark::Update)
-      element_change(*entry.before, *entry.after, apart, level + 1);
+      change(*entry.before, *entry.after, level + 1);
     else
       value(mark == Mark::Delete ? *entry.before : *entry.after, level + 1, mark);
     out_.text(",");
   }
+  in_full_ = in_full;
   if (stay > 0) out_.remark(level + 1, hidden_count(stay, "element"));
   out_.plain_line(level, "]");
 }

@@ -262,7 +262,7 @@ void Diff::members(const std::vector<NamedChange>& parts, unsigned level, Mark w
     if (whole == Mark::None && style.hide_unchanged) {
       if (b_there && a_there && same_value(*b, *a)) {
         bool keep = std::find(style.always.begin(), style.always.end(), part.name) != style.always.end();
-        if (!keep || a->is_null()) {
+        if (!in_full_ && (!keep || a->is_null())) {
           ++hidden;
           continue;
         }

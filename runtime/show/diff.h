@@ -32,6 +32,7 @@ struct DiffOptions {
   std::function<bool(const Path&)> forces_replacement;
   // Strings that take more columns are shown only where they change.
   size_t width = 100;
+  bool in_full = false;  // unchanged parts are shown too
 };
 
 // What tells an object apart from others like it is shown also where it stays.
@@ -39,7 +40,7 @@ inline constexpr std::string_view kTellApart[] = {"id", "name"};
 
 class Diff {
  public:
-  Diff(TextTree& out, DiffOptions options) : out_(out), options_(std::move(options)) {}
+  Diff(TextTree& out, DiffOptions options) : out_(out), options_(std::move(options)), in_full_(options_.in_full) {}
 
   struct Style {
     bool skip_null = false;       // what is null wherever it is there is left out altogether
@@ -87,7 +88,7 @@ class Diff {
                        Mark whole, const Style& style);
 
   using Names = std::vector<std::string_view>;
-  // The change of an element of a list or set that has others beside it.
+  // The change of an element of a list that has others beside it.
   void element_change(const Value& before, const Value& after, const Names& apart, unsigned level);
 
   TextTree& out_;
@@ -96,6 +97,7 @@ class Diff {
   Names element_names_{std::begin(kTellApart), std::end(kTellApart)};  // what the next object shows in any case
   bool replaces_ = false;  // the place at hand forces a replacement, and that was not said yet
   bool in_block_ = false;  // objects at hand are nested blocks, whose nulls are left out
+  bool in_full_;           // nothing at or below this place is hidden for being unchanged
 };
 
 // Whether two values are the same for a reader: known, equal and equally sensitive.
