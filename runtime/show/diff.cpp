@@ -281,6 +281,8 @@ void Diff::members(const std::vector<NamedChange>& parts, unsigned level, Mark w
     out_.text(entry.key);
     assign(width - count_code_points(entry.key));
     const bool in_block = std::exchange(in_block_, in_block_ || entry.part->block);
+    const bool identifies = !style.always.empty() && std::ranges::count(kTellApart, entry.part->name) > 0;
+    const bool in_full = std::exchange(in_full_, in_full_ || identifies);
     path_.push_back(PathStep::attribute(options_.forces_replacement ? Str(entry.part->name) : Str()));
     replaces_ = options_.forces_replacement && options_.forces_replacement(path_);
     switch (entry.mark) {
@@ -306,6 +308,7 @@ void Diff::members(const std::vector<NamedChange>& parts, unsigned level, Mark w
         break;
     }
     path_.pop_back();
+    in_full_ = in_full;
     in_block_ = in_block;
   }
   if (hidden > 0) out_.remark(level, hidden_count(hidden, style.noun));

@@ -35,8 +35,8 @@ struct DiffOptions {
   bool in_full = false;  // unchanged parts are shown too
 };
 
-// What tells an object apart from others like it is shown also where it stays.
-inline constexpr std::string_view kTellApart[] = {"id", "name"};
+// These attributes say which object this is, so they are always shown, with all their elements.
+inline constexpr std::string_view kTellApart[] = {"id", "name", "tags"};
 
 class Diff {
  public:

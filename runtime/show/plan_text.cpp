@@ -225,9 +225,7 @@ std::string change_diff(const InstanceChange& change, const RenderOptions& optio
   Diff::Style style;
   style.skip_null = true;
   style.hide_unchanged = true;
-  // What tells the object apart is shown even where it stays.
-  if (change.action == Action::Update || change.action == Action::Forget || change.action == Action::NoOp)
-    style.always = kTellApart;
+  style.always = kTellApart;
   const Schema* schema =
       options.schemas == nullptr
           ? nullptr
