@@ -89,10 +89,6 @@ bool Diff::is_multiline(const Value& v) const {
   return end != std::string_view::npos && !(out_.is_cue() && end + 1 == v.as_string().size());
 }
 
-bool Diff::folds(const Value& v) const {
-  return (v.is_compound() && v.length() > 0) || is_multiline(v) || as_json(v).has_value();
-}
-
 void Diff::scalar(const Value& v) {
   if (is_hidden(v)) return out_.text(out_.is_cue() ? "(sensitive)" : kSensitive);
   switch (v.kind()) {
@@ -200,13 +196,7 @@ void Diff::change(const Value& before, const Value& after, unsigned level) {
   }
   bool replaces = replaces_;
   replaces_ = false;
-  if (after.is_unknown() && !is_hidden(before) && folds(before)) {
-    // Nothing can be compared, and what there is now can be long.
-    const std::string_view of_text = out_.is_cue() ? R"("""...""")" : "<<-EOT...";
-    out_.text(is_keyed(before) ? "{...}" : before.is_compound() ? "[...]" : of_text);
-  } else {
-    value(before, level, Mark::Delete);
-  }
+  value(before, level, Mark::Delete);
   out_.arrow();
   replaces_ = replaces;
   value(after, level, Mark::Create);

@@ -68,8 +68,6 @@ class Diff {
   void object_change(const Value& before, const Value& after, unsigned level);
   void end_of_line();
   bool is_multiline(const Value& value) const;
-  // Whether a value takes several lines.
-  bool folds(const Value& value) const;
 
   // --- collection_diff.cpp
   void sequence_change(const Value& before, const Value& after, unsigned level);

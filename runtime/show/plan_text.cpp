@@ -1,4 +1,5 @@
 #include <algorithm>
+#include <set>
 #include <unordered_set>
 
 #include <fmt/format.h>
@@ -193,28 +194,12 @@ std::string render_outputs_change(const std::vector<OutputChange>& outputs, cons
   return std::move(tree).take();
 }
 
-}  // namespace
-
-std::string change_diff(const InstanceChange& change, const RenderOptions& options) {
-  const ActionLook how = look(change.action);
-  const bool cue = options.syntax == Syntax::Cue;
-  std::string out;
-  std::string_view block = change.address.resource.mode == ResourceMode::Data ? "data" : "resource";
-  std::string symbol(how.symbol);
-  if (options.color) symbol = fmt::format("{}{}\033[0m", how.color, how.symbol);
-  if (cue)
-    out += fmt::format("{} {}: {{\n", symbol, shown_cue_labels(change.address.to_string()));
-  else
-    out += fmt::format("{} {} \"{}\" \"{}\" {{\n", symbol, block, change.address.resource.type,
-                       change.address.resource.name);
+std::string change_body(const InstanceChange& change, const RenderOptions& options, DiffOptions diff_options) {
   TextTree tree(4, options.color, options.syntax);
-  DiffOptions diff_options;
-  if (!change.replace_paths.empty())
-    diff_options.forces_replacement = [&](const Path& path) {
-      return std::find(change.replace_paths.begin(), change.replace_paths.end(), path) != change.replace_paths.end();
-    };
   diff_options.width = options.width;
-  Diff diff(tree, diff_options);
+  // No earlier plan has shown this object.
+  diff_options.in_full = change.is_import();
+  Diff diff(tree, std::move(diff_options));
   Mark whole = change.action == Action::Create || change.action == Action::Read ? Mark::Create
                : change.action == Action::Delete                                ? Mark::Delete
                                                                                 : Mark::None;
@@ -231,9 +216,63 @@ std::string change_diff(const InstanceChange& change, const RenderOptions& optio
           ? nullptr
           : options.schemas->schema(change.provider, change.address.resource.mode, change.address.resource.type);
   diff.block(schema == nullptr ? nullptr : &schema->block, &before, &after, 1, whole, style);
-  out += std::move(tree).take();
-  out += "    }\n";
-  return out;
+  return std::move(tree).take();
+}
+
+// A diff does not tell map keys from attribute names.
+bool same_step(const PathStep& a, const PathStep& b) {
+  return (a.kind == PathStep::Kind::Index) == (b.kind == PathStep::Kind::Index) && a.name == b.name &&
+         a.index == b.index;
+}
+
+// Marks every cause of a replacement. One that has no line of its own, as inside a sensitive or unknown value, is
+// marked at the nearest line that contains it.
+std::string marked_body(const InstanceChange& change, const RenderOptions& options) {
+  if (change.replace_paths.empty()) return change_body(change, options, {});
+  std::vector<Path> causes = change.replace_paths;
+  while (true) {
+    std::vector<bool> marked(causes.size());
+    DiffOptions diff_options;
+    diff_options.forces_replacement = [&](const Path& path) {
+      bool found = false;
+      for (size_t i = 0; i < causes.size(); ++i)
+        if (std::ranges::equal(causes[i], path, same_step)) marked[i] = found = true;
+      return found;
+    };
+    std::string body = change_body(change, options, std::move(diff_options));
+    bool shortened = false;
+    std::set<std::string> absent;  // such as write-only arguments, which are null on both sides
+    for (size_t i = 0; i < causes.size(); ++i) {
+      if (marked[i] || causes[i].empty()) continue;
+      if (causes[i].size() == 1) {
+        absent.insert(written_key(causes[i][0].name.view()));
+      } else {
+        causes[i].pop_back();
+        shortened = true;
+      }
+    }
+    if (shortened) continue;
+    TextTree remarks(4, options.color, options.syntax);
+    for (const std::string& name : absent) remarks.remark(1, fmt::format("# {} forces replacement", name));
+    return absent.empty() ? body : body + std::move(remarks).take();
+  }
+}
+
+}  // namespace
+
+std::string change_diff(const InstanceChange& change, const RenderOptions& options) {
+  const ActionLook how = look(change.action);
+  const bool cue = options.syntax == Syntax::Cue;
+  std::string out;
+  std::string_view block = change.address.resource.mode == ResourceMode::Data ? "data" : "resource";
+  std::string symbol(how.symbol);
+  if (options.color) symbol = fmt::format("{}{}\033[0m", how.color, how.symbol);
+  if (cue)
+    out += fmt::format("{} {}: {{\n", symbol, shown_cue_labels(change.address.to_string()));
+  else
+    out += fmt::format("{} {} \"{}\" \"{}\" {{\n", symbol, block, change.address.resource.type,
+                       change.address.resource.name);
+  return out + marked_body(change, options) + "    }\n";
 }
 
 std::string output_diff(const OutputChange& change, const RenderOptions& options) {
