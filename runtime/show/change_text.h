@@ -2,6 +2,7 @@
 #pragma once
 
 #include <string>
+#include <string_view>
 
 #include "runtime/plan/change.h"
 #include "runtime/show/show.h"
@@ -12,6 +13,9 @@ namespace pravo::runtime {
 std::string reason_sentence(const InstanceChange& change);
 // Whether only the sensitivity of values changes.
 bool only_marks_change(const InstanceChange& change);
+// Whether an object is imported only to be replaced.
+bool destroys_imported(const InstanceChange& change);
+inline constexpr std::string_view kDestroysImported = "this will destroy the imported resource";
 
 // The block of a resource with its marks, without the comments above it.
 std::string change_diff(const InstanceChange& change, const RenderOptions& options);

@@ -99,6 +99,8 @@ bool only_marks_change(const InstanceChange& change) {
          change.before.without_deep_marks().equals_raw(change.after.without_deep_marks());
 }
 
+bool destroys_imported(const InstanceChange& change) { return change.is_import() && is_replace(change.action); }
+
 namespace {
 
 // `remark`: what else is to be known of it.
@@ -123,6 +125,7 @@ std::string render_change(const InstanceChange& change, const RenderOptions& opt
   if (change.is_import() && change.action != Action::NoOp)
     out += change.import.id.empty() ? fmt::format("  # (imported by identity {})\n", visible_line(change.import.text()))
                                     : fmt::format("  # (imported from \"{}\")\n", visible_line(change.import.id));
+  if (destroys_imported(change)) out += fmt::format("  # Warning: {}\n", kDestroysImported);
   if (change.has_moved() && !only_moves && change.reason != ActionReason::DeleteBecauseNoMoveTarget)
     out += fmt::format("  # (moved from {})\n", change.previous_address);
   if (!remark.empty()) out += fmt::format("  # ({})\n", remark);

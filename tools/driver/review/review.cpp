@@ -108,6 +108,7 @@ std::vector<std::string> change_reasons(const runtime::Plan& plan, const runtime
   if (change.is_import())
     reasons.push_back(
         fmt::format("imported {} {}", change.import.id.empty() ? "by identity" : "from", change.import.text()));
+  if (runtime::destroys_imported(change)) reasons.emplace_back(runtime::kDestroysImported);
   if (change.has_moved() && change.reason != runtime::ActionReason::DeleteBecauseNoMoveTarget)
     reasons.push_back(fmt::format("moved from {}", change.previous_address));
   if (runtime::only_marks_change(change)) reasons.emplace_back("only sensitivity changes");
@@ -210,6 +211,9 @@ void add_review_warnings(Review& review, const runtime::Plan& plan) {
   if (plan.mode == runtime::PlanMode::Destroy) warn("This plan was created with -destroy.");
   if (plan.mode == runtime::PlanMode::RefreshOnly && !plan.is_invoke())
     warn("This plan only updates the state (-refresh-only).");
+  for (const runtime::InstanceChange& change : plan.changes)
+    if (runtime::destroys_imported(change))
+      warn("This plan imports an object and then destroys it:", change.address.to_string());
   for (const runtime::CheckRecord& check : plan.checks)
     for (const runtime::CheckObject& object : check.objects)
       if (object.status == runtime::CheckStatus::Fail || object.status == runtime::CheckStatus::Error)

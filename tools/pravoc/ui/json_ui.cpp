@@ -7,6 +7,7 @@
 #include "frontend/terraform/load/version.h"
 #include "ir/diagnostics/lint.h"
 #include "runtime/backend/state_manager.h"
+#include "runtime/show/change_text.h"
 #include "runtime/show/show.h"
 #include "runtime/support/utc.h"
 #include "tools/pravoc/terminal/program_name.h"
@@ -229,8 +230,9 @@ void JsonUi::changes(const runtime::Plan& plan) {
     if (!change.is_news()) continue;
     Json payload = describe(change);
     if (change.reason != runtime::ActionReason::None) payload["reason"] = reason_text(change.reason);
-    write("info", fmt::format("{}: plan to {}", object_label(change.address, change.deposed), word(change)),
-          "planned_change", {{"change", std::move(payload)}});
+    std::string message = fmt::format("{}: plan to {}", object_label(change.address, change.deposed), word(change));
+    if (runtime::destroys_imported(change)) message += fmt::format(" (warning: {})", runtime::kDestroysImported);
+    write("info", message, "planned_change", {{"change", std::move(payload)}});
   }
 }
 
