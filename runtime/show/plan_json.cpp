@@ -172,8 +172,7 @@ void write_planned_values(JsonWriter& w, const Plan& plan, RegistrySchemas& sche
   }
   std::vector<ModuleResource> resources;
   for (const InstanceChange& change : plan.changes) {
-    // What is forgotten stands there without values.
-    if (change.after.is_null() && change.action != Action::Forget) continue;
+    if (change.after.is_null()) continue;
     resources.push_back({change.address, change.deposed, [&change, &schemas](JsonWriter& out) {
                            out.open('{');
                            write_resource_head(out, change.address, change.provider);
@@ -182,7 +181,7 @@ void write_planned_values(JsonWriter& w, const Plan& plan, RegistrySchemas& sche
                            std::string values;
                            JsonWriter inner(values);
                            write_plain(inner, change.after);
-                           if (values != "{}" && values != "null") {
+                           if (values != "{}") {
                              out.key("values");
                              out.raw(values);
                            }

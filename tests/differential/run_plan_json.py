@@ -44,11 +44,20 @@ def argued(document, files):
         if isinstance(change["change"].get("after_sensitive"), dict):
             change["change"]["after_sensitive"].pop("output", None)
     for resource in document.get("planned_values", {}).get("root_module", {}).get("resources", []):
-        if isinstance(resource["sensitive_values"], dict):  # not of what is forgotten
-            resource["sensitive_values"].pop("output", None)
+        resource["sensitive_values"].pop("output", None)
     if any("generated_config" in change["change"] for change in document.get("resource_changes", [])):
         # pravoc plans with the file that it has written, Terraform without.
         document.pop("configuration", None)
+    return document
+
+
+def without_forgotten(document):
+    """Terraform lists forgotten objects in `planned_values` until 1.15.6."""
+    forgotten = [change["address"] for change in document.get("resource_changes", [])
+                 if change["change"]["actions"] == ["forget"]]
+    root = document["planned_values"]["root_module"]
+    if forgotten:
+        root["resources"] = [resource for resource in root["resources"] if resource["address"] not in forgotten]
     return document
 
 
@@ -107,7 +116,8 @@ def compare(name, pravoc, terraform, keep):
     out = []
     if "CANARY" in documents[pravoc]:
         out.append("    an ephemeral value is in the document")
-    a, b = (argued(json.loads(documents[command]), files) for command in (pravoc, terraform))
+    a = argued(json.loads(documents[pravoc]), files)
+    b = argued(without_forgotten(json.loads(documents[terraform])), files)
     out += paths_that_differ(a, b)
     if before:
         states = [json.loads(checked(command, directory, "show", "-json"))
