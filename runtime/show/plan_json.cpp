@@ -284,7 +284,7 @@ std::string plan_json(const Plan& plan, RegistrySchemas& schemas, const PlanSour
   w.key("applyable");
   w.flag(plan.applyable());
   w.key("complete");
-  w.flag(!plan.partial() || plan.is_invoke());
+  w.flag(!plan.errored && (!plan.partial() || plan.is_invoke()));
   w.key("errored");
   w.flag(plan.errored);
   w.close('}');

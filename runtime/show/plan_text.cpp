@@ -298,6 +298,11 @@ void render_plan(const Plan& plan, const RenderOptions& options, TextSink sink) 
     return options.color ? fmt::format("\033[1m{}\033[0m", text) : std::string(text);
   };
   const PlanWording wording = plan_wording(options);
+  const bool acts = !plan.invocations.empty() ||
+                    std::any_of(plan.changes.begin(), plan.changes.end(), [](const auto& c) { return c.is_news(); });
+  if (plan.errored)
+    out += acts ? "Planning failed. These changes were planned before the errors occurred:\n\n"
+                : "Planning failed before any change to a resource was planned.\n";
   const std::vector<InstanceChange> drift = drift_to_tell(plan, options.relevant);
   std::string moved;
   for (const InstanceChange& change : drift)
@@ -317,8 +322,6 @@ void render_plan(const Plan& plan, const RenderOptions& options, TextSink sink) 
       out += text + "\n";
     }
   }
-  bool acts = !plan.invocations.empty() ||
-              std::any_of(plan.changes.begin(), plan.changes.end(), [](const auto& c) { return c.is_news(); });
   if (acts) {
     std::string legend;
     for (Action action : {Action::Create, Action::Update, Action::Delete, Action::DeleteThenCreate,
@@ -353,9 +356,9 @@ void render_plan(const Plan& plan, const RenderOptions& options, TextSink sink) 
   if (!outputs.empty()) {
     if (acts) out += '\n';
     out += bold("Changes to Outputs:") + "\n" + outputs;
-    if (!acts) out += wording.only_outputs;
+    if (!acts && !plan.errored) out += wording.only_outputs;
   }
-  if (!acts && outputs.empty()) {
+  if (!acts && outputs.empty() && !plan.errored) {
     if (plan.mode == PlanMode::Destroy)
       out += bold("No changes.") + " No objects need to be destroyed.\n";
     else if (plan.mode != PlanMode::RefreshOnly)
@@ -364,6 +367,9 @@ void render_plan(const Plan& plan, const RenderOptions& options, TextSink sink) 
       out += bold("No changes.") + " Your infrastructure still matches the configuration.\n";
     else
       out += "Applying this plan updates the state without changing infrastructure.\n";
+    if (plan.partial() && !plan.is_invoke())
+      out +=
+          fmt::format("Objects that {} leaves out were not compared.\n", plan.targets.empty() ? "-exclude" : "-target");
   }
   if (!acts) out += options.after_summary;
   sink(out);

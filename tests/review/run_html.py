@@ -258,6 +258,8 @@ class Page(unittest.TestCase):
         work.write(plans.data("a", "triggers_replace = 1", "lifecycle { prevent_destroy = true }"))
         self.open(work.plan(code=1))
         self.assertIn("planning failed", self.text("#warnings"))
+        self.assertEqual(self.text("h1"), "Planning failed.")
+        self.assertEqual(self.text("#others .muted"), "None were planned before the failure.")
         work.write("")
         work.apply()
         self.open(work.plan())

@@ -263,7 +263,9 @@ Review review_plan(runtime::Plan& plan, runtime::RegistrySchemas& schemas) {
   review.hidden_copies = concealed.copies;
   for (const runtime::RecordedSecret& secret : concealed.secrets)
     review.stored.push_back({runtime::visible_line(secret.address + secret.place), stored_reason(secret)});
-  review.summary = runtime::plan_summary(plan);
+  review.failed = plan.errored;
+  review.partial = plan.partial() && !plan.is_invoke();
+  review.summary = plan.errored ? "Planning failed." : runtime::plan_summary(plan);
   review.workspace = runtime::visible_line(plan.workspace);
   review.created = runtime::visible_line(plan.created);
   review.specification = is_cue(plan.addresses());

@@ -76,10 +76,12 @@ struct ReviewStoredSecret {
 };
 
 struct Review {
-  std::string summary;  // "Plan: 1 to add, 0 to change, 0 to destroy."
+  std::string summary;  // "Plan: 1 to add, 0 to change, 0 to destroy.", or that planning failed
   std::string workspace;
   std::string created;
   bool specification = false;
+  bool failed = false;   // planning did not finish, so a missing change means nothing
+  bool partial = false;  // limited by -target or -exclude
   size_t unchanged = 0;
   size_t hidden_copies = 0;
   std::vector<ReviewWarning> warnings;

@@ -29,6 +29,8 @@ class ReviewJson {
     json_.member("created", review.created);
     json_.member("missingSources", review.missing_sources);
     flag("specification", review.specification);
+    flag("failed", review.failed);
+    flag("partial", review.partial);
     flag("allPaths", review.all_paths);
     number("unchanged", review.unchanged);
     number("hiddenCopies", review.hidden_copies);

@@ -114,9 +114,13 @@ std::string comment_heading(const Review& review) {
   const size_t replaced = review.count(ReviewKind::Replace);
   std::string out = fmt::format("### {}\n\n", review.summary);
   if (destroyed + replaced > 0)
-    out += fmt::format("> [!CAUTION]\n> **This plan destroys {} {}**: {} without a replacement, {} with one.\n\n",
-                       destroyed + replaced, destroyed + replaced == 1 ? "object" : "objects", destroyed, replaced);
-  if (review.changes.empty()) out += "No changes.\n\n";
+    out += fmt::format("> [!CAUTION]\n> **This plan destroys {}{} {}**: {} without a replacement, {} with one.\n\n",
+                       review.failed ? "at least " : "", destroyed + replaced,
+                       destroyed + replaced == 1 ? "object" : "objects", destroyed, replaced);
+  if (review.failed)
+    out += "Only the changes that were planned before the failure are listed.\n\n";
+  else if (review.changes.empty())
+    out += review.partial ? "No changes to the objects that this plan is limited to.\n\n" : "No changes.\n\n";
   return out;
 }
 

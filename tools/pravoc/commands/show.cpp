@@ -83,6 +83,8 @@ void run_show(const ShowOptions& options, Session& session) {
         show_plan(*plan, render, session.out());
       if (plan->errored && !options.json)
         session.err().write("\nwarning: this plan is incomplete because planning failed; it cannot be applied\n");
+      else if (plan->partial() && !plan->is_invoke() && !options.json)
+        session.err().write("\nwarning: this plan is incomplete because -target or -exclude limits it\n");
       return;
     }
     if (review) return refuse_review();

@@ -302,8 +302,6 @@ void TextUi::lifetimes(std::string_view lines) {
 }
 
 void TextUi::partly_planned(const runtime::Plan& plan) {
-  end();
-  session_.out().write("Planning failed. These changes were planned before the errors occurred:\n\n");
   planned(plan);
   session_.out().write("\n");
 }

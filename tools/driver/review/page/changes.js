@@ -34,9 +34,13 @@ function diffBlock(change, pattern) {
 }
 
 export class ChangeLists {
-  /** @param {Change[]} changes */
-  constructor(changes) {
+  /**
+   * @param {Change[]} changes
+   * @param {boolean} failed Whether planning failed.
+   */
+  constructor(changes, failed) {
     this.changes = changes;
+    this.failed = failed;
     this.search = /** @type {HTMLInputElement} */ (byId('search'));
     /** @type {Set<Kind>} */
     this.kinds = new Set();
@@ -108,7 +112,7 @@ export class ChangeLists {
       section.id = id;
       section.append(
         element('div', 'heading', element('h2', '', `${title} (${count})`), shown.length > 0 ? this.expander(section) : ''),
-        total === 0 ? element('p', 'muted', empty ?? '')
+        total === 0 ? element('p', 'muted', this.failed ? 'None were planned before the failure.' : empty ?? '')
           : pagedList(shown, (change) => this.row(change, pattern, opened.has(change)), id === 'destroys' ? 100 : 25));
       byId('changes').append(section);
     }

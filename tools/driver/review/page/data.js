@@ -24,6 +24,8 @@
  * @property {string} created
  * @property {string} missingSources
  * @property {boolean} specification
+ * @property {boolean} failed Planning did not finish.
+ * @property {boolean} partial The plan is limited by -target or -exclude.
  * @property {boolean} allPaths
  * @property {number} unchanged
  * @property {number} hiddenCopies

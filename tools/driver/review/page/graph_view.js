@@ -64,6 +64,7 @@ export class GraphView {
   constructor(review, showChanges) {
     this.review = review;
     this.showChanges = showChanges;
+    this.unchanged = review.failed || review.partial ? 'no changes in this incomplete plan' : 'no changes';
     this.tree = buildTree(review, false);
     /** @type {Map<Box, Layout>} Of expanded boxes; valid until something inside is expanded or collapsed. */
     this.layouts = new Map();
@@ -236,7 +237,7 @@ export class GraphView {
     const control = button('', activate, element('span', 'title', title), element('span', 'subtitle',
       element('span', '', subtitle), ...counts.map(({kind, text}) => element('b', kind, text))));
     const changes = kindsOf(box).map((kind) => `${formatCount(box.counts.get(kind) ?? 0)} ${kind}`);
-    control.title = `${box.address || box.label}: ${changes.join(', ') || 'no changes'}`;
+    control.title = `${box.address || box.label}: ${changes.join(', ') || this.unchanged}`;
     if (!box.block) control.setAttribute('aria-expanded', String(box.expanded));
     this.buttons.set(box, control);
     return control;
@@ -296,7 +297,7 @@ export class GraphView {
       if (boxes.length > MOST_NEIGHBOURS) line.append(`and ${formatCount(boxes.length - MOST_NEIGHBOURS)} more`);
       return line;
     };
-    const changes = box.counts.size === 0 ? element('span', 'muted', 'no changes')
+    const changes = box.counts.size === 0 ? element('span', 'muted', this.unchanged)
       : button('link', () => this.showChanges(box.address), 'Show its changes');
     return [element('p', '', element('code', 'address', box.address), ' ', changes),
       neighbours('Depends on: ', box.needs), neighbours('Needed by: ', box.users)];

@@ -24,7 +24,7 @@ function renderPage(review) {
   renderHeader(review);
   renderSecrets(review);
   renderPreflight(review);
-  const lists = new ChangeLists(review.changes);
+  const lists = new ChangeLists(review.changes, review.failed);
   byId('fallback').remove();
   byId('page').hidden = false;
   const graph = new GraphView(review, (block) => {
