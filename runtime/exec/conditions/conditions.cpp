@@ -6,6 +6,7 @@
 #include "ir/diagnostics/runtime.h"
 #include "ir/value/misfit.h"
 #include "runtime/exec/conditions/condition_values.h"
+#include "runtime/exec/conditions/empty_expansions.h"
 #include "runtime/exec/core/instance_table.h"
 #include "runtime/support/diagnose.h"
 
@@ -211,7 +212,8 @@ void Conditions::declare_all() {
   for (uint32_t m = 0; m < order_.modules.size(); ++m) {
     const ModuleBody& body = order_.modules.body(m);
     auto declare = [&](CheckKind kind, NameKind name_kind, NameId name) {
-      verdicts_.declare(kind, in_scope(order_.modules[m].address, address_of(interpreter_.program(), name_kind, name)));
+      declared_.push_back(
+          {kind, in_scope(order_.modules[m].address, address_of(interpreter_.program(), name_kind, name)), m, {}});
     };
     for (const VariableInfo& variable : body.variables)
       if (!variable.validations.empty()) declare(CheckKind::Variable, NameKind::Variable, variable.name);
@@ -220,8 +222,20 @@ void Conditions::declare_all() {
     for (const CheckInfo& check : body.checks) declare(CheckKind::Check, NameKind::Check, check.name);
     for (uint32_t r = 0; r < body.resources.size(); ++r)
       if (!body.resources[r].conditions.empty())
-        verdicts_.declare(CheckKind::Resource, order_.graph.address(order_.graph.resource(m, r)));
+        declared_.push_back({CheckKind::Resource, std::string(order_.graph.address(order_.graph.resource(m, r))), m,
+                             body.resources[r].expand});
   }
+  for (const Declared& owner : declared_) verdicts_.declare(owner.kind, owner.address);
+}
+
+std::vector<CheckRecord> Conditions::take_results(std::span<const CheckRecord> expected) {
+  if (!declared_.empty()) {
+    const EmptyExpansions empty(order_.modules, interpreter_);
+    for (const Declared& owner : std::exchange(declared_, {}))
+      if (empty.has_no_instance(owner.module, owner.expand))
+        verdicts_.pass_without_instances(owner.kind, owner.address);
+  }
+  return verdicts_.take(expected);
 }
 
 void Conditions::skip_instance(ModuleInstance& module, uint32_t resource, uint32_t row) {

@@ -45,7 +45,7 @@ class Conditions : public ValidationSink {
   // An instance was not applied, so its result is unknown even if its preconditions held.
   void skip_instance(ModuleInstance& module, uint32_t resource, uint32_t row);
   // As Verdicts::take().
-  std::vector<CheckRecord> take_results(std::span<const CheckRecord> expected = {}) { return verdicts_.take(expected); }
+  std::vector<CheckRecord> take_results(std::span<const CheckRecord> expected = {});
 
  private:
   // The owner of some conditions.
@@ -60,6 +60,14 @@ class Conditions : public ValidationSink {
   struct Gate {
     EffectResult::State state = EffectResult::State::Pending;
     EventId event = kNoEvent;
+  };
+
+  // An owner of conditions, without instance keys.
+  struct Declared {
+    CheckKind kind;
+    std::string address;
+    uint32_t module;  // static
+    InstId expand;    // invalid: one for each instance of the module
   };
 
   Subject instance_subject(ModuleInstance& module, uint32_t resource, uint32_t row);
@@ -77,6 +85,7 @@ class Conditions : public ValidationSink {
   Diagnostics& diags_;
   const bool advisory_;
   Verdicts verdicts_;
+  std::vector<Declared> declared_;
   std::map<std::pair<uint32_t, uint32_t>, Gate> gates_;  // by module instance and output
 };
 

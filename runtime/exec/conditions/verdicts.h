@@ -15,6 +15,10 @@ class Verdicts {
  public:
   // Something that has conditions, by its address without instance keys: it has a record also when none is evaluated.
   void declare(CheckKind kind, std::string_view address) { record(kind, address); }
+  // It is known to have no instance, so its conditions hold.
+  void pass_without_instances(CheckKind kind, std::string_view address) {
+    record(kind, address).status = CheckStatus::Pass;
+  }
   // What one condition says of one of its instances. `message` may be empty.
   void add(CheckKind kind, std::string_view address, std::string object, CheckStatus status, std::string message);
   // Records by kind and address, objects by address, each with the worst that was said of it. Nothing is left here.
