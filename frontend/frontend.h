@@ -37,6 +37,9 @@ struct LowerOptions {
   SchemaSource* schemas = nullptr;       // of providers that are not built in; null: they are unknown
   Refactorings* refactorings = nullptr;  // filled in, unless null
   bool runs_next = false;                // errors in code that may not run are left to evaluation
+  // With runs_next: that evaluation is the one of `terraform validate`. It visits every block once, whatever its
+  // instances are, and knows no variable and no module output.
+  bool for_any_input = false;
 };
 
 struct ProviderRequirement {

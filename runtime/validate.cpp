@@ -18,6 +18,7 @@
 #include "runtime/mocks/test_doubles.h"
 #include "runtime/plan/rules.h"
 #include "runtime/provider/plugin.h"
+#include "runtime/validate_sinks.h"
 
 namespace pravo::runtime {
 
@@ -26,19 +27,32 @@ namespace {
 // Nothing is known of what providers will answer.
 class NothingYet : public EffectSource {
  public:
-  explicit NothingYet(provider::Registry& providers) : providers_(providers) {}
+  NothingYet(const Program& program, provider::Registry& providers, bool unchecked)
+      : program_(program), providers_(providers), unchecked_(unchecked) {}
 
-  EffectResult instance(ModuleInstance&, uint32_t, uint32_t) override {
-    return {EffectResult::State::Ready, Value::unknown(), 0};
+  EffectResult instance(ModuleInstance& module, uint32_t resource, uint32_t) override {
+    const ResourceInfo& info = module.body().resources[resource];
+    const TypeId type = module.body().inst(info.inst).type;
+    const bool typed = unchecked_ && type.valid() && info.mode != ResourceMode::Ephemeral;
+    return {EffectResult::State::Ready, typed ? Value::unknown(program_.type(type)) : untyped(info), 0};
   }
   EffectResult all_instances(ModuleInstance&, uint32_t) override { return {EffectResult::State::Ready, {}, 0}; }
-  std::optional<Value> collection(ModuleInstance&, uint32_t) override { return Value::unknown(); }
+  std::optional<Value> collection(ModuleInstance& module, uint32_t resource) override {
+    return untyped(module.body().resources[resource]);
+  }
   Result<Value> call_provider_function(std::string_view name, std::span<const Value> arguments) override {
     return runtime::call_provider_function(providers_, name, arguments);
   }
 
  private:
+  Value untyped(const ResourceInfo& info) const {
+    return Value::unknown().with_marks(unchecked_ && info.mode == ResourceMode::Ephemeral ? MarkSet::Ephemeral
+                                                                                          : MarkSet::None);
+  }
+
+  const Program& program_;
   provider::Registry& providers_;
+  const bool unchecked_;  // no pass has checked the types and marks of results
 };
 
 // A question to a provider, and what it says.
@@ -85,14 +99,16 @@ struct Question {
 
 class Validation {
  public:
-  Validation(const RunContext& context, provider::Registry& providers, EvalHost& files, Diagnostics& diags)
+  Validation(const RunContext& context, provider::Registry& providers, EvalHost& files, Diagnostics& diags,
+             bool unchecked)
       : context_(context),
         program_(context.program),
         providers_(providers),
         diags_(diags),
+        unchecked_(unchecked),
         modules_(context.program),
         configs_(modules_),
-        effects_(providers),
+        effects_(program_, providers, unchecked),
         interpreter_(program_, effects_, files, options()) {
     for (const Diagnostic& d : diags.all())
       if (d.severity == Severity::Error && d.range.valid()) told_.insert({d.range.file.index, d.range.begin});
@@ -163,6 +179,12 @@ class Validation {
           kind == OpKind::ExpandForEach)
         value(instance, body.operand(id, 0));
     }
+    if (unchecked_) {
+      Diagnostics found;
+      check_sinks(
+          program_, body, [&](InstId id) { return value(instance, id); }, found);
+      for (const Diagnostic& d : found.all()) add(d);
+    }
     for (const ResourceInfo& info : body.resources) add_resource(module, instance, info);
   }
 
@@ -202,6 +224,13 @@ class Validation {
     const std::string_view type = program_.text(info.type);
     const Schema* schema = table.find(type);
     if (schema == nullptr) return;  // said when names were resolved
+    if (unchecked_) {
+      Diagnostics found;
+      check_argument_types(
+          program_, body, written, schema->block, [&](InstId id) { return value(instance, id); }, found);
+      check_stored_arguments(program_, body, info, schema->block, *config, found);
+      for (const Diagnostic& d : found.all()) add(d);
+    }
     Question question;
     question.mode = info.mode;
     question.used = configs_.of_resource(module, static_cast<uint32_t>(&info - body.resources.data()));
@@ -303,6 +332,7 @@ class Validation {
   const Program& program_;
   provider::Registry& providers_;
   Diagnostics& diags_;
+  const bool unchecked_;
   StaticModules modules_;
   ProviderConfigs configs_;
   NothingYet effects_;
@@ -318,7 +348,12 @@ class Validation {
 
 bool validate(const RunContext& context, provider::Registry& providers, EvalHost& files, Diagnostics& diags) {
   load_schemas(provider_addresses(context.program), providers);
-  return Validation(context, providers, files, diags).run();
+  return Validation(context, providers, files, diags, /*unchecked=*/false).run();
+}
+
+bool validate_unchecked(const RunContext& context, provider::Registry& providers, EvalHost& files, Diagnostics& diags) {
+  load_schemas(provider_addresses(context.program), providers);
+  return Validation(context, providers, files, diags, /*unchecked=*/true).run();
 }
 
 }  // namespace pravo::runtime

@@ -13,4 +13,8 @@ namespace pravo::runtime {
 // again. False: it was interrupted.
 bool validate(const RunContext& context, provider::Registry& providers, EvalHost& files, Diagnostics& diags);
 
+// The same for a program that was lowered with LowerOptions::for_any_input and has not been through the passes. It also
+// reports the types and marks that `terraform validate` rejects.
+bool validate_unchecked(const RunContext& context, provider::Registry& providers, EvalHost& files, Diagnostics& diags);
+
 }  // namespace pravo::runtime

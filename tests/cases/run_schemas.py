@@ -13,7 +13,8 @@ A case is `=== NAME`, the text of main.tf, perhaps other files, and below `--- t
 behind the name say more:
 
     provider   the provider itself refuses the configuration, so `check` finds nothing
-    strict     Terraform accepts what pravoc refuses, or finds it only at plan; a line `--- because` argues it
+    strict     Terraform accepts what `check` refuses, or finds it only at plan; a line `--- because` argues it
+    structure  with `strict`: no plan accepts it, so `validate` refuses it too
 """
 import concurrent.futures
 import json
@@ -130,7 +131,7 @@ class Suite:
             what = f"{self.file.name}: {case.name}: {command}"
             shown = f"terraform: {case.answer}\n  pravoc:    {places(answer)}"
             expect(f"{what} knows the provider", "unknown_providers" not in answer, shown)
-            if "strict" in case.words:
+            if "strict" in case.words and (command == "check" or "structure" in case.words):
                 expect(f"{what} refuses it", found, shown)
             elif "provider" in case.words and command == "check":
                 expect(f"{what} finds nothing", not found, shown)

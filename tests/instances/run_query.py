@@ -113,7 +113,7 @@ class Query(Case):
         self.assertIn("the arguments of `list.depot_key.k`", here.run(PRAVOC, "check", "-query", "-prove").text)
         here.write(keys("j", "for_each = toset([list.depot_key.k.data[0].state.contents])")
                    + keys("i", "count = length(list.depot_key.k.config.prefix)"), "more.tfquery.hcl")
-        text = here.run(PRAVOC, "validate", "-query", code=1).text
+        text = here.run(PRAVOC, "check", "-query", code=1).text
         self.assertIn("[ephemeral-in-count]", text)
         self.assertIn("[sensitive-in-for-each]", text)
 

@@ -35,6 +35,10 @@ bool is_computed_from(const ModuleBody& body, InstId value, Predicate wanted) {
 bool BodyLowering::left_to_run() const {
   if (!shared_.runs_next) return false;
   if (guarded_ > 0 || latent_ > 0) return true;
+  if (shared_.for_any_input) {
+    const bool assertion = context_ != nullptr && context_->check != kNone && context_->resource == kNone;
+    return assertion || tree_ == nullptr;
+  }
   // A provisioner is evaluated after its object was changed, which is too late to find out.
   if (in_provisioner_) return false;
   const bool repeated =
@@ -44,6 +48,8 @@ bool BodyLowering::left_to_run() const {
 
 bool BodyLowering::left_to_run(Ref operand) const {
   if (!shared_.runs_next) return false;
+  // Unknown values hide many type errors, so only evaluation can tell which remain.
+  if (shared_.for_any_input) return true;
   // A conditional whose other arm fails has the type of the arm that is taken alone; an output may be one.
   return left_to_run() || is_computed_from(body_, operand.id, [](OpKind kind) {
            return kind == OpKind::Cond || kind == OpKind::ModuleOut || kind == OpKind::Each;

@@ -134,6 +134,21 @@ BodyLowering::Resolved BodyLowering::resolve_local(NodeId root, const Steps& ste
   return fail(root, steps, 1);
 }
 
+// `terraform validate` knows no output of a module, only their names and declared types. Of a repeated module it knows
+// nothing if only some of the types are declared.
+static Type type_in_validate(const load::ModuleCall& call, const Shared& shared) {
+  std::vector<Type::Attribute> attributes;
+  bool declared = false;
+  for (const load::Output& output : shared.configuration.modules[call.target].outputs) {
+    attributes.emplace_back(shared.program.text(output.name.id), output.type.type.without_optional());
+    declared = declared || !output.type.type.is_dynamic();
+  }
+  Type instance = Type::object(std::move(attributes));
+  if (!call.count && !call.for_each) return instance;
+  if (declared && instance.has_dynamic()) return Type::dynamic();
+  return call.count ? Type::list(std::move(instance)) : Type::map(std::move(instance));
+}
+
 BodyLowering::Resolved BodyLowering::resolve_module(NodeId root, const Steps& steps) {
   if (steps.empty() || !steps[0].attribute) return incomplete(root, steps, "a module call name");
   std::string_view wanted = step_name(steps[0]);
@@ -150,8 +165,16 @@ BodyLowering::Resolved BodyLowering::resolve_module(NodeId root, const Steps& st
   const ModuleCallInfo& call = body_.calls[*index];
   const bool switched = module_.calls[*index].enabled.valid();
   const bool expanded = call.expand.valid() && !switched;
+  const Type seen = shared_.for_any_input && call.target.valid() && !switched
+                        ? type_in_validate(module_.calls[*index], shared_)
+                        : Type::dynamic();
+  auto as_seen = [&](Ref value, const Type& type) {
+    return type.is_dynamic() ? value
+                             : Ref{add(OpKind::Convert, builder_.type(type), {value}, value.range), value.range};
+  };
   // The call as one value.
   auto whole = [&](SourceRange range) {
+    if (!seen.is_dynamic()) return as_seen({call.object, range}, seen);
     return switched && call.target.valid() ? enabled_instance(call_instances_[*index], range) : Ref{call.object, range};
   };
   size_t used = 1;
@@ -174,7 +197,7 @@ BodyLowering::Resolved BodyLowering::resolve_module(NodeId root, const Steps& st
   const bool late = lenient_ > 0 || tested_ > 0 || left_to_run();
   if (wrong_key && late) return {whole(reference_range(root, steps, 1)), 1};
   if (expanded) {
-    if (steps.size() == 1) return {{call.object, reference_range(root, steps, 1)}, 1};
+    if (steps.size() == 1) return {whole(reference_range(root, steps, 1)), 1};
     if (wrong_key) {
       report(reference_range(root, steps, 1), diag::MissingInstanceKey, fmt::format("module.{}", wanted),
              body_.inst(call.expand).kind == OpKind::ExpandCount ? "count" : "for_each");
@@ -192,6 +215,7 @@ BodyLowering::Resolved BodyLowering::resolve_module(NodeId root, const Steps& st
   }
 
   InstId value = call_instances_[*index];
+  Type value_seen = expanded && !seen.is_dynamic() ? seen.element() : seen;
   if (steps.size() > used && (steps[used].attribute || output_as_key)) {
     const std::string_view output = output_as_key ? std::string_view(*output_as_key) : step_name(steps[used]);
     value = find_sorted(call.outs, shared_.names.find(output));
@@ -209,13 +233,14 @@ BodyLowering::Resolved BodyLowering::resolve_module(NodeId root, const Steps& st
       report(step_range(steps[used]), diag::UndeclaredOutput, wanted, output).help(suggestion(output, names, ""));
       return fail(root, steps, used + 1);
     }
+    if (!value_seen.is_dynamic()) value_seen = Type(value_seen.elements()[value_seen.find(output)]);
     ++used;
   }
   SourceRange range = reference_range(root, steps, used);
   if (switched) return {enabled_instance(value, range), used};
-  if (!expanded) return {{value, range}, used};
+  if (!expanded) return {as_seen({value, range}, value_seen), used};
   Ref over{value, range};
-  return {{add(OpKind::At, type_of(over), {over, key}, range), range}, used};
+  return {as_seen({add(OpKind::At, type_of(over), {over, key}, range), range}, value_seen), used};
 }
 
 BodyLowering::Resolved BodyLowering::resolve_resource(load::ResourceMode mode, NodeId root, const Steps& steps,

@@ -25,6 +25,7 @@ Shared::Shared(const load::Configuration& configuration_, const SourceManager& s
       diags(diags_),
       schemas(options.schemas),
       runs_next(options.runs_next),
+      for_any_input(options.for_any_input),
       program(names_),
       types(program),
       known(names_) {

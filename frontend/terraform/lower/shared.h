@@ -75,6 +75,7 @@ struct Shared {
   Diagnostics& diags;
   SchemaSource* schemas;
   bool runs_next;                  // as in LowerOptions
+  bool for_any_input;              // as in LowerOptions
   std::vector<bool> has_instance;  // by module: whatever the inputs are
   Program program;
   Types types;

@@ -1,5 +1,5 @@
 // `pravoc validate`: Terraform's command, answered as Terraform does: is the configuration of this directory valid? It
-// is `check` of one directory, with the providers' own opinion.
+// is `check` of one directory with the providers' own opinion, and warns of the errors that Terraform lets pass.
 #include <algorithm>
 
 #include <fmt/format.h>
@@ -8,13 +8,12 @@
 #include "ir/diagnostics/lint.h"
 #include "ir/schema/builtin_schemas.h"
 #include "runtime/plugins.h"
-#include "runtime/validate.h"
 #include "tools/driver/choose_dialect.h"
 #include "tools/driver/chosen_providers.h"
 #include "tools/driver/compile.h"
 #include "tools/driver/requirements.h"
-#include "tools/driver/source_files.h"
 #include "tools/driver/template_compiler.h"
+#include "tools/driver/validation.h"
 #include "tools/pravoc/options/arguments.h"
 #include "tools/pravoc/options/deprecation_flag.h"
 #include "tools/pravoc/process/interrupts.h"
@@ -68,23 +67,15 @@ void run_validate(const ValidateOptions& options, Session& session) {
   compile_options.tags = options.tags;
   compile_options.deprecations = options.deprecations;
   compile_options.specification_leaks = false;
-  compile_options.keep_syntax = false;
   compile_options.read_files = true;
   compile_options.schemas = schemas.get();
   compile_options.examine = [&](driver::Compilation& loaded) {
     driver::check_chosen_providers(loaded, providers, print_note, false);
   };
-  auto compilation = driver::compile(compile_options);
+  auto compilation = driver::load_sources(compile_options);
+  const bool finished =
+      driver::validate_loaded(*compilation, compile_options, {providers, templates, interrupts.count()});
   Diagnostics& diags = compilation->diags;
-  bool finished = true;
-  if (compilation->program) {
-    runtime::RunContext context(*compilation->program);
-    context.compiler = &templates;
-    context.stop = &interrupts.count();
-    driver::SourceFiles files(".", Environment(), compilation->program->dialect);
-    finished = runtime::validate(context, providers, files, diags);
-    diags.sort(compilation->sources);
-  }
   if (diags.has_errors() || !finished) session.exit_code = kError;
   if (!finished) {
     session.err().write("error: interrupted before all providers responded\n");
