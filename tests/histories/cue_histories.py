@@ -52,6 +52,7 @@ class SpecificationWorkspace(Workspace):
 
 class History(histories.History):
     editor_type = cue_edits.Editor
+    compares_schedules = False
 
     def make_workspace(self, path):
         return SpecificationWorkspace(path, self.pravoc)

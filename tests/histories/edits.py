@@ -38,6 +38,7 @@ class Editor:
                "force_replacement", "create_before_destroy", "add_reference", "add_depends_on", "remove_reference",
                "reverse_reference"]
     declarations = ["refactor", "removed", "import_objects"]
+    edited_steps = 3, 6  # the fewest and the most between the first apply and the destroy
     failures = ["create", "taint", "run", "update", "delete"]
 
     def __init__(self, rng, configuration):
@@ -298,7 +299,7 @@ class Editor:
 def generate(seed, editor_type=Editor):
     rng = random.Random(seed)
     kinds = rng.choices(["refactoring_step", "changing_step", "mixed_step", "partly_destroying_step"], [6, 9, 5, 1],
-                        k=rng.randint(3, 6))
+                        k=rng.randint(*editor_type.edited_steps))
     steps = []
     for kind in ["initial_step", *kinds, "destroying_step"]:
         while True:

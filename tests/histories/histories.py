@@ -1,16 +1,18 @@
-"""Applies random histories of a configuration, checks invariants, and compares the plans with Terraform's."""
+"""Applies random histories of a configuration, checks invariants, and compares schedules or Terraform's plans."""
 import argparse
 import collections
 import concurrent.futures
 import functools
 import os
 import pathlib
+import random
 import shutil
 import sys
 import tempfile
 
 import edits
 import invariants
+import schedules
 from invariants import hold
 from workspace import Violation, Workspace
 
@@ -26,8 +28,10 @@ def actions(changes):
 
 class History:
     editor_type = edits.Editor
+    compares_schedules = True
 
-    def __init__(self, path, pravoc, terraform):
+    def __init__(self, path, pravoc, terraform, schedule_seed):
+        self.schedules = random.Random(schedule_seed)
         self.pravoc, self.terraform = pravoc, terraform
         self.workspace = self.make_workspace(path)
         self.converged, self.earlier_edges = True, set()
@@ -36,7 +40,7 @@ class History:
     def make_workspace(self, path):
         return Workspace(path)
 
-    def compare(self, step, changes):
+    def compare(self, step, changes, warnings):
         """False where Terraform cannot plan the step."""
         try:
             theirs = actions(self.workspace.plan(self.terraform, "theirs.plan", step.options))
@@ -48,6 +52,7 @@ class History:
         ours = actions(changes)
         if any(option.startswith("-target") for option in step.options):
             self.allow_inherited_order(step, ours, theirs)
+            self.allow_postponed_destroys(ours, theirs, warnings)
         hold(ours == theirs, "Terraform plans the same actions",
              [f"{key}: {ours.get(key)} for {theirs.get(key)}" for key in {*ours, *theirs}
               if ours.get(key) != theirs.get(key)][:4])
@@ -63,14 +68,37 @@ class History:
         theirs.update({key: ours[key] for key in differing})
         self.counts["plans that differ in inherited create_before_destroy"] += bool(differing)
 
+    def allow_postponed_destroys(self, ours, theirs, warnings):
+        """With -target, Terraform also destroys orphans that untargeted objects still use (see deviations.md)."""
+        if "[destroy-postponed]" in warnings:
+            for key in [key for key, (action, *_) in theirs.items() if action == "delete"]:
+                if "delete" not in ours.get(key, [""])[0]:
+                    ours.pop(key, None)
+                    del theirs[key]
+            self.counts["plans that postpone a destroy"] += 1
+
+    def next_schedule(self):
+        return self.schedules.randrange(10**6)
+
+    def check_converged(self, run):
+        invariants.state_matches_configuration(run)
+
     def run_step(self, step, terraform_applies):
         workspace = self.workspace
         workspace.prepare(step)
         before = workspace.snapshot()
         if any(record.address == step.taint and not record.deposed for record in before.records.values()):
             workspace.run(self.pravoc, "taint", step.taint)
+        rehearsed = None
+        if self.compares_schedules:
+            # Both runs of a step give an object the same id, and no two steps do.
+            workspace.environment["LEDGER_IDS"] = str(self.counts["applies"])
+        if self.compares_schedules and not self.terraform and self.schedules.random() < 0.5:
+            rehearsed = schedules.rehearse(workspace, self.pravoc, step, self.next_schedule())
+        workspace.use_schedule(self.next_schedule())
         changes = workspace.plan(self.pravoc, "ours.plan", step.options)
-        theirs = self.terraform and self.compare(step, changes) and terraform_applies
+        planned = workspace.last_plan
+        theirs = self.terraform and self.compare(step, changes, planned.stderr) and terraform_applies
         program, plan = (self.terraform, "theirs.plan") if theirs else (self.pravoc, "ours.plan")
         result = workspace.run(program, "apply", plan, check=not step.failure)
         succeeded = result.returncode == 0
@@ -80,10 +108,14 @@ class History:
                                self.converged, self.earlier_edges)
         for invariant in [] if theirs else invariants.ALWAYS:
             invariant(run)
+        if rehearsed:
+            schedules.compare(rehearsed, schedules.Outcome(schedules.plan_lines(planned.stdout), result.returncode,
+                                                           schedules.comparable_state(workspace), run.after.objects))
+            self.counts["pairs of schedules compared"] += 1
         self.converged = succeeded and not any(option.startswith("-target") for option in step.options)
         self.earlier_edges = step.configuration.edges() | (set() if self.converged else self.earlier_edges)
         if self.converged:
-            invariants.state_matches_configuration(run)
+            self.check_converged(run)
         if self.converged and "-destroy" not in step.options:
             again = workspace.run(self.pravoc, "plan", "-detailed-exitcode", check=False)
             hold(again.returncode == 0, "a second plan is empty", (again.stderr + again.stdout)[-1500:])
@@ -92,29 +124,36 @@ class History:
         self.counts.update({"applies": 1, "failed applies": not succeeded, "operations": len(run.events) // 2})
 
 
-def run_history(history_type, options, seed):
+def run_history(options, history_type, seed):
     """(counts, the violation's report or None)"""
-    with tempfile.TemporaryDirectory() as directory:
-        history = history_type(pathlib.Path(directory), os.path.abspath(options.pravoc), options.terraform)
+    # Each apply syncs its journal, which takes longer than all the rest on a disk.
+    with tempfile.TemporaryDirectory(dir="/dev/shm" if os.access("/dev/shm", os.W_OK) else None) as directory:
+        history = history_type(pathlib.Path(directory), os.path.abspath(options.pravoc), options.terraform,
+                               f"{seed} {options.schedule}")
+        history.workspace.time_limit = options.time_limit
         for number, step in enumerate(edits.generate(seed, history.editor_type)):
             try:
                 history.run_step(step, terraform_applies=(seed + number) % 2 == 0)
             except Violation as violation:
                 history.counts[f"violations of `{violation.invariant}`"] += 1
                 words = " ".join([*step.edits, *step.options, step.failure])
-                return history.counts, f"seed {seed}, step {number} ({words.strip()})\n  {violation}"
+                plain = " with --plain" if history_type is History else ""
+                return history.counts, f"seed {seed}{plain}, step {number} ({words.strip()})\n  {violation}"
             finally:
                 if options.keep:
                     shutil.copytree(directory, f"{options.keep}/{seed}/{number}", symlinks=True)
     return history.counts, None
 
 
-def main(count, terraform=None, regressions=(), history_type=History):
-    """`regressions` are further seeds, which once found a bug."""
+def main(count, history_type, terraform=None, regressions=()):
+    """`regressions` are further seeds, which once found a bug with --plain."""
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--first", type=int, default=0, help="the first seed")
     parser.add_argument("--count", type=int, default=count)
-    parser.add_argument("--jobs", type=int, default=os.cpu_count())
+    parser.add_argument("--schedule", type=int, default=0, help="selects other orders of provider replies")
+    parser.add_argument("--plain", action="store_true", help="only flat resources and the simplest expressions")
+    parser.add_argument("--time-limit", type=float, default=Workspace.time_limit, help="seconds for each command")
+    parser.add_argument("--jobs", type=int, default=os.cpu_count() + 1, help="the provider sleeps part of the time")
     parser.add_argument("--pravoc", default=os.environ.get("PRAVOC" if terraform else "PRAVOC_WITH_TEST_PROVIDER"))
     parser.add_argument("--terraform", default=terraform, type=peers.program, help="the program to take turns with")
     parser.add_argument("--keep", metavar="DIR", help="copy the directory there after each step")
@@ -124,7 +163,8 @@ def main(count, terraform=None, regressions=(), history_type=History):
     totals, failed = collections.Counter(), 0
     with concurrent.futures.ProcessPoolExecutor(options.jobs) as pool:
         seeds = [*range(options.first, options.first + options.count), *(regressions if options.first == 0 else ())]
-        for counts, report in pool.map(functools.partial(run_history, history_type, options), seeds):
+        types = [History if options.plain or n >= options.count else history_type for n in range(len(seeds))]
+        for counts, report in pool.map(functools.partial(run_history, options), types, seeds):
             totals.update(counts)
             if report:
                 failed += 1

@@ -6,7 +6,8 @@ from model import index
 
 
 class Renderer:
-    def __init__(self):
+    def __init__(self, configuration):
+        self.configuration = configuration
         self.blocks = collections.defaultdict(dict)  # by module: texts, as an ordered set
         self.arguments = collections.defaultdict(dict)  # by module: those of its call
 
@@ -15,19 +16,36 @@ class Renderer:
 
     def ids(self, module, target, tag=None):
         """An expression in `module` for the ids of `target`, passed through outputs and variables."""
-        name = target.uid + (tag or "").replace("/", "_")
+        name = self.name(target, tag)
         if target.parent is module:
-            if not target.repeat:
-                return f"[{target.local()}.id]"
-            keys = [key for key, own in target.tags.items() if own == tag]
-            return f"[{target.local()}{index(keys[0])}.id]" if keys else f"[for o in {target.local()} : o.id]"
+            return self.own_ids(target, tag)
         for child in target.ancestors():
             if child.parent is module:
-                self.add(child, f'output "{name}"', f"value = {self.ids(child, target, tag)}")
-                return "concat(" + ", ".join(f"{child.local()}{index(key)}.{name}" for key in child.tags) + ")"
+                return self.child_ids(child, name, self.ids(child, target, tag))
         self.add(module, f'variable "{name}"')
         self.arguments[module][name] = self.ids(module.parent, target, tag)
         return f"var.{name}"
+
+    def name(self, target, tag):
+        """Of the outputs and variables that pass the ids on."""
+        return target.uid + (tag or "").replace("/", "_")
+
+    def own_ids(self, target, tag):
+        if not target.repeat:
+            return f"[{target.local()}.id]"
+        keys = [key for key, own in target.tags.items() if own == tag]
+        return f"[{target.local()}{index(keys[0])}.id]" if keys else f"[for o in {target.local()} : o.id]"
+
+    def child_ids(self, child, name, value):
+        """Adds an output to the child, and returns an expression that concatenates it over all instances."""
+        self.add(child, f'output "{name}"', f"value = {value}")
+        return "concat(" + ", ".join(f"{child.local()}{index(key)}.{name}" for key in child.tags) + ")"
+
+    def nested_values(self, resource):
+        return []
+
+    def root_outputs(self):
+        pass
 
     def depends_on(self, module, targets):
         for target in targets:
@@ -37,43 +55,44 @@ class Renderer:
         return [f"depends_on = [{', '.join(names)}]"] if names else []
 
     def resource(self, resource):
-        lines, tags = repetition(resource)
+        lines, tags = self.repetition(resource)
         lines += [f'label = "{resource.uid}:{tags}"', f"generation = {resource.generation}",
                   f"setting = {resource.setting}"]
         for argument in ("links", "parents"):
             lists = [self.ids(resource.parent, r.target, r.tag) for r in resource.references if r.argument == argument]
             if lists:
                 lines.append(f'{argument} = join(" ", sort(concat({", ".join(lists)})))')
+        lines += self.nested_values(resource)
         lines += self.depends_on(resource.parent, [r.target for r in resource.references if r.argument == "depends_on"])
         if resource.create_before_destroy:
             lines.append("lifecycle { create_before_destroy = true }")
         if resource.provisioner:
             lines.append(r'''provisioner "local-exec" { command = "[ \"$LEDGER_FAIL\" != 'run ${self.label}' ]" }''')
-        self.add(resource.parent, f'resource "ledger_object" "{resource.name}"', *lines)
+        self.add(resource.parent, 'resource "{}" "{}"'.format(*resource.local().split(".")), *lines)
+
+    def repetition(self, block):
+        """The block's `count` or `for_each`, and a template for the tags of an instance."""
+        scope = "${var.scope}" if block.parent.parent else ""
+        if block.repeat == "count":
+            tags = json.dumps([block.tags[i] for i in range(len(block.tags))] or [""])
+            return [f"count = {len(block.tags)}"], f"{scope}${{{tags}[count.index]}}"
+        if block.repeat == "for_each":
+            return [f"for_each = {json.dumps(block.tags)}"], scope + "${each.value}"
+        return [], scope + block.tags[None]
 
 
-def repetition(block):
-    """The block's `count` or `for_each`, and a template for the tags of an instance."""
-    scope = "${var.scope}" if block.parent.parent else ""
-    if block.repeat == "count":
-        tags = json.dumps([block.tags[i] for i in range(len(block.tags))] or [""])
-        return [f"count = {len(block.tags)}"], f"{scope}${{{tags}[count.index]}}"
-    if block.repeat == "for_each":
-        return [f"for_each = {json.dumps(block.tags)}"], scope + "${each.value}"
-    return [], scope + block.tags[None]
-
-
-def files(configuration):
+def files(configuration, renderer_type):
     """Texts by path, with the module manifest that `init` would write."""
-    renderer = Renderer()
+    renderer = renderer_type(configuration)
     for resource in configuration.resources:
         renderer.resource(resource)
+    renderer.root_outputs()
     # These add arguments to other calls, so they come before any call is written.
     after = {module: renderer.depends_on(module.parent, module.depends_on) for module in configuration.modules}
     manifest = [{"Key": "", "Source": "", "Dir": "."}]
     for module in configuration.modules:
         source = ("../" if module.parent.parent else "./") + module.directory
-        lines, tags = repetition(module)
+        lines, tags = renderer.repetition(module)
         lines += [f"{name} = {value}" for name, value in renderer.arguments[module].items()] + after[module]
         renderer.add(module, 'variable "scope"')
         renderer.add(module.parent, f'module "{module.name}"', f'source = "{source}"', f'scope = "{tags}"', *lines)

@@ -1,6 +1,7 @@
 #!/usr/bin/env python3
-"""Random histories hold the invariants."""
+"""Random histories hold the invariants, and have the same results under different schedules."""
 import histories
+import shaped_histories
 
 if __name__ == "__main__":
-    raise SystemExit(histories.main(count=150, regressions=[333, 2979]))
+    raise SystemExit(histories.main(count=80, history_type=shaped_histories.History, regressions=[333, 2979]))

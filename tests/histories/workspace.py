@@ -18,8 +18,12 @@ class Violation(Exception):
 
 
 class Workspace:
-    def __init__(self, path):
-        self.path = path
+    time_limit = 120  # seconds for a command
+
+    def __init__(self, path, renderer_type=render.Renderer):
+        self.path, self.renderer_type = path, renderer_type
+        self.parallelism = 10
+        self.last_plan = None  # the finished process
         (path / "objects").mkdir()
         (path / "plugins").mkdir()
         (path / "plugins/terraform-provider-ledger").symlink_to(os.path.abspath(os.environ["PRAVOC_PROVIDER"]))
@@ -30,7 +34,7 @@ class Workspace:
                                 TF_DISABLE_PLUGIN_TLS="1", PRAVO_CACHE_DIR=str(path / "cache"), GOGC="800")
 
     def files(self, step):
-        return render.files(step.configuration)
+        return render.files(step.configuration, self.renderer_type)
 
     def prepare(self, step):
         for name, text in self.files(step).items():
@@ -41,26 +45,52 @@ class Workspace:
         (self.path / "ledger.log").write_text("")
         self.environment["LEDGER_FAIL"] = step.failure
 
+    def use_schedule(self, seed):
+        """Selects the order in which the provider replies, and how many calls run at once."""
+        self.environment["LEDGER_SCHEDULE"] = str(seed)
+        self.parallelism = [10, 10, 10, 1, 2, 3, 50][seed % 7]
+
+    def changing_files(self):
+        return [*self.path.glob("terraform.tfstate*"), *(self.path / "objects").iterdir(), self.path / "ledger.log"]
+
+    def save(self):
+        return {file: file.read_bytes() for file in self.changing_files()}
+
+    def restore(self, saved):
+        for file in self.changing_files():
+            if file not in saved:
+                file.unlink()
+        for file, contents in saved.items():
+            file.write_bytes(contents)
+
     def run(self, program, command, *arguments, check=True):
-        result = subprocess.run([program, command, "-no-color", *arguments], cwd=self.path, env=self.environment,
-                                stdin=subprocess.DEVNULL, capture_output=True, text=True, timeout=300)
+        options = [f"-parallelism={self.parallelism}"] if command in ("plan", "apply") else []
+        try:
+            result = subprocess.run([program, command, "-no-color", *options, *arguments], cwd=self.path,
+                                    env=self.environment, stdin=subprocess.DEVNULL, capture_output=True, text=True,
+                                    timeout=self.time_limit)
+        except subprocess.TimeoutExpired as error:
+            raise Violation("every run ends", " ".join(error.cmd)) from None
         if check and result.returncode:
             raise Violation("commands succeed", f"{os.path.basename(program)} {command}\n{result.stderr[:1500]}")
         return result
 
     def plan(self, program, file, options):
         """The changes, by address and deposed key."""
-        self.run(program, "plan", f"-out={file}", *options)
+        self.last_plan = self.run(program, "plan", f"-out={file}", *options)
         changes = json.loads(self.run(program, "show", "-json", file).stdout).get("resource_changes", [])
         by_object = {(change["address"], change.get("deposed")): change for change in changes}
         if len(by_object) != len(changes):
             raise Violation("one change per object", f"{len(changes)} changes for {len(by_object)} objects")
         return by_object
 
+    def state(self):
+        file = self.path / "terraform.tfstate"
+        return json.loads(file.read_text() or "{}") if file.exists() else {}
+
     def records(self):
         """(id, Record) pairs."""
-        state = self.path / "terraform.tfstate"
-        for resource in json.loads(state.read_text() or "{}").get("resources", []) if state.exists() else []:
+        for resource in self.state().get("resources", []):
             name = f"{resource.get('module', '')}.{resource['type']}.{resource['name']}".lstrip(".")
             for instance in resource["instances"]:
                 yield instance["attributes"]["id"], Record(name + index(instance.get("index_key")),
