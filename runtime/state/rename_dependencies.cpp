@@ -17,6 +17,7 @@ DependencyList renamed_list(const std::vector<Str>& list, const NewNames& names,
   std::set<std::string> out;
   std::set<std::string> seen;
   std::vector<std::string> todo;
+  todo.reserve(list.size());
   for (const Str& name : list) todo.emplace_back(name.view());
   bool changed = false;
   while (!todo.empty()) {
@@ -31,6 +32,7 @@ DependencyList renamed_list(const std::vector<Str>& list, const NewNames& names,
   }
   if (!changed) return nullptr;
   std::vector<Str> sorted;
+  sorted.reserve(out.size());
   for (const std::string& name : out) sorted.emplace_back(name);
   return std::make_shared<const std::vector<Str>>(std::move(sorted));
 }
