@@ -52,6 +52,10 @@ def planned_changes(plan: Any) -> dict[str, Any]:
             for address, change in changes.items()}
 
 
+def path_text(steps: Any) -> str:
+    return "".join(f"{step['value'] if step['type'] == 'get_attr' else step['value']['value']}." for step in steps)
+
+
 def recorded_objects(file: pathlib.Path) -> dict[str, Any]:
     objects = {}
     for resource in json.loads(file.exists() and file.read_text() or "{}").get("resources", []):
@@ -62,7 +66,8 @@ def recorded_objects(file: pathlib.Path) -> dict[str, Any]:
         for instance in resource["instances"]:
             key = f"[{json.dumps(instance['index_key'])}]" if "index_key" in instance else ""
             objects[".".join(filter(None, prefix)) + key + " (deposed)" * ("deposed" in instance)] = {
-                name: unordered(instance.get(name)) for name in ("attributes", "private", "identity", "status")}
+                name: unordered(instance.get(name)) for name in ("attributes", "private", "identity", "status")} | {
+                "sensitive": list(map(path_text, instance.get("sensitive_attributes") or []))}
     return objects
 
 
@@ -98,7 +103,13 @@ class Comparison:
             planned_changes(self.show(self.settings.pravoc, our_plan)))
         # A serial apply tells which of several equal requests is whose.
         if apply and self.phase("apply", [their_plan], ["-parallelism=1", *on_copy, our_plan]):
-            self.outcome.findings += self.compare_by_address("state", recorded_objects(state), recorded_objects(copy))
+            theirs, ours = recorded_objects(state), recorded_objects(copy)
+            # pravoc marks more than Terraform in some cases, but must never mark less.
+            for address in theirs.keys() & ours.keys():
+                marked = tuple(ours[address].pop("sensitive"))
+                self.outcome.findings += [f"state: {address} {path[:-1]}: only Terraform records it as sensitive"
+                                          for path in theirs[address].pop("sensitive") if not path.startswith(marked)]
+            self.outcome.findings += self.compare_by_address("state", theirs, ours)
 
     def phase(self, verb: str, theirs: list[str], ours: list[str]) -> bool:
         trace, events = self.scratch / "trace", self.scratch / "events"

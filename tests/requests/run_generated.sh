@@ -1,0 +1,3 @@
+#!/usr/bin/env bash
+# Debian's Python has the gRPC module; the first one on PATH may not.
+exec /usr/bin/python3 "$(dirname "$0")/generated.py" "$@"
