@@ -15,8 +15,10 @@ BLOCKS = {
     "list_block": lambda items: dynamic("list_block", items, "text = list_block.value", 'token_wo = "unrecorded"',
                                         *dynamic("set_block", "[]", "text = set_block.value")),
     "set_block": lambda items: dynamic("set_block", items, "text = set_block.value", 'list_block { chosen = "own" }'),
-    "map_block": lambda items: dynamic("map_block", items, "text = map_block.value", 'secret = "hidden"',
-                                       labels='"k${map_block.key}"'),
+    # Terraform refuses labels that depend on an unknown collection.
+    "map_block.b.list_block": lambda items: dynamic("map_block", '["a", "b"]', 'secret = "hidden"',
+                                                    *dynamic("list_block", items, "text = list_block.value"),
+                                                    labels="map_block.value"),
     "group_block.list_block": lambda items: ["group_block {", *dynamic("list_block", items, "text = list_block.value"),
                                              "}"],
 }
