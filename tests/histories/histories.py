@@ -53,6 +53,7 @@ class History:
         if any(option.startswith("-target") for option in step.options):
             self.allow_inherited_order(step, ours, theirs)
             self.allow_postponed_destroys(ours, theirs, warnings)
+            self.allow_untargeted_dependents(step, ours, theirs)
         hold(ours == theirs, "Terraform plans the same actions",
              [f"{key}: {ours.get(key)} for {theirs.get(key)}" for key in {*ours, *theirs}
               if ours.get(key) != theirs.get(key)][:4])
@@ -76,6 +77,15 @@ class History:
                     ours.pop(key, None)
                     del theirs[key]
             self.counts["plans that postpone a destroy"] += 1
+
+    def allow_untargeted_dependents(self, step, ours, theirs):
+        """With -target, Terraform also destroys the deposed dependents of what it destroys (see deviations.md)."""
+        targets = tuple(option.removeprefix("-target=") for option in step.options if option.startswith("-target="))
+        extra = [key for key in theirs.keys() - ours.keys() if key[1] and not key[0].startswith(targets)]
+        if extra and any("delete" in action for action, *_ in ours.values()):
+            for key in extra:
+                del theirs[key]
+            self.counts["plans that leave untargeted deposed objects"] += 1
 
     def next_schedule(self):
         return self.schedules.randrange(10**6)
