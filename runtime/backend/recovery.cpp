@@ -150,6 +150,10 @@ class Replay {
         created.insert(record.address);
     }
     const ObjectsById taken = objects_by_id();
+    const std::set<std::string> rekeyed = resources_with_other_instances(journal);
+    const auto is_wanted = [&](const ResourceAddress& resource) {
+      return !rekeyed.contains(resource.static_text()) && (!is_declared || is_declared(resource));
+    };
     std::erase_if(missing_, [&](const auto& missing) {
       const InstanceAddress& where = missing.first;
       const JournalRecord* record = missing.second;
@@ -161,7 +165,7 @@ class Replay {
         return differing_attribute(*recorded_.find(where)->current, *other.second).empty();
       };
       if (std::any_of(first, last, is_same)) return true;
-      if (state_.find(where) == nullptr && first == last && (!is_declared || is_declared(where.resource))) return false;
+      if (state_.find(where) == nullptr && first == last && is_wanted(where.resource)) return false;
       if (real_.contains(record->address)) beside_.emplace_back(where, record);
       return true;
     });
@@ -220,6 +224,21 @@ class Replay {
         if (instance.current) add(*instance.current);
         for (const auto& deposed : instance.deposed) add(deposed.second);
       }
+    });
+    return out;
+  }
+
+  // Only a plan knows which keys are configured. An instance that the journal does not mention may have taken the
+  // place of one that it does.
+  std::set<std::string> resources_with_other_instances(const JournalContents& journal) const {
+    std::set<std::string_view> mentioned;
+    for (const JournalRecord& record : journal.records) mentioned.insert(record.address);
+    std::set<std::string> out;
+    std::as_const(state_).for_each([&](const StateResource& resource) {
+      const auto is_other = [&](const StateInstance& instance) {
+        return !mentioned.contains(InstanceAddress{resource.address, instance.key}.to_string());
+      };
+      if (std::ranges::any_of(resource.instances, is_other)) out.insert(resource.address.static_text());
     });
     return out;
   }

@@ -32,6 +32,11 @@ void tell_possibly_created(const AddressSyntax& addresses, const UnconfirmedObje
         fmt::format("the state has a different object at this address{}: check whether both remote objects exist, and "
                     "delete the one that is not in the state; then {}",
                     id.empty() ? "" : fmt::format(" [id={}]", id), dismissal));
+  else if (!object.id.empty())
+    report.help(
+        fmt::format("the state has changed since, and may have this object at another address: import it only if it "
+                    "does not; then {}",
+                    dismissal));
 }
 
 }  // namespace

@@ -54,6 +54,14 @@ class StaleJournal(Project):
         self.assertIn("0 added, 0 changed, 0 destroyed", self.apply().stdout)
         self.assertEqual((self.path / "settings.conf").read_text(), "live")
 
+    def test_given_a_key_and_another_id(self):
+        self.write((MAIN % ("settings", "edited")).replace("{", "{\n  count = 1"))
+        self.terraform("apply", "-auto-approve")
+        result = self.apply()
+        self.assertIn("0 added, 0 changed, 0 destroyed", result.stdout)
+        self.assertIn("possibly-created", result.stderr)
+        self.assertEqual((self.path / "settings.conf").read_text(), "edited")
+
     def test_renamed_and_given_another_id(self):
         self.terraform("state", "mv", "local_file.settings", "local_file.renamed")
         self.write(MAIN % ("renamed", "edited"))
