@@ -131,6 +131,7 @@ class Move {
     }
     if (diags_.error_count() > errors) return std::nullopt;
     rename_dependencies(to_, renames_);
+    break_cycles(to_, renames_);
     if (&from_ != &to_) rename_in_source();
     return std::move(moved_);
   }

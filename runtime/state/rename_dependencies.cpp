@@ -38,7 +38,7 @@ DependencyList renamed_list(const std::vector<Str>& list, const NewNames& names,
 }
 
 // An object can move into a resource that depended on it, or the other way round.
-DependencyList without_own_name(const DependencyList& list, std::string_view own) {
+DependencyList without_name(const DependencyList& list, std::string_view own) {
   if (!std::ranges::binary_search(*list, own, {}, &Str::view)) return list;
   std::vector<Str> others = *list;
   std::erase_if(others, [&](const Str& name) { return name.view() == own; });
@@ -65,13 +65,38 @@ void rename_dependencies(State& state, const ResourceRenames& renames) {
       if (!object.dependencies) return;
       const auto [entry, added] = lists.try_emplace(object.dependencies);
       if (added) entry->second = renamed_list(*entry->first, names, remaining);
-      object.dependencies = without_own_name(entry->second ? entry->second : entry->first, own);
+      object.dependencies = without_name(entry->second ? entry->second : entry->first, own);
     };
     for (StateInstance& instance : resource.instances) {
       if (instance.current) update(*instance.current);
       for (auto& [key, object] : instance.deposed) update(object);
     }
   });
+}
+
+void break_cycles(State& state, const ResourceRenames& renames) {
+  std::unordered_map<std::string, std::vector<InstanceObject*>> objects;
+  state.for_each([&](StateResource& resource) {
+    std::vector<InstanceObject*>& of_resource = objects[resource.address.static_text()];
+    for (StateInstance& instance : resource.instances) {
+      if (instance.current) of_resource.push_back(&*instance.current);
+      for (auto& [key, object] : instance.deposed) of_resource.push_back(&object);
+    }
+  });
+  for (const auto& [old_name, new_name] : renames) {
+    if (old_name == new_name) continue;
+    std::unordered_set<std::string> seen{new_name};
+    for (std::vector<std::string> todo{new_name}; !todo.empty();) {
+      const std::string name = std::move(todo.back());
+      todo.pop_back();
+      for (InstanceObject* object : objects[name]) {
+        if (object->dependencies) object->dependencies = without_name(object->dependencies, new_name);
+        if (!object->dependencies) continue;
+        for (const Str& dependency : *object->dependencies)
+          if (seen.emplace(dependency.view()).second) todo.emplace_back(dependency.view());
+      }
+    }
+  }
 }
 
 }  // namespace pravo::runtime

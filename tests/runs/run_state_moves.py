@@ -38,6 +38,14 @@ class StateMoves(Project):
         self.assertEqual(self.instances("machine")[0]["dependencies"], [NETWORK, RENAMED])
         self.assert_machine_goes_first()
 
+    def test_merging_resources_records_no_cycle(self):
+        self.write(resources() + block('resource "terraform_data" "user"', f"input = {MACHINE}"))
+        self.apply()
+        self.pravoc("state", "mv", NETWORK, "terraform_data.merged[0]")
+        self.pravoc("state", "mv", "terraform_data.user", "terraform_data.merged[1]")
+        self.assertEqual(self.instances("merged")[1]["dependencies"], [MACHINE])
+        self.assertNotIn("dependencies", self.instances("machine")[0])
+
     def test_module(self):
         for repetition, source in (("", "module.m"), ("count = 1", "module.m[0]")):
             self.write({"m/main.tf": resources(), "main.tf": block('module "m"', 'source = "./m"', repetition)})
