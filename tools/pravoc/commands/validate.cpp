@@ -78,7 +78,7 @@ void run_validate(const ValidateOptions& options, Session& session) {
   Diagnostics& diags = compilation->diags;
   if (diags.has_errors() || !finished) session.exit_code = kError;
   if (!finished) {
-    session.err().write("error: interrupted before all providers responded\n");
+    session.err().write("error: interrupted before the validation was complete\n");
     return;
   }
   if (options.json) {
