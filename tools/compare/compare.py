@@ -25,8 +25,8 @@ def compare(directory: pathlib.Path, settings: Settings, options: list[str], app
     data_directory = directory / os.environ.get("TF_DATA_DIR", ".terraform")
     programs = plugins.installed(data_directory)
     if not programs:
-        raise NotCompared("it has no installed provider; run `terraform init` in it" if directory.is_dir() else
-                          "no such directory")
+        raise NotCompared("it has no installed provider; if it uses any, run `terraform init` in it"
+                          if directory.is_dir() else "no such directory")
     if apply and not has_plain_local_state(data_directory):
         raise NotCompared("--apply needs the state in terraform.tfstate, without a backend or workspace")
     with contextlib.ExitStack() as stack:
@@ -59,6 +59,9 @@ def main() -> int:
             print(f"{directory}: not compared: {error}", flush=True)
             status = 2
             continue
+        except KeyboardInterrupt:
+            print(f"{directory}: not compared: interrupted")
+            return 2
         print(f"{directory}: {outcome.equal} equal requests, {len(outcome.findings)} differences", flush=True)
         for finding in outcome.findings:
             print(f"  {finding}", flush=True)

@@ -137,15 +137,15 @@ class Comparison:
                                         env={**self.settings.environment, **self.proxy.variables, **variables})
             except subprocess.TimeoutExpired:
                 return f"it did not end within {self.settings.timeout:g} seconds"
-        if result.returncode == 0:
+        if result.returncode == 0 or (result.returncode == 2 and "-detailed-exitcode" in command):
             return ""
         return "; ".join(list(errors_in(events.read_text()))[:5]) or result.stderr.strip()[:2000] or "no message"
 
     def show(self, program: str, plan: str) -> Any:
         result = subprocess.run([program, "show", "-json", plan], cwd=self.directory, capture_output=True, text=True,
                                 env={**self.settings.environment, **self.proxy.variables})
-        if result.returncode != 0:
-            raise NotCompared(f"{program} show fails: {result.stderr.strip()}")
+        if result.returncode != 0 or not result.stdout.startswith("{"):
+            raise NotCompared(f"{program} show fails: {result.stderr.strip() or 'it prints no JSON'}")
         return json.loads(result.stdout)
 
     def compare_by_address(self, what: str, theirs: dict[str, Any], ours: dict[str, Any]) -> Iterator[str]:
