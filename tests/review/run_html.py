@@ -116,7 +116,7 @@ class Page(unittest.TestCase):
         self.open(self.every_kind)
         self.browser.press("/OLD line")
         self.assertEqual(self.browser.texts("#changes .address"), ["terraform_data.script"])
-        self.assertEqual(self.browser.texts(".diff mark"), ["old line"])
+        self.assertEqual(self.browser.texts(".diff mark"), ["old line"] * 2)  # in `input` and `output`
         self.assertEqual(self.text("#destroys h2"), "Destroys and replacements (0 of 2)")
         self.click("#clear")
         self.browser.press('version = "(')
