@@ -11,6 +11,14 @@ Value with_sensitive_of(const Value& value, const Value& marked) {
   if (value.is_null() || !any(marked.deep_marks() & MarkSet::Sensitive)) return value;
   std::vector<PathMarks> marks = marked.unmark_with_paths().second;
   for (PathMarks& m : marks) m.marks = m.marks & MarkSet::Sensitive;
+  // A part of a write-only argument is not in the object. Marking the null instead would count as an update.
+  std::erase_if(marks, [&](const PathMarks& m) {
+    for (size_t length = 1; length < m.path.size(); ++length)
+      if (const Value* part = follow_path(value, std::span(m.path).first(length))) {
+        if (part->is_null()) return true;
+      }
+    return false;
+  });
   return value.mark_with_paths(marks);
 }
 
