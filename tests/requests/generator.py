@@ -175,10 +175,11 @@ class Configuration:
         return lines
 
     def note_paths(self, path, member, text):
-        """Leaves out two deviations: an ignored argument that becomes sensitive, and an ignored map that is unknown."""
+        """Leaves out the deviations: what is ignored becomes sensitive, is an unknown map, or has untyped blocks."""
         is_map = member.type[0] == "map"
         may_be_unknown = "terraform_data" in text and not text.partition(" = ")[2].startswith("{")
-        if "sensitive(" in text or (is_map and may_be_unknown):
+        is_untyped_map = member.nesting == "map" and member.type == "dynamic"
+        if "sensitive(" in text or (is_map and may_be_unknown) or is_untyped_map:
             self.never_ignored.add(path)
         self.paths += [(path, path)] + [(path, f'{path}["{key}"]') for key in "ab" if is_map]
 
