@@ -12,6 +12,7 @@
 #include <zlib.h>
 
 #include "ir/value/json_codec.h"
+#include "runtime/support/digest.h"
 #include "runtime/support/json_fields.h"
 
 namespace pravo::runtime {
@@ -137,6 +138,8 @@ bool parse_record(std::string_view line, JournalRecord& record) {
       record.action = action.value_or(Action::NoOp);
     } else if (key == "time") {
       record.time = read_text(reader);
+    } else if (key == "untouched") {
+      record.untouched = read_count(reader);
     } else if (key == "resource") {
       record.resource = read_raw(reader, line);
     } else {
@@ -147,6 +150,11 @@ bool parse_record(std::string_view line, JournalRecord& record) {
 }
 
 }  // namespace
+
+// 48 bits, which every JSON reader keeps exactly.
+uint64_t address_digest(std::string_view address) {
+  return std::stoull(sha256_hex(address).substr(0, 12), nullptr, 16);
+}
 
 std::string format_journal_header(const JournalHeader& header) {
   return Fields()
@@ -171,6 +179,7 @@ std::string format_journal_record(const JournalRecord& record) {
       return fields.text("time", record.time).line();
     case JournalRecord::Kind::Result:
       object("result");
+      if (record.untouched) fields.number("untouched", *record.untouched);
       if (!record.resource.empty()) fields.json("resource", record.resource);
       return fields.line();
     case JournalRecord::Kind::Checkpoint:

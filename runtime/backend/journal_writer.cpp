@@ -4,6 +4,7 @@
 #include <chrono>
 #include <cstdlib>
 #include <map>
+#include <unordered_set>
 #include <utility>
 
 #include <fmt/format.h>
@@ -21,6 +22,31 @@
 namespace pravo::runtime {
 
 namespace {
+
+// The instances that a run has not changed. By them, recovery tells whether somebody else added or renamed one.
+class UntouchedInstances {
+ public:
+  explicit UntouchedInstances(const State& state) {
+    state.for_each([&](const StateResource& resource) {
+      uint64_t& digest = digests_[resource.address.static_text()];
+      for (const StateInstance& instance : resource.instances) {
+        if (instance.empty()) continue;
+        digest ^= address_digest(*addresses_.insert(InstanceAddress{resource.address, instance.key}.to_string()).first);
+      }
+    });
+  }
+
+  // Returns JournalRecord::untouched.
+  uint64_t touch(const InstanceAddress& where) {
+    uint64_t& digest = digests_[where.resource.static_text()];
+    if (const std::string address = where.to_string(); addresses_.erase(address) > 0) digest ^= address_digest(address);
+    return digest;
+  }
+
+ private:
+  std::unordered_set<std::string> addresses_;
+  std::map<std::string, uint64_t> digests_;
+};
 
 class JournalWriter : public StateWriter {
  public:
@@ -65,6 +91,8 @@ class JournalWriter : public StateWriter {
     if (journal_ == nullptr) return true;
     JournalRecord record = record_of(JournalRecord::Kind::Result, address, deposed, action);
     begun_.erase(record.address);
+    if (!untouched_) untouched_.emplace(state);
+    record.untouched = untouched_->touch(address);
     const StateResource* resource = state.find(address.resource);
     const StateInstance* instance = resource == nullptr ? nullptr : resource->find(address.key);
     if (instance != nullptr && !instance->empty()) {
@@ -193,6 +221,7 @@ class JournalWriter : public StateWriter {
   StateSchemas& schemas_;
   Environment environment_;
   std::unique_ptr<Journal> journal_;
+  std::optional<UntouchedInstances> untouched_;
   std::map<std::string, std::string> begun_;  // creations under way: address and time
   bool behind_ = false;                       // the file lacks a result
   bool failed_ = false;

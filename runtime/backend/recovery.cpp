@@ -228,18 +228,28 @@ class Replay {
     return out;
   }
 
-  // Only a plan knows which keys are configured. An instance that the journal does not mention may have taken the
-  // place of one that it does.
+  // Only a plan knows which keys are configured. An instance that the run did not know may have taken the place of one
+  // that it created.
   std::set<std::string> resources_with_other_instances(const JournalContents& journal) const {
-    std::set<std::string_view> mentioned;
-    for (const JournalRecord& record : journal.records) mentioned.insert(record.address);
-    std::set<std::string> out;
+    std::set<std::string_view> touched;
+    std::map<std::string, uint64_t> differences;
+    for (const JournalRecord& record : journal.records) {
+      if (!record.untouched) continue;
+      touched.insert(record.address);
+      if (const std::optional<InstanceAddress> where = codec_.addresses().parse_instance(record.address))
+        differences[where->resource.static_text()] = *record.untouched;
+    }
     std::as_const(state_).for_each([&](const StateResource& resource) {
-      const auto is_other = [&](const StateInstance& instance) {
-        return !mentioned.contains(InstanceAddress{resource.address, instance.key}.to_string());
-      };
-      if (std::ranges::any_of(resource.instances, is_other)) out.insert(resource.address.static_text());
+      const auto difference = differences.find(resource.address.static_text());
+      if (difference == differences.end()) return;
+      for (const StateInstance& instance : resource.instances) {
+        const std::string address = InstanceAddress{resource.address, instance.key}.to_string();
+        if (!touched.contains(address)) difference->second ^= address_digest(address);
+      }
     });
+    std::set<std::string> out;
+    for (const auto& [resource, difference] : differences)
+      if (difference != 0) out.insert(resource);
     return out;
   }
 

@@ -1,5 +1,6 @@
 #!/usr/bin/env python3
 """A journal that is older than the state brings in no object that the plan then destroys."""
+import json
 import subprocess
 import unittest
 
@@ -20,6 +21,12 @@ resource "terraform_data" "killer" {
 """
 
 
+def kill_apply(project):
+    killed = subprocess.run(["sh", "-c", 'echo $$ >pid; exec "$0" apply -auto-approve', PRAVOC], cwd=project.path,
+                            env=project.environment, capture_output=True)
+    project.assertEqual(killed.returncode, -9, killed.stderr)
+
+
 class StaleJournal(Project):
     providers = ("local",)
 
@@ -33,9 +40,7 @@ class StaleJournal(Project):
         self.terraform("init")
         self.apply("-target=terraform_data.first")
         self.write({"killer.tf": KILLER})
-        killed = subprocess.run(["sh", "-c", 'echo $$ >pid; exec "$0" apply -auto-approve', PRAVOC], cwd=self.path,
-                                env=self.environment, capture_output=True)
-        self.assertEqual(killed.returncode, -9, killed.stderr)
+        kill_apply(self)
         self.assertEqual(self.instances("settings"), [])
         (self.path / "killer.tf").unlink()
         self.terraform("apply", "-auto-approve")
@@ -70,6 +75,23 @@ class StaleJournal(Project):
         self.assertIn("0 added, 0 changed, 0 destroyed", result.stdout)
         self.assertIn("possibly-created", result.stderr)
         self.assertEqual((self.path / "settings.conf").read_text(), "edited")
+
+
+class ExistingInstances(Project):
+    providers = ("local",)
+
+    def test_do_not_keep_a_new_one_from_being_recovered(self):
+        files = 'resource "local_file" "f" {\n for_each = toset(%s)\n filename = each.key\n content = each.key\n}'
+        self.write(files % '["a", "b"]')
+        self.pravoc("init")
+        self.apply()
+        self.write({"main.tf": files % '["a", "b", "c"]', "killer.tf": KILLER.replace("settings", 'f["c"]')})
+        kill_apply(self)
+        (self.path / "killer.tf").unlink()
+        self.write({"terraform.tfstate": json.dumps(self.state() | {"serial": 100})})
+        result = self.apply()
+        self.assertIn('recovered: created `local_file.f["c"]`', result.stderr)
+        self.assertIn("0 added, 0 changed, 0 destroyed", result.stdout)
 
 
 if __name__ == "__main__":
