@@ -4,4 +4,4 @@ import histories
 import shaped_histories
 
 if __name__ == "__main__":
-    raise SystemExit(histories.main(count=80, history_type=shaped_histories.History, regressions=[333, 2979]))
+    raise SystemExit(histories.main(count=80, history_type=shaped_histories.History, regressions=[333, 536, 2979]))

@@ -414,6 +414,9 @@ void ApplyWalk::applied(TaskId id, Planned& planned, const Value& config, ApplyO
     if (!create) value = with_ignored_marks(std::move(value), change.before, info);
     value = with_schema_marks(type.block, std::move(value));
     InstanceObject object = new_object(module, task.item, change.address.key, value, type);
+    // After a failed update the object may still use what it used before.
+    if (const InstanceObject* before = good || create ? nullptr : recorded_object(change.address, {}))
+      object.dependencies = before->dependencies;
     object.tainted = output.tainted;
     object.provider_key = change.provider_key;
     object.private_data = std::move(output.private_data);
