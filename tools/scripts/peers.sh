@@ -30,7 +30,7 @@ providers=(
 used_by_tests=(
   tflint sarif-schema
   cue tofu terraform-1.15 terragrunt vault consul weed azurite-blob nvim
-  provider-{random,tls,local,null,time,external,consul,vault,postgresql,aws}
+  provider-{random,tls,local,null,time,external,consul,vault,postgresql,aws,google,azurerm,kubernetes}
 )
 
 die() { printf 'peers: %s\n' "$*" >&2; exit 1; }
