@@ -14,7 +14,7 @@
 #include "runtime/support/file_io.h"
 #include "runtime/support/visible.h"
 #include "tools/driver/check/fingerprint.h"
-#include "tools/driver/compile.h"
+#include "tools/driver/compile/compile.h"
 
 namespace pravo::driver {
 

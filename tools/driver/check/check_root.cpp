@@ -5,7 +5,7 @@
 #include "tools/driver/check/library.h"
 #include "tools/driver/check/suppress.h"
 #include "tools/driver/check/uninstalled_modules.h"
-#include "tools/driver/preflight.h"
+#include "tools/driver/compile/preflight.h"
 
 namespace pravo::driver {
 

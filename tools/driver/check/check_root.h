@@ -8,7 +8,7 @@
 
 #include "runtime/provider/schema_file.h"
 #include "tools/driver/check/fixes.h"
-#include "tools/driver/compile.h"
+#include "tools/driver/compile/compile.h"
 
 namespace pravo::driver {
 

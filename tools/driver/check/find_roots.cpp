@@ -9,7 +9,7 @@
 #include "frontend/terraform/load/file_names.h"
 #include "frontend/terraform/load/file_system.h"
 #include "runtime/support/visible.h"
-#include "tools/driver/language.h"
+#include "tools/driver/compile/language.h"
 
 namespace pravo::driver {
 

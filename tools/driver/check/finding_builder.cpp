@@ -8,7 +8,7 @@
 #include "frontend/terraform/load/files.h"
 #include "tools/driver/check/finding_classes.h"
 #include "tools/driver/check/fixes.h"
-#include "tools/driver/compile.h"
+#include "tools/driver/compile/compile.h"
 
 namespace pravo::driver {
 

@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "tools/driver/check/finding.h"
-#include "tools/driver/secret_text.h"
+#include "tools/driver/compile/secret_text.h"
 
 namespace pravo::driver {
 

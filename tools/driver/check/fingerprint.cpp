@@ -17,7 +17,7 @@
 #include "ir/diagnostics/load.h"
 #include "runtime/support/digest.h"
 #include "tools/driver/check/real_paths.h"
-#include "tools/driver/compile.h"
+#include "tools/driver/compile/compile.h"
 
 namespace pravo::driver {
 

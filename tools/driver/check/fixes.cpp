@@ -13,7 +13,7 @@
 #include "ir/diagnostics/passes.h"
 #include "tools/driver/check/finding.h"
 #include "tools/driver/check/migration.h"
-#include "tools/driver/compile.h"
+#include "tools/driver/compile/compile.h"
 
 namespace pravo::driver {
 

@@ -2,7 +2,7 @@
 // (docs/guide/checking.md, "Libraries").
 #pragma once
 
-#include "tools/driver/compile.h"
+#include "tools/driver/compile/compile.h"
 
 namespace pravo::driver {
 

@@ -11,10 +11,10 @@
 #include "frontend/terraform/edit/module_syntax.h"
 #include "passes/analysis/slice.h"
 #include "passes/lint/stored_secrets.h"
-#include "tools/driver/assumed_schemas.h"
 #include "tools/driver/check/migration_flow.h"
 #include "tools/driver/check/migration_table.h"
-#include "tools/driver/compile.h"
+#include "tools/driver/compile/assumed_schemas.h"
+#include "tools/driver/compile/compile.h"
 
 namespace pravo::driver {
 

@@ -4,8 +4,8 @@
 #include "ir/schema/schema_index.h"
 #include "runtime/plugins.h"
 #include "runtime/provider/schema_file.h"
-#include "tools/driver/assumed_schemas.h"
-#include "tools/driver/choose_dialect.h"
+#include "tools/driver/compile/assumed_schemas.h"
+#include "tools/driver/compile/choose_dialect.h"
 
 namespace pravo::driver {
 

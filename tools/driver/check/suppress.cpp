@@ -18,7 +18,7 @@
 #include "runtime/support/file_io.h"
 #include "tools/driver/check/lint_settings.h"
 #include "tools/driver/check/suppress_directives.h"
-#include "tools/driver/compile.h"
+#include "tools/driver/compile/compile.h"
 
 namespace pravo::driver {
 

@@ -1,7 +1,7 @@
 // One `init` installs all modules of a root, so they are one finding.
 #pragma once
 
-#include "tools/driver/compile.h"
+#include "tools/driver/compile/compile.h"
 
 namespace pravo::driver {
 

@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "tools/driver/compile.h"
+#include "tools/driver/compile/compile.h"
 
 namespace pravo::driver {
 

@@ -15,10 +15,10 @@
 #include "frontend/terraform/load/files.h"
 #include "ir/base/text_encoding.h"
 #include "ir/diagnostics/passes.h"
+#include "tools/driver/check/documents.h"
 #include "tools/driver/check/fixes.h"
 #include "tools/driver/fix/fix_scope.h"
 #include "tools/driver/fix/replace_file.h"
-#include "tools/driver/workspace/documents.h"
 
 namespace pravo::driver {
 

@@ -4,8 +4,8 @@
 #include <climits>
 #include <filesystem>
 
+#include "tools/driver/check/documents.h"
 #include "tools/driver/check/real_paths.h"
-#include "tools/driver/workspace/documents.h"
 
 namespace pravo::driver {
 

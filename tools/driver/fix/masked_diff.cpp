@@ -7,8 +7,8 @@
 #include <vector>
 
 #include "runtime/support/visible.h"
+#include "tools/driver/compile/secret_text.h"
 #include "tools/driver/fix/line_diff.h"
-#include "tools/driver/secret_text.h"
 
 namespace pravo::driver {
 

@@ -3,7 +3,7 @@
 
 #include "runtime/exec/core/run_context.h"
 #include "runtime/plan/plan.h"
-#include "tools/driver/compile.h"
+#include "tools/driver/compile/compile.h"
 
 namespace pravo::driver {
 

@@ -11,12 +11,12 @@
 #include "runtime/exec/graph/lifetimes.h"
 #include "runtime/plugins.h"
 #include "runtime/support/visible.h"
-#include "tools/driver/compile.h"
+#include "tools/driver/compile/compile.h"
+#include "tools/driver/compile/template_compiler.h"
 #include "tools/driver/review/planned_variables.h"
 #include "tools/driver/review/review.h"
 #include "tools/driver/review/review_graph.h"
-#include "tools/driver/run.h"
-#include "tools/driver/template_compiler.h"
+#include "tools/driver/run/run.h"
 
 namespace pravo::driver {
 

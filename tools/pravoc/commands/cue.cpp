@@ -1,8 +1,8 @@
 // `pravoc cue export|eval|vet`: plain CUE, as the `cue` program has it.
 #include <CLI/CLI.hpp>
 
-#include "tools/driver/compile.h"
-#include "tools/driver/cue_tool.h"
+#include "tools/driver/compile/compile.h"
+#include "tools/driver/compile/cue_tool.h"
 #include "tools/pravoc/terminal/session.h"
 #include "tools/pravoc/ui/report.h"
 

@@ -13,7 +13,7 @@
 #include "frontend/hcl/format.h"
 #include "frontend/hcl/redact.h"
 #include "frontend/terraform/load/files.h"
-#include "tools/driver/choose_dialect.h"
+#include "tools/driver/compile/choose_dialect.h"
 #include "tools/driver/fix/line_diff.h"
 #include "tools/driver/fix/replace_file.h"
 #include "tools/pravoc/terminal/session.h"

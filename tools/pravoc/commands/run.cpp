@@ -18,7 +18,7 @@
 #include "runtime/show/generated_config.h"
 #include "runtime/support/file_io.h"
 #include "runtime/support/paths.h"
-#include "tools/driver/state_place.h"
+#include "tools/driver/state/state_place.h"
 #include "tools/pravoc/commands/query.h"
 #include "tools/pravoc/commands/run_session.h"
 #include "tools/pravoc/commands/state_session.h"

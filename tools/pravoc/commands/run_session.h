@@ -9,7 +9,7 @@
 #include <string_view>
 #include <tuple>
 
-#include "tools/driver/run.h"
+#include "tools/driver/run/run.h"
 #include "tools/pravoc/options/run_options.h"
 #include "tools/pravoc/process/interrupts.h"
 #include "tools/pravoc/terminal/session.h"

@@ -9,9 +9,9 @@
 #include "ir/diagnostics/commands.h"
 #include "ir/diagnostics/runtime.h"
 #include "runtime/provider/plugin.h"
-#include "tools/driver/chosen_providers.h"
-#include "tools/driver/follow_ups.h"
-#include "tools/driver/requirements.h"
+#include "tools/driver/compile/follow_ups.h"
+#include "tools/driver/install/chosen_providers.h"
+#include "tools/driver/install/requirements.h"
 #include "tools/pravoc/commands/state_session.h"
 #include "tools/pravoc/ui/report.h"
 

@@ -9,7 +9,7 @@
 #include "ir/diagnostics/commands.h"
 #include "ir/value/json_codec.h"
 #include "runtime/state/edit.h"
-#include "tools/driver/workspaces.h"
+#include "tools/driver/compile/workspaces.h"
 #include "tools/pravoc/commands/state_commands.h"
 #include "tools/pravoc/commands/state_session.h"
 #include "tools/pravoc/options/run_flags.h"

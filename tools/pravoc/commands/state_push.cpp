@@ -9,7 +9,7 @@
 #include "runtime/state/edit.h"
 #include "runtime/state/state_text.h"
 #include "runtime/support/file_io.h"
-#include "tools/driver/workspaces.h"
+#include "tools/driver/compile/workspaces.h"
 #include "tools/pravoc/commands/state_commands.h"
 #include "tools/pravoc/commands/state_session.h"
 #include "tools/pravoc/options/run_flags.h"

@@ -10,10 +10,10 @@
 #include "ir/diagnostics/runtime.h"
 #include "runtime/plan/plan_file.h"
 #include "runtime/state/cue/specification_state.h"
-#include "tools/driver/empty_configuration.h"
-#include "tools/driver/follow_ups.h"
-#include "tools/driver/language.h"
-#include "tools/driver/workspaces.h"
+#include "tools/driver/compile/empty_configuration.h"
+#include "tools/driver/compile/follow_ups.h"
+#include "tools/driver/compile/language.h"
+#include "tools/driver/compile/workspaces.h"
 #include "tools/pravoc/ui/diagnostic_list.h"
 
 namespace pravo::cli {

@@ -7,9 +7,9 @@
 #include <string_view>
 
 #include "runtime/run.h"
-#include "tools/driver/choose_dialect.h"
-#include "tools/driver/encryption.h"
-#include "tools/driver/state_place.h"
+#include "tools/driver/compile/choose_dialect.h"
+#include "tools/driver/state/encryption.h"
+#include "tools/driver/state/state_place.h"
 #include "tools/pravoc/process/interrupts.h"
 #include "tools/pravoc/terminal/session.h"
 

@@ -5,7 +5,7 @@
 #include "ir/diagnostics/commands.h"
 #include "ir/program/cue_addresses.h"
 #include "runtime/state/edit.h"
-#include "tools/driver/language.h"
+#include "tools/driver/compile/language.h"
 #include "tools/pravoc/commands/state_commands.h"
 #include "tools/pravoc/commands/state_session.h"
 #include "tools/pravoc/options/run_flags.h"

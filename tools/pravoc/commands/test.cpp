@@ -4,7 +4,7 @@
 
 #include "frontend/terraform/load/files.h"
 #include "runtime/support/file_io.h"
-#include "tools/driver/provider_log.h"
+#include "tools/driver/run/provider_log.h"
 #include "tools/pravoc/formats/junit_of_tests.h"
 #include "tools/pravoc/options/arguments.h"
 #include "tools/pravoc/process/freed_memory.h"

@@ -7,7 +7,7 @@
 #include "ir/diagnostics/commands.h"
 #include "runtime/state/edit.h"
 #include "runtime/support/file_io.h"
-#include "tools/driver/workspaces.h"
+#include "tools/driver/compile/workspaces.h"
 #include "tools/pravoc/commands/state_session.h"
 #include "tools/pravoc/options/run_flags.h"
 

@@ -7,7 +7,7 @@
 #include "ir/eval/eval_host.h"
 #include "ir/functions/functions.h"
 #include "ir/value/json_shapes.h"
-#include "tools/driver/follow_ups.h"
+#include "tools/driver/compile/follow_ups.h"
 #include "tools/pravoc/ui/diagnostic_list.h"
 #include "tools/pravoc/ui/render_json.h"
 #include "tools/pravoc/ui/render_text.h"

@@ -13,10 +13,10 @@
 #include "ir/value/type_shape.h"
 #include "runtime/backend/state_manager.h"
 #include "runtime/plan/planned_state.h"
-#include "tools/driver/chosen_providers.h"
-#include "tools/driver/follow_ups.h"
-#include "tools/driver/state_place.h"
-#include "tools/driver/workspaces.h"
+#include "tools/driver/compile/follow_ups.h"
+#include "tools/driver/compile/workspaces.h"
+#include "tools/driver/install/chosen_providers.h"
+#include "tools/driver/state/state_place.h"
 #include "tools/pravoc/console/missing_part.h"
 
 namespace pravo::cli {

@@ -13,8 +13,8 @@
 
 #include "frontend/terraform/lower/expression_scope.h"
 #include "runtime/expressions.h"
-#include "tools/driver/compile.h"
-#include "tools/driver/template_compiler.h"
+#include "tools/driver/compile/compile.h"
+#include "tools/driver/compile/template_compiler.h"
 #include "tools/pravoc/console/completion.h"
 #include "tools/pravoc/terminal/session.h"
 

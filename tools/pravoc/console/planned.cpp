@@ -4,8 +4,8 @@
 #include <optional>
 #include <utility>
 
-#include "tools/driver/provider_log.h"
-#include "tools/driver/run.h"
+#include "tools/driver/run/provider_log.h"
+#include "tools/driver/run/run.h"
 #include "tools/pravoc/process/freed_memory.h"
 #include "tools/pravoc/process/interrupts.h"
 #include "tools/pravoc/process/secrecy.h"

@@ -9,7 +9,7 @@
 #include "passes/analysis/module_index.h"
 #include "passes/fold/fold.h"
 #include "passes/marks/mark_propagate.h"
-#include "tools/driver/predictions.h"
+#include "tools/driver/run/predictions.h"
 
 namespace pravo::cli {
 

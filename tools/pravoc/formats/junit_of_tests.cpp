@@ -5,7 +5,7 @@
 #include <fmt/format.h>
 
 #include "runtime/support/utc.h"
-#include "tools/driver/secret_text.h"
+#include "tools/driver/compile/secret_text.h"
 #include "tools/pravoc/formats/junit.h"
 #include "tools/pravoc/ui/test_ui.h"
 

@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "tools/driver/testing/test_suite.h"
+#include "tools/driver/tftest/test_suite.h"
 
 namespace pravo::cli {
 

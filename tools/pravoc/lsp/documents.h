@@ -7,8 +7,8 @@
 #include <string>
 #include <string_view>
 
+#include "tools/driver/editor/analysis/workspace.h"
 #include "tools/driver/editor/queries.h"
-#include "tools/driver/workspace/workspace.h"
 #include "tools/pravoc/lsp/capabilities.h"
 #include "tools/pravoc/lsp/json_rpc.h"
 #include "tools/pravoc/lsp/line_index.h"

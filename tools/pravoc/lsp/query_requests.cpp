@@ -6,7 +6,7 @@
 
 #include <fmt/format.h>
 
-#include "tools/driver/editor/cue_queries.h"
+#include "tools/driver/editor/cue/cue_queries.h"
 #include "tools/driver/editor/terraform_queries.h"
 
 namespace pravo::lsp {

@@ -10,7 +10,7 @@
 
 #include <CLI/CLI.hpp>
 
-#include "tools/driver/choose_dialect.h"
+#include "tools/driver/compile/choose_dialect.h"
 #include "tools/pravoc/options/arguments.h"
 
 namespace pravo::cli {

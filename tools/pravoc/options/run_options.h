@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "tools/driver/run.h"
+#include "tools/driver/run/run.h"
 
 namespace pravo::cli {
 

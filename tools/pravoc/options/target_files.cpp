@@ -14,7 +14,7 @@
 #include "ir/program/target.h"
 #include "runtime/support/file_io.h"
 #include "runtime/support/visible.h"
-#include "tools/driver/language.h"
+#include "tools/driver/compile/language.h"
 
 namespace pravo::cli {
 

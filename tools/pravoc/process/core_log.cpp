@@ -3,7 +3,7 @@
 #include <cstdio>
 #include <memory>
 
-#include "tools/driver/provider_log.h"
+#include "tools/driver/run/provider_log.h"
 
 namespace pravo::cli {
 

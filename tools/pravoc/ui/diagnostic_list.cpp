@@ -9,7 +9,7 @@
 #include <fmt/format.h>
 
 #include "ir/diagnostics/runtime.h"
-#include "tools/driver/follow_ups.h"
+#include "tools/driver/compile/follow_ups.h"
 
 namespace pravo::cli {
 

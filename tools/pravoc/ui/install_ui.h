@@ -6,8 +6,8 @@
 #include <string>
 #include <string_view>
 
-#include "tools/driver/compile.h"
-#include "tools/driver/install_reporter.h"
+#include "tools/driver/compile/compile.h"
+#include "tools/driver/install/install_reporter.h"
 #include "tools/pravoc/terminal/session.h"
 #include "tools/pravoc/ui/install_lines.h"
 #include "tools/pravoc/ui/json_ui.h"

@@ -6,7 +6,7 @@
 #include <string_view>
 #include <vector>
 
-#include "tools/driver/compile.h"
+#include "tools/driver/compile/compile.h"
 #include "tools/pravoc/terminal/terminal.h"
 
 namespace pravo::cli {

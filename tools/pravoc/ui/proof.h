@@ -5,7 +5,7 @@
 
 #include <nlohmann/json.hpp>
 
-#include "tools/driver/compile.h"
+#include "tools/driver/compile/compile.h"
 #include "tools/pravoc/terminal/terminal.h"
 
 namespace pravo::cli {

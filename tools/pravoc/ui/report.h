@@ -3,7 +3,7 @@
 
 #include <string>
 
-#include "tools/driver/compile.h"
+#include "tools/driver/compile/compile.h"
 #include "tools/pravoc/terminal/session.h"
 
 namespace pravo::cli {

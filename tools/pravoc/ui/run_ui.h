@@ -4,7 +4,7 @@
 #include <string_view>
 
 #include "runtime/run.h"
-#include "tools/driver/compile.h"
+#include "tools/driver/compile/compile.h"
 
 namespace pravo::cli {
 

@@ -3,7 +3,7 @@
 #include <algorithm>
 
 #include "ir/program/cue_addresses.h"
-#include "tools/driver/plan_sources.h"
+#include "tools/driver/run/plan_sources.h"
 #include "tools/pravoc/terminal/program_name.h"
 
 namespace pravo::cli {

@@ -6,8 +6,8 @@
 
 #include "ir/diagnostics/lint.h"
 #include "ir/diagnostics/testing.h"
+#include "tools/driver/compile/follow_ups.h"
 #include "tools/driver/fix/line_diff.h"
-#include "tools/driver/follow_ups.h"
 #include "tools/pravoc/ui/render_text.h"
 #include "tools/pravoc/ui/terraform_titles.h"
 

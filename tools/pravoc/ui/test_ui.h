@@ -6,7 +6,7 @@
 #include <string_view>
 #include <vector>
 
-#include "tools/driver/testing/test_suite.h"
+#include "tools/driver/tftest/test_suite.h"
 #include "tools/pravoc/terminal/session.h"
 
 namespace pravo::cli {

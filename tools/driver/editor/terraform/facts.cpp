@@ -9,10 +9,10 @@
 #include <llvm/ADT/DenseMap.h>
 
 #include "passes/trace/mark_explain.h"
-#include "tools/driver/assumed_schemas.h"
 #include "tools/driver/check/schemas.h"
-#include "tools/driver/compile.h"
-#include "tools/driver/workspace/workspace.h"
+#include "tools/driver/compile/assumed_schemas.h"
+#include "tools/driver/compile/compile.h"
+#include "tools/driver/editor/analysis/workspace.h"
 
 namespace pravo::driver::editor::terraform {
 

@@ -11,9 +11,9 @@
 #include "frontend/terraform/load/file_names.h"
 #include "frontend/terraform/load/files.h"
 #include "frontend/terraform/load/manifest.h"
-#include "tools/driver/choose_dialect.h"
-#include "tools/driver/workspace/documents.h"
-#include "tools/driver/workspace/workspace.h"
+#include "tools/driver/check/documents.h"
+#include "tools/driver/compile/choose_dialect.h"
+#include "tools/driver/editor/analysis/workspace.h"
 
 namespace pravo::driver::editor::terraform {
 

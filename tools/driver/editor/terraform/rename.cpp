@@ -10,10 +10,10 @@
 #include "frontend/terraform/edit/parsed_files.h"
 #include "frontend/terraform/load/address.h"
 #include "ir/base/unicode.h"
+#include "tools/driver/check/documents.h"
 #include "tools/driver/editor/terraform/moved_blocks.h"
 #include "tools/driver/editor/terraform/navigation.h"
 #include "tools/driver/editor/terraform/variable_files.h"
-#include "tools/driver/workspace/documents.h"
 
 namespace pravo::driver::editor::terraform {
 

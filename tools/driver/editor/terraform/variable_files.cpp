@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <set>
 
-#include "tools/driver/workspace/documents.h"
+#include "tools/driver/check/documents.h"
 
 namespace pravo::driver::editor::terraform {
 

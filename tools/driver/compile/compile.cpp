@@ -1,0 +1,217 @@
+#include "tools/driver/compile/compile.h"
+
+#include <algorithm>
+#include <set>
+#include <string_view>
+#include <tuple>
+
+#include "ir/diagnostics/commands.h"
+#include "ir/diagnostics/dialect.h"
+#include "ir/diagnostics/load.h"
+#include "ir/diagnostics/passes.h"
+#include "ir/diagnostics/plan_only.h"
+#include "passes/fold/conditions.h"
+#include "passes/fold/misread_files.h"
+#include "passes/lint/deprecations.h"
+#include "passes/lint/stored_secrets.h"
+#include "passes/order/statement.h"
+#include "runtime/run.h"
+#include "tools/driver/compile/assumed_schemas.h"
+#include "tools/driver/compile/choose_dialect.h"
+#include "tools/driver/compile/empty_configuration.h"
+#include "tools/driver/compile/follow_ups.h"
+#include "tools/driver/compile/skipped_blocks.h"
+#include "tools/driver/compile/source_files.h"
+#include "tools/driver/compile/specification_help.h"
+#include "tools/driver/compile/static_evaluation.h"
+
+namespace pravo::driver {
+
+namespace {
+
+// The prefix that makes names relative to the current directory: none for the current directory itself.
+std::string display_prefix(std::string directory) {
+  while (directory.starts_with("./")) directory.erase(0, 2);
+  while (directory.size() > 1 && directory.ends_with('/')) directory.pop_back();
+  if (directory.empty() || directory == ".") return "";
+  return directory + "/";
+}
+
+// A saved plan keeps its dialect, whatever has become of the evidence.
+void settle_dialect(CompileOptions& options, Compilation& c) {
+  if (options.dialect.reason.empty())
+    options.dialect = choose_dialect(options.directory, options.environment, c.sources, c.names, c.diags);
+  if (const runtime::Plan* plan = options.saved_plan) {
+    if (options.dialect.is_explicit && options.dialect.is_opentofu() != (plan->dialect == Dialect::OpenTofu))
+      c.diags.emit({}, diag::PlanOfOtherDialect, dialect_title(plan->dialect), dialect_title(options.dialect.dialect),
+                   options.dialect.reason);
+    options.dialect = {plan->dialect, true, "recorded in the plan", {}};
+  }
+  c.dialect = options.dialect;
+}
+
+// In the language of the directory, unless that cannot be told or the options are for the other one.
+std::unique_ptr<frontend::Configuration> load_directory(CompileOptions& options, Compilation& c) {
+  const std::optional<DirectoryLanguage> found = find_language(options.directory, options.environment, c.diags);
+  if (!found) return unreadable_configuration();
+  c.language = found->language;
+  if (c.is_specification() && !options.variables.empty())
+    c.diags.emit({}, diag::NotForSpecification, options.variables.front().is_file ? "`-var-file`" : "`-var`",
+                 "set a field that has `@tag(NAME)` with `-t NAME=VALUE`, or read the environment with `pravo.#Env`");
+  if (!c.is_specification() && !options.tags.empty()) c.diags.emit({}, diag::TagWithoutSpecification);
+  if (!c.is_specification()) settle_dialect(options, c);
+  if (c.diags.has_errors()) return unreadable_configuration();
+  if (!found->from_state) return frontend_of(c.language).load(options, c.sources, c.names, c.diags);
+  c.diags.emit({}, diag::NoConfiguration, options.directory)
+      .help("a specification needs a `.cue` file that imports a package under `pravo.dev`");
+  return empty_specification(c.names);
+}
+
+// `moved` blocks that contradict each other.
+void check_moves(const Program& program, const Refactorings& refactorings, Diagnostics& diags) {
+  const std::vector<ModuleRefactorings>& all = refactorings.modules;
+  if (std::all_of(all.begin(), all.end(), [](const auto& module) { return module.moved.empty(); })) return;
+  passes::StaticModules modules(program);
+  passes::order_moves(passes::find_moves(modules, refactorings), modules, diags);
+}
+
+// How grave some faults are depends on what the command is about to do.
+void judge(Diagnostics& diags, const CompileOptions& options) {
+  auto severity = [&](const Diagnostic& d) {
+    if (is_refused_by_plan(d.kind)) return options.planning ? Severity::Error : Severity::Warning;
+    if (d.kind == diag::MissingFile.kind && options.files_may_come) return Severity::Warning;
+    return d.severity;
+  };
+  if (std::all_of(diags.all().begin(), diags.all().end(), [&](const auto& d) { return severity(d) == d.severity; }))
+    return;
+  Diagnostics judged;
+  for (Diagnostic d : diags.all()) {
+    d.severity = severity(d);
+    judged.add(std::move(d));
+  }
+  diags = std::move(judged);
+}
+
+void drop_repetitions(Diagnostics& diags) {
+  using Key = std::tuple<DiagnosticKind, uint32_t, uint32_t, uint32_t, std::string>;
+  std::set<Key> seen;
+  Diagnostics unique;
+  for (const Diagnostic& d : diags.all()) {
+    bool placed = d.range.valid();
+    Key key{d.kind, placed ? d.range.file.index : UINT32_MAX, d.range.begin, d.range.end, d.message};
+    if (seen.insert(std::move(key)).second) unique.add(d);
+  }
+  diags = std::move(unique);
+}
+
+// Whether the validations of variables take the values that they get.
+void judge_values(Compilation& compilation) {
+  std::vector<passes::GivenValue> given;
+  for (const auto& [name, input] : compilation.inputs) given.push_back({name, input.value, input.range});
+  passes::report_refused_values(*compilation.program, given, compilation.diags);
+}
+
+void report_deprecated_inputs(Compilation& c) {
+  for (const VariableInfo& variable : c.program->body(ModuleId(0)).variables)
+    if (const auto input = c.inputs.find(variable.name); input != c.inputs.end() && !input->second.given.is_null())
+      passes::report_deprecated_input(*c.program, variable, c.diags);
+}
+
+void run_passes(Compilation& c, const CompileOptions& options, bool runs_next) {
+  SourceFiles files(options.directory, options.environment, c.program->dialect);
+  passes::CheckOptions checks;
+  const std::unique_ptr<SchemaSource> schemas =
+      options.schemas == nullptr ? nullptr : with_builtin_schemas(*options.schemas, c, options.directory);
+  checks.schemas = schemas.get();
+  checks.made_blocks = !options.planning;
+  checks.runs_next = runs_next;
+  checks.leaks = options.specification_leaks || !c.is_specification();
+  if (options.read_files) checks.files = &files;
+  c.facts.emplace(passes::check(*c.program, c.sources, c.diags, checks));
+  drop_unused_of_skipped_blocks(c.sources, c.diags);
+  passes::report_deprecations(*c.program, checks.schemas, options.deprecations, c.diags);
+  if (!runs_next) passes::report_stored_secrets(*c.program, options.schemas, c.diags);
+  if (options.read_files || options.planning) passes::report_misread_files(*c.program, files, c.diags);
+  if (options.prove) c.proof.emplace(passes::prove(*c.program, c.facts->marks, checks.schemas, c.diags));
+}
+
+// The modules that tests run, each as the root that it is there. What they share with the configuration is reported
+// once.
+void check_test_modules(Compilation& c, const CompileOptions& options) {
+  c.configuration->lower_tests({options.schemas}, c.diags, [&](const Program& program) {
+    if (options.run_passes) passes::check(program, c.sources, c.diags, {options.schemas});
+  });
+  drop_repetitions(c.diags);
+}
+
+}  // namespace
+
+std::unique_ptr<Compilation> load_sources(const CompileOptions& given) {
+  CompileOptions options = given;
+  auto result = std::make_unique<Compilation>();
+  if (!options.read_variables) result->variable_arguments = options.variables;
+  options.statics = static_inputs(*result, options);
+  result->prefix = display_prefix(options.directory);
+  result->environment = options.environment;
+  if (options.language == &frontend::terraform_frontend()) settle_dialect(options, *result);
+  result->configuration = options.language == nullptr
+                              ? load_directory(options, *result)
+                              : options.language->load(options, result->sources, result->names, result->diags);
+  return result;
+}
+
+void compile_loaded(Compilation& c, const CompileOptions& options) {
+  c.schemas = options.schemas;
+  if (!c.configuration->readable()) return;
+  auto read_variables = [&] {
+    if (!options.read_variables) return;
+    // Nobody should type answers for a configuration that is refused.
+    c.inputs = c.configuration->read_inputs(options.variables, c.diags.has_errors() ? nullptr : options.ask, c.diags);
+  };
+  if (!options.run_lowering) {
+    read_variables();
+    c.diags.sort(c.sources);
+    return;
+  }
+  if (options.examine && !c.diags.has_errors()) {
+    options.examine(c);
+    if (c.diags.has_errors()) return;
+  }
+  const bool runs_next = options.planning || options.lenient;
+  c.program.emplace(c.configuration->lower({options.schemas, &c.refactorings, runs_next}, c.diags));
+  c.refactorings.modules.resize(c.program->bodies.size());  // a language may have none
+  if (!options.keep_syntax) c.configuration->release_syntax();
+  if (options.run_passes) run_passes(c, options, runs_next);
+  check_moves(*c.program, c.refactorings, c.diags);
+  judge(c.diags, options);
+  read_variables();
+  if (options.run_passes && options.deprecations != DeprecationScope::None) report_deprecated_inputs(c);
+  if (options.run_passes && options.judge_values) judge_values(c);
+  if (c.configuration->has_test_modules()) check_test_modules(c, options);
+  drop_follow_ups(c.diags, c.sources);
+  if (c.is_specification()) use_specification_help(c.diags);
+  c.diags.sort(c.sources);
+}
+
+std::unique_ptr<Compilation> compile(const CompileOptions& options) {
+  std::unique_ptr<Compilation> result = load_sources(options);
+  compile_loaded(*result, options);
+  return result;
+}
+
+std::string source_digest(const Compilation& compilation) {
+  std::vector<std::pair<std::string, std::string_view>> files;
+  for (FileId file : compilation.configuration->files())
+    files.emplace_back(std::string(compilation.sources.name(file)), compilation.sources.text(file));
+  // Two calls may swap their modules without a change of any file.
+  if (compilation.is_terraform())
+    for (const std::string& source : compilation.terraform().computed_sources) files.emplace_back("", source);
+  return runtime::digest_sources(std::move(files));
+}
+
+std::vector<SourceRange> secret_literals(const SourceManager& sources, FileId file) {
+  const bool cue = sources.name(file).ends_with(".cue");
+  return frontend_of(cue ? Language::Specification : Language::Terraform).secret_literals(sources, file);
+}
+
+}  // namespace pravo::driver

@@ -1,0 +1,77 @@
+#include "tools/driver/compile/preflight.h"
+
+#include <atomic>
+#include <filesystem>
+
+#include "frontend/settings/preflight_settings.h"
+#include "frontend/terraform/load/file_system.h"
+#include "frontend/terraform/load/files.h"
+#include "ir/diagnostics/load.h"
+#include "runtime/preflight/constant_duplicates.h"
+#include "runtime/preflight/validate_rules.h"
+#include "tools/driver/compile/settings_backend.h"
+
+namespace pravo::driver {
+
+namespace {
+
+std::string settings_path(const Compilation& c, const std::string& directory) {
+  return c.environment.resolve(load::join_path(directory, settings::kSettingsFileName));
+}
+
+// A dangling link counts, so that it is reported.
+bool has_settings_file(const std::string& path) {
+  std::error_code ignored;
+  return load::file_kind(path) != load::FileKind::Missing || std::filesystem::is_symlink(path, ignored);
+}
+
+// All built-in rules, for a process that checks many roots. Null for the first, for which decoding only the rules of
+// its resource types is faster.
+const PreflightSettings* shared_catalogues() {
+  static std::atomic<bool> first{true};
+  if (first.exchange(false)) return nullptr;
+  static Names names;
+  static const PreflightSettings kCatalogues = settings::load_catalogues(names);
+  return &kCatalogues;
+}
+
+std::optional<FileId> add_settings_file(Compilation& c, const std::string& directory) {
+  const std::string path = settings_path(c, directory);
+  if (!has_settings_file(path)) return std::nullopt;
+  load::FileText file = load::read_file(path);
+  if (file.error.empty()) return c.sources.add(std::string(settings::kSettingsFileName), std::move(file.text));
+  c.diags.emit({}, diag::FileUnreadable, c.prefix + std::string(settings::kSettingsFileName), file.error);
+  return std::nullopt;
+}
+
+}  // namespace
+
+PreflightSettings load_preflight(Compilation& compilation, const std::string& directory) {
+  const Program& program = *compilation.program;
+  std::set<std::string_view> types;
+  for (const auto& body : program.bodies)
+    for (const ResourceInfo& info : body->resources)
+      if (info.mode == ResourceMode::Managed) types.insert(program.text(info.type));
+  const size_t errors = compilation.diags.error_count();
+  const std::optional<FileId> file = add_settings_file(compilation, directory);
+  PreflightSettings loaded =
+      settings::load_preflight_settings(compilation.sources, file, types, compilation.names, compilation.diags);
+  if (file) refuse_settings_backend(compilation, *file, compilation.diags);
+  if (file && compilation.diags.error_count() == errors)
+    preflight::validate_rules(loaded, program, *compilation.schemas, compilation.diags);
+  return loaded;
+}
+
+void check_preflight(Compilation& compilation, const std::string& directory) {
+  if (!compilation.program) return;
+  const size_t before = compilation.diags.all().size();
+  const PreflightSettings* shared =
+      has_settings_file(settings_path(compilation, directory)) ? nullptr : shared_catalogues();
+  const PreflightSettings own = shared == nullptr ? load_preflight(compilation, directory) : PreflightSettings();
+  if (!compilation.diags.has_errors())
+    preflight::report_constant_duplicates(shared == nullptr ? own : *shared, *compilation.program,
+                                          compilation.refactorings, *compilation.schemas, compilation.diags);
+  if (compilation.diags.all().size() > before) compilation.diags.sort(compilation.sources);
+}
+
+}  // namespace pravo::driver

@@ -1,0 +1,18 @@
+// Loads the pre-flight rules of a compiled configuration (docs/guide/preflight.md).
+#pragma once
+
+#include <string>
+
+#include "ir/program/preflight_rules.h"
+#include "tools/driver/compile/compile.h"
+
+namespace pravo::driver {
+
+// The catalogue, and `pravoc.hcl` of the directory, which becomes a source of the compilation. Errors go to its
+// diagnostics. The compilation must have a program and schemas, and outlive the result.
+PreflightSettings load_preflight(Compilation& compilation, const std::string& directory);
+
+// What `check` can say without providers: invalid rules, and resources that claim one object.
+void check_preflight(Compilation& compilation, const std::string& directory);
+
+}  // namespace pravo::driver

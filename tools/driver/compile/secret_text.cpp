@@ -1,0 +1,90 @@
+#include "tools/driver/compile/secret_text.h"
+
+#include <algorithm>
+
+#include "frontend/hcl/parse.h"
+#include "frontend/terraform/load/file_names.h"
+#include "frontend/terraform/query/find_secrets.h"
+#include "frontend/terraform/query/likely_secrets.h"
+#include "tools/driver/compile/compile.h"
+
+namespace pravo::driver {
+
+namespace {
+
+// Shorter texts are words like any other, and nobody's secret.
+constexpr size_t kShortestQuoted = 6;
+
+void hide_text(std::string_view text, std::string& message) {
+  if (text.size() < kShortestQuoted) return;
+  for (size_t at = message.find(text); at != std::string::npos; at = message.find(text, at + 3))
+    message.replace(at, text.size(), "...");
+}
+
+}  // namespace
+
+const std::vector<SourceRange>& SecretText::secrets(FileId file) {
+  auto [at, fresh] = found_.try_emplace(file);
+  if (fresh)
+    at->second = sources_.name(file).ends_with(".cue") ? secret_literals(sources_, file)
+                                                       : query::find_secrets(sources_, file, tree_);
+  return at->second;
+}
+
+std::vector<SourceRange> SecretText::masked_ranges(SourceRange within) {
+  std::vector<SourceRange> out;
+  for (const SourceRange& secret : secrets(within.file))
+    if (secret.end > within.begin && secret.begin < within.end) out.push_back(secret);
+  const std::string_view name = sources_.name(within.file);
+  const bool json = name.ends_with(".json") && (load::is_configuration_name(name) || load::is_test_name(name));
+  if (json || load::is_configuration_name(name) || name.ends_with(".hcl")) {
+    if (Diagnostics ignored; !tree_.root || tree_.file != within.file)
+      tree_ =
+          json ? hcl::parse_json(sources_, within.file, ignored) : hcl::parse_native(sources_, within.file, ignored);
+    query::add_likely_secrets(sources_, tree_, within, out);
+  }
+  query::add_url_credentials(sources_, within, out);
+  std::sort(out.begin(), out.end(), [](const auto& a, const auto& b) { return a.begin < b.begin; });
+  return out;
+}
+
+std::string SecretText::shown(FileId file, uint32_t begin, uint32_t end) {
+  std::string_view text = sources_.text(file);
+  std::string out;
+  for (const SourceRange& secret : masked_ranges({file, begin, end})) {
+    if (secret.end <= begin || begin == end) continue;
+    if (secret.begin >= end) break;
+    if (secret.begin > begin) out += text.substr(begin, secret.begin - begin);
+    if (secret.begin >= begin || out.empty()) out += "...";
+    begin = std::min(secret.end, end);
+  }
+  if (begin < end) out += text.substr(begin, end - begin);
+  return out;
+}
+
+void SecretText::hide(FileId file, std::string& message) {
+  for (const SourceRange& secret : secrets(file)) hide_text(sources_.text(secret), message);
+}
+
+std::string SecretText::shown(std::string text) {
+  for (uint32_t file = 0; file < sources_.size(); ++file) hide(FileId(file), text);
+  return text;
+}
+
+Diagnostic SecretText::shown(Diagnostic d) {
+  if (!d.range.valid()) return d;
+  const FileId file = d.range.file;
+  // A syntax error quotes one token, which may be only a part of the secret.
+  const auto holds_range = [&](const SourceRange& secret) {
+    return secret.begin <= d.range.begin && d.range.end <= secret.end;
+  };
+  if (std::ranges::any_of(secrets(file), holds_range)) hide_text(sources_.text(d.range), d.message);
+  hide(file, d.message);
+  hide(file, d.help);
+  for (DiagnosticNote& note : d.notes) hide(file, note.message);
+  for (TraceStep& step : d.trace) hide(file, step.message);
+  for (FixEdit& fix : d.fixes) hide(file, fix.description);
+  return d;
+}
+
+}  // namespace pravo::driver

@@ -1,0 +1,53 @@
+#include "tools/driver/compile/settings_backend.h"
+
+#include <filesystem>
+
+#include "frontend/settings/backend_settings.h"
+#include "frontend/settings/preflight_settings.h"
+#include "frontend/terraform/load/file_system.h"
+#include "frontend/terraform/load/files.h"
+#include "ir/diagnostics/commands.h"
+#include "ir/diagnostics/install.h"
+#include "ir/diagnostics/load.h"
+
+namespace pravo::driver {
+
+std::optional<FileId> add_backend_settings(Compilation& c, Diagnostics& diags) {
+  const std::string name(settings::kSettingsFileName);
+  const std::string path = c.environment.resolve(c.prefix + name);
+  if (std::error_code ignored;
+      load::file_kind(path) == load::FileKind::Missing && !std::filesystem::is_symlink(path, ignored))
+    return std::nullopt;
+  load::FileText file = load::read_file(path);
+  if (!file.error.empty() && c.is_specification()) diags.emit({}, diag::FileUnreadable, c.prefix + name, file.error);
+  if (file.text.find("backend") == std::string::npos) return std::nullopt;
+  return c.sources.add(name, std::move(file.text));
+}
+
+std::optional<load::BackendBlock> specification_block(Compilation& c, Diagnostics& diags) {
+  const std::optional<FileId> file = add_backend_settings(c, diags);
+  std::optional<load::BackendBlock> block =
+      file ? settings::read_backend_settings(c.sources, *file, c.names, diags) : std::nullopt;
+  if (block && block->type.empty())
+    diags.emit(block->header, diag::InvalidBackendSetting, "backend", "the block needs one label, its type");
+  else if (block && block->type == "local")
+    diags.emit(block->header, diag::NotForSpecification, "the `local` backend",
+               "remove the block to keep the state in the directory `pravo.state`");
+  return block;
+}
+
+void refuse_settings_backend(Compilation& c, FileId file, Diagnostics& diags) {
+  if (c.is_specification()) return;
+  Diagnostics ignored;
+  if (const auto block = settings::read_backend_settings(c.sources, file, c.names, ignored))
+    diags.emit(block->header, diag::UnknownBlock, "backend", "the settings file of a Terraform configuration")
+        .help("move it into the `terraform` block");
+}
+
+bool has_settings_backend(const std::string& directory) {
+  Compilation c;
+  c.prefix = directory + "/";
+  return specification_block(c, c.diags).has_value();
+}
+
+}  // namespace pravo::driver

@@ -1,0 +1,21 @@
+// The `backend` block of `pravoc.hcl`.
+#pragma once
+
+#include <optional>
+#include <string>
+
+#include "frontend/terraform/load/backend_block.h"
+#include "tools/driver/compile/compile.h"
+
+namespace pravo::driver {
+
+// The settings file, if it may have a `backend` block.
+std::optional<FileId> add_backend_settings(Compilation& c, Diagnostics& diags);
+// The block of a specification.
+std::optional<load::BackendBlock> specification_block(Compilation& c, Diagnostics& diags);
+// Reports a `backend` block in the settings file of a Terraform directory.
+void refuse_settings_backend(Compilation& c, FileId file, Diagnostics& diags);
+// Whether the settings file of a directory has a `backend` block.
+bool has_settings_backend(const std::string& directory);
+
+}  // namespace pravo::driver

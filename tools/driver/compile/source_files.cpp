@@ -1,0 +1,41 @@
+#include "tools/driver/compile/source_files.h"
+
+#include <filesystem>
+
+namespace pravo::driver {
+
+namespace {
+
+// Templates and documents are far smaller; packages that are only hashed are not.
+constexpr uintmax_t kLargest = uintmax_t{1} << 20;
+
+runtime::WorldHost::Options host_options(const std::string& directory, const Environment& environment,
+                                         runtime::SourceCompiler& compiler, Dialect dialect) {
+  runtime::WorldHost::Options options;
+  options.directory = directory;
+  options.environment = environment;
+  options.compiler = &compiler;
+  options.dialect = dialect;
+  return options;
+}
+
+}  // namespace
+
+SourceFiles::SourceFiles(const std::string& directory, const Environment& environment, Dialect dialect)
+    : WorldHost(host_options(directory, environment, compiler_, dialect)), directory_(environment.resolve(directory)) {}
+
+Result<bool> SourceFiles::read_file(std::string_view path, TakePart take) {
+  std::error_code error;
+  std::filesystem::path file = std::filesystem::path(directory_) / path;
+  if (std::filesystem::exists(file, error) && !std::filesystem::is_directory(file, error)) {
+    if (!std::filesystem::is_regular_file(file, error) || std::filesystem::file_size(file, error) > kLargest || error)
+      return fail(EvalErrorKind::Refused, "the file is not read during static analysis");
+  }
+  return WorldHost::read_file(path, take);
+}
+
+Result<Moment> SourceFiles::plan_timestamp() {
+  return fail(EvalErrorKind::Refused, "the plan timestamp is unknown during static analysis");
+}
+
+}  // namespace pravo::driver

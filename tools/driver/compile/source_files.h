@@ -1,0 +1,24 @@
+// The files that a configuration's functions name, for `check`: what is beside the sources can be known before anything
+// runs. Clock, random numbers and what is no ordinary small file are refused, so that a check neither hangs on a pipe
+// nor reads an archive only to hash it.
+#pragma once
+
+#include "runtime/interp/world_host.h"
+#include "tools/driver/compile/template_compiler.h"
+
+namespace pravo::driver {
+
+class SourceFiles : public runtime::WorldHost {
+ public:
+  // `directory`: of the root module.
+  SourceFiles(const std::string& directory, const Environment& environment, Dialect dialect);
+
+  Result<bool> read_file(std::string_view path, TakePart take) override;
+  Result<Moment> plan_timestamp() override;
+
+ private:
+  std::string directory_;
+  TemplateCompiler compiler_;
+};
+
+}  // namespace pravo::driver

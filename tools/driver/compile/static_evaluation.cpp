@@ -1,0 +1,58 @@
+#include "tools/driver/compile/static_evaluation.h"
+
+#include <utility>
+#include <vector>
+
+#include "frontend/terraform/lower/standalone.h"
+#include "runtime/install/module_fetch.h"
+#include "runtime/install/module_source.h"
+#include "runtime/interp/standalone.h"
+#include "runtime/interp/world_host.h"
+#include "runtime/plan/plan.h"
+#include "runtime/support/visible.h"
+#include "tools/driver/compile/template_compiler.h"
+#include "tools/driver/compile/workspaces.h"
+
+namespace pravo::driver {
+
+Result<Value> evaluate_static(Compilation& compilation, const std::string& directory, const load::Expr& expression,
+                              const Value& roots) {
+  std::vector<std::string> names;
+  names.reserve(roots.length());
+  for (size_t i = 0; i < roots.length(); ++i) names.emplace_back(roots.key(i).view());
+  Diagnostics faults;
+  const Program program = lower::lower_standalone(expression, names, compilation.sources, compilation.names, faults);
+  for (const Diagnostic& fault : faults.all())
+    if (fault.severity == Severity::Error) return fail(EvalErrorKind::Value, fault.message);
+
+  TemplateCompiler templates;
+  runtime::WorldHost::Options options;
+  options.directory = directory;
+  options.environment = compilation.environment;
+  options.compiler = &templates;
+  options.dialect = compilation.dialect.dialect;
+  runtime::WorldHost host(std::move(options));
+  return runtime::evaluate_standalone(program, roots, host);
+}
+
+std::shared_ptr<const frontend::StaticInputs> static_inputs(Compilation& compilation, const CompileOptions& options) {
+  auto inputs = std::make_shared<frontend::StaticInputs>();
+  inputs->arguments = options.variables;
+  inputs->ask = options.ask;
+  inputs->needs_values = options.sources != CompileOptions::Sources::Optional;
+  inputs->needs_same_sources = options.sources == CompileOptions::Sources::Required;
+  if (const runtime::Plan* plan = options.saved_plan) {
+    for (const runtime::PlanVariable& variable : plan->variables) inputs->planned[variable.name] = variable.value;
+    inputs->workspace = plan->workspace;
+  } else {
+    inputs->workspace = current_workspace(options.environment);
+  }
+  inputs->evaluate = [&compilation, directory = options.directory](const load::Expr& expression, const Value& roots) {
+    return evaluate_static(compilation, directory, expression, roots);
+  };
+  inputs->canonical_source = [](const std::string& source) { return install::parse_remote_module(source).text; };
+  inputs->shown_source = [](const std::string& source) { return printable(install::without_secrets(source)); };
+  return inputs;
+}
+
+}  // namespace pravo::driver

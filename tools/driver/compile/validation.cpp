@@ -1,0 +1,128 @@
+#include "tools/driver/compile/validation.h"
+
+#include <algorithm>
+#include <map>
+#include <vector>
+
+#include "ir/diagnostics/actions.h"
+#include "ir/diagnostics/lower.h"
+#include "ir/diagnostics/passes.h"
+#include "runtime/validate.h"
+#include "tools/driver/compile/source_files.h"
+
+namespace pravo::driver {
+
+namespace {
+
+// `plan` refuses these whatever the values are.
+constexpr DiagnosticKind kEphemeralLeaks[] = {
+    diag::EphemeralInResource.kind,     diag::EphemeralInData.kind,        diag::EphemeralInAction.kind,
+    diag::EphemeralInOutput.kind,       diag::EphemeralInRootOutput.kind,  diag::EphemeralInArgument.kind,
+    diag::EphemeralInCount.kind,        diag::EphemeralInEnabled.kind,     diag::EphemeralInForEach.kind,
+    diag::EphemeralInDynamicBlock.kind, diag::EphemeralInProviderKey.kind, diag::EphemeralInTrigger.kind,
+    diag::EphemeralInImport.kind,
+};
+constexpr DiagnosticKind kSensitiveLeaks[] = {
+    diag::SensitiveInOutput.kind,       diag::SensitiveInEnabled.kind,     diag::SensitiveInForEach.kind,
+    diag::SensitiveInDynamicBlock.kind, diag::SensitiveInProviderKey.kind, diag::SensitiveInImport.kind,
+};
+constexpr DiagnosticKind kLoweringKinds[] = {
+#define PRAVO_DIAG(Name, id, severity, text, help) diag::Name.kind,
+#include "ir/diagnostics/lower.def"
+#undef PRAVO_DIAG
+};
+
+// Whether the second lowering or its evaluation finds this error again if Terraform finds it.
+bool needs_confirmation(const Diagnostic& d) {
+  auto among = [&](const auto& kinds) { return std::ranges::count(kinds, d.kind) > 0; };
+  return d.severity == Severity::Error && d.range.valid() &&
+         (among(kLoweringKinds) || among(kEphemeralLeaks) || among(kSensitiveLeaks));
+}
+
+class ErrorRanges {
+ public:
+  explicit ErrorRanges(const Diagnostics& diags) {
+    for (const Diagnostic& d : diags.all())
+      if (d.severity == Severity::Error && d.range.valid()) by_file_[d.range.file.index].push_back(d.range);
+  }
+
+  // Also if they only touch: for `a.b`, evaluation points at `a` and lowering at `.b`.
+  bool overlap(SourceRange range) const {
+    const auto file = range.valid() ? by_file_.find(range.file.index) : by_file_.end();
+    return file != by_file_.end() && std::ranges::any_of(file->second, [&](SourceRange error) {
+             return error.begin <= range.end && range.begin <= error.end;
+           });
+  }
+
+ private:
+  std::map<uint32_t, std::vector<SourceRange>> by_file_;
+};
+
+bool ask_providers(decltype(runtime::validate)& validate, const Program& program, const ValidationHost& host,
+                   Diagnostics& diags) {
+  runtime::RunContext context(program);
+  context.compiler = &host.templates;
+  context.stop = &host.stop;
+  SourceFiles files(".", Environment(), program.dialect);
+  return validate(context, host.providers, files, diags);
+}
+
+// Adds what `terraform validate` would report to `found`.
+bool evaluate_like_terraform(Compilation& c, const ValidationHost& host, Diagnostics& found) {
+  const frontend::LowerOptions options{.schemas = c.schemas, .runs_next = true, .for_any_input = true};
+  Diagnostics lowered;
+  bool finished = true;
+  auto evaluate = [&](const Program& program) {
+    for (const Diagnostic& d : lowered.all())
+      if (needs_confirmation(d)) found.add(d);
+    lowered = Diagnostics();
+    finished = finished && ask_providers(runtime::validate_unchecked, program, host, found);
+  };
+  evaluate(c.configuration->lower(options, lowered));
+  c.configuration->lower_tests(options, lowered, evaluate);
+  return finished;
+}
+
+bool confirm_errors(Compilation& c, const ValidationHost& host) {
+  // The evaluation asks no provider about a block that has one of these errors.
+  Diagnostics found;
+  for (const Diagnostic& d : c.diags.all())
+    if (d.severity == Severity::Error && !needs_confirmation(d)) found.add(d);
+  const size_t certain = found.all().size();
+  if (!evaluate_like_terraform(c, host, found)) return false;
+
+  const ErrorRanges confirmed(found);
+  Diagnostics judged;
+  for (Diagnostic d : c.diags.all()) {
+    if (needs_confirmation(d) && !confirmed.overlap(d.range)) {
+      d.severity = Severity::Warning;
+      d.notes.push_back({{},
+                         std::ranges::count(kEphemeralLeaks, d.kind) > 0
+                             ? "this is an error in `pravoc check`, and `plan` refuses the configuration"
+                             : "this is an error in `pravoc check`"});
+    }
+    judged.add(std::move(d));
+  }
+  // The static checks have the better messages.
+  const ErrorRanges reported(judged);
+  for (size_t i = certain; i < found.all().size(); ++i)
+    if (const Diagnostic& d = found.all()[i]; d.severity != Severity::Error || !reported.overlap(d.range))
+      judged.add(d);
+  c.diags = std::move(judged);
+  return true;
+}
+
+}  // namespace
+
+bool validate_loaded(Compilation& c, const CompileOptions& options, const ValidationHost& host) {
+  const bool loaded = !c.diags.has_errors();
+  compile_loaded(c, options);
+  if (!c.program) return true;
+  const bool in_doubt = loaded && c.is_terraform() && std::ranges::any_of(c.diags.all(), needs_confirmation);
+  const bool finished =
+      in_doubt ? confirm_errors(c, host) : ask_providers(runtime::validate, *c.program, host, c.diags);
+  c.diags.sort(c.sources);
+  return finished;
+}
+
+}  // namespace pravo::driver

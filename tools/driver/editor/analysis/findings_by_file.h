@@ -1,0 +1,59 @@
+// The findings of a root, and how they follow an edit of the text around them.
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "tools/driver/check/documents.h"
+#include "tools/driver/check/finding_builder.h"
+
+namespace pravo::driver {
+
+// By resolved path. The empty path has those without a location.
+using FindingsByFile = std::map<std::string, std::vector<Finding>>;
+
+template <class AnyFinding, class Visit>
+void for_each_location(AnyFinding& finding, Visit visit) {
+  visit(finding.location);
+  for (auto& note : finding.notes) visit(note.location);
+  for (auto& step : finding.trace) visit(step.location);
+  for (auto& fix : finding.fixes) visit(fix.location);
+}
+
+// Converts the diagnostics of a root as `check` does, but with resolved paths.
+class RootFindings {
+ public:
+  RootFindings(const Compilation& compilation, std::string root, DocumentFileSystem& files);
+  RootFindings(const RootFindings&) = delete;
+  RootFindings& operator=(const RootFindings&) = delete;
+
+  Finding make(const Diagnostic& diagnostic);
+
+ private:
+  const SourceManager& sources_;
+  const std::string root_;
+  DocumentFileSystem& files_;
+  FindingBuilder builder_;
+};
+
+// The one replacement that turns a text into another.
+class TextDifference {
+ public:
+  TextDifference(std::string_view before, std::string_view after);
+
+  // Where the byte at an offset of the old text is now. Nothing if it was replaced.
+  std::optional<uint32_t> moved(uint32_t offset) const;
+  // Nothing if the replacement overlaps the range, or if the range is empty and touches it.
+  std::optional<SourceRange> moved(FileId file, uint32_t begin, uint32_t end) const;
+
+ private:
+  uint32_t begin_ = 0;
+  uint32_t old_end_ = 0;
+  uint32_t new_end_ = 0;
+};
+
+}  // namespace pravo::driver

@@ -1,0 +1,84 @@
+#include "tools/driver/editor/analysis/root_analysis.h"
+
+#include <utility>
+
+#include <llvm/Support/BuryPointer.h>
+
+#include "frontend/terraform/load/file_system.h"
+#include "tools/driver/editor/analysis/incremental_check.h"
+
+namespace pravo::driver {
+
+RootAnalysis::RootAnalysis(AnalysisTarget target) : target_(std::move(target)) {}
+RootAnalysis::~RootAnalysis() = default;
+
+void RootAnalysis::edited(const std::string& path) {
+  if (failed_) stale_ = true;
+  if (inputs_.files.contains(path)) edited_.insert(path);
+}
+
+void RootAnalysis::replaced(const std::string& path) {
+  if (failed_ || inputs_.may_depend_on(path)) stale_ = true;
+}
+
+bool RootAnalysis::update(const DocumentTexts& documents, std::set<std::string>& touched) {
+  const bool sliced = !stale_ && incremental_ != nullptr && check_incrementally(documents, touched);
+  if (!sliced) check_in_full(documents, touched);
+  edited_.clear();
+  stale_ = failed_ = false;
+  return sliced;
+}
+
+void RootAnalysis::give_up(std::set<std::string>& touched) {
+  // The error may have left them half updated, so even their destructors must not run.
+  llvm::BuryPointer(std::move(incremental_));
+  llvm::BuryPointer(std::make_unique<FindingsByFile>(std::exchange(findings_, {})));
+  touched.insert(inputs_.files.begin(), inputs_.files.end());
+  edited_.clear();
+  stale_ = false;
+  failed_ = true;
+}
+
+bool RootAnalysis::check_incrementally(const DocumentTexts& documents, std::set<std::string>& touched) {
+  for (const std::string& path : edited_)
+    if (!incremental_->edit(path, *documents.at(path), findings_, touched)) return false;
+  return incremental_->update(documents, findings_, touched);
+}
+
+void RootAnalysis::check_in_full(const DocumentTexts& documents, std::set<std::string>& touched) {
+  // In case it is cancelled.
+  stale_ = true;
+  DocumentFileSystem files(documents);
+  const load::ScopedFileSystem scope(&files);
+  RootOptions options;
+  options.directory = target_.root;
+  if (!target_.var_file.empty()) options.variables.push_back({true, target_.var_file});
+  incremental::ObservedCheck check = incremental::observe_check(options);
+
+  FindingsByFile found;
+  RootFindings builder(*check.root->compilation, target_.root, files);
+  for (const Diagnostic& diagnostic : check.root->compilation->diags.all()) {
+    Finding finding = builder.make(diagnostic);
+    found[finding.location.path].push_back(std::move(finding));
+  }
+  add_files_with_findings(touched);
+  findings_ = std::move(found);
+  add_files_with_findings(touched);
+  inputs_ = files.accesses();
+  incremental_ = incremental::IncrementalCheck::start(options, std::move(check), files, std::move(incremental_));
+}
+
+std::vector<Finding> RootAnalysis::findings(const std::string& path) const {
+  const auto found = findings_.find(path);
+  if (found == findings_.end() || (!target_.var_file.empty() && path != target_.var_file)) return {};
+  std::vector<Finding> out = found->second;
+  if (incremental_ != nullptr && incremental_->hides_advice())
+    std::erase_if(out, [](const Finding& finding) { return incremental::is_advice(finding.kind); });
+  return out;
+}
+
+void RootAnalysis::add_files_with_findings(std::set<std::string>& out) const {
+  for (const auto& [path, list] : findings_) out.insert(path);
+}
+
+}  // namespace pravo::driver

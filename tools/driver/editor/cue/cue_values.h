@@ -1,0 +1,47 @@
+// What is known of an evaluated CUE value: its schema, its type and its marks. Only for use within
+// CueModel::evaluate(). No result holds a value.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "ir/value/marks.h"
+#include "tools/driver/editor/cue/cue_model.h"
+
+namespace pravo::driver::editor {
+
+// The vertex that has the fields: of a disjunction its default, else its first struct or list.
+cue::Vertex& cue_view(cue::Context& cx, cue::Vertex& vertex);
+
+// The definitions from schemas or from pravo.dev/pravo that the vertex is unified with.
+std::vector<const cue::SpecDefinition*> cue_definitions(cue::Context& cx, cue::Vertex& vertex);
+
+// The schema of an object, or of a part of one. Either may be null.
+struct CueSchema {
+  const SchemaAttribute* attribute = nullptr;  // the innermost that the vertex is, or lies in
+  const SchemaBlock* block = nullptr;          // that the fields of the vertex, or those of its elements, follow
+  bool is_attribute = false;                   // the vertex is `attribute` itself
+  bool is_collection = false;                  // `block` is that of its elements
+  bool sensitive = false;
+};
+CueSchema cue_schema(CueModel& model, cue::Vertex& vertex);
+
+// Whether the labels of its fields are data of a marked value, which no result may list.
+bool cue_has_secret_labels(CueModel& model, cue::Vertex& vertex);
+
+std::string cue_type_text(CueModel& model, cue::Vertex& vertex);
+
+struct CueMark {
+  MarkSet mark = MarkSet::None;
+  std::string origin;  // Markdown
+};
+// A field can have marks from the value that it is given, and from being an attribute of an object.
+enum class CueMarksOf : uint8_t { Value, ValueAndPlace };
+// With one entry for each source, ephemeral ones first.
+std::vector<CueMark> cue_marks(CueModel& model, cue::Vertex& vertex, CueMarksOf what);
+
+std::string cue_description(const std::string& text, bool is_markdown);
+// "required, sensitive"
+std::string cue_attribute_flags(const SchemaAttribute& attribute);
+
+}  // namespace pravo::driver::editor

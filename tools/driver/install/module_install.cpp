@@ -1,0 +1,247 @@
+#include "tools/driver/install/module_install.h"
+#include "tools/driver/compile/workspaces.h"
+
+#include <cstdlib>
+#include <filesystem>
+
+#include <fmt/format.h>
+
+#include "frontend/terraform/load/address.h"
+#include "frontend/terraform/load/manifest.h"
+#include "ir/diagnostics/commands.h"
+#include "ir/diagnostics/install.h"
+#include "ir/diagnostics/load.h"
+#include "runtime/install/module_fetch.h"
+#include "runtime/install/staging.h"
+#include "runtime/support/file_io.h"
+#include "runtime/support/visible.h"
+
+namespace pravo::driver {
+
+namespace {
+
+namespace fs = std::filesystem;
+
+// What `validate` is for: arguments of modules are compared with their variables once all of them are there, and
+// outputs are about values. The backend is looked up only if it is initialized.
+bool is_for_validate(DiagnosticKind kind) {
+  return kind == diag::UnknownModuleArgument.kind || kind == diag::MissingModuleArgument.kind ||
+         kind == diag::EphemeralRootOutput.kind || kind == diag::DeprecatedRootOutput.kind ||
+         kind == diag::UnknownBackend.kind;
+}
+
+// Takes the errors out that do not stand in the way; says whether there were any. That modules are missing is no news
+// to who is about to `fetch` them.
+bool drop_other_errors(Compilation& compilation, bool fetch) {
+  Diagnostics kept;
+  bool dropped = false;
+  for (const Diagnostic& diagnostic : compilation.diags.all()) {
+    if (fetch && diagnostic.kind == diag::ModuleNotInstalled.kind) continue;
+    const bool drop = diagnostic.severity == Severity::Error && is_for_validate(diagnostic.kind);
+    if (!drop) kept.add(diagnostic);
+    dropped |= drop;
+  }
+  compilation.diags = std::move(kept);
+  return dropped;
+}
+
+// Walks all paths of calls: what has to be fetched, and what the manifest has to say of the directories in between.
+class CallWalk {
+ public:
+  CallWalk(Compilation& compilation, install::ModuleManifest& manifest, const std::set<std::string>& fresh,
+           bool upgrade)
+      : c_(compilation), manifest_(manifest), fresh_(fresh), upgrade_(upgrade) {}
+
+  void walk() {
+    if (c_.terraform().modules.empty()) return;
+    enter(c_.terraform(), c_.terraform().root(), "", ".");
+    for (const load::TestFile& file : c_.terraform().tests)
+      for (const load::TestRun& run : file.runs) {
+        if (run.source.empty()) continue;
+        const load::Configuration* loaded =
+            run.module == UINT32_MAX ? nullptr : c_.terraform().test_modules[run.module].get();
+        Call call{load::run_module_key(file, run, c_.names), std::string(c_.names.text(run.name.id)), run.source,
+                  run.version, run.source_range};
+        visit(call, ".", loaded, loaded == nullptr ? nullptr : &loaded->root());
+      }
+  }
+
+  const std::vector<install::ModuleRequest>& missing() const { return missing_; }
+  // Directories of the configuration that the manifest did not have: path of calls, and where.
+  const std::vector<std::pair<std::string, std::string>>& found() const { return found_; }
+
+ private:
+  struct Call {
+    std::string key;
+    std::string name;
+    const std::string& source;
+    const std::string& version;
+    SourceRange place;
+  };
+
+  void enter(const load::Configuration& configuration, const load::Module& module, const std::string& key,
+             const std::string& directory) {
+    for (const load::ModuleCall& call : module.calls) {
+      if (call.source_broken || call.source.empty()) continue;
+      std::string name(c_.names.text(call.name.id));
+      std::string path = key.empty() ? name : key + "." + name;
+      visit({std::move(path), std::move(name), call.source, call.version, call.source_range}, directory, &configuration,
+            call.target == UINT32_MAX ? nullptr : &configuration.modules[call.target]);
+    }
+  }
+
+  static std::string clean(const fs::path& path) {
+    std::string text = path.lexically_normal().generic_string();
+    while (text.size() > 1 && text.ends_with('/')) text.pop_back();
+    return text;
+  }
+
+  void record_local(const std::string& key, install::ModuleEntry fresh) {
+    install::ModuleEntry& entry = manifest_[key];
+    if (entry.source == fresh.source && entry.directory == fresh.directory) return;
+    // What another module called from here is not called any more.
+    std::erase_if(manifest_, [&](const auto& row) { return row.first.starts_with(key + "."); });
+    found_.emplace_back(key, fresh.directory);
+    manifest_[key] = std::move(fresh);
+  }
+
+  void report_unsupported(const Call& call) {
+    auto report = c_.diags.emit(call.place, diag::CannotFetchModule, call.name, install::without_secrets(call.source));
+    if (call.source.starts_with("gs://")) report.help("write `gcs::https://www.googleapis.com/storage/v1/BUCKET/PATH`");
+  }
+
+  void visit(const Call& call, const std::string& directory, const load::Configuration* configuration,
+             const load::Module* target) {
+    const auto kind = load::parse_module_source(call.source, !call.version.empty()).kind;
+    std::string where;
+    std::string identity;
+    if (kind == load::ModuleSource::Kind::Local) {
+      where = clean(fs::path(directory) / call.source);
+      const std::string source = clean(call.source);
+      record_local(call.key, {source.starts_with("..") ? source : "./" + source, "", where});
+    } else {
+      install::ModuleRequest request{
+          call.key, call.name, call.source, call.version, kind == load::ModuleSource::Kind::Registry, call.place};
+      if (c_.dialect.is_opentofu()) request.source = load::with_registry_host(call.source, Dialect::OpenTofu);
+      identity = request.canonical_source();
+      if (!fresh_.contains(call.key) && (upgrade_ || !install::is_installed(manifest_, request))) {
+        if (above_.contains(identity))
+          c_.diags.emit(call.place, diag::ModuleCycle, call.name);
+        else if (!request.registry && !install::can_fetch(install::parse_remote_module(call.source)))
+          report_unsupported(call);
+        else
+          missing_.push_back(std::move(request));
+        return;
+      }
+      where = manifest_[call.key].directory;
+    }
+    if (target == nullptr) return;
+    const bool first = !identity.empty() && above_.insert(identity).second;
+    enter(*configuration, *target, call.key, where);
+    if (first) above_.erase(identity);
+  }
+
+  Compilation& c_;
+  install::ModuleManifest& manifest_;
+  const std::set<std::string>& fresh_;
+  bool upgrade_;
+  std::vector<install::ModuleRequest> missing_;
+  std::vector<std::pair<std::string, std::string>> found_;
+  std::set<std::string> above_;  // what was fetched on the way to where the walk is
+};
+
+class ModuleLoader {
+ public:
+  ModuleLoader(const ModuleInstallOptions& options, install::Services& services, InstallReporter& ui)
+      : options_(options), services_(services), ui_(ui), directory_(data_directory() + "/modules") {}
+
+  std::unique_ptr<Compilation> load(bool& other_faults) {
+    CompileOptions compile_options;
+    compile_options.read_variables = false;
+    compile_options.run_lowering = false;
+    compile_options.tests = true;
+    compile_options.test_directory = options_.test_directory;
+    compile_options.tags = options_.tags;
+    compile_options.variables = options_.variables;
+    compile_options.ask = options_.ask;
+    compile_options.sources = CompileOptions::Sources::Installing;
+    manifest_ = read_manifest();
+    while (true) {
+      auto compilation = compile(compile_options);
+      other_faults = drop_other_errors(*compilation, options_.fetch);
+      if (!options_.fetch || compilation->diags.has_errors() || !compilation->is_terraform()) return compilation;
+      CallWalk walk(*compilation, manifest_, fresh_, options_.upgrade);
+      walk.walk();
+      if (compilation->diags.has_errors()) return compilation;
+      if (!walk.missing().empty() && !lock_.valid()) {
+        std::string fault;
+        lock_ = install::lock_directory(directory_, ui_, options_.stop, fault);
+        if (!lock_.valid()) {
+          compilation->diags.emit({}, diag::ManifestNotWritten, directory_, fault);
+          return compilation;
+        }
+        // Whoever held the lock may have fetched what was missing.
+        manifest_ = read_manifest();
+        continue;
+      }
+      for (const auto& [key, where] : walk.found())
+        ui_.say(fmt::format("- {} in {}", printable(key), printable(where)));
+      if (!walk.missing().empty()) fetch(walk.missing(), compilation->diags);
+      if (!write_manifest(compilation->diags) || walk.missing().empty() || compilation->diags.has_errors() || stopped())
+        return compilation;
+    }
+  }
+
+ private:
+  bool stopped() const { return options_.stop != nullptr && *options_.stop != 0; }
+  std::string manifest_path() const { return directory_ + "/modules.json"; }
+
+  install::ModuleManifest read_manifest() {
+    runtime::FileError error;
+    written_ = runtime::read_file(manifest_path(), error).value_or("");
+    return install::parse_module_manifest(written_);
+  }
+
+  void fetch(const std::vector<install::ModuleRequest>& missing, Diagnostics& diags) {
+    install::ModuleOptions options;
+    options.directory = directory_;
+    options.stop = options_.stop;
+    install::install_modules(missing, options, services_, ui_, manifest_, diags);
+    for (const install::ModuleRequest& request : missing) fresh_.insert(request.key);
+  }
+
+  bool write_manifest(Diagnostics& diags) {
+    // Only the root: there are no modules.
+    if (manifest_.empty()) return true;
+    manifest_.try_emplace("", install::ModuleEntry{"", "", "."});
+    std::string text = install::module_manifest_text(manifest_);
+    if (text == written_) return true;
+    std::error_code made;
+    fs::create_directories(directory_, made);
+    runtime::FileError error{made.value(), made ? made.message() : ""};
+    runtime::WriteOptions write_options;
+    write_options.new_mode = 0644;
+    if (!made) runtime::write_file_atomic(manifest_path(), text, write_options, error);
+    if (error.code != 0) diags.emit({}, diag::ManifestNotWritten, directory_, error.what);
+    written_ = std::move(text);
+    return error.code == 0;
+  }
+
+  const ModuleInstallOptions& options_;
+  install::Services& services_;
+  InstallReporter& ui_;
+  std::string directory_;
+  runtime::FileHandle lock_;
+  install::ModuleManifest manifest_;
+  std::string written_;          // the manifest's text on disk
+  std::set<std::string> fresh_;  // what was fetched, or tried, in this run
+};
+
+}  // namespace
+
+std::unique_ptr<Compilation> load_and_fetch_modules(const ModuleInstallOptions& options, install::Services& services,
+                                                    InstallReporter& ui, bool& other_faults) {
+  return ModuleLoader(options, services, ui).load(other_faults);
+}
+
+}  // namespace pravo::driver

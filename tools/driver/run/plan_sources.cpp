@@ -1,0 +1,51 @@
+#include "tools/driver/run/plan_sources.h"
+
+#include "frontend/terraform/query/configuration_json.h"
+#include "frontend/terraform/query/relevant_attributes.h"
+#include "tools/driver/run/run.h"
+
+namespace pravo::driver {
+
+std::unique_ptr<Compilation> sources_of(const runtime::Plan& plan) {
+  Diagnostics ignored;
+  const std::optional<DirectoryLanguage> found = find_language(".", Environment(), ignored);
+  if (!found || found->language != Language::Terraform) return nullptr;
+  CompileOptions options;
+  options.language = &frontend::terraform_frontend();
+  options.saved_plan = &plan;
+  options.sources = CompileOptions::Sources::Optional;
+  options.read_variables = false;
+  options.run_lowering = false;
+  std::unique_ptr<Compilation> compilation = compile(options);
+  const bool same = compilation->configuration->readable() && source_digest(*compilation) == planned_sources(plan);
+  return same ? std::move(compilation) : nullptr;
+}
+
+namespace {
+
+query::Loaded loaded_of(Compilation& sources, provider::Registry& providers) {
+  return {sources.terraform(), sources.sources, sources.names,
+          [&](std::string_view address) { return providers.schema(address); }};
+}
+
+}  // namespace
+
+std::string configuration_json(Compilation& sources, provider::Registry& providers) {
+  return query::configuration_json(loaded_of(sources, providers));
+}
+
+std::vector<RelevantAttribute> relevant_attributes(const runtime::Plan& plan, Compilation& sources,
+                                                   provider::Registry& providers) {
+  query::Changed changed;
+  for (const runtime::InstanceChange& change : plan.changes)
+    if (change.action != runtime::Action::NoOp) changed.resources.push_back(change.address.resource);
+  for (const runtime::OutputChange& change : plan.outputs)
+    if (change.action != runtime::Action::NoOp) changed.outputs.emplace_back(ModulePath(), change.name);
+  // Of those there is no record, so each counts as new.
+  for (const auto& [address, names] : plan.module_outputs)
+    if (std::optional<ModulePath> module = ModulePath::parse(address))
+      for (const std::string& name : names) changed.outputs.emplace_back(*module, name);
+  return query::relevant_attributes(loaded_of(sources, providers), changed);
+}
+
+}  // namespace pravo::driver

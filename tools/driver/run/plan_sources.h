@@ -1,0 +1,20 @@
+// The configuration that a plan was made of, read again for what only its text can say: neither a saved plan nor a run
+// keeps it.
+#pragma once
+
+#include <memory>
+
+#include "runtime/plan/plan.h"
+#include "tools/driver/compile/compile.h"
+
+namespace pravo::driver {
+
+// Null where the configuration in this directory is not, or no longer, the plan's, and for a specification.
+std::unique_ptr<Compilation> sources_of(const runtime::Plan& plan);
+
+// The `configuration` and the `relevant_attributes` of a plan's JSON.
+std::string configuration_json(Compilation& sources, provider::Registry& providers);
+std::vector<RelevantAttribute> relevant_attributes(const runtime::Plan& plan, Compilation& sources,
+                                                   provider::Registry& providers);
+
+}  // namespace pravo::driver

@@ -1,0 +1,208 @@
+#include "tools/driver/run/run.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "ir/diagnostics/encryption.h"
+#include "ir/diagnostics/runtime.h"
+#include "passes/analysis/static_modules.h"
+#include "runtime/plugins.h"
+#include "runtime/support/digest.h"
+#include "tools/driver/compile/follow_ups.h"
+#include "tools/driver/compile/preflight.h"
+#include "tools/driver/compile/workspaces.h"
+#include "tools/driver/install/chosen_providers.h"
+#include "tools/driver/state/backend_record.h"
+
+namespace pravo::driver {
+
+namespace {
+
+bool declares_resource(const Program& program, const ResourceAddress& address) {
+  const passes::StaticModules modules(program);
+  const std::string module = address.module->static_text();
+  const std::string local = address.local_text();
+  for (uint32_t i = 0; i < modules.size(); ++i)
+    if (modules[i].address == module)
+      return std::ranges::any_of(modules.body(i).resources,
+                                 [&](const ResourceInfo& info) { return resource_address(program, info) == local; });
+  return false;
+}
+
+}  // namespace
+
+runtime::RunContext make_context(const Compilation& compilation, const std::string& workspace,
+                                 const RunSettings& settings) {
+  runtime::RunContext context(*compilation.program);
+  const auto policy = settings.eager_ephemeral  ? passes::EphemeralPolicy::Eager
+                      : settings.lazy_ephemeral ? passes::EphemeralPolicy::Lazy
+                                                : passes::EphemeralPolicy::Needed;
+  context.order = passes::compute_order(*compilation.program, policy);
+  context.refactorings = &compilation.refactorings;
+  for (const auto& [name, input] : compilation.inputs) {
+    // A specification reads its environment on every run, so a saved plan must agree with all of it.
+    const bool insisted = compilation.is_specification() || input.origin == frontend::VariableOrigin::VarOption ||
+                          input.origin == frontend::VariableOrigin::VarFile;
+    context.variables.push_back({name, input.value, input.given, insisted});
+  }
+  if (compilation.facts)
+    for (const NameId name : compilation.facts->marks.hidden_outputs)
+      context.hidden_outputs.emplace_back(compilation.program->text(name));
+  for (frontend::ProviderMeta& meta : compilation.configuration->provider_metas())
+    context.provider_metas.push_back(
+        {meta.module, std::move(meta.provider), std::move(meta.value), meta.header, meta.computed});
+  context.environment = compilation.environment;
+  context.directory = settings.directory;
+  context.workspace = workspace;
+  context.source_digest = source_digest(compilation);
+  context.parallelism = settings.parallelism == 0 ? RunSettings().parallelism : settings.parallelism;
+  return context;
+}
+
+CompileOptions Run::compile_options() const {
+  CompileOptions options;
+  options.language = host_.language;
+  options.environment = host_.environment;
+  options.directory = settings_.directory;
+  // Modules are installed beside the providers, even if `import` takes the configuration from elsewhere.
+  options.init_directory = ".";
+  options.variables = settings_.variables;
+  options.tags = settings_.tags;
+  options.ask = host_.ask;
+  options.deprecations = settings_.deprecations;
+  options.queries = settings_.queries;
+  options.saved_plan = host_.saved_plan;
+  options.planning = true;
+  options.keep_syntax = false;
+  return options;
+}
+
+Run::Run(RunSettings settings, RunHost host)
+    : settings_(std::move(settings)), host_(std::move(host)), compilation_(load_sources(compile_options())) {
+  if (compilation_->configuration->readable())
+    ephemeral_environment_ = compilation_->configuration->ephemeral_environment();
+  compilation_->environment = host_.environment.without(ephemeral_environment_);
+  providers_.emplace(
+      runtime::make_registry({settings_.directory, &templates_, host_.stop, host_.log, compilation_->environment,
+                              [this] { return encryption_.remote_states; }, compilation_->dialect.dialect}));
+  if (host_.add_providers) host_.add_providers(*providers_);
+  provider_schemas_ = runtime::live_schemas(*providers_);
+}
+
+bool Run::compile(bool for_saved_plan, std::optional<InputsByName> inputs) {
+  inputs_ = std::move(inputs);
+  CompileOptions options = compile_options();
+  options.schemas = provider_schemas_.get();
+  options.read_variables = !inputs_;
+  options.examine = [this](Compilation& loaded) { check_chosen_providers(loaded, *providers_, host_.notice); };
+  options.run_passes = !for_saved_plan || any(host_.judged_marks);
+  Compilation& c = *compilation_;
+  compile_loaded(c, options);
+  drop_missing_configuration(c.diags);
+  if (c.is_terraform() && c.configuration->readable()) tofu_.check_configuration(c);
+  if (c.diags.has_errors() || !c.program) return false;
+  policies_.load(settings_.policies, c);
+  if (settings_.preflight != PreflightMode::Off) preflight_ = load_preflight(c, settings_.directory);
+  preflight_.mode = settings_.preflight.value_or(preflight_.mode);
+  preflight_.timeout = settings_.preflight_timeout.value_or(preflight_.timeout);
+  if (c.diags.has_errors()) return false;
+  std::optional<Encryption> encryption = load_encryption(c, c.diags);
+  if (!encryption) return false;
+  encryption_ = std::move(*encryption);
+  if (encryption_.is_unused) c.diags.emit({}, diag::NotEncrypted, "state");
+  c.configuration->release_declarations();
+  return true;
+}
+
+bool Run::open_state() {
+  Compilation& c = *compilation_;
+  const std::string workspace = current_workspace(c.environment);
+  std::optional<runtime::StateBackend> backend;
+  if (host_.backend) {
+    backend = host_.backend();
+    if (backend->cipher == nullptr) backend->cipher = encryption_.state;
+  } else if (std::optional<StatePlace> place = find_backend(c, diags)) {
+    place->cipher = encryption_.state;
+    backend = driver::open_state(*place, workspace, settings_, StateAccess::Write, diags);
+  }
+  if (!backend) return false;
+  state_.emplace(std::move(*backend));
+  state_->set_declared([&c](const ResourceAddress& address) { return declares_resource(*c.program, address); });
+  schemas_.emplace(*providers_);
+
+  runtime::RunContext& context = context_.emplace(make_context(c, workspace, settings_));
+  for (const auto& [name, input] : std::exchange(inputs_, std::nullopt).value_or(InputsByName()))
+    context.variables.emplace_back(input).name = c.names.intern(name);
+  // Lineages do not tell two states apart if both are new, or one is a copy of the other.
+  if (state_->is_remote()) context.source_digest += "@" + runtime::sha256_hex(state_->read_path());
+  context.log = host_.log;
+  context.stop = host_.stop;
+  context.compiler = &templates_;
+  context.preflight = &preflight_;
+  if (any(host_.judged_marks) && c.facts)
+    context.oracle = &predictions_.emplace(*c.program, c.facts->marks, host_.judged_marks);
+  return true;
+}
+
+bool Run::lock(std::string_view operation, std::chrono::milliseconds timeout) {
+  if (settings_.lock && !state_->lock(operation, timeout, diags, host_.stop)) return false;
+  if (operation == kPlanOperation || !settings_.state_path.empty() || host_.backend || state_->is_remote() ||
+      !compilation_->is_terraform())
+    return true;
+  // The record lets a later run notice a changed backend. Failing to write it is no reason to change nothing.
+  Diagnostics problems;
+  record_backend(*compilation_, false, problems);
+  for (Diagnostic problem : problems.all()) {
+    problem.severity = Severity::Warning;
+    diags.add(std::move(problem));
+  }
+  return true;
+}
+
+runtime::PlanResult Run::plan(const runtime::PlanOptions& options, runtime::State prior) {
+  if (compilation_->is_terraform()) tofu_.check_state(prior);
+  if (const std::optional<std::string> notice = tofu_.notice(); notice && !options.generate_config)
+    host_.notice(*notice);
+  runtime::PlanResult result = runtime::make_plan(*context_, *providers_, options, std::move(prior), diags);
+  if (result.plan) result.plan->tags = settings_.tags;
+  if (!result.plan || options.import || options.generate_config || options.query != nullptr) return result;
+  // Without a configuration, a refresh must not take the outputs for removed.
+  if (options.mode == runtime::PlanMode::RefreshOnly && !compilation_->configuration->has_files())
+    result.plan->outputs.clear();
+  if (result.ok && !is_supported(*result.plan)) {
+    result.ok = false;
+    result.plan->errored = true;
+  }
+  return result;
+}
+
+bool Run::is_supported(const runtime::Plan& plan) {
+  tofu_.check_plan(plan, diags);
+  return !diags.has_errors();
+}
+
+bool Run::accept_saved_plan(const runtime::Plan& plan) {
+  auto state_of = [](std::string_view digest) { return digest.substr(std::min(digest.find('@'), digest.size())); };
+  if (state_of(plan.source_digest) != state_of(context_->source_digest)) {
+    diags.emit({}, diag::PlanOfOtherState)
+        .help("it was made for another backend or workspace; run `pravoc plan` again with this state");
+    return false;
+  }
+  const std::optional<runtime::State> current = read_state(runtime::Recovery::Written);
+  std::vector<runtime::RootVariable> variables;
+  if (!current || !runtime::check_apply(*context_, *providers_, plan, *current, variables, diags) ||
+      !is_supported(plan) || !satisfies_policies(plan))
+    return false;
+  context_->variables = std::move(variables);
+  context_->hidden_outputs = plan.hidden_outputs;
+  preflight_.mode = settings_.preflight.value_or(plan.preflight.mode);
+  return true;
+}
+
+runtime::ApplyResult Run::apply(const runtime::Plan& plan) {
+  const std::unique_ptr<runtime::StateWriter> writer =
+      runtime::make_state_writer(*state_, *schemas_, context_->environment);
+  return runtime::apply_plan(*context_, *providers_, plan, *writer, diags);
+}
+
+}  // namespace pravo::driver

@@ -1,0 +1,36 @@
+#include "tools/driver/run/state_dialect.h"
+
+#include <optional>
+#include <set>
+#include <string>
+#include <string_view>
+
+#include <fmt/format.h>
+
+#include "runtime/state/edit.h"
+
+namespace pravo::driver {
+
+void reconcile_state(DialectChoice& choice, runtime::State& state, const runtime::ProviderAddresses& named) {
+  const Dialect other = choice.is_opentofu() ? Dialect::Terraform : Dialect::OpenTofu;
+  std::set<std::string_view> configurations;
+  state.for_each([&](const runtime::StateResource& resource) { configurations.insert(resource.provider); });
+  std::set<std::string> foreign;
+  for (const std::string_view text : configurations)
+    if (const std::optional<ProviderConfigAddress> config = ProviderConfigAddress::parse(text);
+        config && is_in_registry(config->provider, other) && !named.contains(config->provider))
+      foreign.insert(config->provider);
+
+  if (!choice.is_explicit && choice.doubt.empty()) {
+    if (!foreign.empty())
+      choice.doubt = fmt::format("the state has providers of {}'s registry", dialect_title(other));
+    else if (state.one_line && !choice.is_opentofu())
+      choice.doubt = "the state has OpenTofu's layout";
+  }
+  if (choice.is_opentofu())
+    for (const std::string& address : foreign) runtime::replace_provider(state, address, in_other_registry(address));
+  // Without providers there is no lock file, and the layout is all that tells the next run of this dialect.
+  if (state.lineage.empty()) state.one_line = choice.is_opentofu();
+}
+
+}  // namespace pravo::driver

@@ -1,0 +1,201 @@
+#include "tools/driver/state/backend_record.h"
+
+#include <algorithm>
+#include <filesystem>
+#include <string>
+#include <vector>
+
+#include <fmt/format.h>
+#include <zlib.h>
+#include <nlohmann/json.hpp>
+
+#include "frontend/terraform/load/computed_backend.h"
+#include "ir/base/text_encoding.h"
+#include "ir/diagnostics/commands.h"
+#include "ir/diagnostics/install.h"
+#include "ir/diagnostics/runtime.h"
+#include "ir/value/convert.h"
+#include "runtime/install/modules.h"
+#include "runtime/state/state.h"
+#include "runtime/state/state_text.h"
+#include "runtime/support/file_io.h"
+#include "runtime/support/visible.h"
+#include "tools/driver/compile/workspaces.h"
+#include "tools/driver/state/remote_record.h"
+
+namespace pravo::driver {
+
+namespace {
+
+using Json = nlohmann::ordered_json;
+
+// An argument of the block; null where it is absent.
+Json argument(const Compilation& compilation, const load::Backend& backend, std::string_view name) {
+  Diagnostics reported;  // by who reads the backend itself
+  for (const load::Attribute& attribute : backend.config.attributes)
+    if (compilation.names.text(attribute.name.id) == name)
+      if (const std::optional<Value> value = load::backend_argument(backend, attribute, compilation.sources, reported))
+        if (const Result<Value> text = convert(*value, Type::string()); text.ok() && text->is_scalar())
+          return std::string(text->as_string());
+  return nullptr;
+}
+
+// A value as Terraform's checksum has it: in quotes as Go writes them, or `~` for null.
+std::string checksum_text(const Json& value) {
+  if (value.is_null()) return "~";
+  std::string out = "\"";
+  for (char c : value.get<std::string>()) {
+    if (c == '"' || c == '\\') out += '\\';
+    if (static_cast<unsigned char>(c) < 0x20)
+      out += c == '\n' ? "\\n" : c == '\t' ? "\\t" : c == '\r' ? "\\r" : fmt::format("\\x{:02x}", c);
+    else
+      out += c;
+  }
+  return out + '"';
+}
+
+// The record as this configuration has it; null where it has no block for the local backend.
+Json record_of(const Compilation& compilation) {
+  const std::optional<load::Backend>& backend = compilation.terraform().root().backend;
+  if (!backend || backend->type != "local") return nullptr;
+  Json path = argument(compilation, *backend, "path");
+  Json workspace_directory = argument(compilation, *backend, "workspace_dir");
+  const std::string text =
+      fmt::format("<{};<{};{};>;>", checksum_text("local"), checksum_text(path), checksum_text(workspace_directory));
+  const auto hash = ::crc32(0, reinterpret_cast<const Bytef*>(text.data()), static_cast<uInt>(text.size()));
+  // The checksum is that of the block alone.
+  const load::BackendArguments& given = compilation.backend_arguments;
+  if (given.path) path = *given.path;
+  if (given.workspace_dir) workspace_directory = *given.workspace_dir;
+  return {{"type", "local"}, {"config", {{"path", path}, {"workspace_dir", workspace_directory}}}, {"hash", hash}};
+}
+
+// What is recorded; null: nothing is.
+Json read_record(const Compilation& compilation) {
+  runtime::FileError error;
+  Json file = Json::parse(runtime::read_file(backend_record_path(compilation), error).value_or(""), nullptr, false);
+  if (!file.is_object() || !file.contains("backend") || !file["backend"].is_object()) return nullptr;
+  return file["backend"];
+}
+
+std::string text_of(const Json& object, const std::string& name) {
+  if (!object.is_object() || !object.contains(name) || !object[name].is_string()) return {};
+  return object[name].get<std::string>();
+}
+
+load::LocalBackend place_of(const Json& record) {
+  load::LocalBackend out;
+  const Json config = record.value("config", Json::object());
+  if (std::string path = text_of(config, "path"); !path.empty()) out.path = std::move(path);
+  if (std::string path = text_of(config, "workspace_dir"); !path.empty()) out.workspace_dir = std::move(path);
+  return out;
+}
+
+// Whether any workspace has objects there, and would not with the other backend.
+bool has_objects(const load::LocalBackend& place, const load::LocalBackend& other) {
+  const std::vector<std::string> names = workspace_names(place);
+  return std::any_of(names.begin(), names.end(), [&](const std::string& name) {
+    runtime::FileError error;
+    const std::string path = workspace_state_path(place, name);
+    if (path == workspace_state_path(other, name)) return false;
+    std::optional<std::string> text = runtime::read_file(path, error);
+    if (!text || text->empty()) return false;
+    Diagnostics ignored;
+    std::optional<runtime::State> state = runtime::parse_state(*text, path, ignored);
+    return !state || state->has_resources();
+  });
+}
+
+}  // namespace
+
+void advise_on_backend_change(const Compilation& compilation, Diagnostics::Builder report) {
+  if (!compilation.is_terraform()) return;
+  const load::Module& root = compilation.terraform().root();
+  std::vector<std::string> first;
+  if (!root.reads_tofu_files && !root.tofu_files.empty()) {
+    report.note({}, fmt::format("the `.tofu` files, which may configure the backend, are ignored: {}",
+                                printable(fmt::format("{}", fmt::join(root.tofu_files, ", ")))));
+    first.emplace_back("choose the dialect with `-dialect`, PRAVO_DIALECT or `dialect` in `pravoc.hcl`");
+  }
+  if (root.backend && !root.backend->computed.empty())
+    first.emplace_back("pass the backend's variables the same values as to `init`, with `-var` or `-var-file`");
+  if (first.empty()) return;
+  report.help(
+      fmt::format("first {}; only if the backend is meant to change, run `pravoc init -migrate-state` to copy "
+                  "the state, or `pravoc init -reconfigure` to continue without it",
+                  fmt::join(first, ", and ")));
+}
+
+load::LocalBackend configured_backend(const Compilation& compilation, Diagnostics& diags) {
+  return load::read_backend(compilation.terraform(), compilation.sources, compilation.names, diags,
+                            compilation.backend_arguments);
+}
+
+load::LocalBackend recorded_backend(const Compilation& compilation) {
+  const Json record = read_record(compilation);
+  return text_of(record, "type") == "local" ? place_of(record) : load::LocalBackend();
+}
+
+std::optional<load::LocalBackend> settled_backend(const Compilation& compilation, const load::LocalBackend& configured,
+                                                  Diagnostics& diags) {
+  const load::Module& root = compilation.terraform().root();
+  const SourceRange range = root.backend ? root.backend->header : SourceRange();
+  auto refuse = [&](std::string_view before, std::string_view now) {
+    advise_on_backend_change(compilation, diags.emit(range, diag::BackendChanged, printable(before), printable(now)));
+    return std::nullopt;
+  };
+  const Json record = read_record(compilation);
+  if (record.is_null()) {
+    // A record that cannot be read may name another state.
+    runtime::FileError error;
+    const std::string text = runtime::read_file(backend_record_path(compilation), error).value_or("");
+    if (const auto fault = Json::accept(text) ? std::nullopt : find_text_fault(without_byte_order_mark(text))) {
+      diags.emit({}, diag::StateDamaged, backend_record_path(compilation), text_fault_cause(*fault))
+          .help(std::string(text_fault_remedy(*fault)));
+      return std::nullopt;
+    }
+    // Nobody has recorded it yet, so the states are where they are without a block, if there are any.
+    const load::LocalBackend usual;
+    auto resolved = [&](const load::LocalBackend& backend) {
+      return load::LocalBackend{compilation.environment.resolve(backend.path),
+                                compilation.environment.resolve(backend.workspace_dir)};
+    };
+    if (configured == usual || !has_objects(resolved(usual), resolved(configured))) return configured;
+    if (configured.path == usual.path) return refuse(usual.workspace_dir, configured.workspace_dir);
+    return refuse(usual.path, configured.path);
+  }
+  if (text_of(record, "type") != "local") return refuse("an unknown backend", configured.path);
+  load::LocalBackend settled = place_of(record);
+  const Json own = record_of(compilation);
+  // Where the files are missing or cannot be read, the record is all there is.
+  const bool is_computed = root.backend && !root.backend->computed.empty();
+  if (root.files.empty() || (compilation.diags.has_errors() && !is_computed) || settled == configured) return settled;
+  // `init -backend-config` has said something beyond the block, and does not say anything else now.
+  if (!compilation.backend_arguments.given && own.is_object() && own["hash"] == record.value("hash", Json()))
+    return settled;
+  if (settled.path != configured.path) return refuse(settled.path, configured.path);
+  return refuse(settled.workspace_dir, configured.workspace_dir);
+}
+
+void record_backend(const Compilation& compilation, bool reconfigure, Diagnostics& diags) {
+  if (compilation.terraform().root().files.empty()) return;
+  const Json now = record_of(compilation);
+  const Json before = read_record(compilation);
+  const std::string path = backend_record_path(compilation);
+  std::error_code failure;
+  if (now.is_null()) {
+    if (!before.is_null()) std::filesystem::remove(path, failure);
+    if (failure) diags.emit({}, diag::BackendNotRecorded, failure.message());
+    return;
+  }
+  if (!reconfigure && before.is_object() && before.value("hash", Json()) == now["hash"]) return;
+  const Json record{{"version", 3}, {"terraform_version", runtime::kTerraformVersion}, {"backend", now}};
+  std::filesystem::create_directories(data_directory(compilation.environment), failure);
+  runtime::WriteOptions options;
+  options.new_mode = 0644;
+  runtime::FileError error;
+  if (!runtime::write_file_atomic(path, install::go_json(record.dump(2)), options, error))
+    diags.emit(compilation.terraform().root().backend->header, diag::BackendNotRecorded, error.what);
+}
+
+}  // namespace pravo::driver

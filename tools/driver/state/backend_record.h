@@ -1,0 +1,33 @@
+// `.terraform/terraform.tfstate`: where the states of a directory have been so far, as Terraform records it too. A
+// backend block that is changed, added or removed would otherwise leave them behind, and everything would be created
+// once more.
+#pragma once
+
+#include <optional>
+
+#include "frontend/terraform/load/backend.h"
+#include "tools/driver/compile/compile.h"
+
+namespace pravo::driver {
+
+// Where the states are, for a configuration that keeps them in `configured`: as it says, or as `init` was told where
+// the block leaves that open, or where there is no configuration any more. Nothing, after a diagnostic, when they have
+// been somewhere else so far.
+std::optional<load::LocalBackend> settled_backend(const Compilation& compilation, const load::LocalBackend& configured,
+                                                  Diagnostics& diags);
+
+// Replaces the help of an error about a changed backend if the cause may be how pravoc was called. Migrating or
+// reconfiguring would then abandon the real state.
+void advise_on_backend_change(const Compilation& compilation, Diagnostics::Builder report);
+
+// Where the configuration says that the states are, with what `init` is told beyond it.
+load::LocalBackend configured_backend(const Compilation& compilation, Diagnostics& diags);
+
+// Where the states have been so far: as recorded, or else where they are without a backend block.
+load::LocalBackend recorded_backend(const Compilation& compilation);
+
+// Records what the configuration says now, once settled_backend() has agreed. What `init` was told beyond the block
+// stays, unless `reconfigure`. A configuration without a backend block has no record.
+void record_backend(const Compilation& compilation, bool reconfigure, Diagnostics& diags);
+
+}  // namespace pravo::driver

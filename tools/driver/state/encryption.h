@@ -1,0 +1,25 @@
+// The encryption that a configuration and TF_ENCRYPTION ask for (docs/guide/encryption.md).
+#pragma once
+
+#include <memory>
+#include <optional>
+
+#include "runtime/support/cipher.h"
+#include "tools/driver/compile/compile.h"
+
+namespace pravo::driver {
+
+// Null: not encrypted.
+struct Encryption {
+  std::shared_ptr<const runtime::Cipher> state;  // also of its backups, its journal and `errored.tfstate`
+  std::shared_ptr<const runtime::Cipher> plan;
+  std::shared_ptr<const runtime::Cipher> remote_states;  // that data sources read; it also opens plain text
+  bool is_unused = false;                                // there are keys or methods, and nothing that they apply to
+};
+
+// The compilation must be loaded, and may be of a specification or have no readable configuration. Variables that the
+// settings use come from its `inputs`, or else from their files and the environment. It may add sources. No key is
+// derived or fetched yet. Nothing, after an error in `diags`.
+std::optional<Encryption> load_encryption(Compilation& compilation, Diagnostics& diags);
+
+}  // namespace pravo::driver

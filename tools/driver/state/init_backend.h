@@ -1,0 +1,30 @@
+// The part of `init` that chooses the backend, moves the states there if asked to, and records it.
+#pragma once
+
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "tools/driver/state/migrate_states.h"
+
+namespace pravo::driver {
+
+struct BackendInitOptions : MigrateOptions {
+  std::vector<std::string> arguments;  // of -backend-config
+  bool reconfigure = false;
+  bool migrate = false;
+};
+
+struct InitializedBackend {
+  std::optional<runtime::State> state;  // of the current workspace; nothing after an error
+  size_t copied = 0;
+  bool involves_remote = false;
+  bool valid_arguments = true;
+  bool was_recorded = false;  // the directory had a backend already
+  std::string configured;     // the type of the backend, if its record is new or has changed
+};
+
+// Reports to the compilation's diagnostics.
+InitializedBackend initialize_backend(Compilation& compilation, const BackendInitOptions& options);
+
+}  // namespace pravo::driver

@@ -1,0 +1,119 @@
+#include "tools/driver/state/remote_backend.h"
+
+#include <filesystem>
+
+#include <fmt/format.h>
+
+#include "ir/diagnostics/commands.h"
+#include "ir/diagnostics/install.h"
+#include "ir/diagnostics/load.h"
+#include "runtime/backend/kinds/kinds.h"
+#include "runtime/support/visible.h"
+#include "tools/driver/compile/settings_backend.h"
+#include "tools/driver/compile/workspaces.h"
+#include "tools/driver/state/backend_record.h"
+
+namespace pravo::driver {
+
+namespace {
+
+// Whether the configuration certainly has no block for a remote backend.
+bool denies_remote_backend(const Compilation& c) {
+  if (c.is_specification()) return true;
+  if (!has_terraform_blocks(c)) return false;
+  const load::Module& root = c.terraform().root();
+  return root.backend || (!root.files.empty() && !c.diags.has_errors());
+}
+
+void report_invalid_setting(const load::BackendBlock& block, const std::string& type, const remote::Failure& failure,
+                            Diagnostics& diags) {
+  diags.emit(block.range_of(failure.argument), diag::InvalidBackendSetting, fmt::format("`{}` backend", type),
+             runtime::visible_line(failure.what));
+}
+
+}  // namespace
+
+bool has_terraform_blocks(const Compilation& compilation) {
+  return compilation.configuration->readable() && compilation.is_terraform();
+}
+
+std::optional<load::BackendBlock> find_remote_block(Compilation& c, Diagnostics& diags) {
+  const size_t errors = diags.error_count();
+  std::optional<load::BackendBlock> block;
+  if (c.is_specification()) {
+    block = specification_block(c, diags);
+  } else if (has_terraform_blocks(c)) {
+    if (const std::optional<FileId> file = add_backend_settings(c, diags)) refuse_settings_backend(c, *file, diags);
+    const std::optional<load::Backend>& backend = c.terraform().root().backend;
+    if (!backend || backend->type == "local" || find_kind(backend->type, backend->header, diags) == nullptr)
+      return std::nullopt;
+    block = load::BackendBlock{backend->type, backend->header, {}};
+    load::add_backend_arguments(*block, *backend, c.sources, c.names, diags);
+  }
+  if (diags.error_count() > errors) return std::nullopt;
+  return block;
+}
+
+const remote::BackendKind* find_kind(const std::string& type, SourceRange range, Diagnostics& diags) {
+  const remote::BackendKind* kind = remote::find_backend_kind(type);
+  if (kind != nullptr) return kind;
+  auto report = diags.emit(range, diag::BackendNotSupported, printable(type), remote::backend_names());
+  if (type == "cloud" || type == "remote")
+    report.note({},
+                "pravoc does not connect to HCP Terraform or Terraform Enterprise; use Terraform, or migrate the state "
+                "with it");
+  return nullptr;
+}
+
+std::optional<Value> conform_block(const remote::BackendKind& kind, const load::BackendBlock& block,
+                                   Diagnostics& diags) {
+  remote::Outcome<Value> settings = remote::conform_settings(kind.settings, block.object());
+  if (!settings.failure) return std::move(settings.value);
+  report_invalid_setting(block, block.type, *settings.failure, diags);
+  return std::nullopt;
+}
+
+std::optional<StatePlace> remote_place(const Compilation& compilation, const std::string& type, const Value& settings,
+                                       const load::BackendBlock& block, Diagnostics& diags) {
+  const remote::BackendKind* kind = find_kind(type, block.header, diags);
+  if (kind == nullptr) return std::nullopt;
+  auto backend = remote::configure_backend(*kind, settings, compilation.environment);
+  if (backend.failure) {
+    report_invalid_setting(block, type, *backend.failure, diags);
+    return std::nullopt;
+  }
+  StatePlace place = default_place(compilation);
+  place.type = type;
+  place.remote = std::move(backend.value);
+  return place;
+}
+
+std::optional<StatePlace> settled_remote_place(const Compilation& compilation,
+                                               const std::optional<load::BackendBlock>& block,
+                                               const std::optional<RemoteRecord>& record, Diagnostics& diags) {
+  if (!block) {
+    PRAVOC_CHECK(record.has_value());
+    // Where the files are missing or cannot be read, the record is all there is.
+    if (!denies_remote_backend(compilation)) return remote_place(compilation, record->type, record->config, {}, diags);
+    const load::LocalBackend now =
+        compilation.is_specification() ? specification_backend() : configured_backend(compilation, diags);
+    advise_on_backend_change(
+        compilation, diags.emit({}, diag::BackendChanged, "backend " + printable(record->type), printable(now.path)));
+    return std::nullopt;
+  }
+  const remote::BackendKind* kind = find_kind(block->type, block->header, diags);
+  const std::optional<Value> settings = kind == nullptr ? std::nullopt : conform_block(*kind, *block, diags);
+  if (!settings) return std::nullopt;
+  if (record && is_record_of(*record, *kind, *settings))
+    return remote_place(compilation, record->type, record->config, *block, diags);
+  const auto report = diags.emit(block->header, diag::BackendNotInitialized, block->type,
+                                 record ? "has changed since `init`" : "is not initialized");
+  if (record) advise_on_backend_change(compilation, report);
+  return std::nullopt;
+}
+
+std::string place_name(const StatePlace& place, const std::string& workspace) {
+  return printable(place.remote ? place.remote->open(workspace)->name() : workspace_state_path(place.local, workspace));
+}
+
+}  // namespace pravo::driver

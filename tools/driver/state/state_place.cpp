@@ -1,0 +1,204 @@
+#include "tools/driver/state/state_place.h"
+
+#include <filesystem>
+
+#include <fmt/format.h>
+
+#include "ir/base/duration.h"
+#include "ir/diagnostics/commands.h"
+#include "ir/diagnostics/runtime.h"
+#include "runtime/backend/local/state_directory.h"
+#include "runtime/backend/remote/remote_state.h"
+#include "runtime/state/cue/specification_state.h"
+#include "runtime/support/visible.h"
+#include "tools/driver/compile/empty_configuration.h"
+#include "tools/driver/compile/workspaces.h"
+#include "tools/driver/state/backend_record.h"
+#include "tools/driver/state/encryption.h"
+#include "tools/driver/state/remote_backend.h"
+
+namespace pravo::driver {
+
+namespace {
+
+bool has_backup_path(const StateOptions& options) { return !options.backup_path.empty() && options.backup_path != "-"; }
+
+std::optional<runtime::StateBackend> open_local_state(const StatePlace& place, const std::string& workspace,
+                                                      const StateOptions& options, StateAccess access,
+                                                      Diagnostics& diags) {
+  if (place.specification && !options.state_out_path.empty()) {
+    diags.emit({}, diag::StateUnsupported, "`-state-out`", "a specification")
+        .help("copy the state directory, and name the copy with `-state`");
+    return std::nullopt;
+  }
+  runtime::StatePaths paths{options.state_path, options.state_out_path, options.backup_path, place.specification};
+  if (paths.read.empty()) paths.read = workspace_state_path(place.local, workspace);
+  for (std::string* path : {&paths.read, &paths.write, &paths.backup})
+    if (path != &paths.backup || *path != "-") *path = place.environment.resolve(*path);
+  while (paths.specification && paths.read.size() > 1 && paths.read.ends_with('/')) paths.read.pop_back();
+  if (access == StateAccess::Edit && !has_backup_path(options))
+    paths.backup = dated_backup(paths.write.empty() ? paths.read : paths.write);
+  std::error_code ignored;
+  const bool directory = place.specification && !std::filesystem::is_regular_file(paths.read, ignored);
+  if (directory && place.cipher != nullptr && access != StateAccess::Read) {
+    diags.emit({}, diag::EncryptionNotSupported);
+    return std::nullopt;
+  }
+  runtime::StateBackend backend = runtime::local_backend(std::move(paths));
+  if (!directory) backend.cipher = place.cipher;
+  return backend;
+}
+
+bool has_workspace_support(const StatePlace& place, const std::string& workspace, Diagnostics& diags) {
+  if (workspace == "default" || place.remote->has_workspaces()) return true;
+  diags.emit({}, diag::WorkspacesNotSupported, place.type, workspace);
+  return false;
+}
+
+std::optional<runtime::StateBackend> open_remote_state(const StatePlace& place, const std::string& workspace,
+                                                       const StateOptions& options, StateAccess access,
+                                                       Diagnostics& diags) {
+  // Terraform ignores them, and so changes the remote state when the user has named a file.
+  if (!options.state_path.empty() || !options.state_out_path.empty()) {
+    diags
+        .emit({}, diag::StateUnsupported, options.state_path.empty() ? "`-state-out`" : "`-state`",
+              fmt::format("the `{}` backend", place.type))
+        .help("omit the option; `pravoc state pull` prints a copy of the state");
+    return std::nullopt;
+  }
+  if (!has_workspace_support(place, workspace, diags)) return std::nullopt;
+  remote::RemoteOptions remote;
+  if (place.specification) remote.codec = &runtime::specification_state_codec();
+  remote.local_directory = data_directory(place.environment);
+  if (has_backup_path(options))
+    remote.backup = place.environment.resolve(options.backup_path);
+  else if (access == StateAccess::Edit)
+    remote.backup =
+        dated_backup(place.environment.resolve(place.local.path + (workspace == "default" ? "" : "." + workspace)));
+  runtime::StateBackend backend = remote::remote_state(place.remote, workspace, remote);
+  backend.cipher = place.cipher;
+  return backend;
+}
+
+}  // namespace
+
+bool is_state_directory(const std::string& path) {
+  std::error_code ignored;
+  return !path.empty() && (std::filesystem::exists(fmt::format("{}/{}", path, runtime::kManifestFile), ignored) ||
+                           std::filesystem::exists(fmt::format("{}/{}", path, runtime::kCommitFile), ignored));
+}
+
+std::unique_ptr<Compilation> load_for_state(Diagnostics& diags, const std::vector<frontend::VarArgument>& variables) {
+  const std::optional<DirectoryLanguage> found = find_language(".", Environment(), diags);
+  if (!found) return nullptr;
+  if (found->language == Language::Specification) {
+    auto compilation = std::make_unique<Compilation>();
+    compilation->language = Language::Specification;
+    compilation->configuration = unreadable_configuration();
+    return compilation;
+  }
+  CompileOptions options;
+  options.run_lowering = false;
+  options.read_variables = false;
+  options.variables = variables;
+  options.sources = CompileOptions::Sources::Optional;
+  std::unique_ptr<Compilation> compilation = compile(options);
+  if (compilation->configuration->readable()) return compilation;
+  // The dialect is invalid, so it is not known which files have the backend.
+  for (const Diagnostic& fault : compilation->diags.all()) {
+    Diagnostic unplaced(fault.kind, {});
+    unplaced.message = fault.range.valid() ? "`pravoc.hcl`: " + fault.message : fault.message;
+    unplaced.help = fault.help;
+    diags.add(std::move(unplaced));
+  }
+  return nullptr;
+}
+
+StatePlace default_place(const Compilation& compilation) {
+  StatePlace place;
+  place.specification = compilation.is_specification();
+  place.environment = compilation.environment;
+  if (place.specification) place.local = specification_backend();
+  return place;
+}
+
+std::optional<StatePlace> find_backend(Compilation& compilation, Diagnostics& diags) {
+  const size_t errors = diags.error_count();
+  const std::optional<load::BackendBlock> block = find_remote_block(compilation, diags);
+  if (diags.error_count() > errors) return std::nullopt;
+  const std::optional<RemoteRecord> record = read_remote_record(compilation);
+  if (block || record) return settled_remote_place(compilation, block, record, diags);
+  StatePlace place = default_place(compilation);
+  if (!has_terraform_blocks(compilation)) return place;
+  const load::LocalBackend configured = configured_backend(compilation, diags);
+  if (diags.error_count() > errors) return std::nullopt;
+  std::optional<load::LocalBackend> settled = settled_backend(compilation, configured, diags);
+  if (!settled) return std::nullopt;
+  place.local = std::move(*settled);
+  return place;
+}
+
+bool add_cipher(StatePlace& place, Compilation& compilation, Diagnostics& diags) {
+  const std::optional<Encryption> encryption = load_encryption(compilation, diags);
+  if (encryption) place.cipher = encryption->state;
+  return encryption.has_value();
+}
+
+std::optional<runtime::StateBackend> open_state(const StatePlace& place, const std::string& workspace,
+                                                const StateOptions& options, StateAccess access, Diagnostics& diags) {
+  // The name becomes part of a path.
+  if (!is_workspace_name(workspace)) {
+    diags.emit({}, diag::InvalidWorkspaceName, printable(workspace));
+    return std::nullopt;
+  }
+  return (place.remote ? open_remote_state : open_local_state)(place, workspace, options, access, diags);
+}
+
+std::optional<runtime::State> read_current_state(Compilation& compilation, const StateOptions& options,
+                                                 Diagnostics& diags) {
+  std::optional<StatePlace> place = find_backend(compilation, diags);
+  if (!place || !add_cipher(*place, compilation, diags)) return std::nullopt;
+  std::optional<runtime::StateBackend> backend =
+      open_state(*place, current_workspace(compilation.environment), options, StateAccess::Read, diags);
+  return backend ? runtime::StateManager(std::move(*backend)).read(diags) : std::nullopt;
+}
+
+std::optional<std::vector<std::string>> list_workspaces(const StatePlace& place, Diagnostics& diags) {
+  if (!place.remote) return workspace_names(place.local);
+  remote::Outcome<std::vector<std::string>> names = remote::list_workspaces(*place.remote);
+  if (!names.failure) return std::move(names.value);
+  diags.emit({}, diag::StateUnreadable, names.failure->what);
+  return std::nullopt;
+}
+
+bool create_workspace(const StatePlace& place, const std::string& name, const StateOptions& options,
+                      const std::atomic<int>* stop, Diagnostics& diags) {
+  if (!place.remote) return make_workspace(place.local, name, diags);
+  std::optional<runtime::StateBackend> backend = open_state(place, name, {}, StateAccess::Write, diags);
+  if (!backend) return false;
+  runtime::StateManager manager(std::move(*backend));
+  const auto timeout = parse_timeout(options.lock_timeout).value_or(std::chrono::milliseconds(0));
+  if (options.lock && !manager.lock("workspace-new", timeout, diags, stop)) return false;
+  std::optional<runtime::State> state =
+      manager.read(diags, options.lock ? runtime::Recovery::Written : runtime::Recovery::None);
+  // Somebody else may have been faster.
+  const bool stored = state && (manager.found() || manager.write(*state, no_schemas(), true, diags));
+  return manager.unlock(diags) && stored;
+}
+
+runtime::StateSchemas& no_schemas() {
+  static struct : runtime::StateSchemas {
+    const SchemaBlock* find(const runtime::StateResource& /*resource*/) override { return nullptr; }
+  } none;
+  return none;
+}
+
+std::string dated_backup(const std::string& path) {
+  const auto now = std::chrono::system_clock::now().time_since_epoch();
+  for (auto second = std::chrono::duration_cast<std::chrono::seconds>(now).count();; ++second) {
+    std::string name = fmt::format("{}.{}.backup", path, second);
+    if (std::error_code ignored; !std::filesystem::exists(name, ignored)) return name;
+  }
+}
+
+}  // namespace pravo::driver
