@@ -40,7 +40,7 @@ function(pravo_test name labels timeout)
     TIMEOUT ${timeout})
 endfunction()
 
-add_library(pravo_doctest_main OBJECT doctest_main.cpp)
+add_library(pravo_doctest_main OBJECT support/doctest_main.cpp)
 target_link_libraries(pravo_doctest_main PUBLIC pravo::doctest)
 
 # pravo_unit_test(TEST PROGRAM LIBRARY LABELS SOURCE...)
@@ -68,26 +68,26 @@ list(FILTER sources EXCLUDE REGEX "/\\.[^/]*$|/doctest_main\\.cpp$")
 
 # The runner of the .test files is a library, so that its own tests can link it, and a program.
 set(runner_sources ${sources})
-list(FILTER runner_sources INCLUDE REGEX "/tests/runner/[^/]*$")
+list(FILTER runner_sources INCLUDE REGEX "/tests/golden/runner/[^/]*$")
 list(FILTER runner_sources EXCLUDE REGEX "_test\\.cpp$|/main\\.cpp$")
-list(REMOVE_ITEM sources ${runner_sources} "${CMAKE_CURRENT_SOURCE_DIR}/runner/main.cpp")
+list(REMOVE_ITEM sources ${runner_sources} "${CMAKE_CURRENT_SOURCE_DIR}/golden/runner/main.cpp")
 pravo_batches(runner_sources pravo_runner)
 add_library(pravo_runner STATIC ${runner_sources})
 pravo_own_target(pravo_runner)
 target_link_libraries(pravo_runner PUBLIC pravo_frontend pravo_passes pravo_runtime PRIVATE pravo::json)
-add_executable(pravo_golden runner/main.cpp)
+add_executable(pravo_golden golden/runner/main.cpp)
 pravo_own_target(pravo_golden)
 target_link_libraries(pravo_golden PRIVATE pravo_runner)
 
 # pravoc with a provider whose objects are files, for tests that kill it or take its disk away.
-set(driver "${CMAKE_CURRENT_SOURCE_DIR}/cli/pravoc_with_test_provider.cpp")
+set(driver "${CMAKE_CURRENT_SOURCE_DIR}/support/plugins/pravoc_with_test_provider.cpp")
 list(REMOVE_ITEM sources "${driver}")
 add_executable(pravoc_with_test_provider "${driver}")
 pravo_own_target(pravoc_with_test_provider)
 target_link_libraries(pravoc_with_test_provider PRIVATE pravoc_lib pravo::mimalloc)
 
 # The same provider as a plugin, which can be made to misbehave.
-set(plugin "${CMAKE_CURRENT_SOURCE_DIR}/plugins/fake_plugin.cpp")
+set(plugin "${CMAKE_CURRENT_SOURCE_DIR}/support/plugins/fake_plugin.cpp")
 list(REMOVE_ITEM sources "${plugin}")
 add_executable(terraform-provider-fake "${plugin}")
 pravo_own_target(terraform-provider-fake)
@@ -112,7 +112,7 @@ foreach(file IN LISTS golden_files)
 endforeach()
 list(REMOVE_DUPLICATES golden_folders)
 foreach(name IN LISTS golden_folders)
-  pravo_test(golden.${name} "golden;${name}" 300 $<TARGET_FILE:pravo_golden> ${golden_files_${name}})
+  pravo_test(${name} golden 300 $<TARGET_FILE:pravo_golden> ${golden_files_${name}})
 endforeach()
 
 # run_*.py and run_*.sh drive the program. The label is the folder they lie in, plus what a line

@@ -6,7 +6,7 @@
     run_schemas.py [CASE...]             compares with the answers in schemas/*.txt
     run_schemas.py --record [CASE...]    asks terraform, and writes its answers into the files
 
-`shapes.txt` is about terraform-provider-fake with the schemas of tests/schemas/server.json; `aws.txt` about
+`shapes.txt` is about terraform-provider-fake with the schemas of tests/support/schemas/server.json; `aws.txt` about
 hashicorp/aws, for which a filesystem mirror is needed (TF_PLUGIN_MIRROR).
 
 A case is `=== NAME`, the text of main.tf, perhaps other files, and below `--- terraform` the places of errors. Words

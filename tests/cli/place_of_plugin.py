@@ -1,4 +1,4 @@
-"""A directory in which terraform-provider-fake is installed as a plugin (tests/plugins/fake_plugin.cpp)."""
+"""A directory in which terraform-provider-fake is installed as a plugin (tests/support/plugins/fake_plugin.cpp)."""
 import json
 import os
 import pathlib

@@ -2,7 +2,7 @@
 # ctest-labels: cli
 # ctest-timeout: 900
 """Providers that are programs of their own, good ones and bad ones: terraform-provider-fake speaks the real protocol and
-misbehaves as FAKE_FAULT says (tests/plugins/fake_plugin.cpp).
+misbehaves as FAKE_FAULT says (tests/support/plugins/fake_plugin.cpp).
 
 Each run has to end with an error that says what happened, a state that can be read, and no process left behind.
 """

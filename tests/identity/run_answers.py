@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """What a provider is sent, and what becomes of identities that it should not return, against Terraform 1.15.
 
-terraform-provider-fake returns the identities that FAKE_FAULT says (tests/plugins/fake_plugin.cpp).
+terraform-provider-fake returns the identities that FAKE_FAULT says (tests/support/plugins/fake_plugin.cpp).
 """
 import json
 import subprocess

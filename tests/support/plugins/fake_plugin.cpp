@@ -33,7 +33,7 @@
 
 #include "runtime/provider/schema_file.h"
 #include "runtime/provider/serve.h"
-#include "tests/plugins/cloud_provider.h"
+#include "tests/support/plugins/cloud_provider.h"
 
 namespace {
 

@@ -1,4 +1,4 @@
-#include "tests/runner/test_file.h"
+#include "tests/golden/runner/test_file.h"
 
 #include <algorithm>
 #include <charconv>

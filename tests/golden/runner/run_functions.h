@@ -1,7 +1,7 @@
 // The functions behind the names of runs that are not in runs.cpp itself.
 #pragma once
 
-#include "tests/runner/runs.h"
+#include "tests/golden/runner/runs.h"
 
 namespace pravo {
 struct Refactorings;

@@ -29,7 +29,7 @@
 #include "runtime/show/invocations.h"
 #include "runtime/show/show.h"
 #include "runtime/testing/fake_provider.h"
-#include "tests/runner/run_functions.h"
+#include "tests/golden/runner/run_functions.h"
 
 namespace pravo::testing {
 

@@ -1,9 +1,9 @@
-#include "tests/runner/difference.h"
+#include "tests/golden/runner/difference.h"
 
 #include <algorithm>
 #include <vector>
 
-#include "tests/runner/test_file.h"
+#include "tests/golden/runner/test_file.h"
 
 namespace pravo::testing {
 

@@ -1,11 +1,11 @@
-// pravoc with the providers of tests in the same process: `fake` of tests/plugins/cloud_provider.h, and those
+// pravoc with the providers of tests in the same process: `fake` of tests/support/plugins/cloud_provider.h, and those
 // of runtime/testing/providers. CLOUD_SCRIPT names a file that tells the first what else to do
 // (runtime/testing/fake_script.h). With JUDGE_MARKS, values must have no mark that `check` did not predict.
 #include <cstdio>
 #include <iterator>
 
 #include "runtime/testing/providers/providers.h"
-#include "tests/plugins/cloud_provider.h"
+#include "tests/support/plugins/cloud_provider.h"
 #include "tools/pravoc/program.h"
 
 int main(int argc, char** argv) {

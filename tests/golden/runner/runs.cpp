@@ -1,4 +1,4 @@
-#include "tests/runner/runs.h"
+#include "tests/golden/runner/runs.h"
 
 #include <algorithm>
 #include <cstdlib>
@@ -6,7 +6,7 @@
 #include <fstream>
 
 #include "ir/verify/verify.h"
-#include "tests/runner/run_functions.h"
+#include "tests/golden/runner/run_functions.h"
 
 namespace pravo::testing {
 

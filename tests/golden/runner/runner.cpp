@@ -1,4 +1,4 @@
-#include "tests/runner/runner.h"
+#include "tests/golden/runner/runner.h"
 
 #include <algorithm>
 #include <optional>
@@ -8,9 +8,9 @@
 
 #include "ir/verify/verify.h"
 #include "runtime/provider/schema_file.h"
-#include "tests/runner/difference.h"
-#include "tests/runner/runs.h"
-#include "tests/runner/test_file.h"
+#include "tests/golden/runner/difference.h"
+#include "tests/golden/runner/runs.h"
+#include "tests/golden/runner/test_file.h"
 
 namespace pravo::testing {
 

@@ -8,13 +8,13 @@
 
 #include <fmt/format.h>
 
-#include "tests/runner/runner.h"
+#include "tests/golden/runner/runner.h"
 
 int main(int argc, char** argv) {
   const char* update_text = std::getenv("PRAVOC_UPDATE");
   bool update = update_text != nullptr && std::string_view(update_text) == "1";
   const char* source = std::getenv("PRAVO_SOURCE_DIR");
-  std::string schemas = (std::filesystem::path(source == nullptr ? "." : source) / "tests/schemas").string();
+  std::string schemas = (std::filesystem::path(source == nullptr ? "." : source) / "tests/support/schemas").string();
   if (argc < 2) {
     fmt::print(stderr, "usage: pravo_golden FILE.test...\n");
     return 2;

@@ -5,7 +5,7 @@
 #include "passes/lint/unused.h"
 #include "passes/marks/mark_propagate.h"
 #include "passes/order/order.h"
-#include "tests/runner/run_functions.h"
+#include "tests/golden/runner/run_functions.h"
 
 namespace pravo::testing {
 

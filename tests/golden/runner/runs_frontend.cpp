@@ -1,7 +1,7 @@
 // The front end on the files of a test.
 #include "frontend/terraform/load/config.h"
 #include "frontend/terraform/lower/lower.h"
-#include "tests/runner/run_functions.h"
+#include "tests/golden/runner/run_functions.h"
 
 namespace pravo::testing {
 

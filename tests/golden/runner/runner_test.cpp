@@ -1,16 +1,16 @@
 // The runner must be able to fail: each way in which a test file can be wrong is one here.
-#include "tests/runner/runner.h"
+#include "tests/golden/runner/runner.h"
 
 #include <doctest/doctest.h>
 
-#include "tests/runner/difference.h"
-#include "tests/runner/test_file.h"
+#include "tests/golden/runner/difference.h"
+#include "tests/golden/runner/test_file.h"
 
 namespace pravo::testing {
 namespace {
 
 std::string problems(const std::string& text, std::string* updated = nullptr) {
-  TestResult result = run_test(text, "tests/schemas");
+  TestResult result = run_test(text, "tests/support/schemas");
   if (updated != nullptr) *updated = result.updated;
   std::string out;
   for (const std::string& problem : result.problems) out += problem + "\n";
