@@ -15,6 +15,7 @@ set(test_environment
   "PRAVO_BINARY_DIR=${PROJECT_BINARY_DIR}"
   "UBSAN_OPTIONS=print_stacktrace=1:halt_on_error=1"
   "ASAN_OPTIONS=detect_stack_use_after_return=1"
+  "PYTHONPATH=${CMAKE_CURRENT_SOURCE_DIR}/support"
   "PYTHONDONTWRITEBYTECODE=1"
   # What the machine's user has configured for Terraform is no part of a test.
   "TF_CLI_CONFIG_FILE=/dev/null")
@@ -74,7 +75,7 @@ list(REMOVE_ITEM sources ${runner_sources} "${CMAKE_CURRENT_SOURCE_DIR}/golden/r
 pravo_batches(runner_sources pravo_runner)
 add_library(pravo_runner STATIC ${runner_sources})
 pravo_own_target(pravo_runner)
-target_link_libraries(pravo_runner PUBLIC pravo_frontend pravo_passes pravo_runtime PRIVATE pravo::json)
+target_link_libraries(pravo_runner PUBLIC pravo_driver PRIVATE pravo::json)
 add_executable(pravo_golden golden/runner/main.cpp)
 pravo_own_target(pravo_golden)
 target_link_libraries(pravo_golden PRIVATE pravo_runner)

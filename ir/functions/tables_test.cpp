@@ -37,7 +37,7 @@ std::string console(std::string_view text, const Scope& scope, EvalHost& host) {
 // The tables lie with their runner; that drives the whole program over them, this the values and functions alone.
 std::filesystem::path tables() {
   const char* source = std::getenv("PRAVO_SOURCE_DIR");
-  return std::filesystem::path(source == nullptr ? "." : source) / "tests/expressions";
+  return std::filesystem::path(source == nullptr ? "." : source) / "tests/compare/expressions";
 }
 
 struct Row {

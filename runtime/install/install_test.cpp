@@ -1,4 +1,4 @@
-// The files and addresses of installation; what needs servers is in tests/cli/run_install_*.py.
+// The files and addresses of installation; what needs servers is in tests/e2e/init/run_install_*.py.
 #include <doctest/doctest.h>
 
 #include <random>

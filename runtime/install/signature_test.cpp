@@ -1,4 +1,4 @@
-// Identities, with keys that stand in for HashiCorp's. tests/cli/run_install_signatures.py has the other rules.
+// Identities, with keys that stand in for HashiCorp's. tests/e2e/init/run_install_signatures.py has the other rules.
 #include "runtime/install/signature.h"
 
 #include <doctest/doctest.h>

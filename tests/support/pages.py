@@ -4,14 +4,11 @@ A code block is a file if the text before it says "Save this as `NAME`". In a `c
 the page shows, apart from white space. `...` stands for any text.
 """
 import os
-import pathlib
 import re
 import shlex
 import subprocess
-import sys
 
-sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "cli"))
-from expectations import PRAVOC, expect, failures  # noqa: E402
+from expectations import PRAVOC, expect, failures
 
 ENDPOINT = "http://127.0.0.1:5000"
 # Each code block, with the text before it.

@@ -1,4 +1,4 @@
-"""Vault, Consul and PostgreSQL on loopback, each for the length of a `with` block. tests/cli/sshd.py has sshd."""
+"""Vault, Consul and PostgreSQL on loopback, each for the length of a `with` block. tests/support/sshd.py has sshd."""
 import contextlib
 import glob
 import json

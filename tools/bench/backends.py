@@ -14,7 +14,7 @@ import tempfile
 from typing import Any, NamedTuple
 
 HERE = pathlib.Path(__file__).resolve().parent
-sys.path[:0] = [str(HERE), str(HERE.parent.parent / "tests/backends"), str(HERE.parent.parent / "tests/support")]
+sys.path.append(str(HERE.parents[1] / "tests/support"))
 sys.dont_write_bytecode = True
 from execution import Failed, complete, execute  # noqa: E402
 from fixtures import PEER, Checkout, backend_block, instances, proxy_for  # noqa: E402

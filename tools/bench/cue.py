@@ -17,7 +17,7 @@ import tempfile
 from typing import Any, NamedTuple
 
 HERE = pathlib.Path(__file__).resolve().parent
-sys.path += [str(HERE.parent.parent / "tests/cli"), str(HERE.parent.parent / "tests/support")]
+sys.path.append(str(HERE.parents[1] / "tests/support"))
 sys.dont_write_bytecode = True
 import peers  # noqa: E402
 import report  # noqa: E402

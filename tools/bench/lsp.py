@@ -23,7 +23,7 @@ from collections.abc import Iterator
 from typing import Any
 
 HERE = pathlib.Path(__file__).resolve().parent
-sys.path.append(str(HERE.parent.parent / "tests/lsp"))
+sys.path.append(str(HERE.parents[1] / "tests/support"))
 sys.dont_write_bytecode = True
 import report  # noqa: E402
 from client import Client, write_files  # noqa: E402

@@ -17,7 +17,7 @@ import sys
 import tempfile
 
 HERE = pathlib.Path(__file__).resolve().parent
-sys.path[:0] = [str(HERE), str(HERE.parents[1] / "tests/differential"), str(HERE.parents[1] / "tests/support")]
+sys.path.append(str(HERE.parents[1] / "tests/support"))
 sys.dont_write_bytecode = True
 import peers  # noqa: E402
 from aws_server import Server  # noqa: E402

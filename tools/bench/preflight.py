@@ -11,7 +11,7 @@ import sys
 import tempfile
 
 HERE = pathlib.Path(__file__).resolve().parent
-sys.path[:0] = [str(HERE), str(HERE.parent.parent / "tests/differential"), str(HERE.parent.parent / "tests/cli")]
+sys.path.append(str(HERE.parents[1] / "tests/support"))
 sys.dont_write_bytecode = True
 from aws_server import Server, free_port  # noqa: E402
 from execution import Failed, complete, execute  # noqa: E402

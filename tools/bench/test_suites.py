@@ -24,7 +24,7 @@ import time
 from typing import NamedTuple, Optional
 
 HERE = pathlib.Path(__file__).resolve().parent
-sys.path[:0] = [str(HERE), str(HERE.parent.parent / "tests/differential"), str(HERE.parent.parent / "tests/support")]
+sys.path.append(str(HERE.parents[1] / "tests/support"))
 sys.dont_write_bytecode = True
 from aws_server import Server  # noqa: E402
 from break_assertions import break_assertions  # noqa: E402

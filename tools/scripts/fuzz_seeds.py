@@ -8,7 +8,7 @@ ROOT = pathlib.Path(__file__).resolve().parents[2]
 
 
 def expressions():
-    for table in sorted((ROOT / "tests/expressions").glob("*.tsv")):
+    for table in sorted((ROOT / "tests/compare/expressions").glob("*.tsv")):
         for line in table.read_text(encoding="utf-8").split("\n"):
             columns = line.split("\t")
             # argued.tsv names the table first.
@@ -34,7 +34,7 @@ def sections():
 
 def cue_programs():
     """The first byte says whether a program is a specification."""
-    sys.path.append(str(ROOT / "tests/cue"))
+    sys.path.append(str(ROOT / "tests/e2e/cue"))
     import pending_programs
     yield from (b"\x01" + pending_programs.program(pending_programs.case(seed)[0]).encode() for seed in range(200))
     for file in [*(ROOT / "tests").rglob("*.cue"), *(ROOT.parent / "shared/conformance/cue/eval").glob("*/in/*.cue")]:

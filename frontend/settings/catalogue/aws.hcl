@@ -1,4 +1,4 @@
-# Pre-flight rules for hashicorp/aws 5.100 and 6. tests/preflight/run_catalogue.py tries them on moto.
+# Pre-flight rules for hashicorp/aws 5.100 and 6. tests/e2e/run/preflight/run_catalogue.py tries them on moto.
 #
 # A row is an error only if AWS refuses the create and the test shows that moto does too. `verified = false` marks a
 # row that moto cannot prove: it accepts the second create, or the provider cannot read its answers.

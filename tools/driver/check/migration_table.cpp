@@ -7,7 +7,7 @@ namespace pravo::driver {
 
 namespace {
 
-// The tests in tests/fix plan each AWS row with the real provider.
+// The tests in tests/e2e/fix plan each AWS row with the real provider.
 constexpr auto kInPlaceArguments = std::to_array<InPlaceArgument>({
     {"aws_db_instance", "password", ""},
     {"aws_docdb_cluster", "master_password", ""},

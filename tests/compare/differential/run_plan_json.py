@@ -1,0 +1,158 @@
+"""`show -json` of plans and states, whole documents: pravoc's must be Terraform's.
+
+Both programs plan the same configuration from the same state. Arguments are the names of cases to run; with -v the
+documents of those that differ are kept.
+"""
+# ctest-timeout: 1200
+import concurrent.futures
+import json
+import os
+import pathlib
+import shutil
+import subprocess
+import sys
+import tempfile
+
+from plan_json.cases import CASES
+
+ENVIRONMENT = {**os.environ, "TF_CLI_CONFIG_FILE": "/dev/null", "CHECKPOINT_DISABLE": "1", "TF_IN_AUTOMATION": "1"}
+
+
+def argued(document, files):
+    """Takes out what differs on purpose."""
+    # The moment of the plan.
+    document.pop("timestamp", None)
+    # Terraform has no pre-flight checks.
+    document.pop("preflight", None)
+    # In Terraform's the order changes between runs.
+    # It also ends a path at an attribute of any type, as all in these cases are.
+    if "relevant_attributes" in document:
+        document["relevant_attributes"] = sorted(
+            {(one["resource"], *one["attribute"][:1]) for one in document["relevant_attributes"]})
+    # The default of an ephemeral variable is an ephemeral value: pravoc leaves it out. Terraform shows it even as the
+    # value of the variable, whatever that was given.
+    for name, variable in document.get("configuration", {}).get("root_module", {}).get("variables", {}).items():
+        if f'variable "{name}" {{\n  ephemeral = true' in files.get("main.tf", ""):
+            document.get("variables", {}).pop(name, None)
+            variable.pop("default", None)
+    for resource in document.get("prior_state", {}).get("values", {}).get("root_module", {}).get("resources", []):
+        # Until the apply, objects depend on what they were made with; Terraform has what the configuration says now.
+        resource.pop("depends_on", None)
+    for change in document.get("resource_changes", []):
+        # The output of terraform_data repeats its input. pravoc knows that before it is there, secrets included.
+        if isinstance(change["change"].get("after_sensitive"), dict):
+            change["change"]["after_sensitive"].pop("output", None)
+    for resource in document.get("planned_values", {}).get("root_module", {}).get("resources", []):
+        resource["sensitive_values"].pop("output", None)
+    if any("generated_config" in change["change"] for change in document.get("resource_changes", [])):
+        # pravoc plans with the file that it has written, Terraform without.
+        document.pop("configuration", None)
+    return document
+
+
+def without_forgotten(document):
+    """Terraform lists forgotten objects in `planned_values` until 1.15.6."""
+    forgotten = [change["address"] for change in document.get("resource_changes", [])
+                 if change["change"]["actions"] == ["forget"]]
+    root = document["planned_values"]["root_module"]
+    if forgotten:
+        root["resources"] = [resource for resource in root["resources"] if resource["address"] not in forgotten]
+    return document
+
+
+def run(command, directory, *arguments):
+    return subprocess.run([command, *arguments], cwd=directory, env=ENVIRONMENT, capture_output=True, text=True,
+                          stdin=subprocess.DEVNULL, timeout=600)
+
+
+def checked(command, directory, *arguments):
+    answer = run(command, directory, *arguments)
+    if answer.returncode:
+        raise RuntimeError(f"{pathlib.Path(command).name} {' '.join(arguments)}: {answer.stdout}{answer.stderr}")
+    return answer.stdout
+
+
+def write(directory, files):
+    for path in [*directory.rglob("*.tf"), *directory.rglob("*.tf.json")]:
+        path.unlink()
+    for name, text in files.items():
+        path = directory / name
+        path.parent.mkdir(parents=True, exist_ok=True)
+        path.write_text(text)
+
+
+def paths_that_differ(ours, theirs, path=""):
+    if isinstance(ours, dict) and isinstance(theirs, dict):
+        for key in [*theirs, *(k for k in ours if k not in theirs)]:
+            yield from paths_that_differ(ours.get(key, "ABSENT"), theirs.get(key, "ABSENT"), f"{path}.{key}")
+    elif isinstance(ours, list) and isinstance(theirs, list) and len(ours) == len(theirs):
+        for i, (a, b) in enumerate(zip(ours, theirs)):
+            yield from paths_that_differ(a, b, f"{path}[{i}]")
+    elif ours != theirs or type(ours) is not type(theirs):
+        yield (f"    {path or 'the document'}\n      terraform {json.dumps(theirs)[:600]}\n"
+               f"      pravoc    {json.dumps(ours)[:600]}")
+
+
+def compare(name, pravoc, terraform, keep):
+    """What differs, as text; empty when nothing does."""
+    top = pathlib.Path(tempfile.mkdtemp(prefix="plan_json_"))
+    ours, theirs = top / "pravoc", top / "terraform"
+    ours.mkdir()
+    *before, (files, arguments) = CASES[name]
+    for earlier, given in before:
+        write(ours, earlier)
+        checked(pravoc, ours, "init")
+        checked(pravoc, ours, "apply", "-auto-approve", *given)
+    write(ours, files)
+    checked(pravoc, ours, "init")
+    shutil.copytree(ours, theirs)  # the state, too: so both know the same objects
+    documents = {}
+    for command, directory in ((pravoc, ours), (terraform, theirs)):
+        if command == terraform and any("module" in text for text in files.values()):
+            checked(terraform, directory, "init", "-input=false")
+        checked(command, directory, "plan", "-out=plan.bin", "-input=false", *arguments)
+        documents[command] = checked(command, directory, "show", "-json", "plan.bin")
+    out = []
+    if "CANARY" in documents[pravoc]:
+        out.append("    an ephemeral value is in the document")
+    a = argued(json.loads(documents[pravoc]), files)
+    b = argued(without_forgotten(json.loads(documents[terraform])), files)
+    out += paths_that_differ(a, b)
+    if before:
+        states = [json.loads(checked(command, directory, "show", "-json"))
+                  for command, directory in ((pravoc, ours), (terraform, theirs))]
+        out += paths_that_differ(*states, "state")
+    if out and keep:
+        (top / "pravoc.json").write_text(json.dumps(a, indent=1))
+        (top / "terraform.json").write_text(json.dumps(b, indent=1))
+        out.append(f"    kept in {top}")
+    else:
+        shutil.rmtree(top)
+    return "\n".join(out)
+
+
+def main():
+    terraform = shutil.which("terraform")
+    if terraform is None:
+        print("skipped: there is no terraform to compare with")
+        return 77
+    arguments = sys.argv[1:]
+    keep = "-v" in arguments
+    names = [a for a in arguments if a != "-v"] or list(CASES)
+    failed = 0
+    with concurrent.futures.ThreadPoolExecutor(2) as pool:
+        jobs = {name: pool.submit(compare, name, os.environ["PRAVOC"], terraform, keep) for name in names}
+        for name, job in jobs.items():
+            try:
+                found = job.result()
+            except RuntimeError as error:
+                found = f"    {error}"
+            if found:
+                failed += 1
+                print(f"{name}:\n{found}", flush=True)
+    print(f"{len(names) - failed} of {len(names)} documents are equal")
+    return 1 if failed else 0
+
+
+if __name__ == "__main__":
+    sys.exit(main())

@@ -1,0 +1,70 @@
+#!/usr/bin/env python3
+# ctest-timeout: 600
+"""Follows docs/guide/from-terraform.md against moto_server, with Terraform 1.15.
+
+A command "in a second terminal" is left at its question, until a block after "answer `WORD`" shows how it ends.
+"""
+import os
+import pathlib
+import re
+import select
+import subprocess
+import sys
+
+import pages
+import peers
+from expectations import expect, failures, main
+from fixture_s3 import Moto
+
+TESTS = pathlib.Path(__file__).resolve().parents[2]
+PAGE = TESTS.parent / "docs/guide/from-terraform.md"
+SECONDS_TO_QUESTION = 120
+
+
+class Reader(pages.Reader):
+    waiting = None  # the command in the second terminal, and its process
+    answers = 0
+
+    def enter(self, before, block):
+        if "in a second terminal" in before:
+            self.ask(*block.removeprefix("$ ").split("\n", 1))
+        elif answer := re.search(r"answer `(\w+)`", before):
+            self.finish(*self.waiting, block, answer[1] + "\n")
+            self.waiting = None
+            self.answers += 1
+        else:
+            super().enter(before, block)
+
+    def ask(self, command, shown):
+        process = self.start(command, subprocess.PIPE)
+        self.waiting = command, process
+        printed = b""
+        while not pages.matches(shown, printed.decode(errors="replace")):
+            ready = select.select([process.stdout], [], [], SECONDS_TO_QUESTION)[0]
+            more = os.read(process.stdout.fileno(), 1 << 16) if ready else b""
+            if not more:
+                expect(f"`{command}` asks what the page shows", False, printed.decode(errors="replace"))
+                return
+            printed += more
+
+
+def body(directory):
+    terraform = peers.program("terraform-1.15")
+    peers.program("curl")
+    with Moto() as server:
+        url = f"http://127.0.0.1:{server.port}"
+        # A request that ignored AWS_ENDPOINT_URL would end at moto as well.
+        environment = {**peers.environment(), "HTTPS_PROXY": url, "https_proxy": url, "TF_CLI_ARGS": "-no-color"}
+        reader = Reader(pathlib.Path(directory), url, environment, terraform=terraform)
+        try:
+            reader.follow(PAGE)
+        finally:
+            if reader.waiting:
+                reader.waiting[1].kill()
+                reader.waiting[1].wait()
+    if not failures:
+        expect("each program has held the lock against the other", reader.answers == 2, str(reader.answers))
+
+
+if __name__ == "__main__":
+    sys.exit(main(body))

@@ -1,0 +1,60 @@
+#!/usr/bin/env python3
+"""The hooks of .pre-commit-hooks.yaml, installed by pre-commit from a local repository and run by `git commit`."""
+import os
+import pathlib
+import re
+import subprocess
+import sys
+
+from expectations import PRAVOC, expect, main
+from lint_repository import ENVIRONMENT, LEAK, Repository, call, variables
+
+import peers
+
+SOURCE = pathlib.Path(__file__).resolve().parents[3]
+
+
+def body(top):
+    pre_commit = peers.program("pre-commit")
+    environment = ENVIRONMENT | {
+        "PATH": f"{pathlib.Path(PRAVOC).parent}:{os.environ['PATH']}", "PRE_COMMIT_HOME": f"{top}/cache",
+        "GIT_CONFIG_GLOBAL": os.devnull, "GIT_CONFIG_SYSTEM": os.devnull,
+        **{f"GIT_{role}_{key}": "test" for role in ("AUTHOR", "COMMITTER") for key in ("NAME", "EMAIL")}}
+
+    def run(repository, *command):
+        return subprocess.run(command, cwd=repository.path, env=environment, text=True, capture_output=True,
+                              timeout=120)
+
+    def commit(repository, files):
+        repository.write(files)
+        run(repository, "git", "add", "-A")
+        return run(repository, "git", "commit", "-m", "Change")
+
+    hooks, user = Repository(top, {}, git=False), Repository(top, {}, git=False)
+    for repository in (hooks, user):
+        run(repository, "git", "init")
+    commit(hooks, {".pre-commit-hooks.yaml": (SOURCE / ".pre-commit-hooks.yaml").read_text()})
+    guide = (SOURCE / "docs/guide/ci.md").read_text()
+    strict = re.search(r"```yaml\n(# \.pre-commit-config.*?)```", guide, re.S)[1]
+    strict = strict.replace("URL_OF_THE_PRAVO_REPOSITORY", str(hooks.path))
+    strict = strict.replace("COMMIT", repr(run(hooks, "git", "rev-parse", "HEAD").stdout.strip()))
+    user.write({".pre-commit-config.yaml": strict[:strict.index("        args:")]})
+    run(user, pre_commit, "install")
+
+    answer = commit(user, {"-a b.tf": 'variable "a" {\ndefault=1\n}\n', "x.tf.json": "{}", "m/main.tf": variables("m"),
+                           "envs/p/main.tf": call("../../m").replace("\n}", "\n  m      = 2\n}")})
+    expect("fmt stops the commit", answer.returncode == 1 and (user.path / "-a b.tf").read_text() == variables("a"),
+           answer)
+    answer = commit(user, {})
+    expect("warnings pass by default", answer.returncode == 0 and answer.stderr.count("Passed") == 2, answer)
+    answer = commit(user, {"m/main.tf": variables("renamed")})
+    expect("an unchanged caller is checked", answer.returncode == 1 and "envs/p/main.tf" in answer.stderr, answer)
+    answer = commit(user, {"m/main.tf": variables("m") + LEAK.replace("ephemeral = true",
+                                                                      'ephemeral = true\n  default   = ""')})
+    expect("a leak stops the commit", answer.returncode == 1 and "ephemeral-in-resource" in answer.stderr, answer)
+    answer = commit(user, {"m/main.tf": variables("m", "n"), ".pre-commit-config.yaml": strict})
+    expect("the guide's configuration is strict", answer.returncode == 1 and "unused-variable" in answer.stderr, answer)
+
+
+if __name__ == "__main__":
+    sys.exit(main(body))

@@ -1,0 +1,43 @@
+#!/usr/bin/env python3
+# ctest-timeout: 600
+"""`pravoc cue export` agrees with cue 0.16.1 on CUE's own evaluator tests, except in the known cases."""
+import decimal
+import json
+import os
+import pathlib
+import subprocess
+import sys
+
+import peers
+from expectations import PRAVOC, expect, main
+
+
+def parse(text):
+    def number(digits):
+        return (decimal.Decimal(digits),)  # in a tuple, or 1 would equal true
+    return json.loads(text, parse_int=number, parse_float=number)
+
+
+def body(_):
+    suite = pathlib.Path(os.environ.get("PRAVO_SHARED", "/nonexistent"), "conformance/cue")
+    if not suite.is_dir():
+        peers.skip("../shared/conformance is not here")
+    lines = pathlib.Path(__file__).with_name("known_differences.txt").read_text().splitlines()
+    known = {line for line in lines if not line.startswith("#")}
+    rows = [parse(line) for line in (suite / "export.jsonl").read_text("utf-8").split("\n") if line]
+    for row in rows:
+        directory = suite / "eval" / row["case"] / "in"
+        selection = ["-e", row["expression"]] if row["expression"] else []
+        answer = subprocess.run([PRAVOC, "cue", "export", *selection, *sorted(f.name for f in directory.glob("*.cue"))],
+                                cwd=directory, capture_output=True, encoding="utf-8", timeout=120, check=False)
+        name = f"{row['case']} {row['expression'] or '(whole)'}"
+        expect(f"{name} ends with a value or an error", answer.returncode in (0, 1), answer)
+        agrees = (answer.returncode == 0 and parse(answer.stdout) == row["value"] if "value" in row
+                  else answer.returncode == 1)
+        what = f"{name} is a known difference" if name in known else f"{name} agrees"
+        expect(what, agrees != (name in known), answer)
+    print(f"{len(rows) - len(known)} of {len(rows)} rows agree")
+
+
+if __name__ == "__main__":
+    sys.exit(main(body))

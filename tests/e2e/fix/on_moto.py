@@ -1,0 +1,54 @@
+"""A configuration that is applied with hashicorp/aws on moto_server, migrated, and applied again."""
+import contextlib
+import json
+import tempfile
+
+import peers
+from aws_server import Server
+from real_project import Project, require
+
+PROVIDER = '''provider "aws" {
+  region                      = "eu-west-1"
+  access_key                  = "x"
+  secret_key                  = "y"
+  skip_credentials_validation = true
+  skip_metadata_api_check     = true
+}
+'''
+
+
+@contextlib.contextmanager
+def aws_project(text):
+    peers.program("moto_server")
+    with tempfile.TemporaryDirectory() as source, Project(source, "aws", "random") as project, Server() as server:
+        (project.path / "main.tf").write_text(PROVIDER + text)
+        project.environment["AWS_ENDPOINT_URL"] = server.url
+        project.run("init")
+        yield project, server
+
+
+def planned(project, *options):
+    """The changes of a plan, which is saved as `plan`, by address."""
+    project.run("plan", "-out=plan", *options)
+    changes = json.loads(project.run("show", "-json", "plan"))["resource_changes"]
+    return {change["address"]: change["change"] for change in changes if change["change"]["actions"] != ["no-op"]}
+
+
+def state(project):
+    return (project.path / "terraform.tfstate").read_text()
+
+
+def generated_password(project):
+    resources = json.loads(state(project))["resources"]
+    return next(r["instances"][0]["attributes"]["result"] for r in resources if r["type"] == "random_password")
+
+
+def migrate(project, updated):
+    """Requires that exactly these resources are updated, and that only the generator is deleted."""
+    project.run("check", "-fix=secret-in-state")
+    project.run("fmt", "-check")
+    actions = {address: change["actions"] for address, change in planned(project).items()}
+    require("nothing is replaced", actions == {**dict.fromkeys(updated, ["update"]), "random_password.db": ["delete"]},
+            actions)
+    project.run("apply", "plan")
+    require("the next plan is empty", not planned(project))

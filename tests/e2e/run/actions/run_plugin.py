@@ -1,0 +1,78 @@
+#!/usr/bin/env python3
+"""Actions over protocol 6, with terraform-provider-fake: streaming, stops, crashes and the schema cache."""
+import json
+import pathlib
+import signal
+import subprocess
+import threading
+import time
+
+from workplace import PRAVOC, Workplace, expect, expect_equal, main, plugin_environment
+
+TOKEN = "an-ephemeral-token-42"
+CONFIGURATION = """
+variable "name" { default = "good" }
+variable "token" { ephemeral = true }
+action "fake_notify" "n" {
+  config {
+    name  = var.name
+    token = var.token
+  }
+}
+resource "fake_object" "a" {
+  lifecycle {
+    action_trigger {
+      events  = [after_create]
+      actions = [action.fake_notify.n]
+    }
+  }
+}
+"""
+INVOKE = "apply -auto-approve -invoke=action.fake_notify.n"
+
+
+def check_stop(place):
+    """The progress message arrives while the action runs, and the second interrupt reaches the provider."""
+    with subprocess.Popen([PRAVOC, *INVOKE.split(), "-json", "-var=name=stuck"], cwd=place.path, env=place.environment,
+                          stdout=subprocess.PIPE, text=True) as process:
+        watchdog = threading.Timer(60, process.send_signal, [signal.SIGTERM])
+        watchdog.start()
+        types = []
+        for line in map(json.loads, process.stdout):
+            types.append(line["type"])
+            if line["type"] == "action_progress":
+                process.send_signal(signal.SIGINT)
+            elif line["@message"].startswith("interrupted:"):
+                time.sleep(1.1)  # signals in quick succession count as one
+                process.send_signal(signal.SIGINT)
+        watchdog.cancel()
+    expect_equal("a stopped action", ([name for name in types if name.startswith("action_")], process.returncode),
+                 (["action_start", "action_progress", "action_errored"], 1))
+
+
+def check_old_cache(place, base):
+    """An entry of the format without actions is asked for again."""
+    entries = list(pathlib.Path(base, "cache/schemas").iterdir())
+    expect("the schemas are cached", len(entries) == 1, entries)
+    entries[0].write_bytes(b"pravosc3" + entries[0].read_bytes()[8:])
+    place.run("validate")
+    expect("the old entry is replaced", not entries[0].read_bytes().startswith(b"pravosc3"), entries)
+
+
+def test(base):
+    environment = plugin_environment(base, "fake", "FAKE_PLUGIN") | {"FAKE_FAULT": "actions", "TF_VAR_token": TOKEN}
+    place = Workplace(base, "pravoc", PRAVOC, environment, CONFIGURATION)
+    place.run("plan -out=saved -var=name=bad")
+    said = place.says("apply saved", "nobody listens", "action-missed", "-invoke=action.fake_notify.n", status=1)
+    expect("the write-only value is neither shown nor saved",
+           TOKEN not in said + (place.path / "saved").read_text(), said)
+    place.says("plan -detailed-exitcode", "No changes")
+    place.says(INVOKE, "Action complete: action.fake_notify.n (triggered by CLI)", "Actions: 1 invoked.")
+    place.says(f"{INVOKE} -var=name=fatal", "crashed when asked to invoke an action", status=1)
+    check_stop(place)
+    expect_equal("invocations", (place.path / "actions.log").read_text().split(), ["bad", "good", "fatal", "stuck"])
+    check_old_cache(place, base)
+
+
+if __name__ == "__main__":
+    main(test)

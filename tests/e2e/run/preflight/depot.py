@@ -1,0 +1,95 @@
+"""A configuration for the test provider `depot` (runtime/testing/providers/providers.h), which runs as a plugin."""
+import json
+import os
+import pathlib
+import shutil
+import subprocess
+import tempfile
+import unittest
+
+from workplace import PRAVOC, plugin_environment
+
+RULES = """
+location "depot" {
+  argument  = "zone"
+  import_id = "${id}@${location}"
+}
+must_not_exist "item" {
+  targets = ["depot_item.name"]
+  noun    = "item"
+  taken   = "StatusCode: 403"
+}
+must_exist "kind" {
+  targets   = ["depot_item.kinds"]
+  noun      = "kind"
+  data      = "depot_kind"
+  arguments = { name = value }
+}
+"""
+
+
+def item(label, name, more="", kind="item"):
+    """`name` is an expression if it has a dot, else a string."""
+    return f'resource "depot_{kind}" "{label}" {{\n  name = {name if "." in name else json.dumps(name)}\n  {more}\n}}\n'
+
+
+def later(text):
+    """Declares `terraform_data.later.output`, which is known only after apply."""
+    return f'resource "terraform_data" "later" {{\n  input = "{text}"\n}}\n'
+
+
+class Output:
+    """What a command printed with -json."""
+
+    def __init__(self, answer):
+        self.code, self.text = answer.returncode, answer.stdout + answer.stderr
+        self.lines = [json.loads(line) for line in answer.stdout.splitlines()]
+        self.diagnostics = [line["diagnostic"] for line in self.lines if line["type"] == "diagnostic"]
+        self.findings = sorted((d["severity"], d["code"], d.get("address", "")) for d in self.diagnostics)
+        self.preflight = next((line["preflight"] for line in self.lines if line["type"] == "preflight"), None)
+        self.statuses = {(r["address"], r["rule"]): r["status"] for r in (self.preflight or {}).get("results", [])}
+
+
+class Depot(unittest.TestCase):
+    maxDiff = None
+
+    @classmethod
+    def setUpClass(cls):
+        base = tempfile.TemporaryDirectory()
+        cls.addClassCleanup(base.cleanup)
+        cls.base = pathlib.Path(base.name)
+        cls.environment = plugin_environment(cls.base, "depot", "PRAVOC_PROVIDER")
+        cls.environment["PRAVO_CACHE_DIR"] = str(cls.base / "cache")
+
+    def setUp(self):
+        self.path = pathlib.Path(tempfile.mkdtemp(dir=self.base))
+        self.addCleanup(shutil.rmtree, self.path)
+        self.write(RULES, "pravoc.hcl")
+
+    def write(self, text, name="main.tf"):
+        (self.path / name).parent.mkdir(parents=True, exist_ok=True)
+        (self.path / name).write_text(text)
+
+    def exists(self, name, kind="item", zone="main", contents=""):
+        self.write(contents, f"depot/{zone}/{kind}/{name}")
+
+    def pravoc(self, *arguments, code=0, **variables):
+        """A `code` of None accepts any."""
+        if arguments[0] != "init" and not (self.path / ".terraform.lock.hcl").exists():
+            self.pravoc("init")
+        (self.path / "depot.log").write_text("")
+        answer = subprocess.run([os.path.abspath(PRAVOC), *arguments], cwd=self.path, env=self.environment | variables,
+                                stdin=subprocess.DEVNULL, capture_output=True, text=True, timeout=120)
+        self.assertIn(code, (None, answer.returncode), f"{arguments}\n{answer.stdout}\n{answer.stderr}")
+        return answer
+
+    def plan(self, *arguments, **options):
+        return Output(self.pravoc("plan", "-json", *arguments, **options))
+
+    def apply(self, *arguments, **options):
+        return Output(self.pravoc("apply", "-json", "-auto-approve", *arguments, **options))
+
+    def calls(self, event="begin"):
+        """What the last command asked the provider, as `TYPE NAME`."""
+        lines = (self.path / "depot.log").read_text().splitlines()
+        return sorted(line.split(" ", 1)[1] for line in lines if line.startswith(event + " "))

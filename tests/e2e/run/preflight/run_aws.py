@@ -1,0 +1,77 @@
+#!/usr/bin/env python3
+# ctest-labels: aws
+"""What only the real AWS provider shows: how it reads a bucket of another account, a secret, and two spellings."""
+import http.server
+import shutil
+import threading
+import unittest
+import urllib.error
+import urllib.request
+
+from aws_server import Server
+from depot import Depot
+from workplace import peers
+
+PROVIDER = """
+provider "aws" {
+  region            = "eu-west-1"
+  access_key        = "test"
+  secret_key        = "test"
+  s3_use_path_style = true
+}
+"""
+PARAMETER = 'resource "aws_ssm_parameter" "%s" {\n  name = "%s"\n  type = "SecureString"\n  value = var.value\n}\n'
+LOG_GROUP = 'resource "aws_cloudwatch_log_group" "g" { name = "g" }\n'
+VALUE = 'variable "value" { default = "other" }\n'
+
+
+class Gate(http.server.BaseHTTPRequestHandler):
+    """Forwards to moto, except for the requests that the server `denies`."""
+
+    def forward(self):
+        body = self.rfile.read(int(self.headers.get("Content-Length", 0)))
+        request = f"{self.path} {self.headers.get('X-Amz-Target')}"
+        if any(part in request for part in self.server.denies):
+            status, headers, answer = 403, {}, b"<Error><Code>AccessDenied</Code></Error>"
+        else:
+            try:
+                reply = urllib.request.urlopen(urllib.request.Request(
+                    self.server.target + self.path, body or None, dict(self.headers), method=self.command))
+            except urllib.error.HTTPError as error:
+                reply = error
+            status, headers, answer = reply.status, reply.headers, reply.read()
+        self.send_response_only(status)
+        for name, value in headers.items():
+            self.send_header(name, value)
+        self.end_headers()
+        self.wfile.write(answer)
+
+    do_GET = do_HEAD = do_POST = do_PUT = forward
+
+
+class Aws(Depot):
+    def test_answers_of_the_real_provider(self):
+        shutil.which("moto_server") or peers.skip("there is no moto_server")
+        with Server() as moto, http.server.ThreadingHTTPServer(("127.0.0.1", 0), Gate) as gate:
+            gate.target, gate.denies = moto.url, []
+            threading.Thread(target=gate.serve_forever, daemon=True).start()
+            self.environment = peers.environment("aws") | {"AWS_ENDPOINT_URL": f"http://127.0.0.1:{gate.server_port}",
+                                                           "PRAVO_CACHE_DIR": str(self.base / "cache")}
+            self.write('preflight { request_timeout = "30s" }', "pravoc.hcl")
+            self.write(PROVIDER + VALUE + PARAMETER % ("own", "slash") + PARAMETER % ("lost", "lost") + LOG_GROUP)
+            self.apply("-var=value=hunter2")
+            self.pravoc("state", "rm", "aws_ssm_parameter.lost", "aws_cloudwatch_log_group.g")
+
+            gate.denies = ["/foreign", "Logs_20140328.ListTags"]
+            self.write(PROVIDER + VALUE + PARAMETER % ("own", "/slash") + PARAMETER % ("lost", "lost") + LOG_GROUP
+                       + 'resource "aws_s3_bucket" "b" { bucket = "foreign" }\n')
+            plan = self.plan(code=1, TF_LOG="TRACE")
+            gate.shutdown()
+        self.assertEqual(plan.findings, [("error", "already-exists", "aws_cloudwatch_log_group.g"),
+                                         ("error", "already-exists", "aws_ssm_parameter.lost"),
+                                         ("warning", "probably-taken", "aws_s3_bucket.b")])
+        self.assertNotIn("hunter2", plan.text)
+
+
+if __name__ == "__main__":
+    unittest.main()
