@@ -6,6 +6,7 @@ Run it as `tools/dev lint`, which installs the linters and prepares the build tr
 import argparse
 import concurrent.futures
 import functools
+import hashlib
 import itertools
 import json
 import os
@@ -93,6 +94,21 @@ def tidy(files: list[str], flags: list[str], batch: list[str]) -> str:
     return "".join(finding for finding in found if located_in(files, finding)).rstrip()
 
 
+def cached_tidy(cache: pathlib.Path, files: list[str], flags: list[str], batch: list[str]) -> str:
+    """Skips a batch that has passed with the same preprocessed text, comments and macros included."""
+    text = subprocess.run(["clang++-14", "-E", "-C", "-dD", "-xc++", "-w", *flags, "-"], capture_output=True, cwd=ROOT,
+                          input="".join(f'#include "{ROOT / path}"\n' for path in batch).encode())
+    read = set(re.findall(rb'^# 1 "(.+?)"', text.stdout, re.M))
+    reported = [path for path in files if bytes(ROOT / path) in read]
+    settings = [ROOT / ".clang-tidy", HERE / "lint.py", *(ROOT / path for path in reported)]
+    passed = cache / hashlib.sha256(text.stdout + b"".join(path.read_bytes() for path in settings)).hexdigest()
+    findings = "" if passed.exists() else tidy(files, flags, batch)
+    if not findings and text.returncode == 0:
+        cache.mkdir(exist_ok=True)
+        passed.touch()
+    return findings
+
+
 def commands(files: list[str], node_packages: pathlib.Path) -> Iterator[Command]:
     def written_in(name: str) -> list[str]:
         return [path for path in files if language(path) == name]
@@ -142,7 +158,7 @@ def main() -> int:
         others = pool.map(lambda command: failure(run(command)), commands(files, options.node.resolve()))
         cpp = [path for path in files if language(path) == "c++"]
         flags = compiler_flags(options.build.resolve()) if cpp else []
-        tidied = pool.map(functools.partial(tidy, cpp, flags), tidy_batches(cpp))
+        tidied = pool.map(functools.partial(cached_tidy, options.build / "tidied", cpp, flags), tidy_batches(cpp))
         for text in filter(None, itertools.chain(others, tidied)):
             print(text, flush=True)
             failed += 1
