@@ -1,9 +1,6 @@
 # Unit tests lie beside what they test, as X_test.cpp; tests/ holds those that need more than one layer, and the
 # runners that drive the program. Both are found by name.
 
-# ../shared holds test data of other projects that is no part of the repository; what needs it skips without it.
-set(PRAVO_SHARED "${PROJECT_SOURCE_DIR}/../shared" CACHE PATH "folder of external test data, may be absent")
-get_filename_component(shared_dir "${PRAVO_SHARED}" ABSOLUTE)
 find_package(Python3 COMPONENTS Interpreter REQUIRED)
 
 set(test_environment
@@ -19,9 +16,9 @@ set(test_environment
   "PYTHONDONTWRITEBYTECODE=1"
   # What the machine's user has configured for Terraform is no part of a test.
   "TF_CLI_CONFIG_FILE=/dev/null")
-if(EXISTS "${shared_dir}")
-  list(APPEND test_environment "PRAVO_SHARED=${shared_dir}")
-endif()
+# For running a script by hand, with arguments.
+list(TRANSFORM test_environment REPLACE "^([^=]*)=(.*)$" "export \\1='\\2'\n" OUTPUT_VARIABLE exports)
+file(GENERATE OUTPUT "${PROJECT_BINARY_DIR}/test-env" CONTENT "$<JOIN:${exports},>")
 
 # The sanitizers slow the program down, so limits grow with them.
 set(time_factor 1)
@@ -30,7 +27,11 @@ if(PRAVO_SANITIZE)
 endif()
 
 # pravo_test(NAME LABELS TIMEOUT COMMAND...). The launcher reports a test that skipped a part as skipped, or as failed in CI.
+# A test whose labels name no tier is a core test.
 function(pravo_test name labels timeout)
+  if(NOT labels MATCHES "(^|;)(core|terraform|services|soak|lint)(;|$)")
+    list(APPEND labels core)
+  endif()
   add_test(NAME ${name} COMMAND "${Python3_EXECUTABLE}" -S "${CMAKE_CURRENT_SOURCE_DIR}/support/launch.py" ${ARGN})
   math(EXPR timeout "${timeout} * ${time_factor}")
   set_tests_properties(${name} PROPERTIES
@@ -62,6 +63,9 @@ foreach(unit IN LISTS units)
   get_property(library GLOBAL PROPERTY PRAVO_UNIT_LIBRARY_${unit})
   pravo_unit_test(unit.${unit} pravo_${unit}_tests ${library} unit ${sources})
 endforeach()
+
+# These read the corpora of ../shared too.
+set_property(TEST unit.frontend APPEND PROPERTY LABELS terraform)
 
 # Everything under tests/ that is C++ links all layers. Its cases are files, hence goldens.
 file(GLOB_RECURSE sources CONFIGURE_DEPENDS "${CMAKE_CURRENT_SOURCE_DIR}/*.cpp")
@@ -97,7 +101,7 @@ target_link_libraries(terraform-provider-fake PRIVATE pravo_runtime)
 set(cases ${sources})
 list(FILTER cases INCLUDE REGEX "_test\\.cpp$")
 if(cases)
-  pravo_unit_test(golden.tests pravo_tests pravoc_lib "golden;unit" ${sources})
+  pravo_unit_test(golden.tests pravo_tests pravoc_lib "golden;unit;core;terraform" ${sources})
   target_link_libraries(pravo_tests PRIVATE pravo_runner)
 endif()
 
@@ -116,9 +120,10 @@ foreach(name IN LISTS golden_folders)
   pravo_test(${name} golden 300 $<TARGET_FILE:pravo_golden> ${golden_files_${name}})
 endforeach()
 
-# run_*.py and run_*.sh drive the program. The label is the folder they lie in, plus what a line
-#   # ctest-labels: golden soak
-# says; `# ctest-timeout: 600` sets the limit in seconds. support/launch.py says how they skip.
+# run_*.py and run_*.sh drive the program. The labels are the folders they lie in, plus what a line
+#   # ctest-labels: core terraform
+# says; `# ctest-timeout: 600` sets the limit in seconds. `# ctest-cost: 100` starts a test of about that many seconds
+# early, also before CTest has timed it. support/launch.py says how they skip.
 file(GLOB_RECURSE runners CONFIGURE_DEPENDS
   "${CMAKE_CURRENT_SOURCE_DIR}/run_*.py" "${CMAKE_CURRENT_SOURCE_DIR}/run_*.sh")
 foreach(runner IN LISTS runners)
@@ -127,25 +132,25 @@ foreach(runner IN LISTS runners)
   get_filename_component(folder "${path}" DIRECTORY)
   get_filename_component(script "${path}" NAME_WE)
   string(REGEX REPLACE "^run_" "" script "${script}")
-  string(REPLACE "/" "." name "${folder}/${script}")
-  string(REGEX REPLACE "^\\." "" name "${name}")
-  string(REGEX MATCH "^[^/]*" labels "${folder}")
-  set(timeout 600)
-  file(STRINGS "${runner}" notes REGEX "^# ctest-(labels|timeout):")
+  string(REGEX REPLACE "^e2e/" "" name "${folder}/${script}")
+  string(REPLACE "/" "." name "${name}")
+  string(REGEX MATCH "^[^/]*(/[^/]*)?" folders "${folder}")
+  string(REPLACE "/" ";" folders "${folders}")
+  set(note_labels "")
+  set(note_timeout 600)
+  set(note_cost 0)
+  file(STRINGS "${runner}" notes REGEX "^# ctest-(labels|timeout|cost):")
   foreach(note IN LISTS notes)
-    string(REGEX REPLACE "^# ctest-[a-z]+: *" "" text "${note}")
-    if(note MATCHES "ctest-labels")
-      separate_arguments(text)
-      list(APPEND labels ${text})
-    else()
-      set(timeout "${text}")
-    endif()
+    string(REGEX MATCH "^# ctest-([a-z]+): *(.*)" note "${note}")
+    string(REPLACE " " ";" note_${CMAKE_MATCH_1} "${CMAKE_MATCH_2}")
   endforeach()
+  set(interpreter bash)
   if(runner MATCHES "\\.py$")
-    pravo_test(${name} "${labels}" ${timeout} "${Python3_EXECUTABLE}" "${runner}")
-  else()
-    pravo_test(${name} "${labels}" ${timeout} bash "${runner}")
+    set(interpreter "${Python3_EXECUTABLE}")
   endif()
+  list(APPEND note_labels ${folders})
+  pravo_test(${name} "${note_labels}" ${note_timeout} "${interpreter}" "${runner}")
+  set_property(TEST ${name} PROPERTY COST ${note_cost})
 endforeach()
 
 # Checks of the sources themselves.
@@ -154,6 +159,8 @@ foreach(check IN LISTS checks)
   get_filename_component(name "${check}" NAME_WE)
   pravo_test(checks.${name} checks 300 "${Python3_EXECUTABLE}" "${check}")
 endforeach()
+# `tools/dev lint` runs this one: it needs clang-format 14, which only Debian 12 has.
+set_property(TEST checks.format PROPERTY LABELS checks lint)
 
 # A grammar is LL(1) exactly when its parser never asks for a prediction; that is where the parser's speed comes from.
 get_property(parsers GLOBAL PROPERTY PRAVO_GENERATED_PARSERS)

@@ -1,7 +1,8 @@
 """What the programs beside this one share: how they tell what was expected, and how they end."""
 import os
-import pathlib
 import tempfile
+
+import peers
 
 PRAVOC = os.environ.get("PRAVOC")
 ONE_RESOURCE = """
@@ -16,9 +17,8 @@ failures = []
 
 
 def plugin_mirror():
-    """The filesystem mirror of real providers: TF_PLUGIN_MIRROR, or a usual place; None where there is none."""
-    places = [os.environ.get("TF_PLUGIN_MIRROR", ""), "/opt/tf-plugins", "/usr/share/tf-plugins"]
-    return next((place for place in places if place and pathlib.Path(place).is_dir()), None)
+    """The filesystem mirror with hashicorp/aws 5; None where there is none."""
+    return peers.aws_5_mirror()
 
 
 def expect(what, condition, answer):

@@ -3,6 +3,9 @@
 
 A test skips by exiting with 77, and skips a part by printing a line that starts with `skipped: `. Either way it is
 reported as skipped, unless it also failed. In CI a skip is a failure.
+
+The corpora in ../shared are not part of the repository. The core tier does not read them, and elsewhere their absence
+is a skip even in CI, unless PRAVO_SHARED names the folder. Such a skip mentions PRAVO_SHARED.
 """
 import os
 import re
@@ -10,19 +13,30 @@ import subprocess
 import sys
 
 import peers
+from peers import SKIP_EXIT_CODE
 
-SKIP_EXIT_CODE = 77
 # The second form is doctest's MESSAGE, which follows a location; the third is unittest's closing line.
 SKIP_LINE = re.compile(rb"(?:^\s*skipped: |: MESSAGE: skipped: |^OK \((?=skipped=))(.*)")
 # Tests collect failures and print them with this word; an exit code of 77 after that must not hide them.
 FAILURE_LINE = re.compile(rb"FAILED\b")
 
 
+def test_environment():
+    environment = dict(os.environ)
+    if not peers.enabled("terraform"):
+        environment.pop("PRAVO_SHARED", None)
+        return environment
+    # `terraform` is then the pinned version, whichever the machine has.
+    environment["PATH"] = os.pathsep.join(
+        map(str, [peers.DIRECTORY / "bin", os.environ.get("PATH", os.defpath), peers.DIRECTORY / "moto/bin"]))
+    if (shared := peers.SOURCE.parent / "shared").is_dir():
+        environment.setdefault("PRAVO_SHARED", str(shared))
+    return environment
+
+
 def main(command):
     reasons, failed = [], False
-    # `terraform` is then the pinned version, whichever the machine has.
-    environment = os.environ | {"PATH": f"{peers.DIRECTORY / 'bin'}{os.pathsep}{os.environ.get('PATH', os.defpath)}"}
-    with subprocess.Popen(command, env=environment, stdout=subprocess.PIPE, stderr=subprocess.STDOUT) as test:
+    with subprocess.Popen(command, env=test_environment(), stdout=subprocess.PIPE, stderr=subprocess.STDOUT) as test:
         for line in test.stdout:
             sys.stdout.buffer.write(line)
             sys.stdout.buffer.flush()
@@ -34,11 +48,12 @@ def main(command):
         return 128 - test.returncode
     if test.returncode not in (0, SKIP_EXIT_CODE):
         return test.returncode
-    if test.returncode == 0 and not reasons:
+    lacks_only_corpora = bool(reasons) and all("PRAVO_SHARED" in reason for reason in reasons)
+    if test.returncode == 0 and (not reasons or lacks_only_corpora and not peers.enabled("terraform")):
         return 0
     if failed:
         return 1
-    if os.environ.get("CI") in ("true", "1"):
+    if os.environ.get("CI") in ("true", "1") and (not lacks_only_corpora or "PRAVO_SHARED" in os.environ):
         print(f"error: no test may be skipped in CI: {'; '.join(reasons) or 'no reason given'}")
         return 1
     return SKIP_EXIT_CODE

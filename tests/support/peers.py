@@ -1,11 +1,30 @@
-"""Finds the programs and providers that `tools/dev peers` installs, and skips a test that lacks one."""
+"""The programs and providers that `tools/dev peers` installs, and the tiers in which tests may use them."""
 import os
 import pathlib
 import shutil
 
 SKIP_EXIT_CODE = 77
-DIRECTORY = pathlib.Path(os.environ.get("PEERS") or pathlib.Path(__file__).resolve().parents[2] / "build/peers")
+SOURCE = pathlib.Path(__file__).resolve().parents[2]
+DIRECTORY = pathlib.Path(os.environ.get("PEERS") or SOURCE / "build/peers")
 MIRROR = DIRECTORY / "mirror"
+
+# Each tier may use what those before it install. PRAVO_TIER names the last one that is installed.
+TIERS = ("core", "terraform", "services")
+# Every other program is in a Debian package of the core tier.
+PROGRAM_TIERS = dict.fromkeys("terraform terraform-1.15 tofu cue tflint".split(), "terraform") | dict.fromkeys(
+    """terragrunt vault consul weed nvim azurite-blob moto_server chromium chromedriver sshd node npm pre-commit
+    dpkg-shlibdeps mandoc zsh fish""".split(), "services")
+SMALL_PROVIDERS = "random tls local null time external".split()  # of the terraform tier; the others need services
+
+
+def enabled(tier):
+    return TIERS.index(tier) <= TIERS.index(os.environ.get("PRAVO_TIER") or TIERS[-1])
+
+
+def require_tier(tier, what):
+    """A test in the wrong tier would pass only on machines that have more than the tier installs."""
+    if not enabled(tier):
+        raise SystemExit(f"FAILED {what} needs the tier `{tier}`: add it to the script's `# ctest-labels:`")
 
 
 def skip(reason):
@@ -14,15 +33,37 @@ def skip(reason):
     raise SystemExit(SKIP_EXIT_CODE)
 
 
+def find(name):
+    places = [DIRECTORY / "bin", os.environ.get("PATH", os.defpath), DIRECTORY / "moto/bin", "/usr/sbin"]
+    return shutil.which(name, path=os.pathsep.join(map(str, places)))
+
+
 def program(name):
-    """The path of a peer, or of a program on PATH."""
-    path = shutil.which(name, path=DIRECTORY / "bin") or shutil.which(name)
-    return path or skip(f"{name} is not installed (tools/dev peers)")
+    """The path of a program that the test cannot do without."""
+    require_tier(PROGRAM_TIERS.get(name, "core"), name)
+    return find(name) or skip(f"{name} is not installed (tools/dev peers)")
+
+
+def optional(name):
+    """The path of a peer for a part of a test. None switches the part off; in the peer's tier that is a skip."""
+    if not enabled(PROGRAM_TIERS[name]):
+        return None
+    if not (path := find(name)):
+        print(f"skipped: the part that needs {name}, which is not installed (tools/dev peers)")
+    return path
+
+
+def aws_5_mirror():
+    """A filesystem mirror with hashicorp/aws 5, or None. MIRROR has version 6."""
+    require_tier("services", "hashicorp/aws")
+    places = [os.environ.get("TF_PLUGIN_MIRROR"), DIRECTORY / "p-aws-5/plugins"]
+    return next((str(place) for place in places if place and pathlib.Path(place).is_dir()), None)
 
 
 def environment(*providers):
     """An environment in which `init` installs the named real providers from the local mirror."""
     for name in providers:
+        require_tier("terraform" if name in SMALL_PROVIDERS else "services", f"the provider {name}")
         if not any(MIRROR.glob(f"*/*/{name}")):
             skip(f"the provider {name} is not installed (tools/dev peers)")
     kept = {k: v for k, v in os.environ.items() if not k.startswith(("TF_", "AWS_", "VAULT_", "CONSUL_", "PG"))}

@@ -20,15 +20,29 @@ CASES = [
     ("echo 'skipped: a part'; kill -9 $$", 137, 137),
     ("echo 'FAILED one part'; exit 77", 1, 1),
 ]
+NO_CORPUS = "echo 'skipped: PRAVO_SHARED names no folder'"
+TERRAFORM = f"{sys.executable} -c 'import peers; peers.%s(\"terraform\")'"
+# the same, with the variables that it is run with
+TIER_CASES = [
+    ({"PRAVO_TIER": "core", "PRAVO_SHARED": "/"}, 'test -z "$PRAVO_SHARED"', 0, 0),
+    ({"PRAVO_TIER": "core"}, NO_CORPUS, 0, 0),
+    ({"PRAVO_TIER": "core"}, NO_CORPUS + "; echo 'skipped: a part'", 77, 1),
+    ({"PRAVO_TIER": "core"}, TERRAFORM % "program", 1, 1),
+    ({"PRAVO_TIER": "core"}, TERRAFORM % "optional", 0, 0),
+    ({"PRAVO_TIER": "terraform"}, NO_CORPUS, 77, 77),
+    ({"PRAVO_TIER": "terraform", "PRAVO_SHARED": "/"}, NO_CORPUS, 77, 1),
+    ({"PRAVO_TIER": "terraform", "PEERS": "/nowhere"}, "PATH=/nowhere " + TERRAFORM % "optional", 77, 1),
+]
 
 
 def main():
     failures = 0
-    for script, *expected in CASES:
-        found = [subprocess.run([sys.executable, LAUNCH, "sh", "-c", script], env={**os.environ, "CI": ci},
+    inherited = {name: value for name, value in os.environ.items() if name != "PRAVO_SHARED"}
+    for variables, script, *expected in [({}, *case) for case in CASES] + TIER_CASES:
+        found = [subprocess.run([sys.executable, LAUNCH, "sh", "-c", script], env=inherited | variables | {"CI": ci},
                                 capture_output=True).returncode for ci in ("", "true")]
         if found != expected:
-            print(f"FAILED {script}: {found}, not {expected}")
+            print(f"FAILED {variables} {script}: {found}, not {expected}")
             failures += 1
     return 1 if failures else 0
 

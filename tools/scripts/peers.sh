@@ -27,10 +27,10 @@ providers=(
   random=3.9.0 tls=4.3.0 local=2.9.0 null=3.3.0 time=0.14.0 archive=2.8.0 external=2.4.0 consul=2.23.0
   vault=5.9.0 postgresql=1.26.0 aws=6.46.0 kubernetes=3.1.0 google=7.33.0 azurerm=4.74.0
 )
-used_by_tests=(
-  tflint sarif-schema
-  cue tofu terraform-1.15 terragrunt vault consul weed azurite-blob nvim
-  provider-{random,tls,local,null,time,external,consul,vault,postgresql,aws,google,azurerm,kubernetes}
+tier_terraform=(cue tofu terraform-1.15 tflint provider-{random,tls,local,null,time,external})
+tier_services=(
+  sarif-schema terragrunt vault consul weed azurite-blob nvim
+  provider-{consul,vault,postgresql,aws,aws-5,google,azurerm,kubernetes}
 )
 
 die() { printf 'peers: %s\n' "$*" >&2; exit 1; }
@@ -105,10 +105,12 @@ install_named() {
   done
   case $1 in
     sarif-schema) install_sarif_schema ;;
-    # For the AWS tests, on a machine that has neither. They stay out of bin/ and mirror/, so they hide nothing.
+    tier-terraform) for row in "${tier_terraform[@]}"; do install_named "$row"; done ;;
+    tier-services) for row in "${tier_services[@]}"; do install_named "$row"; done ;;
+    # These stay out of bin/ and mirror/, so they hide neither the machine's moto nor version 6.
     moto) install_package moto moto 5.1.22 flask flask-cors ;;
     provider-aws-5) install_package p-aws-5 terraform-provider-aws 5.100.0 --no-deps ;;
-    *) die "unknown peer $1; there are: ${all[*]} moto provider-aws-5" ;;
+    *) die "unknown peer $1; there are: ${all[*]} moto provider-aws-5 tier-terraform tier-services" ;;
   esac
 }
 
@@ -119,7 +121,7 @@ shift
 all=("${programs[@]%% *}" "${node_programs[@]%% *}" sarif-schema)
 for provider in "${providers[@]}"; do all+=("provider-${provider%=*}"); done
 if [[ ${1:-} == --all ]]; then set -- "${all[@]}"; fi
-(( $# )) || set -- "${used_by_tests[@]}"
+(( $# )) || set -- tier-terraform tier-services
 
 exec 9>"$dir/.lock"
 flock 9
