@@ -1,0 +1,132 @@
+"""What every test script needs: a scratch project, a way to run programs in it, and expectations.
+
+A script either derives from `Case` and calls `unittest.main()`, or passes a function to `main` and calls `expect`.
+"""
+import json
+import os
+import pathlib
+import platform
+import shutil
+import subprocess
+import tempfile
+import unittest
+
+import peers
+from expectations import expect, failures, main
+
+__all__ = ["PRAVOC", "SOURCE", "SYSTEM", "Case", "Project", "built", "expect", "expect_equal", "failures", "main",
+           "mirror_environment", "peers", "require"]
+
+SOURCE = peers.SOURCE
+SYSTEM = "linux_" + {"x86_64": "amd64", "aarch64": "arm64"}.get(platform.machine(), platform.machine())
+
+
+def built(variable):
+    """The program of this build that an environment variable names."""
+    return os.path.abspath(os.environ.get(variable) or peers.skip(f"{variable} is not set"))
+
+
+PRAVOC = built("PRAVOC")
+
+
+def expect_equal(what, actual, wanted):
+    expect(what, actual == wanted, f"{actual}\n  is not\n  {wanted}")
+
+
+def require(what, condition, detail=""):
+    """Like `expect`, but ends the test: later steps build on this one."""
+    if not condition:
+        if isinstance(detail, subprocess.CompletedProcess):
+            detail = f"exit {detail.returncode}\n{detail.stdout}\n{detail.stderr}"
+        raise AssertionError(f"{what}\n{detail}")
+
+
+def mirror_environment(base, plugins, *providers):
+    """An environment in which `init` installs `plugins` (name: program) as hashicorp/NAME, and real `providers`."""
+    base = pathlib.Path(base)
+    for host in ("registry.terraform.io", "registry.opentofu.org"):
+        for name, program in plugins.items():
+            package = base / "mirror" / host / "hashicorp" / name / "1.0.0" / SYSTEM
+            package.mkdir(parents=True, exist_ok=True)
+            shutil.copy2(program, package / f"terraform-provider-{name}_v1.0.0")
+    mirrors = [base / "mirror", *([peers.MIRROR] if providers else [])]
+    blocks = "".join(f'  filesystem_mirror {{\n    path = "{path}"\n  }}\n' for path in mirrors)
+    (base / "settings.tfrc").write_text(f"provider_installation {{\n{blocks}}}\n")
+    return peers.environment(*providers) | {"TF_CLI_CONFIG_FILE": str(base / "settings.tfrc")}
+
+
+class Project:
+    """A directory in which a test writes files and runs a program. Its cache is beside it."""
+
+    def __init__(self, path, files=None, program=PRAVOC, environment=None):
+        self.path, self.program = pathlib.Path(path), program
+        self.path.mkdir(parents=True, exist_ok=True)
+        self.environment = {"PRAVO_CACHE_DIR": str(self.path.parent / "cache")} | (environment or peers.environment())
+        self.write(files or {})
+
+    def write(self, files, text=None):
+        """`write({name: text})`, `write(name, text)`, or `write(text)` for main.tf. Line endings are kept."""
+        if not isinstance(files, dict):
+            files = {"main.tf": files} if text is None else {files: text}
+        for name, content in files.items():
+            (self.path / name).parent.mkdir(parents=True, exist_ok=True)
+            (self.path / name).write_bytes(content.encode(errors="surrogateescape"))
+
+    def read(self, name):
+        return (self.path / name).read_text()
+
+    def remove(self, name):
+        (self.path / name).unlink()
+
+    def run(self, *arguments, code=0, program=None, cwd=".", stdin="", **variables):
+        """Requires the exit code, unless it is None. The output is decoded strictly, with its line endings."""
+        done = subprocess.run([program or self.program, *arguments], cwd=self.path / cwd, input=stdin.encode(),
+                              env=self.environment | variables, capture_output=True, timeout=300)
+        done.stdout, done.stderr = done.stdout.decode(), done.stderr.decode()
+        require(f"{self.path.name}: {arguments} exits with {code}", code in (None, done.returncode), done)
+        return done
+
+    def says(self, command, *parts, **options):
+        """Requires each of `parts` in the output, wherever its lines are wrapped, and returns that output."""
+        done = self.run(*command.split(), **options)
+        for part in parts:
+            require(f"{self.path.name}: `{command}` says {part!r}",
+                    " ".join(part.split()) in " ".join((done.stdout + done.stderr).split()), done)
+        return done.stdout + done.stderr
+
+    def json(self, *arguments, **options):
+        return json.loads(self.run(*arguments, **options).stdout)
+
+    def apply(self, *arguments, **options):
+        return self.run("apply", "-auto-approve", *arguments, **options)
+
+    def state_text(self):
+        file = self.path / "terraform.tfstate"
+        return file.read_text() if file.exists() else ""
+
+    def state(self):
+        return json.loads(self.state_text() or '{"resources": []}')
+
+    def instances(self, name):
+        return [i for resource in self.state()["resources"] if resource["name"] == name for i in resource["instances"]]
+
+    def link(self, name):
+        """pravoc under another name."""
+        path = self.path.parent / "bin" / name
+        if not path.exists():
+            path.parent.mkdir(exist_ok=True)
+            path.symlink_to(PRAVOC)
+        return str(path)
+
+
+class Case(unittest.TestCase):
+    """A test with a scratch folder, which is also its home, and an empty project in it."""
+    providers = ()  # real ones, for `init`
+
+    def setUp(self):
+        self.home = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory()))
+        self.project = self.new_project()
+
+    def new_project(self, files=None, program=PRAVOC):
+        environment = peers.environment(*self.providers) | {"HOME": str(self.home)}
+        return Project(tempfile.mkdtemp(dir=self.home), files, program, environment)

@@ -1,0 +1,30 @@
+"""Recorded answers of a peer, so that a comparison also runs where the peer is not installed."""
+import hashlib
+import json
+import os
+import pathlib
+
+import peers
+
+
+class Recording:
+    """With the peer, its answers must equal the recorded ones. PRAVOC_UPDATE=1 records them."""
+
+    def __init__(self, file, peer):
+        self.file, self.program = pathlib.Path(file), peers.optional(peer)
+        self.updating = os.environ.get("PRAVOC_UPDATE") == "1" and self.program
+        self.answers = json.loads(self.file.read_text()) if self.file.exists() else {}
+
+    def answer(self, name, question, ask):
+        """`ask(program)` returns JSON data that depends only on `question`, which is JSON data too."""
+        digest = hashlib.sha256(json.dumps(question, sort_keys=True).encode()).hexdigest()[:12]
+        recorded = self.answers.get(name)
+        if self.updating:
+            self.answers[name] = recorded = json.loads(json.dumps([digest, ask(self.program)]))
+            rows = (f"{json.dumps(key)}: {json.dumps(value, sort_keys=True)}" for key, value in self.answers.items())
+            self.file.write_text("{\n" + ",\n".join(sorted(rows)) + "\n}\n")
+        elif recorded is None or recorded[0] != digest:
+            raise AssertionError(f"{self.file.name} has no answer for this version of {name}: set PRAVOC_UPDATE=1")
+        elif self.program and (live := json.loads(json.dumps(ask(self.program)))) != recorded[1]:
+            raise AssertionError(f"{name}: the peer answers\n{live}\nbut {self.file.name} has\n{recorded[1]}")
+        return recorded[1]
