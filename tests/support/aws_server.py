@@ -4,6 +4,8 @@ import subprocess
 import time
 import urllib.request
 
+import peers
+
 CLIENTS = ["dynamodb", "ec2", "iam", "lambda", "logs", "rds", "route53", "s3", "secretsmanager", "sns", "sqs", "ssm"]
 
 
@@ -22,7 +24,7 @@ class Server:
     def __enter__(self):
         port = self.port or free_port()
         self.url = f"http://127.0.0.1:{port}"
-        self.process = subprocess.Popen(["moto_server", "-p", str(port)], stdout=subprocess.DEVNULL,
+        self.process = subprocess.Popen([peers.program("moto_server"), "-p", str(port)], stdout=subprocess.DEVNULL,
                                         stderr=subprocess.DEVNULL)
         for _ in range(600):
             try:

@@ -7,7 +7,7 @@ import subprocess
 from expectations import PRAVOC, expect
 import peers
 
-TERRAFORM = peers.program("terraform-1.15")
+TERRAFORM = peers.optional("terraform-1.15")
 
 
 def tree_of(directory):

@@ -8,9 +8,10 @@ import shutil
 import subprocess
 import sys
 
+import peers
 from expectations import PRAVOC, expect
 
-TERRAFORM = shutil.which("terraform")
+TERRAFORM = peers.optional("terraform")
 ENVIRONMENT = {**os.environ, "TF_WORKSPACE": "", "TF_CLI_CONFIG_FILE": "/dev/null", "CHECKPOINT_DISABLE": "1"}
 
 
@@ -35,10 +36,10 @@ def held_lock(path):
 
 
 def skip_without_terraform(what):
-    if TERRAFORM:
-        return False
-    print(f"skipped: {what}: terraform is not on the PATH")
-    return True
+    """The core tier switches a comparison off, and does not report that as a skip."""
+    if not TERRAFORM and peers.enabled("terraform"):
+        print(f"skipped: {what}: terraform is not installed")
+    return not TERRAFORM
 
 
 def state_of(path, ignored=()):
