@@ -1,4 +1,5 @@
 #!/usr/bin/env python3
+# ctest-labels: services
 """The hooks of .pre-commit-hooks.yaml, installed by pre-commit from a local repository and run by `git commit`."""
 import os
 import pathlib

@@ -1,4 +1,5 @@
 #!/usr/bin/env python3
+# ctest-labels: services
 """The committed schema index is what its script generates from the released providers that the peers include."""
 import pathlib
 import subprocess

@@ -1,4 +1,5 @@
 #!/usr/bin/env python3
+# ctest-labels: terraform
 # ctest-timeout: 600
 """`pravoc cue export` agrees with cue 0.16.1 on CUE's own evaluator tests, except in the known cases."""
 import decimal
@@ -21,7 +22,7 @@ def parse(text):
 def body(_):
     suite = pathlib.Path(os.environ.get("PRAVO_SHARED", "/nonexistent"), "conformance/cue")
     if not suite.is_dir():
-        peers.skip("../shared/conformance is not here")
+        peers.skip("there is no conformance/cue in ../shared or PRAVO_SHARED")
     lines = pathlib.Path(__file__).with_name("known_differences.txt").read_text().splitlines()
     known = {line for line in lines if not line.startswith("#")}
     rows = [parse(line) for line in (suite / "export.jsonl").read_text("utf-8").split("\n") if line]

@@ -1,4 +1,5 @@
 #!/usr/bin/env python3
+# ctest-labels: services
 """The packages that `init` generates from released providers, judged by the real `cue`."""
 import pathlib
 import subprocess

@@ -1,8 +1,8 @@
 #!/usr/bin/env python3
+# ctest-labels: services
 # ctest-timeout: 600
 """Follows docs/guide/specifications.md against moto_server."""
 import pathlib
-import shutil
 import sys
 
 import pages
@@ -36,8 +36,8 @@ class Reader(pages.Reader):
 
 
 def body(directory):
-    if not plugin_mirror() or not shutil.which("moto_server"):
-        peers.skip("the tutorial needs moto_server, and a mirror with hashicorp/aws (TF_PLUGIN_MIRROR)")
+    if not plugin_mirror():
+        peers.skip("the tutorial needs a mirror with hashicorp/aws (TF_PLUGIN_MIRROR)")
     with Server() as server:
         reader = Reader(pathlib.Path(directory), server)
         reader.follow(PAGE)

@@ -1,4 +1,5 @@
 #!/usr/bin/env python3
+# ctest-labels: services
 """Applies before and after the migration of `secret-in-state`, with each kind of source, on moto_server."""
 import json
 import urllib.request

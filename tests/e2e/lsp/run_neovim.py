@@ -1,4 +1,5 @@
 #!/usr/bin/env python3
+# ctest-labels: services
 """Headless Neovim, with the `init.lua` of docs/guide/editors.md, goes through neovim.lua."""
 import os
 import pathlib

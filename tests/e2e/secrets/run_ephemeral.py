@@ -1,5 +1,4 @@
 #!/usr/bin/env python3
-# ctest-labels: cli
 # ctest-timeout: 900
 """Ephemeral resources with leases that run out: each is renewed in time, and revoked in the end however the run ends."""
 import contextlib

@@ -1,5 +1,4 @@
 #!/usr/bin/env python3
-# ctest-labels: cli
 """Secrets where no mark follows them: variables of loops, words and logs of providers that came upon them, literals, the
 environment of children, freed memory."""
 import contextlib

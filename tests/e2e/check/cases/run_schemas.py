@@ -1,5 +1,6 @@
 #!/usr/bin/env python3
-# ctest-labels: golden aws
+# ctest-labels: golden aws core services
+# ctest-cost: 58
 # ctest-timeout: 1800
 """What `check` and `validate` say of arguments and blocks, beside what Terraform 1.15.5 said of the same providers.
 
@@ -25,6 +26,7 @@ import shutil
 import subprocess
 import sys
 
+import peers
 from expectations import PRAVOC, expect, main, plugin_mirror
 
 HERE = pathlib.Path(__file__).resolve().parent
@@ -155,6 +157,8 @@ def suites(base):
         package.mkdir(parents=True)
         shutil.copy2(plugin, package / "terraform-provider-fake_v1.0.0")
         yield Suite(base, "shapes", "fake", mirror, FAKE_SCHEMAS=str(HERE.parents[2] / "support/schemas/server.json"))
+    if not peers.enabled("services"):
+        return
     if plugin_mirror():
         yield Suite(base, "aws", "aws", plugin_mirror())
     else:

@@ -129,8 +129,8 @@ def main(count, seed, compared):
         print("skipped: pravoc_with_test_provider is not built (PRAVOC_WITH_TEST_PROVIDER is not set)")
         return 77
     with_terraform = terraform.terraform() is not None and PLUGIN
-    if not with_terraform:
-        print(f"skipped: the comparison with {terraform.PROGRAM}, which is not there")
+    if not PLUGIN:
+        print("skipped: the comparison with Terraform, since pravoc-provider is not built (PRAVOC_PROVIDER is not set)")
     started = time.monotonic()
     total = Total()
     with tempfile.TemporaryDirectory() as work:

@@ -1,4 +1,6 @@
 #!/usr/bin/env python3
+# ctest-labels: core terraform
+# ctest-cost: 50
 # ctest-timeout: 600
 """200 random configurations: what `check` accepts leaks nothing when it runs, and Terraform refuses none of it."""
 import sys

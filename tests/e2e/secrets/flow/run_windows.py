@@ -1,4 +1,5 @@
 #!/usr/bin/env python3
+# ctest-cost: 34
 """run_windows.py [FIRST COUNT]: random configurations whose ephemeral resources are needed in every way, through every kind of run.
 
 They are valid, so each run has to succeed. What it opens it closes, and nothing is opened or made after an ephemeral resource was

@@ -25,7 +25,7 @@ ARGUED = re.compile(r"Error message refers to ephemeral values", re.IGNORECASE)
 
 def terraform():
     """The path of the version that is compared with, or None."""
-    return shutil.which(PROGRAM, path=peers.DIRECTORY / "bin") or shutil.which(PROGRAM)
+    return peers.optional(PROGRAM)
 
 
 class Batch:

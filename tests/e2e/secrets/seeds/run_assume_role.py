@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-# ctest-labels: aws
+# ctest-labels: aws services
 """The first configuration of the proposal, as it is written there: a role that is one at plan and another at apply, from an
 ephemeral variable. The services of AWS are those of moto_server."""
 import os
@@ -7,6 +7,7 @@ import pathlib
 import shutil
 import subprocess
 
+import peers
 from aws_server import Server
 from expectations import PRAVOC, expect, main, plugin_mirror
 
@@ -56,7 +57,7 @@ def body(directory):
 
 if __name__ == "__main__":
     for missing, why in ((plugin_mirror() is None, "there is no mirror with hashicorp/aws (TF_PLUGIN_MIRROR)"),
-                         (shutil.which("moto_server") is None, "there is no moto_server")):
+                         (peers.find("moto_server") is None, "there is no moto_server")):
         if PRAVOC and missing:
             print(f"skipped: {why}")
             raise SystemExit(77)

@@ -1,10 +1,11 @@
 #!/usr/bin/env python3
+# ctest-labels: core terraform
 """The ephemeral resource of the second document, a token that is issued, renewed by its private data and revoked, in all the
 places that it may go to, by pravoc and by Terraform. As it says there, what comes out of it is seen by way of an echo."""
 import json
 import pathlib
-import shutil
 
+import peers
 from expectations import PRAVOC, expect, main
 from leases import PLUGIN, Place
 
@@ -42,11 +43,8 @@ def run_with(tool, name, directory):
 
 def body(directory):
     ours = run_with(PRAVOC, "pravoc", directory)
-    terraform = shutil.which("terraform")
-    if terraform is None:
-        print("skipped: the run of terraform, which is not there")
-        return
-    expect("both see the same result", ours == run_with(terraform, "terraform", directory), str(ours))
+    if terraform := peers.optional("terraform"):
+        expect("both see the same result", ours == run_with(terraform, "terraform", directory), str(ours))
 
 
 if __name__ == "__main__":

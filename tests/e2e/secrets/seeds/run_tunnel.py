@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-# ctest-labels: aws
+# ctest-labels: aws services
 """The second configuration of the proposal: a provider that is reached through an SSH tunnel. Its provider `consul` is that of AWS
 here, and its server moto_server; the user, the password and the ports are as they are written there. So it runs in a network
 of its own, where nobody else has these ports."""
@@ -14,6 +14,7 @@ import sys
 import time
 
 import aws_server
+import peers
 import sshd
 from expectations import PRAVOC, expect, main, plugin_mirror
 
@@ -66,7 +67,7 @@ def body(directory):
 def missing():
     if plugin_mirror() is None:
         return "there is no mirror with hashicorp/aws (TF_PLUGIN_MIRROR)"
-    if shutil.which("moto_server") is None:
+    if peers.find("moto_server") is None:
         return "there is no moto_server"
     if sshd.SSHD is None:
         return "there is no sshd (Debian: openssh-server)"

@@ -1,4 +1,5 @@
 #!/usr/bin/env python3
+# ctest-labels: services
 """A provider's token passes through a resource that the run replaces, and the old token is revoked already.
 
 The run also destroys an object of that provider, which works only with the new token.
