@@ -2,6 +2,7 @@
 
 Every graph is read by graphviz, where there is one.
 """
+# ctest-labels: core terraform
 # ctest-timeout: 1200
 import json
 import os
@@ -12,6 +13,7 @@ import sys
 import tempfile
 
 from plan_json.cases import CASES
+from recordings import Recording
 from run_plan_json import checked, write
 
 PRAVOC = os.environ["PRAVOC"]
@@ -72,19 +74,21 @@ def edges(directory, *arguments):
 
 
 def compare_configurations(top):
-    terraform = shutil.which("terraform")
-    if terraform is None:
-        print("skipped: the comparison with terraform, which is not there")
-        return
+    recording = Recording(pathlib.Path(__file__).parent / "plan_json/terraform_graphs.json", "terraform")
     for name in COMPARED:
         directory = top / name.replace(" ", "_")
         directory.mkdir()
         write(directory, CASES[name][-1][0])
         checked(PRAVOC, directory, "init")
-        checked(terraform, directory, "init", "-input=false")
+
+        def ask(terraform):
+            checked(terraform, directory, "init", "-input=false")
+            return lines(checked(terraform, directory, "graph"))
+
+        theirs = recording.answer(name, CASES[name][-1][0], ask)
         ours = checked(PRAVOC, directory, "graph")
         read_by_dot(name, ours)
-        expect(name, lines(ours), lines(checked(terraform, directory, "graph")))
+        expect(name, lines(ours), theirs)
 
 
 def check_runs(top):

@@ -1,19 +1,21 @@
 """`show -json` of plans and states, whole documents: pravoc's must be Terraform's.
 
 Both programs plan the same configuration from the same state. Arguments are the names of cases to run; with -v the
-documents of those that differ are kept.
+documents of those that differ are kept. Terraform's documents are recorded in plan_json/terraform.json.
 """
+# ctest-labels: core terraform
 # ctest-timeout: 1200
-import concurrent.futures
 import json
 import os
 import pathlib
+import re
 import shutil
 import subprocess
 import sys
 import tempfile
 
 from plan_json.cases import CASES
+from recordings import Recording
 
 ENVIRONMENT = {**os.environ, "TF_CLI_CONFIG_FILE": "/dev/null", "CHECKPOINT_DISABLE": "1", "TF_IN_AUTOMATION": "1"}
 
@@ -27,8 +29,8 @@ def argued(document, files):
     # In Terraform's the order changes between runs.
     # It also ends a path at an attribute of any type, as all in these cases are.
     if "relevant_attributes" in document:
-        document["relevant_attributes"] = sorted(
-            {(one["resource"], *one["attribute"][:1]) for one in document["relevant_attributes"]})
+        document["relevant_attributes"] = sorted(map(list, {
+            (one["resource"], *one["attribute"][:1]) for one in document["relevant_attributes"]}))
     # The default of an ephemeral variable is an ephemeral value: pravoc leaves it out. Terraform shows it even as the
     # value of the variable, whatever that was given.
     for name, variable in document.get("configuration", {}).get("root_module", {}).get("variables", {}).items():
@@ -93,7 +95,14 @@ def paths_that_differ(ours, theirs, path=""):
                f"      pravoc    {json.dumps(ours)[:600]}")
 
 
-def compare(name, pravoc, terraform, keep):
+def number_ids(state):
+    """Replaces the random ids of a state, so that the documents are the same in every run."""
+    numbers = {}
+    state.write_text(re.sub(r"[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}",
+                            lambda found: f"id-{numbers.setdefault(found[0], len(numbers))}", state.read_text()))
+
+
+def compare(name, pravoc, recording, keep):
     """What differs, as text; empty when nothing does."""
     top = pathlib.Path(tempfile.mkdtemp(prefix="plan_json_"))
     ours, theirs = top / "pravoc", top / "terraform"
@@ -103,25 +112,29 @@ def compare(name, pravoc, terraform, keep):
         write(ours, earlier)
         checked(pravoc, ours, "init")
         checked(pravoc, ours, "apply", "-auto-approve", *given)
+    if before:
+        number_ids(ours / "terraform.tfstate")
     write(ours, files)
     checked(pravoc, ours, "init")
-    shutil.copytree(ours, theirs)  # the state, too: so both know the same objects
-    documents = {}
-    for command, directory in ((pravoc, ours), (terraform, theirs)):
-        if command == terraform and any("module" in text for text in files.values()):
-            checked(terraform, directory, "init", "-input=false")
+
+    def documents(command, directory):
         checked(command, directory, "plan", "-out=plan.bin", "-input=false", *arguments)
-        documents[command] = checked(command, directory, "show", "-json", "plan.bin")
-    out = []
-    if "CANARY" in documents[pravoc]:
-        out.append("    an ephemeral value is in the document")
-    a = argued(json.loads(documents[pravoc]), files)
-    b = argued(without_forgotten(json.loads(documents[terraform])), files)
+        state = json.loads(checked(command, directory, "show", "-json")) if before else None
+        return checked(command, directory, "show", "-json", "plan.bin"), state
+
+    def ask(terraform):
+        shutil.copytree(ours, theirs)  # the state, too: so both know the same objects
+        if any("module" in text for text in files.values()):
+            checked(terraform, theirs, "init", "-input=false")
+        plan, state = documents(terraform, theirs)
+        return argued(without_forgotten(json.loads(plan)), files), state
+
+    b, their_state = recording.answer(name, CASES[name], ask)
+    plan, state = documents(pravoc, ours)
+    out = ["    an ephemeral value is in the document"] if "CANARY" in plan else []
+    a = argued(json.loads(plan), files)
     out += paths_that_differ(a, b)
-    if before:
-        states = [json.loads(checked(command, directory, "show", "-json"))
-                  for command, directory in ((pravoc, ours), (terraform, theirs))]
-        out += paths_that_differ(*states, "state")
+    out += paths_that_differ(state, their_state, "state")
     if out and keep:
         (top / "pravoc.json").write_text(json.dumps(a, indent=1))
         (top / "terraform.json").write_text(json.dumps(b, indent=1))
@@ -132,24 +145,19 @@ def compare(name, pravoc, terraform, keep):
 
 
 def main():
-    terraform = shutil.which("terraform")
-    if terraform is None:
-        print("skipped: there is no terraform to compare with")
-        return 77
+    recording = Recording(pathlib.Path(__file__).parent / "plan_json/terraform.json", "terraform")
     arguments = sys.argv[1:]
     keep = "-v" in arguments
     names = [a for a in arguments if a != "-v"] or list(CASES)
     failed = 0
-    with concurrent.futures.ThreadPoolExecutor(2) as pool:
-        jobs = {name: pool.submit(compare, name, os.environ["PRAVOC"], terraform, keep) for name in names}
-        for name, job in jobs.items():
-            try:
-                found = job.result()
-            except RuntimeError as error:
-                found = f"    {error}"
-            if found:
-                failed += 1
-                print(f"{name}:\n{found}", flush=True)
+    for name in names:
+        try:
+            found = compare(name, os.environ["PRAVOC"], recording, keep)
+        except (RuntimeError, AssertionError) as error:
+            found = f"    {error}"
+        if found:
+            failed += 1
+            print(f"{name}:\n{found}", flush=True)
     print(f"{len(names) - failed} of {len(names)} documents are equal")
     return 1 if failed else 0
 
