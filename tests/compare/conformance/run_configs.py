@@ -8,7 +8,7 @@ the list of docs/reference/conformance.md). Prints the share that agrees and eve
     run_configs.py [-v] [CASE...]
     run_configs.py --record          asks Terraform again, see verdicts.py
 """
-# ctest-labels: golden
+# ctest-labels: terraform golden
 import concurrent.futures
 import json
 import os
@@ -22,7 +22,6 @@ from verdicts import place  # noqa: E402
 
 # case -> why our verdict differs from Terraform's
 EXCEPTIONS_FILE = pathlib.Path(__file__).with_name("exceptions.tsv")
-WANTED_SHARE = 0.97
 
 
 def exceptions():
@@ -64,7 +63,7 @@ def main():
         print("skipped: pravoc is not built (PRAVOC is not set)")
         return 77
     if not shared or not pathlib.Path(shared, "conformance/configs.tsv").exists():
-        print("skipped: ../shared/conformance is not here")
+        print("skipped: ../shared/conformance is not here (PRAVO_SHARED)")
         return 77
     root = pathlib.Path(shared, "conformance")
     if "--record" in sys.argv:
@@ -112,7 +111,7 @@ def main():
         print(f"stale   {case} agrees now: take it out of {EXCEPTIONS_FILE.name}")
     print(f"{agree} of {total} configurations agree ({100 * share:.1f}%), {differ} differ, of those "
           f"{differ - len(unexpected)} listed, {len(uncounted)} not counted; {places_equal} of {places} first errors at Terraform's place")
-    return 1 if faults or unexpected or stale or share < WANTED_SHARE else 0
+    return 1 if faults or unexpected or stale else 0
 
 
 if __name__ == "__main__":

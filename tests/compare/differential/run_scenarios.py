@@ -3,10 +3,9 @@
 
     run_scenarios.py [NAME...]             compares; needs no Terraform
     run_scenarios.py --record [NAME...]    has Terraform answer, and writes its answers into the scenarios
-
-What is not there yet is listed in not_yet.txt with the reason. A scenario that passes although it is listed is a failure, too.
 """
 # ctest-labels: golden
+# ctest-cost: 100
 # ctest-timeout: 600
 import argparse
 import concurrent.futures
@@ -106,11 +105,6 @@ def record(path, tool):
     return story.name, faults
 
 
-def not_yet():
-    rows = [line.split(None, 1) for line in (HERE / "not_yet.txt").read_text(encoding="utf-8").splitlines() if line and line[0] != "#"]
-    return {name: reason for name, reason in rows}
-
-
 def main():
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("names", nargs="*", metavar="NAME", help="scenarios to run (all)")
@@ -137,20 +131,11 @@ def main():
         print(*(f"{name}: {fault}" for name, faults in results.items() for fault in faults), sep="\n")
         print(f"recorded {len(results)} scenarios")
         return 0
-    absent, failed = not_yet(), 0
-    for name, faults in results.items():
-        if faults and (name not in absent or options.names):
-            print(f"FAILED {name}", *("  " + fault for fault in faults), sep="\n")
-            failed += 1
-        elif not faults and name in absent:
-            print(f"FAILED {name}: passes now, take it out of not_yet.txt")
-            failed += 1
-    unknown = sorted(set(absent) - {path.stem for path in paths})
-    if unknown:
-        print("FAILED not_yet.txt lists what does not exist: " + ", ".join(unknown))
-    passed = sum(not faults for faults in results.values())
-    print(f"{passed} of {len(results)} scenarios pass, {sum(name in absent for name in results)} are listed as not there yet")
-    return 1 if failed or unknown else 0
+    failed = {name: faults for name, faults in results.items() if faults}
+    for name, faults in failed.items():
+        print(f"FAILED {name}", *("  " + fault for fault in faults), sep="\n")
+    print(f"{len(results) - len(failed)} of {len(results)} scenarios pass")
+    return 1 if failed else 0
 
 
 if __name__ == "__main__":
