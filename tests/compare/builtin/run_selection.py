@@ -1,4 +1,5 @@
 #!/usr/bin/env python3
+# ctest-labels: terraform
 """When a built-in provider runs in place of the released one, and that a run says so."""
 import json
 import pathlib

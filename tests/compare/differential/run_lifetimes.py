@@ -1,5 +1,6 @@
 #!/usr/bin/env python3
-# ctest-labels: cli
+# ctest-labels: core services
+# ctest-cost: 100
 # ctest-timeout: 1200
 """How long tokens and secrets are open, in pravoc's runs and in Terraform's, for the same configurations: never more opens, and
 never longer than the operations that need them. Both programs say what they begin and when.
@@ -9,13 +10,14 @@ never longer than the operations that need them. Both programs say what they beg
 import contextlib
 import datetime
 import json
-import shutil
 import sys
 
+import peers
 from aws_server import Server
 from expectations import PRAVOC, expect, main, plugin_mirror
 from leases import PLUGIN, Place
 
+TERRAFORM = peers.optional("terraform")
 TOKEN = 'ephemeral "lease_token" "%s" { ttl_ms = 60000 }\n'
 SLOW = 'resource "lease_object" "%s" {\n  name = "%s"\n  takes_ms = %d\n%s}\n'
 
@@ -132,7 +134,7 @@ def apply_of(place, what):
 def check(base, name, verbose, server):
     configuration, change, order = CASES[name]
     found = {}
-    for tool in (PRAVOC, shutil.which("terraform")):
+    for tool in filter(None, (PRAVOC, TERRAFORM)):
         program = "pravoc" if tool == PRAVOC else "terraform"
         place = Place(base, f"{name.replace(' ', '-').replace(':', '')}-{program}", "", tool,
                       mirrors=[plugin_mirror()] if "aws" in name else [])
@@ -153,7 +155,7 @@ def check(base, name, verbose, server):
         print(f"{name:20}", *(f"{program}: " + ", ".join(f"{count} opens {span:.2f} s" for _, count, span in runs)
                               for program, runs in found.items()), sep="   ", flush=True)
     expect(f"{name}: the order", found["pravoc"][0][0] == order, str(found))
-    for ours, theirs in zip(found["pravoc"], found["terraform"]):
+    for ours, theirs in zip(found["pravoc"], found.get("terraform", ())):
         expect(f"{name}: never more opens than Terraform", ours[1] <= theirs[1], str(found))
 
 
@@ -163,19 +165,17 @@ def body(directory):
     names = [a for a in arguments if a != "-v"] or list(CASES)
     with contextlib.ExitStack() as stack:
         server = None
-        if plugin_mirror() and shutil.which("moto_server"):
+        if peers.optional("moto_server") and plugin_mirror():
             server = stack.enter_context(Server())
         else:
-            print("skipped: the AWS cases, which need hashicorp/aws (TF_PLUGIN_MIRROR) and moto_server")
+            if peers.enabled("services"):
+                print("skipped: the AWS cases, which need hashicorp/aws (TF_PLUGIN_MIRROR) and moto_server")
             names = [name for name in names if not name.startswith("aws")]
         for name in names:
             check(directory, name, verbose, server)
 
 
 if __name__ == "__main__":
-    for missing, why in ((not PLUGIN, "pravoc-provider is not built (PRAVOC_PROVIDER is not set)"),
-                         (shutil.which("terraform") is None, "terraform is not on the PATH")):
-        if PRAVOC and missing:
-            print(f"skipped: {why}")
-            raise SystemExit(77)
+    if not PLUGIN:
+        peers.skip("pravoc-provider is not built (PRAVOC_PROVIDER is not set)")
     raise SystemExit(main(body))

@@ -3,6 +3,8 @@
 terraform-unidiff checks a plan against a schema and shows each change as a patch; terraform-visual draws the resources
 in a page. They come from the npm registry, once, into the build directory.
 """
+# ctest-labels: services
+# ctest-cost: 50
 # ctest-timeout: 1200
 import json
 import os
@@ -12,6 +14,7 @@ import subprocess
 import sys
 import tempfile
 
+import peers
 from plan_json.cases import CASES
 from run_plan_json import checked, write
 
@@ -77,11 +80,9 @@ def compare(name, packages, pravoc, terraform, top):
 
 
 def main():
-    terraform = shutil.which("terraform")
-    missing = [name for name in ("terraform", "node", "npm") if shutil.which(name) is None]
-    if missing:
-        print(f"skipped: there is no {missing[0]}")
-        return 77
+    terraform = peers.program("terraform")
+    peers.program("node")
+    peers.program("npm")
     packages = install(pathlib.Path(os.environ["PRAVO_BINARY_DIR"], "plan_readers"))
     if packages is None:
         print("skipped: the programs cannot be had from the npm registry")

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-# ctest-labels: differential
+# ctest-labels: terraform differential
 # ctest-timeout: 900
 """Random configurations, planned and applied in two versions and destroyed by pravoc and by Terraform: plans, states and
 outputs must be the same but for ids.
@@ -13,6 +13,7 @@ import shutil
 import sys
 import tempfile
 
+import peers
 from random_configurations import compare, configurations
 
 PRAVOC = os.environ.get("PRAVOC")
@@ -20,10 +21,9 @@ SEED, COUNT = 1, 12
 
 
 def main():
-    terraform = shutil.which("terraform")
-    if not PRAVOC or not terraform:
-        print(f"skipped: {'terraform' if PRAVOC else 'PRAVOC'} is not there")
-        return 77
+    terraform = peers.program("terraform")
+    if not PRAVOC:
+        peers.skip("pravoc is not built (PRAVOC is not set)")
     first = int(sys.argv[1]) if len(sys.argv) > 1 else SEED
     count = int(sys.argv[2]) if len(sys.argv) > 2 else COUNT
     root = tempfile.mkdtemp()

@@ -1,4 +1,5 @@
 #!/usr/bin/env python3
+# ctest-cost: 35
 """Random histories hold the invariants, and have the same results under different schedules."""
 import histories
 import shaped_histories

@@ -1,14 +1,15 @@
 #!/usr/bin/env python3
 """A state that pravoc wrote is planned by Terraform without a change, and the other way round, for every shape of
 tools/bench/gen.py. `state_exchange.py [N]`."""
-# ctest-labels: oracle
+# ctest-labels: terraform oracle
 # ctest-timeout: 900
 import os
 import pathlib
-import shutil
 import subprocess
 import sys
 import tempfile
+
+import peers
 
 PRAVOC = os.environ.get("PRAVOC")
 SOURCE = pathlib.Path(os.environ.get("PRAVO_SOURCE_DIR", "."))
@@ -41,9 +42,7 @@ def main():
     if not PRAVOC:
         print("skipped: pravoc is not built (PRAVOC is not set)")
         return 77
-    if not shutil.which("terraform"):
-        print("skipped: terraform is not installed")
-        return 77
+    peers.program("terraform")
     size = int(sys.argv[1]) if len(sys.argv) > 1 else 40
     failures = 0
     with tempfile.TemporaryDirectory() as root:

@@ -1,4 +1,5 @@
 #!/usr/bin/env python3
+# ctest-labels: terraform
 # ctest-timeout: 300
 """1,000 random expressions through pravoc, at once and by way of printed IR, and through `terraform console`."""
 import sys
