@@ -8,7 +8,9 @@ import socket
 import subprocess
 import time
 
-SSHD = shutil.which("sshd", path=os.environ.get("PATH", "") + ":/usr/sbin:/usr/local/sbin")
+import peers
+
+SSHD = peers.optional("sshd")
 # As in the configuration that the tunnels come from: also a name and a password with spaces have to do.
 USER, PASSWORD = "not really my username", "not really my password"
 PAM = "auth required pam_unix.so\naccount required pam_permit.so\nsession required pam_permit.so\n"

@@ -1,4 +1,5 @@
 #!/usr/bin/env python3
+# ctest-labels: services
 """`tools/dev compare` with real providers: what it finds, what it hides, and an empty `dynamic` block on moto."""
 import os
 import pathlib

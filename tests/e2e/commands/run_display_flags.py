@@ -1,5 +1,4 @@
 #!/usr/bin/env python3
-# ctest-labels: cli
 """OpenTofu's flags that choose what a run covers and shows."""
 import json
 import re

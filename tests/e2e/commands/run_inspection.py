@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-# ctest-labels: cli
+# ctest-labels: core terraform
 """console, modules, metadata and show, against Terraform 1.15 and OpenTofu."""
 import json
 import unittest

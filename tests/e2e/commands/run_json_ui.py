@@ -1,10 +1,9 @@
 #!/usr/bin/env python3
 """plan, apply, destroy and refresh with -json: the lines that Terraform writes, with the same fields."""
-# ctest-labels: golden
+# ctest-labels: golden core terraform
 import json
 import os
 import pathlib
-import shutil
 import subprocess
 import sys
 
@@ -55,7 +54,7 @@ resource "terraform_data" "in" {
 }
 """
 OTHER = '{"version":4,"terraform_version":"1.11.4","serial":1,"lineage":"x","outputs":{},"resources":[]}'
-TERRAFORM = shutil.which("terraform-1.15", path=peers.DIRECTORY / "bin") or shutil.which("terraform-1.15")
+TERRAFORM = peers.optional("terraform-1.15")
 STEPS = (
     ("plan", "-json"),
     ("apply", "-json", "-auto-approve"),
@@ -103,7 +102,6 @@ def shape(line):
 
 def same_lines(directory):
     if TERRAFORM is None:
-        print("skipped: comparison, no terraform on PATH")
         return
     places = {}
     for program in (TERRAFORM, PRAVOC):

@@ -1,7 +1,6 @@
 #!/usr/bin/env python3
 """Messages as people see them: on a terminal no line is longer than it is, marks stand below what they mark, and one mistake is
 told once."""
-# ctest-labels: cli
 import pathlib
 import re
 import subprocess

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-# ctest-labels: cli soak
+# ctest-labels: soak
 """Every command and option in the help of Terraform 1.15 and OpenTofu is accepted, or refused with a reason."""
 import re
 import subprocess

@@ -1,5 +1,4 @@
 #!/usr/bin/env python3
-# ctest-labels: cli
 # ctest-timeout: 300
 """Progress on a terminal: lines that are drawn in place, below those that stay. Whatever happens meanwhile (a resize, an
 interrupt, an error), nothing of them is left behind and nothing else is missing.

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-# ctest-labels: cli
+# ctest-labels: core terraform
 """What a plugin logs and gets wrong, as other programs read it: TF_LOG=json, and the error that Terratest retries."""
 import json
 import os

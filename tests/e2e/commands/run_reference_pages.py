@@ -1,5 +1,4 @@
 #!/usr/bin/env python3
-# ctest-labels: cli
 """docs/reference/providers holds what `pravoc-provider page NAME` prints; PRAVOC_UPDATE=1 writes it anew. And the code in
 docs/writing_a_provider.md is that of runtime/builtin/sdk/example_test.cpp, so that it compiles and works.
 """

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-# ctest-labels: cli
+# ctest-labels: core terraform
 # ctest-timeout: 300
 """Where pravoc says what Terraform calls an error, Terraform does call it that: each row is run by both programs."""
 import concurrent.futures

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-# ctest-labels: cli
+# ctest-labels: services
 # ctest-timeout: 600
 """Terragrunt plans, applies and destroys ten dependent units through a link to pravoc."""
 import unittest

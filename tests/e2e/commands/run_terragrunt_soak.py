@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-# ctest-labels: cli soak
+# ctest-labels: soak
 """Terragrunt through the link `tofu`, and with its provider cache server."""
 import json
 import unittest

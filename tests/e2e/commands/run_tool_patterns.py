@@ -1,5 +1,4 @@
 #!/usr/bin/env python3
-# ctest-labels: cli
 """The command lines of Atlantis, Terratest and terraform-exec, and the text that they search the output for."""
 import json
 import re

@@ -1,4 +1,5 @@
 #!/usr/bin/env python3
+# ctest-labels: services
 """`show -html` in Chromium."""
 import html
 import json

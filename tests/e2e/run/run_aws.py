@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-# ctest-labels: cli aws
+# ctest-labels: aws services
 # ctest-timeout: 1800
 """Configurations of hashicorp/aws against moto_server, as the cases in the folder PRAVO_SHARED describe them.
 

@@ -1,4 +1,5 @@
 #!/usr/bin/env python3
+# ctest-labels: terraform
 """The built-in tls provider writes the same alternative names into a certificate as the released one."""
 import subprocess
 import unittest

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-# ctest-labels: cli
+# ctest-labels: core terraform
 """The conditions of a block without instances pass, in the plan and the state; those that a run skips are unknown."""
 import json
 import pathlib

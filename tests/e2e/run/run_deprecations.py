@@ -1,4 +1,5 @@
 #!/usr/bin/env python3
+# ctest-labels: core terraform
 """Warnings for deprecated variables, outputs and attributes, also against Terraform 1.15."""
 import json
 import subprocess

@@ -1,4 +1,5 @@
 #!/usr/bin/env python3
+# ctest-labels: core terraform
 """How the dialect is chosen, and what follows from it, beside OpenTofu and Terraform."""
 import json
 import random

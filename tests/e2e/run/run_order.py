@@ -1,12 +1,14 @@
 #!/usr/bin/env python3
+# ctest-labels: core terraform
 """In which order an apply does things, where values alone do not say it. Terraform, where it is there, keeps each rule too."""
 import json
 import os
 import pathlib
-import shutil
 import subprocess
 import sys
 import tempfile
+
+import peers
 
 PRAVOC = os.environ["PRAVOC"]
 ENVIRONMENT = {**os.environ, "TF_CLI_CONFIG_FILE": os.devnull, "CHECKPOINT_DISABLE": "1"}
@@ -186,11 +188,9 @@ def faults_of(program, name, configuration, steps, rules):
 
 def main():
     programs = [PRAVOC]
-    terraform = shutil.which("terraform")
+    terraform = peers.optional("terraform")
     if terraform:
         programs.append(terraform)
-    else:
-        print("skipped: there is no terraform to compare with; pravoc alone is tested")
     problems = []
     for program in programs:
         for case in CASES + (OURS if program == PRAVOC else []):

@@ -1,5 +1,4 @@
 #!/usr/bin/env python3
-# ctest-labels: cli
 # ctest-timeout: 300
 """Providers as a whole run uses them: configured side by side, once in each phase, also from a saved plan; one that refuses its
 configuration stops what needs it and nothing else; interrupts while they start.

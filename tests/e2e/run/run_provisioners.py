@@ -1,5 +1,4 @@
 #!/usr/bin/env python3
-# ctest-labels: cli
 # ctest-timeout: 300
 """Provisioners on this machine: what they get, what is shown of them, and what becomes of the object when they fail, are
 interrupted, or the run is killed.

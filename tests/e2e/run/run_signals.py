@@ -1,4 +1,5 @@
 #!/usr/bin/env python3
+# ctest-labels: terraform
 """Signals while a real provider creates an object."""
 import os
 import signal

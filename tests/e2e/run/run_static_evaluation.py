@@ -1,4 +1,5 @@
 #!/usr/bin/env python3
+# ctest-labels: core terraform
 """Module sources and backends that are computed from variables, beside OpenTofu and Terraform."""
 import json
 import random

@@ -1,13 +1,13 @@
 #!/usr/bin/env python3
 """-target and -exclude: what is planned, applied, destroyed and left alone, also with Terraform's word for it."""
-# ctest-labels: golden
+# ctest-labels: golden core terraform
 import json
 import os
 import pathlib
-import shutil
 import subprocess
 import sys
 
+import peers
 from expectations import PRAVOC, expect, main
 
 CONFIGURATION = """
@@ -80,7 +80,7 @@ CHANGED = ("-target=terraform_data.c", "-target=terraform_data.c[1] -target=terr
            "-target=terraform_data.a", "-target=module.n",
            "-destroy -target=terraform_data.a", '-destroy -target=terraform_data.many["x"]',
            "-destroy -target=module.m.terraform_data.p", "-destroy -target=module.n", "-refresh-only -target=module.n")
-TERRAFORM = shutil.which("terraform")
+TERRAFORM = peers.optional("terraform")
 
 
 def run(program, directory, *arguments):
@@ -113,7 +113,6 @@ def alike(directory, lines):
 
 def beside_terraform(directory):
     if TERRAFORM is None:
-        print("skipped: comparison, no terraform on PATH")
         return
     run(TERRAFORM, directory, "init")
     alike(directory, NEW)

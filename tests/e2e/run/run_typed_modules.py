@@ -1,4 +1,5 @@
 #!/usr/bin/env python3
+# ctest-labels: core terraform
 """The instances of a repeated module have the type that Terraform gives them, so its states need no change."""
 import json
 import unittest

@@ -1,5 +1,6 @@
 #!/usr/bin/env python3
-# ctest-labels: cli
+# ctest-labels: core terraform
+# ctest-cost: 30
 # ctest-timeout: 600
 """Full disks, read-only directories, states that are replaced, cut short or newer, dead locks, two runs at once, interrupts: each
 ends with a message that says what to do, and nothing is lost.
@@ -17,6 +18,7 @@ import tempfile
 import time
 import zlib
 
+import peers
 from expectations import ONE_RESOURCE, expect, failures, main
 
 PROGRAM = os.environ.get("PRAVOC_WITH_TEST_PROVIDER")
@@ -398,8 +400,7 @@ def disks(directory):
 
 
 def beside_terraform(directory):
-    if not shutil.which("terraform"):
-        print("skipped: how Terraform sees our files: there is no terraform")
+    if not peers.optional("terraform"):
         return
     path = fresh(directory, "terraform", ONE_RESOURCE)
     terraform_environment = {**os.environ, "TF_CLI_CONFIG_FILE": "/dev/null", "CHECKPOINT_DISABLE": "1"}
@@ -466,7 +467,9 @@ def body(directory):
     beside_terraform(directory)
     probe = subprocess.run(["unshare", "-rm", "mount", "-t", "tmpfs", "none", directory], capture_output=True, text=True)
     if probe.returncode:
-        print(f"skipped: full and read-only disks: nothing can be mounted here ({probe.stderr.strip()})")
+        # A chroot or a container may forbid user namespaces, and the core tier must pass there.
+        word = "skipped" if peers.enabled("terraform") else "not in the core tier"
+        print(f"{word}: full and read-only disks: nothing can be mounted here ({probe.stderr.strip()})")
         return
     inside = subprocess.run(["unshare", "-rm", sys.executable, __file__, "disks", directory], capture_output=True,
                             text=True)

@@ -1,5 +1,4 @@
 #!/usr/bin/env python3
-# ctest-labels: cli
 # ctest-timeout: 900
 """An apply of 200 resources is killed at a random moment; then one more apply converges, and nothing is lost.
 

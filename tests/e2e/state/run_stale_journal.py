@@ -1,4 +1,5 @@
 #!/usr/bin/env python3
+# ctest-labels: terraform
 """A journal that is older than the state brings in no object that the plan then destroys."""
 import json
 import subprocess

@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """state list, show, pull, push, rm, mv, replace-provider, taint, untaint and force-unlock: what they print and leave in
 the state, next to terraform where it is there; and what they refuse."""
-# ctest-labels: golden
+# ctest-labels: golden core terraform
 # ctest-timeout: 900
 import json
 import os

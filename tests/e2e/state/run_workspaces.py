@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """workspace list, show, new, select, delete: next to terraform where it is there; plan, apply, output and console work in
 the current workspace, and a saved plan stays in its own."""
-# ctest-labels: golden
+# ctest-labels: golden core terraform
 # ctest-timeout: 600
 import json
 import pathlib

@@ -1,4 +1,5 @@
 #!/usr/bin/env python3
+# ctest-labels: terraform
 """Plans, events and schemas of actions against Terraform 1.15, with hashicorp/local.
 
     run_differential.py [FIRST COUNT]    also compares this many generated configurations

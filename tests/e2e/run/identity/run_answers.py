@@ -1,4 +1,6 @@
 #!/usr/bin/env python3
+# ctest-labels: core terraform
+# ctest-cost: 35
 """What a provider is sent, and what becomes of identities that it should not return, against Terraform 1.15.
 
 terraform-provider-fake returns the identities that FAKE_FAULT says (tests/support/plugins/fake_plugin.cpp).

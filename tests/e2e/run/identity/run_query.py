@@ -1,4 +1,5 @@
 #!/usr/bin/env python3
+# ctest-labels: core terraform
 """`query` and `validate -query` with the provider `depot`, against Terraform 1.15."""
 import json
 import unittest

@@ -1,4 +1,5 @@
 #!/usr/bin/env python3
+# ctest-labels: core terraform
 """Terraform 1.15 and pravoc drive `ledger_account`, an SDK resource with an identity, and must agree at each step."""
 import json
 import re

@@ -1,4 +1,5 @@
 #!/usr/bin/env python3
+# ctest-labels: core terraform
 """`enabled` and provider `for_each`: pravoc and OpenTofu go through the same steps, each in a directory of its own.
 
 After each step the plans, the objects and the providers in the state must be equal, or both must have refused.

@@ -1,4 +1,5 @@
 #!/usr/bin/env python3
+# ctest-labels: terraform
 """One random history; see random_history.py."""
 from random_history import main
 

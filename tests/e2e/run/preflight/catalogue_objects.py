@@ -1,6 +1,8 @@
-"""What the test of the AWS catalogue creates with boto3."""
+"""What the test of the AWS catalogue creates with botocore."""
 import functools
 import json
+
+import botocore.session
 
 REGION = "eu-west-1"
 IMAGE_URI = f"123456789012.dkr.ecr.{REGION}.amazonaws.com/parent:latest"
@@ -10,9 +12,9 @@ TRUST = json.dumps({"Version": "2012-10-17", "Statement": [
 
 def clients(url):
     """A function from the name of a service to its client."""
-    import boto3  # not before run_catalogue.py has found an interpreter that has it
-    session = boto3.Session("test", "test", region_name=REGION)
-    return functools.cache(lambda service: session.client(service, endpoint_url=url))
+    session = botocore.session.get_session()
+    session.set_credentials("test", "test")
+    return functools.cache(lambda service: session.create_client(service, REGION, endpoint_url=url))
 
 
 def create_network(ec2):

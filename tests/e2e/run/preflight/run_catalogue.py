@@ -1,5 +1,6 @@
 #!/usr/bin/env python3
-# ctest-labels: aws
+# ctest-labels: aws services
+# ctest-cost: 80
 # ctest-timeout: 900
 """Each row of the AWS catalogue against moto_server, with hashicorp/aws 5 (TF_PLUGIN_MIRROR) and 6 (the peers).
 
@@ -7,14 +8,11 @@ To add a row, add a resource named `it` to catalogue/names.tf, and to catalogue_
 """
 import collections
 import concurrent.futures
-import importlib.util
 import json
-import os
 import pathlib
 import re
 import shutil
 import subprocess
-import sys
 
 import aws_server
 import catalogue_objects
@@ -221,22 +219,11 @@ def check_catalogue(cloud):
                  (check_regions, cloud.project("aws-6", "regions", "regions.tf")))
 
 
-def require_boto3(moto_server):
-    """Starts again with moto's own interpreter if only that has boto3, as after `tools/dev peers moto`."""
-    if importlib.util.find_spec("boto3"):
-        return
-    python = pathlib.Path(moto_server).with_name("python3")
-    if not python.exists() or python.samefile(sys.executable):
-        peers.skip("there is no boto3")
-    os.execv(python, [python, *sys.argv])
-
-
 def main(check):
-    mirrors = {"aws-5": expectations.plugin_mirror(), "aws-6": peers.MIRROR}
+    mirrors = {"aws-5": peers.aws_5_mirror(), "aws-6": peers.MIRROR}
     for version, mirror in mirrors.items():
         if not mirror or not any(pathlib.Path(mirror).glob(f"*/hashicorp/aws/{version[-1]}.*")):
             peers.skip(f"there is no mirror with hashicorp/{version} (TF_PLUGIN_MIRROR, tools/dev peers)")
-    require_boto3(shutil.which("moto_server") or peers.skip("there is no moto_server"))
 
     def body(directory):
         with aws_server.Server() as server:

@@ -1,4 +1,5 @@
 #!/usr/bin/env python3
+# ctest-cost: 35
 """Random histories over a few names: the verdict of a plan agrees with what an apply without checks does.
 
 PRAVO_SEED and PRAVO_COUNT choose other histories."""

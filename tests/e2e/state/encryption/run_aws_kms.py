@@ -1,4 +1,5 @@
 #!/usr/bin/env python3
+# ctest-labels: services
 """The key provider `aws_kms` against moto_server, in turns with OpenTofu."""
 import json
 import socket

@@ -1,4 +1,5 @@
 #!/usr/bin/env python3
+# ctest-labels: core terraform
 """An encrypted state in a remote backend, of a configuration and of a specification."""
 import json
 import unittest

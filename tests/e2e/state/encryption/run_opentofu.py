@@ -1,4 +1,5 @@
 #!/usr/bin/env python3
+# ctest-labels: terraform
 """pravoc and OpenTofu take turns on an encrypted state."""
 import json
 import unittest
