@@ -27,7 +27,7 @@ std::optional<AwsHost> parse_aws_host(const std::string& host) {
   llvm::StringRef rest(dotted);
   if (!rest.consume_back("amazonaws.com") && !rest.consume_back("amazonaws.com.cn")) return std::nullopt;
   const size_t after_dot = std::max(rest.rfind(".s3.") + 1, rest.rfind(".s3-") + 1);
-  if (after_dot == 0 || !rest.endswith(".")) return std::nullopt;
+  if (after_dot == 0 || rest.take_back() != ".") return std::nullopt;
   llvm::StringRef region = rest.drop_front(after_dot + 3).rtrim('.');
   region.consume_front("dualstack.");
   // Such as a VPC endpoint, which is used as it is written.

@@ -108,7 +108,7 @@ std::string selected_profile(const Settings& settings) {
 std::string expand_path(std::string_view path, const Environment& environment) {
   std::string out;
   StringRef rest(path);
-  if (rest.startswith("~/")) {
+  if (path.starts_with("~/")) {
     out = environment.get("HOME");
     rest = rest.drop_front();
   }

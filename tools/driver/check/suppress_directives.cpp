@@ -75,7 +75,7 @@ std::string_view skip_characters(std::string_view text, std::string_view charact
 std::string_view directive_start(std::string_view body) { return skip_characters(body, " \t\r\n#/*"); }
 
 bool starts_with_program_name(std::string_view body) {
-  return llvm::StringRef(directive_start(body)).startswith_insensitive(kDirectivePrefix);
+  return llvm::StringRef(directive_start(body).substr(0, kDirectivePrefix.size())).equals_insensitive(kDirectivePrefix);
 }
 
 class DirectiveReader {

@@ -26,7 +26,7 @@ size_t end_of_header(std::string_view text) {
 // JSON cannot hold such a line, because a string has no raw line break.
 size_t find_length_line(llvm::StringRef text, size_t from) {
   for (size_t at = text.find(kLengthField, from); at != kNowhere; at = text.find(kLengthField, at + 1))
-    if (text.substr(at + kLengthField.size()).ltrim(" 0123456789").startswith("\r\n")) return at;
+    if (text.substr(at + kLengthField.size()).ltrim(" 0123456789").take_front(2) == "\r\n") return at;
   return kNowhere;
 }
 

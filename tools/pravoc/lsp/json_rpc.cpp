@@ -18,7 +18,7 @@ constexpr size_t kEscapeBytes = 6;
 // Whether the text starts with the escape of a code unit in [first, first + 0x400).
 bool starts_with_surrogate(llvm::StringRef text, unsigned first) {
   unsigned unit = 0;
-  return text.size() >= kEscapeBytes && text.startswith("\\u") && !text.substr(2, 4).getAsInteger(16, unit) &&
+  return text.size() >= kEscapeBytes && text.take_front(2) == "\\u" && !text.substr(2, 4).getAsInteger(16, unit) &&
          unit >= first && unit < first + 0x400;
 }
 

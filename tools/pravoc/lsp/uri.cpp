@@ -14,7 +14,7 @@ std::optional<std::string> path_of_uri(std::string_view uri) {
   llvm::StringRef rest = uri;
   if (!rest.consume_front_insensitive("file:")) return std::nullopt;
   if (rest.consume_front("//")) rest.consume_front_insensitive("localhost");
-  if (!rest.startswith("/")) return std::nullopt;
+  if (rest.take_front() != "/") return std::nullopt;
   std::string decoded;
   for (size_t i = 0; i < rest.size(); ++i) {
     const bool escape =

@@ -28,7 +28,7 @@ std::string cue_code_block(std::string_view line) { return code_block(line, "cue
 std::string cue_marks_markdown(const std::vector<CueMark>& marks) {
   constexpr size_t kMaxSources = 5;
   std::vector<std::string> lines;
-  for (const CueMark& one : llvm::makeArrayRef(marks).take_front(kMaxSources))
+  for (const CueMark& one : llvm::ArrayRef<CueMark>(marks).take_front(kMaxSources))
     lines.push_back(fmt::format("**{}**: {}", one.mark == MarkSet::Ephemeral ? "ephemeral" : "sensitive", one.origin));
   if (marks.size() > kMaxSources) lines.push_back(fmt::format("and {} more sources", marks.size() - kMaxSources));
   return llvm::join(lines, "\n\n");

@@ -230,7 +230,7 @@ std::string cue_type_text(CueModel& model, cue::Vertex& place) {
   if (!vertex.is_list && cue_has_secret_labels(model, vertex)) return "{...}";
   constexpr size_t kMaxMembers = 6;
   std::vector<std::string> parts;
-  for (cue::Vertex* member : llvm::makeArrayRef(members).take_front(kMaxMembers)) {
+  for (cue::Vertex* member : llvm::ArrayRef<cue::Vertex*>(members).take_front(kMaxMembers)) {
     // A computed label is a value, which may be marked.
     const bool is_written = llvm::none_of(member->conjuncts, [](const cue::Conjunct& one) { return one.reads; });
     if (!vertex.is_list && !is_written) return "{...}";
