@@ -1,5 +1,6 @@
 #include "passes/check.h"
 
+#include <algorithm>
 #include <optional>
 #include <set>
 
@@ -9,9 +10,13 @@
 #include "passes/fold/conditions.h"
 #include "passes/fold/echoed_types.h"
 #include "passes/fold/fold.h"
+#include "passes/fold/misread_files.h"
 #include "passes/leaks/mark_check.h"
 #include "passes/lint/advise.h"
+#include "passes/lint/deprecations.h"
+#include "passes/lint/stored_secrets.h"
 #include "passes/lint/unused.h"
+#include "passes/order/statement.h"
 
 namespace pravo::passes {
 
@@ -67,7 +72,25 @@ CheckFacts check(const Program& program, const SourceManager& sources, Diagnosti
     const Diagnostic& d = values.all()[i];
     if (d.severity != Severity::Error || !refused.contains({d.range.file.index, d.range.begin})) diags.add(d);
   }
+  if (options.deprecations) report_deprecations(program, options.schemas, *options.deprecations, diags);
+  if (options.stored_secrets) report_stored_secrets(program, options.exact_schemas, diags);
+  if (options.decoded_files != nullptr) report_misread_files(program, *options.decoded_files, diags);
+  if (options.proof != nullptr) *options.proof = prove(program, facts->marks, options.schemas, diags);
   return std::move(*facts);
+}
+
+void check_moves(const Program& program, const Refactorings& refactorings, Diagnostics& diags) {
+  if (std::ranges::all_of(refactorings.modules, [](const auto& module) { return module.moved.empty(); })) return;
+  const StaticModules modules(program);
+  order_moves(find_moves(modules, refactorings), modules, diags);
+}
+
+void check_inputs(const Program& program, std::span<const NameId> assigned,
+                  const std::optional<std::vector<GivenValue>>& values, Diagnostics& diags) {
+  const std::set<NameId> names(assigned.begin(), assigned.end());
+  for (const VariableInfo& variable : program.body(ModuleId(0)).variables)
+    if (names.contains(variable.name)) report_deprecated_input(program, variable, diags);
+  if (values) report_refused_values(program, *values, diags);
 }
 
 std::string describe_marks(const Program& program, const CheckFacts& facts, ModuleId module, InstId inst) {

@@ -100,8 +100,10 @@ void refuse_unsupported(const StaticModules& modules, provider::Registry& provid
     for (const ResourceInfo& info : body.resources) need_provider(info.provider_address, info.range);
     for (const ModuleCallInfo& call : body.calls)
       if (!call.target.valid())
-        diags.emit(call.range, diag::NotSupportedYet,
-                   fmt::format("module `{}`, which is not installed,", program.text(call.name)));
+        diags
+            .emit(call.range, diag::NotSupportedYet,
+                  fmt::format("module `{}`, which is not installed,", program.text(call.name)))
+            .cause(DiagnosticCause::ModuleNotInstalled);
   }
 }
 

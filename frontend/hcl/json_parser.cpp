@@ -341,7 +341,8 @@ class JsonParser {
   void unexpected(std::string_view wanted) {
     if (p_ == end_) {
       // The brackets that are open report the end themselves.
-      if (depth_ == 0) errors_.emit(at(), at(), diag::UnexpectedToken, wanted, "the end of the file");
+      if (depth_ == 0)
+        errors_.emit(at(), at(), diag::UnexpectedToken, wanted, "the end of the file").subject(std::string(wanted));
       return;
     }
     size_t length = std::max<size_t>(decode_utf8(p_, end_).length, 1);
@@ -353,7 +354,8 @@ class JsonParser {
     if (*p_ == '"') found = "a string";
     if (*p_ == '\0') found = "a NUL byte";
     if (const auto fault = character_fault(text_, begin)) found = text_fault_name(*fault);
-    errors_.emit(begin, begin + static_cast<uint32_t>(length), diag::UnexpectedToken, wanted, found);
+    errors_.emit(begin, begin + static_cast<uint32_t>(length), diag::UnexpectedToken, wanted, found)
+        .subject(std::string(wanted));
     if (depth_ == 0) p_ = end_;  // one report is enough for what follows the value of the file
   }
 

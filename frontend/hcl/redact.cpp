@@ -65,6 +65,9 @@ constexpr std::array kFixedWordings = {
     FixedWording{diag::MissingNewline.kind, "expected a new line after the value",
                  "put each argument on its own line, without a comma"},
     FixedWording{diag::ExpectedExpression.kind, "expected a value", ""},
+    FixedWording{diag::MissingElse.kind, "expected `:` and the false result of the conditional", ""},
+    FixedWording{diag::ExpectedAttributeName.kind, "expected a name after `.`", ""},
+    FixedWording{diag::ExpansionNotLast.kind, "expected `)` after `...`", ""},
     FixedWording{diag::MissingSeparator.kind, "expected a comma between the elements", ""},
     FixedWording{diag::MissingValue.kind, "expected `=` and a value after the key", ""},
     FixedWording{diag::JsonTrailingComma.kind, "JSON does not allow a trailing comma", "remove the comma"},
@@ -95,10 +98,10 @@ Diagnostic redact_syntax_error(const Diagnostic& error, std::string_view text) {
   } else if (fixed != kFixedWordings.end()) {
     redacted.message = fixed->message;
     redacted.help = fixed->help;
-  } else if (const size_t found = error.message.find(", found ");
-             error.message.starts_with("expected ") && found != std::string::npos) {
+  } else if (error.kind == diag::UnexpectedToken.kind || error.kind == diag::InvalidFor.kind) {
     // What was expected comes from the grammar; only what was found comes from the text.
-    redacted.message = error.message.substr(0, found);
+    redacted.message = fmt::format("expected {}{}", error.subject,
+                                   error.kind == diag::InvalidFor.kind ? " in the `for` expression" : "");
   } else {
     redacted.message = "invalid syntax";
     redacted.help = "the source text is not shown, because it may contain a secret";

@@ -127,7 +127,9 @@ class Explainer {
   Diagnostics::Builder at_fault(Row row, const Args&... args) {
     return errors_.emit(begin(s_.at), end(s_.at), row, args...);
   }
-  Diagnostics::Builder unexpected(std::string_view wanted) { return at_fault(diag::UnexpectedToken, wanted, found()); }
+  Diagnostics::Builder unexpected(std::string_view wanted) {
+    return at_fault(diag::UnexpectedToken, wanted, found()).subject(std::string(wanted));
+  }
   template <class Builder>
   void note_start(Builder report, std::string_view what) {
     report.note(range(s_.start), std::string(what));
@@ -471,7 +473,7 @@ class Explainer {
         if (s_.found() == TokenKind::Ellipsis) help = "grouping with `...` is only valid when the result is an object";
         break;
     }
-    auto report = at_fault(diag::InvalidFor, wanted, found());
+    auto report = at_fault(diag::InvalidFor, wanted, found()).subject(std::string(wanted));
     if (!help.empty()) report.help(std::string(help));
   }
 

@@ -2,16 +2,36 @@
 
 #include <algorithm>
 #include <array>
+#include <bit>
 #include <utility>
 
 namespace pravo {
 
 namespace {
 
+using enum diag::Flag;
+
 constexpr DiagnosticRow kRows[] = {
-#define PRAVO_DIAG(Name, id, severity, format, help) {id, Severity::severity},
+#define PRAVO_DIAG(Name, id, severity, format, help, ...) {id, Severity::severity, __VA_ARGS__},
 #include "ir/diagnostics/diagnostics.def"
 };
+
+static_assert(std::ranges::none_of(kRows,
+                                   [](const DiagnosticRow& row) {
+                                     return row.has(kLint) && row.severity == Severity::Error;
+                                   }),
+              "an error is never lint");
+
+constexpr bool states_locality(const DiagnosticRow& row) {
+  const unsigned locality = row.flags & (kLocal | kUnused | kSecretFlow | kWholeRoot);
+  return row.severity == Severity::Error || std::has_single_bit(locality);
+}
+
+#define PRAVO_DIAG(Name, id, severity, format, help, ...)               \
+  static_assert(states_locality({id, Severity::severity, __VA_ARGS__}), \
+                id ": a warning of a pass must state its locality");
+#include "ir/diagnostics/passes.def"
+#undef PRAVO_DIAG
 
 }  // namespace
 
@@ -47,6 +67,16 @@ void Diagnostics::sort(const SourceManager& sources) {
     return a.kind == b.kind && a.range == b.range && a.message == b.message && a.address == b.address;
   };
   list_.erase(std::unique(list_.begin(), list_.end(), same), list_.end());
+  recount();
+}
+
+void Diagnostics::set_severity(Severity severity, const std::function<bool(const Diagnostic&)>& selects) {
+  for (Diagnostic& d : list_)
+    if (!selects || selects(d)) d.severity = severity;
+  recount();
+}
+
+void Diagnostics::recount() {
   errors_ = static_cast<size_t>(
       std::count_if(list_.begin(), list_.end(), [](const auto& d) { return d.severity == Severity::Error; }));
   warnings_ = static_cast<size_t>(

@@ -3,6 +3,7 @@
 #pragma once
 
 #include <cstdint>
+#include <functional>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -16,10 +17,44 @@ namespace pravo {
 
 enum class Severity : uint8_t { Error, Warning, Note };
 
+namespace diag {
+
+// The optional properties of a row, joined with `|`.
+enum Flag : uint16_t {
+  kLint = 1U << 0U,              // a run is the same whether or not it is fixed, so only `check` and `validate` show it
+  kPlanOnly = 1U << 1U,          // a warning in `check` and `validate`, and an error in commands that plan
+  kFailsPlan = 1U << 2U,         // a warning that predicts an error of the plan, and so cannot be suppressed
+  kWarningInCheck = 1U << 3U,    // an error that `check` always reports as a warning, which can be suppressed
+  kSometimesWarning = 1U << 4U,  // an error that is a warning in some places; only there can it be suppressed
+  kSecrets = 1U << 5U,           // about secrets: reports list it before other warnings
+  kEphemeralLeak = 1U << 6U,     // `validate` confirms these two by evaluation; `plan` always refuses the first
+  kSensitiveLeak = 1U << 7U,
+  kAdvice = 1U << 8U,  // reported only if loading and lowering found no error
+
+  // Locality: what the editor must check again after an edit. A warning of a pass states exactly one.
+  kLocal = 1U << 9U,        // its block and what that refers to
+  kUnused = 1U << 10U,      // every reference to its declaration
+  kSecretFlow = 1U << 11U,  // every block that a secret reaches
+  kWholeRoot = 1U << 12U,   // anything: while it is reported, every edit gets a full check
+
+  // Without either, a fix is only offered in the editor.
+  kSafeFix = 1U << 13U,  // `check -fix` applies it
+  kFixById = 1U << 14U,  // it changes behaviour, so `check -fix` applies it only if its id is given
+};
+
+constexpr Flag operator|(Flag a, Flag b) { return static_cast<Flag>(unsigned{a} | unsigned{b}); }
+
+}  // namespace diag
+
 // What a row says of every diagnostic of its kind.
 struct DiagnosticRow {
   std::string_view id;  // stable ("ephemeral-in-resource")
   Severity severity;
+  diag::Flag flags{};
+  std::string_view fix_caveat{};  // what a kFixById fix changes; empty if the description of each fix says so
+
+  // Whether it has any of them.
+  constexpr bool has(diag::Flag any) const { return (flags & any) != 0; }
 };
 
 // A row of the table, by its address: each layer has rows of its own (ir/diagnostics/LAYER.h), and this header
@@ -28,6 +63,7 @@ class DiagnosticKind {
  public:
   constexpr explicit DiagnosticKind(const DiagnosticRow* row) : row_(row) {}
   constexpr const DiagnosticRow& row() const { return *row_; }
+  constexpr bool has(diag::Flag any) const { return row_->has(any); }
   friend constexpr bool operator==(DiagnosticKind a, DiagnosticKind b) { return a.row_ == b.row_; }
   friend constexpr bool operator<(DiagnosticKind a, DiagnosticKind b) { return a.row_->id < b.row_->id; }
 
@@ -36,17 +72,19 @@ class DiagnosticKind {
 };
 
 // One compile-time object per row, so that emit() can check its arguments against the format.
-#define PRAVO_DIAG_ROW(Name, id, severity, text, helptext)        \
-  struct Name##Row {                                              \
-    static constexpr DiagnosticRow row{id, Severity::severity};   \
-    static constexpr DiagnosticKind kind{&row};                   \
-    static constexpr std::string_view format() { return text; }   \
-    static constexpr std::string_view help() { return helptext; } \
-  };                                                              \
+#define PRAVO_DIAG_ROW(Name, id, severity, text, helptext, ...)              \
+  struct Name##Row {                                                         \
+    static constexpr DiagnosticRow row{id, Severity::severity, __VA_ARGS__}; \
+    static constexpr DiagnosticKind kind{&row};                              \
+    static constexpr std::string_view format() { return text; }              \
+    static constexpr std::string_view help() { return helptext; }            \
+  };                                                                         \
   inline constexpr Name##Row Name{};
 
 inline std::string_view diagnostic_id(DiagnosticKind kind) { return kind.row().id; }
 inline Severity diagnostic_severity(DiagnosticKind kind) { return kind.row().severity; }
+inline bool is_lint(DiagnosticKind kind) { return kind.has(diag::kLint); }
+inline bool is_refused_by_plan(DiagnosticKind kind) { return kind.has(diag::kPlanOnly); }
 
 // The row with this id, or none.
 const DiagnosticRow* find_diagnostic(std::string_view id);
@@ -70,11 +108,21 @@ struct FixEdit {
   std::string description;
 };
 
+// Distinguishes conditions that were released under one id.
+enum class DiagnosticCause : uint8_t {
+  Unspecified,
+  Postcondition,           // of condition-failed
+  ModuleNotInstalled,      // of not-supported-yet
+  InconsistentAfterApply,  // of provider-error
+};
+
+// Code never parses `message` or `help`: what it needs has a field.
 struct Diagnostic {
   Diagnostic(DiagnosticKind k, SourceRange r) : kind(k), severity(k.row().severity), range(r) {}
 
   DiagnosticKind kind;
   Severity severity;
+  DiagnosticCause cause = DiagnosticCause::Unspecified;
   SourceRange range;
   std::string message;  // one observed fact, lower case, no final period
   std::string help;     // what to do; may be empty
@@ -83,6 +131,8 @@ struct Diagnostic {
   std::vector<TraceStep> trace;
   std::vector<FixEdit> fixes;
   std::string deprecation_origin;  // of a deprecated value: its address ("module.m.old")
+  std::string subject;             // the part of the message that code needs on its own, if the row's comment names one
+  std::string fix_obstacle;        // why it has no fix, although others of its kind have
 };
 
 // Collects the diagnostics of a run. Not thread safe: give each thread its own and append().
@@ -102,6 +152,14 @@ class Diagnostics {
     }
     Builder& address(std::string text) {
       d_->address = std::move(text);
+      return *this;
+    }
+    Builder& subject(std::string text) {
+      d_->subject = std::move(text);
+      return *this;
+    }
+    Builder& cause(DiagnosticCause cause) {
+      d_->cause = cause;
       return *this;
     }
     Builder& step(SourceRange range, std::string message) {
@@ -136,6 +194,8 @@ class Diagnostics {
 
   Builder add(Diagnostic d);
   void append(Diagnostics&& other);
+  // Of the diagnostics that `selects` accepts, or of all.
+  void set_severity(Severity severity, const std::function<bool(const Diagnostic&)>& selects = nullptr);
 
   bool has_errors() const { return errors_ > 0; }
   size_t error_count() const { return errors_; }
@@ -147,6 +207,8 @@ class Diagnostics {
   void sort(const SourceManager& sources);
 
  private:
+  void recount();
+
   std::vector<Diagnostic> list_;
   size_t errors_ = 0;
   size_t warnings_ = 0;

@@ -2,6 +2,8 @@
 
 #include <doctest/doctest.h>
 
+#include "ir/diagnostics/passes.h"
+
 using namespace pravo;
 
 TEST_CASE("the closest name is near for its length, with swapped letters as one edit") {
@@ -21,4 +23,28 @@ TEST_CASE("the closest name is near for its length, with swapped letters as one 
   CHECK(closest_name("name", {"eman", "nickname"}) == "");
   CHECK(closest_name("", {"", "a"}) == "");
   CHECK(closest_name("abcdefgh", {"badcfehg"}) == "");
+}
+
+TEST_CASE("a change of severity is counted") {
+  Diagnostics diags;
+  diags.emit({}, diag::UnusedLocal, "a");
+  diags.emit({}, diag::MissingFile, "b");
+  diags.set_severity(Severity::Warning, [](const Diagnostic& d) { return d.kind.has(diag::kWarningInCheck); });
+  CHECK(!diags.has_errors());
+  CHECK(diags.warning_count() == 2);
+  diags.set_severity(Severity::Error, [](const Diagnostic& d) { return is_lint(d.kind); });
+  CHECK(diags.all()[0].severity == Severity::Error);
+  CHECK(diags.all()[1].severity == Severity::Warning);
+  diags.set_severity(Severity::Error);
+  CHECK(diags.error_count() == 2);
+  CHECK(diags.warning_count() == 0);
+}
+
+TEST_CASE("a row found by its id has its flags") {
+  const DiagnosticRow* row = find_diagnostic("could-be-ephemeral");
+  REQUIRE(row != nullptr);
+  CHECK(row->flags == diag::CouldBeEphemeral.row.flags);
+  CHECK(row->has(diag::kFixById));
+  CHECK(!row->has(diag::kSafeFix | diag::kPlanOnly));
+  CHECK(!row->fix_caveat.empty());
 }

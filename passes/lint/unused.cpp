@@ -64,24 +64,23 @@ void report_unused(const Program& program, Diagnostics& diags) {
     std::vector<uint32_t> uses = count_uses(body);
     for (const VariableInfo& variable : body.variables) {
       uint32_t count = uses[variable.inst.index];
-      if (count == 0) {
-        diags.emit(variable.range, diag::UnusedVariable, program.text(variable.name));
-      } else if (!variable.validations.empty() && count == uses_in_validations(body, variable)) {
-        diags.emit(variable.range, diag::UnusedVariable, program.text(variable.name))
-            .note(body.range(variable.validations[0]), "only its own validation refers to it");
-      }
+      if (count > 0 && (variable.validations.empty() || count != uses_in_validations(body, variable))) continue;
+      const std::string_view name = program.text(variable.name);
+      auto report = diags.emit(variable.range, diag::UnusedVariable, name).subject(fmt::format("var.{}", name));
+      if (count > 0) report.note(body.range(variable.validations[0]), "only its own validation refers to it");
     }
     for (uint32_t i = 0; i < body.insts.size(); ++i) {
       const Inst& inst = body.inst(InstId(i));
-      if (inst.kind == OpKind::Local && uses[i] == 0 && !may_guard_plan(program, body, InstId(i)))
-        diags.emit(body.range(InstId(i)), diag::UnusedLocal, program.text(NameId(inst.payload)));
+      if (inst.kind != OpKind::Local || uses[i] > 0 || may_guard_plan(program, body, InstId(i))) continue;
+      const std::string_view name = program.text(NameId(inst.payload));
+      diags.emit(body.range(InstId(i)), diag::UnusedLocal, name).subject(fmt::format("local.{}", name));
     }
     for (const ResourceInfo& info : body.resources) {
       // One with conditions, or in a check, is there to be looked at.
       if (info.mode != ResourceMode::Data || info.in_check || !info.conditions.empty()) continue;
       if (is_used(uses, info)) continue;
       std::string address = resource_address(program, info);
-      diags.emit(info.range, diag::UnusedData, address).address(address);
+      diags.emit(info.range, diag::UnusedData, address).address(address).subject(address);
     }
   }
 }

@@ -9,13 +9,19 @@ namespace pravo::runtime {
 namespace {
 
 // A fault of the provider itself: what it returned cannot be right.
-void provider_fault(provider::Messages& messages, std::string_view when, const std::vector<std::string>& faults) {
+void provider_fault(provider::Messages& messages, std::string_view when, const std::vector<std::string>& faults,
+                    DiagnosticCause cause = DiagnosticCause::Unspecified) {
   for (const std::string& fault : faults) {
     provider::Message message;
     message.summary = fmt::format("the provider returned an invalid result {}", when);
     message.detail = fmt::format("{}; this is a bug in the provider", fault);
+    message.cause = cause;
     messages.push_back(std::move(message));
   }
+}
+
+void report_inconsistent_result(provider::Messages& messages, const std::vector<std::string>& errors) {
+  provider_fault(messages, "after apply", errors, DiagnosticCause::InconsistentAfterApply);
 }
 
 void append(provider::Messages& to, provider::Messages from) {
@@ -479,7 +485,7 @@ ApplyOutput apply_object(provider::Provider& provider, const ApplyInput& input) 
   out.private_data = std::move(response.private_data);
   if (!response.state) {
     if (!out.failed) {
-      provider_fault(out.messages, "after apply", {"the new state is missing"});
+      report_inconsistent_result(out.messages, {"the new state is missing"});
       out.failed = true;
     }
     return out;
@@ -489,7 +495,7 @@ ApplyOutput apply_object(provider::Provider& provider, const ApplyInput& input) 
   if (out.failed && state.is_null()) return out;
   std::vector<std::string> faults = shape_faults(schema, state);
   if (!faults.empty()) {
-    provider_fault(out.messages, "after apply", faults);
+    report_inconsistent_result(out.messages, faults);
     out.failed = true;
     // Of an object of another type nothing can be recorded; one that keeps what is write-only is there.
     if (!conforms(state.type(), schema.type)) {
@@ -503,12 +509,12 @@ ApplyOutput apply_object(provider::Provider& provider, const ApplyInput& input) 
     out.failed = true;
     state = state.unknown_as_null();
   } else if (!out.failed && state.is_null()) {
-    provider_fault(out.messages, "after apply", {"the new state is null, but the object should exist"});
+    report_inconsistent_result(out.messages, {"the new state is null, but the object should exist"});
     out.failed = true;
     return out;
   } else if (!out.failed && !response.legacy_type_system) {
     faults = compatibility_faults(schema, planned.planned, state);
-    provider_fault(out.messages, "after apply", faults);
+    report_inconsistent_result(out.messages, faults);
     out.failed = !faults.empty();
   }
   take_applied_identity(provider, input, response.identity, out);

@@ -32,6 +32,7 @@ struct Message {
   bool last_words = false;
   bool own_summary = false;  // the summary is about the provider, in words of ours: nothing in it is secret
   bool timed_out = false;    // the call was cancelled after the `timeout` of its request
+  DiagnosticCause cause = DiagnosticCause::Unspecified;
 };
 using Messages = std::vector<Message>;
 

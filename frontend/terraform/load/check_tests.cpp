@@ -277,11 +277,10 @@ bool require_override_targets(const Configuration& tested, const TestFile& file,
   OverrideCheck overrides(tested, sources, names, missing);
   overrides.check(file.overrides, {&tested});
   overrides.check(run.overrides, {&tested});
-  for (Diagnostic diagnostic : missing.all()) {
-    diagnostic.severity = Severity::Error;
-    diags.add(std::move(diagnostic));
-  }
-  return missing.empty();
+  if (missing.empty()) return true;
+  missing.set_severity(Severity::Error);
+  diags.append(std::move(missing));
+  return false;
 }
 
 void check_tests(const Configuration& configuration, const SourceManager& sources, const Names& names,

@@ -217,6 +217,12 @@ class Loader {
     return index;
   }
 
+  void report_not_installed(SourceRange range, NameId name, std::string_view source, std::string_view why) {
+    diags_.emit(range, diag::ModuleNotInstalled, names_.text(name), source, why)
+        .subject(fmt::format("module `{}` {}", names_.text(name), why))
+        .help(kHowToFetch);
+  }
+
   // The module as `init` has put it; null, after a warning, where it has not, or where the call says something else
   // now.
   const InstalledModule* find_installed(const std::string& path, const Name& name, const std::string& source,
@@ -226,7 +232,7 @@ class Loader {
                           ? "is not installed"
                           : why_outdated(*installed, with_registry_host(source, options_.dialect.dialect), version);
     if (why.empty()) return installed;
-    diags_.emit(range, diag::ModuleNotInstalled, names_.text(name.id), source, why).help(kHowToFetch);
+    report_not_installed(range, name.id, source, why);
     return nullptr;
   }
 
@@ -257,10 +263,7 @@ class Loader {
       if (kind == ModuleSource::Kind::Local)
         diags_.emit(call.source_range, diag::ModuleDirectoryMissing, directory, system_error(errno));
       else
-        diags_
-            .emit(call.source_range, diag::ModuleNotInstalled, names_.text(call.name.id), call.source,
-                  "is not installed")
-            .help(kHowToFetch);
+        report_not_installed(call.source_range, call.name.id, call.source, "is not installed");
       return;
     }
     call.status = ModuleStatus::Loaded;

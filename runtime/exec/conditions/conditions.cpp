@@ -193,6 +193,7 @@ void Conditions::report_false(const Subject& subject, InstId condition, Conditio
   }
   Diagnostic diagnostic =
       make_diagnostic(range, address, diag::ConditionFailed, condition_kind_text(kind), address, message);
+  if (kind == ConditionKind::Postcondition) diagnostic.cause = DiagnosticCause::Postcondition;
   if (advisory_) diagnostic.severity = Severity::Warning;
   auto builder = diags_.add(std::move(diagnostic));
   for (std::string& value :

@@ -60,7 +60,7 @@ bool report_messages(const Asked& asked, const provider::Messages& messages,
     if (!asked.what.empty() && message.severity == Severity::Error) text = fmt::format("{}: {}", asked.what, text);
     if (message.severity == Severity::Error && !as_warnings) {
       errors = true;
-      diags.emit(range, diag::ProviderError, text, detail).address(asked.address);
+      diags.emit(range, diag::ProviderError, text, detail).address(asked.address).cause(message.cause);
     } else {
       diags.emit(range, diag::ProviderWarning, text, detail).address(asked.address);
       errors |= message.severity == Severity::Error;

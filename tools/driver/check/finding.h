@@ -73,6 +73,7 @@ struct Finding {
   std::string help;
   std::string address;
   std::string deprecation_origin;
+  std::string fix_obstacle;
   std::vector<FindingRemark> notes;
   std::vector<FindingRemark> trace;
   std::vector<FindingEdit> fixes;  // applied together

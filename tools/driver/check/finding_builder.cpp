@@ -76,6 +76,7 @@ Finding FindingBuilder::make(const Diagnostic& diagnostic, Excerpts excerpts) {
   out.help = std::move(masked.help);
   out.address = std::move(masked.address);
   out.deprecation_origin = std::move(masked.deprecation_origin);
+  out.fix_obstacle = std::move(masked.fix_obstacle);
   for (DiagnosticNote& note : masked.notes) out.notes.push_back({locate(note.range), std::move(note.message)});
   for (TraceStep& step : masked.trace) out.trace.push_back({locate(step.range), std::move(step.message)});
   if (fix_deletes_comment(sources_, masked)) masked.fixes.clear();

@@ -1,7 +1,6 @@
 #include "tools/driver/check/fixes.h"
 
 #include <algorithm>
-#include <array>
 #include <map>
 #include <memory>
 #include <set>
@@ -18,21 +17,6 @@
 namespace pravo::driver {
 
 namespace {
-
-// docs/guide/fixing.md says why each other fix is not safe.
-constexpr std::array kSafeFixes = {diag::QuotedReference.kind, diag::UnusedLocal.kind, diag::InvalidType.kind,
-                                   diag::IgnoreChangesWildcard.kind, diag::DependsOnAttribute.kind};
-
-struct FixCaveat {
-  std::string_view id;
-  std::string_view text;
-};
-
-constexpr std::array kFixCaveats = {
-    FixCaveat{"secret-in-state", ""},  // each migration has its own
-    FixCaveat{"could-be-ephemeral", "A saved plan no longer holds the variable, so `apply` needs its value again."},
-    FixCaveat{"sensitive-in-output", "The output is hidden in plans and in the listing of `output`."},
-};
 
 using RangeStart = std::pair<FileId, uint32_t>;
 using MigrationsByFinding = std::map<RangeStart, std::shared_ptr<const SecretMigration>>;
@@ -77,19 +61,11 @@ bool drops_comment(std::string_view text, std::string_view replacement) {
   return false;
 }
 
-const FixCaveat* find_caveat(DiagnosticKind kind) {
-  for (const FixCaveat& caveat : kFixCaveats)
-    if (caveat.id == diagnostic_id(kind)) return &caveat;
-  return nullptr;
-}
-
 }  // namespace
 
 FixSafety fix_safety(DiagnosticKind kind) {
-  // By id, since find_diagnostic() returns a copy of the row.
-  for (const DiagnosticKind safe : kSafeFixes)
-    if (diagnostic_id(safe) == diagnostic_id(kind)) return FixSafety::Safe;
-  return find_caveat(kind) == nullptr ? FixSafety::Suggestion : FixSafety::ById;
+  if (kind.has(diag::kSafeFix)) return FixSafety::Safe;
+  return kind.has(diag::kFixById) ? FixSafety::ById : FixSafety::Suggestion;
 }
 
 std::string_view fix_summary(const FindingEdit& edit) {
@@ -97,9 +73,9 @@ std::string_view fix_summary(const FindingEdit& edit) {
 }
 
 std::vector<std::string_view> fix_caveats(const Finding& finding) {
-  const FixCaveat* caveat = find_caveat(finding.kind);
-  if (caveat == nullptr || finding.fixes.empty()) return {};
-  if (!caveat->text.empty()) return {caveat->text};
+  const DiagnosticRow& row = finding.kind.row();
+  if (!row.has(diag::kFixById) || finding.fixes.empty()) return {};
+  if (!row.fix_caveat.empty()) return {row.fix_caveat};
   const std::string_view lines = finding.fixes.front().description;
   std::vector<std::string_view> out;
   for (size_t at = lines.find('\n'); at != std::string_view::npos;) {
@@ -138,8 +114,7 @@ void attach_fixes(Compilation& compilation, FixDetail detail) {
       diagnostic.fixes.clear();
       obstacle = "the edit would delete a comment";
     }
-    if (detail == FixDetail::Explained && !obstacle.empty())
-      diagnostic.notes.push_back({{}, std::string(kNotFixed) + obstacle});
+    if (detail == FixDetail::Explained) diagnostic.fix_obstacle = std::move(obstacle);
     for (FixEdit& fix : diagnostic.fixes) adopt_line_ending(compilation.sources, fix);
     fixed.add(std::move(diagnostic));
   }

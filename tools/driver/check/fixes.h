@@ -33,10 +33,8 @@ bool fix_deletes_comment(const SourceManager& sources, const Diagnostic& diagnos
 enum class FixDetail : uint8_t {
   None,  // only the fixes that cost nothing, which the diagnostics have anyway
   Edits,
-  Explained,  // a finding that is left without its fix gets the reason as its last note, after kNotFixed
+  Explained,  // a finding that is left without its fix gets the reason in `fix_obstacle`
 };
-
-inline constexpr std::string_view kNotFixed = "not fixed: ";
 
 // Adds the fixes that need both the syntax and the analysis to the diagnostics of a finished compilation. Call it
 // after suppression. It does not need `keep_syntax`. The edits of one diagnostic can span files, and several

@@ -48,10 +48,7 @@ void merge_uninstalled_modules(Compilation& compilation) {
     merged.message += fmt::format("; the same holds for {} more", calls.size() - 1);
     merged.help = "run `pravoc init` to install them";
   }
-  for (size_t i = 1; i < calls.size(); ++i) {
-    const std::string& message = calls[i]->message;
-    merged.notes.push_back({calls[i]->range, message.substr(0, message.rfind(", so "))});
-  }
+  for (size_t i = 1; i < calls.size(); ++i) merged.notes.push_back({calls[i]->range, calls[i]->subject});
   others.add(std::move(merged));
   compilation.diags = std::move(others);
 }

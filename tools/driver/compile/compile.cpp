@@ -9,12 +9,6 @@
 #include "ir/diagnostics/dialect.h"
 #include "ir/diagnostics/load.h"
 #include "ir/diagnostics/passes.h"
-#include "ir/diagnostics/plan_only.h"
-#include "passes/fold/conditions.h"
-#include "passes/fold/misread_files.h"
-#include "passes/lint/deprecations.h"
-#include "passes/lint/stored_secrets.h"
-#include "passes/order/statement.h"
 #include "runtime/run.h"
 #include "tools/driver/compile/assumed_schemas.h"
 #include "tools/driver/compile/choose_dialect.h"
@@ -67,29 +61,12 @@ std::unique_ptr<frontend::Configuration> load_directory(CompileOptions& options,
   return empty_specification(c.names);
 }
 
-// `moved` blocks that contradict each other.
-void check_moves(const Program& program, const Refactorings& refactorings, Diagnostics& diags) {
-  const std::vector<ModuleRefactorings>& all = refactorings.modules;
-  if (std::all_of(all.begin(), all.end(), [](const auto& module) { return module.moved.empty(); })) return;
-  passes::StaticModules modules(program);
-  passes::order_moves(passes::find_moves(modules, refactorings), modules, diags);
-}
-
 // How grave some faults are depends on what the command is about to do.
 void judge(Diagnostics& diags, const CompileOptions& options) {
-  auto severity = [&](const Diagnostic& d) {
-    if (is_refused_by_plan(d.kind)) return options.planning ? Severity::Error : Severity::Warning;
-    if (d.kind == diag::MissingFile.kind && options.files_may_come) return Severity::Warning;
-    return d.severity;
-  };
-  if (std::all_of(diags.all().begin(), diags.all().end(), [&](const auto& d) { return severity(d) == d.severity; }))
-    return;
-  Diagnostics judged;
-  for (Diagnostic d : diags.all()) {
-    d.severity = severity(d);
-    judged.add(std::move(d));
-  }
-  diags = std::move(judged);
+  diags.set_severity(options.planning ? Severity::Error : Severity::Warning,
+                     [](const Diagnostic& d) { return is_refused_by_plan(d.kind); });
+  if (options.files_may_come)
+    diags.set_severity(Severity::Warning, [](const Diagnostic& d) { return d.kind.has(diag::kWarningInCheck); });
 }
 
 void drop_repetitions(Diagnostics& diags) {
@@ -104,17 +81,15 @@ void drop_repetitions(Diagnostics& diags) {
   diags = std::move(unique);
 }
 
-// Whether the validations of variables take the values that they get.
-void judge_values(Compilation& compilation) {
-  std::vector<passes::GivenValue> given;
-  for (const auto& [name, input] : compilation.inputs) given.push_back({name, input.value, input.range});
-  passes::report_refused_values(*compilation.program, given, compilation.diags);
-}
-
-void report_deprecated_inputs(Compilation& c) {
-  for (const VariableInfo& variable : c.program->body(ModuleId(0)).variables)
-    if (const auto input = c.inputs.find(variable.name); input != c.inputs.end() && !input->second.given.is_null())
-      passes::report_deprecated_input(*c.program, variable, c.diags);
+void check_inputs(Compilation& c, const CompileOptions& options) {
+  std::vector<NameId> assigned;
+  std::optional<std::vector<passes::GivenValue>> values;
+  if (options.judge_values) values.emplace();
+  for (const auto& [name, input] : c.inputs) {
+    if (options.deprecations != DeprecationScope::None && !input.given.is_null()) assigned.push_back(name);
+    if (values) values->push_back({name, input.value, input.range});
+  }
+  passes::check_inputs(*c.program, assigned, values, c.diags);
 }
 
 void run_passes(Compilation& c, const CompileOptions& options, bool runs_next) {
@@ -127,12 +102,13 @@ void run_passes(Compilation& c, const CompileOptions& options, bool runs_next) {
   checks.runs_next = runs_next;
   checks.leaks = options.specification_leaks || !c.is_specification();
   if (options.read_files) checks.files = &files;
+  checks.deprecations = options.deprecations;
+  checks.stored_secrets = !runs_next;
+  checks.exact_schemas = options.schemas;
+  if (options.read_files || options.planning) checks.decoded_files = &files;
+  if (options.prove) checks.proof = &c.proof;
   c.facts.emplace(passes::check(*c.program, c.sources, c.diags, checks));
   drop_unused_of_skipped_blocks(c.sources, c.diags);
-  passes::report_deprecations(*c.program, checks.schemas, options.deprecations, c.diags);
-  if (!runs_next) passes::report_stored_secrets(*c.program, options.schemas, c.diags);
-  if (options.read_files || options.planning) passes::report_misread_files(*c.program, files, c.diags);
-  if (options.prove) c.proof.emplace(passes::prove(*c.program, c.facts->marks, checks.schemas, c.diags));
 }
 
 // The modules that tests run, each as the root that it is there. What they share with the configuration is reported
@@ -179,14 +155,15 @@ void compile_loaded(Compilation& c, const CompileOptions& options) {
   }
   const bool runs_next = options.planning || options.lenient;
   c.program.emplace(c.configuration->lower({options.schemas, &c.refactorings, runs_next}, c.diags));
+  for (const Diagnostic& d : c.diags.all())
+    if (d.severity == Severity::Error) c.early_errors.push_back(d);
   c.refactorings.modules.resize(c.program->bodies.size());  // a language may have none
   if (!options.keep_syntax) c.configuration->release_syntax();
   if (options.run_passes) run_passes(c, options, runs_next);
-  check_moves(*c.program, c.refactorings, c.diags);
+  passes::check_moves(*c.program, c.refactorings, c.diags);
   judge(c.diags, options);
   read_variables();
-  if (options.run_passes && options.deprecations != DeprecationScope::None) report_deprecated_inputs(c);
-  if (options.run_passes && options.judge_values) judge_values(c);
+  if (options.run_passes) check_inputs(c, options);
   if (c.configuration->has_test_modules()) check_test_modules(c, options);
   drop_follow_ups(c.diags, c.sources);
   if (c.is_specification()) use_specification_help(c.diags);

@@ -15,7 +15,6 @@
 #include "ir/program/program.h"
 #include "ir/program/refactoring.h"
 #include "passes/check.h"
-#include "passes/leaks/prove.h"
 #include "tools/driver/compile/language.h"
 
 namespace pravo::runtime {
@@ -68,6 +67,7 @@ struct Compilation {
   std::optional<passes::Proof> proof;
   SchemaSource* schemas = nullptr;  // that it was compiled with
   Diagnostics diags;
+  std::vector<Diagnostic> early_errors;      // of loading and lowering, before any was relaxed or suppressed
   std::string prefix;                        // what file names get in front when shown
   Refactorings refactorings;                 // what blocks say beside the program
   load::BackendArguments backend_arguments;  // of `init -backend-config`

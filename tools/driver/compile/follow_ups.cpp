@@ -92,7 +92,7 @@ std::vector<Diagnostic> join_repetitions(const Diagnostics& diags) {
 
 bool is_syntax_error(DiagnosticKind kind) {
   static constexpr DiagnosticKind kKinds[] = {
-#define PRAVO_DIAG(Name, id, severity, text, help) diag::Name.kind,
+#define PRAVO_DIAG(Name, ...) diag::Name.kind,
 #include "ir/diagnostics/syntax.def"
 #undef PRAVO_DIAG
   };
@@ -117,12 +117,7 @@ void drop_follow_ups(Diagnostics& diags, const SourceManager& sources) {
 }
 
 void require_installed_modules(Diagnostics& diags) {
-  Diagnostics judged;
-  for (Diagnostic d : diags.all()) {
-    if (d.kind == diag::ModuleNotInstalled.kind) d.severity = Severity::Error;
-    judged.add(std::move(d));
-  }
-  diags = std::move(judged);
+  diags.set_severity(Severity::Error, [](const Diagnostic& d) { return d.kind == diag::ModuleNotInstalled.kind; });
 }
 
 void drop_missing_configuration(Diagnostics& diags) {

@@ -81,6 +81,7 @@ Diagnostic SecretText::shown(Diagnostic d) {
   if (std::ranges::any_of(secrets(file), holds_range)) hide_text(sources_.text(d.range), d.message);
   hide(file, d.message);
   hide(file, d.help);
+  hide(file, d.fix_obstacle);
   for (DiagnosticNote& note : d.notes) hide(file, note.message);
   for (TraceStep& step : d.trace) hide(file, step.message);
   for (FixEdit& fix : d.fixes) hide(file, fix.description);

@@ -8,7 +8,6 @@
 #include "frontend/hcl/parse.h"
 #include "frontend/terraform/edit/parsed_files.h"
 #include "ir/diagnostics/load.h"
-#include "ir/diagnostics/passes.h"
 
 namespace pravo::driver {
 
@@ -26,15 +25,6 @@ SourceRange block_with_header(const hcl::SyntaxTree& tree, SourceRange header) {
     if (tree.kind(node) == hcl::NodeKind::Block || tree.kind(node) == hcl::NodeKind::ObjectItem)
       found = tree.range(node);
   return found;
-}
-
-// As an expression writes it; empty if the diagnostic is about something else.
-std::string unused_address(const Diagnostic& diagnostic) {
-  if (diagnostic.kind == diag::UnusedData.kind) return diagnostic.address;
-  const bool is_local = diagnostic.kind == diag::UnusedLocal.kind;
-  if (!is_local && diagnostic.kind != diag::UnusedVariable.kind) return {};
-  const size_t name = diagnostic.message.find('`') + 1;
-  return (is_local ? "local." : "var.") + diagnostic.message.substr(name, diagnostic.message.rfind('`') - name);
 }
 
 }  // namespace
@@ -56,8 +46,8 @@ void drop_unused_of_skipped_blocks(const SourceManager& sources, Diagnostics& di
   if (skipped.empty()) return;
   Diagnostics kept;
   for (const Diagnostic& diagnostic : diags.all()) {
-    const std::string address = unused_address(diagnostic);
-    if (address.empty() || !edit::has_word(skipped[module_directory_of(sources, diagnostic.range.file)], address))
+    if (!diagnostic.kind.has(diag::kUnused) ||
+        !edit::has_word(skipped[module_directory_of(sources, diagnostic.range.file)], diagnostic.subject))
       kept.add(diagnostic);
   }
   diags = std::move(kept);

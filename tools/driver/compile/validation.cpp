@@ -4,9 +4,7 @@
 #include <map>
 #include <vector>
 
-#include "ir/diagnostics/actions.h"
 #include "ir/diagnostics/lower.h"
-#include "ir/diagnostics/passes.h"
 #include "runtime/validate.h"
 #include "tools/driver/compile/source_files.h"
 
@@ -14,29 +12,16 @@ namespace pravo::driver {
 
 namespace {
 
-// `plan` refuses these whatever the values are.
-constexpr DiagnosticKind kEphemeralLeaks[] = {
-    diag::EphemeralInResource.kind,     diag::EphemeralInData.kind,        diag::EphemeralInAction.kind,
-    diag::EphemeralInOutput.kind,       diag::EphemeralInRootOutput.kind,  diag::EphemeralInArgument.kind,
-    diag::EphemeralInCount.kind,        diag::EphemeralInEnabled.kind,     diag::EphemeralInForEach.kind,
-    diag::EphemeralInDynamicBlock.kind, diag::EphemeralInProviderKey.kind, diag::EphemeralInTrigger.kind,
-    diag::EphemeralInImport.kind,
-};
-constexpr DiagnosticKind kSensitiveLeaks[] = {
-    diag::SensitiveInOutput.kind,       diag::SensitiveInEnabled.kind,     diag::SensitiveInForEach.kind,
-    diag::SensitiveInDynamicBlock.kind, diag::SensitiveInProviderKey.kind, diag::SensitiveInImport.kind,
-};
 constexpr DiagnosticKind kLoweringKinds[] = {
-#define PRAVO_DIAG(Name, id, severity, text, help) diag::Name.kind,
+#define PRAVO_DIAG(Name, ...) diag::Name.kind,
 #include "ir/diagnostics/lower.def"
 #undef PRAVO_DIAG
 };
 
 // Whether the second lowering or its evaluation finds this error again if Terraform finds it.
 bool needs_confirmation(const Diagnostic& d) {
-  auto among = [&](const auto& kinds) { return std::ranges::count(kinds, d.kind) > 0; };
   return d.severity == Severity::Error && d.range.valid() &&
-         (among(kLoweringKinds) || among(kEphemeralLeaks) || among(kSensitiveLeaks));
+         (d.kind.has(diag::kEphemeralLeak | diag::kSensitiveLeak) || std::ranges::count(kLoweringKinds, d.kind) > 0);
 }
 
 class ErrorRanges {
@@ -97,7 +82,7 @@ bool confirm_errors(Compilation& c, const ValidationHost& host) {
     if (needs_confirmation(d) && !confirmed.overlap(d.range)) {
       d.severity = Severity::Warning;
       d.notes.push_back({{},
-                         std::ranges::count(kEphemeralLeaks, d.kind) > 0
+                         d.kind.has(diag::kEphemeralLeak)
                              ? "this is an error in `pravoc check`, and `plan` refuses the configuration"
                              : "this is an error in `pravoc check`"});
     }

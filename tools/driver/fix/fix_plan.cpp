@@ -79,12 +79,6 @@ std::string fix_key(const Finding& finding) {
                      finding.message);
 }
 
-std::string noted_obstacle(const Finding& finding) {
-  for (const FindingRemark& note : finding.notes)
-    if (note.message.starts_with(kNotFixed)) return note.message.substr(kNotFixed.size());
-  return {};
-}
-
 void add_new_errors(const RootToFix& before, const RootToFix& after, std::vector<Finding>& out) {
   std::multiset<std::string> known;
   for (const Finding& error : before.errors) known.insert(fix_key(error));
@@ -139,8 +133,7 @@ class FixPlanner {
       Finding& kept = out.selected.emplace_back(finding);
       if (finding.fixes.size() > 1 && sharing(reported, finding) < sharing(findings, finding)) {
         kept.fixes.clear();
-        kept.notes.push_back(
-            {{}, fmt::format("{}another finding about the same secret is in the baseline", kNotFixed)});
+        kept.fix_obstacle = "another finding about the same secret is in the baseline";
       }
       for (const FindingEdit& edit : kept.fixes) edited.insert(real(edit));
     }
@@ -212,10 +205,8 @@ class FixPlanner {
 
   // Empty if the finding has a fix that may be tried.
   std::string obstacle(const Finding& finding) {
-    if (finding.fixes.empty()) {
-      const std::string reason = noted_obstacle(finding);
-      return reason.empty() ? "no edit is known that is certain to be right" : reason;
-    }
+    if (finding.fixes.empty())
+      return finding.fix_obstacle.empty() ? "no edit is known that is certain to be right" : finding.fix_obstacle;
     if (const auto refused = refused_.find(fix_key(finding)); refused != refused_.end()) return refused->second;
     const bool depends_on_module =
         finding.kind == diag::UnusedLocal.kind || fix_safety(finding.kind) != FixSafety::Safe;
@@ -296,7 +287,7 @@ class FixPlanner {
     for (const auto& [directory, root] : roots_)
       for (const Finding& finding : root.selected) {
         // Most errors of a kind have no fix, and `check` reports them anyway.
-        if (finding.severity == Severity::Error && finding.fixes.empty() && noted_obstacle(finding).empty()) continue;
+        if (finding.severity == Severity::Error && finding.fixes.empty() && finding.fix_obstacle.empty()) continue;
         if (listed.emplace(finding.location.path, finding.location.begin.byte, finding.kind).second)
           plan_.unfixed.push_back({finding.kind, finding.location, obstacle(finding)});
       }

@@ -63,8 +63,7 @@ void inspect_failed_objects(const PreparedRun& run, const runtime::RunContext& c
 }
 
 bool is_failed_postcondition(const Diagnostic& diagnostic) {
-  return diagnostic.kind == diag::ConditionFailed.kind &&
-         diagnostic.message.starts_with(condition_kind_text(ConditionKind::Postcondition));
+  return diagnostic.cause == DiagnosticCause::Postcondition;
 }
 
 void judge_run(const PreparedRun& run, const Diagnostics& found, std::optional<Inspection>& inspection,

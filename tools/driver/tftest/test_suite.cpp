@@ -8,7 +8,6 @@
 #include "frontend/terraform/load/files.h"
 #include "ir/diagnostics/commands.h"
 #include "ir/diagnostics/load.h"
-#include "ir/diagnostics/plan_only.h"
 #include "ir/diagnostics/testing.h"
 #include "runtime/plugins.h"
 #include "runtime/provider/schema_cache.h"
@@ -49,10 +48,8 @@ void report_ignored_tofu_tests(const SuiteContext& suite) {
         found.emit({}, diag::TofuFile, load::join_path(directory, name))
             .help("choose `-dialect=opentofu` to run it, or `-dialect=terraform` to ignore it");
   }
-  for (Diagnostic diagnostic : found.all()) {
-    if (suite.files.empty() && !suite.settings.cleanup) diagnostic.severity = Severity::Error;
-    c.diags.add(std::move(diagnostic));
-  }
+  if (suite.files.empty() && !suite.settings.cleanup) found.set_severity(Severity::Error);
+  c.diags.append(std::move(found));
 }
 
 // Errors stay, since Terraform too refuses a suite with an invalid file that it would not run.

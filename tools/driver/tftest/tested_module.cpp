@@ -7,9 +7,7 @@
 
 #include "frontend/terraform/load/static_expr.h"
 #include "ir/diagnostics/load.h"
-#include "ir/diagnostics/plan_only.h"
 #include "ir/diagnostics/testing.h"
-#include "passes/lint/deprecations.h"
 #include "tools/driver/compile/assumed_schemas.h"
 #include "tools/driver/tftest/suite_context.h"
 
@@ -109,9 +107,8 @@ void warn_of_unused_mock(const SuiteContext& suite, const load::TestFile& file, 
 void report_unexpected_provider(const Compilation& c, const load::ProviderRef& key, Diagnostics& diags) {
   Diagnostics found;
   found.emit(key.range, diag::TestProviderUnexpected, c.sources.text(key.range));
-  Diagnostic diagnostic = found.all().front();
-  if (c.dialect.is_opentofu()) diagnostic.severity = Severity::Warning;
-  diags.add(std::move(diagnostic));
+  if (c.dialect.is_opentofu()) found.set_severity(Severity::Warning);
+  diags.append(std::move(found));
 }
 
 }  // namespace
@@ -224,9 +221,9 @@ void TestedModule::check() {
   options.schemas = schemas.get();
   options.made_blocks = false;
   options.runs_next = true;
+  options.deprecations = DeprecationScope::All;
   for (const NameId name : passes::check(program(), c.sources, diags_, options).marks.hidden_outputs)
     hidden_outputs_.emplace_back(program().text(name));
-  passes::report_deprecations(program(), options.schemas, DeprecationScope::All, diags_);
 }
 
 void TestedModule::lower_assertions(const load::TestRun& run) {

@@ -5,7 +5,6 @@
 #include <fmt/format.h>
 #include <CLI/CLI.hpp>
 
-#include "ir/diagnostics/lint.h"
 #include "ir/schema/builtin_schemas.h"
 #include "runtime/plugins.h"
 #include "tools/driver/compile/choose_dialect.h"

@@ -65,7 +65,7 @@ void FixReport::write() const {
       out.write_verbatim(driver::masked_diff(file));
   }
   for (const driver::UnfixedFinding& left : plan_.unfixed)
-    err.write(fmt::format("{}: {}{} [{}]\n", place_text(left.location), driver::kNotFixed, printable(left.reason),
+    err.write(fmt::format("{}: not fixed: {} [{}]\n", place_text(left.location), printable(left.reason),
                           diagnostic_id(left.kind)));
   std::string counts;
   for (const auto& [kind, count] : plan_.fixed)

@@ -5,7 +5,6 @@
 #include <fmt/format.h>
 
 #include "frontend/terraform/load/version.h"
-#include "ir/diagnostics/lint.h"
 #include "runtime/backend/state_manager.h"
 #include "runtime/show/change_text.h"
 #include "runtime/show/show.h"

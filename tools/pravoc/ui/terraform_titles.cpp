@@ -77,19 +77,20 @@ constexpr Title kTitles[] = {
 }  // namespace
 
 std::string_view terraform_title(const Diagnostic& diagnostic) {
+  switch (diagnostic.cause) {
+    case DiagnosticCause::Postcondition:
+      return "Resource postcondition failed";
+    case DiagnosticCause::ModuleNotInstalled:
+      return "Module not installed";
+    case DiagnosticCause::InconsistentAfterApply:
+      return "Provider produced inconsistent result after apply";
+    case DiagnosticCause::Unspecified:
+      break;
+  }
   if (diagnostic.kind == diag::ConditionFailed.kind) {
     const bool output = diagnostic.address.find("output.") != std::string::npos;
-    if (diagnostic.message.starts_with("post")) return "Resource postcondition failed";
     return output ? "Module output value precondition failed" : "Resource precondition failed";
   }
-  if (diagnostic.kind == diag::NotSupportedYet.kind &&
-      diagnostic.message.find("which is not installed") != std::string::npos)
-    return "Module not installed";
-  if (diagnostic.kind == diag::ProviderError.kind &&
-      diagnostic.message == "the provider returned an invalid result after apply")
-    return diagnostic.help.find("unknown values") == std::string::npos
-               ? "Provider produced inconsistent result after apply"
-               : "";
   for (const Title& title : kTitles)
     if (title.kind == diagnostic.kind) return title.text;
   return {};

@@ -4,7 +4,6 @@
 
 #include <fmt/format.h>
 
-#include "ir/diagnostics/lint.h"
 #include "runtime/show/show.h"
 #include "tools/pravoc/ui/json_ui.h"
 #include "tools/pravoc/ui/render_json.h"

@@ -4,7 +4,6 @@
 
 #include <fmt/format.h>
 
-#include "ir/diagnostics/lint.h"
 #include "ir/diagnostics/testing.h"
 #include "tools/driver/compile/follow_ups.h"
 #include "tools/driver/fix/line_diff.h"

@@ -3,7 +3,6 @@
 #include <fmt/format.h>
 
 #include "ir/base/environment.h"
-#include "ir/diagnostics/lint.h"
 #include "runtime/show/show.h"
 #include "runtime/support/visible.h"
 #include "tools/pravoc/terminal/program_name.h"

@@ -58,7 +58,7 @@ std::unique_ptr<IncrementalCheck> IncrementalCheck::start(const RootOptions& opt
                                                           DocumentFileSystem& files,
                                                           std::unique_ptr<IncrementalCheck> previous) {
   const Compilation& compilation = *check.root->compilation;
-  if (!compilation.facts || !compilation.is_terraform() || check.structural_error ||
+  if (!compilation.facts || !compilation.is_terraform() || check.needs_full_check ||
       compilation.configuration->has_test_modules() || compilation.terraform().has_static_evaluation)
     return nullptr;
   auto out = std::make_unique<IncrementalCheck>();
@@ -224,7 +224,7 @@ void IncrementalCheck::check_slice(const DocumentTexts& documents, CheckedSlice&
   const SourceManager& sources = compilation.sources;
   for (uint32_t i = 0; i < sources.size(); ++i)
     out.table.push_back(files.file(load::join_path(options_.directory, sources.name(FileId(i)))));
-  out.usable = compilation.facts && !out.check.structural_error && out.check.root->library == library_ &&
+  out.usable = compilation.facts && !out.check.needs_full_check && out.check.root->library == library_ &&
                !compilation.terraform().has_static_evaluation && !has_provider_error(out.check, out.table);
 
   RootFindings builder(compilation, options_.directory, *below);

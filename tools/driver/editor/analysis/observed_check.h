@@ -12,14 +12,13 @@
 
 namespace pravo::driver::incremental {
 
-// The passes give these only if loading and lowering found no error, wherever it is.
-bool is_advice(DiagnosticKind kind);
+inline bool is_advice(DiagnosticKind kind) { return kind.has(diag::kAdvice); }
 
 struct ObservedCheck {
   std::unique_ptr<CheckedRoot> root;
   // The rest is empty for a specification. Ranges other than those of errors are the headers of blocks.
   std::vector<SourceRange> early_errors;  // of loading and lowering
-  bool structural_error = false;          // a cycle or an unreadable file, whose effects are not local
+  bool needs_full_check = false;          // there is a finding whose locality is diag::kWholeRoot
   std::vector<SourceRange> marked;        // resources that may hold a sensitive or ephemeral value
   std::vector<SourceRange> origins;       // of secrets
   // The remote objects that resources name by constants. Empty after an early error.
