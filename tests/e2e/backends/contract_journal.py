@@ -29,6 +29,13 @@ def is_for_journal(exchange):
     return any(mentions(exchange.request, name) for name in (".pravoc", "journal")) and not is_write(exchange)
 
 
+def has_noted_uploads(checkout):
+    """A run notes an upload only after the reply. If it dies in between, its directory replays that batch."""
+    (journal,) = checkout.path.glob(".terraform/journals/*/*.journal")
+    progress = journal.with_suffix(".uploaded")
+    return progress.exists() and int(progress.read_text()) == journal.stat().st_size
+
+
 class JournalContract(Contract):
     def is_uploaded(self, identifier):
         return any(exchange.reply and mentions(exchange.request, identifier) for exchange in self.proxy.exchanges)
@@ -37,7 +44,9 @@ class JournalContract(Contract):
         """Kills an apply of THREE whose objects only the journal has. Returns them."""
         running = self.hold(checkout)
         objects = self.real_objects()
-        wait_until(lambda: not uploads or all(map(self.is_uploaded, objects)), "the results are uploaded")
+        if uploads:
+            wait_until(lambda: all(map(self.is_uploaded, objects)), "the results are uploaded")
+            wait_until(lambda: has_noted_uploads(checkout), "the run has noted its uploads")
         result = running.kill()
         self.assertEqual((len(objects), self.recorded_objects()), (3, {}))
         return objects, result
