@@ -1,16 +1,13 @@
 """A root module with its state in a cloud fixture, for the tests of `gcs` and `azurerm`."""
 import contextlib
 import json
-import os
-import pathlib
 import subprocess
-import tempfile
-import time
 import unittest
 
-import peers
+from fixtures import wait_until
+from guarded_project import GuardedProject
+from harness import PRAVOC, Case, peers, require
 
-PRAVOC = os.environ["PRAVOC"]
 MODULE = """
 variable "value" { default = "first" }
 variable "command" { default = "true" }
@@ -24,51 +21,45 @@ output "value" { value = terraform_data.it.output }
 APPLY = ("apply", "-auto-approve", "-input=false")
 
 
-def wait_for(condition):
-    deadline = time.monotonic() + 60
-    while not condition():
-        assert time.monotonic() < deadline, "timed out"
-        time.sleep(0.02)
+def present(mapping):
+    return {name: value for name, value in mapping.items() if value is not None}
 
 
-class Project:
+class CloudProject(GuardedProject):
     """A setting or a variable that is None is left out."""
 
-    def __init__(self, test, settings, variables):
-        self.fixture = test.fixture
-        folder = tempfile.TemporaryDirectory()
-        test.addCleanup(folder.cleanup)
-        self.path = pathlib.Path(folder.name)
-        (self.path / "main.tf").write_text(MODULE)
-        settings = {**self.fixture.settings(test.state), **settings}
-        (self.path / "backend.tf.json").write_text(json.dumps(
-            {"terraform": {"backend": {self.fixture.name: {k: v for k, v in settings.items() if v is not None}}}}))
+    def __init__(self, path, fixture, settings, variables):
+        backend = json.dumps({"terraform": {"backend": {fixture.name: present(settings)}}})
         # Of the user's variables, credentials and programs, none is inherited.
-        (self.path / "bin").mkdir()
-        (self.path / "bin/sleep").symlink_to(peers.program("sleep"))
-        variables = {"PATH": str(self.path / "bin"), "HOME": str(self.path), "CHECKPOINT_DISABLE": "1", "NO_COLOR": "1",
-                     "TF_CLI_ARGS": "-no-color", **self.fixture.environment(), **variables}
-        self.variables = {k: v for k, v in variables.items() if v is not None}
+        super().__init__(path, {"main.tf": MODULE, "backend.tf.json": backend}, environment=present({
+            "PATH": str(path / "bin"), "HOME": str(path), "CHECKPOINT_DISABLE": "1", "NO_COLOR": "1",
+            **fixture.environment(), **variables}))
+        self.secrets = fixture.secrets
+        (path / "bin").mkdir()
+        (path / "bin/sleep").symlink_to(peers.program("sleep"))
+
+    @staticmethod
+    def without_colour(program):
+        return {} if program == PRAVOC else {"TF_CLI_ARGS": "-no-color"}
+
+    def run(self, *arguments, program=PRAVOC, **options):
+        return super().run(*arguments, program=program, **options, **self.without_colour(program))
 
     def start(self, *arguments, program=PRAVOC):
-        variables = {k: v for k, v in self.variables.items() if program != PRAVOC or k != "TF_CLI_ARGS"}
-        return subprocess.Popen([program, *arguments], cwd=self.path, env=variables, stdin=subprocess.DEVNULL,
-                                stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True)
+        return subprocess.Popen([program, *arguments], env=self.environment | self.without_colour(program), text=True,
+                                cwd=self.path, stdin=subprocess.DEVNULL, stdout=subprocess.PIPE,
+                                stderr=subprocess.STDOUT)
 
     def finish(self, process, succeeds=True):
         try:
             output = process.communicate(timeout=120)[0]
         finally:
             process.kill()
-        assert (process.returncode == 0) == succeeds, f"{process.args}: {process.returncode}\n{output}"
-        assert not [secret for secret in self.fixture.secrets if secret in output], output
-        return output
-
-    def run(self, *arguments, program=PRAVOC):
-        return self.finish(self.start(*arguments, program=program))
+        require(f"{process.args} exits with {process.returncode}", (process.returncode == 0) == succeeds, output)
+        return self.guard(output)
 
     def fail(self, *arguments, program=PRAVOC):
-        return " ".join(self.finish(self.start(*arguments, program=program), False).split())
+        return " ".join(self.run(*arguments, program=program, code=1).output.split())
 
     def apply(self, value="first", program=PRAVOC):
         self.run("init", program=program)
@@ -77,12 +68,8 @@ class Project:
 
     def refusal(self):
         """The output of the first command that reaches the store, which must fail."""
-        process = self.start("init")
-        process.wait(120)
-        if process.returncode:
-            return " ".join(self.finish(process, False).split())
-        self.finish(process)
-        return self.fail("plan")
+        done = self.run("init", code=None)
+        return " ".join(done.output.split()) if done.returncode else self.fail("plan")
 
     @contextlib.contextmanager
     def paused_apply(self, program=PRAVOC):
@@ -90,7 +77,7 @@ class Project:
         command = ": > started; until [ -e resume ]; do sleep 0.05; done"
         process = self.start(*APPLY, "-var=value=paused", f"-var=command={command}", program=program)
         try:
-            wait_for(lambda: (self.path / "started").exists() or process.poll() is not None)
+            wait_until(lambda: (self.path / "started").exists() or process.poll() is not None, "the apply pauses")
             assert process.poll() is None, process.communicate()[0]
             yield process
         finally:
@@ -98,14 +85,16 @@ class Project:
             process.wait(120)
 
 
-class CloudTest(unittest.TestCase):
+class CloudTest(Case):
     """A subclass sets `fixture`. Each test has a state of its own."""
 
     def setUp(self):
+        super().setUp()
         self.state = self.id().rpartition(".")[2]
 
-    def project(self, variables=None, **settings):
-        return Project(self, settings, variables or {})
+    def root(self, variables=None, **settings):
+        return CloudProject(self.new_project().path, self.fixture, self.fixture.settings(self.state) | settings,
+                            variables or {})
 
     def value(self, workspace="default"):
         return json.loads(self.fixture.stored(self.state, workspace))["outputs"]["value"]["value"]

@@ -1,9 +1,8 @@
 """For run_reads.py: a root that reads other states, and the texts that it is made of."""
 import json
-import subprocess
 
-import peers
-from expectations import expect
+from guarded_project import GuardedProject
+from harness import expect, peers
 from spec_directory import Directory
 
 
@@ -25,24 +24,15 @@ def output(name, attribute, index=""):
     return f'output "{name}" {{ value = data.terraform_remote_state.{name}{index}.{attribute} }}\n'
 
 
-class Root(Directory):
+class Root(GuardedProject, Directory):
     """No command may print a credential of the server."""
 
     def __init__(self, path, server):
-        super().__init__(path, {**peers.environment(), **server.environment()})
+        super().__init__(path, peers.environment() | server.environment())
         self.secrets = server.secrets
 
-    def run(self, *arguments, **options):
-        answer = super().run(*arguments, **options)
-        printed = answer.stdout + answer.stderr
-        expect(f"{self.path.name}: {arguments} prints no credential", not any(s in printed for s in self.secrets),
-               answer)
-        return answer
-
     def terraform(self, *arguments):
-        answer = subprocess.run([peers.program("terraform-1.15"), *arguments], cwd=self.path, env=self.environment,
-                                stdin=subprocess.DEVNULL, capture_output=True, text=True, timeout=300, check=False)
-        expect(f"{self.path.name}: Terraform's {arguments} exits with 0", answer.returncode == 0, answer)
+        Directory.run(self, *arguments, program=peers.program("terraform-1.15"))
 
     def expect_output(self, name, expected):
         answer = self.run("output", "-json", name)

@@ -1,4 +1,5 @@
 #!/usr/bin/env python3
+# ctest-labels: services
 """What is particular to the `azurerm` backend: leases, metadata, snapshots, and Azure's credentials."""
 import base64
 import re
@@ -30,11 +31,11 @@ class Store(CloudTest):
 
     def test_names_and_pages(self):
         self.state = "a b/c+d%é&"
-        project = self.project().apply()
+        project = self.root().apply()
         for name in ("a", "b", "c", "d/nested", "e"):
             self.fixture.store(self.state, self.fixture.stored(self.state), name)
         self.fixture.store(self.state, b"", "placeholder")
-        self.assertEqual(project.run("workspace", "list").split(), ["*", "default", "a", "b", "c", "e"])
+        self.assertEqual(project.run("workspace", "list").output.split(), ["*", "default", "a", "b", "c", "e"])
         markers = set()
 
         def small_pages(request, serve):
@@ -43,13 +44,13 @@ class Store(CloudTest):
             return serve()
 
         # A shared access signature does not cover the query.
-        project.variables.update(ARM_ACCESS_KEY="", ARM_SAS_TOKEN="?" + self.fixture.azurite.sas())
+        project.environment.update(ARM_ACCESS_KEY="", ARM_SAS_TOKEN="?" + self.fixture.azurite.sas())
         with self.intercepted(small_pages):
-            self.assertEqual(project.run("workspace", "list").split(), ["*", "default", "a", "b", "c", "e"])
+            self.assertEqual(project.run("workspace", "list").output.split(), ["*", "default", "a", "b", "c", "e"])
         self.assertEqual(len(markers), 3)
 
     def test_missing_container_is_no_empty_state(self):
-        project = self.project({"ARM_ACCESS_KEY": None, "ARM_SAS_TOKEN": self.fixture.azurite.sas()}).apply()
+        project = self.root({"ARM_ACCESS_KEY": None, "ARM_SAS_TOKEN": self.fixture.azurite.sas()}).apply()
 
         def elsewhere(request, serve):
             request.target = request.target.replace("/states", "/missing")
@@ -63,11 +64,11 @@ class Store(CloudTest):
 
     def test_placeholder_is_no_state(self):
         self.fixture.store(self.state, b"")
-        self.project().apply()
+        self.root().apply()
         self.assertEqual(self.value(), "first")
 
     def test_lost_replies(self):
-        project = self.project().apply()
+        project = self.root().apply()
         for value, matches in {"info": lambda request: request.query.get("comp") == "metadata", "state": writes_state,
                                "lock": leases("acquire"), "unlock": leases("release")}.items():
             with self.once(matches, lose_reply):
@@ -76,7 +77,7 @@ class Store(CloudTest):
             self.assert_unlocked()
 
     def test_run_that_dies_while_locking_leaves_a_known_id(self):
-        project = self.project().apply()
+        project = self.root().apply()
         with self.once(leases("acquire"), lambda _, serve: serve() and process.kill()):
             process = project.start("plan")
             project.finish(process, False)
@@ -88,7 +89,7 @@ class Store(CloudTest):
         self.assertEqual(self.value(), "first")
 
     def test_races_for_the_lease(self):
-        project, rival = self.project().apply(), self.project().apply()
+        project, rival = self.root().apply(), self.root().apply()
         # A whole run between the lock info and the lease makes that info stale, so it is written again.
         with self.once(leases("acquire"), lambda _, serve: rival.run(*APPLY, "-var=value=rival") and serve()):
             with project.paused_apply() as process:
@@ -105,22 +106,22 @@ class Store(CloudTest):
         self.assert_unlocked()
 
     def test_checksums(self):
-        project = self.project({"ARM_ACCESS_KEY": None, "ARM_SAS_TOKEN": self.fixture.azurite.sas()}).apply()
+        project = self.root({"ARM_ACCESS_KEY": None, "ARM_SAS_TOKEN": self.fixture.azurite.sas()}).apply()
         with self.once(lambda request: request.method == "GET" and request.path.endswith(".tfstate"), damage_reply):
-            self.assertIn("first", project.run("output", "value"))
+            self.assertIn("first", project.run("output", "value").output)
         with self.once(writes_state, damage_request):
             project.run(*APPLY, "-var=value=second")
         self.assertEqual(self.value(), "second")
 
     def test_write_is_conditional(self):
-        project = self.project().apply()
+        project = self.root().apply()
         other = self.fixture.stored(self.state).replace(b"first", b"other")
         with self.once(writes_state, lambda _, serve: self.fixture.store(self.state, other) or serve()):
             project.fail(*APPLY, "-var=value=second")
         self.assertEqual(self.value(), "other")
 
     def test_metadata_is_kept(self):
-        project = self.project().apply()
+        project = self.root().apply()
         metadata = {"x-ms-meta-a1": "one two", "x-ms-meta-a_b": "three"}
         self.assertEqual(self.call("PUT", "comp=metadata", headers=metadata)[0], 200)
         with self.once(writes_state, lambda sent, serve: serve() if LOCK_ENTRY in sent.headers else (400, {}, b"")):
@@ -128,7 +129,7 @@ class Store(CloudTest):
         self.assertEqual({k: v for k, v in self.call("HEAD")[1].items() if k.startswith("x-ms-meta-")}, metadata)
 
     def test_snapshot(self):
-        project = self.project(snapshot=True).apply()
+        project = self.root(snapshot=True).apply()
         project.run(*APPLY, "-var=value=second")
         query = f"restype=container&comp=list&include=snapshots&prefix={self.state}"
         names = re.findall("<Snapshot>(.+?)<", self.fixture.azurite.call("GET", "", query)[2].decode())
@@ -142,7 +143,7 @@ class Store(CloudTest):
                                    ({"storage_account_name": "Not_One"}, "lower-case letters"),
                                    ({"access_key": "!"}, "is not base64"),
                                    ({"lookup_blob_endpoint": True}, "`resource_group_name` is required")]:
-            self.assertIn(expected, self.project(**settings).refusal())
+            self.assertIn(expected, self.root(**settings).refusal())
 
 
 class Credentials(CloudTest):
@@ -159,15 +160,15 @@ class Credentials(CloudTest):
 
     def test_each_kind(self):
         for name, (settings, variables, grants) in self.fixture.ways().items():
-            self.check(name, self.project(variables, **settings), grants)
+            self.check(name, self.root(variables, **settings), grants)
         url = self.fixture.environment()["ARM_MSI_ENDPOINT"]
         hosted = {**APPLICATION, "IDENTITY_ENDPOINT": url, "IDENTITY_HEADER": self.fixture.job_token}
-        self.check("App Service", self.project(hosted, use_msi=True, use_azuread_auth=True), ["managed"])
+        self.check("App Service", self.root(hosted, use_msi=True, use_azuread_auth=True), ["managed"])
 
     def test_cli(self):
         for resource, direct in [(STORAGE, True), ("https://management.azure.com", False)]:
-            project = self.project({"ARM_ACCESS_KEY": None, "ARM_USE_CLI": None}, use_azuread_auth=direct,
-                                   resource_group_name="group")
+            project = self.root({"ARM_ACCESS_KEY": None, "ARM_USE_CLI": None}, use_azuread_auth=direct,
+                                resource_group_name="group")
             self.assertIn("`az` not found", project.refusal())
             self.fixture.install_cli(project.path / "bin", "https://another.invalid")
             self.assertIn("az login", project.refusal())
@@ -176,22 +177,22 @@ class Credentials(CloudTest):
 
     def test_key_is_fetched_in_each_cloud(self):
         for name, (suffix, *hosts) in CLOUDS.items():
-            project = self.project(self.with_secret, environment=name, resource_group_name="group")
+            project = self.root(self.with_secret, environment=name, resource_group_name="group")
             self.check(name, project, ["secret", "key"])
             self.assertEqual(self.fixture.hosts, {f"{ACCOUNT}.blob.{suffix}", *hosts})
 
     def test_addresses_are_looked_up(self):
-        project = self.project(self.with_secret, metadata_host=CLOUDS["public"][2], resource_group_name="group")
+        project = self.root(self.with_secret, metadata_host=CLOUDS["public"][2], resource_group_name="group")
         self.check("cloud", project, ["secret", "key"])
         self.assertIn(f"{ACCOUNT}.blob.{CLOUDS['china'][0]}", self.fixture.hosts)
-        project = self.project(self.with_secret, lookup_blob_endpoint=True, resource_group_name="group")
+        project = self.root(self.with_secret, lookup_blob_endpoint=True, resource_group_name="group")
         self.check("zone", project, ["secret", "key"])
         self.assertEqual(self.fixture.hosts & set(BLOB_HOSTS), {BLOB_HOSTS[-1]})
 
     def test_renewal(self):
         self.fixture.lifetime = 2
         self.addCleanup(delattr, self.fixture, "lifetime")
-        project = self.project(self.with_secret, use_azuread_auth=True).apply()
+        project = self.root(self.with_secret, use_azuread_auth=True).apply()
         statuses = set()
         with self.intercepted(lambda _, serve: statuses.add((reply := serve())[0]) or reply):
             with project.paused_apply() as process:
@@ -214,7 +215,7 @@ class Credentials(CloudTest):
                  "differs"),
                 ({"client_secret": self.fixture.secret, "resource_group_name": "other"}, "ResourceGroupNotFound"),
                 (entra, "no Azure credentials")]:
-            self.assertIn(expected, self.project(APPLICATION, **settings).refusal())
+            self.assertIn(expected, self.root(APPLICATION, **settings).refusal())
 
 
 if __name__ == "__main__":

@@ -1,20 +1,20 @@
 #!/usr/bin/env python3
 """Modules from S3 (moto) and GCS (the mock): pravoc installs what Terraform installs, and discloses no credential."""
+# ctest-labels: core services
 # ctest-timeout: 600
 import hashlib
 import json
 import os
 import pathlib
-import subprocess
 
 from beside_init import difference, tree_of
 from cloud_gateway import Gateway
-from expectations import PRAVOC, expect, main
 import fixture_gcs
 import fixture_s3
-import peers
+from harness import Project, expect, main, peers
 from site_of_packages import tar_gz_of, zip_of
 
+TERRAFORM = peers.optional("terraform-1.15")
 BUCKET = fixture_s3.BUCKET
 GCS = f"www.googleapis.com/storage/v1/{BUCKET}"
 MODULE = {"main.tf": 'module "inner" { source = "./sub" }\n', "sub/main.tf": 'output "v" { value = 1 }\n',
@@ -25,23 +25,18 @@ OBJECTS = {"m.zip": zip_of(MODULE), "a b+c/m.tar.gz": tar_gz_of(MODULE), "unname
            "escape/main.tf": b"", "escape/../../../out.tf": b""}
 
 
-class Directory:
+class Directory(Project):
     def __init__(self, root, name, sources, environment):
-        self.path = root / name
-        self.path.mkdir()
-        self.environment = {"PATH": os.environ["PATH"], "HOME": str(root), "CHECKPOINT_DISABLE": "1", **environment}
-        self.write(sources)
+        super().__init__(root / name, environment={"PATH": os.environ["PATH"], "HOME": str(root),
+                                                   "CHECKPOINT_DISABLE": "1", **environment})
+        self.call(sources)
 
-    def write(self, sources):
-        (self.path / "main.tf").write_text("".join(
-            f'module "m{number}" {{\n  source = "{source}"\n}}\n' for number, source in enumerate(sources)))
-
-    def run(self, *arguments, program=PRAVOC, **more):
-        return subprocess.run([program, *arguments], cwd=self.path, env={**self.environment, **more}, text=True,
-                              capture_output=True, stdin=subprocess.DEVNULL, timeout=120)
+    def call(self, sources):
+        self.write("".join(f'module "m{number}" {{\n  source = "{source}"\n}}\n'
+                           for number, source in enumerate(sources)))
 
     def manifest(self):
-        return (self.path / ".terraform/modules/modules.json").read_text()
+        return self.read(".terraform/modules/modules.json")
 
     def modules(self):
         """Terraform makes the objects of a prefix writable for everybody."""
@@ -52,10 +47,9 @@ class Directory:
 
 def beside_terraform(root, name, sources, environment):
     ours, theirs = (Directory(root, f"{name}-{side}", sources, environment) for side in ("ours", "theirs"))
-    answers = ours.run("get"), theirs.run("get", program=peers.program("terraform-1.15"))
-    for answer in answers:
-        expect(f"{name}: get", answer.returncode == 0, answer)
-    if not any(answer.returncode for answer in answers):
+    ours.run("get")
+    if TERRAFORM:
+        theirs.run("get", program=TERRAFORM)
         found = difference(ours.modules(), theirs.modules())
         expect(f"{name}: the same modules", not found, found)
 
@@ -65,17 +59,16 @@ def prefixes_and_errors(root, name, base, environment, secrets):
     answer = directory.run("get")
     expect(f"{name}: a prefix is a whole directory name", sorted(tree_of(directory.path / ".terraform/modules"))
            == ["m0", "m0/main.tf", "modules.json"], answer)
-    directory.write([f"{base}/tree"])
-    answer = directory.run("plan")
-    expect(f"{name}: another source needs init", answer.returncode == 1 and "was installed from" in answer.stderr,
-           answer)
+    directory.call([f"{base}/tree"])
+    answer = directory.run("plan", code=1)
+    expect(f"{name}: another source needs init", "was installed from" in answer.stderr, answer)
     errors = {"escape": "outside the module's directory", "none.zip": "does not exist", "none": "no objects below",
               "tree?version=1" if name == "s3" else "tree#1": "applies only to an archive",
               "m.zip//none": "no directory `none`", f"m.zip?checksum=md5:{'0' * 32}": "checksum"}
     for number, (path, words) in enumerate(errors.items()):
         directory = Directory(root, f"{name}-error-{number}", [f"{base}/{path}"], environment)
-        answer = directory.run("get")
-        expect(f"{name}: {path}", answer.returncode == 1 and words in answer.stderr and "main.tf:2" in answer.stderr
+        answer = directory.run("get", code=1)
+        expect(f"{name}: {path}", words in answer.stderr and "main.tf:2" in answer.stderr
                and not any(secret in answer.stdout + answer.stderr for secret in secrets), answer)
         expect(f"{name}: {path} leaves nothing", list(directory.path.rglob("*.tf")) == [directory.path / "main.tf"],
                answer)
@@ -110,29 +103,27 @@ def s3_hosts_and_keys(root, recorder, requests):
     for number, (source, key, region, token) in enumerate(rows):
         requests.clear()
         directory = Directory(root, f"host-{number}", [source], environment)
-        before = directory.run("check")
+        before = directory.run("check", code=None)
         answer = directory.run("init")
         sent = [(request.path, request.headers["Authorization"].split("=")[1].split("/")[:3:2],
                  request.headers["X-Amz-Security-Token"]) for request in requests]
-        expect(f"{source} sent {sent}", answer.returncode == 0 and sent == [("/b-1/m.zip", [key, region], token)],
-               answer)
-        expect(f"{source} is installed", directory.run("plan").returncode == 0, answer)
+        expect(f"{source} sent {sent}", sent == [("/b-1/m.zip", [key, region], token)], answer)
+        directory.run("plan")
         if keys not in source:
-            verdict = directory.run("validate", program=peers.program("terraform-1.15"))
-            expect(f"{source}: Terraform accepts the manifest", verdict.returncode == 0, verdict)
+            if TERRAFORM:  # it accepts the manifest
+                directory.run("validate", program=TERRAFORM)
             continue
         described = directory.run("show", "-json", "-config")
         expect(f"{source} is described", "m.zip" in described.stdout, described)
-        directory.write([source.replace("m.zip", "denied.zip")])
-        shown = directory.manifest() + "".join(
-            run.stdout + run.stderr
-            for run in (before, answer, described, directory.run("init"), directory.run("init", "-json")))
+        directory.call([source.replace("m.zip", "denied.zip")])
+        runs = before, answer, described, directory.run("init", code=1), directory.run("init", "-json", code=1)
+        shown = directory.manifest() + "".join(run.stdout + run.stderr for run in runs)
         expect(f"{source} shows no key", "AccessDenied" in shown and "inline" not in shown.lower(), shown)
     for number, rest in enumerate((f"&{keys}", "?aws_session_token=inlinetoken", "?versionId=1")):
         requests.clear()
         directory = Directory(root, f"misspelt-{number}", [f"s3::{recorder.url}/b-1/m.zip{rest}"], environment)
-        answer = directory.run("init")
-        expect(f"{rest} is refused", answer.returncode == 1 and "parameter" in answer.stderr and not requests
+        answer = directory.run("init", code=1)
+        expect(f"{rest} is refused", "parameter" in answer.stderr and not requests
                and "inline" not in (answer.stdout + answer.stderr).lower(), answer)
 
 
@@ -147,8 +138,8 @@ def gcs(root, store):
             (f"{GCS}/m.zip#1", store.token, "in generation 1"), (f"{GCS}/m.zip", "wrong-token", "401"),
             (f"gcs::{store.gateway.url}/storage/v1/{BUCKET}/m.zip", store.token, "must have the form"))):
         directory = Directory(root, f"gcs-refused-{number}", [source], store.environment())
-        answer = directory.run("get", GOOGLE_OAUTH_ACCESS_TOKEN=token)
-        expect(source, answer.returncode == 1 and words in answer.stderr and token not in answer.stderr, answer)
+        answer = directory.run("get", code=1, GOOGLE_OAUTH_ACCESS_TOKEN=token)
+        expect(source, words in answer.stderr and token not in answer.stderr, answer)
 
 
 def body(root):
@@ -162,8 +153,9 @@ def body(root):
         return 403, {}, f"<Error><Code>AccessDenied</Code><Message>{token}</Message></Error>".encode()
 
     with Gateway(record, ["localhost"]) as recorder:
-        with fixture_s3.Fixture() as store:
-            s3(root, store, recorder)
+        if peers.enabled("services"):
+            with fixture_s3.Fixture() as store:
+                s3(root, store, recorder)
         s3_hosts_and_keys(root, recorder, requests)
     with fixture_gcs.Fixture() as store:
         gcs(root, store)

@@ -21,7 +21,7 @@ class Turns:
 
     def test_either_continues_after_the_other(self):
         for first, second in [(TERRAFORM, PRAVOC), (PRAVOC, TERRAFORM), (TOFU, PRAVOC), (PRAVOC, TOFU)]:
-            project = self.project(**self.extra).apply("one", first)
+            project = self.root(**self.extra).apply("one", first)
             if second == TOFU:  # it cannot read a record with Terraform's further arguments
                 project.run("init", "-reconfigure", program=TOFU)
             project.run("plan", "-detailed-exitcode", "-var=value=one", program=second)
@@ -31,25 +31,25 @@ class Turns:
     def test_same_record(self):
         records = []
         for program in (TERRAFORM, PRAVOC):
-            project = self.project(**self.extra)
+            project = self.root(**self.extra)
             project.run("init", program=program)
             records.append(json.loads((project.path / ".terraform/terraform.tfstate").read_text())["backend"])
         self.assertEqual(*records)
 
     def test_workspaces(self):
-        project = self.project().apply()
+        project = self.root().apply()
         project.run("workspace", "new", "theirs", program=TERRAFORM)
         project.run("workspace", "new", "ours")
         project.run("workspace", "select", "default")
         for program in (TERRAFORM, PRAVOC):
             listed = project.run("workspace", "list", program=program)
-            self.assertEqual(listed.split(), ["*", "default", "ours", "theirs"])
+            self.assertEqual(listed.output.split(), ["*", "default", "ours", "theirs"])
         project.run("workspace", "delete", "theirs")
         self.assertIsNone(self.fixture.stored(self.state, "theirs"))
 
     def test_locks(self):
         for holder, other in [(TERRAFORM, PRAVOC), (PRAVOC, TERRAFORM)]:
-            holding, project = self.project().apply(), self.project().apply()
+            holding, project = self.root().apply(), self.root().apply()
             with holding.paused_apply(holder) as process:
                 lock = re.search(r"\b([0-9a-f]{8}-[0-9a-f-]{27}|\d{16})\b", project.fail("plan", program=other)).group()
                 process.kill()
@@ -61,7 +61,7 @@ class Turns:
         for name, (settings, variables, grants) in self.fixture.ways().items():
             with self.subTest(name):
                 self.fixture.grants.clear()
-                self.project(variables, **settings).run("init", program=TERRAFORM)
+                self.root(variables, **settings).run("init", program=TERRAFORM)
                 self.assertEqual(set(self.fixture.grants), set(grants))
 
 
@@ -70,9 +70,9 @@ class Gcs(Turns, CloudTest):
     extra = {"impersonate_service_account_delegates": ["unused"]}
 
     def test_supplied_key(self):
-        project = self.project(encryption_key=base64.b64encode(b"k" * 32).decode()).apply()
+        project = self.root(encryption_key=base64.b64encode(b"k" * 32).decode()).apply()
         project.run(*APPLY, "-var=value=second", program=TERRAFORM)
-        self.assertIn("second", project.run("output", "value"))
+        self.assertIn("second", project.run("output", "value").output)
 
 
 class Azurerm(Turns, CloudTest):
@@ -82,8 +82,8 @@ class Azurerm(Turns, CloudTest):
     def test_terraform_fetches_the_key_in_each_cloud(self):
         for name in mock_entra.CLOUDS:
             self.fixture.grants.clear()
-            self.project(mock_entra.APPLICATION, client_secret=self.fixture.secret, environment=name,
-                         resource_group_name="group").run("init", program=TERRAFORM)
+            self.root(mock_entra.APPLICATION, client_secret=self.fixture.secret, environment=name,
+                      resource_group_name="group").run("init", program=TERRAFORM)
             self.assertEqual(set(self.fixture.grants), {"secret", "key"})
 
 

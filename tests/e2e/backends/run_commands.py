@@ -1,15 +1,17 @@
 #!/usr/bin/env python3
+# ctest-labels: core services
 """The commands on a remote or encrypted state: locks, saved plans, state commands and workspaces."""
 import json
 import signal
-import unittest
 
 import fixture_http
 import fixture_s3
-from working_directory import WorkingDirectory, block, encryption, wait_for
+import peers
+from fixtures import wait_until
+from project_case import needs
+from working_directory import WorkingDirectory, block, encryption, main
 
-HTTP, S3 = fixture_http.Fixture(), fixture_s3.Fixture()
-WorkingDirectory.fixtures = [HTTP, S3]
+HTTP, S3 = fixture_http.Fixture(), fixture_s3.Fixture() if peers.enabled("services") else None
 PROVIDER = "terraform.io/builtin/terraform"
 
 
@@ -43,7 +45,7 @@ class OnHttp(WorkingDirectory):
         self.ok("state mv -state-out=moved terraform_data.c terraform_data.d")
         self.assertEqual(self.ok("state list -state=moved"), "terraform_data.d\n")
         self.assertEqual(self.ok("state list"), "terraform_data.a\n")
-        self.assertEqual(self.call(f"state push {backup.name}").returncode, 1)
+        self.call(f"state push {backup.name}", code=1)
         self.ok(f"state push -force {backup.name}")
         self.ok("plan -detailed-exitcode")
         for command in ("show", "audit", "graph -type=plan", "providers"):
@@ -77,7 +79,7 @@ class OnHttp(WorkingDirectory):
         lock = json.loads(HTTP.locks[self.name])["ID"]
         self.assertIn(lock, self.refused("state-locked", "plan"))
         for answer in ("", "no\n"):
-            self.assertEqual(self.call(f"force-unlock {lock}", stdin=answer).returncode, 1)
+            self.call(f"force-unlock {lock}", stdin=answer, code=1)
         self.refused("cannot-unlock", "force-unlock -force another")
         self.assertIn(self.name, HTTP.locks)
         self.ok(f"force-unlock {lock}", stdin="yes\n")
@@ -87,7 +89,7 @@ class OnHttp(WorkingDirectory):
         for command in ("plan -lock-timeout=10m", "state rm -lock-timeout=10m terraform_data.a"):
             HTTP.requests.clear()
             process = self.start(command)
-            wait_for(lambda: len(HTTP.requests) > 1)
+            wait_until(lambda: len(HTTP.requests) > 1, "it asks for the lock again")
             process.send_signal(signal.SIGINT)
             self.assertEqual(process.wait(20), 1)
         del HTTP.locks[self.name]
@@ -113,6 +115,7 @@ class OnHttp(WorkingDirectory):
 
 
 class Others(WorkingDirectory):
+    @needs("moto_server")
     def test_workspaces(self):
         self.use(S3)
         self.ok("init")
@@ -167,5 +170,4 @@ class Others(WorkingDirectory):
 
 
 if __name__ == "__main__":
-    with HTTP, S3:
-        unittest.main()
+    main(HTTP, S3)

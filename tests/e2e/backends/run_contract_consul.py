@@ -1,4 +1,5 @@
 #!/usr/bin/env python3
+# ctest-labels: services
 """The contract of remote backends, on `consul`."""
 import unittest
 

@@ -1,4 +1,6 @@
 #!/usr/bin/env python3
+# ctest-labels: services
+# ctest-cost: 40
 """The contract of remote backends, on `pg`."""
 import unittest
 

@@ -1,4 +1,5 @@
 #!/usr/bin/env python3
+# ctest-labels: services
 # ctest-timeout: 600
 """Follows docs/guide/from-terraform.md against moto_server, with Terraform 1.15.
 
@@ -12,12 +13,10 @@ import subprocess
 import sys
 
 import pages
-import peers
-from expectations import expect, failures, main
 from fixture_s3 import Moto
+from harness import SOURCE, expect, failures, main, peers
 
-TESTS = pathlib.Path(__file__).resolve().parents[2]
-PAGE = TESTS.parent / "docs/guide/from-terraform.md"
+PAGE = SOURCE / "docs/guide/from-terraform.md"
 SECONDS_TO_QUESTION = 120
 
 

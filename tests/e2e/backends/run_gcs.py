@@ -20,25 +20,25 @@ class Store(CloudTest):
 
     def test_names_and_pages(self):
         self.state = "a b/c+d%é&"
-        project = self.project(prefix="/a b//c+d%é&/.", storage_custom_endpoint=None).apply()
+        project = self.root(prefix="/a b//c+d%é&/.", storage_custom_endpoint=None).apply()
         self.assertEqual(self.value(), "first")
         for name in ("a", "b", "c", "d/nested", "e"):
             self.fixture.store(self.state, self.fixture.stored(self.state), name)
         self.fixture.storage.put(self.state + "/f.tflock", b"{}")
-        self.assertEqual(project.run("workspace", "list").split(), ["*", "default", "a", "b", "c", "e"])
+        self.assertEqual(project.run("workspace", "list").output.split(), ["*", "default", "a", "b", "c", "e"])
 
     def test_documented_form_of_the_endpoint(self):
-        self.project(storage_custom_endpoint=self.fixture.gateway.url + "/storage/v1/b").apply()
+        self.root(storage_custom_endpoint=self.fixture.gateway.url + "/storage/v1/b").apply()
         self.assertEqual(self.value(), "first")
 
     def test_missing_bucket_is_no_empty_state(self):
-        project = self.project().apply()
+        project = self.root().apply()
         bucket, self.fixture.storage.bucket = self.fixture.storage.bucket, "another"
         self.addCleanup(setattr, self.fixture.storage, "bucket", bucket)
         self.assertIn("the bucket does not exist", project.fail("plan", "-lock=false"))
 
     def test_lost_replies(self):
-        project = self.project().apply()
+        project = self.root().apply()
         for value, matches in {"lock": writes(".tflock"), "state": writes(".tfstate"),
                                "unlock": lambda request: request.method == "DELETE"}.items():
             with self.once(matches, lose_reply):
@@ -46,22 +46,22 @@ class Store(CloudTest):
             self.assertEqual((self.value(), self.lock()), (value, None))
 
     def test_checksums(self):
-        project = self.project().apply()
+        project = self.root().apply()
         with self.once(lambda request: request.path.endswith(".tfstate"), damage_reply):
-            self.assertIn("first", project.run("output", "value"))
+            self.assertIn("first", project.run("output", "value").output)
         with self.once(writes(".tfstate"), damage_request):
             project.run(*APPLY, "-var=value=second")
         self.assertEqual(self.value(), "second")
 
     def test_write_is_conditional(self):
-        project = self.project().apply()
+        project = self.root().apply()
         other = self.fixture.stored(self.state).replace(b"first", b"other")
         with self.once(writes(".tfstate"), lambda _, serve: self.fixture.store(self.state, other) or serve()):
             project.fail(*APPLY, "-var=value=second")
         self.assertEqual(self.value(), "other")
 
     def test_id_of_the_lock_is_its_generation(self):
-        project = self.project().apply()
+        project = self.root().apply()
         self.fixture.storage.put(f"{self.state}/default.tflock", b'{"ID": "other", "Who": "someone@else"}')
         generation = self.lock().generation
         self.assertIn(str(generation), project.fail("plan"))
@@ -72,13 +72,13 @@ class Store(CloudTest):
     def test_keys(self):
         key, other = (base64.b64encode(byte * 32).decode() for byte in (b"k", b"o"))
         self.fixture.secrets += [key, other]
-        self.project(encryption_key=key).apply()
+        self.root(encryption_key=key).apply()
         self.assertEqual(self.fixture.storage.objects[f"{self.state}/default.tfstate"].key, key)
-        self.project({"GOOGLE_ENCRYPTION_KEY": self.fixture.file("csek", key + "\n")}).apply("second")
+        self.root({"GOOGLE_ENCRYPTION_KEY": self.fixture.file("csek", key + "\n")}).apply("second")
         for wrong in (other, None):
-            self.assertIn("`encryption_key` is not the key", self.project(encryption_key=wrong).refusal())
+            self.assertIn("`encryption_key` is not the key", self.root(encryption_key=wrong).refusal())
         kms_key = "projects/p/locations/l/keyRings/r/cryptoKeys/k"
-        self.project(kms_encryption_key=kms_key, prefix="kms").apply()
+        self.root(kms_encryption_key=kms_key, prefix="kms").apply()
         self.assertEqual(self.fixture.storage.objects["kms/default.tfstate"].kms_key, kms_key)
 
     def test_invalid_settings(self):
@@ -87,7 +87,7 @@ class Store(CloudTest):
                                    ({"encryption_key": "c2hvcnQ="}, "32 bytes"),
                                    ({"encryption_key": "a", "kms_encryption_key": "b"}, "cannot both be set"),
                                    ({"storage_custom_endpoint": HOST}, "must be a URL")]:
-            self.assertIn(expected, self.project(**settings).refusal())
+            self.assertIn(expected, self.root(**settings).refusal())
 
 
 class Credentials(CloudTest):
@@ -95,13 +95,13 @@ class Credentials(CloudTest):
         for name, (settings, variables, grants) in self.fixture.ways().items():
             with self.subTest(name):
                 self.fixture.grants.clear()
-                self.project(variables, **settings).apply(name)
+                self.root(variables, **settings).apply(name)
                 self.assertEqual((self.value(), set(self.fixture.grants)), (name, set(grants)))
 
     def test_renewal(self):
         self.fixture.lifetime = 2
         self.addCleanup(delattr, self.fixture, "lifetime")
-        project = self.project(NO_TOKEN).apply()
+        project = self.root(NO_TOKEN).apply()
         statuses = set()
         with self.intercepted(lambda _, serve: statuses.add((reply := serve())[0]) or reply):
             with project.paused_apply() as process:
@@ -111,7 +111,7 @@ class Credentials(CloudTest):
         self.assertNotIn(401, statuses)
 
     def test_revoked_token_is_replaced(self):
-        project = self.project(NO_TOKEN).apply()
+        project = self.root(NO_TOKEN).apply()
         with self.once(writes(".tfstate"), lambda request, serve: self.fixture.tokens.pop(request.bearer) and serve()):
             project.run(*APPLY, "-var=value=second")
         self.assertEqual(self.value(), "second")
@@ -123,8 +123,8 @@ class Credentials(CloudTest):
             return serve()
 
         with self.intercepted(admit):
-            self.project({**NO_TOKEN, "GOOGLE_CREDENTIALS": json.dumps(self.fixture.service_account())},
-                         universe_domain="example.invalid").apply()
+            self.root({**NO_TOKEN, "GOOGLE_CREDENTIALS": json.dumps(self.fixture.service_account())},
+                      universe_domain="example.invalid").apply()
         self.assertEqual(self.value(), "first")
 
     def test_refusals_show_no_secret(self):
@@ -137,10 +137,10 @@ class Credentials(CloudTest):
                 ({"type": "gdch_service_account"}, "`gdch_service_account` is not supported"),
                 (wrong, "cannot read the file that `credentials` names"), ('{"a": "' + wrong, "not a JSON object")]:
             text = credentials if isinstance(credentials, str) else json.dumps(credentials)
-            self.assertIn(expected, self.project({**NO_TOKEN, "GOOGLE_CREDENTIALS": text}).refusal())
-        self.assertIn("denied access (401)", self.project(access_token=wrong).refusal())
+            self.assertIn(expected, self.root({**NO_TOKEN, "GOOGLE_CREDENTIALS": text}).refusal())
+        self.assertIn("denied access (401)", self.root(access_token=wrong).refusal())
         nobody = f"{HOST}:{servers.free_ports(1)[0]}"
-        self.assertIn("no Google credentials", self.project({**NO_TOKEN, "GCE_METADATA_HOST": nobody}).refusal())
+        self.assertIn("no Google credentials", self.root({**NO_TOKEN, "GCE_METADATA_HOST": nobody}).refusal())
 
 
 if __name__ == "__main__":

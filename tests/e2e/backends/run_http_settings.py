@@ -1,10 +1,13 @@
 #!/usr/bin/env python3
+# ctest-labels: core terraform
 """What is particular to the `http` backend."""
 import json
 import unittest
 
 import fixture_http
 import fixtures
+import peers
+from project_case import needs
 from settings_case import TOFU, SettingsCase
 
 NO_LOCK = {"lock_address": None, "unlock_address": None}
@@ -22,6 +25,7 @@ class Test(SettingsCase):
     def requests(self, method):
         return [request for request in self.fixture.requests if request.method == method]
 
+    @needs(TOFU)
     def test_opentofu_with_gitlabs_methods_and_headers(self):
         changes = {"lock_method": "POST", "unlock_method": "DELETE", "username": None, "password": None,
                    "headers": {"Authorization": "Basic " + self.fixture.login}}
@@ -137,7 +141,8 @@ class Test(SettingsCase):
             self.ready(skip_cert_verification=True, **settings)
             settings["client_ca_certificate_pem"] = authority.read_text()
             ours = self.ready(**settings)
-            self.assert_turn(ours, self.ready(fixtures.PEER, **settings), "r1")
+            reader = self.ready(fixtures.PEER if peers.enabled("terraform") else None, **settings)
+            self.assert_turn(ours, reader, "r1")
             server.intercept = lambda request: (307, b"", {"Location": self.address})
             self.assertIn("without TLS", ours.run("plan", code=1).output)
 

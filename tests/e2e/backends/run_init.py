@@ -1,15 +1,16 @@
 #!/usr/bin/env python3
+# ctest-labels: core services
 """`init` with a remote backend: its settings, its record, and taking turns with Terraform and OpenTofu."""
 import json
 import shutil
-import unittest
 
 import fixture_http
 import fixture_s3
-from working_directory import WorkingDirectory, block, peers
+import peers
+from project_case import needs
+from working_directory import WorkingDirectory, block, main
 
-HTTP, S3 = fixture_http.Fixture(), fixture_s3.Fixture()
-WorkingDirectory.fixtures = [HTTP, S3]
+HTTP, S3 = fixture_http.Fixture(), fixture_s3.Fixture() if peers.enabled("services") else None
 
 
 class Record(WorkingDirectory):
@@ -36,7 +37,7 @@ class Record(WorkingDirectory):
 
     def test_syntax_error_does_not_hide_the_backend(self):
         self.write("backend.tf", 'terraform { {\n backend "http" {}\n}\n')
-        self.assertEqual(self.call("output -json").returncode, 1)
+        self.call("output -json", code=1)
 
     def test_backend_config(self):
         settings = HTTP.settings(self.name)
@@ -76,8 +77,7 @@ class Record(WorkingDirectory):
                      "conn_str = postgres://ci:hunter2@db/states", 'address = "https://ci:hunter2@db/"x'):
             with self.subTest(line):
                 self.write("backend.tf", f'terraform {{\n  backend "s3" {{\n    {line}\n  }}\n}}\n')
-                answer = self.call("init")
-                self.assertEqual(answer.returncode, 1, answer)
+                answer = self.call("init", code=1)
                 self.assertIn("backend.tf:3:", answer.stderr)
                 self.assertNotIn("hunter2", answer.stdout + answer.stderr)
 
@@ -121,6 +121,7 @@ class Record(WorkingDirectory):
             self.refused("unknown-block", command)
 
 
+@needs("terraform-1.15", "tofu")
 class Peers(WorkingDirectory):
     def recorded(self, program, arguments):
         shutil.rmtree(self.path / ".terraform", ignore_errors=True)
@@ -147,6 +148,7 @@ class Peers(WorkingDirectory):
                               "password": 'q"\\\n\t\x01\x7f é\u00a0\u200b\U0001f600<', "address": settings["address"]})
         self.take_turns("-backend-config=username=ci", f"-backend-config=password={HTTP.password}")
 
+    @needs("moto_server")
     def test_objects_lists_and_maps(self):
         settings = S3.settings(self.name)
         key = settings.pop("key")
@@ -157,5 +159,4 @@ class Peers(WorkingDirectory):
 
 
 if __name__ == "__main__":
-    with HTTP, S3:
-        unittest.main()
+    main(HTTP, S3)

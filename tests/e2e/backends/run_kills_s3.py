@@ -1,4 +1,6 @@
 #!/usr/bin/env python3
+# ctest-labels: services
+# ctest-cost: 40
 """10 killed applies on `s3` lose no object."""
 import unittest
 

@@ -1,14 +1,15 @@
 #!/usr/bin/env python3
+# ctest-labels: core services
 """`init -migrate-state`, `-force-copy` and `-reconfigure` between the local backend, http and s3."""
 import json
-import unittest
 
 import fixture_http
 import fixture_s3
-from working_directory import WorkingDirectory, block, encryption
+import peers
+from project_case import needs
+from working_directory import WorkingDirectory, block, encryption, main
 
-HTTP, S3 = fixture_http.Fixture(), fixture_s3.Fixture()
-WorkingDirectory.fixtures = [HTTP, S3]
+HTTP, S3 = fixture_http.Fixture(), fixture_s3.Fixture() if peers.enabled("services") else None
 LOCK = json.dumps({"ID": "other", "Who": "somebody"}).encode()
 
 
@@ -21,6 +22,7 @@ class Migration(WorkingDirectory):
         self.ok("init -reconfigure")
         self.ok(f"apply -auto-approve -var v={value}")
 
+    @needs("moto_server")
     def test_all_workspaces_there_and_back(self):
         self.ok("apply -auto-approve")
         self.ok("workspace new empty")
@@ -114,16 +116,17 @@ class Migration(WorkingDirectory):
             self.refused("state-write-failed", "init -migrate-state")
         self.assertEqual((self.record.read_bytes(), HTTP.locks), (record, {}))
 
+    @needs("moto_server")
     def test_a_partial_migration_does_not_advise_deleting_the_source(self):
         self.ok("apply -auto-approve")
         self.ok("workspace new w")
         self.write("terraform.tfstate.d/w/terraform.tfstate", "{")
         self.use(S3)
-        answer = self.call("init -migrate-state")
-        self.assertEqual(answer.returncode, 1, answer)
+        answer = self.call("init -migrate-state", code=1)
         self.assertIn("Copied 1 state; the migration is incomplete", answer.stdout)
         self.assertNotIn("Initializing modules", answer.stdout)
 
+    @needs("moto_server")
     def test_journal_and_unconfirmed_objects(self):
         self.ok("apply -auto-approve")
         self.kill_an_apply()
@@ -139,6 +142,7 @@ class Migration(WorkingDirectory):
         self.ok("state dismiss terraform_data.lost")
         self.assertNotIn("possibly-created", self.call("plan").stderr)
 
+    @needs("moto_server")
     def test_specification(self):
         self.specification()
         self.ok("apply -auto-approve")
@@ -171,5 +175,4 @@ class Migration(WorkingDirectory):
 
 
 if __name__ == "__main__":
-    with HTTP, S3:
-        unittest.main()
+    main(HTTP, S3)

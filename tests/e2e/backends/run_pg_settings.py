@@ -1,4 +1,5 @@
 #!/usr/bin/env python3
+# ctest-labels: services
 """What is particular to the `pg` backend."""
 import contextlib
 import shutil

@@ -1,4 +1,5 @@
 #!/usr/bin/env python3
+# ctest-labels: core services
 # ctest-timeout: 600
 """terraform_remote_state and #RemoteOutputs on remote backends: what they read, how often, and what they keep."""
 import json
@@ -9,8 +10,7 @@ import threading
 import fixture_http
 import fixture_pg
 import fixture_s3
-import peers
-from expectations import expect, main
+from harness import expect, main, peers
 from reading import Root, data, output, state
 
 SPECIFICATION = 'package estate\n\nimport "pravo.dev/pravo"\n\n'
@@ -50,9 +50,9 @@ def check_outputs(root, server):
     root.expect_no_secrets()
     root.says("destroy -auto-approve")
     root.write("main.tf", data("net", server, extra='workspace = "other"\ndefaults = { cidr = "none" }'))
-    root.says("plan", "`workspace`", "remote state not found" if server.has_workspaces else "no workspaces", status=1)
+    root.says("plan", "`workspace`", "remote state not found" if server.has_workspaces else "no workspaces", code=1)
     root.write("main.tf", data("absent", server, extra='defaults = { cidr = "none" }'))
-    root.says("plan", "remote state not found", status=1)
+    root.says("plan", "remote state not found", code=1)
 
 
 def check_specifications(root, server):
@@ -82,7 +82,7 @@ def check_specifications(root, server):
     expect("sensitive outputs are withheld", not root.holders("hunter2", "saved", "pravo.state"), "")
     root.says("plan -detailed-exitcode")
     root.write("main.cue", reader(cut=remote("cut")))
-    root.says("plan", "cannot read the remote state", status=1)
+    root.says("plan", "cannot read the remote state", code=1)
 
 
 def check_specification_mistakes(root, server):
@@ -92,7 +92,7 @@ def check_specification_mistakes(root, server):
                           ('{backend: "oss"}', "backend `oss` is not available"),
                           (f'{{backend: "pg", config: {{conn_str: "{login}", schema: "x"}}}}', "no argument `schema`")]:
         root.write("main.cue", SPECIFICATION + f"base: pravo.#RemoteOutputs & {{state: {text}}}\n")
-        root.says("plan", message, status=1)
+        root.says("plan", message, code=1)
 
 
 def check_one_fetch(root, server):
@@ -178,11 +178,11 @@ def check_failures(root, server):
                              ((200, whole[:-9], {}), 1), ((200, echo, {}), 1), ((200, b"{}", {}), 1),
                              ((200, b"-- meta.cue --\n", {}), 1)]:
         server.intercept = lambda request, answer=answer: answer
-        root.says("plan", "cannot read the remote state", status=1)
+        root.says("plan", "cannot read the remote state", code=1)
         found = fetches(server)
         expect(f"{answer[:2]} takes {requests} requests", len(found) == requests, str(found))
     server.intercept = lambda request: (200, b"", {})
-    root.says("plan", "remote state not found", status=1)
+    root.says("plan", "remote state not found", code=1)
     answers = [(200, whole, {}), (503, b"", {})]
     server.intercept = lambda request: answers.pop()
     root.says("plan")
@@ -198,10 +198,10 @@ def check_settings(root, server):
             root.write("main.tf", f'{later}data "terraform_remote_state" "a" {{\nbackend = "{backend}"\n'
                                   f'config = (\n{config}\n)\n{extra}\n}}\n')
             for command in ("validate", "plan"):
-                root.says(command, *messages, status=1)
+                root.says(command, *messages, code=1)
     root.write("main.tf", data("a", server, settings={}))
     root.says("validate")
-    root.says("plan", "`config`", "`address` is required", status=1)
+    root.says("plan", "`config`", "`address` is required", code=1)
     expect("wrong settings lead to no request", fetches(server) == [], "")
     server.store("a", state(x="x"))
     root.says("plan", **{f"TF_HTTP_{name.upper()}": value for name, value in server.settings("a").items()})
@@ -214,7 +214,7 @@ def check_excerpts(root, server):
     root.write("check/main.tf", 'check "c" {\n' + scoped +
                'assert {\ncondition = data.terraform_remote_state.a.outputs.x\nerror_message = "no"\n}\n}\n')
     for directory in ("json", "check"):
-        root.says(f"-chdir={directory} validate", '"pasword"', "did you mean `password`?", status=1)
+        root.says(f"-chdir={directory} validate", '"pasword"', "did you mean `password`?", code=1)
 
 
 def check_copied_credential(root, server):
@@ -258,20 +258,19 @@ def check_encryption(root, server):
     local = data("net", server, settings={"path": "publisher/terraform.tfstate"}, backend="local")
     for text in (data("net", server), local):
         root.write("main.tf", text + output("net", "outputs.x"))
-        root.says("plan", "is encrypted", "remote_state_data_sources", status=1)
-        root.says("plan", "cannot read the remote state", status=1, TF_ENCRYPTION=wrong + reading)
+        root.says("plan", "is encrypted", "remote_state_data_sources", code=1)
+        root.says("plan", "cannot read the remote state", code=1, TF_ENCRYPTION=wrong + reading)
         root.says("plan", '"opened"', TF_ENCRYPTION=keys + reading)
 
 
 def check_all(temporary):
-    peers.program("terraform-1.15")
     everywhere = (check_outputs, check_specifications)
     for check in (*everywhere, check_specification_mistakes, check_one_fetch, check_concurrency, check_deferred_reads,
-                  check_failures, check_settings, check_excerpts, check_copied_credential,
-                  check_turns_with_terraform, check_encryption):
+                  check_failures, check_settings, check_excerpts, check_copied_credential, check_encryption,
+                  *[check_turns_with_terraform] * peers.enabled("terraform")):
         with fixture_http.Fixture() as server:
             check(Root(pathlib.Path(temporary, check.__name__), server), server)
-    for module in (fixture_s3, fixture_pg):
+    for module in (fixture_s3, fixture_pg) if peers.enabled("services") else ():
         with module.Fixture() as server:
             for check in everywhere:
                 check(Root(pathlib.Path(temporary, f"{check.__name__}_{server.name}"), server), server)

@@ -66,7 +66,7 @@ class Signatures(RequestCase):
             self.assertEqual({one.host for one in self.mock.requests}, {host})
 
     def test_password_of_a_malformed_proxy_is_not_shown(self):
-        self.secrets.append("proxy-password")
+        self.project.secrets.append("proxy-password")
         self.refuses("proxy", http_proxy="http://me:proxy-password@127.0.0.1:port")
 
     def test_certificates(self):
@@ -101,7 +101,7 @@ class Objects(RequestCase):
         self.init(encrypt=True, kms_key_id="alias/state", skip_s3_checksum=True)
         self.check_puts({sse: "aws:kms", sse + "-aws-kms-key-id": "alias/state", "x-amz-checksum-sha256": None})
         key = base64.b64encode(bytes(range(32))).decode()
-        self.secrets.append(key)
+        self.project.secrets.append(key)
         self.init(encrypt=True, sse_customer_key=key)
         self.check_puts({sse: None, sse + "-customer-key": key,
                          sse + "-customer-key-md5": base64.b64encode(hashlib.md5(bytes(range(32))).digest()).decode()})
@@ -208,7 +208,7 @@ class Objects(RequestCase):
         keys = self.leave_journal()
         self.answer("POST", "", (200, f"<DeleteResult><Error><Key>{keys[0]}</Key><Code>AccessDenied</Code></Error>"
                                       "</DeleteResult>", {}))
-        self.run_program("workspace", "delete", "-force", "blue")
+        self.project.run("workspace", "delete", "-force", "blue", code=None)
         self.assertTrue(self.requests("s3", "POST"))
         self.assertIn(keys[-1], self.mock.objects)
 

@@ -1,4 +1,5 @@
 #!/usr/bin/env python3
+# ctest-labels: services
 """The s3 backend on SeaweedFS, which, unlike moto, checks signatures."""
 import base64
 import json
@@ -54,7 +55,7 @@ class Seaweed(s3_case.S3Case):
         self.state = self.id().rpartition(".")[2]
         self.defaults = self.store.settings(self.state)
         self.environment.update(self.store.environment())
-        self.secrets = self.store.secrets
+        self.project.secrets = self.store.secrets
 
     def test_unusual_keys(self):
         for key in ("a:b+c d/é 日本/x..y", "100%/a&b=c?d#e/(~*'@,;)"):

@@ -1,4 +1,5 @@
 #!/usr/bin/env python3
+# ctest-labels: services
 """Four concurrent writers on `s3` lose no update."""
 import unittest
 

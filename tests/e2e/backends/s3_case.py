@@ -1,14 +1,12 @@
 """A test case that runs pravoc in an empty directory, with a state in S3."""
 import json
 import os
-import pathlib
 import re
 import shutil
-import subprocess
-import tempfile
-import unittest
 
 import fixture_s3
+from guarded_project import GuardedProject
+from harness import Case
 
 CONFIGURATION = """
 variable "release" { default = "r1" }
@@ -23,16 +21,15 @@ output "release" { value = terraform_data.second.output }
 """
 
 
-class S3Case(unittest.TestCase):
-    """A subclass sets `self.defaults` (of the block) and adds to `self.environment` and `self.secrets`."""
+class S3Case(Case):
+    """A subclass sets `self.defaults` (of the block) and adds to `self.environment` and `self.project.secrets`."""
 
     def setUp(self):
-        self.home = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory()))
-        self.work = self.home / "work"
-        self.secrets = []
-        self.environment = {"PATH": os.environ["PATH"], "HOME": str(self.home), "AWS_EC2_METADATA_DISABLED": "true",
-                            "TF_CLI_CONFIG_FILE": os.devnull, "CHECKPOINT_DISABLE": "1", "NO_COLOR": "1",
-                            "TF_INPUT": "0"}
+        super().setUp()
+        self.project = GuardedProject(self.home / "work", environment={
+            "PATH": os.environ["PATH"], "HOME": str(self.home), "AWS_EC2_METADATA_DISABLED": "true",
+            "TF_CLI_CONFIG_FILE": os.devnull, "CHECKPOINT_DISABLE": "1", "NO_COLOR": "1", "TF_INPUT": "0"})
+        self.work, self.environment = self.project.path, self.project.environment
 
     def write(self, name, text):
         path = self.home / name
@@ -47,24 +44,13 @@ class S3Case(unittest.TestCase):
                  for name, value in {**self.defaults, **settings}.items() if value is not None]
         self.write("work/main.tf", 'terraform {\n  backend "s3" {\n' + "".join(lines) + "  }\n}\n" + CONFIGURATION)
 
-    def run_program(self, *arguments, program=None):
-        result = subprocess.run([program or os.environ["PRAVOC"], *arguments], cwd=self.work, env=self.environment,
-                                stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True,
-                                timeout=120)
-        for secret in self.secrets:
-            self.assertNotIn(secret, result.stdout)
-        return result
-
     def ok(self, *arguments, program=None):
-        result = self.run_program(*arguments, program=program)
-        self.assertEqual(result.returncode, 0, result.stdout)
-        return result.stdout
+        return self.project.run(*arguments, program=program).output
 
     def fails(self, expected, *arguments):
-        result = self.run_program(*arguments)
-        self.assertEqual(result.returncode, 1, result.stdout)
-        self.assertIn(expected, " ".join(result.stdout.split()))
-        return result.stdout
+        output = self.project.run(*arguments, code=1).output
+        self.assertIn(expected, " ".join(output.split()))
+        return output
 
     def init(self, **settings):
         self.configure(**settings)
@@ -73,7 +59,7 @@ class S3Case(unittest.TestCase):
     def refuses(self, expected, **settings):
         """`init` fails, or else the first command that reads the state."""
         self.configure(**settings)
-        self.fails(expected, "plan" if self.run_program("init").returncode == 0 else "init")
+        self.fails(expected, "plan" if self.project.run("init", code=None).returncode == 0 else "init")
 
     def apply(self, release="r1", command="true"):
         return self.ok("apply", "-auto-approve", f"-var=release={release}", f"-var=command={command}")
@@ -91,7 +77,7 @@ class MockCase(S3Case):
     def use(self, mock):
         self.addCleanup(mock.close)
         self.mock = mock
-        self.secrets = mock.secrets
+        self.project.secrets = mock.secrets
         self.environment["AWS_ENDPOINT_URL"] = mock.url
 
     def export_keys(self, identity, lifetime=None):

@@ -1,16 +1,14 @@
 """A working directory for the tests of the commands on remote states."""
+import contextlib
 import json
-import os
-import pathlib
 import subprocess
-import tempfile
-import time
 import unittest
 import uuid
 
-import peers
+from fixtures import wait_until
+from guarded_project import GuardedProject
+from harness import PRAVOC, Case
 
-PRAVOC = os.environ["PRAVOC"]
 MAIN = """
 variable "v" { default = "one" }
 resource "terraform_data" "a" { input = var.v }
@@ -52,31 +50,22 @@ def block(kind, settings):
     return f'backend "{kind}" {{\n{lines}}}\n'
 
 
-def wait_for(condition):
-    deadline = time.monotonic() + 60
-    while not condition():
-        assert time.monotonic() < deadline, "timed out"
-        time.sleep(0.02)
-
-
-class WorkingDirectory(unittest.TestCase):
+class WorkingDirectory(Case):
     """`fixtures` run for the whole module. No command may print their secrets."""
 
     fixtures = []
 
     def setUp(self):
-        directory = tempfile.TemporaryDirectory()
-        self.addCleanup(directory.cleanup)
-        self.path = pathlib.Path(directory.name)
+        super().setUp()
         self.name = "s" + uuid.uuid4().hex[:8]
+        self.project = GuardedProject(self.project.path, {"main.tf": MAIN}, environment=self.project.environment)
+        self.project.secrets = [secret for fixture in self.fixtures for secret in fixture.secrets]
+        self.path, self.environment, self.write = self.project.path, self.project.environment, self.project.write
+        self.record = self.path / ".terraform/terraform.tfstate"
         # The built-in provider keeps `init` away from the registry.
-        self.environment = {**peers.environment(), "PRAVO_OWN_PROVIDERS": "random"}
+        self.environment["PRAVO_OWN_PROVIDERS"] = "random"
         for fixture in self.fixtures:
             self.environment.update(fixture.environment())
-        self.write("main.tf", MAIN)
-
-    def write(self, name, text):
-        (self.path / name).write_text(text)
 
     def backend(self, kind, settings):
         self.write("backend.tf", f"terraform {{\n{block(kind, settings)}}}\n")
@@ -88,28 +77,16 @@ class WorkingDirectory(unittest.TestCase):
         (self.path / "main.tf").unlink()
         self.write("main.cue", SPECIFICATION)
 
-    @property
-    def record(self):
-        return self.path / ".terraform/terraform.tfstate"
-
-    def call(self, command, program=PRAVOC, stdin="", **variables):
-        arguments = command.split() if isinstance(command, str) else command
-        answer = subprocess.run([program, *arguments], cwd=self.path, env={**self.environment, **variables},
-                                input=stdin, capture_output=True, text=True, timeout=120)
-        for secret in (secret for fixture in self.fixtures for secret in fixture.secrets):
-            self.assertNotIn(secret, answer.stdout + answer.stderr)
-        return answer
+    def call(self, command, code=None, **options):
+        return self.project.run(*command.split() if isinstance(command, str) else command, code=code, **options)
 
     def ok(self, command, **options):
-        answer = self.call(command, **options)
-        self.assertEqual(answer.returncode, 0, answer)
-        return answer.stdout
+        return self.call(command, 0, **options).stdout
 
     def refused(self, diagnostic, command, **options):
-        answer = self.call(command, **options)
-        self.assertEqual(answer.returncode, 1, answer)
-        self.assertIn(f"[{diagnostic}]", answer.stderr)
-        return answer.stderr
+        errors = self.call(command, 1, **options).stderr
+        self.assertIn(f"[{diagnostic}]", errors)
+        return errors
 
     def start(self, command):
         process = subprocess.Popen([PRAVOC, *command.split()], cwd=self.path, env=self.environment, text=True,
@@ -122,7 +99,14 @@ class WorkingDirectory(unittest.TestCase):
         """Leaves the lock, and a journal with terraform_data.slow."""
         self.write("slow.tf", SLOW)
         process = self.start("apply -auto-approve")
-        wait_for((self.path / "held").exists)
+        wait_until((self.path / "held").exists, "the provisioner runs")
         process.kill()
         process.wait()
         self.write("go", "")
+
+
+def main(*fixtures):
+    """A fixture is None in the tiers that lack its server."""
+    with contextlib.ExitStack() as stack:
+        WorkingDirectory.fixtures = [stack.enter_context(fixture) for fixture in fixtures if fixture]
+        unittest.main()
