@@ -2,17 +2,18 @@
 # ctest-labels: core terraform
 # ctest-timeout: 300
 """Where pravoc says what Terraform calls an error, Terraform does call it that: each row is run by both programs."""
-import concurrent.futures
 import contextlib
 import pathlib
 import re
 import shutil
 
-from beside_terraform import TERRAFORM, held_lock, run, skip_without_terraform
+from beside_terraform import held_lock, run
 from expectations import PRAVOC, expect, main
 from place_of_plugin import SYSTEM
+from recordings import Recording
 
 SOURCE = pathlib.Path(__file__).parents[3] / "tools/pravoc/ui/terraform_titles.cpp"
+TERRAFORM = Recording(pathlib.Path(__file__).with_name("terraform_titles.json"), "terraform")
 DATA = 'resource "terraform_data" "a" {\n%s\n}\n'
 ONE = 'variable "v" {\n  default = 1\n}\n'
 SECRET = 'variable "v" {\n  default = "x"\n  %s = true\n}\n'
@@ -95,44 +96,44 @@ def noted(answer):
     return set(re.findall(r"note: in Terraform: (.*)$", answer.stderr, re.M))
 
 
-def compare(root, number, row):
+def last_answer(tool, place, row):
     configuration, *commands = row
     configuration, _, lock = configuration.partition("=== .terraform.lock.hcl\n")
     configuration, _, test = configuration.partition("=== a.tftest.hcl\n")
-    answers = []
-    for tool in (TERRAFORM, PRAVOC):
-        place = root / f"{number}-{pathlib.Path(tool).name}"
-        (place / "m").mkdir(parents=True)
-        (place / "main.tf").write_text(configuration)
-        if test:
-            (place / "a.tftest.hcl").write_text(test)
-        if lock:
-            (place / ".terraform.lock.hcl").write_text(lock)
-            package = place / ".terraform/providers/registry.terraform.io/acme/x/1.0.0" / SYSTEM
-            package.mkdir(parents=True)
-            (package / "terraform-provider-x").write_text("")
-            shutil.copytree(place / ".terraform/providers", place / "packages")
-        (place / "m/main.tf").write_text('variable "a" { }\n')
-        for command in commands:
-            locked = command[0] == "locked"
-            with held_lock(place / "terraform.tfstate") if locked else contextlib.nullcontext():
-                answer = run(tool, place, *command[locked:])
-            # Terraform's `init` already refuses wrong module arguments.
-            if command == ("init",) and answer.returncode != 0:
-                break
-        answers.append(answer)
-    theirs, ours = titles(answers[0]), noted(answers[1])
+    (place / "m").mkdir(parents=True)
+    (place / "main.tf").write_text(configuration)
+    if test:
+        (place / "a.tftest.hcl").write_text(test)
+    if lock:
+        (place / ".terraform.lock.hcl").write_text(lock)
+        package = place / ".terraform/providers/registry.terraform.io/acme/x/1.0.0" / SYSTEM
+        package.mkdir(parents=True)
+        (package / "terraform-provider-x").write_text("")
+        shutil.copytree(place / ".terraform/providers", place / "packages")
+    (place / "m/main.tf").write_text('variable "a" { }\n')
+    for command in commands:
+        locked = command[0] == "locked"
+        with held_lock(place / "terraform.tfstate") if locked else contextlib.nullcontext():
+            answer = run(tool, place, *command[locked:])
+        # Terraform's `init` already refuses wrong module arguments.
+        if command == ("init",) and answer.returncode != 0:
+            break
+    return answer
+
+
+def compare(root, number, row):
+    theirs = set(TERRAFORM.answer(f"row {number:02}", row, lambda terraform: sorted(
+        titles(last_answer(terraform, root / f"{number}-terraform", row)))))
+    answer = last_answer(PRAVOC, root / f"{number}-pravoc", row)
+    ours = noted(answer)
     expect(f"row {number}: Terraform says {sorted(theirs)}, pravoc says that it says {sorted(ours)}",
-           theirs and theirs == ours, answers[1])
+           theirs and theirs == ours, answer)
     return theirs
 
 
 def body(directory):
-    if skip_without_terraform("titles"):
-        return
     root = pathlib.Path(directory)
-    with concurrent.futures.ThreadPoolExecutor(2) as pool:
-        found = set().union(*pool.map(lambda numbered: compare(root, *numbered), enumerate(ROWS, 1)))
+    found = set().union(*(compare(root, number, row) for number, row in enumerate(ROWS, 1)))
     known = set(re.findall(r'(?:kind, |return |[?:] )"([A-Z][^"]+)"', SOURCE.read_text())) - ELSEWHERE
     expect("every title was compared", len(known) > 20 and known <= found, str(sorted(known - found)))
 
