@@ -1,16 +1,14 @@
 #!/usr/bin/env python3
 # ctest-labels: services
 """`tools/dev compare` with real providers: what it finds, what it hides, and an empty `dynamic` block on moto."""
+import json
 import os
-import pathlib
-import shutil
-import subprocess
 import unittest
 
 import aws_server
-from project import PRAVOC, Project, peers
+from harness import PRAVOC, SOURCE, peers
+from project_case import ProjectCase, needs
 
-ROOT = pathlib.Path(__file__).resolve().parents[3]
 CHOICES = """
 variable "names" {
   type    = list(string)
@@ -65,20 +63,16 @@ resource "aws_security_group_rule" "https" {
 """
 
 
-class Compare(Project):
+class Compare(ProjectCase):
     providers = ("random", "aws")
 
     def initialize(self, text):
         self.write(text)
-        subprocess.run([peers.program("terraform-1.15"), "init"], cwd=self.path, env=self.environment, check=True,
-                       capture_output=True)
+        self.terraform("init")
 
     def compare(self, *arguments, code=0, pravoc=PRAVOC):
-        result = subprocess.run([ROOT / "tools/compare/compare.py", "--pravoc", pravoc, "--terraform",
-                                 peers.program("terraform-1.15"), ".", *arguments],
-                                cwd=self.path, env=self.environment, capture_output=True, text=True)
-        self.assertEqual(result.returncode, code, result.stdout + result.stderr)
-        return result.stdout
+        return self.out("--pravoc", pravoc, "--terraform", peers.program("terraform-1.15"), ".", *arguments,
+                        program=SOURCE / "tools/compare/compare.py", code=code)
 
     def with_variable(self, assignment, *arguments):
         """Compares with a pravoc that gets another value than Terraform."""
@@ -91,7 +85,7 @@ class Compare(Project):
         self.compare("--apply")
         self.compare("--apply", "--", "-replace=random_id.equal[1]", "-replace=random_id.equal[2]")
         self.compare("--apply", "--", "-destroy")
-        self.assertEqual(self.state()["resources"], [])
+        self.assertEqual(json.loads(self.state_text())["resources"], [])
 
     def test_differences(self):
         self.initialize(CHOICES)
@@ -112,9 +106,8 @@ class Compare(Project):
         self.assertIn("without a backend", self.compare("--apply", code=2))
         self.assertIn("Terraform's plan fails", self.compare("--", "-var=size=-1", code=2))
 
+    @needs("moto_server")
     def test_an_empty_dynamic_block_revokes_no_rule(self):
-        if shutil.which("moto_server") is None:
-            peers.skip("moto_server is not installed")
         self.initialize(SEPARATE_RULE)
         with aws_server.Server() as server:
             self.environment |= {"AWS_ACCESS_KEY_ID": "x", "AWS_SECRET_ACCESS_KEY": "y", "AWS_ENDPOINT_URL": server.url}

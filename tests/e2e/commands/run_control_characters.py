@@ -3,13 +3,12 @@
 # ctest-labels: golden
 import json
 import os
-import pathlib
 import pty
 import re
 import subprocess
 import sys
 
-from expectations import PRAVOC, expect, main
+from harness import PRAVOC, Project, expect, main
 
 KEY = "a\x1b[8m\x7f\x9b\u202e\u2066b"
 ID = "\x1b[32mid\r\nforged\x9b"
@@ -50,16 +49,9 @@ def on_terminal(directory, *arguments):
 
 
 def body(root):
-    directory = pathlib.Path(root)
-    (directory / "m").mkdir()
-    (directory / "m/main.tf").write_text('resource "terraform_data" "inner" {}\n')
-    (directory / "main.tf").write_text(CONFIGURATION)
-
-    def run(*arguments):
-        result = subprocess.run([PRAVOC, *arguments], cwd=directory, capture_output=True, check=False)
-        result.stdout, result.stderr = result.stdout.decode(), result.stderr.decode()
-        expect(f"{arguments} succeeds", result.returncode == 0, result)
-        return result
+    files = {"main.tf": CONFIGURATION, "m/main.tf": 'resource "terraform_data" "inner" {}\n'}
+    project = Project(f"{root}/work", files, environment=dict(os.environ))
+    directory, run = project.path, project.run
 
     def escaped(*arguments):
         result = run(*arguments)

@@ -4,7 +4,8 @@
 import json
 import unittest
 
-from workspace_case import WorkspaceCase, peers
+from harness import peers
+from project_case import ProjectCase, needs
 
 PLANNED = """
 variable "size" { default = 2 }
@@ -62,12 +63,13 @@ output "o" {
 """
 
 
-class Console(WorkspaceCase):
+class Console(ProjectCase):
     def setUp(self):
         super().setUp()
-        self.write("main.tf", PLANNED)
+        self.write(PLANNED)
         self.write("m/main.tf", CHILD)
 
+    @needs("terraform-1.15")
     def test_plan_agrees_with_terraform(self):
         terraform = peers.program("terraform-1.15")
         self.out("init", program=terraform)
@@ -78,15 +80,14 @@ class Console(WorkspaceCase):
             self.assertEqual(self.out(*arguments, stdin=question),
                              self.out(*arguments, stdin=question, program=terraform))
             if size == 2:
-                self.assertFalse((self.work / "terraform.tfstate").exists() and
-                                 (self.work / "terraform.tfstate").read_text())
+                self.assertEqual(self.state_text(), "")
                 self.out("apply", "-auto-approve", "-var=unset=1")
 
     def test_plan_follows_moves_and_survives_errors(self):
-        self.write("main.tf", CHILD)
+        self.write(CHILD)
         self.out("apply", "-auto-approve")
         identifier = self.out("console", stdin="terraform_data.a.id\n")
-        self.write("main.tf", CHILD.replace('"a"', '"b"').replace(".a.", ".b.") + """
+        self.write(CHILD.replace('"a"', '"b"').replace(".a.", ".b.") + """
 moved {
   from = terraform_data.a
   to   = terraform_data.b
@@ -94,29 +95,30 @@ moved {
 resource "terraform_data" "c" { count = terraform_data.d.id == "" ? 1 : 0 }
 resource "terraform_data" "d" {}
 """)
-        answer = self.call("console", "-plan", stdin="terraform_data.b.id\n")
+        answer = self.pravoc("console", "-plan", stdin="terraform_data.b.id\n")
         self.assertEqual(answer.stdout, identifier)
         self.assertIn("the plan is incomplete", answer.stderr)
-        self.write("main.tf", "locals { a = var.none }\n")
-        self.assertEqual(self.refuses("none", "console", "-plan", stdin="1\n").count("error: "), 1)
+        self.write("locals { a = var.none }\n")
+        self.assertEqual(self.fails_with("none", "console", "-plan", stdin="1\n").count("error: "), 1)
 
     def test_expressions_of_several_lines(self):
         for text, value in (("sum([\n1, # )\r\n\n2,\n])\n", "3"), ("1 + \\\n2", "3"), ("/* a\nb */ 3\n", "3"),
                             ('trimspace(<<E\n]\\\nexit\nE\n)\n[\n]\nlength(\n"abc")\n', "3"),
                             ("length([\n" + "{ a = 1 },\n" * 20000 + "])\n", "20000")):
             self.assertEqual(self.out("console", stdin=text), value + "\n", text[:60])
-        self.refuses("<console-input>:1:1", "console", stdin="[1,\n2\n")
+        self.fails_with("<console-input>:1:1", "console", stdin="[1,\n2\n")
 
 
-class Modules(WorkspaceCase):
+class Modules(ProjectCase):
+    @needs("terraform-1.15")
     def test_agrees_with_terraform(self):
         terraform = peers.program("terraform-1.15")
-        self.write("main.tf", CHILD)
+        self.write(CHILD)
         self.assertEqual(self.out("modules", "-json"), '{"format_version":"1.0","modules":null}\n')
-        self.write("main.tf", 'module "r" {\n  source = "a/b/c"\n  version = "~> 1.0"\n}\n'
-                              'module "l" { source = "./l" }\n')
+        self.write('module "r" {\n  source = "a/b/c"\n  version = "~> 1.0"\n}\n'
+                   'module "l" { source = "./l" }\n')
         self.write("l/main.tf", "")
-        self.refuses("module-not-installed", "modules")
+        self.fails_with("module-not-installed", "modules")
         self.write(".terraform/modules/r/main.tf", 'module "k" { source = "example.com/x/y/z//sub" }\n')
         self.write(".terraform/modules/r.k/main.tf", "")
         self.write(".terraform/modules/modules.json", json.dumps({"Modules": [
@@ -131,47 +133,49 @@ class Modules(WorkspaceCase):
 
     def test_metadata(self):
         self.assertEqual(self.out("metadata", "functions", "-json"), self.out("functions", "-json"))
-        self.refuses("-json", "metadata", "functions")
+        self.fails_with("-json", "metadata", "functions")
 
 
-class Show(WorkspaceCase):
+class Show(ProjectCase):
     def agrees(self, *arguments):
         ours, theirs = (json.loads(self.out("show", "-json", *arguments, program=program))
                         for program in (None, peers.program("tofu")))
         self.assertEqual(ours, theirs)
 
+    @needs("tofu")
     def test_module(self):
         self.write("sub/main.tf", DESCRIBED + INTERFACE)
         self.agrees("-module=sub")
-        self.refuses("none", "show", "-json", "-module=none")
+        self.fails_with("none", "show", "-json", "-module=none")
         self.write("sub/broken.tf", "variable {")
-        self.refuses("sub/broken.tf:1", "show", "-json", "-module=sub")
+        self.fails_with("sub/broken.tf:1", "show", "-json", "-module=sub")
 
+    @needs("tofu")
     def test_config(self):
-        self.write("main.tf", PLANNED + INTERFACE)
+        self.write(PLANNED + INTERFACE)
         self.write("m/main.tf", CHILD)
         self.out("init", program=peers.program("tofu"))
         self.agrees("-config")
-        self.write("main.tf", DESCRIBED.replace("./missing", "./m"))
-        self.refuses("module-not-installed", "show", "-json", "-config")
+        self.write(DESCRIBED.replace("./missing", "./m"))
+        self.fails_with("module-not-installed", "show", "-json", "-config")
 
     def test_ephemeral_default_is_omitted(self):
-        self.write("main.tf", 'variable "t" {\n  ephemeral = true\n  default = "t0ken"\n}\n')
+        self.write('variable "t" {\n  ephemeral = true\n  default = "t0ken"\n}\n')
         for subject in ("-config", "-module=."):
             self.assertEqual(json.loads(self.out("show", "-json", subject))["root_module"],
                              {"variables": {"t": {"ephemeral": True}}})
 
     def test_state_and_plan(self):
-        self.write("main.tf", CHILD)
+        self.write(CHILD)
         self.out("apply", "-auto-approve")
         self.out("plan", "-destroy", "-out=saved")
         for flags in ([], ["-json"]):
             self.assertEqual(self.out("show", "-state", *flags), self.out("show", *flags))
             self.assertEqual(self.out("show", "-plan=saved", *flags), self.out("show", *flags, "saved"))
-        self.refuses("terraform.tfstate", "show", "-plan=terraform.tfstate")
-        self.refuses("mutually exclusive", "show", "-state", "saved")
-        self.refuses("require a path", "show", "-plan=")
-        self.refuses("require -json", "show", "-config")
+        self.fails_with("terraform.tfstate", "show", "-plan=terraform.tfstate")
+        self.fails_with("mutually exclusive", "show", "-state", "saved")
+        self.fails_with("require a path", "show", "-plan=")
+        self.fails_with("require -json", "show", "-config")
 
 
 if __name__ == "__main__":

@@ -1,20 +1,18 @@
 #!/usr/bin/env python3
 """A mistyped option is an error that suggests the right one, and never repeats its value."""
 import re
-import subprocess
 import sys
 
-from expectations import PRAVOC, expect, main
+from harness import Project, expect, main
 
 
 def body(directory):
-    def run(*arguments):
-        return subprocess.run([PRAVOC, *arguments], capture_output=True, text=True, cwd=directory, timeout=60)
+    run = Project(f"{directory}/work").run
 
     def suggests(arguments, option):
-        answer = run(*arguments)
+        answer = run(*arguments, code=1)
         shown = answer.stdout + answer.stderr
-        expect(f"{arguments} suggests {option}", answer.returncode == 1 and "hunter2" not in shown
+        expect(f"{arguments} suggests {option}", "hunter2" not in shown
                and set(re.findall(r"did you mean `(.*?)`", " ".join(shown.split()))) == {option} - {None}, answer)
 
     suggests(["apply", "-auto-aprove"], "-auto-approve")
@@ -36,8 +34,8 @@ def body(directory):
         (["graph", "-type=zzz"], "invalid value `zzz` for `-type`; expected one of configuration, plan"),
         (["plan", "-auto-approve"], "unknown option `-auto-approve`"),
     ]:
-        answer = run(*arguments)
-        expect(message, answer.returncode == 1 and message in " ".join(answer.stderr.split()), answer)
+        answer = run(*arguments, code=1)
+        expect(message, message in " ".join(answer.stderr.split()), answer)
     # Every long option of these commands, with its last letter doubled.
     for command in (["init"], ["check"], ["plan"], ["graph"], ["providers", "lock"], ["state", "rm"]):
         for option in re.findall(r"^  (-[a-z-]{5,})", run(*command, "-help").stdout, re.M):

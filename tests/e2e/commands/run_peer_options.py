@@ -5,15 +5,16 @@ import re
 import subprocess
 import unittest
 
-from workspace_case import WorkspaceCase, peers
+from harness import peers
+from project_case import ProjectCase
 
 LEFT_OUT = {"login", "logout", "stacks"}
 
 
-class PeerOptions(WorkspaceCase):
+class PeerOptions(ProjectCase):
     def commands(self, peer, words=()):
         """Yields the words and the options of each."""
-        text = subprocess.run([peer, *words, "-help"], env=self.environment, cwd=self.work, text=True,
+        text = subprocess.run([peer, *words, "-help"], env=self.environment, cwd=self.path, text=True,
                               stdout=subprocess.PIPE, stderr=subprocess.STDOUT).stdout
         yield words, set(re.findall(r"(?m)^ {1,4}(-[a-z][-a-z]+)(?:[= ]|$)", text)) - {"-help", "-chdir", "-version"}
         listing = re.split(r"Main commands:|Subcommands:", text)[1:]
@@ -23,7 +24,7 @@ class PeerOptions(WorkspaceCase):
 
     def complaint(self, *arguments):
         """The unknown option keeps the command from running."""
-        result = self.call(*arguments, "-zzzz", code=1)
+        result = self.pravoc(*arguments, "-zzzz", code=1)
         return result.stdout + result.stderr
 
     def test_options(self):

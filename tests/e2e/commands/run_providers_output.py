@@ -2,14 +2,12 @@
 # ctest-labels: core terraform
 """What a plugin logs and gets wrong, as other programs read it: TF_LOG=json, and the error that Terratest retries."""
 import json
-import os
-import platform
 import shlex
 import unittest
 
-from workspace_case import WorkspaceCase, peers
+from harness import SYSTEM, built, peers
+from project_case import ProjectCase
 
-SYSTEM = "linux_" + {"x86_64": "amd64", "aarch64": "arm64"}.get(platform.machine(), platform.machine())
 CONFIGURATION = """
 variable "password" { sensitive = true }
 variable "pin" {
@@ -29,15 +27,15 @@ LOGGED = [
 ]
 
 
-class Plugin(WorkspaceCase):
+class Plugin(ProjectCase):
     def setUp(self):
         super().setUp()
-        plugin = os.environ.get("FAKE_PLUGIN") or peers.skip("terraform-provider-fake is not built")
+        plugin = built("FAKE_PLUGIN")
         name = f"mirror/registry.terraform.io/hashicorp/fake/1.0.0/{SYSTEM}/terraform-provider-fake"
         lines = " ".join(map(shlex.quote, LOGGED))
         self.write(name, f"#!/bin/sh\nprintf '%s\\n' {lines} >&2\nexec {shlex.quote(plugin)}\n")
-        (self.work / name).chmod(0o755)
-        self.write("main.tf", CONFIGURATION)
+        (self.path / name).chmod(0o755)
+        self.write(CONFIGURATION)
         (self.home / "cloud").mkdir()
         self.environment["CLOUD"] = str(self.home / "cloud")
         self.out("init", "-plugin-dir=mirror")
@@ -53,7 +51,7 @@ class Plugin(WorkspaceCase):
         return entries
 
     def test_json_log(self):
-        entries = self.entries(self.call("apply", "-auto-approve", *VALUES, TF_LOG="json").stderr)
+        entries = self.entries(self.pravoc("apply", "-auto-approve", *VALUES, TF_LOG="json").stderr)
         self.assertRegex(entries[0]["@message"], r"^pravoc \S+, command `apply`$")
         self.assertEqual(entries[-1]["@message"], "exiting with code 0")
         login = next(entry for entry in entries if entry["@message"].startswith("logs in with"))
@@ -66,15 +64,15 @@ class Plugin(WorkspaceCase):
                                   ({"TF_LOG": "json", "TF_LOG_CORE": "off"}, {"provider.fake"}),
                                   ({"TF_LOG": "info", "TF_LOG_PROVIDER": "json"}, {"pravoc", "provider.fake"})):
             log = self.home / "log"
-            self.assertEqual(self.call("plan", *VALUES, TF_LOG_PATH=str(log), **settings).stderr, "")
+            self.assertEqual(self.pravoc("plan", *VALUES, TF_LOG_PATH=str(log), **settings).stderr, "")
             self.assertEqual({entry["@module"] for entry in self.entries(log.read_text())}, modules)
             self.assertEqual(log.stat().st_mode & 0o777, 0o600)
             log.unlink()
 
     def test_inconsistent_result(self):
-        for program in (peers.program("terraform-1.15"), self.link("terraform")):
-            self.refuses("Error: Provider produced inconsistent result after apply", "apply", "-auto-approve",
-                         "-no-color", *VALUES, program=program, FAKE_FAULT="other-result")
+        for program in filter(None, (peers.optional("terraform-1.15"), self.link("terraform"))):
+            self.fails_with("Error: Provider produced inconsistent result after apply", "apply", "-auto-approve",
+                            "-no-color", *VALUES, program=program, FAKE_FAULT="other-result")
 
 
 if __name__ == "__main__":

@@ -5,8 +5,8 @@ import json
 import unittest
 import zipfile
 
-from terragrunt_stack import WITH_PROVIDER, StackCase, peers
-from workspace_case import LINKS
+from harness import peers
+from terragrunt_stack import WITH_PROVIDER, StackCase
 
 REGISTRIES = ("registry.terraform.io", "registry.opentofu.org")
 
@@ -41,14 +41,14 @@ class ProviderCache(StackCase):
         self.run_all(self.link(link), "apply", options=options)
         self.check_applied()
         for unit in WITH_PROVIDER:
-            installed, = self.work.glob(f"live/{unit}/.terragrunt-cache/*/*/unit/.terraform/providers/*/*/time/*/*")
+            installed, = self.path.glob(f"live/{unit}/.terragrunt-cache/*/*/unit/.terraform/providers/*/*/time/*/*")
             self.assertTrue(installed.resolve().is_relative_to(cache.resolve()), installed)
 
     def test_as_terraform(self):
-        self.check_cache(LINKS[0])
+        self.check_cache("terraform")
 
     def test_as_tofu(self):
-        self.check_cache(LINKS[1])
+        self.check_cache("tofu")
 
 
 if __name__ == "__main__":

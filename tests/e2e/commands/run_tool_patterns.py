@@ -4,7 +4,7 @@ import json
 import re
 import unittest
 
-from workspace_case import LINKS, WorkspaceCase
+from project_case import ProjectCase
 
 CONFIGURATION = """
 variable "size" { default = 1 }
@@ -24,10 +24,11 @@ resource "local_file" "f" {
   content  = "x"
 }
 """
+LINKS = ("terraform", "tofu")
 PRODUCTS = {"terraform": ("Terraform", "1.15.5"), "tofu": ("OpenTofu", "1.11.5")}
 
 
-class Version(WorkspaceCase):
+class Version(ProjectCase):
     def test_links_report_their_product(self):
         for name, (product, version) in PRODUCTS.items():
             for link in (name, name + version, f"{name}-{version}"):
@@ -50,16 +51,16 @@ class Version(WorkspaceCase):
                              r"\Apravoc \S+ on \w+\nsupports Terraform language version 1\.15\.5\n\Z")
 
 
-class Headings(WorkspaceCase):
+class Headings(ProjectCase):
     def programs(self):
         """Each in a directory without a state."""
         for name in (None, *LINKS):
-            for state in self.work.glob("terraform.tfstate*"):
+            for state in self.path.glob("terraform.tfstate*"):
                 state.unlink()
             yield name and self.link(name), "OpenTofu" if name == "tofu" else "Terraform"
 
     def test_terratest_counts_resources(self):
-        self.write("main.tf", CONFIGURATION)
+        self.write(CONFIGURATION)
         for program, _ in self.programs():
             def run(command, *arguments, code=0):
                 return self.out(command, "-input=false", *arguments, "-no-color", "-lock=false", "--parallelism=2",
@@ -74,7 +75,7 @@ class Headings(WorkspaceCase):
             self.assertIn("Destroy complete! Resources: 1 destroyed.", run("destroy", "-auto-approve"))
 
     def test_atlantis_plans_and_applies_in_a_workspace(self):
-        self.write("main.tf", CONFIGURATION)
+        self.write(CONFIGURATION)
 
         def run(*arguments, code=0):
             return self.out(*arguments, program=self.link("terraform1.15.5"), code=code, TF_IN_AUTOMATION="true")
@@ -82,7 +83,7 @@ class Headings(WorkspaceCase):
         self.assertEqual(run("workspace", "show"), "default\n")
         run("workspace", "select", "qa", code=1)
         run("workspace", "new", "qa")
-        saved = str(self.work / "qa.tfplan")
+        saved = str(self.path / "qa.tfplan")
         run("apply", "-auto-approve")
         plan = run("plan", "-input=false", "-refresh", "-out", saved, "-var", "size=2")
         # Atlantis drops everything up to the last of these lines.
@@ -94,49 +95,49 @@ class Headings(WorkspaceCase):
         self.assertIn("1 changed", run("apply", "-input=false", "-no-color", saved))
 
     def test_drift_is_noted(self):
-        self.write("main.tf", DRIFTING)
+        self.write(DRIFTING)
         for program, product in self.programs():
             self.out("apply", "-auto-approve", program=program)
-            (self.work / "f.txt").unlink()
+            (self.path / "f.txt").unlink()
             plan = self.out("plan", "-refresh-only", program=program)
             self.assertIn(f"Note: Objects have changed outside of {product}\n", plan)
             self.assertIn("Objects have changed outside of this configuration since the last apply:\n", plan)
 
     def test_errors_start_as_in_terraform(self):
-        self.write("main.tf", CONFIGURATION)
+        self.write(CONFIGURATION)
         for link in map(self.link, LINKS):
-            errors = self.call("plan", "-var=label=", program=link, code=1).stderr
+            errors = self.pravoc("plan", "-var=label=", program=link, code=1).stderr
             self.assertRegex(errors, r"(?m)^Error: Invalid value for variable: .*It is empty.* \[validation-failed\]$")
-            self.assertRegex(self.call("plan", "-target=terraform_data.a", program=link).stderr,
+            self.assertRegex(self.pravoc("plan", "-target=terraform_data.a", program=link).stderr,
                              r"(?m)^Warning: Resource targeting is in effect")
-            self.assertRegex(self.call("output", "none", program=link, code=1).stderr, r"\AError: ")
-            self.assertRegex(self.call("plan", "-nothing", program=link, code=1).stderr, r"\AError: unknown option")
+            self.assertRegex(self.pravoc("output", "none", program=link, code=1).stderr, r"\AError: ")
+            self.assertRegex(self.pravoc("plan", "-nothing", program=link, code=1).stderr, r"\AError: unknown option")
 
     def test_prompt(self):
-        self.write("main.tf", CONFIGURATION)
+        self.write(CONFIGURATION)
         text = self.out("apply", program=self.link("terraform"), stdin="yes\n")
         self.assertRegex(text, r"Do you want to perform these actions\?\n.*\n\n  Enter a value: [\s\S]*1 added")
 
     def test_own_name_keeps_its_lines(self):
-        self.write("main.tf", CONFIGURATION)
+        self.write(CONFIGURATION)
         plan = self.out("plan", "-out=saved")
         self.assertIn("\nThese actions will be performed:\n", plan)
         self.assertIn("\nSaved the plan to saved. To apply it, run: pravoc apply saved\n", plan)
         self.assertTrue(self.out("plan", "-out=saved", TF_IN_AUTOMATION="1").endswith("\nSaved the plan to saved.\n"))
-        self.assertRegex(self.call("plan", "-var=label=", code=1).stderr, r"\Aerror: invalid value for ")
+        self.assertRegex(self.pravoc("plan", "-var=label=", code=1).stderr, r"\Aerror: invalid value for ")
 
 
-class LeftOut(WorkspaceCase):
+class LeftOut(ProjectCase):
     def test_commands_say_so(self):
         for command in (["login"], ["login", "example.com"], ["logout"], ["stacks", "init"], ["rpcapi"], ["env"]):
-            self.refuses(f"`{command[0]}` is not supported by pravoc; ", *command)
-        self.refuses("`login` is not supported by pravoc; ", "login", "-help")
-        self.refuses("`-install-autocomplete` is not supported by pravoc; ", "-install-autocomplete")
+            self.fails_with(f"`{command[0]}` is not supported by pravoc; ", *command)
+        self.fails_with("`login` is not supported by pravoc; ", "login", "-help")
+        self.fails_with("`-install-autocomplete` is not supported by pravoc; ", "-install-autocomplete")
 
     def test_cloud_block_says_so(self):
-        self.write("main.tf", 'terraform {\n  cloud {\n    organization = "o"\n  }\n}\n' + CONFIGURATION)
+        self.write('terraform {\n  cloud {\n    organization = "o"\n  }\n}\n' + CONFIGURATION)
         for command in (["init"], ["plan"], ["apply", "-auto-approve"], ["state", "list"]):
-            self.refuses("pravoc does not connect to HCP Terraform", *command)
+            self.fails_with("pravoc does not connect to HCP Terraform", *command)
         self.out("validate")
 
 

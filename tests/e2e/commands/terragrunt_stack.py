@@ -1,9 +1,9 @@
 """Ten Terragrunt units that depend on each other, with their states in S3."""
 import json
 
-from workspace_case import WorkspaceCase, peers
-
 import fixture_s3
+from harness import peers
+from project_case import ProjectCase
 
 DEPENDENCIES = {
     "network": [], "keys": [], "dns": ["network"], "database": ["network", "keys"], "queue": ["keys"],
@@ -69,15 +69,15 @@ def expected_id(unit):
     return "(" + " ".join([unit, *map(expected_id, DEPENDENCIES[unit])]) + ")"
 
 
-class StackCase(WorkspaceCase):
+class StackCase(ProjectCase):
     providers = ("time",)
 
     def setUp(self):
         super().setUp()
         self.program = peers.program("terragrunt")
         self.store = self.enterContext(fixture_s3.Fixture())
-        self.environment = {name: value for name, value in self.environment.items()
-                            if not name.startswith(("TG_", "TERRAGRUNT_"))}
+        for name in [name for name in self.environment if name.startswith(("TG_", "TERRAGRUNT_", "XDG_CACHE_HOME"))]:
+            del self.environment[name]
         self.environment |= {**self.store.environment(), "TG_NON_INTERACTIVE": "true", "TG_NO_COLOR": "true"}
         self.log = self.home / "destroyed"
         self.write("modules/unit/main.tf", MODULE)
@@ -93,8 +93,8 @@ class StackCase(WorkspaceCase):
                 'release = get_env("RELEASE", "1") }\n']))
 
     def run_all(self, tool, *arguments, options=(), **settings):
-        result = self.call("run", "--all", "--tf-path", tool, *options, "--", *arguments, program=self.program,
-                           cwd="live", **settings)
+        result = self.pravoc("run", "--all", "--tf-path", tool, *options, "--", *arguments, program=self.program,
+                             cwd="live", **settings)
         return result.stdout + result.stderr
 
     def state(self, unit):
@@ -116,7 +116,7 @@ class StackCase(WorkspaceCase):
     def check_peer_plans_nothing(self, peer):
         """In the directories that Terragrunt has prepared and pravoc has initialized."""
         for unit in DEPENDENCIES:
-            directory, = (self.work / "live" / unit).glob(".terragrunt-cache/*/*/unit")
+            directory, = (self.path / "live" / unit).glob(".terragrunt-cache/*/*/unit")
             inputs = {"name": unit, "upstream": json.dumps([expected_id(name) for name in DEPENDENCIES[unit]]),
                       "log": str(self.log), "release": "1"}
             if peer == "tofu":  # its record of an s3 backend has other attributes than Terraform's

@@ -1,13 +1,10 @@
 """Saved plans for the tests of `show -html` and `show -markdown`. Each function returns the plan's directory."""
 import base64
 import json
-import os
 import pathlib
 import random
-import subprocess
 
-import peers
-from workplace import PRAVOC, plugin_environment
+from harness import Project, built, mirror_environment
 
 CANARIES = {name: f"canary-{name}-7Qx2" for name in ("old", "new", "token", "key", "inner")}
 HOSTILE = [
@@ -19,34 +16,23 @@ HOSTILE = [
 ]
 
 
-class Directory:
-    def __init__(self, base, name, environment=None):
-        self.path = pathlib.Path(base, name)
-        # With a provider named, `init` uses only the local mirror.
-        self.environment = (environment or peers.environment("random")) | {
-            "PRAVO_CACHE_DIR": f"{base}/cache", "PRAVO_OWN_PROVIDERS": "local,random"}
-        self.path.mkdir()
+class Directory(Project):
+    def __init__(self, base, name, depot=False):
+        pathlib.Path(base, "mirror").mkdir(exist_ok=True)
+        environment = mirror_environment(base, {"depot": built("PRAVOC_PROVIDER")} if depot else {})
+        super().__init__(pathlib.Path(base, name), environment=environment | {"PRAVO_OWN_PROVIDERS": "local,random"})
 
-    def write(self, text, name="main.tf"):
-        (self.path / name).parent.mkdir(parents=True, exist_ok=True)
-        (self.path / name).write_text(text)
-
-    def run(self, *arguments, code=0):
-        done = subprocess.run([os.path.abspath(PRAVOC), *arguments], cwd=self.path, env=self.environment,
-                              stdin=subprocess.DEVNULL, capture_output=True, timeout=300)
-        self.stderr = done.stderr.decode()
-        assert done.returncode == code, f"{arguments}: {done.returncode}\n{done.stdout.decode()[-2000:]}\n{self.stderr}"
-        return done.stdout.decode()
-
-    def apply(self):
-        self.run("apply", "-auto-approve")
+    def out(self, *arguments, code=0):
+        done = self.run(*arguments, code=code)
+        self.stderr = done.stderr
+        return done.stdout
 
     def plan(self, *arguments, code=0):
-        self.run("plan", "-out=saved.plan", *arguments, code=code)
+        self.out("plan", "-out=saved.plan", *arguments, code=code)
         return self
 
     def show(self, flag):
-        return self.run("show", flag, "saved.plan")
+        return self.out("show", flag, "saved.plan")
 
 
 def quoted(text):
@@ -65,11 +51,11 @@ def leaked(text):
 
 def every_kind(base):
     """A change of each kind, secrets of each kind, and a pre-flight finding."""
-    work = Directory(base, "every-kind", plugin_environment(base, "depot", "PRAVOC_PROVIDER"))
-    work.write('location "depot" {\n  argument = "zone"\n  import_id = "${id}@${location}"\n}\n'
-               'must_not_exist "item" {\n  targets = ["depot_item.name"]\n  noun = "item"\n}\n', "pravoc.hcl")
-    work.write('variable "password" {}\n' + data("server", "input = { password = var.password }") +
-               data("replica", "input = terraform_data.server.id"), "db/main.tf")
+    work = Directory(base, "every-kind", depot=True)
+    work.write("pravoc.hcl", 'location "depot" {\n  argument = "zone"\n  import_id = "${id}@${location}"\n}\n'
+               'must_not_exist "item" {\n  targets = ["depot_item.name"]\n  noun = "item"\n}\n')
+    work.write("db/main.tf", 'variable "password" {}\n' + data("server", "input = { password = var.password }") +
+               data("replica", "input = terraform_data.server.id"))
 
     def configuration(version):
         work.environment |= {"TF_VAR_password": CANARIES[version], "TF_VAR_token": CANARIES["token"],
@@ -91,7 +77,7 @@ def every_kind(base):
     work.apply()
     (work.path / "motd").unlink()
     for name in ("taken", "adopted"):
-        work.write("", f"depot/main/item/{name}")
+        work.write(f"depot/main/item/{name}", "")
     work.write(configuration("new") + data("after") + data(
         "deploy", 'provisioner "local-exec" {', '  command = "true"',
         "  environment = { A = var.token, B = ephemeral.random_password.session.result }", "}") +
@@ -114,10 +100,10 @@ def hostile_strings(seed):
 def hostile(base):
     """Markup in instance keys, map keys, values, messages and a file name. Each instance is replaced."""
     work = Directory(base, "hostile")
-    work.write('variable "text" {}\n' + data("inner", "triggers_replace = var.text"), "m/main.tf")
-    work.write('variable "secret" {\n  default = "not-shown"\n  sensitive = true\n}\n' +
-               data("s", "input = var.secret"),
-               "<img src=x>`@team.tf")
+    work.write("m/main.tf", 'variable "text" {}\n' + data("inner", "triggers_replace = var.text"))
+    work.write("<img src=x>`@team.tf",
+               'variable "secret" {\n  default = "not-shown"\n  sensitive = true\n}\n' +
+               data("s", "input = var.secret"))
     for version in ("old", "new"):
         work.write(
             f"locals {{ texts = toset([{', '.join(map(quoted, hostile_strings(1)))}]) }}\n" +
@@ -139,12 +125,12 @@ def specification(base):
             'session: $random.#Ephemeral.random_password & {length: 8, override_special: token.value}\n'
             'site: password: $random.#Resource.random_password & {length: 12}\n'
             'site: "<b>a.b": $random.#Resource.random_pet & {keepers: password: site.password.result}\n')
-    work.write(head + 'old: $random.#Resource.random_pet\nname: $random.#Resource.random_pet & {length: 2}\n',
-               "main.cue")
+    work.write("main.cue",
+               head + 'old: $random.#Resource.random_pet\nname: $random.#Resource.random_pet & {length: 2}\n')
     work.run("init")
     work.apply()
-    work.write(head + 'name: $random.#Resource.random_pet & {length: 3}\nshown: pravo.#Output & {value: name.id}\n',
-               "main.cue")
+    work.write("main.cue",
+               head + 'name: $random.#Resource.random_pet & {length: 3}\nshown: pravo.#Output & {value: name.id}\n')
     return work.plan()
 
 
@@ -157,7 +143,7 @@ def large(base, modules=40, size=45, loose=200):
         for i in range(size):
             needed = f"terraform_data.part_{rng.randrange(i)}.id" if i else "var.after"
             text += data(f"part_{i}", f"input = {{ after = {needed}, release = var.release, index = {i} }}")
-        work.write(text, "service/main.tf")
+        work.write("service/main.tf", text)
         text = ""
         for i in range(modules):
             after = f"module.service_{rng.randrange(i)}.id" if i else '""'

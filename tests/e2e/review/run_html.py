@@ -39,9 +39,7 @@ class Page(unittest.TestCase):
 
     @classmethod
     def setUpClass(cls):
-        base = tempfile.TemporaryDirectory()
-        cls.addClassCleanup(base.cleanup)
-        cls.base = pathlib.Path(base.name)
+        cls.base = pathlib.Path(cls.enterClassContext(tempfile.TemporaryDirectory()))
         cls.browser = Browser()
         cls.addClassCleanup(cls.browser.close)
         cls.every_kind = plans.every_kind(cls.base)

@@ -16,9 +16,9 @@ class Imports(unittest.TestCase):
         with tempfile.TemporaryDirectory() as base:
             work = plans.Directory(base, "work")
             work.write(configuration)
-            views = {"plan": work.run("plan", "-no-color", "-out=saved.plan")}
+            views = {"plan": work.out("plan", "-no-color", "-out=saved.plan")}
             views |= {flag: work.show(flag) for flag in ("-no-color", "-markdown", "-html")}
-            events = map(json.loads, work.run("plan", "-json").splitlines())
+            events = map(json.loads, work.out("plan", "-json").splitlines())
             return views | {"events": next(event["@message"] for event in events if event["type"] == "planned_change")}
 
     def test_replaced(self):

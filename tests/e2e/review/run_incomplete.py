@@ -2,20 +2,19 @@
 """No view of a plan that failed or is limited says that nothing changes."""
 import json
 import re
-import tempfile
 import unittest
 
 import plans
+from harness import Case
 
 FAILING = ('data "local_file" "absent" {\n  filename = "absent"\n}\n' +
            plans.data("reader", "input = data.local_file.absent.content"))
 
 
-class Incomplete(unittest.TestCase):
+class Incomplete(Case):
     def setUp(self):
-        base = tempfile.TemporaryDirectory()
-        self.addCleanup(base.cleanup)
-        self.work = plans.Directory(base.name, "work")
+        super().setUp()
+        self.work = plans.Directory(self.home, "work")
 
     def assert_failed_in_every_view(self):
         work = self.work
@@ -42,11 +41,11 @@ class Incomplete(unittest.TestCase):
         work.write(plans.data("old", "triggers_replace = 1"))
         work.apply()
         work.write(plans.data("old", "triggers_replace = 2") + FAILING)
-        self.assertEqual(work.run("plan", "-out=saved.plan", code=1).count("Planning failed"), 1)
+        self.assertEqual(work.out("plan", "-out=saved.plan", code=1).count("Planning failed"), 1)
         views = self.assert_failed_in_every_view()
         self.assertIn("terraform_data.old must be replaced", views["-no-color"])
         self.assertIn("destroys at least 1 object", views["-markdown"])
-        events = [json.loads(line)["type"] for line in work.run("plan", "-json", code=1).splitlines()]
+        events = [json.loads(line)["type"] for line in work.out("plan", "-json", code=1).splitlines()]
         self.assertIn("planned_change", events)
         self.assertNotIn("change_summary", events)
 

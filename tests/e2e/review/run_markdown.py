@@ -4,11 +4,10 @@ import html.parser
 import json
 import re
 import subprocess
-import tempfile
 import unittest
 
 import plans
-from plans import peers
+from harness import Case, peers
 
 GITHUB_LIMIT = 65_536
 TAGS = {"h3", "h4", "blockquote", "p", "strong", "em", "b", "ul", "li", "code", "pre", "details", "summary"}
@@ -39,14 +38,9 @@ class Comment(html.parser.HTMLParser):
             self.prose += data
 
 
-class Markdown(unittest.TestCase):
-    def setUp(self):
-        base = tempfile.TemporaryDirectory()
-        self.addCleanup(base.cleanup)
-        self.base = base.name
-
+class Markdown(Case):
     def test_every_kind_of_change(self):
-        comment = Comment(plans.every_kind(self.base).show("-markdown"))
+        comment = Comment(plans.every_kind(self.home).show("-markdown"))
         self.assertRegex(comment.source,
                          r"^### Plan: 1 to import, 5 to add, 3 to change, 2 to destroy.\n\n> \[!CAUTION\]")
         self.assertEqual(list(dict.fromkeys(re.findall(r"^- \*\*(\w+)\*\*", comment.source, re.M))),
@@ -57,7 +51,7 @@ class Markdown(unittest.TestCase):
         self.assertEqual(plans.leaked(comment.source), [])
 
     def test_text_stays_in_code(self):
-        comment = Comment(plans.hostile(self.base).show("-markdown"))
+        comment = Comment(plans.hostile(self.home).show("-markdown"))
         count = 2 * len(plans.hostile_strings(1))
         self.assertEqual([comment.tags.count(tag) for tag in ("h3", "h4", "pre", "li")], [1, 2, count, count + 4])
         self.assertNotRegex(comment.prose, r"[@#<>`|\\~*_]|example|heading|smile|team")
@@ -65,12 +59,12 @@ class Markdown(unittest.TestCase):
         self.assertNotRegex(comment.source, "[\x00-\x08\x0b-\x1f\u202e]|not-shown")
 
     def test_specification(self):
-        work = plans.specification(self.base)
+        work = plans.specification(self.home)
         self.assertIn("- **replace** `name` (`random_pet`): `because length cannot be updated in place`",
                       Comment(work.show("-markdown")).source)
 
     def test_what_does_not_fit_is_counted(self):
-        work = plans.large(self.base)
+        work = plans.large(self.home)
         comment = Comment(work.show("-markdown"))
         self.assertEqual(len(re.findall(r"^- \*\*(?:destroy|replace)\*\*.*\n  <details>", comment.source, re.M)), 11)
         self.assertIn(f"{1989 - comment.source.count('- **update**')} of 1989 other changes", comment.prose)
@@ -80,7 +74,7 @@ class Markdown(unittest.TestCase):
                       comment.prose)
 
     def test_long_values_are_cut(self):
-        work = plans.Directory(self.base, "long")
+        work = plans.Directory(self.home, "long")
         work.write(plans.data("line", f'for_each = toset(["{"é" * 50_000}"])', "input = each.key") +
                    plans.data("lines", f"input = {json.dumps(list(range(9000)))}"))
         source = Comment(work.plan().show("-markdown")).source
@@ -88,7 +82,7 @@ class Markdown(unittest.TestCase):
         self.assertRegex(source, r"# \d+ more lines are left out")
 
     def test_a_secret_import_id_is_hidden(self):
-        work = plans.Directory(self.base, "import")
+        work = plans.Directory(self.home, "import")
         work.write(f'import {{\n  to = random_password.a\n  id = "{plans.CANARIES["old"]}"\n}}\n'
                    'resource "random_password" "a" { length = 15 }\n')
         source = work.plan().show("-markdown")
@@ -96,7 +90,7 @@ class Markdown(unittest.TestCase):
         self.assertEqual(plans.leaked(source), [])
 
     def test_a_secret_in_another_layout_is_hidden(self):
-        work = plans.Directory(self.base, "layout")
+        work = plans.Directory(self.home, "layout")
         secrets = {"key": "-----BEGIN KEY-----\nMIIEvQIBADANBgkqhkiG9w0BAQEF\nAASC\n-----END KEY-----\n",
                    "words": "user = admin\n  phrase = open sesame\n", "padded": " swordfish\n"}
         copies = [form.replace("X", f"var.{name}") for name in secrets for form in (
@@ -110,33 +104,33 @@ class Markdown(unittest.TestCase):
         for flag in ("-markdown", "-html"):
             self.assertNotRegex(work.show(flag), "MIIEvQ|sesame|swordfish")
             self.assertIn("another", work.show(flag))
-        self.assertEqual(set(re.findall(r"terraform_data\.(\w+)", work.run("audit", "saved.plan"))),
+        self.assertEqual(set(re.findall(r"terraform_data\.(\w+)", work.out("audit", "saved.plan"))),
                          {f"c{i}" for i in range(len(copies))})
 
     def test_an_empty_value_for_null_is_no_drift(self):
-        work = plans.Directory(self.base, "drift", plans.plugin_environment(self.base, "depot", "PRAVOC_PROVIDER"))
+        work = plans.Directory(self.home, "drift", depot=True)
         work.write("".join(f'resource "depot_item" "{name}" {{ name = "{name}" }}\n' for name in "ab"))
         work.run("init")
         work.apply()
-        state = json.loads((work.path / "terraform.tfstate").read_text())
+        state = work.state()
         for resource in state["resources"]:
             resource["instances"][0]["attributes"]["contents"] = None
-        work.write(json.dumps(state), "terraform.tfstate")
-        work.write("", "depot/main/item/a")
-        work.write("edited", "depot/main/item/b")
+        work.write("terraform.tfstate", json.dumps(state))
+        work.write("depot/main/item/a", "")
+        work.write("depot/main/item/b", "edited")
         for arguments, drifted in [((), ["b"]), (("-refresh-only",), ["a", "b"])]:
             source = work.plan(*arguments).show("-markdown")
             self.assertEqual(re.findall(r"\*\*drift\*\* `depot_item.(\w)`", source), drifted)
 
     def test_only_a_plan_is_accepted(self):
-        work = plans.Directory(self.base, "usage")
+        work = plans.Directory(self.home, "usage")
         work.write(plans.data("a"))
         work.apply()
         self.assertIn("No changes.", work.plan().show("-markdown"))
         for flag in ("-markdown", "-html"):
             for rest, message in [((), "needs a saved plan"), (("terraform.tfstate",), "needs a saved plan"),
                                   (("absent",), "does not exist"), (("-json", "saved.plan"), "mutually exclusive")]:
-                self.assertEqual(work.run("show", flag, *rest, code=1), "")
+                self.assertEqual(work.out("show", flag, *rest, code=1), "")
                 self.assertIn(message, work.stderr)
 
 

@@ -2,10 +2,10 @@
 """`graph -format mermaid` has the nodes and edges of `graph -json`, and its labels have only inert characters."""
 import json
 import re
-import tempfile
 import unittest
 
 import plans
+from harness import Case
 
 LABEL = r'"((?:[A-Za-z0-9.\[\]_\x80-\U0010ffff-]|#\d+;|<br>)*)"'
 
@@ -16,15 +16,10 @@ def decoded(label):
     return text.replace("\u2060", "")
 
 
-class Mermaid(unittest.TestCase):
-    def setUp(self):
-        base = tempfile.TemporaryDirectory()
-        self.addCleanup(base.cleanup)
-        self.base = base.name
-
+class Mermaid(Case):
     def compare(self, work, *arguments):
-        nodes = json.loads(work.run("graph", "-format=json", *arguments))["nodes"]
-        first, *lines = work.run("graph", "-format", "mermaid", *arguments).removesuffix("\n").split("\n")
+        nodes = json.loads(work.out("graph", "-format=json", *arguments))["nodes"]
+        first, *lines = work.out("graph", "-format", "mermaid", *arguments).removesuffix("\n").split("\n")
         self.assertEqual(first, "flowchart RL")
         module, addresses, edges = "", [], []
         for line in map(str.strip, lines):
@@ -44,20 +39,20 @@ class Mermaid(unittest.TestCase):
         self.assertEqual(edges, [(node["id"], need) for node in nodes for need in node["needs"]])
 
     def test_hostile_names(self):
-        self.compare(plans.hostile(self.base), "-plan=saved.plan")
+        self.compare(plans.hostile(self.home), "-plan=saved.plan")
 
     def test_specification(self):
-        self.compare(plans.specification(self.base))
+        self.compare(plans.specification(self.home))
 
     def test_types_and_options(self):
-        work = plans.every_kind(self.base)
+        work = plans.every_kind(self.home)
         self.compare(work)
         self.compare(work, "-plan=saved.plan")
         self.assertIn('["close<br>ephemeral.random_password.session"]',
-                      work.run("graph", "-format=mermaid", "-lifetimes", "-plan=saved.plan"))
-        self.assertEqual(work.run("graph", "-format=dot"), work.run("graph"))
+                      work.out("graph", "-format=mermaid", "-lifetimes", "-plan=saved.plan"))
+        self.assertEqual(work.out("graph", "-format=dot"), work.out("graph"))
         for arguments in (["-format=svg"], ["-format=mermaid", "-json"]):
-            self.assertEqual(work.run("graph", *arguments, code=1), "")
+            self.assertEqual(work.out("graph", *arguments, code=1), "")
 
 
 if __name__ == "__main__":

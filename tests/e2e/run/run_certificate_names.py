@@ -4,7 +4,7 @@
 import subprocess
 import unittest
 
-from project import Project, peers
+from project_case import ProjectCase
 
 CERTIFICATE = """
 resource "tls_private_key" "k" { algorithm = "ED25519" }
@@ -17,7 +17,7 @@ resource "tls_self_signed_cert" "a" {
 """
 
 
-class Names(Project):
+class Names(ProjectCase):
     providers = ("tls",)
 
     def start(self, arguments, released):
@@ -43,5 +43,4 @@ class Names(Project):
 
 
 if __name__ == "__main__":
-    peers.environment(*Names.providers)
     unittest.main()

@@ -3,7 +3,7 @@
 import shutil
 import unittest
 
-from project import Project
+from project_case import ProjectCase
 
 HOST = 'resource "terraform_data" "host" {}\n'
 FILES = {"data/a.txt": "planned", "outer.tftpl": '${id} ${file("data/a.txt")}'}
@@ -13,7 +13,7 @@ def joined(expression):
     return HOST + 'resource "terraform_data" "b" { input = "${terraform_data.host.id} ${%s}" }\n' % expression
 
 
-class ChangedFiles(Project):
+class ChangedFiles(ProjectCase):
     def plan(self, files, *options):
         self.write(FILES)
         self.write(files)
@@ -34,7 +34,7 @@ class ChangedFiles(Project):
                 self.plan(joined(expression))
                 self.write({f"data/{changed}.txt": "afterthought"})
                 self.refused("file-changed-after-plan", "apply", "p")
-                (self.path / f"data/{changed}.txt").unlink()
+                self.remove(f"data/{changed}.txt")
                 self.write(FILES)
                 self.pravoc("apply", "p")
 
@@ -87,10 +87,10 @@ class ChangedFiles(Project):
               provisioner "local-exec" { command = "echo ${local.token} >used" }
             }
             """)
-        self.assertNotIn("data/a.txt", (self.path / "p").read_text())
+        self.assertNotIn("data/a.txt", self.read("p"))
         self.write({"data/a.txt": "renewed"})
         self.pravoc("apply", "p")
-        self.assertEqual((self.path / "used").read_text(), "renewed\n")
+        self.assertEqual(self.read("used"), "renewed\n")
 
     def test_the_plan_is_applied_in_a_copy(self):
         self.plan(joined('file(abspath("data/a.txt"))'))
@@ -127,7 +127,7 @@ class ChangedFiles(Project):
                     }
                     resource "terraform_data" "service" { input = local.service.name }
                     """ % read)
-                self.assertNotIn("Kw82n", (self.path / "p").read_text())
+                self.assertNotIn("Kw82n", self.read("p"))
                 self.pravoc("apply", "p")
 
 

@@ -1,11 +1,7 @@
 #!/usr/bin/env python3
 # ctest-labels: core terraform
 """The conditions of a block without instances pass, in the plan and the state; those that a run skips are unknown."""
-import json
-import pathlib
-
-from beside_terraform import TERRAFORM, run, skip_without_terraform
-from expectations import PRAVOC, expect, main
+from harness import PRAVOC, Project, expect, expect_equal, main, peers
 
 RULE = '{\ncondition = var.v > 0\nerror_message = "No."\n}\n'
 RESOURCE = 'resource "terraform_data" "%s" {\n%s\nlifecycle {\nprecondition ' + RULE + "}\n}\n"
@@ -21,33 +17,29 @@ FILES = {
 }
 
 
-def statuses(tool, directory):
-    for name, text in FILES.items():
-        (directory / name).parent.mkdir(parents=True, exist_ok=True)
-        (directory / name).write_text(text)
+def statuses(directory, program):
+    project = Project(directory, FILES, program)
 
     def planned(*arguments):
-        run(tool, directory, "plan", "-out=saved", *arguments)
-        checks = json.loads(run(tool, directory, "show", "-json", "saved").stdout)["checks"]
-        return {check["address"]["to_display"]: check["status"] for check in checks}
+        project.run("plan", "-out=saved", *arguments)
+        return {c["address"]["to_display"]: c["status"] for c in project.json("show", "-json", "saved")["checks"]}
 
-    run(tool, directory, "init")
+    project.run("init")
     found = {"targeted": planned("-target=terraform_data.plain"), "plan": planned()}
-    run(tool, directory, "apply", "saved")
-    state = json.loads((directory / "terraform.tfstate").read_text())
-    return found | {"state": {check["config_addr"]: check["status"] for check in state["check_results"]}}
+    project.run("apply", "saved")
+    return found | {"state": {check["config_addr"]: check["status"] for check in project.state()["check_results"]}}
 
 
 def body(root):
-    ours = statuses(PRAVOC, pathlib.Path(root, "pravoc"))
+    ours = statuses(f"{root}/pravoc", PRAVOC)
     for where in ("plan", "state"):
         expect(f"all pass in the {where}", list(ours[where].values()) == ["pass"] * 18, str(ours[where]))
     for address in (module + "terraform_data.one" for module in ("", "module.two.", "module.two.module.inner.")):
         expect(f"{address} is not targeted", ours["targeted"][address] == "unknown", str(ours["targeted"]))
-    if not skip_without_terraform("the comparison"):
-        theirs = statuses(TERRAFORM, pathlib.Path(root, "terraform"))
+    if terraform := peers.optional("terraform"):
+        theirs = statuses(f"{root}/terraform", terraform)
         for where in ("plan", "state"):
-            expect(f"as Terraform in the {where}", ours[where] == theirs[where], f"{ours[where]}\n{theirs[where]}")
+            expect_equal(f"as Terraform in the {where}", ours[where], theirs[where])
 
 
 if __name__ == "__main__":

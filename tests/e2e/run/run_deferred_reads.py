@@ -2,7 +2,7 @@
 """A data source is read after the destroys of what it depends on."""
 import unittest
 
-from project import Project
+from project_case import ProjectCase
 
 OBJECTS = """
 resource "local_file" "%s" {
@@ -27,7 +27,7 @@ def call(name, *arguments):
     return f'module "{name}" {{\n' + "\n".join([f'source = "./{name}"', *arguments]) + "\n}\n"
 
 
-class DeferredReads(Project):
+class DeferredReads(ProjectCase):
     def test_only_destroys_are_pending(self):
         through_call = (call("m") + call("r", "depends_on = [module.m]") + 'output "lines" { value = module.r.lines }')
         for before, after in (

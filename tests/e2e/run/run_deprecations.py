@@ -2,10 +2,9 @@
 # ctest-labels: core terraform
 """Warnings for deprecated variables, outputs and attributes, also against Terraform 1.15."""
 import json
-import subprocess
 import unittest
 
-from project import Project, peers
+from project_case import ProjectCase, needs
 
 CHILD = """
 variable "old" {
@@ -118,26 +117,24 @@ def located(diagnostics):
                     d.get("deprecation_origin_description", "")) for d in diagnostics})
 
 
-class AgainstTerraform(Project):
+@needs("terraform-1.15")
+class AgainstTerraform(ProjectCase):
     providers = ("random", "null")
 
     def test_the_same_warnings_as_a_plan_of_terraform(self):
-        terraform = peers.program("terraform-1.15")
         self.write(FILES)
         self.pravoc("init")
-        run = subprocess.run([terraform, "plan", "-json", "-var=input=2"], cwd=self.path, env=self.environment,
-                             capture_output=True, text=True, check=True)
+        run = self.terraform("plan", "-json", "-var=input=2")
         summaries = ("Deprecated value", "Deprecated variable")
         wanted = located(d for d in events(run.stdout) if d["summary"].startswith(summaries))
         self.assertGreater(len(wanted), 20)
-        self.maxDiff = None
-        found = events(self.pravoc("plan", "-json", "-var=input=2").stdout)
+        found = events(self.out("plan", "-json", "-var=input=2"))
         self.assertEqual(located(d for d in found if d["code"] in IDS), wanted)
 
 
-class Warnings(Project):
+class Warnings(ProjectCase):
     def warnings(self, *arguments):
-        text = self.pravoc(*arguments, "-json").stdout
+        text = self.out(*arguments, "-json")
         found = events(text) if arguments[0] == "plan" else json.loads(text)["diagnostics"]
         return sorted((d["range"]["filename"].split("/")[-2:][0], d["code"]) for d in found if d["code"] in IDS)
 

@@ -7,9 +7,10 @@ import re
 import shutil
 import unittest
 
-from beside_peers import LOCK, SharedProject, block
-from project import peers
+from harness import peers
+from project_case import ProjectCase, block, needs
 
+LOCK = ".terraform.lock.hcl"
 KEPT = 'resource "terraform_data" "kept" {}\n'
 OLD = 'resource "terraform_data" "old" {}\n'
 NULL = 'resource "null_resource" "n" {}\n'
@@ -25,7 +26,7 @@ TOFU_LOCK = lock_file("tofu", "opentofu.org")
 TERRAFORM_LOCK = lock_file("terraform", "terraform.io")
 
 
-class Removed(SharedProject):
+class Removed(ProjectCase):
     def start(self, files):
         self.fresh_directory()
         self.write(KEPT + OLD)
@@ -56,13 +57,13 @@ class Removed(SharedProject):
         ):
             with self.subTest(name=name, files=files, flags=flags):
                 self.start(files)
-                answer = self.called_as(name, "apply", "-auto-approve", *flags, code=int(result == "refuse"),
-                                        **variables)
+                answer = self.apply(*flags, program=self.link(name), code=int(result == "refuse"), **variables)
                 self.assertIn(reason, " ".join(answer.stderr.split()))
                 self.assertEqual(self.names(), ["kept", "old"] if result == "refuse" else ["kept"])
                 self.assertIn({"destroy": "1 destroyed.", "forget": "0 destroyed, 1 forgotten.",
                                "refuse": "[dialect-in-doubt]"}[result], answer.stdout + answer.stderr)
 
+    @needs("tofu")
     def test_a_state_of_opentofu_is_doubt_until_a_choice_is_made(self):
         self.write({"main.tf": 'module "m" {\n source = "./m"\n count = 1\n}\n', "m/main.tf": OLD})
         self.tofu("get")
@@ -79,6 +80,7 @@ class Removed(SharedProject):
         self.write({"m/main.tf": KEPT + block("removed", "from = terraform_data.old", "lifecycle { destroy = true }")})
         self.assertIn("1 destroyed", self.apply().stdout)
 
+    @needs("tofu")
     def test_summary_is_that_of_opentofu(self):
         self.start({"main.tf": REMOVED})
 
@@ -94,9 +96,9 @@ class Removed(SharedProject):
         self.start({"extra.tofu": 'resource "terraform_data" "extra" {}\n'})
         self.pravoc("plan", "-dialect=opentofu", "-out=p")
         self.refused("plan-of-other-dialect", "apply", "-dialect=terraform", "p")
-        self.assertIn("1 to forget", self.pravoc("show", "p").stdout)
-        self.assertIn("configuration", json.loads(self.pravoc("show", "-json", "p").stdout))
-        self.assertIn("1 added, 0 changed, 0 destroyed, 1 forgotten", self.pravoc("apply", "p").stdout)
+        self.assertIn("1 to forget", self.out("show", "p"))
+        self.assertIn("configuration", json.loads(self.out("show", "-json", "p")))
+        self.assertIn("1 added, 0 changed, 0 destroyed, 1 forgotten", self.out("apply", "p"))
 
     def test_an_invalid_choice_stops_every_command(self):
         self.start({})
@@ -108,7 +110,8 @@ class Removed(SharedProject):
         self.refused("invalid-dialect", "taint", "terraform_data.old")
 
 
-class Files(SharedProject):
+class Files(ProjectCase):
+    @needs("tofu")
     def test_precedence_on_random_sets_of_files(self):
         """Each file has an output of its own, and each override file sets a shared one."""
         generator = random.Random(23)
@@ -131,24 +134,25 @@ class Files(SharedProject):
     def test_commands_read_tofu_files(self):
         self.write({"root/main.tofu": 'output "a" {\nvalue = var.nope\n}\n',
                     "root/a.tftest.hcl": "broken {", "root/a.tofutest.hcl": 'run "a" {\nnope = 1\n}\n'})
-        found = json.loads(self.pravoc("check", "-json", "./...", code=1).stdout)["diagnostics"]
+        found = json.loads(self.out("check", "-json", "./...", code=1))["diagnostics"]
         self.assertEqual({(d["range"]["filename"], d["code"]) for d in found},
                          {("root/main.tofu", "undeclared-variable"), ("root/a.tofutest.hcl", "unknown-argument")})
-        (self.path / "root/a.tftest.hcl").unlink()
-        self.assertEqual(self.pravoc("fmt", "-recursive").stdout.split(), ["root/a.tofutest.hcl", "root/main.tofu"])
-        self.tofu("fmt", "-check", "-recursive")
+        self.remove("root/a.tftest.hcl")
+        self.assertEqual(self.out("fmt", "-recursive").split(), ["root/a.tofutest.hcl", "root/main.tofu"])
+        if peers.optional("tofu"):
+            self.tofu("fmt", "-check", "-recursive")
         self.write({"root/main.tofu": 'output "a" {\n  value = 1\n}\n', "root/a.tftest.hcl": "broken {",
                     "root/a.tofutest.hcl": block('run "a"', block("assert", "condition = output.a == 1",
                                                                   'error_message = "no"'))})
-        self.assertIn("1 passed, 0 failed", self.pravoc("-chdir=root", "test").stdout)
+        self.assertIn("1 passed, 0 failed", self.out("-chdir=root", "test"))
 
     def test_ignored_tofu_tests_do_not_pass_silently(self):
         self.write({"main.tf": "", "tests/a.tofutest.hcl": 'run "a" {}\n'})
         self.refused("tofu-file", "test")
-        self.assertIn("0 passed", self.pravoc("test", "-dialect=terraform").stdout)
+        self.assertIn("0 passed", self.out("test", "-dialect=terraform"))
         self.write({"tests/b.tftest.hcl": 'run "b" {}\n'})
         self.assertIn("[tofu-file]", self.pravoc("test").stderr)
-        self.assertIn("2 passed", self.pravoc("test", "-dialect=opentofu").stdout)
+        self.assertIn("2 passed", self.out("test", "-dialect=opentofu"))
 
     def test_a_saved_plan_covers_tofu_files(self):
         self.write({"main.tf": KEPT, "main.tofu": OLD, LOCK: TOFU_LOCK})
@@ -158,13 +162,14 @@ class Files(SharedProject):
 
     def test_doubt_in_opentofu_stops_only_a_destructive_plan(self):
         self.write({"main.tf": KEPT + OLD, "main.tofu": KEPT + OLD + NULL, LOCK: TOFU_LOCK})
-        self.called_as("terraform", "apply", "-auto-approve")
+        self.apply(program=self.link("terraform"))
         self.assertEqual(self.names(), ["kept", "n", "old"])
         self.write({"main.tofu": KEPT + NULL})
-        self.assertIn("[tofu-file-differs]", self.called_as("terraform", "apply", "-auto-approve", code=1).stderr)
+        self.assertIn("[tofu-file-differs]", self.apply(program=self.link("terraform"), code=1).stderr)
         self.apply(PRAVO_IGNORE_TOFU_FILES="1")
         self.assertEqual(self.names(), ["kept", "old"])
 
+    @needs("tofu")
     def test_ignored_files_stop_an_update_only_with_evidence_for_opentofu(self):
         files = {"main.tf": block('resource "terraform_data" "a"', "input = var.n"),
                  "vars.tf": block('variable "n"', 'default = "dev"'),
@@ -181,8 +186,9 @@ class Files(SharedProject):
         self.write({**files, LOCK: TERRAFORM_LOCK})
         self.apply()
         self.assertIn("1 changed", self.apply("-var=n=other").stdout)
-        self.assertIn("[tofu-file-differs]", self.called_as("tofu", "apply", "-auto-approve", code=1).stderr)
+        self.assertIn("[tofu-file-differs]", self.apply(program=self.link("tofu"), code=1).stderr)
 
+    @needs("tofu")
     def test_an_ignored_backend_is_not_a_reason_to_migrate(self):
         self.write({"main.tf": KEPT, "backend.tofu": block("terraform", block('backend "local"', 'path = "prod"'))})
         self.tofu("init")
@@ -190,7 +196,7 @@ class Files(SharedProject):
         for command in (["state", "list"], ["init"]):
             self.assertRegex(" ".join(self.refused("backend-changed", *command).stderr.split()),
                              "(?=.*are ignored: backend.tofu).*first choose the dialect")
-        self.assertIn("terraform_data.kept", self.pravoc("state", "list", "-dialect=opentofu").stdout)
+        self.assertIn("terraform_data.kept", self.out("state", "list", "-dialect=opentofu"))
 
     def test_an_override_is_not_called_a_declaration(self):
         for files, words in (({"main_override.tofu": KEPT}, "is overridden for OpenTofu only"),
@@ -205,7 +211,10 @@ class Files(SharedProject):
         self.assertNotIn("hunter2", self.pravoc("check", code=1).stderr)
 
 
-class Turns(SharedProject):
+@needs("tofu", "terraform-1.15")
+class Turns(ProjectCase):
+    providers = ("null", "time")
+
     def test_taking_turns_changes_neither_the_lock_file_nor_the_state(self):
         for peer, host in ((self.tofu, "opentofu.org"), (self.terraform, "terraform.io")):
             self.fresh_directory()
@@ -234,9 +243,9 @@ class Turns(SharedProject):
         self.write(NULL + OLD)
         shutil.copytree(self.path, self.path / "peer")
         self.tofu("-chdir=peer", "init")
-        self.assertIn("keeping version", self.pravoc("init", "-dialect=opentofu").stdout)
+        self.assertIn("keeping version", self.out("init", "-dialect=opentofu"))
         self.assertEqual(self.read(LOCK), self.read(f"peer/{LOCK}"))
-        self.assertIn("triggers", self.pravoc("show", "-json").stdout)
+        self.assertIn("triggers", self.out("show", "-json"))
         self.write(NULL + REMOVED)
         self.assertIn("state has providers", " ".join(self.refused("dialect-in-doubt", "plan").stderr.split()))
         self.write(NULL + OLD)

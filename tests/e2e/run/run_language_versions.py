@@ -3,12 +3,12 @@
 import json
 import unittest
 
-from project import Project
+from project_case import ProjectCase
 
 OPENTOFU = {"PRAVO_DIALECT": "opentofu"}
 
 
-class Versions(Project):
+class Versions(ProjectCase):
     def test_required_version(self):
         for constraint, terraform, opentofu in (
                 (">= 1.12", True, True), ("~> 1.15", True, True), ("1.15.5", True, True), ("~> 1.11.0", True, True),
@@ -25,7 +25,7 @@ class Versions(Project):
     def test_the_reported_version(self):
         self.write('output "o" { value = 1 }\n')
         self.pravoc("plan", "-out=plan")
-        self.assertEqual(json.loads(self.pravoc("show", "-json", "plan").stdout)["terraform_version"], "1.15.5")
+        self.assertEqual(json.loads(self.out("show", "-json", "plan"))["terraform_version"], "1.15.5")
         self.pravoc("apply", "plan")
         self.assertEqual(self.state()["terraform_version"], "1.15.5")
 
@@ -55,7 +55,7 @@ class Versions(Project):
         self.apply()
 
 
-class Dialects(Project):
+class Dialects(ProjectCase):
     def test_the_symbol_tofu(self):
         self.write('resource "terraform_data" "a" {\n  input = tofu.workspace\n'
                    '  provisioner "local-exec" {\n    when = destroy\n    command = "echo ${tofu.workspace}"\n  }\n}\n')
@@ -82,7 +82,7 @@ class Dialects(Project):
 
     def test_a_call_in_a_template_fails_only_if_it_is_evaluated(self):
         self.write({"main.tf": "", "t": '${try(templatefile("t", {}), "caught")}'})
-        self.assertEqual(self.pravoc("eval", 'templatefile("t", {})').stdout, '"caught"\n')
+        self.assertEqual(self.out("eval", 'templatefile("t", {})'), '"caught"\n')
 
     def test_endless_templates_end(self):
         nested = "[for a in [1] : " * 100 + 'templatefile("deep", {})' + "]" * 100

@@ -1,6 +1,5 @@
 #!/usr/bin/env python3
 """A signal ends an evaluation that would take hours. The run records what it completed, and releases the lock."""
-import json
 import os
 import pathlib
 import resource
@@ -8,7 +7,7 @@ import signal
 import subprocess
 import time
 
-from expectations import PRAVOC, expect, main
+from harness import PRAVOC, Project, expect, main
 
 CPU_LIMIT = 20  # seconds; the kernel ends a run that ignores the signal
 ROOT = """
@@ -65,10 +64,8 @@ def interrupted(place, arguments, number):
 
 
 def run_case(place, expression, arguments, number):
-    (place / "slow").mkdir(parents=True)
-    (place / "main.tf").write_text(ROOT)
-    (place / "slow/main.tf").write_text(f'variable "size" {{}}\noutput "total" {{\n  value = {expression}\n}}\n')
-    (place / "slow/loops.tftpl").write_text("${" + LOOPS + "}")
+    project = Project(place, {"main.tf": ROOT, "slow/loops.tftpl": "${" + LOOPS + "}",
+                              "slow/main.tf": f'variable "size" {{}}\noutput "total" {{\n  value = {expression}\n}}\n'})
     answer = interrupted(place, arguments, number)
     case = place.name
     expect(f"{case}: it is interrupted", answer.returncode == 1 and "[run-interrupted]" in answer.stderr, answer)
@@ -77,11 +74,10 @@ def run_case(place, expression, arguments, number):
     expect(f"{case}: no lock or journal is left",
            not left & {".terraform.tfstate.lock.info", "terraform.tfstate.journal"}, str(left))
     if "saved" in left:
-        applied = subprocess.run([PRAVOC, "apply", "saved"], cwd=place, capture_output=True, text=True, timeout=60)
-        expect(f"{case}: the incomplete plan cannot be applied",
-               applied.returncode == 1 and not (place / "terraform.tfstate").exists(), applied)
+        applied = project.run("apply", "saved", code=1)
+        expect(f"{case}: the incomplete plan cannot be applied", not (place / "terraform.tfstate").exists(), applied)
     if "apply" in arguments and "terraform.tfstate" in left:
-        state = json.loads((place / "terraform.tfstate").read_text())
+        state = project.state()
         expect(f"{case}: the completed operation is recorded, and no other started",
                [recorded["name"] for recorded in state["resources"]] == ["first"], str(state))
         expect(f"{case}: no output comes from a loop that was cut",

@@ -2,8 +2,7 @@
 """An address that omits the key of a module never stands for all of its instances; `[*]` does."""
 import unittest
 
-from beside_peers import block
-from project import Project
+from project_case import ProjectCase, block
 
 DATABASE = "module.site.terraform_data.db"
 PRODUCTION = 'module.site["production"].terraform_data.db'
@@ -15,7 +14,7 @@ def site(repetition):
     return block('module "site"', 'source = "./site"', repetition)
 
 
-class ModuleKeys(Project):
+class ModuleKeys(ProjectCase):
     def setUp(self):
         super().setUp()
         self.write({"main.tf": site(REPEATED), "inner/main.tf": block('resource "terraform_data" "x"'),
@@ -23,7 +22,7 @@ class ModuleKeys(Project):
                     + block('module "inner"', 'source = "../inner"', "count = 2")})
 
     def objects(self):
-        return self.pravoc("state", "list").stdout.split()
+        return self.out("state", "list").split()
 
     def test_refused_with_the_instances(self):
         self.apply()
@@ -57,8 +56,8 @@ class ModuleKeys(Project):
         for address, count in {"module.site": 6, "module.site[*]": 6, "module.site[*].terraform_data.db[*]": 2,
                                "module.site[*].module.inner[1]": 2, SCRATCH: 1,
                                'module.site["scratch[*]"].module.inner[*].terraform_data.x': 2}.items():
-            self.assertIn(f"{count} to add", self.pravoc("plan", f"-target={address}").stdout, address)
-        self.assertIn("4 to add", self.pravoc("plan", "-exclude=module.site[*].terraform_data.db").stdout)
+            self.assertIn(f"{count} to add", self.out("plan", f"-target={address}"), address)
+        self.assertIn("4 to add", self.out("plan", "-exclude=module.site[*].terraform_data.db"))
         for address in ("module.site[*][*]", "module[*].site", "module.site[*"):
             self.assertIn("is not the address", self.pravoc("plan", f"-target={address}", code=1).stderr)
 
@@ -74,7 +73,7 @@ class ModuleKeys(Project):
         self.apply(f"-target={DATABASE}")
         self.write(site(REPEATED))
         self.pravoc("plan", "-out=saved", f"-target={DATABASE}")
-        self.assertIn("0 added, 0 changed, 1 destroyed", self.pravoc("apply", "saved").stdout)
+        self.assertIn("0 added, 0 changed, 1 destroyed", self.out("apply", "saved"))
 
     def test_both_ends_of_a_move(self):
         self.write(site(""))

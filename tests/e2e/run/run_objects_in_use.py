@@ -3,8 +3,7 @@
 import json
 import unittest
 
-from beside_peers import block
-from project import Project
+from project_case import ProjectCase, block
 
 COLOUR = block('variable "colour"')
 GREEN = "-var=colour=green"
@@ -19,20 +18,20 @@ def coloured(name, uses=None):
 STACK = COLOUR + coloured("network") + coloured("database", "network") + coloured("service", "database")
 
 
-class ObjectsInUse(Project):
+class ObjectsInUse(ProjectCase):
     def start(self, files):
         self.write(files)
         self.apply("-var=colour=blue")
 
     def blue(self):
         return sorted(line.replace("terraform_data.", "").replace('["blue"]', "")
-                      for line in self.pravoc("state", "list").stdout.split() if '"blue"' in line)
+                      for line in self.out("state", "list").split() if '"blue"' in line)
 
     def test_target(self):
         self.start(STACK)
         warnings = self.pravoc("plan", "-out=saved", GREEN, NEW_SERVICE).stderr
         self.assertRegex(warnings, r'database\["blue"\].*service\["blue"\].*\[destroy-postponed\]')
-        self.assertIn("3 added, 0 changed, 0 destroyed", self.pravoc("apply", "saved").stdout)
+        self.assertIn("3 added, 0 changed, 0 destroyed", self.out("apply", "saved"))
         self.assertIn("0 added, 0 changed, 3 destroyed", self.apply(GREEN).stdout)
 
     def test_exclude(self):

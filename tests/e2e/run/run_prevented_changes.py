@@ -3,8 +3,7 @@
 import json
 import unittest
 
-from beside_peers import block
-from project import Project
+from project_case import ProjectCase, block
 
 SOURCE = (block('variable "engine"', 'default = "v15"') + block('variable "copies"', "default = 1")
           + block('resource "terraform_data" "database"', "count = var.copies",
@@ -17,7 +16,7 @@ CASES = [("-var=engine=v16", "replace", ["delete", "create"], '"v15" -> "v16"'),
          ("-destroy", "delete", ["delete"], "will be destroyed")]
 
 
-class PreventedChanges(Project):
+class PreventedChanges(ProjectCase):
     def setUp(self):
         super().setUp()
         self.write(SOURCE)
@@ -33,7 +32,7 @@ class PreventedChanges(Project):
 
     def test_json_log(self):
         for option, action, _, _ in CASES:
-            events = [json.loads(line) for line in self.pravoc("plan", "-json", option, code=1).stdout.splitlines()]
+            events = [json.loads(line) for line in self.out("plan", "-json", option, code=1).splitlines()]
             kinds = [event["type"] for event in events]
             self.assertEqual(events[kinds.index("planned_change")]["change"]["action"], action)
             self.assertLess(kinds.index("planned_change"), kinds.index("diagnostic"))
@@ -42,7 +41,7 @@ class PreventedChanges(Project):
         before = self.state_text()
         for option, _, actions, _ in CASES:
             self.pravoc("plan", "-out=saved", option, code=1)
-            plan = json.loads(self.pravoc("show", "-json", "saved").stdout)
+            plan = json.loads(self.out("show", "-json", "saved"))
             self.assertEqual([change["change"]["actions"] for change in plan["resource_changes"]], [actions])
             self.assertEqual((plan["errored"], plan["applyable"]), (True, False))
             self.pravoc("apply", "saved", code=1)

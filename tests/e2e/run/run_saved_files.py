@@ -2,33 +2,29 @@
 """Files as editors and shells save them give the right result, or a message that names the cause."""
 # ctest-labels: golden
 import json
-import pathlib
-import subprocess
 import sys
 import tempfile
 
-from expectations import PRAVOC, expect, main
+from harness import Project, expect, main
 
 BOM = "\ufeff"
 SECRET = "hunter2"
 VARIABLE = 'variable "v" {\n  default = "default"\n}\noutput "v" {\n  value = var.v\n}\n'
 
 
+class Files(Project):
+    def write(self, files):
+        """The contents may be bytes."""
+        super().write({name: text.decode(errors="surrogateescape") if isinstance(text, bytes) else text
+                       for name, text in files.items()})
+
+
 def project(root, files):
-    directory = pathlib.Path(tempfile.mkdtemp(dir=root))
-    for name, contents in files.items():
-        write(directory / name, contents)
-    return directory
-
-
-def write(path, contents):
-    path.parent.mkdir(parents=True, exist_ok=True)
-    path.write_bytes(contents if isinstance(contents, bytes) else contents.encode())
+    return Files(tempfile.mkdtemp(dir=root), files)
 
 
 def run(directory, *arguments):
-    return subprocess.run([PRAVOC, *arguments], cwd=directory, stdin=subprocess.DEVNULL, capture_output=True,
-                          encoding="utf-8", check=False)
+    return directory.run(*arguments, code=None)
 
 
 def says(what, result, code, *phrases):
@@ -132,19 +128,19 @@ def decoded_files(root):
 def states_and_plans(root):
     directory = project(root, {"main.tf": 'resource "terraform_data" "a" {\n  input = "\u00e9"\n}\n'})
     run(directory, "plan", "-out=plan")
-    plan = (directory / "plan").read_text(encoding="utf-8")
+    plan = directory.read("plan")
     for contents, phrase in [(plan.encode("utf-16"), "UTF-16"), (BOM + plan, "byte order mark"),
                              (plan.replace("\n", "\r\n"), "CRLF")]:
-        write(directory / "changed", contents)
+        directory.write({"changed": contents})
         says(f"a saved plan with {phrase}", run(directory, "apply", "changed"), 1, phrase)
     run(directory, "apply", "plan")
     state = run(directory, "state", "pull").stdout
     for contents, phrase in [(state.encode("utf-16"), "UTF-16"), (BOM + state, "byte order mark"),
                              (state.replace("  ", "\u00a0"), "no-break space")]:
-        write(directory / "changed", contents)
+        directory.write({"changed": contents})
         says(f"state push with {phrase}", run(directory, "state", "push", "changed"), 1, phrase)
         says(f"a state with {phrase}", run(directory, "plan", "-state=changed"), 1, phrase)
-    write(directory / "changed", state.encode("latin-1"))
+    directory.write({"changed": state.encode("latin-1")})
     says("a state in Latin-1", run(directory, "show", "changed"), 0, "not encoded in UTF-8")
 
 

@@ -7,7 +7,8 @@ import subprocess
 import time
 import unittest
 
-from project import PRAVOC, Project, peers
+from harness import PRAVOC
+from project_case import ProjectCase
 
 # The program runs inside the provider's read, so its file shows that the call is under way.
 WAITING = """
@@ -19,7 +20,7 @@ data "external" "slow" {
 """
 
 
-class Signals(Project):
+class Signals(ProjectCase):
     providers = ("time", "external")
 
     def start(self, configuration):
@@ -64,5 +65,4 @@ class Signals(Project):
 
 
 if __name__ == "__main__":
-    peers.environment(*Signals.providers)
     unittest.main()

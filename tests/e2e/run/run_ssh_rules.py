@@ -12,8 +12,8 @@ import signal
 import subprocess
 import sys
 
-from expectations import PRAVOC, expect, main
-from sshd import SSHD, Server
+from harness import Project, expect, main, peers
+from sshd import Server
 
 NUMBERS = itertools.count()
 
@@ -29,10 +29,8 @@ def resource(connection, *provisioners):
 
 def apply(root, *blocks):
     (root / "terraform.tfstate").unlink(missing_ok=True)
-    (root / "main.tf").write_text("".join(blocks))
     environment = {"PATH": os.environ["PATH"], "HOME": str(root), "TF_CLI_CONFIG_FILE": os.devnull}
-    return subprocess.run([PRAVOC, "apply", "-auto-approve", "-no-color"], cwd=root, env=environment, text=True,
-                          stdin=subprocess.DEVNULL, capture_output=True, timeout=120, check=False)
+    return Project(root, "".join(blocks), environment=environment).apply("-no-color", code=None)
 
 
 def write(path, text, mode=0o644):
@@ -182,7 +180,5 @@ def body(directory):
 
 
 if __name__ == "__main__":
-    if SSHD is None:
-        print("skipped: there is no sshd (Debian: openssh-server)")
-        sys.exit(77)
+    peers.program("sshd")
     sys.exit(main(body))

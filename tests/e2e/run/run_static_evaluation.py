@@ -5,9 +5,8 @@ import json
 import random
 import unittest
 
-from beside_peers import SharedProject, block
-from project import PRAVOC
-
+from harness import PRAVOC
+from project_case import ProjectCase, block, needs
 from site_of_packages import Site, zip_of
 
 MANIFEST = ".terraform/modules/modules.json"
@@ -26,7 +25,7 @@ LEAVES = {f"{name}/main.tf": leaf(name) for name in "abc"}
 PICKED = block('variable "d"') + call('"./${lower(var.d)}"') + OUTPUT
 
 
-class Sources(SharedProject):
+class Sources(ProjectCase):
     def manifest(self):
         return sorted(json.loads(self.read(MANIFEST))["Modules"], key=lambda entry: entry["Key"])
 
@@ -45,6 +44,7 @@ class Sources(SharedProject):
             files[f"l{level}{name}/main.tf" if level else "main.tf"] = text
         return files
 
+    @needs("tofu", "terraform-1.15")
     def test_random_trees_match_the_peers(self):
         for seed in range(6):
             peer, const = (self.tofu, []) if seed % 2 else (self.terraform, ["const = true"])
@@ -71,7 +71,7 @@ class Sources(SharedProject):
         self.write({"terraform.tfvars": 'd = "B"\n'})
         self.apply(TF_VAR_d="A")
         self.assertEqual(self.outputs(), {"n": "b"})
-        self.execute("bash", "-c", '"$0" apply -auto-approve -var-file=<(cat x.tfvars)', PRAVOC)
+        self.pravoc("-c", '"$0" apply -auto-approve -var-file=<(cat x.tfvars)', PRAVOC, program="bash")
         self.assertEqual(self.outputs(), {"n": "c"})
         self.refused("file-unreadable", "apply", "-auto-approve", "-var-file=missing.tfvars")
 
@@ -83,7 +83,7 @@ class Sources(SharedProject):
         self.pravoc("check")
         self.pravoc("plan", "-var=d=b", "-out=p")
         self.refused("variable-changed", "apply", "-var=d=a", "p")
-        shown = json.loads(self.pravoc("show", "-json", "p").stdout)
+        shown = json.loads(self.out("show", "-json", "p"))
         self.assertEqual(shown["configuration"]["root_module"]["module_calls"]["m"]["source"], "./b")
         self.pravoc("graph", "-plan=p")
         self.pravoc("get")
@@ -145,6 +145,7 @@ class Sources(SharedProject):
                 self.assertNotIn("canary", (answer.stdout + answer.stderr).lower())
                 self.assertFalse((self.path / ".terraform").exists())
 
+    @needs("tofu")
     def test_registry_versions_and_archives(self):
         site = Site(self.path / "site")
         self.addCleanup(site.close)
@@ -174,7 +175,7 @@ class Sources(SharedProject):
         self.assertEqual(self.outputs(), {"n": "b"})
 
 
-class Backends(SharedProject):
+class Backends(ProjectCase):
     def setUp(self):
         super().setUp()
         self.write(block('variable "e"') + block("locals", 'file = "${var.e}.tfstate"') + leaf("x")
@@ -183,8 +184,9 @@ class Backends(SharedProject):
     def assert_advises_same_values(self, answer):
         self.assertIn("first pass the backend's variables the same values", " ".join(answer.stderr.split()))
 
+    @needs("tofu")
     def test_a_changed_value_never_switches_the_state(self):
-        self.assertEqual(json.loads(self.pravoc("check", "-json").stdout)["diagnostics"], [])
+        self.assertEqual(json.loads(self.out("check", "-json"))["diagnostics"], [])
         self.pravoc("validate")
         self.pravoc("init", "-backend=false")
         self.refused("static-value-missing", "init")
@@ -198,7 +200,7 @@ class Backends(SharedProject):
         self.refused("static-value-missing", "state", "list")
         self.write({"broken.tf": 'module "m" {}\n'})
         self.refused("backend-changed", "taint", "-var=e=b", "terraform_data.x")
-        (self.path / "broken.tf").unlink()
+        self.remove("broken.tf")
         self.assertEqual(self.read("a.tfstate"), state)
         self.pravoc("plan", "-var=e=a", "-out=p")
         self.pravoc("init", "-migrate-state", "-force-copy", "-var=e=b")
@@ -218,7 +220,7 @@ class Backends(SharedProject):
             ("state rm", "terraform_data.y", ""), ("workspace new", "w", ""), ("workspace select", "default", ""),
             ("workspace list", "", "w"), ("workspace show", "", "default"), ("workspace delete", "w", ""),
         ):
-            self.assertIn(shown, self.pravoc(*words.split(), "-var-file=e.tfvars", *operands.split()).stdout)
+            self.assertIn(shown, self.out(*words.split(), "-var-file=e.tfvars", *operands.split()))
         self.assertNotIn("static-value-missing",
                          self.pravoc("force-unlock", "-var=e=a", "-force", "1", code=1).stderr)
 

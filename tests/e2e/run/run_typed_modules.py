@@ -4,7 +4,7 @@
 import json
 import unittest
 
-from beside_peers import SharedProject, block
+from project_case import ProjectCase, block, needs
 
 
 def output(name, kind, value, *more):
@@ -25,7 +25,7 @@ MODULES = {
 REPETITIONS = {"two": "count = 2", "zero": "count = 0", "keyed": 'for_each = toset(["k"])', "empty": "for_each = {}"}
 
 
-class TypedModules(SharedProject):
+class TypedModules(ProjectCase):
     def write_calls(self, modules):
         main = ""
         for name in modules:
@@ -47,6 +47,7 @@ class TypedModules(SharedProject):
             expected = ["list", "list", "map", "map"] if typed else ["tuple", "tuple", "object", "object"]
             self.assertEqual(self.kinds(name), expected, name)
 
+    @needs("terraform-1.15")
     def test_state_of_terraform_needs_no_change(self):
         self.write_calls(MODULES)
         with open(self.path / "main.tf", "a", encoding="utf-8") as main:
@@ -64,7 +65,7 @@ class TypedModules(SharedProject):
 
     def test_module_without_outputs_in_the_dialect_of_opentofu(self):
         self.write_calls(["none"])
-        self.called_as("tofu", "apply", "-auto-approve")
+        self.apply(program=self.link("tofu"))
         self.assertEqual(self.kinds("none"), ["tuple", "tuple", "object", "object"])
 
     def test_marks_stay_with_their_outputs(self):
@@ -73,7 +74,7 @@ class TypedModules(SharedProject):
         call = block('module "m"', 'source = "./m"', "count = 2")
         self.write(call + output("names", None, "module.m[*].name"))
         self.apply()
-        self.assertEqual(json.loads(self.pravoc("output", "-json").stdout)["names"],
+        self.assertEqual(json.loads(self.out("output", "-json"))["names"],
                          {"sensitive": False, "type": ["list", "string"], "value": ["n", "n"]})
         for name, mark in (("token", "ephemeral"), ("password", "sensitive")):
             self.write(call + output("leak", None, f"module.m[*].{name}"))

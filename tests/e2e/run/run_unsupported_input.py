@@ -2,12 +2,12 @@
 """What a run does not implement, it refuses before it changes anything."""
 import unittest
 
-from project import Project
+from project_case import ProjectCase
 
 COMMON = 'resource "terraform_data" "common" {}\n'
 
 
-class TofuFiles(Project):
+class TofuFiles(ProjectCase):
     def test_other_objects(self):
         more = 'resource "terraform_data" "more" {}\n'
         for files in (

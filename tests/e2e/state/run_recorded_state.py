@@ -4,7 +4,7 @@ import json
 import random
 import unittest
 
-from project import Project
+from project_case import ProjectCase
 
 LOGGED = """
 resource "terraform_data" "%s" {
@@ -46,7 +46,7 @@ def keyed(keys):
     return f'resource "terraform_data" "a" {{ for_each = toset({json.dumps(keys)}) }}\n'
 
 
-class Keys(Project):
+class Keys(ProjectCase):
     def ids(self):
         return {i["index_key"]: i["attributes"]["id"] for i in self.instances("a")}
 
@@ -68,7 +68,7 @@ class Keys(Project):
             self.assertEqual(self.ids(), ids)
 
 
-class Types(Project):
+class Types(ProjectCase):
     def test_a_null_resource_moves_to_terraform_data(self):
         for triggers in ("null", "{}", '{ a = "x", b = "y" }'):
             with self.subTest(triggers):
@@ -80,7 +80,7 @@ class Types(Project):
                 self.assertIn("0 added, 0 changed, 0 destroyed", self.apply().stdout)
 
 
-class Dependencies(Project):
+class Dependencies(ProjectCase):
     def configure(self, network, server):
         self.write(LOGGED % ("network", network, 0, "network") + LOGGED % ("server", server, 0.3, "server"))
 
@@ -92,7 +92,7 @@ class Dependencies(Project):
                 self.apply()
                 self.configure("", "depends_on = [terraform_data.network]")
                 self.pravoc("destroy", "-auto-approve")
-                self.assertEqual((self.path / "order").read_text().split(), ["server", "network"])
+                self.assertEqual(self.read("order").split(), ["server", "network"])
 
     def test_refresh_merges_them(self):
         self.configure("", "")
@@ -102,7 +102,7 @@ class Dependencies(Project):
         self.assertEqual(self.instances("server")[0]["dependencies"], ["terraform_data.network"])
 
 
-class Values(Project):
+class Values(ProjectCase):
     def test_numbers_survive_the_state(self):
         for number in ("0 * -1", "pow(2, 64)", "pow(10, 30)", "[-pow(2, 70), 1 / 3]"):
             with self.subTest(number):
@@ -139,7 +139,7 @@ class Values(Project):
         self.assertEqual([check["status"] for check in self.state()["check_results"]], ["unknown", "unknown"])
 
 
-class Options(Project):
+class Options(ProjectCase):
     def test_a_saved_plan_takes_its_own_options_only(self):
         self.write(keyed(["x", "y"]))
         for option in ("-target", "-exclude", "-replace"):
@@ -162,7 +162,7 @@ class Options(Project):
               id = "x"
             }
             """)
-        self.assertIn("1 to import", self.pravoc("plan", "-generate-config-out=new.tf", TF_VAR_token="hunter2").stdout)
+        self.assertIn("1 to import", self.out("plan", "-generate-config-out=new.tf", TF_VAR_token="hunter2"))
 
 
 if __name__ == "__main__":

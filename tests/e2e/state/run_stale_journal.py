@@ -2,10 +2,10 @@
 # ctest-labels: terraform
 """A journal that is older than the state brings in no object that the plan then destroys."""
 import json
-import subprocess
 import unittest
 
-from project import PRAVOC, Project, peers
+from harness import PRAVOC
+from project_case import ProjectCase
 
 MAIN = """
 resource "local_file" "%s" {
@@ -23,17 +23,11 @@ resource "terraform_data" "killer" {
 
 
 def kill_apply(project):
-    killed = subprocess.run(["sh", "-c", 'echo $$ >pid; exec "$0" apply -auto-approve', PRAVOC], cwd=project.path,
-                            env=project.environment, capture_output=True)
-    project.assertEqual(killed.returncode, -9, killed.stderr)
+    project.run("-c", 'echo $$ >pid; exec "$0" apply -auto-approve', PRAVOC, program="sh", code=-9)
 
 
-class StaleJournal(Project):
+class StaleJournal(ProjectCase):
     providers = ("local",)
-
-    def terraform(self, *arguments):
-        subprocess.run([peers.program("terraform-1.15"), *arguments], cwd=self.path, env=self.environment, check=True,
-                       capture_output=True)
 
     def setUp(self):
         super().setUp()
@@ -41,9 +35,9 @@ class StaleJournal(Project):
         self.terraform("init")
         self.apply("-target=terraform_data.first")
         self.write({"killer.tf": KILLER})
-        kill_apply(self)
+        kill_apply(self.project)
         self.assertEqual(self.instances("settings"), [])
-        (self.path / "killer.tf").unlink()
+        self.remove("killer.tf")
         self.terraform("apply", "-auto-approve")
 
     def test_renamed(self):
@@ -52,13 +46,13 @@ class StaleJournal(Project):
         result = self.apply()
         self.assertIn("0 added, 0 changed, 0 destroyed", result.stdout)
         self.assertNotIn("possibly-created", result.stderr)
-        self.assertEqual((self.path / "settings.conf").read_text(), "live")
+        self.assertEqual(self.read("settings.conf"), "live")
 
     def test_given_a_key(self):
         self.write((MAIN % ("settings", "live")).replace("{", "{\n  count = 1"))
         self.terraform("apply", "-auto-approve")
         self.assertIn("0 added, 0 changed, 0 destroyed", self.apply().stdout)
-        self.assertEqual((self.path / "settings.conf").read_text(), "live")
+        self.assertEqual(self.read("settings.conf"), "live")
 
     def test_given_a_key_and_another_id(self):
         self.write((MAIN % ("settings", "edited")).replace("{", "{\n  count = 1"))
@@ -66,7 +60,7 @@ class StaleJournal(Project):
         result = self.apply()
         self.assertIn("0 added, 0 changed, 0 destroyed", result.stdout)
         self.assertIn("possibly-created", result.stderr)
-        self.assertEqual((self.path / "settings.conf").read_text(), "edited")
+        self.assertEqual(self.read("settings.conf"), "edited")
 
     def test_renamed_and_given_another_id(self):
         self.terraform("state", "mv", "local_file.settings", "local_file.renamed")
@@ -75,10 +69,10 @@ class StaleJournal(Project):
         result = self.apply()
         self.assertIn("0 added, 0 changed, 0 destroyed", result.stdout)
         self.assertIn("possibly-created", result.stderr)
-        self.assertEqual((self.path / "settings.conf").read_text(), "edited")
+        self.assertEqual(self.read("settings.conf"), "edited")
 
 
-class ExistingInstances(Project):
+class ExistingInstances(ProjectCase):
     providers = ("local",)
 
     def test_do_not_keep_a_new_one_from_being_recovered(self):
@@ -87,8 +81,8 @@ class ExistingInstances(Project):
         self.pravoc("init")
         self.apply()
         self.write({"main.tf": files % '["a", "b", "c"]', "killer.tf": KILLER.replace("settings", 'f["c"]')})
-        kill_apply(self)
-        (self.path / "killer.tf").unlink()
+        kill_apply(self.project)
+        self.remove("killer.tf")
         self.write({"terraform.tfstate": json.dumps(self.state() | {"serial": 100})})
         result = self.apply()
         self.assertIn('recovered: created `local_file.f["c"]`', result.stderr)

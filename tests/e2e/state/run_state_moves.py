@@ -4,8 +4,7 @@ import itertools
 import re
 import unittest
 
-from beside_peers import block
-from project import Project
+from project_case import ProjectCase, block
 
 # Without dependencies, objects are destroyed in the order of their addresses: the network first.
 NETWORK, MACHINE, RENAMED = "terraform_data.a_network", "terraform_data.machine", "terraform_data.b_network"
@@ -16,7 +15,7 @@ def resources(*repetition):
             + block('resource "terraform_data" "machine"', f"input = {NETWORK}"))
 
 
-class StateMoves(Project):
+class StateMoves(ProjectCase):
     def assert_machine_goes_first(self, *options):
         self.write("terraform {}")
         order = re.findall(r"^(\S+): Destroying", self.apply("-parallelism=1", *options).stdout, re.M)

@@ -6,8 +6,7 @@ import re
 import unittest
 
 from configurations import action, resource, trigger
-
-from project import Project
+from project_case import ProjectCase
 
 SECRET = "correct-horse-7-battery"
 NOTIFY = "action.local_command.notify"
@@ -15,17 +14,15 @@ CONFIGURATION = (action("notify", "echo ran ${terraform_data.needed.input} >> lo
                  + resource("a", "", trigger("after_create", "notify")) + resource("other"))
 
 
-class Commands(Project):
+class Commands(ProjectCase):
     def log(self):
-        return (self.path / "log").read_text().splitlines() if (self.path / "log").exists() else []
-
-    def names(self):
-        return [row["name"] for row in self.state()["resources"]]
+        return self.read("log").splitlines() if (self.path / "log").exists() else []
 
     def test_target_includes_what_the_actions_need(self):
         self.write(CONFIGURATION)
         self.apply("-target=terraform_data.a")
-        self.assertEqual((self.names(), self.log()), (["a", "needed"], ["ran 1"]))
+        self.assertEqual(([row["name"] for row in self.state()["resources"]], self.log()),
+                         (["a", "needed"], ["ran 1"]))
         self.assertNotIn("dependencies", self.instances("a")[0])
 
     def test_exclude_leaves_out_a_resource_whose_action_cannot_run(self):
@@ -49,7 +46,7 @@ class Commands(Project):
         for other in (f"-invoke={NOTIFY}2", "-refresh-only"):
             self.pravoc("apply", other, "p", code=1)
         self.assertEqual(self.log(), ["ran 1"])
-        self.assertIn("Actions: 1 invoked.", self.pravoc("apply", f"-invoke={NOTIFY}", "p").stdout)
+        self.assertIn("Actions: 1 invoked.", self.out("apply", f"-invoke={NOTIFY}", "p"))
         self.assertEqual(self.log(), ["ran 1"] * 2)
 
     def test_invoke_records_a_pending_move(self):
@@ -72,7 +69,7 @@ class Commands(Project):
         self.assertEqual(self.log(), [])
 
     def rewrite_plan(self, change):
-        text = change((self.path / "p").read_text().rpartition('{"end":')[0])
+        text = change(self.read("p").rpartition('{"end":')[0])
         self.write({"p": f'{text}{{"end":"{hashlib.sha256(text.encode()).hexdigest()}"}}\n'})
 
     def test_a_plan_of_a_version_without_actions_is_refused(self):
@@ -104,14 +101,14 @@ class Commands(Project):
                 self.assertRegex(result.stdout, r'local_command(\.|" ")notify')
                 for part in ("horse", "Y29ycmVjdC1ob3Jz"):
                     self.assertNotIn(part, result.stdout + result.stderr)
-        self.assertIn(f"`{NOTIFY}.stdin`, stored in saved plans", self.pravoc("check", "-prove").stdout)
+        self.assertIn(f"`{NOTIFY}.stdin`, stored in saved plans", self.out("check", "-prove"))
 
     def test_graph_has_the_order_of_the_apply(self):
         self.write(action("first") + action("second") + action("last") + resource("base")
                    + resource("a", "input = terraform_data.base.id",
                               trigger("after_create", "last") + trigger("before_create", "first second")))
         self.pravoc("plan", "-out=p")
-        nodes = json.loads(self.pravoc("graph", "-plan=p", "-json").stdout)["nodes"]
+        nodes = json.loads(self.out("graph", "-plan=p", "-json"))["nodes"]
         names = [node["address"].split(".")[-1] for node in nodes]
         self.assertEqual({name: {names[n] for n in node["needs"]} for name, node in zip(names, nodes)},
                          {"base": set(), "first": {"base"}, "second": {"first"}, "a": {"base", "second"},

@@ -5,12 +5,10 @@
     run_differential.py [FIRST COUNT]    also compares this many generated configurations
 """
 import json
-import pathlib
 import sys
 
 from configurations import action, generate, histories, lines, resource, trigger
-
-from workplace import PRAVOC, Workplace, expect_equal, main, peers
+from harness import PRAVOC, Project, expect_equal, main, peers
 
 SEEDS = range(int(sys.argv[1]), int(sys.argv[1]) + int(sys.argv[2])) if sys.argv[1:] else ()
 MODULE = (action("each", "echo ${each.key}", 'for_each = toset(["k", "l"])')
@@ -39,8 +37,8 @@ def without_ids(value):
 
 
 def plan_document(place, options):
-    place.run(f"plan -out=saved {options}")
-    document = without_ids(place.json("show -json saved"))
+    place.run("plan", "-out=saved", *options.split())
+    document = without_ids(place.json("show", "-json", "saved"))
     del document["timestamp"]
     document.get("relevant_attributes", []).sort(key=json.dumps)
     # In Terraform's, the order changes between runs.
@@ -55,18 +53,18 @@ def history(place):
     """A create, an update with a replacement, and -invoke."""
     for options in ("", "-var=step=1", "-var=step=1 -invoke=action.local_command.counted[1]"):
         yield f"plan {options}", plan_document(place, options)
-        output = place.run("apply -json saved").stdout
+        output = place.run("apply", "-json", "saved").stdout
         yield f"events {options}", action_events(output)
         if "-invoke" not in options:
             yield f"order {options}", histories(output)
-    schemas = place.json("providers schema -json")["provider_schemas"]
+    schemas = place.json("providers", "schema", "-json")["provider_schemas"]
     yield "schemas", schemas["registry.terraform.io/hashicorp/local"]
 
 
 def generated(place):
     """Terraform finds a cycle only at apply, and also for an event that does not occur."""
     for step in (0, 1):
-        answer = place.run(f"apply -auto-approve -json -var=step={step}", status=None)
+        answer = place.apply("-json", f"-var=step={step}", code=None)
         yield answer.returncode == 0 and {address: [event for event in events if event[1] != "delete"]
                                           for address, events in histories(answer.stdout).items()}
 
@@ -84,17 +82,19 @@ def differences(ours, theirs, path=""):
 
 def test(base):
     programs = {"pravoc": PRAVOC, "terraform": peers.program("terraform-1.15")}
-    environment = peers.environment("local")
-    places = []
-    for name, program in programs.items():
-        pathlib.Path(base, name, "m").mkdir(parents=True)
-        pathlib.Path(base, name, "m/main.tf").write_text(MODULE)
-        places.append(Workplace(base, name, program, environment, ROOT))
+
+    def initialized(suffix, files):
+        pair = [Project(f"{base}/{name}{suffix}", files, program, peers.environment("local"))
+                for name, program in programs.items()]
+        for place in pair:
+            place.run("init")
+        return pair
+
+    places = initialized("", {"main.tf": ROOT, "m/main.tf": MODULE})
     for (what, ours), (_, theirs) in zip(*map(history, places)):
         expect_equal(what, list(differences(ours, theirs)), [])
     for seed in SEEDS:
-        places = [Workplace(base, f"{name}{seed}", program, environment, generate(seed, failures=False))
-                  for name, program in programs.items()]
+        places = initialized(seed, generate(seed, failures=False))
         for ours, theirs in zip(*map(generated, places)):
             if theirs is False:
                 break
@@ -102,4 +102,4 @@ def test(base):
 
 
 if __name__ == "__main__":
-    main(test)
+    raise SystemExit(main(test))

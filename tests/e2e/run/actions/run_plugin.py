@@ -7,7 +7,7 @@ import subprocess
 import threading
 import time
 
-from workplace import PRAVOC, Workplace, expect, expect_equal, main, plugin_environment
+from harness import PRAVOC, Project, built, expect, expect_equal, main, mirror_environment
 
 TOKEN = "an-ephemeral-token-42"
 CONFIGURATION = """
@@ -53,26 +53,29 @@ def check_stop(place):
 def check_old_cache(place, base):
     """An entry of the format without actions is asked for again."""
     entries = list(pathlib.Path(base, "cache/schemas").iterdir())
-    expect("the schemas are cached", len(entries) == 1, entries)
+    expect("the schemas are cached", len(entries) == 1, str(entries))
     entries[0].write_bytes(b"pravosc3" + entries[0].read_bytes()[8:])
     place.run("validate")
-    expect("the old entry is replaced", not entries[0].read_bytes().startswith(b"pravosc3"), entries)
+    expect("the old entry is replaced", not entries[0].read_bytes().startswith(b"pravosc3"), str(entries))
 
 
 def test(base):
-    environment = plugin_environment(base, "fake", "FAKE_PLUGIN") | {"FAKE_FAULT": "actions", "TF_VAR_token": TOKEN}
-    place = Workplace(base, "pravoc", PRAVOC, environment, CONFIGURATION)
-    place.run("plan -out=saved -var=name=bad")
-    said = place.says("apply saved", "nobody listens", "action-missed", "-invoke=action.fake_notify.n", status=1)
+    environment = mirror_environment(base, {"fake": built("FAKE_PLUGIN")})
+    place = Project(f"{base}/pravoc", CONFIGURATION,
+                    environment=environment | {"FAKE_FAULT": "actions", "TF_VAR_token": TOKEN})
+    (place.path / "cloud").mkdir()
+    place.run("init")
+    place.run("plan", "-out=saved", "-var=name=bad")
+    said = place.says("apply saved", "nobody listens", "action-missed", "-invoke=action.fake_notify.n", code=1)
     expect("the write-only value is neither shown nor saved",
-           TOKEN not in said + (place.path / "saved").read_text(), said)
+           TOKEN not in said + place.read("saved"), said)
     place.says("plan -detailed-exitcode", "No changes")
     place.says(INVOKE, "Action complete: action.fake_notify.n (triggered by CLI)", "Actions: 1 invoked.")
-    place.says(f"{INVOKE} -var=name=fatal", "crashed when asked to invoke an action", status=1)
+    place.says(f"{INVOKE} -var=name=fatal", "crashed when asked to invoke an action", code=1)
     check_stop(place)
-    expect_equal("invocations", (place.path / "actions.log").read_text().split(), ["bad", "good", "fatal", "stuck"])
+    expect_equal("invocations", place.read("actions.log").split(), ["bad", "good", "fatal", "stuck"])
     check_old_cache(place, base)
 
 
 if __name__ == "__main__":
-    main(test)
+    raise SystemExit(main(test))

@@ -3,14 +3,11 @@
 
     run_random.py [FIRST COUNT]
 """
-import pathlib
-import subprocess
 import sys
 import tempfile
 
 from configurations import generate, histories, lines
-
-from project import PRAVOC, peers
+from harness import Project
 
 
 def expected_history(planned, operations):
@@ -29,11 +26,10 @@ def expected_history(planned, operations):
 def check(seed, directory):
     """The number of invocations, or None for a refused cycle."""
     text = generate(seed, failures=seed % 3 == 0)
-    pathlib.Path(directory, "main.tf").write_text(text)
+    project = Project(f"{directory}/work", text)
     invoked = 0
     for step in (0, 1):
-        result = subprocess.run([PRAVOC, "apply", "-auto-approve", "-json", f"-var=step={step}"], cwd=directory,
-                                timeout=120, env=peers.environment(), capture_output=True, text=True)
+        result = project.apply("-json", f"-var=step={step}", code=None)
         said = lines(result.stdout)
         errors = {line["diagnostic"]["code"] for line in said if line["@level"] == "error"}
         done = histories(result.stdout)

@@ -1,15 +1,17 @@
 #!/usr/bin/env python3
 # ctest-labels: core terraform
-# ctest-cost: 35
 """What a provider is sent, and what becomes of identities that it should not return, against Terraform 1.15.
 
 terraform-provider-fake returns the identities that FAKE_FAULT says (tests/support/plugins/fake_plugin.cpp).
 """
 import json
+import pathlib
 import subprocess
 import time
 
-from workplace import PRAVOC, Workplace, expect, expect_equal, main, peers, plugin_environment
+from harness import PRAVOC, built, expect, expect_equal, main, mirror_environment
+from identities import Identities
+from recordings import Recording
 
 CONFIGURATION = """
 variable "size" { default = 1 }
@@ -32,23 +34,23 @@ KEPT = ("unknown-update", "fails-update", "fails-delete")
 
 def outcomes(place):
     """The exit status and the recorded identities after each fault."""
-    place.run(APPLY, **GOOD)
+    place.apply(**GOOD)
     place.write("cloud/found", "a")
     created = json.dumps(place.state())
     for fault in FAULTS:
         call = fault.split("-")[1]
         place.write("terraform.tfstate", "" if call in ("create", "import") else created)
         place.write("import.tf", IMPORT if call == "import" else "")
-        status = place.run(COMMANDS[call], status=None, FAKE_FAULT=f"identity:{fault}").returncode
-        yield status, place.recorded()
+        status = place.run(*COMMANDS[call].split(), code=None, FAKE_FAULT=f"identity:{fault}").returncode
+        yield [status, [list(row) for row in place.recorded()]]
 
 
 def sent(place):
     (place.path / "terraform.tfstate").unlink(missing_ok=True)
     place.write("identity.log", "")
     for command in (APPLY, f"{APPLY} -var=size=2", f"{APPLY} -var=name=b"):
-        place.run(command, **GOOD)
-    return (place.path / "identity.log").read_text().splitlines()
+        place.run(*command.split(), **GOOD)
+    return place.read("identity.log").splitlines()
 
 
 def check_recovery(place):
@@ -62,8 +64,8 @@ def check_recovery(place):
             time.sleep(0.01)
         process.kill()
     expect("the journal has the identity", '"identity":{"key":"a"}' in journal.read_text(), journal.read_text())
-    (place.path / "stuck.tf").unlink()
-    place.run(f"{APPLY} -refresh=false", **GOOD)
+    place.remove("stuck.tf")
+    place.apply("-refresh=false", **GOOD)
     expect_equal("recovered", place.recorded(), [("a", 0, {"key": "a"})])
 
 
@@ -72,16 +74,16 @@ def check_other_releases(place):
     state = place.state()
     state["resources"][0]["instances"][0]["identity"] = {"key": ["hidden"]}
     place.write("terraform.tfstate", json.dumps(state))
-    said = place.says("plan", "does not match the provider's identity schema", status=1, **GOOD)
+    said = place.says("plan", "does not match the provider's identity schema", code=1, **GOOD)
     expect("the identity is not quoted", "hidden" not in said, said)
-    place.run(APPLY, PRAVO_CACHE_DIR="")
+    place.apply(PRAVO_CACHE_DIR="")
     expect_equal("without identities", place.recorded(), [("a", 0, {"key": ["hidden"]})])
 
 
 def check_old_cache(place, base):
     """Release 0.1 cached no identities, so its files say nothing about them."""
     cache = {"PRAVO_CACHE_DIR": f"{base}/pravoc/old"}
-    place.run("providers schema -json", **cache)
+    place.run("providers", "schema", "-json", **cache)
     for file in (place.path / "old/schemas").iterdir():
         file.write_bytes(b"pravosc2" + file.read_bytes()[8:])
     for fault in (GOOD, {"FAKE_FAULT": "crash:GetResourceIdentitySchemas"}):
@@ -89,15 +91,21 @@ def check_old_cache(place, base):
 
 
 def run(base):
-    environment = plugin_environment(base, "fake", "FAKE_PLUGIN")
-    ours = Workplace(base, "pravoc", PRAVOC, environment | GOOD, CONFIGURATION)
-    theirs = Workplace(base, "terraform", peers.program("terraform-1.15"), environment, CONFIGURATION)
+    environment = mirror_environment(base, {"fake": built("FAKE_PLUGIN")})
+    ours = Identities(f"{base}/pravoc", CONFIGURATION, PRAVOC, environment | GOOD)
     ours.environment |= {"FAKE_FAULT": ""}
-    for fault, actual, wanted in zip(FAULTS, outcomes(ours), outcomes(theirs), strict=True):
-        expect_equal(fault, actual, (wanted[0], [("a", 0, {"key": "a"})]) if fault in KEPT else wanted)
+
+    def ask(terraform):
+        theirs = Identities(f"{base}/terraform", CONFIGURATION, terraform, environment)
+        return list(outcomes(theirs)), sent(theirs)
+
+    recording = Recording(pathlib.Path(__file__).with_name("answers.json"), "terraform-1.15")
+    their_outcomes, their_requests = recording.answer("faults", [CONFIGURATION, IMPORT, COMMANDS, FAULTS], ask)
+    for fault, actual, wanted in zip(FAULTS, outcomes(ours), their_outcomes, strict=True):
+        expect_equal(fault, actual, [wanted[0], [["a", 0, {"key": "a"}]]] if fault in KEPT else wanted)
     # Terraform sends no identity with this destroy.
-    expect_equal("what the provider is sent", sent(ours), [row.replace("delete -", "delete a") for row in sent(theirs)])
-    ours.run("destroy -auto-approve", **GOOD)
+    expect_equal("what is sent", sent(ours), [row.replace("delete -", "delete a") for row in their_requests])
+    ours.run("destroy", "-auto-approve", **GOOD)
     check_recovery(ours)
     check_other_releases(ours)
     check_old_cache(ours, base)

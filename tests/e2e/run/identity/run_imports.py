@@ -2,7 +2,8 @@
 """Imports by identity in both languages: what is refused and where, what is shown, and generated configuration."""
 import json
 
-from workplace import PRAVOC, Workplace, expect, expect_equal, main, plugin_environment
+from harness import PRAVOC, built, expect, expect_equal, main, mirror_environment
+from identities import Identities
 
 REST = """
 variable "secret" {
@@ -44,29 +45,29 @@ def importing(arguments, to="ledger_account.a"):
 
 def check_refusals(place):
     for arguments, *words in REFUSED:
-        place.write("main.tf", importing(arguments) + DECLARED + REST)
-        said = place.says("plan", "main.tf:3:", *words, status=1)
+        place.write(importing(arguments) + DECLARED + REST)
+        said = place.says("plan", "main.tf:3:", *words, code=1)
         expect(f"{arguments}: no secret is shown", "hunter2" not in said, said)
-    place.write("main.tf", importing("identity = { id = var.secret }") + DECLARED + REST)
-    place.says("check", "[sensitive-in-import]", "`identity`", status=1)
-    place.write("main.tf", importing("") + DECLARED)
-    place.says("plan", "[missing-argument]", "identity = ", status=1)
-    place.write("main.tf", importing('identity = { id = "x" }', "ledger_object.plain") + REST)
-    place.says("plan", "main.tf:3:", INVALID, "declares none for `ledger_object`", status=1)
-    place.write("main.tf", importing('identity = { id = "absent" }') + DECLARED)
-    place.says("plan", "no remote object exists with this identity", status=1)
+    place.write(importing("identity = { id = var.secret }") + DECLARED + REST)
+    place.says("check", "[sensitive-in-import]", "`identity`", code=1)
+    place.write(importing("") + DECLARED)
+    place.says("plan", "[missing-argument]", "identity = ", code=1)
+    place.write(importing('identity = { id = "x" }', "ledger_object.plain") + REST)
+    place.says("plan", "main.tf:3:", INVALID, "declares none for `ledger_object`", code=1)
+    place.write(importing('identity = { id = "absent" }') + DECLARED)
+    place.says("plan", "no remote object exists with this identity", code=1)
 
 
 def check_output(place):
-    place.write("main.tf", importing('identity = tomap({ id = "x" })') + DECLARED)
+    place.write(importing('identity = tomap({ id = "x" })') + DECLARED)
     place.says("plan -out=saved", '# (imported by identity {"id":"x"})', "1 to import, 0 to add, 1 to change")
     place.says("show saved", '# (imported by identity {"id":"x"})')
-    lines = [json.loads(line) for line in place.run("plan -json").stdout.splitlines()]
+    lines = [json.loads(line) for line in place.run("plan", "-json").stdout.splitlines()]
     expect_equal("the stream", [line["change"]["importing"] for line in lines if line["type"] == "planned_change"],
                  [{"identity": {"id": "x"}}])
-    place.write("main.tf", importing('identity = { id = "x" }'))
+    place.write(importing('identity = { id = "x" }'))
     place.says("plan -generate-config-out=generated.tf -out=saved", "1 to import, 0 to add, 0 to change")
-    generated = (place.path / "generated.tf").read_text()
+    generated = place.read("generated.tf")
     expect("generated", '# __generated__ by Terraform\nresource "ledger_account" "a"' in generated, generated)
     place.says("apply saved", "1 imported")
     expect_equal("imported", place.recorded(), [("a", 0, FOUND)])
@@ -83,22 +84,22 @@ def check_secrets(place):
 
 
 def check_specification(base, environment):
-    place = Workplace(base, "cue", PRAVOC, environment, SPECIFICATION % (1, '{name: "x"}'), "main.cue")
+    place = Identities(f"{base}/cue", {"main.cue": SPECIFICATION % (1, '{name: "x"}')}, PRAVOC, environment)
     place.write("objects/x", '{"id": "x", "label": "found"}')
-    place.says("plan", "main.cue:4:", INVALID, "cannot have `name`", status=1)
+    place.says("plan", "main.cue:4:", INVALID, "cannot have `name`", code=1)
     for setting, summary in ((1, "1 to import, 0 to add, 1 to change"), (2, "0 to add, 1 to change")):
         place.write("main.cue", SPECIFICATION % (setting, '{id: "x"}'))
         place.says("plan -out=saved", summary)
-        place.run("apply saved")
-        expect_equal("pravo.state", place.json("state identities -json"), {"a": FOUND})
-    place.run("plan -detailed-exitcode")
+        place.run("apply", "saved")
+        expect_equal("pravo.state", place.json("state", "identities", "-json"), {"a": FOUND})
+    place.run("plan", "-detailed-exitcode")
 
 
 def check_move(base, environment):
     """An object that moves to another type has the identity that its new provider gives it: here, none."""
-    place = Workplace(base, "move", PRAVOC, environment | {"PRAVO_OWN_PROVIDERS": "null"},
-                      'resource "null_resource" "a" {}\n')
-    place.run("apply -auto-approve")
+    place = Identities(f"{base}/move", 'resource "null_resource" "a" {}\n', PRAVOC,
+                       environment | {"PRAVO_OWN_PROVIDERS": "null"})
+    place.apply()
     state = place.state()
     state["resources"][0]["instances"][0] |= {"identity_schema_version": 2, "identity": {"id": "old"}}
     place.write("terraform.tfstate", json.dumps(state))
@@ -109,8 +110,8 @@ def check_move(base, environment):
 
 
 def run(base):
-    environment = plugin_environment(base, "ledger", "PRAVOC_PROVIDER")
-    place = Workplace(base, "terraform", PRAVOC, environment, DECLARED)
+    environment = mirror_environment(base, {"ledger": built("PRAVOC_PROVIDER")})
+    place = Identities(f"{base}/terraform", DECLARED, PRAVOC, environment)
     place.write("objects/x", '{"id": "x", "label": "found"}')
     check_refusals(place)
     check_output(place)

@@ -1,12 +1,12 @@
 #!/usr/bin/env python3
 # ctest-labels: soak
 """`query` with hashicorp/aws 6 on moto_server: the results and the generated configuration of Terraform 1.15."""
-import pathlib
 import tempfile
 
-from run_query import TERRAFORM, events
-from zones import PRAVOC, Directory, peers
-from run_aws import Moto, servers
+import aws_server
+import peers
+from run_query import events
+from zones import Directory
 
 PROVIDER = """
 terraform {
@@ -37,20 +37,20 @@ list "aws_cloudwatch_log_group" "groups" {
 
 
 def main():
+    terraform = peers.program("terraform-1.15")
     environment = peers.environment("aws") | {"AWS_ACCESS_KEY_ID": "test", "AWS_SECRET_ACCESS_KEY": "test"}
-    with Moto() as moto, tempfile.TemporaryDirectory() as base:
-        environment |= {"AWS_ENDPOINT_URL": f"http://{servers.HOST}:{moto.port}", "PRAVO_CACHE_DIR": f"{base}/cache"}
-        here = Directory(pathlib.Path(base, "work"), environment)
+    with aws_server.Server() as moto, tempfile.TemporaryDirectory() as base:
+        here = Directory(f"{base}/work", environment | {"AWS_ENDPOINT_URL": moto.url})
         here.write(PROVIDER + OBJECTS)
-        here.run(PRAVOC, "init")
-        here.run(PRAVOC, "apply", "-auto-approve")
-        (here.path / "terraform.tfstate").unlink()
+        here.run("init")
+        here.run("apply", "-auto-approve")
+        here.remove("terraform.tfstate")
         here.write(PROVIDER)
-        here.write(LISTS, "find.tfquery.hcl")
-        theirs = events(here.run(TERRAFORM, "query", "-json", "-generate-config-out=theirs"))
-        ours = events(here.run(PRAVOC, "query", "-json", "-generate-config-out=found.tf"))
+        here.write("find.tfquery.hcl", LISTS)
+        theirs = events(here.run("query", "-json", "-generate-config-out=theirs", program=terraform))
+        ours = events(here.run("query", "-json", "-generate-config-out=found.tf"))
         assert ours == theirs, f"{ours}\n{theirs}"
-        assert "2 to import, 0 to add, 0 to change" in here.run(PRAVOC, "plan").text
+        assert "2 to import, 0 to add, 0 to change" in here.run("plan").text
 
 
 if __name__ == "__main__":

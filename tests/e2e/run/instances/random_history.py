@@ -9,7 +9,8 @@ import pathlib
 import random
 import tempfile
 
-from zones import PRAVOC, Directory, call, item, lifecycle, peers, plugin_environment, zones
+from harness import PRAVOC, built, mirror_environment, peers
+from zones import Directory, call, item, lifecycle, zones
 
 ZONES = ["w", "x", "y", "z"]
 LABELS = ["a", "b", "c", "m", "n"]  # the last two are module calls
@@ -67,20 +68,20 @@ def run_history(seed, steps, path, environment, tofu):
         unused = sorted(set(ZONES) - {file[0] for file in wanted})
         gone = rng.choice(unused) if unused and step > 0 and rng.random() < 0.4 else None
         here.write(zones(*(zone for zone in ZONES if zone != gone)) + "".join(one.text() for one in blocks))
-        here.run(tofu, "init" if step == 0 else "get")
+        here.run("init" if step == 0 else "get", program=tofu)
         idle, active = (tofu, PRAVOC) if (seed + step) % 2 else (PRAVOC, tofu)
-        plans = [here.plan(idle), here.plan(active)]
+        plans = [here.plan(program=idle), here.plan(program=active)]
         context = f"seed {seed}, step {step}, applied by {active}\n{(path / 'main.tf').read_text()}"
         assert plans[0] == plans[1], f"{context}\n{plans[0]}\n{plans[1]}"
         assert (plans[1] is None) == any(file[0] == gone for file in here.files()), context
         if plans[1] is not None:
-            here.run(active, "apply", "saved")
+            here.run("apply", "saved", program=active)
             assert here.files() == wanted, f"{context}\n{here.files()}\n{wanted}"
             applied += 1
         for one in rng.sample(blocks, rng.randint(1, 3)):
             one.change(rng)
     here.write(zones(*ZONES))
-    here.run(rng.choice((tofu, PRAVOC)), "destroy", "-auto-approve")
+    here.run("destroy", "-auto-approve", program=rng.choice((tofu, PRAVOC)))
     assert here.files() == [], f"seed {seed}: the destroy leaves {here.files()}"
     return applied, steps - applied
 
@@ -93,7 +94,7 @@ def main(count, steps):
     tofu = peers.program("tofu")
     with tempfile.TemporaryDirectory() as name:
         base = pathlib.Path(name)
-        environment = plugin_environment(base)
+        environment = mirror_environment(base, {"depot": built("PRAVOC_PROVIDER")})
         results = [run_history(seed, steps, base / str(seed), environment, tofu)
                    for seed in range(options.first, options.first + options.count)]
     applied, refused = map(sum, zip(*results))

@@ -5,11 +5,15 @@
 After each step the plans, the objects and the providers in the state must be equal, or both must have refused.
 """
 import json
+import pathlib
 import unittest
 
-from zones import PRAVOC, Case, block, call, in_each, item, lifecycle, peers, zones
+from harness import PRAVOC
+from project_case import block
+from recordings import Recording
+from zones import Case, call, in_each, item, lifecycle, zones
 
-TOFU = peers.program("tofu")
+TOFU = Recording(pathlib.Path(__file__).with_name("against_tofu.json"), "tofu")
 
 
 def switch(condition, *more):
@@ -21,25 +25,27 @@ def output(value):
 
 
 class AgainstTofu(Case):
-    def compare(self, *steps, files=()):
-        """A step is a configuration, or one with options. One that starts with `refused` must be refused."""
-        sides = {program: self.directory() for program in (TOFU, PRAVOC)}
+    def results(self, program, steps, files):
+        side, results = self.directory(program), []
+        side.write({f"depot/{file}": "" for file in files})
         for number, step in enumerate(steps):
             text, *options = step if isinstance(step, tuple) else (step,)
             refused = text.startswith("# refused")
-            results = []
-            for program, side in sides.items():
-                side.write(text)
-                if number == 0:
-                    for file in files:
-                        side.write("", f"depot/{file}")
-                    side.run(program, "init")
-                plan = side.plan(program, *options)
-                self.assertEqual(plan is None, refused, f"step {number} of {program}")
-                if not refused:
-                    side.run(program, "apply", "saved")
-                results.append((plan, side.files(), None if refused else side.providers()))
-            self.assertEqual(results[1], results[0], f"step {number}")
+            side.write(text)
+            if number == 0:
+                side.run("init")
+            plan = side.plan(*options)
+            self.assertEqual(plan is None, refused, f"step {number} of {program}")
+            if not refused:
+                side.run("apply", "saved")
+            results.append((plan, side.files(), None if refused else sorted(side.providers().items(), key=str)))
+        return json.loads(json.dumps(results))
+
+    def compare(self, *steps, files=()):
+        """A step is a configuration, or one with options. One that starts with `# refused` must be refused."""
+        theirs = TOFU.answer(self._testMethodName, [steps, files], lambda tofu: self.results(tofu, steps, files))
+        for number, pair in enumerate(zip(self.results(PRAVOC, steps, files), theirs, strict=True)):
+            self.assertEqual(*pair, f"step {number}")
 
     def test_enabled(self):
         def blocks(meta, index="0"):

@@ -7,7 +7,9 @@ import subprocess
 import time
 import unittest
 
-from zones import PRAVOC, Case, block, call, in_each, item, lifecycle, zones
+from harness import PRAVOC
+from project_case import block
+from zones import Case, call, in_each, item, lifecycle, zones
 
 RULES = 'must_not_exist "item" {\n  targets = ["depot_item.name"]\n  noun = "item"\n}\n'
 
@@ -18,14 +20,15 @@ def plain(alias, zone):
 
 class ProviderInstances(Case):
     def setUp(self):
+        super().setUp()
         self.here = self.directory()
 
     def pravoc(self, text, *arguments, code=0):
         if text is not None:
             self.here.write(text)
         if not (self.here.path / ".terraform.lock.hcl").exists():
-            self.here.run(PRAVOC, "init")
-        return self.here.run(PRAVOC, *arguments, code=code).text
+            self.here.run("init")
+        return self.here.run(*arguments, code=code).text
 
     def apply(self, text, *arguments, code=0):
         return self.pravoc(text, "apply", "-auto-approve", *arguments, code=code)
@@ -72,7 +75,7 @@ class ProviderInstances(Case):
         self.apply(zones("x", "y") + item("a", 'provider = depot.zone["x"]'))
         state = self.here.state()
         state["resources"][0]["instances"][0]["deposed"] = "00000001"
-        self.here.write(json.dumps(state), "terraform.tfstate")
+        self.here.write("terraform.tfstate", json.dumps(state))
         self.refused(zones("y") + item("a", 'provider = depot.zone["y"]'), "provider-instance-removed")
         self.apply(zones("x", "y") + item("a", 'provider = depot.zone["y"]'))
         self.assertEqual(self.here.files(), ["y/a"])
@@ -91,10 +94,10 @@ class ProviderInstances(Case):
         self.assertEqual(self.here.files(), [])
 
     def test_nested_modules(self):
-        self.here.write(self.here.path.joinpath("child/main.tf").read_text(), "child/child/main.tf")
-        self.here.write('terraform {\n required_providers {\n depot = { source = "hashicorp/depot", '
+        self.here.write("child/child/main.tf", self.here.read("child/main.tf"))
+        self.here.write("child/main.tf", 'terraform {\n required_providers {\n depot = { source = "hashicorp/depot", '
                         "configuration_aliases = [depot.far] }\n }\n}\n" + item("near")
-                        + call("c", "count = 1", "providers = { depot = depot.far }"), "child/main.tf")
+                        + call("c", "count = 1", "providers = { depot = depot.far }"))
         passed = 'providers = { depot = depot.zone[each.key], depot.far = depot.zone[each.value] }'
         self.apply(zones("x", "y", "z") + call("m", 'for_each = { x = "y", y = "z" }', passed))
         self.assertEqual(self.here.files(), ["x/near", "y/child", "y/near", "z/child"])
@@ -109,7 +112,7 @@ class ProviderInstances(Case):
         self.assertIn("1 to destroy", self.pravoc(None, "plan", "-dialect=terraform"))
 
     def test_state_commands_and_imports(self):
-        self.here.write("", "depot/y/item/found")
+        self.here.write("depot/y/item/found", "")
         self.apply(zones("x", "y") + plain("p", "p") + in_each("a", "x") + item("p", "count = 1", "provider = depot.p"))
         self.assertIn("different `provider` blocks",
                       self.pravoc(None, "state", "mv", 'depot_item.a["x"]', "depot_item.p[1]", code=1))
@@ -126,7 +129,7 @@ class ProviderInstances(Case):
         hang = block('provisioner "local-exec"', 'command = "touch started; exec sleep 60"')
         last = block('resource "terraform_data" "t"', "depends_on = [depot_item.a]", hang)
         self.pravoc(zones("x") + in_each("a", "x") + last, "validate")
-        process = subprocess.Popen([PRAVOC, "apply", "-auto-approve"], cwd=self.here.path, env=self.environment,
+        process = subprocess.Popen([PRAVOC, "apply", "-auto-approve"], cwd=self.here.path, env=self.here.environment,
                                    stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL, start_new_session=True)
         while process.poll() is None and not (self.here.path / "started").exists():
             time.sleep(0.01)
@@ -137,11 +140,11 @@ class ProviderInstances(Case):
         self.assertEqual(self.here.files(), [])
 
     def test_preflight_checks_ask_each_instance(self):
-        self.here.write(RULES, "pravoc.hcl")
-        self.here.write("", "depot/y/item/a")
+        self.here.write("pravoc.hcl", RULES)
+        self.here.write("depot/y/item/a", "")
         twin = item("b", 'provider = depot.zone["z"]', name='"a"')
         self.pravoc(zones("x", "y", "z") + in_each("a", "x", "y", "z") + twin, "validate")
-        lines = map(json.loads, self.here.run(PRAVOC, "plan", "-json", code=1).stdout.splitlines())
+        lines = map(json.loads, self.here.run("plan", "-json", code=1).stdout.splitlines())
         found = [(line["diagnostic"]["code"], line["diagnostic"]["address"]) for line in lines if "diagnostic" in line]
         self.assertEqual(sorted(found),
                          [("already-exists", 'depot_item.a["y"]'), ("duplicate-identity", "depot_item.b")])

@@ -1,13 +1,7 @@
 """A configuration for the test provider `depot` (runtime/testing/providers/providers.h), which runs as a plugin."""
 import json
-import os
-import pathlib
-import shutil
-import subprocess
-import tempfile
-import unittest
 
-from workplace import PRAVOC, plugin_environment
+from project_case import ProjectCase
 
 RULES = """
 location "depot" {
@@ -50,38 +44,21 @@ class Output:
         self.statuses = {(r["address"], r["rule"]): r["status"] for r in (self.preflight or {}).get("results", [])}
 
 
-class Depot(unittest.TestCase):
-    maxDiff = None
-
-    @classmethod
-    def setUpClass(cls):
-        base = tempfile.TemporaryDirectory()
-        cls.addClassCleanup(base.cleanup)
-        cls.base = pathlib.Path(base.name)
-        cls.environment = plugin_environment(cls.base, "depot", "PRAVOC_PROVIDER")
-        cls.environment["PRAVO_CACHE_DIR"] = str(cls.base / "cache")
+class Depot(ProjectCase):
+    plugins = {"depot": "PRAVOC_PROVIDER"}
 
     def setUp(self):
-        self.path = pathlib.Path(tempfile.mkdtemp(dir=self.base))
-        self.addCleanup(shutil.rmtree, self.path)
-        self.write(RULES, "pravoc.hcl")
-
-    def write(self, text, name="main.tf"):
-        (self.path / name).parent.mkdir(parents=True, exist_ok=True)
-        (self.path / name).write_text(text)
+        super().setUp()
+        self.write("pravoc.hcl", RULES)
 
     def exists(self, name, kind="item", zone="main", contents=""):
-        self.write(contents, f"depot/{zone}/{kind}/{name}")
+        self.write(f"depot/{zone}/{kind}/{name}", contents)
 
-    def pravoc(self, *arguments, code=0, **variables):
-        """A `code` of None accepts any."""
+    def pravoc(self, *arguments, **options):
         if arguments[0] != "init" and not (self.path / ".terraform.lock.hcl").exists():
             self.pravoc("init")
-        (self.path / "depot.log").write_text("")
-        answer = subprocess.run([os.path.abspath(PRAVOC), *arguments], cwd=self.path, env=self.environment | variables,
-                                stdin=subprocess.DEVNULL, capture_output=True, text=True, timeout=120)
-        self.assertIn(code, (None, answer.returncode), f"{arguments}\n{answer.stdout}\n{answer.stderr}")
-        return answer
+        self.write("depot.log", "")
+        return super().pravoc(*arguments, **options)
 
     def plan(self, *arguments, **options):
         return Output(self.pravoc("plan", "-json", *arguments, **options))
@@ -91,5 +68,5 @@ class Depot(unittest.TestCase):
 
     def calls(self, event="begin"):
         """What the last command asked the provider, as `TYPE NAME`."""
-        lines = (self.path / "depot.log").read_text().splitlines()
+        lines = self.read("depot.log").splitlines()
         return sorted(line.split(" ", 1)[1] for line in lines if line.startswith(event + " "))

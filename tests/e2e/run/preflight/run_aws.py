@@ -2,7 +2,6 @@
 # ctest-labels: aws services
 """What only the real AWS provider shows: how it reads a bucket of another account, a secret, and two spellings."""
 import http.server
-import shutil
 import threading
 import unittest
 import urllib.error
@@ -10,7 +9,7 @@ import urllib.request
 
 from aws_server import Server
 from depot import Depot
-from workplace import peers
+from harness import peers
 
 PROVIDER = """
 provider "aws" {
@@ -50,14 +49,14 @@ class Gate(http.server.BaseHTTPRequestHandler):
 
 
 class Aws(Depot):
+    providers = ("aws",)
+
     def test_answers_of_the_real_provider(self):
-        shutil.which("moto_server") or peers.skip("there is no moto_server")
         with Server() as moto, http.server.ThreadingHTTPServer(("127.0.0.1", 0), Gate) as gate:
             gate.target, gate.denies = moto.url, []
             threading.Thread(target=gate.serve_forever, daemon=True).start()
-            self.environment = peers.environment("aws") | {"AWS_ENDPOINT_URL": f"http://127.0.0.1:{gate.server_port}",
-                                                           "PRAVO_CACHE_DIR": str(self.base / "cache")}
-            self.write('preflight { request_timeout = "30s" }', "pravoc.hcl")
+            self.environment["AWS_ENDPOINT_URL"] = f"http://127.0.0.1:{gate.server_port}"
+            self.write("pravoc.hcl", 'preflight { request_timeout = "30s" }')
             self.write(PROVIDER + VALUE + PARAMETER % ("own", "slash") + PARAMETER % ("lost", "lost") + LOG_GROUP)
             self.apply("-var=value=hunter2")
             self.pravoc("state", "rm", "aws_ssm_parameter.lost", "aws_cloudwatch_log_group.g")
@@ -74,4 +73,5 @@ class Aws(Depot):
 
 
 if __name__ == "__main__":
+    peers.program("moto_server")
     unittest.main()

@@ -29,7 +29,7 @@ class Existing(Depot):
         self.assertEqual(plan.diagnostics[0]["range"]["start"]["line"], 2)
         self.assertFalse((self.path / "terraform.tfstate").exists())
         text = self.pravoc("plan", code=1).stderr
-        self.write(text[text.index("import {"):text.rindex("}") + 1] + "\n", "import.tf")
+        self.write("import.tf", text[text.index("import {"):text.rindex("}") + 1] + "\n")
         self.assertEqual(self.apply().findings, [])
         self.assertEqual(self.calls("create"), [])
 
@@ -41,7 +41,7 @@ class Existing(Depot):
         self.assertEqual(self.calls(), [])
         self.assertIn("the name is in use", self.apply("-preflight=off", code=1).text)
         self.assertIn("off, warn or error", self.pravoc("plan", "-preflight=maybe", code=None).stderr)
-        self.write((self.path / "pravoc.hcl").read_text() + 'preflight { mode = "warn" }', "pravoc.hcl")
+        self.write("pravoc.hcl", self.read("pravoc.hcl") + 'preflight { mode = "warn" }')
         self.assertEqual(self.plan().findings, [MAY_EXIST])
         self.assertEqual(self.plan("-preflight=error", code=1).findings, [EXISTS])
 
@@ -58,7 +58,7 @@ class Existing(Depot):
         plan = self.plan()
         self.assertEqual(plan.findings, [("warning", "already-exists", "depot_blob.a")])
         self.assertIn('identity = { name = "taken" }', plan.diagnostics[0]["detail"])
-        self.write('preflight { skip = ["depot_blob"] }', "pravoc.hcl")
+        self.write("pravoc.hcl", 'preflight { skip = ["depot_blob"] }')
         self.assertIsNone(self.plan().preflight)
 
     def test_another_owner(self):
@@ -67,20 +67,20 @@ class Existing(Depot):
 
     def test_an_error_can_show_that_the_object_exists(self):
         self.write(item("a", "broken"))
-        self.write(RULES + 'read_errors "depot" { present = "^cannot parse" }', "pravoc.hcl")
+        self.write("pravoc.hcl", RULES + 'read_errors "depot" { present = "^cannot parse" }')
         self.assertEqual(self.plan(code=1).findings, [EXISTS])
 
     def test_specification(self):
         for kind, code, field in (("item", 1, '$import: "taken"'), ("blob", 0, '$import: {name: "taken"}')):
             self.exists("taken", kind)
-            self.write(SPECIFICATION % (kind, ""), "main.cue")
+            self.write("main.cue", SPECIFICATION % (kind, ""))
             text = self.pravoc("plan", code=code).stderr
             for part in ("[already-exists]", "main.cue:5:", field):
                 self.assertIn(part, text)
-            self.write(SPECIFICATION % (kind, field), "main.cue")
+            self.write("main.cue", SPECIFICATION % (kind, field))
             self.assertEqual(self.pravoc("plan").stderr, "")
-        self.write(SPECIFICATION % ("blob", ""), "main.cue")
-        document = json.loads(self.pravoc("plan", "-json").stdout)
+        self.write("main.cue", SPECIFICATION % ("blob", ""))
+        document = json.loads(self.out("plan", "-json"))
         results = document["preflight"]["results"]
         self.assertEqual([(r["address"], r["status"]) for r in results], [("site.a", "warned")])
 
@@ -113,7 +113,7 @@ class SamePlan(Depot):
         plan = self.change(item("old", "x"), item("a", "x"))
         self.assertEqual(plan.findings, [MAY_EXIST])
         self.assertIn("`moved` block", plan.diagnostics[0]["detail"])
-        self.write("moved {\n from = depot_item.old\n to = depot_item.a\n}\n", "moved.tf")
+        self.write("moved.tf", "moved {\n from = depot_item.old\n to = depot_item.a\n}\n")
         self.assertEqual(self.plan().findings, [])
 
     def test_a_dependency_frees_the_name_first(self):
@@ -138,8 +138,8 @@ class Waiting(Depot):
     def test_an_unknown_name_is_checked_before_its_create(self):
         self.exists("taken")
         self.write(later("taken") + item("a", "terraform_data.later.output") + item("b", "free"))
-        self.assertIn("Pre-flight: 1 checked, 1 waits for apply.", self.pravoc("plan", "-out=saved").stdout)
-        self.assertEqual(json.loads(self.pravoc("show", "-json", "saved").stdout)["preflight"]["waiting"], 1)
+        self.assertIn("Pre-flight: 1 checked, 1 waits for apply.", self.out("plan", "-out=saved"))
+        self.assertEqual(json.loads(self.out("show", "-json", "saved"))["preflight"]["waiting"], 1)
         self.assertEqual(self.apply("saved", code=1).findings, [EXISTS])
         self.assertEqual((self.calls(), self.calls("create")), (["item taken"], ["item free"]))
 
@@ -163,7 +163,7 @@ class Duplicates(Depot):
     TWICE = ("error", "duplicate-identity", "depot_item.b")
 
     def checked(self, code):
-        diagnostics = json.loads(self.pravoc("check", "-json", code=code).stdout)["diagnostics"]
+        diagnostics = json.loads(self.out("check", "-json", code=code))["diagnostics"]
         return [(d["severity"], d["address"]) for d in diagnostics if d["code"] == "duplicate-identity"]
 
     def test_found_without_a_request(self):
@@ -176,7 +176,7 @@ class Duplicates(Depot):
         self.assertEqual(self.calls(), ["item x", "item y"])  # the refresh
 
     def test_check_follows_constants(self):
-        self.write('variable "name" {}\n' + item("m", "var.name"), "m/main.tf")
+        self.write("m/main.tf", 'variable "name" {}\n' + item("m", "var.name"))
         call = 'module "m" {\n source = "./m"\n for_each = toset(["x", "y"])\n name = %s\n}\n'
         for text, wanted in ((item("a", "x") + item("b", "x"), ["depot_item.b"]),
                              (item("a", "x", "count = 3"), ["depot_item.a[1]"]),

@@ -14,7 +14,7 @@ def many(prefix, count):
 class Requests(Depot):
     def most_at_once(self):
         running = most = 0
-        for line in (self.path / "depot.log").read_text().splitlines():
+        for line in self.read("depot.log").splitlines():
             running += {"begin": 1, "end": -1}.get(line.split()[0], 0)
             most = max(most, running)
         return most
@@ -47,7 +47,7 @@ class Requests(Depot):
         self.assertEqual(len(self.calls()), 1)
 
     def test_a_silent_api_is_asked_once_and_others_are_still_checked(self):
-        self.write(RULES + 'preflight { request_timeout = "2s" }', "pravoc.hcl")
+        self.write("pravoc.hcl", RULES + 'preflight { request_timeout = "2s" }')
         self.exists("taken", zone="north")
         self.write(many("hung", 100) + 'provider "depot" {\n alias = "north"\n zone = "north"\n}\n'
                    + item("a", "taken", "provider = depot.north"))

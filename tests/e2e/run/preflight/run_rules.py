@@ -67,7 +67,7 @@ class LookUps(Depot):
         self.exists("old", "kind")
         self.write(item("a", "a", 'kinds = ["old"]'))
         self.apply()
-        (self.path / "depot/main/kind/old").unlink()
+        self.remove("depot/main/kind/old")
         self.write(item("a", "a", 'kinds = ["old"]\nsize = 2'))
         self.assertIsNone(self.plan().preflight)
         self.assertEqual(self.plan("-replace=depot_item.a", code=1).findings, [MISSING])
@@ -100,7 +100,7 @@ class LookUps(Depot):
         self.write(item("a", "a", 'kinds = ["k"]'))
         for condition, code in (('found.secret == ""', "preflight-rule-failed"),
                                 ("tonumber(found.secret) > 1", INVALID)):
-            self.write(RULES.replace('noun      = "kind"', f"condition = {condition}"), "pravoc.hcl")
+            self.write("pravoc.hcl", RULES.replace('noun      = "kind"', f"condition = {condition}"))
             plan = self.plan(code=1)
             self.assertEqual(plan.findings, [("error", code, "depot_item.a")])
             self.assertNotIn("hunter2", plan.text)
@@ -108,7 +108,7 @@ class LookUps(Depot):
 
 class Comparisons(Depot):
     def test_may_grow_but_not_shrink(self):
-        self.write(GROWS, "pravoc.hcl")
+        self.write("pravoc.hcl", GROWS)
         self.write('variable "v" {}\n' + item("a", "a", "size = var.v"))
         self.apply("-var=v=10")
         self.apply("-var=v=20")
@@ -126,8 +126,8 @@ class Malformed(Depot):
         self.write(item("a", "a"))
         self.apply()
         for text, line, code in MALFORMED:
-            self.write(text, "pravoc.hcl")
-            checked = json.loads(self.pravoc("check", "-json", code=1).stdout)["diagnostics"]
+            self.write("pravoc.hcl", text)
+            checked = json.loads(self.out("check", "-json", code=1))["diagnostics"]
             for diagnostics in (checked, self.plan(code=1).diagnostics):
                 found = [(d["range"]["filename"], d["range"]["start"]["line"], d["code"]) for d in diagnostics]
                 self.assertEqual(found, [("pravoc.hcl", line, code)], text)
@@ -143,7 +143,7 @@ class Malformed(Depot):
             for _ in range(chance.randint(1, 3)):
                 at = chance.choice([i for i, word in enumerate(damaged) if word])
                 damaged[at] = chance.choice([*filter(None, words), "", "null", "[]", "{}", "1", '""', "new", "\ufeff"])
-            self.write(" ".join(damaged), "pravoc.hcl")
+            self.write("pravoc.hcl", " ".join(damaged))
             plan = self.plan(code=None)
             self.assertIn(plan.code, (0, 1), " ".join(damaged))
             self.assertTrue(all("range" in d for d in plan.diagnostics if d["severity"] == "error"), plan.text)

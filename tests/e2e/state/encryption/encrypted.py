@@ -1,12 +1,9 @@
 """A project with encryption settings."""
 import base64
 import json
-import subprocess
 import sys
 
-from project import PRAVOC, Project, peers
-
-__all__ = ["PRAVOC", "peers"]
+from project_case import ProjectCase
 
 PASSPHRASE = "PASSPHRASE-0123456789"
 SECRET = "MARKED-SECRET"
@@ -49,19 +46,13 @@ print(json.dumps({"keys": keys, "meta": {"external_data": {"wrapped": key[::-1]}
 EXTERNAL = f'key_provider "external" "e" {{ command = ["{sys.executable}", "-S", "keys.py"] }}\n'
 
 
-class Encrypted(Project):
+class Encrypted(ProjectCase):
     def configure(self, settings, rest=RESOURCE):
         self.write({"encryption.tf": block(settings), "main.tf": rest})
 
     def pravoc(self, *arguments, **options):
         result = super().pravoc(*arguments, **options)
         self.assertNotIn("PASSPHRASE", result.stdout + result.stderr)
-        return result
-
-    def tofu(self, *arguments, **variables):
-        result = subprocess.run([peers.program("tofu"), *arguments], cwd=self.path, env=self.environment | variables,
-                                timeout=300, stdin=subprocess.DEVNULL, capture_output=True, text=True)
-        self.assertEqual(result.returncode, 0, f"{arguments}\n{result.stdout}\n{result.stderr}")
         return result
 
     def take_turns(self, **variables):

@@ -2,31 +2,20 @@
 # ctest-labels: services
 """The key provider `aws_kms` against moto_server, in turns with OpenTofu."""
 import json
-import socket
 import unittest
 import urllib.request
 
-from encrypted import STATE, Encrypted, peers
+import aws_server
+from encrypted import STATE, Encrypted
+from harness import peers
 
-import servers
 
-
-class Kms(servers.Server):
-    def command(self):
-        self.port = servers.free_ports(1)[0]
-        self.url = f"http://{servers.HOST}:{self.port}"
-        return [peers.program("moto_server"), "-H", servers.HOST, "-p", str(self.port)]
-
-    def ready(self):
-        with socket.create_connection((servers.HOST, self.port)):
-            return True
-
-    def create_key(self):
-        request = urllib.request.Request(self.url, b"{}", {
-            "X-Amz-Target": "TrentService.CreateKey", "Content-Type": "application/x-amz-json-1.1",
-            "Authorization": "AWS4-HMAC-SHA256 Credential=test/20240101/us-east-1/kms/aws4_request, Signature=0"})
-        with urllib.request.build_opener(urllib.request.ProxyHandler({})).open(request, timeout=60) as response:
-            return json.load(response)["KeyMetadata"]["KeyId"]
+def create_key(url):
+    request = urllib.request.Request(url, b"{}", {
+        "X-Amz-Target": "TrentService.CreateKey", "Content-Type": "application/x-amz-json-1.1",
+        "Authorization": "AWS4-HMAC-SHA256 Credential=test/20240101/us-east-1/kms/aws4_request, Signature=0"})
+    with urllib.request.build_opener(urllib.request.ProxyHandler({})).open(request, timeout=60) as response:
+        return json.load(response)["KeyMetadata"]["KeyId"]
 
 
 class AwsKms(Encrypted):
@@ -46,12 +35,12 @@ class AwsKms(Encrypted):
             {STATE}""")
 
     def test_turns_and_a_missing_key(self):
-        with Kms() as kms:
-            self.environment |= {"AWS_ENDPOINT_URL": kms.url, "AWS_ENDPOINT_URL_KMS": kms.url, "HOME": str(kms.path)}
+        with aws_server.Server() as kms:
+            self.environment |= {"AWS_ENDPOINT_URL": kms.url, "AWS_ENDPOINT_URL_KMS": kms.url}
             self.use_key("00000000-0000-0000-0000-000000000000", kms.url)
             result = self.refused("encryption-failed", "apply", "-auto-approve")
             self.assertNotIn("Creat", result.stdout)
-            self.use_key(kms.create_key(), kms.url)
+            self.use_key(create_key(kms.url), kms.url)
             self.take_turns()
 
 

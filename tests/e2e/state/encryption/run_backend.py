@@ -4,9 +4,9 @@
 import json
 import unittest
 
-from encrypted import RESOURCE, SECRET, SETTINGS, Encrypted, peers
-
+from encrypted import RESOURCE, SECRET, SETTINGS, Encrypted
 from fixture_http import Fixture
+from project_case import needs
 
 SPECIFICATION = """package estate
 
@@ -30,6 +30,7 @@ class Backend(Encrypted):
         for request in self.server.requests:
             self.assertNotIn(SECRET.encode(), request.body or b"")
 
+    @needs("tofu")
     def test_migration_and_turns(self):
         self.configure(SETTINGS)
         self.apply()
@@ -40,7 +41,7 @@ class Backend(Encrypted):
         (self.path / "terraform.tfstate").unlink(missing_ok=True)
         self.tofu("init", "-reconfigure")
         self.assertIn("0 added, 1 changed", self.tofu("apply", "-auto-approve", "-no-color", "-var=n=2").stdout)
-        self.assertEqual(self.pravoc("output", "-raw", "n").stdout, "2")
+        self.assertEqual(self.out("output", "-raw", "n"), "2")
 
     def test_specification(self):
         self.environment["PRAVO_OWN_PROVIDERS"] = "random"
@@ -58,5 +59,4 @@ class Backend(Encrypted):
 
 
 if __name__ == "__main__":
-    peers.program("tofu")
     unittest.main()

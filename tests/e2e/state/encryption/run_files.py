@@ -7,8 +7,9 @@ import subprocess
 import time
 import unittest
 
-from encrypted import (EXTERNAL, KEY_PROGRAM, METHOD, PASSPHRASE, PLAIN, PLAN, PRAVOC, RESOURCE, SECRET, SETTINGS,
-                       STATE, Encrypted, block, pbkdf2, with_fallback)
+from encrypted import (EXTERNAL, KEY_PROGRAM, METHOD, PASSPHRASE, PLAIN, PLAN, RESOURCE, SECRET, SETTINGS, STATE,
+                       Encrypted, block, pbkdf2, with_fallback)
+from harness import PRAVOC
 
 LAST = """
 resource "terraform_data" "last" {
@@ -24,16 +25,16 @@ class Files(Encrypted):
         self.apply()
         salt = self.metadata()
         self.pravoc("plan", "-out=p", "-var=n=1")
-        self.assertIn(SECRET, self.pravoc("show", "p").stdout)
+        self.assertIn(SECRET, self.out("show", "p"))
         self.pravoc("apply", "p")
         self.assertEqual(self.metadata(), salt)
-        self.assertEqual(self.pravoc("output", "-raw", "n").stdout, "1")
-        self.assertIn(SECRET, self.pravoc("state", "pull").stdout)
+        self.assertEqual(self.out("output", "-raw", "n"), "1")
+        self.assertIn(SECRET, self.out("state", "pull"))
         self.pravoc("taint", "terraform_data.a")
         self.pravoc("state", "mv", "terraform_data.a", "terraform_data.b")
-        self.assertEqual(self.pravoc("state", "list", "-state=terraform.tfstate.backup").stdout, "terraform_data.a\n")
+        self.assertEqual(self.out("state", "list", "-state=terraform.tfstate.backup"), "terraform_data.a\n")
         self.pravoc("workspace", "new", "-state=terraform.tfstate", "other")
-        self.assertEqual(self.pravoc("state", "list").stdout, "terraform_data.b\n")
+        self.assertEqual(self.out("state", "list"), "terraform_data.b\n")
         self.assert_nothing_in_clear()
 
     def test_plain_files_are_reported(self):
@@ -53,14 +54,14 @@ class Files(Encrypted):
             while not (self.path / "reached").exists() and run.poll() is None and time.monotonic() < deadline:
                 time.sleep(0.01)
             os.killpg(run.pid, signal.SIGKILL)
-        (self.path / "reached").unlink()
+        self.remove("reached")
         self.assertIn("encrypted_data", next(self.path.glob("*journal*")).read_text())
         self.assert_nothing_in_clear()
         self.configure(SETTINGS.replace(PASSPHRASE, PASSPHRASE + "x"))
         self.pravoc("apply", "-auto-approve", code=1)
         self.configure(SETTINGS)
         self.assertIn("0 added", self.apply().stdout)
-        self.assertEqual(self.pravoc("state", "list").stdout, "terraform_data.a\n")
+        self.assertEqual(self.out("state", "list"), "terraform_data.a\n")
         self.assert_nothing_in_clear()
 
     def test_errored_state_is_pushed(self):
@@ -72,16 +73,16 @@ class Files(Encrypted):
         self.assertIn("[state-saved-elsewhere]", self.apply("-var=n=2", code=1).stderr)
         self.assert_nothing_in_clear()
         self.pravoc("state", "push", "errored.tfstate")
-        self.assertEqual(self.pravoc("state", "list").stdout, "terraform_data.a\nterraform_data.last\n")
+        self.assertEqual(self.out("state", "list"), "terraform_data.a\nterraform_data.last\n")
         self.assert_nothing_in_clear()
 
     def test_pulled_state_is_pushed(self):
         self.configure(SETTINGS)
         self.apply()
-        pulled = json.loads(self.pravoc("state", "pull").stdout)
+        pulled = json.loads(self.out("state", "pull"))
         self.write({"edited": json.dumps(pulled | {"serial": 9})})
         self.pravoc("state", "push", "edited")
-        (self.path / "edited").unlink()
+        self.remove("edited")
         self.assertGreaterEqual(self.state()["serial"], 9)
         self.assert_nothing_in_clear()
 
@@ -185,7 +186,7 @@ class PassphraseVariable(Encrypted):
         self.pravoc("plan", "-out=p", TF_VAR_p=PASSPHRASE)
         self.assertNotIn(b"PASSPHRASE", (self.path / "p").read_bytes())
         self.pravoc("apply", "p", TF_VAR_p=PASSPHRASE)
-        self.assertEqual(self.pravoc("state", "list", TF_VAR_p=PASSPHRASE).stdout, "terraform_data.a\n")
+        self.assertEqual(self.out("state", "list", TF_VAR_p=PASSPHRASE), "terraform_data.a\n")
 
     def test_an_encrypted_plan_needs_it_again(self):
         self.use(PLAN)

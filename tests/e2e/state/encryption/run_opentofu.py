@@ -5,7 +5,8 @@ import json
 import unittest
 
 from encrypted import (EXTERNAL, KEY_PROGRAM, METHOD, PASSPHRASE, PLAN, RESOURCE, SETTINGS, STATE, Encrypted, block,
-                       pbkdf2, peers)
+                       pbkdf2)
+from harness import peers
 
 
 class Turns(Encrypted):
