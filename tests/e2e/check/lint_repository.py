@@ -1,11 +1,8 @@
 """A small repository on which a test runs `pravoc check`."""
-import json
-import os
 import pathlib
-import subprocess
 import tempfile
 
-from expectations import PRAVOC
+from harness import Project, peers
 
 LEAK = """variable "token" {
   type      = string
@@ -26,7 +23,7 @@ resource "aws_db_instance" "main" {
   password       = random_password.db.result
 }
 """
-ENVIRONMENT = {k: v for k, v in os.environ.items() if not k.startswith(("TF_", "GIT", "CI_"))} | {"NO_COLOR": "1"}
+ENVIRONMENT = {k: v for k, v in peers.environment().items() if not k.startswith(("GIT", "CI_"))}
 
 
 def variables(*names):
@@ -37,27 +34,22 @@ def call(source):
     return f'module "m" {{\n  source = "{source}"\n}}\n'
 
 
-class Repository:
-    def __init__(self, top, files, git=True):
-        self.path = pathlib.Path(tempfile.mkdtemp(dir=top)).resolve()
+class Repository(Project):
+    """`init` has not run in it."""
+
+    def __init__(self, top, files, git=True, name=None):
+        super().__init__(pathlib.Path(top, name or tempfile.mkdtemp(dir=top)).resolve(), files, environment=ENVIRONMENT)
         if git:
             (self.path / ".git").mkdir()
-        self.write(files)
 
-    def write(self, files):
-        for name, text in files.items():
-            (self.path / name).parent.mkdir(parents=True, exist_ok=True)
-            (self.path / name).write_bytes(text.encode(errors="surrogateescape"))
-
-    def run(self, *arguments, cwd=".", **environment):
-        """The output is decoded strictly, and its line endings are kept."""
-        done = subprocess.run([PRAVOC, *arguments], cwd=self.path / cwd, env=ENVIRONMENT | environment,
-                              stdin=subprocess.DEVNULL, capture_output=True, timeout=120)
-        done.stdout, done.stderr = done.stdout.decode(), done.stderr.decode()
-        return done
+    def check(self, *arguments, **options):
+        return self.run("check", *arguments, code=None, **options)
 
     def report(self, *arguments, cwd="."):
-        return json.loads(self.run("check", "-json", *arguments, cwd=cwd).stdout)
+        return self.json("check", "-json", *arguments, code=None, cwd=cwd)
+
+    def diagnostics(self, code, *arguments):
+        return [d for d in self.report(*arguments)["diagnostics"] if d["code"] == code]
 
     def findings(self, *arguments, cwd="."):
         """The id, file and line of each, sorted."""

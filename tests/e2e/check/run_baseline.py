@@ -6,7 +6,7 @@ import random
 import shutil
 import sys
 
-from expectations import expect, main
+from harness import expect, main
 from lint_repository import STORED_PASSWORD, Repository, call, variables
 
 USE = ("-baseline", "baseline.json")
@@ -14,7 +14,7 @@ UPDATE = (*USE, "-update-baseline")
 
 
 def entries(repository):
-    document = json.loads((repository.path / "baseline.json").read_text())
+    document = json.loads(repository.read("baseline.json"))
     return [(e["directory"], e["id"], e["in"], e["count"]) for e in document["findings"]]
 
 
@@ -31,7 +31,7 @@ def contents(top):
         "b/main.tf": quoted_dependencies(2),
         "c/main.cue": 'package main\nimport "pravo.dev/pravo"\n#Home: pravo.#Env\n'
                       'x: "hunter2-key": y: {\n\tw: 0\n\tz: 1 // pravoc:oops\n}\n'})
-    answer = repository.run("check", "-strict", *UPDATE, "./...")
+    answer = repository.check("-strict", *UPDATE, "./...")
     expect("an update passes", answer.returncode == 0 and "7 added, 0 removed" in answer.stderr, answer)
     expect("entries hold names only", entries(repository) == [
         ("a", "secret-in-state", "resource.aws_db_instance.main.password", 1),
@@ -46,7 +46,7 @@ def contents(top):
     expect("a further duplicate is new", [code for code, _, _ in found] == ["quoted-reference"], str(found))
     repository.write({"b/main.tf": quoted_dependencies(1),
                       "pravoc.hcl": 'check {\n severity = { unused-local = "error" }\n}'})
-    answer = repository.run("check", *USE, "./...")
+    answer = repository.check(*USE, "./...")
     expect("raised warnings match, and fixed ones are counted",
            answer.returncode == 0 and "6 suppressed" in answer.stdout
            and "1 finding of the baseline no longer occurs" in answer.stderr, answer)
@@ -67,7 +67,7 @@ def stability(top):
 
     names = [f"{kind}{i}" for kind in "vl" for i in range(10)]
     repository = Repository(top, layout(names))
-    repository.run("check", *UPDATE, "./...")
+    repository.check(*UPDATE, "./...")
     recorded = (repository.path / "baseline.json").read_bytes()
     repository.path = repository.path.rename(repository.path.with_name("moved"))
     (repository.path.parent / "link").symlink_to(repository.path)
@@ -81,7 +81,7 @@ def stability(top):
         expect("only the new finding is reported", [new in d["summary"] for d in report["diagnostics"]] == [True]
                and report["suppressed_count"] == 19, json.dumps(report))
     repository.write(layout(names))
-    repository.run("check", *UPDATE, "./...")
+    repository.check(*UPDATE, "./...")
     expect("an update is reproducible", (repository.path / "baseline.json").read_bytes() == recorded, "")
 
 
@@ -92,7 +92,7 @@ def partial_updates(top):
                                   "gone/main.tf": variables("g")})
 
     def recorded_after(*arguments):
-        repository.run("check", *UPDATE, *arguments)
+        repository.check(*UPDATE, *arguments)
         return [(anchor.removeprefix("variable."), count) for _, _, anchor, count in entries(repository)]
 
     expect("a shared module counts once", recorded_after("./...") == [(name, 1) for name in "aibgm"],
@@ -110,10 +110,10 @@ def invalid_files(top):
     for arguments, words in ((USE, "does not exist"), (("-update-baseline",), "needs `-baseline FILE`"),
                              (("-baseline=",), "name of a file"), (("-baseline=.",), "cannot read"),
                              (("-baseline=no/such/b.json", "-update-baseline"), "cannot write")):
-        answer = repository.run("check", *arguments)
+        answer = repository.check(*arguments)
         expect(str(arguments), answer.returncode == 1 and words in answer.stderr, answer)
-    repository.run("check", *UPDATE)
-    good = (repository.path / "baseline.json").read_text()
+    repository.check(*UPDATE)
+    good = repository.read("baseline.json")
     for text, words in (('{"version": 4, "resources": []}', "`pravoc_baseline` is missing"),
                         (good.replace('baseline": 1', 'baseline": 2'), "newer pravoc"),
                         (good.replace('"count": 1', '"count": -1'), "line 4: `count` must be"),
@@ -121,9 +121,9 @@ def invalid_files(top):
                         (good.replace("    {", "<<<<<<< HEAD\n    {"), "merge conflict"),
                         (good[:-9], "line 4"), (good + "x", "line 7"), (variables("a"), "line 1")):
         repository.write({"baseline.json": text})
-        answer = repository.run("check", *UPDATE)
+        answer = repository.check(*UPDATE)
         expect(f"{words}: the file is refused and kept", answer.returncode == 1 and words in answer.stderr
-               and (repository.path / "baseline.json").read_text() == text, answer)
+               and repository.read("baseline.json") == text, answer)
     repository.write({"baseline.json": "\ufeff" + json.dumps(json.loads(good), indent=8,
                                                              sort_keys=True).replace("\n", "\r\n")})
     expect("a reformatted baseline", repository.findings(*USE) == [], "")

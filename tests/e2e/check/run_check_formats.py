@@ -1,6 +1,7 @@
 #!/usr/bin/env python3
 """`check -format`: SARIF against its schema and the source text, GitHub workflow commands, and JUnit XML."""
-# ctest-labels: golden
+# ctest-labels: golden core services
+import functools
 import json
 import os
 import re
@@ -8,15 +9,8 @@ import sys
 import urllib.parse
 from xml.etree import ElementTree
 
-from expectations import expect, main
+from harness import expect, main, peers
 from lint_repository import LEAK, STORED_PASSWORD, Repository, call, variables
-
-import peers
-
-try:
-    import jsonschema
-except ImportError:
-    peers.skip("the Python module jsonschema is not installed (python3-jsonschema)")
 
 SCHEMA = peers.DIRECTORY / "sarif-schema/schema.json"
 ODD_NAMES = ["a b#c?d%41.tf", "c:d,e.tf", "é😀.tf", "<x>&\"']]>.tf", "x\n::error::y.tf", "tab\t\r\x1b[31m.tf",
@@ -36,12 +30,23 @@ FILES = {
 } | {f"odd/{name}": variables(f"v{i}") for i, name in enumerate(ODD_NAMES)}
 
 
-def sarif(repository, *arguments, **options):
-    answer = repository.run("check", "-format", "sarif", *arguments, **options)
-    log = json.loads(answer.stdout)
+@functools.cache
+def schema_validator():
+    if not SCHEMA.exists():
+        peers.skip("the SARIF schema is not installed (tools/dev peers)")
+    try:
+        import jsonschema
+    except ImportError:
+        peers.skip("the Python module jsonschema is not installed (python3-jsonschema)")
     schema = json.loads(SCHEMA.read_text())
-    errors = list(jsonschema.validators.validator_for(schema)(schema).iter_errors(log))
-    expect("the log follows the schema", not errors, "\n".join(f"{list(e.path)}: {e.message}" for e in errors))
+    return jsonschema.validators.validator_for(schema)(schema)
+
+
+def sarif(repository, *arguments, **options):
+    log = json.loads(repository.check("-format", "sarif", *arguments, **options).stdout)
+    if peers.enabled("services"):  # the schema comes from npm
+        errors = list(schema_validator().iter_errors(log))
+        expect("the log follows the schema", not errors, "\n".join(f"{list(e.path)}: {e.message}" for e in errors))
     return log["runs"][0]
 
 
@@ -110,7 +115,7 @@ def sarif_log(top, repository, diagnostics):
 
 
 def workflow_commands(repository, diagnostics):
-    answer = repository.run("check", "-format=github", "../...", cwd="envs")
+    answer = repository.check("-format=github", "../...", cwd="envs")
     lines = answer.stdout.split("\n")[:-1]
     commands = [re.fullmatch(r"::(error|warning|notice) ([^:]*)::([^\x00-\x1f]*)", line) for line in lines]
     expect("one command for each finding", all(commands) and len(commands) == len(diagnostics), answer)
@@ -126,7 +131,7 @@ def workflow_commands(repository, diagnostics):
 
 
 def junit_report(repository, diagnostics):
-    suites = ElementTree.fromstring(repository.run("check", "-format", "junit", "../...", cwd="envs").stdout)
+    suites = ElementTree.fromstring(repository.check("-format", "junit", "../...", cwd="envs").stdout)
     cases = suites.findall("testsuite/testcase")
     failing = sum(d["severity"] != "note" for d in diagnostics)
     expect("a distinct test for each finding",
@@ -139,14 +144,14 @@ def junit_report(repository, diagnostics):
 def without_findings(top):
     clean = Repository(top, {"main.tf": "# pravoc:ignore unused-variable\n" + variables("a")})
     expect("an empty log", sarif(clean)["results"] == [], "")
-    answer = clean.run("check", "-format=junit")
+    answer = clean.check("-format=junit")
     suites = ElementTree.fromstring(answer.stdout)
     expect("a passing test", (answer.returncode, suites.get("tests"), suites.get("failures")) == (0, "1", "0")
            and "1 suppressed" in answer.stderr, answer)
-    expect("no commands", clean.run("check", "-format=github").stdout == "", "")
-    expect("-format json", clean.run("check", "-format=json").stdout == clean.run("check", "-json").stdout, "")
+    expect("no commands", clean.check("-format=github").stdout == "", "")
+    expect("-format json", clean.check("-format=json").stdout == clean.check("-json").stdout, "")
     for arguments in (["-format=xml"], ["-format=sarif", "-json"], ["-format=sarif", "-prove"]):
-        answer = clean.run("check", *arguments)
+        answer = clean.check(*arguments)
         expect(f"{arguments} is refused", answer.returncode == 1 and not answer.stdout and "format" in answer.stderr,
                answer)
     expect("a missing directory", len(sarif(clean, "missing")["results"]) == 1, "")
@@ -167,12 +172,10 @@ def repository_tops(top):
 
 
 def body(top):
-    if not SCHEMA.exists():
-        peers.skip("the SARIF schema is not installed (tools/dev peers)")
     repository = Repository(top, FILES)
     diagnostics = repository.report("./...")["diagnostics"]
     for name in ("sarif", "github", "junit"):
-        answer = repository.run("check", "-format", name, "./...")
+        answer = repository.check("-format", name, "./...")
         expect(f"{name} fails without a secret",
                answer.returncode == 1 and "hunter2" not in answer.stdout + answer.stderr, answer)
     sarif_log(top, repository, diagnostics)

@@ -3,13 +3,13 @@
 # ctest-labels: golden
 import json
 import os
-import pathlib
 import random
 import re
 import subprocess
 import sys
 
-from expectations import PRAVOC, expect, main
+from harness import PRAVOC, expect, main
+from lint_repository import Repository
 
 UNUSED = "locals {\n  spare = 1\n}\n"
 SECRET_OUTPUT = """
@@ -26,29 +26,18 @@ def call(source, name="m"):
     return f'module "{name}" {{\n  source = "{source}"\n}}\n'
 
 
-class Tree:
+class Tree(Repository):
     def __init__(self, top, name, files, links=None):
         self.name = name
-        self.path = pathlib.Path(top).resolve() / re.sub(r"\W+", "-", name)
-        (self.path / ".git").mkdir(parents=True)
-        for path, text in files.items():
-            (self.path / path).parent.mkdir(parents=True, exist_ok=True)
-            (self.path / path).write_text(text)
+        super().__init__(top, files, name=re.sub(r"\W+", "-", name))
         for path, target in (links or {}).items():
             (self.path / path).parent.mkdir(parents=True, exist_ok=True)
             os.symlink(target, self.path / path)
 
-    def run(self, *arguments, cwd="."):
-        return subprocess.run([PRAVOC, "check", *arguments], cwd=self.path / cwd, text=True,
-                              capture_output=True, timeout=60)
-
-    def json(self, *arguments, **options):
-        return json.loads(self.run("-json", *arguments, **options).stdout)
-
     def finds(self, wanted, *arguments, **options):
         """`wanted` has (id, path) for each finding that is not about stored secrets."""
         found = [(d["code"], d.get("range", {}).get("filename"))
-                 for d in self.json(*arguments, **options)["diagnostics"]
+                 for d in self.report(*arguments, **options)["diagnostics"]
                  if d["code"] != "secret-in-state"]
         expect(f"{self.name}: check {' '.join(arguments)} finds {wanted}", sorted(found) == sorted(wanted), str(found))
 
@@ -60,7 +49,7 @@ def paths(top):
         tree.finds([("unused-local", "common/main.tf")], *arguments)
     tree.finds([("unused-local", "../common/main.tf")], cwd="east")
     tree.finds([("unused-local", f"{tree.path}/common/main.tf")], f"{tree.path}/east", f"{tree.path}/deep/...")
-    text = tree.run("./...")
+    text = tree.check("./...")
     expect("the text has the finding once, with its source line",
            text.stderr.count("spare = 1") == 1 and "--> common/main.tf:2:3" in text.stderr and
            "2 configurations" in text.stdout and "1 warning." in text.stdout, text)
@@ -68,17 +57,17 @@ def paths(top):
     tree = Tree(top, "linked module", {"east/main.tf": call("./common"), "west/main.tf": call("../common"),
                                        "common/main.tf": UNUSED}, {"east/common": "../common", "alias": "west"})
     tree.finds([("unused-local", "common/main.tf")], "./...")
-    text = tree.run("./...")
+    text = tree.check("./...")
     expect("a link to a root is not another root", "2 configurations" in text.stdout, text)
 
     tree = Tree(top, "linked file",
                 {"shared/locals.hcl": UNUSED, "c/main.tf": 'output "o" {\n  value = local.spare\n}\n'},
                 {f"{root}/locals.tf": "../shared/locals.hcl" for root in "abc"})
     tree.finds([("unused-local", "shared/locals.hcl")], "./...")
-    finding = tree.json("./...")["diagnostics"][0]
+    finding = tree.report("./...")["diagnostics"][0]
     expect("the finding names the link, and offers no edit that would break another root",
            "`a/locals.tf`" in finding["notes"][0]["message"] and not finding["fixes"], str(finding))
-    text = tree.run("./...")
+    text = tree.check("./...")
     expect("a linked file has an excerpt", "spare = 1" in text.stderr, text)
 
     tree = Tree(top, "message with a path", {"a/main.tf": call("../m"), "b/c/main.tf": call("../../m"),
@@ -96,15 +85,15 @@ def copies(top):
                                 [(f"a{n}.tf", f"# {n}\n") for n in range(i)] + [("main.tf", UNUSED)]})
     tree.finds([("unused-local", f"r{i}/main.tf") for i in range(6)], "./...")
     tree = Tree(top, "broken copies", {f"r{i}/main.tf": "locals {\n  a = \n}\n" for i in range(6)})
-    expect("each copy has its syntax error", tree.json("./...")["error_count"] == 6, tree.run("./..."))
+    expect("each copy has its syntax error", tree.report("./...")["error_count"] == 6, tree.check("./..."))
 
 
 def roots(top):
     tree = Tree(top, "cycle", {"a/main.tf": call("../b"), "b/main.tf": call("../a")})
-    expect("directories that call each other are checked", tree.run("./...").returncode == 1, tree.run("./..."))
+    expect("directories that call each other are checked", tree.check("./...").returncode == 1, tree.check("./..."))
     hidden = 'module "m" {\n  source = /* not found by a search of the text */ "../%s"\n}\n'
     tree = Tree(top, "hidden cycle", {"a/main.tf": hidden % "b", "b/main.tf": hidden % "a"})
-    expect("so are those whose calls are hard to see", tree.run("./...").returncode == 1, tree.run("./..."))
+    expect("so are those whose calls are hard to see", tree.check("./...").returncode == 1, tree.check("./..."))
     tree = Tree(top, "hidden call", {"z/main.tf": hidden % "m", "m/main.tf": SECRET_OUTPUT})
     tree.finds([], "./...")
     tree = Tree(top, "call in a comment", {"a/main.tf": '# source = "../m"\n', "m/main.tf": SECRET_OUTPUT})
@@ -129,7 +118,7 @@ def generated(top):
                 files[f"{name}/main.tf"] += "".join(call(source, m) for m, source in sources.items())
         tree = Tree(top, f"graph {seed}", files)
         tree.finds([("unused-local", f"{name}/main.tf") for name in names], "./...")
-        text = tree.run("./...")
+        text = tree.check("./...")
         counted = re.search(r"Checked (\d+) configurations", text.stdout)
         expect(f"graph {seed} has {len(names) - len(called)} roots",
                (int(counted[1]) if counted else 1) == len(names) - len(called), text)
@@ -141,7 +130,7 @@ def uninstalled(top):
         "a/main.tf": call(remote, "one") + call(remote, "two") + call("../common"),
         "b/main.tf": call("../common"), "c/main.tf": call("../common"), "common/main.tf": call(remote, "inner")})
     tree.finds([("module-not-installed", f"{root}/main.tf") for root in "abc"], "./...")
-    first, second, _ = tree.json("./...")["diagnostics"]
+    first, second, _ = tree.report("./...")["diagnostics"]
     expect("the finding names every call", "`one`" in first["summary"] and
            [re.search("`(.*)`", note["message"])[1] for note in first["notes"]] == ["two", "inner"], str(first))
     expect("and locates one in a module", second["notes"][0]["range"]["filename"] == "common/main.tf", str(second))
@@ -150,9 +139,9 @@ def uninstalled(top):
 def libraries(top):
     def outcome(name, files, directory, *flags):
         tree = Tree(top, name, files)
-        document = tree.json(*flags, directory)
+        document = tree.report(*flags, directory)
         return ([d["severity"] for d in document["diagnostics"] if d["code"] != "secret-in-state"],
-                document.get("libraries", []), tree.run(*flags, directory))
+                document.get("libraries", []), tree.check(*flags, directory))
 
     library = {"modules/account/main.tf": SECRET_OUTPUT}
     severities, named, text = outcome("library", library, "./...")
@@ -193,7 +182,7 @@ resource "random_id" "it" {
     tree = Tree(top, "root errors", {"modules/m/main.tf": only_in_roots})
     tree.finds([(code, "modules/m/main.tf") for code in
                 ("ephemeral-root-output", "provider-not-configured", "unused-local")], "./...")
-    expect("these are warnings in a library", tree.run("./...").returncode == 0, tree.run("./..."))
+    expect("these are warnings in a library", tree.check("./...").returncode == 0, tree.check("./..."))
     tree.finds([("unused-local", "modules/m/main.tf")], "-as-module", "./...")
     for flags in ([], ["-as-module"]):
         leak = only_in_roots.replace("  ephemeral = true\n", "")
@@ -217,20 +206,20 @@ ephemeral "random_password" "it" {
         **{f"s{i}/main.tf": secret for i in range(11)}, "z/main.tf": 'output "o" {\n  value = var.none\n}\n'})
 
     def ids(*flags):
-        return re.findall(r"\[([a-z-]+)\]$", tree.run(*flags, "./...").stderr, re.M)
+        return re.findall(r"\[([a-z-]+)\]$", tree.check(*flags, "./...").stderr, re.M)
 
     expect("errors and secrets come first, and frequent warnings are not listed",
            ids() == ["undeclared-variable"] + ["could-be-ephemeral"] * 11 + ["unused-local"], str(ids()))
-    text = tree.run("./...")
+    text = tree.check("./...")
     expect("they are counted", re.search(r"11  unused-variable +in 1 file, first at a/main.tf:1:", text.stderr) and
            "`-all`" in text.stderr and "23 warnings" in text.stdout, text)
     for flag in ("-all", "-compact", "-strict"):
         expect(f"{flag} lists every finding", len(ids(flag)) == 24, str(ids(flag)))
-    expect("-json lists every finding", len(tree.json("./...")["diagnostics"]) == 24, "")
+    expect("-json lists every finding", len(tree.report("./...")["diagnostics"]) == 24, "")
 
     tree = Tree(top, "masked", {"main.tf": 'locals { spare = sensitive("Zq7xKw93mVb") }\n'})
     for flags in ([], ["-json"]):
-        text = tree.run(*flags)
+        text = tree.check(*flags)
         said = text.stdout + text.stderr
         expect("the excerpt of a bulk warning has no secret", "sensitive(" in said and "Zq7x" not in said, text)
 
@@ -251,7 +240,7 @@ def memory(top):
                                 for group, size in (("few", count), ("many", count + 60)) for i in range(size)})
 
     def peak(pattern):
-        environment = {**os.environ, "ASAN_OPTIONS": "quarantine_size_mb=1"}
+        environment = {**tree.environment, "ASAN_OPTIONS": "quarantine_size_mb=1"}
         process = subprocess.Popen([PRAVOC, "check", pattern], cwd=tree.path, stdout=subprocess.DEVNULL,
                                    env=environment)
         _, status, usage = os.wait4(process.pid, 0)

@@ -3,7 +3,7 @@
 import pathlib
 import shutil
 
-from expectations import expect, main
+from harness import expect, main
 from place_of_plugin import PLUGIN, Place
 
 TYPO = 'resource "fake_object" "a" {\n  name = "a"\n  sise = 1\n}\n'
@@ -25,7 +25,7 @@ def install(root, name, size, command=f'exec "{PLUGIN}"'):
 
 
 def check(what, place, starts, expected_starts, knows):
-    answer = place.run("check")
+    answer = place.check()
     expect(f"{what}: {starts()} starts", starts() == expected_starts
            and ("[unknown-argument]" in answer.stderr) == knows
            and answer.returncode == knows, answer)

@@ -4,27 +4,21 @@
 import os
 import pathlib
 import re
-import subprocess
 import sys
 
-from expectations import PRAVOC, expect, main
-from lint_repository import ENVIRONMENT, LEAK, Repository, call, variables
-
-import peers
-
-SOURCE = pathlib.Path(__file__).resolve().parents[3]
+from harness import PRAVOC, SOURCE, expect, main, peers
+from lint_repository import LEAK, Repository, call, variables
 
 
 def body(top):
     pre_commit = peers.program("pre-commit")
-    environment = ENVIRONMENT | {
+    environment = {
         "PATH": f"{pathlib.Path(PRAVOC).parent}:{os.environ['PATH']}", "PRE_COMMIT_HOME": f"{top}/cache",
         "GIT_CONFIG_GLOBAL": os.devnull, "GIT_CONFIG_SYSTEM": os.devnull,
         **{f"GIT_{role}_{key}": "test" for role in ("AUTHOR", "COMMITTER") for key in ("NAME", "EMAIL")}}
 
-    def run(repository, *command):
-        return subprocess.run(command, cwd=repository.path, env=environment, text=True, capture_output=True,
-                              timeout=120)
+    def run(repository, program, *arguments):
+        return repository.run(*arguments, program=program, code=None, **environment)
 
     def commit(repository, files):
         repository.write(files)
@@ -44,7 +38,7 @@ def body(top):
 
     answer = commit(user, {"-a b.tf": 'variable "a" {\ndefault=1\n}\n', "x.tf.json": "{}", "m/main.tf": variables("m"),
                            "envs/p/main.tf": call("../../m").replace("\n}", "\n  m      = 2\n}")})
-    expect("fmt stops the commit", answer.returncode == 1 and (user.path / "-a b.tf").read_text() == variables("a"),
+    expect("fmt stops the commit", answer.returncode == 1 and user.read("-a b.tf") == variables("a"),
            answer)
     answer = commit(user, {})
     expect("warnings pass by default", answer.returncode == 0 and answer.stderr.count("Passed") == 2, answer)

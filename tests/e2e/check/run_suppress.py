@@ -1,15 +1,14 @@
 #!/usr/bin/env python3
 """Ignore comments, tflint's annotations compared with tflint, and the `check` block of pravoc.hcl."""
-# ctest-labels: golden
+# ctest-labels: golden core terraform
 import json
+import pathlib
 import random
-import subprocess
 import sys
 
-from expectations import expect, main
-from lint_repository import ENVIRONMENT, LEAK, STORED_PASSWORD, Repository, call, variables
-
-import peers
+from harness import expect, main
+from lint_repository import LEAK, STORED_PASSWORD, Repository, call, variables
+from recordings import Recording
 
 # The declarations whose names start with `shown` are reported.
 PLACES = """\
@@ -102,7 +101,7 @@ def comments(top):
     for text in (PLACES, PLACES.replace("\n", "\r\n"), "\ufeff" + PLACES):
         found = Repository(top, {"main.tf": text}).findings()
         expect("the scope of comments", sorted(line for _, _, line in found) == shown_lines(PLACES), str(found))
-    answer = Repository(top, {"main.tf": PLACES}).run("check")
+    answer = Repository(top, {"main.tf": PLACES}).check()
     expect("the summary counts", "8 warnings, 10 suppressed." in answer.stdout, answer)
 
     repository = Repository(top, {
@@ -205,13 +204,12 @@ def settings(top):
         report = repository.report(pattern, cwd=cwd)
         found = sorted((d["range"]["filename"].removeprefix(prefix), d["severity"]) for d in report["diagnostics"])
         expect("settings of a monorepo", found == wanted and report["suppressed_count"] == 5, json.dumps(report))
-    answer = repository.run("check", "-strict", cwd="envs/c")
+    answer = repository.check("-strict", cwd="envs/c")
     expect("settings above the working directory", answer.returncode == 0 and "2 suppressed" in answer.stdout, answer)
-    expect("a named directory is checked", repository.run("check", "examples/broken").returncode == 1, "")
-    answer = repository.run("check", "examples/...")
+    expect("a named directory is checked", repository.check("examples/broken").returncode == 1, "")
+    answer = repository.check("examples/...")
     expect("everything is excluded", answer.returncode == 0 and "Nothing to check" in answer.stderr, answer)
-    answer = repository.run("plan", "-input=false", cwd="envs/b")
-    expect("a run accepts the block", answer.returncode == 0, answer)
+    repository.run("plan", "-input=false", cwd="envs/b")  # a run accepts the block
 
     repository.write({"nested/.git": "gitdir: elsewhere\n", "nested/main.tf": "locals {\n  z = 1\n}\n"})
     expect("the search ends with the repository", len(repository.findings("nested")) == 1, "")
@@ -230,7 +228,7 @@ def invalid_settings(top):
             report = Repository(top, {"a/main.tf": variables("a"), name: text}).report("a")
             expect(f"{text!r} in {name} is one error", report["error_count"] == 1, json.dumps(report))
     repository.write({"pravoc.hcl": 'backend "http" { password = "hunter2-hunter2" oops }\n'})
-    answer = repository.run("check", "a")
+    answer = repository.check("a")
     expect("no secret of a parent's file", answer.returncode == 1 and "hunter2" not in answer.stderr, answer)
 
 
@@ -255,10 +253,14 @@ def like_tflint(top):
                                            f'locals {{\n  {name} = "# tflint-ignore: all"\n}}']))
         files[f"f{file}.tf"] = "\n".join(lines) + "\n"
     repository = Repository(top, files)
-    answer = subprocess.run([peers.program("tflint"), "--only", rule, "--format", "json"], cwd=repository.path,
-                            env=ENVIRONMENT | {"TFLINT_DISABLE_VERSION_CHECK": "1"}, capture_output=True, timeout=120)
-    theirs = {(i["range"]["filename"], i["range"]["start"]["line"]) for i in json.loads(answer.stdout)["issues"]}
-    ours = {(file, line) for _, file, line in repository.findings()}
+
+    def ask(tflint):
+        report = repository.json("--only", rule, "--format", "json", program=tflint, code=None,
+                                 TFLINT_DISABLE_VERSION_CHECK="1")
+        return sorted(f"{i['range']['filename']}:{i['range']['start']['line']}" for i in report["issues"])
+
+    theirs = set(Recording(pathlib.Path(__file__).with_name("tflint.json"), "tflint").answer(rule, files, ask))
+    ours = {f"{file}:{line}" for _, file, line in repository.findings()}
     expect("the same findings as tflint", ours == theirs and 100 < len(theirs) < 300, f"{len(theirs)}: {ours ^ theirs}")
 
     text = 'provider "null" { # tflint-ignore: terraform_required_providers\n  version = "3.0.0"\n}\n'

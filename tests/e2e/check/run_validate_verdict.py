@@ -1,12 +1,12 @@
 #!/usr/bin/env python3
-# ctest-labels: cli
+# ctest-labels: core terraform
 """`validate` fails where Terraform's does. What only `check` finds is a warning there."""
 import json
 import pathlib
 
 import validate_cases
-from beside_terraform import TERRAFORM, run, skip_without_terraform
-from expectations import PRAVOC, expect, main
+from harness import Project, expect, main
+from recordings import Recording
 
 VARIABLES = """
 variable "rules" {
@@ -23,24 +23,20 @@ DORMANT = RESOURCE % "for_each = var.rules\ninput = each.value.member"
 
 
 def write(root, name, files):
-    directory = pathlib.Path(root, name)
-    for file, text in files.items():
-        (directory / file).parent.mkdir(parents=True, exist_ok=True)
-        (directory / file).write_text(text)
-    run(PRAVOC, directory, "get")
-    return directory
+    project = Project(pathlib.Path(root, name), files)
+    project.run("get", code=None)
+    return project
 
 
-def only_a_warning(directory, code):
-    answer = run(PRAVOC, directory, "validate", "-json")
+def only_a_warning(project, code):
+    answer = project.run("validate", "-json")
     report = json.loads(answer.stdout)
     severities = [d["severity"] for d in report["diagnostics"] if d["code"] == code]
-    expect(f"{code}: JSON", (answer.returncode, report["valid"], report["error_count"]) == (0, True, 0), answer)
+    expect(f"{code}: JSON", (report["valid"], report["error_count"]) == (True, 0), answer)
     expect(f"{code}: a warning", severities == ["warning"] and report["warning_count"] >= 1, answer)
-    answer = run(PRAVOC, directory, "validate", "-no-color")
-    expect(f"{code}: text", answer.returncode == 0 and "some validation warnings" in answer.stdout, answer)
-    answer = run(PRAVOC, directory, "check")
-    expect(f"{code}: check", answer.returncode == 1 and f"[{code}]" in answer.stdout + answer.stderr, answer)
+    answer = project.run("validate", "-no-color")
+    expect(f"{code}: text", "some validation warnings" in answer.stdout, answer)
+    project.says("check", f"[{code}]", code=1)
 
 
 def commands(root):
@@ -51,33 +47,35 @@ def commands(root):
 
     leak = write(root, "leak", {"main.tf": VARIABLES + RESOURCE % "input = [for rule in var.rules : var.token]"})
     only_a_warning(leak, "ephemeral-in-resource")
-    answer = run(PRAVOC, leak, "apply", "-auto-approve")
-    expect("a run still refuses the leak", answer.returncode == 1 and "[ephemeral-in-resource]" in answer.stderr and
-           not (leak / "terraform.tfstate").exists(), answer)
+    answer = leak.apply(code=1)
+    expect("a run still refuses the leak", "[ephemeral-in-resource]" in answer.stderr and
+           not (leak.path / "terraform.tfstate").exists(), answer)
 
     # A warning must not keep the provider from being asked about the block.
     both = write(root, "both", {"main.tf": VARIABLES + 'data "terraform_remote_state" "a" {\nbackend = "absent"\n'
                                 "defaults = { for k, rule in var.rules : k => rule.member }\n}\n"})
-    answer = run(PRAVOC, both, "validate", "-json")
+    answer = both.run("validate", "-json", code=1)
     found = [(d["severity"], d["code"] == "no-such-attribute") for d in json.loads(answer.stdout)["diagnostics"]]
-    expect("the provider's error",
-           answer.returncode == 1 and {("error", False), ("warning", True)} <= set(found), answer)
+    expect("the provider's error", {("error", False), ("warning", True)} <= set(found), answer)
 
 
 def beside_terraform(root):
-    if skip_without_terraform("the comparison"):
-        return
-    directory = pathlib.Path(root, "all")
-    cases = validate_cases.write(directory, validate_cases.blocks())
-    run(TERRAFORM, directory, "get")
-    theirs, ours = (validate_cases.findings(run(tool, directory, "validate", "-json"), "error")
-                    for tool in (TERRAFORM, PRAVOC))
+    project = Project(pathlib.Path(root, "all"))
+    cases = validate_cases.write(project, validate_cases.blocks())
+    files = {str(path.relative_to(project.path)): path.read_text() for path in project.path.rglob("*.tf")}
+
+    def errors(program=None):
+        project.run("get", program=program, code=None)
+        return validate_cases.findings(project.run("validate", "-json", program=program, code=None), "error")
+
+    recording = Recording(pathlib.Path(__file__).with_name("validate_verdicts.json"), "terraform")
+    theirs, ours = set(recording.answer("rejected", files, lambda terraform: sorted(errors(terraform)))), errors()
     expect("both verdicts occur", len(cases) / 4 < len(theirs) < len(cases) * 3 / 4, str(len(theirs)))
-    for name in cases.keys() | ours.keys() | theirs.keys():
+    for name in cases.keys() | ours.keys() | theirs:
         text = cases.get(name, name)
         differs = (name in ours) != (name in theirs)
         expect(f"{name}: the verdict", differs == validate_cases.is_argued(name, text),
-               f"{text}pravoc: {ours.get(name)}\nterraform: {theirs.get(name)}")
+               f"{text}pravoc: {ours.get(name)}\nTerraform rejects it: {name in theirs}")
     print(f"{len(cases)} cases, of which Terraform rejects {len(theirs)}")
 
 

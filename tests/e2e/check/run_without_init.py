@@ -4,15 +4,16 @@
 import json
 import sys
 
-from secret_fixtures import PASSWORD, SECRET_VARIABLE, STORED, Checkout, block, database, schema_file
-from expectations import expect, main
+from harness import expect, main
+from lint_repository import Repository
+from secret_fixtures import PASSWORD, SECRET_VARIABLE, STORED, block, database, schema_file
 
 LEAK = PASSWORD + block('output "login"', value='"admin:${random_password.p.result}"')
 READ = "data.aws_secretsmanager_secret_version.s.secret_string"
 
 
 def errors(parent, files):
-    return [d["code"] for d in Checkout(parent, files).check()["diagnostics"] if d["severity"] == "error"]
+    return [d["code"] for d in Repository(parent, files).report()["diagnostics"] if d["severity"] == "error"]
 
 
 def builtin_providers(parent):
@@ -40,22 +41,22 @@ def index(parent):
 
 
 def proofs(parent):
-    work = Checkout(parent, STORED + SECRET_VARIABLE + database(READ) + 'resource "shop_item" "i" {}\n' +
-                    'resource "aws_novelty" "n" {}\n' + block('module "m"', source='"a/b/aws"', token="var.secret"))
-    report = work.check("-prove")
+    work = Repository(parent, STORED + SECRET_VARIABLE + database(READ) + 'resource "shop_item" "i" {}\n' +
+                      'resource "aws_novelty" "n" {}\n' + block('module "m"', source='"a/b/aws"', token="var.secret"))
+    report = work.report("-prove")
     secrets = {s["name"]: (s["proved"], [p["kind"] for p in s["places"]]) for s in report["secrets"]}
     expect("secrets of a proof",
            secrets == {READ: (True, ["recorded"]), "var.secret": (False, ["unseen"])}, str(secrets))
     unseen = [(gap["kind"], gap["name"].split("/")[-1]) for gap in report["unseen"]]
     wanted = [("provider", "shop"), ("indexed", "aws"), ("type", "aws_novelty"), ("module", "module.m")]
     expect("what a proof could not see", unseen == wanted, str(unseen))
-    said = work.run("check", "-prove")
+    said = work.check("-prove")
     expect("the same as text", all(part in said.stdout for part in (
         "provider `shop`: no schema", "the index of hashicorp/aws", "`module.m`: not installed",
         "reaches, among others")), said)
-    said = Checkout(parent, 'resource "shop_item" "i" {}\n').run("check", "-prove")
+    said = Repository(parent, 'resource "shop_item" "i" {}\n').check("-prove")
     expect("no claim without a schema", "has no ephemeral" not in said.stdout and "could not see" in said.stdout, said)
-    said = Checkout(parent, 'resource "terraform_data" "d" {}\n').run("check", "-prove")
+    said = Repository(parent, 'resource "terraform_data" "d" {}\n').check("-prove")
     expect("nothing is unseen", "has no ephemeral" in said.stdout and "could not see" not in said.stdout, said)
 
 
@@ -64,7 +65,7 @@ def discarded_values(parent):
     network = {"nesting_mode": "list", "block": {"attributes": {"range": {"type": "string", "computed": True}}}}
     schemas = schema_file("registry.terraform.io/hashicorp/shop",
                           resource={"shop_cluster": {"block_types": {"network": network}}})
-    report = Checkout(parent, {"s.json": schemas, "main.tf": """
+    report = Repository(parent, {"s.json": schemas, "main.tf": """
 variable "networks" { default = [] }
 variable "range" { default = null }
 variable "labels" { default = [] }
@@ -76,7 +77,7 @@ resource "shop_cluster" "c" {
     content { range = local.range }
   }
 }
-"""}).check("-schemas", "s.json")
+"""}).report("-schemas", "s.json")
     expect("discarded values are uses", report["diagnostics"] == [], json.dumps(report))
 
 

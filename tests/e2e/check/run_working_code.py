@@ -6,11 +6,10 @@ With PEER=PROGRAM the same configurations are given to that program, to see whet
 Terraform 1.15 does, except that it accepts and shows a sensitive import id.
 """
 import os
-import pathlib
-import subprocess
 import sys
+import tempfile
 
-from expectations import PRAVOC, expect, main
+from harness import PRAVOC, Project, expect, main
 
 PEER = os.environ.get("PEER")
 SECRET = "Zq7xKw93mVb"
@@ -152,35 +151,26 @@ CERTAIN = {
 }
 
 
-class Directory:
+class Directory(Project):
     def __init__(self, root, name, text, child=CHILD):
         self.name = name
-        self.path = pathlib.Path(root, str(len(os.listdir(root))))
-        (self.path / "child").mkdir(parents=True)
-        (self.path / "child" / "main.tf").write_text(child)
-        (self.path / "common.tf").write_text(COMMON)
-        self.write(text)
+        files = {"main.tf": text, "common.tf": COMMON, "child/main.tf": child}
+        super().__init__(tempfile.mkdtemp(dir=root), files, PEER or PRAVOC)
         if PEER:
-            self.run("init")
+            self.run("init", code=None)
 
-    def write(self, text):
-        (self.path / "main.tf").write_text(text)
-
-    def run(self, command, *arguments):
-        answer = subprocess.run([PEER or PRAVOC, command, "-no-color", *arguments], cwd=self.path, text=True,
-                                capture_output=True, stdin=subprocess.DEVNULL, timeout=60)
+    def ends_with(self, code, command, *arguments):
+        answer = self.run(command, "-no-color", *arguments, code=None)
         expect(f"{self.name}: {command} shows no secret", SECRET not in answer.stdout + answer.stderr, answer)
+        expect(f"{self.name}: {command} exits with {code}", answer.returncode == code, answer)
         return answer
 
     def succeeds(self, *arguments):
-        answer = self.run(*arguments)
-        expect(f"{self.name}: {arguments[0]} succeeds", answer.returncode == 0, answer)
-        return answer
+        return self.ends_with(0, *arguments)
 
     def fails(self, text, *arguments):
-        answer = self.run(*arguments)
-        expect(f"{self.name}: {arguments[0]} fails with `{text}`",
-               answer.returncode == 1 and (PEER or text in answer.stderr), answer)
+        answer = self.ends_with(1, *arguments)
+        expect(f"{self.name}: {arguments[0]} fails with `{text}`", PEER or text in answer.stderr, answer)
 
 
 def removed_blocks(root):

@@ -3,7 +3,6 @@
 Terraform and pravoc report the errors of independent blocks in one run, so a run gives a verdict on each file.
 """
 import json
-import pathlib
 
 DECLARATIONS = """
 variable "flag" { default = false }
@@ -182,9 +181,8 @@ def is_argued(name, text):
     return nested and ("count = -1" in text or "count = null" in text)
 
 
-def write(directory, chosen):
+def write(project, chosen):
     """Returns the texts by file name."""
-    directory = pathlib.Path(directory)
     files = {"leaf/main.tf": LEAF, "leaf/typed/main.tf": TYPED,
              "main.tf": DECLARATIONS % {"leaf": "./leaf"} + 'module "none" {\nsource = "./none"\ncount = 0\n}\n',
              "none/main.tf": DECLARATIONS % {"leaf": "../leaf"}}
@@ -193,9 +191,7 @@ def write(directory, chosen):
         name = f"c{number}"
         cases[f"none/{name}.tf" if nested else f"{name}.tf"] = \
             text.replace("NAME", name).replace("LEAF", "../leaf" if nested else "./leaf")
-    for name, text in (files | cases).items():
-        (directory / name).parent.mkdir(parents=True, exist_ok=True)
-        (directory / name).write_text(text)
+    project.write(files | cases)
     return cases
 
 
