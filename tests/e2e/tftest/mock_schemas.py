@@ -1,4 +1,7 @@
 """The schemas that terraform-provider-fake offers in these tests: computed attributes of every type and nesting."""
+import json
+
+from harness import built, mirror_environment
 
 COMPUTED, OPTIONAL = {"computed": True}, {"optional": True}
 BOTH = COMPUTED | OPTIONAL
@@ -33,3 +36,10 @@ SCHEMAS = {"format_version": "1.0", "provider_schemas": {"registry.terraform.io/
                          "fake_tuple": schema(pair=attribute(["tuple", ["string", "number"]]))},
     "data_source_schemas": {"fake_thing": THING, "fake_small": schema(**SMALL)},
     "ephemeral_resource_schemas": {"fake_small": schema(**SMALL)}}}}
+
+
+def environment(base, *providers):
+    """`init` installs the fake provider with these schemas, and the real `providers`."""
+    (base / "schemas.json").write_text(json.dumps(SCHEMAS))
+    return mirror_environment(base, {"fake": built("FAKE_PLUGIN")}, *providers) | {
+        "FAKE_SCHEMAS": str(base / "schemas.json"), "PRAVO_CACHE_DIR": str(base / "cache")}

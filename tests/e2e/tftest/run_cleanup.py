@@ -10,11 +10,11 @@ import signal
 import subprocess
 import time
 
-from suite_results import events_of, execute, peers, write_files
-from expectations import expect, main
+from harness import built, expect, main
+from suite_results import Suite, events_of
 from suites import block, data, expect as condition, module, output, plan, run, variable, variables
 
-PROGRAM = os.environ.get("PRAVOC_WITH_TEST_PROVIDER")
+PROGRAM = built("PRAVOC_WITH_TEST_PROVIDER")
 
 
 def ledger(name, *items, **arguments):
@@ -39,17 +39,13 @@ FILES = {
 }
 
 
-class Project:
+class Project(Suite):
     def __init__(self, path, files=None):
-        self.path = write_files(path, FILES | (files or {}))
-
-    def test(self, *arguments, **environment):
-        return execute(PROGRAM, self.path, "test", *arguments, environment=peers.environment() | environment)
+        super().__init__(path, FILES | (files or {}), PROGRAM)
 
     def start(self, *holds, arguments=()):
-        write_files(self.path, {f"hold-{name}": "" for name in holds})
-        self.process = subprocess.Popen([PROGRAM, "test", *arguments], cwd=self.path, env=peers.environment(),
-                                        text=True,
+        self.write({f"hold-{name}": "" for name in holds})
+        self.process = subprocess.Popen([PROGRAM, "test", *arguments], cwd=self.path, env=self.environment, text=True,
                                         stdout=subprocess.PIPE, stderr=subprocess.PIPE, start_new_session=True)
 
     def reach(self, name):
@@ -79,9 +75,7 @@ class Project:
     def expect_clean(self, what, answer):
         expect(f"{what}: nothing is left, but there are {self.objects()}",
                not self.objects() and not (self.path / ".pravoc-test").exists(), answer)
-        expect(f"{what}: the real state is untouched",
-               (self.path / "terraform.tfstate").read_text() == FILES["terraform.tfstate"],
-               answer)
+        expect(f"{what}: the real state is untouched", self.state_text() == FILES["terraform.tfstate"], answer)
 
     def expect_recovery(self, what):
         answer = self.test("-filter=absent")
@@ -116,21 +110,21 @@ def failed_destroy(path):
     left = [event["test_cleanup"] for event in events_of(answer.stdout) if event["type"] == "test_cleanup"]
     expect("a failed destroy lists its objects", answer.returncode == 1 and project.objects() == ["first"] and
            [entry["failed_resources"] for entry in left] == [[{"instance": "ledger_object.first"}]], answer)
-    listed = execute(PROGRAM, path, "state", "list", f"-state={left[0]['state_file']}")
+    listed = project.run("state", "list", f"-state={left[0]['state_file']}")
     expect("the file is an ordinary state", listed.stdout == "ledger_object.first\n", listed)
     expect("only the user can read it",
            not any(file.stat().st_mode & 0o077 for file in path.glob(".pravoc-test/*/*.tfstate")), "")
     answer = project.test("-cleanup", LEDGER_FAIL="delete first")
     expect("a clean-up that fails says so", answer.returncode == 1 and "  - ledger_object.first\n" in answer.stderr,
            answer)
-    write_files(path, {"a.tftest.hcl": run("other")})
+    project.write({"a.tftest.hcl": run("other")})
     answer = project.test("-cleanup")
     expect("it needs the run", answer.returncode == 1 and "[test-state-orphaned]" in answer.stderr, answer)
-    write_files(path, {"a.tftest.hcl": block('mock_provider "ledger"') + FILES["a.tftest.hcl"]})
+    project.write({"a.tftest.hcl": block('mock_provider "ledger"') + FILES["a.tftest.hcl"]})
     answer = project.test("-cleanup")
     expect("it names a mock that is in the way", answer.returncode == 1 and project.objects() == ["first"] and
            "now mocks its provider" in " ".join(answer.stderr.split()), answer)
-    write_files(path, FILES)
+    project.write(FILES)
     project.expect_recovery("failed destroy")
 
 

@@ -6,13 +6,12 @@ own. After each suite that object must be untouched, and every object that the s
 
 usage: run_mock_safety.py [FIRST_SEED COUNT]
 """
-import os
 import pathlib
 import random
 import sys
 import tempfile
 
-from mock_project import Project
+from harness import Project, built
 from mock_cases import defaults, mock, override, override_module, requires, resource
 from suites import block, run, variable, variables
 
@@ -50,9 +49,8 @@ def problems(path, seed):
             mock(*(defaults(kind, TAKEN_ID) for kind in ("ledger_object", "ledger_account")), provider="ledger",
                  alias='"mocked"') +
             "".join(random_run(rng, f"r{index}") for index in range(rng.randint(2, 6))))
-    project = Project(os.environ["PRAVOC_WITH_TEST_PROVIDER"], path, dict(os.environ),
-                      FILES | {"a.tftest.hcl": text, "ledger.log": ""})
-    done = project.run("test")
+    project = Project(path, FILES | {"a.tftest.hcl": text, "ledger.log": ""}, built("PRAVOC_WITH_TEST_PROVIDER"))
+    done = project.run("test", code=None)
     log = (path / "ledger.log").read_text()
     found = []
     if done.returncode != 0:

@@ -1,19 +1,22 @@
 #!/usr/bin/env python3
+# ctest-labels: core terraform
+# ctest-cost: 35
 # ctest-timeout: 600
 """Mocks and overrides give the verdicts, plans and outputs of Terraform 1.15, and in its dialect OpenTofu's verdicts.
 
-Arguments select cases of mock_cases.py.
+Arguments select cases of mock_cases.py. The answers of the peers are in mocks_*.json.
 """
 import difflib
 import json
-import os
 import pathlib
 import re
 import sys
-import tempfile
 
-from mock_project import Project, environment, peers
+from harness import expect, main, peers
 from mock_cases import CASES, OPENTOFU_CASES
+from mock_schemas import SCHEMAS, environment
+from recordings import Recording
+from suite_results import Suite
 
 # No value that a case spells out has this form.
 GENERATED = re.compile(r'(?<!\\)"(?!provider)[a-z0-9]{8}"(?!:)')
@@ -32,7 +35,7 @@ def unknown_paths(value, path=""):
 
 
 def observed(project):
-    done = project.init().run("test", "-json", "-verbose")
+    done = project.init().test("-json", "-verbose")
     lines = [f"exit code {done.returncode}"]
     for event in map(json.loads, done.stdout.splitlines()):
         where = f"{event.get('@testfile')} {event.get('@testrun')}"
@@ -49,30 +52,34 @@ def observed(project):
 
 def passed(project):
     """OpenTofu has other events, and calls an error a failure."""
-    events = map(json.loads, project.init().run("test", "-json").stdout.splitlines())
+    events = map(json.loads, project.init().test("-json").stdout.splitlines())
     runs = [event["test_run"] for event in events if "status" in event.get("test_run", {})]
     return [f"{run['path']} {run['run']}: {run['status'] == 'pass'}" for run in runs]
 
 
-def main():
-    failures = 0
-    with tempfile.TemporaryDirectory() as work:
-        base = pathlib.Path(work)
-        variables = environment(base)
-        for peer, cases, observe, dialect in (("terraform-1.15", CASES, observed, {}),
-                                              ("tofu", OPENTOFU_CASES, passed, {"PRAVO_DIALECT": "opentofu"})):
-            for name, files in cases.items():
-                if sys.argv[1:] and name not in sys.argv[1:]:
-                    continue
-                theirs = observe(Project(peers.program(peer), base / name / "peer", variables, files))
-                ours = observe(Project(os.environ["PRAVOC"], base / name / "pravoc", variables | dialect, files))
-                assert any(line.endswith((": pass", ": True"))
-                           for line in theirs), f"{name}: {peer} passes no run: {theirs}"
-                difference = list(difflib.unified_diff(theirs, ours, peer, "pravoc", lineterm="", n=0))
-                print(f"{name}: {len(theirs)} facts", *difference, sep="\n")
-                failures += bool(difference)
-    return 1 if failures else 0
+def body(work):
+    base = pathlib.Path(work)
+    if peers.enabled("terraform"):
+        variables = environment(base, "random", "local", "time")
+    else:
+        variables = environment(base) | {"PRAVO_OWN_PROVIDERS": "all"}
+    for peer, cases, observe, dialect in (("terraform-1.15", CASES, observed, "terraform"),
+                                          ("tofu", OPENTOFU_CASES, passed, "opentofu")):
+        recording = Recording(pathlib.Path(__file__).with_name(f"mocks_{dialect}.json"), peer)
+        ours_only = {"PRAVO_DIALECT": dialect} if dialect == "opentofu" else {}
+        for name, files in cases.items():
+            if sys.argv[1:] and name not in sys.argv[1:]:
+                continue
+            if not peers.enabled("terraform") and "hashicorp/time" in files["main.tf"]:
+                continue  # that provider is not built in
+            theirs = recording.answer(name, [files, SCHEMAS],
+                                      lambda program: observe(Suite(base / name / "peer", files, program, variables)))
+            ours = observe(Suite(base / name / "pravoc", files, environment=variables | ours_only))
+            expect(f"{name}: {peer} passes a run", any(line.endswith((": pass", ": True")) for line in theirs),
+                   str(theirs))
+            expect(f"{name}: {len(theirs)} facts", ours == theirs,
+                   "\n".join(difflib.unified_diff(theirs, ours, peer, "pravoc", lineterm="", n=0)))
 
 
 if __name__ == "__main__":
-    sys.exit(main())
+    sys.exit(main(body))

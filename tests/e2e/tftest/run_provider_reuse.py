@@ -4,8 +4,8 @@ import os
 import pathlib
 import shlex
 
-from mock_project import Project, environment
-from expectations import PRAVOC, expect, main
+from harness import Project, expect, main
+from mock_schemas import environment
 from suites import block, data, plan, run, variable, variables
 
 PROVIDER = block('provider "fake"')
@@ -24,13 +24,13 @@ def named(name, command='"true"', **arguments):
 
 class Suite(Project):
     def __init__(self, base, name, shared, files):
-        super().__init__(PRAVOC, base / name, shared, {"main.tf": MODULE, "cloud/.keep": ""} | files)
-        self.init()
+        super().__init__(base / name, {"main.tf": MODULE, "cloud/.keep": ""} | files, environment=shared)
+        self.run("init")
 
     def test(self, **more):
         """The result, and the number of processes beside the one that validates."""
         (self.path / "starts").write_text("")
-        done = self.run("test", PRAVO_CACHE_DIR="", **more)
+        done = self.run("test", code=None, PRAVO_CACHE_DIR="", **more)
         left = [path.name for path in (self.path / "cloud").iterdir() if path.name != ".keep"]
         expect("the clean-up destroys all objects", not left, done)
         return done, len((self.path / "starts").read_text().split()) - 1

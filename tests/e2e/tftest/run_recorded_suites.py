@@ -4,13 +4,13 @@
 usage: run_recorded_suites.py [--record] [CASE...]
 """
 import json
-import os
 import pathlib
 import sys
 import tempfile
 
 from cases import CASES
-from suite_results import execute, peers, results, write_files
+from harness import PRAVOC, peers
+from suite_results import Suite, results
 
 RECORDED = pathlib.Path(__file__).with_name("recorded.json")
 
@@ -30,13 +30,12 @@ DIFFERENT = {
 
 def observe(program, name, work, environment):
     case = CASES[name]
-    path = write_files(work / name, case.files)
-    environment = environment | case.environment
-    if program != os.environ["PRAVOC"]:
-        execute(program, path, "init", "-backend=false", environment=environment)
-    done = execute(program, path, "test", "-json", *case.arguments, environment=environment)
-    assert "marked-" not in done.stdout + done.stderr or program != os.environ["PRAVOC"], f"{name} shows a marked value"
-    return results(done, path, ordered=name != "parallel")
+    suite = Suite(work / name, case.files, program, environment | case.environment)
+    if program != PRAVOC:
+        suite.run("init", "-backend=false", code=None)
+    done = suite.test("-json", *case.arguments)
+    assert "marked-" not in done.stdout + done.stderr or program != PRAVOC, f"{name} shows a marked value"
+    return results(done, suite.path, ordered=name != "parallel")
 
 
 def main():
@@ -51,7 +50,7 @@ def main():
             return 0
         for name in names:
             wanted = recorded[name] | DIFFERENT.get(name, {})
-            found = observe(os.environ["PRAVOC"], name, pathlib.Path(work), peers.environment())
+            found = observe(PRAVOC, name, pathlib.Path(work), peers.environment())
             problems += [f"{name}, {key}:\n  wanted {wanted.get(key)}\n  found  {found.get(key)}"
                          for key in {**wanted, **found} if wanted.get(key, "") not in (None, found.get(key))]
     print(*problems, f"{len(names)} suites, {len(problems)} differences", sep="\n")

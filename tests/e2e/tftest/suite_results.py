@@ -1,20 +1,16 @@
 """Runs `test -json` in a directory, and reduces the events to what Terraform and pravoc must agree on."""
 import json
-import subprocess
 
-import peers
-
-
-def write_files(path, files):
-    for name, text in files.items():
-        (path / name).parent.mkdir(parents=True, exist_ok=True)
-        (path / name).write_text(text)
-    return path
+from harness import Project
 
 
-def execute(program, path, *arguments, environment=None):
-    return subprocess.run([program, *arguments], cwd=path, env=environment or peers.environment(), text=True,
-                          stdin=subprocess.DEVNULL, capture_output=True, timeout=300, check=False)
+class Suite(Project):
+    def init(self):
+        self.run("init")
+        return self
+
+    def test(self, *arguments, **variables):
+        return self.run("test", *arguments, code=None, **variables)
 
 
 def events_of(text):
