@@ -1,4 +1,5 @@
 #!/usr/bin/env python3
+# ctest-labels: core terraform
 # ctest-timeout: 600
 """No provider runs but the one that the lock file has, and that the configuration asks for: what was changed after `init` is
 refused with what to do about it, as Terraform refuses it."""

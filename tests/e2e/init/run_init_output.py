@@ -1,5 +1,6 @@
 #!/usr/bin/env python3
 """The progress lines, JSON events and flags of `init` and `providers`, beside Terraform 1.15."""
+# ctest-labels: terraform
 # ctest-timeout: 600
 import json
 import pathlib
@@ -7,8 +8,7 @@ import re
 import shutil
 
 from beside_init import Pair, requirements
-from expectations import PRAVOC, expect, main
-import peers
+from harness import PRAVOC, expect, main, peers
 from site_of_packages import Site, zip_of
 
 # Two explanations that only Terraform gives, and pravoc's remark that the scripts of the site are no plugins.

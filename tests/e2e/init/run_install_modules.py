@@ -1,5 +1,6 @@
 #!/usr/bin/env python3
 """`init` and `get` fetch modules from registries, git, archives and directories, and leave what Terraform leaves."""
+# ctest-labels: core terraform
 # ctest-timeout: 1800
 import hashlib
 import json

@@ -1,6 +1,8 @@
 #!/usr/bin/env python3
 """`init` gets providers from registries, mirrors and caches on loopback, and leaves what Terraform leaves; whatever goes
 wrong is told at the place that needs the provider, and nothing half-installed stays."""
+# ctest-labels: core terraform
+# ctest-cost: 40
 # ctest-timeout: 1800
 import hashlib
 import json
@@ -495,7 +497,11 @@ resource "aws_sqs_queue" "q" {
            and tree_of(pair.theirs) == before, answer)
 
 
-def body(root):
+PARTS = (every_source, merged_requirements, caches, read_only, bad_locks, told_faults, tokens, cli_configuration,
+         one_after_the_other, other_platforms, local_backends, no_room_for_the_lock)
+
+
+def body(root, parts=PARTS):
     root = pathlib.Path(root)
     site = Site(root / "site")
     if not site.key:
@@ -509,9 +515,7 @@ def body(root):
     site.mirror("example.com", "acme", "bare", ["1.0.0"], hashes=False)
     chosen = sys.argv[1:]
     try:
-        for part in (every_source, merged_requirements, caches, read_only, bad_locks, told_faults, tokens,
-                     cli_configuration, one_after_the_other, other_platforms, local_backends, no_room_for_the_lock, full_disk,
-                     real_mirror):
+        for part in parts:
             if not chosen or part.__name__ in chosen:
                 part(root, site)
     finally:

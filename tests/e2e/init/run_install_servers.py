@@ -18,7 +18,7 @@ import threading
 import zipfile
 
 from beside_init import requirements
-from expectations import PRAVOC, expect, main
+from harness import Project, expect, main
 from site_of_packages import PLATFORM, Site, provider_files, zip_of
 
 MODULE = {"main.tf": "# module\n"}
@@ -29,16 +29,14 @@ WIDGET_PAGES = "/mirror/example.com/acme/widget"
 NUMBERS = itertools.count()
 
 
-class Project:
+class Client(Project):
     """A working directory with a home and a CLI configuration of its own, which names only loopback sources."""
 
     def __init__(self, root, site, configuration, settings="", first_method=""):
-        self.site = site
         self.home = root / f"home{next(NUMBERS)}"
-        self.path = self.home / "work"
-        self.path.mkdir(parents=True)
-        (self.path / "main.tf").write_text(configuration, encoding="utf-8")
         self.settings = self.home / "cli.tfrc"
+        super().__init__(self.home / "work", {"main.tf": configuration},
+                         environment=site.environment(self.home, TF_CLI_CONFIG_FILE=str(self.settings)))
         self.settings.write_text(f"""# settings
 {settings}
 provider_installation {{
@@ -55,9 +53,7 @@ provider_installation {{
 
     def run(self, *arguments, **variables):
         shutil.rmtree(self.path / ".terraform", ignore_errors=True)
-        environment = self.site.environment(self.home, TF_CLI_CONFIG_FILE=str(self.settings), **variables)
-        answer = subprocess.run([PRAVOC, *arguments], cwd=self.path, env=environment, capture_output=True, text=True,
-                                stdin=subprocess.DEVNULL, timeout=120, check=False)
+        answer = super().run(*arguments, code=None, **variables)
         expect("no secret is shown", "very-secret" not in answer.stdout + answer.stderr, answer)
         return answer
 
@@ -95,8 +91,8 @@ def tokens(root, site):
 
     def project(host, settings=""):
         services = f'"modules.v1" = "{site.url}/modules/"\n "login.v1" = {{ client = "cli" }}'
-        return Project(root, site, call(f"{host}/acme/net/aws"),
-                       f'host "{host}" {{\n services = {{\n {services}\n }}\n}}\n{settings}')
+        return Client(root, site, call(f"{host}/acme/net/aws"),
+                      f'host "{host}" {{\n services = {{\n {services}\n }}\n}}\n{settings}')
 
     one = project("my-reg.localhost")
     for name in ("my__reg_localhost", "MY__REG_LOCALHOST", "My-Reg.localhost"):
@@ -112,7 +108,7 @@ def credentials_helper(root, site):
     site.mirror("example.com", "acme", "widget", ["1.0.0"])
     site.provider("acme", "one", ["1.0.0"])
     guard(site, "/.well-known/terraform.json", TOKEN)
-    project = Project(root, site, requirements(("one", f"{site.host}/acme/one", "")), 'credentials_helper "store" {}')
+    project = Client(root, site, requirements(("one", f"{site.host}/acme/one", "")), 'credentials_helper "store" {}')
     project.fails("a missing helper", "401", "terraform-credentials-store")
 
     def install(name, script):
@@ -131,7 +127,7 @@ def credentials_helper(root, site):
 def netrc(root, site):
     site.mirror("example.com", "acme", "widget", ["1.0.0"])
     guard(site, f"{WIDGET_PAGES}/terraform-provider-widget_1.0.0_{PLATFORM}.zip", LOGIN)
-    project = Project(root, site, WIDGET)
+    project = Client(root, site, WIDGET)
     file = project.home / ".netrc"
     entry = f"machine {site.host} login ci password very-secret\n"
     for what, text in {
@@ -153,7 +149,7 @@ def netrc(root, site):
     project.works("NETRC", NETRC=str(named))
     site.provider("acme", "one", ["1.0.0"])
     guard(site, f"/files/acme/one/1.0.0/terraform-provider-one_1.0.0_{PLATFORM}.zip", LOGIN)
-    project = Project(root, site, requirements(("one", f"{site.host}/acme/one", "")))
+    project = Client(root, site, requirements(("one", f"{site.host}/acme/one", "")))
     answer = project.run("providers", "mirror", "copy", NETRC=str(named))
     expect("providers mirror logs in", answer.returncode == 0, answer)
 
@@ -164,12 +160,12 @@ def redirects(root, site):
     site.mirror("example.com", "acme", "widget", ["1.0.0"])
     site.pages["/index.json"] = site.pages[f"{WIDGET_PAGES}/index.json"]
     site.page("/m.zip", zip_of(MODULE))
-    with_token = Project(root, site, WIDGET, f'credentials "{site.host}" {{\n token = "very-secret"\n}}')
-    with_netrc = Project(root, site, call(f"{site.url}/moved.zip"))
+    with_token = Client(root, site, WIDGET, f'credentials "{site.host}" {{\n token = "very-secret"\n}}')
+    with_netrc = Client(root, site, call(f"{site.url}/moved.zip"))
     (with_netrc.home / ".netrc").write_text(f"machine {site.host} login ci password very-secret\n")
-    with_default = Project(root, site, call(f"{site.url}/moved.zip"))
+    with_default = Client(root, site, call(f"{site.url}/moved.zip"))
     (with_default.home / ".netrc").write_text("default login ci password very-secret\n")
-    in_url = Project(root, site, call(f"https://ci:very-secret@{site.host}/moved.zip"))
+    in_url = Client(root, site, call(f"https://ci:very-secret@{site.host}/moved.zip"))
     for base in ("", f"https://{other}", f"//{other}"):
         redirect(site, f"{WIDGET_PAGES}/index.json", f"{base}/index.json")
         redirect(site, "/moved.zip", f"{base}/m.zip")
@@ -204,7 +200,7 @@ def proxies(root, site):
         address = f"http://127.0.0.1:{proxy.server_port}"
         remote = f"http://packages.localhost:{proxy.server_port}/m.zip"
         for url in (f"{site.url}/m.zip", f"{site.url}/m.zip".replace("localhost", "127.0.0.1"), remote):
-            Project(root, site, call(url)).works(f"{url} with a proxy", HTTPS_PROXY=address, HTTP_PROXY=address)
+            Client(root, site, call(url)).works(f"{url} with a proxy", HTTPS_PROXY=address, HTTP_PROXY=address)
         proxy.shutdown()
     expect("only other hosts go through the proxy", asked == [remote], str(asked))
 
@@ -218,7 +214,7 @@ def urls(root, site):
     for source in (f"{site.url}/a%20b.zip?archive=zip&{query}", f"{site.url}/a b.zip?{query}", f"{site.url}/page",
                    site.host.replace("localhost", "127.0.0.1") + "/acme/net/aws"):
         site.requests.clear()
-        Project(root, site, call(source)).works(source)
+        Client(root, site, call(source)).works(source)
         paths = [path for path, _ in site.requests]
         expect(f"the query of {source} arrives unchanged", f"/a%20b.zip?{query}" in paths, str(paths))
 
@@ -242,10 +238,10 @@ def git_refs(root, site):
     git("tag", "20240101")
     git("checkout", "main")
     for ref in ("v2", "main.tf", ".", "*", "v2&depth=1"):
-        Project(root, site, call(f"git::file://{repository}?ref={ref}")).fails(f"there is no ref {ref}")
+        Client(root, site, call(f"git::file://{repository}?ref={ref}")).fails(f"there is no ref {ref}")
     index = (repository / ".git/index").read_bytes()
     for ref in ("staging", "origin/staging", "staging&depth=1", "20240101", "20240101&depth=1"):
-        project = Project(root, site, call(f"git::file://{repository}?ref={ref}"))
+        project = Client(root, site, call(f"git::file://{repository}?ref={ref}"))
         project.works(f"the ref {ref}", GIT_INDEX_FILE=str(repository / ".git/index"))
         file = project.path / ".terraform/modules/m/main.tf"
         expect(f"{ref} is checked out", file.exists() and file.read_text() == "# staging\n", ref)
@@ -254,7 +250,7 @@ def git_refs(root, site):
     ssh = root / "ssh"
     ssh.write_text('#!/bin/sh\n[ "$1 $2" = "-4 -i" ] && echo "refused $(cat "$3")" >&2\nexit 255\n')
     ssh.chmod(0o755)
-    Project(root, site, call("git::ssh://git@127.0.0.1/x?sshkey=a2V5MQ==")).fails(
+    Client(root, site, call("git::ssh://git@127.0.0.1/x?sshkey=a2V5MQ==")).fails(
         "sshkey is added to GIT_SSH_COMMAND, and the cause is shown", "git: refused key1", GIT_SSH_COMMAND=f"{ssh} -4")
 
 
@@ -270,7 +266,7 @@ def archive_names(root, site):
             archive.addfile(tarfile.TarInfo(name))
     site.page("/m.tgz", tar.getvalue())
     for name in ("m.zip", "m64.zip", "m.tgz"):
-        project = Project(root, site, call(f"{site.url}/{name}"))
+        project = Client(root, site, call(f"{site.url}/{name}"))
         project.works(f"non-ASCII names in {name}")
         top = project.path / ".terraform/modules/m"
         found = {os.fsencode(path.relative_to(top)) for path in top.rglob("*") if path.is_file()}
@@ -282,7 +278,7 @@ def sources(root, site):
     local = root / "local/example.com/acme/widget"
     local.mkdir(parents=True)
     (local / "terraform-provider-widget_1.0.0_windows_386.zip").write_bytes(zip_of(provider_files("widget", "1.0.0")))
-    project = Project(root, site, WIDGET, first_method=f'filesystem_mirror {{\n path = "{root}/local"\n }}')
+    project = Client(root, site, WIDGET, first_method=f'filesystem_mirror {{\n path = "{root}/local"\n }}')
     project.works("the next source has the platform")
     site.json(f"{WIDGET_PAGES}/1.0.0.json", {"archives": {"plan9_386": {"url": "x.zip"}}})
     project.fails("no source has the platform", "[provider-platform]", "plan9_386")
@@ -294,7 +290,7 @@ def registry(root, site):
     site.provider("acme", "one", ["1.0.0"])
     versions = json.loads(site.pages["/providers/acme/one/versions"][2])
     site.json("/providers/acme/one/versions", {**versions, "warnings": ["It has moved.\x1b[2J"]})
-    project = Project(root, site, requirements(("one", f"{site.host}/acme/one", "")))
+    project = Client(root, site, requirements(("one", f"{site.host}/acme/one", "")))
     answer = project.works("a registry that warns")
     expect("its warning is shown once", said(answer).count("It has moved.") == 1 and "\x1b" not in answer.stderr
            and "[registry-warning]" in answer.stderr and "main.tf:3" in answer.stderr, answer)
@@ -335,7 +331,7 @@ def unreadable_forms(text):
 
 def saved_files(root, site):
     site.mirror("example.com", "acme", "widget", ["1.0.0"])
-    project = Project(root, site, WIDGET)
+    project = Client(root, site, WIDGET)
     project.works("the first init")
     site.mirror("example.com", "acme", "widget", ["1.0.0", "2.0.0"])
     credentials = project.home / ".terraform.d/credentials.tfrc.json"
@@ -363,7 +359,7 @@ def saved_files(root, site):
     check("index.json", index, lambda data: site.page(f"{WIDGET_PAGES}/index.json", data))
 
     site.provider("acme", "one", ["1.0.0"])
-    project = Project(root, site, requirements(("one", f"{site.host}/acme/one", "")))
+    project = Client(root, site, requirements(("one", f"{site.host}/acme/one", "")))
     copy = project.path / f"copy/{site.host}/acme/one/index.json"
     copy.parent.mkdir(parents=True)
     copy.write_bytes(index.encode("utf-16"))

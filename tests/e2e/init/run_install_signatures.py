@@ -7,11 +7,9 @@ import json
 import pathlib
 import random
 import re
-import subprocess
 
 from beside_init import requirements
-from expectations import PRAVOC, expect, main
-import peers
+from harness import Project, expect, main, peers
 from signing_keys import Keyring, armored, packets
 from site_of_packages import Site
 
@@ -104,25 +102,19 @@ class Registry:
             "shasums_signature_url": f"/{space}.sig", "signing_keys": {"gpg_public_keys": keys}})
         return f"{space}/a" if case.default_registry else f"{self.site.host}/{space}/a"
 
-    def directory(self, name, source):
-        directory = self.root / name
-        (directory / "cache").mkdir(parents=True)
-        (directory / "main.tf").write_text(requirements(("a", source, "")))
-        return directory
-
-    def run(self, program, directory, *arguments, **more):
-        environment = self.site.environment(self.root, TF_CLI_CONFIG_FILE=str(self.root / "settings.tfrc"),
-                                            TF_PLUGIN_CACHE_DIR=str(directory / "cache"), **more)
-        return subprocess.run([program, *arguments], cwd=directory, env=environment, capture_output=True, text=True,
-                              stdin=subprocess.DEVNULL, timeout=120)
+    def project(self, name, source):
+        cache = self.root / name / "cache"
+        cache.mkdir(parents=True)
+        return Project(cache.parent, {"main.tf": requirements(("a", source, ""))}, environment=self.site.environment(
+            self.root, TF_CLI_CONFIG_FILE=str(self.root / "settings.tfrc"), TF_PLUGIN_CACHE_DIR=str(cache)))
 
 
-def files_of(directory):
-    return sorted(str(path.relative_to(directory)) for path in directory.rglob("*") if not path.is_dir())
+def files_of(project):
+    return sorted(str(path.relative_to(project.path)) for path in project.path.rglob("*") if not path.is_dir())
 
 
-def locked_hashes(directory):
-    lock = directory / ".terraform.lock.hcl"
+def locked_hashes(project):
+    lock = project.path / ".terraform.lock.hcl"
     return re.findall(r'"((?:h1|zh):[^"]+)"', lock.read_text()) if lock.exists() else None
 
 
@@ -131,8 +123,8 @@ def signer_in(answer):
 
 
 def compare_with_peer(registry, what, case, source, peer, ours, answer):
-    theirs = registry.directory(f"{ours.name}-peer", source)
-    verdict = registry.run(peers.program(peer), theirs, "init", "-no-color", **case.environment)
+    theirs = registry.project(f"{ours.path.name}-peer", source)
+    verdict = theirs.run("init", "-no-color", program=peers.program(peer), code=None, **case.environment)
     expect(f"{what}: the peer's verdict", verdict.returncode == answer.returncode, verdict)
     expect(f"{what}: the same lock file", locked_hashes(ours) == locked_hashes(theirs), answer)
     expect(f"{what}: the signer is {signer_in(verdict)}", signer_in(answer) == signer_in(verdict), answer)
@@ -144,8 +136,8 @@ def check_case(registry, with_peers, number, case):
     source = registry.publish(f"case{number}", case)
     for dialect, peer, signed in (("terraform", "terraform-1.15", "self-signed"), ("opentofu", "tofu", "signed")):
         words = case.terraform if dialect == "terraform" or case.opentofu is ... else case.opentofu
-        what, ours = f"{case.name}, {dialect}", registry.directory(f"{number}-{dialect}", source)
-        answer = registry.run(PRAVOC, ours, "init", PRAVO_DIALECT=dialect, **case.environment)
+        what, ours = f"{case.name}, {dialect}", registry.project(f"{number}-{dialect}", source)
+        answer = ours.run("init", code=None, PRAVO_DIALECT=dialect, **case.environment)
         answer.stderr = re.sub(r"note: dialect: .*\n", "", answer.stderr)
         if with_peers:
             compare_with_peer(registry, what, case, source, peer, ours, answer)
@@ -163,18 +155,17 @@ def check_case(registry, with_peers, number, case):
 
 def other_commands(registry, good, bad):
     """A release that is tampered with later changes nothing that is there."""
-    directory = registry.directory("later", registry.publish("later", good))
+    project = registry.project("later", registry.publish("later", good))
     for arguments in (("providers", "lock"), ("providers", "mirror", "first")):
-        answer = registry.run(PRAVOC, directory, *arguments)
-        expect(f"{arguments} names the signer", answer.returncode == 0 and "self-signed, key ID " in answer.stdout,
-               answer)
+        answer = project.run(*arguments)
+        expect(f"{arguments} names the signer", "self-signed, key ID " in answer.stdout, answer)
     registry.publish("later", bad)
-    before = files_of(directory), locked_hashes(directory)
+    before = files_of(project), locked_hashes(project)
     registry.site.requests.clear()
     for arguments in (("init",), ("init", "-upgrade"), ("providers", "lock"), ("providers", "mirror", "second")):
-        answer = registry.run(PRAVOC, directory, *arguments)
-        expect(f"{arguments} refuses", answer.returncode == 1 and MISMATCH in answer.stderr, answer)
-        expect(f"{arguments} changes nothing", (files_of(directory), locked_hashes(directory)) == before, answer)
+        answer = project.run(*arguments, code=1)
+        expect(f"{arguments} refuses", MISMATCH in answer.stderr, answer)
+        expect(f"{arguments} changes nothing", (files_of(project), locked_hashes(project)) == before, answer)
     expect("no package is downloaded", not any(path.endswith(".zip") for path, _ in registry.site.requests), "")
 
 
@@ -189,13 +180,13 @@ def damaged_input(registry, good, count):
     key = Keyring.dearmor(good.keys[0])
     variants = [good] + [Case("", [armored(flipped(key))], good.signature) if number % 2 else
                          Case("", good.keys, flipped(good.signature)) for number in range(count)]
-    directory = registry.directory("damaged", "")
-    (directory / "main.tf").write_text(requirements(*(
+    project = registry.project("damaged", "")
+    project.write(requirements(*(
         (f"a{number}", registry.publish(f"damaged{number}", case), "") for number, case in enumerate(variants))))
-    answer = registry.run(PRAVOC, directory, "init")
+    answer = project.run("init", code=1)
     refused, signers = answer.stderr.count("[provider-signature]"), signer_in(answer)
-    expect(f"each of {count} damaged inputs has a verdict ({refused} refused)", answer.returncode == 1
-           and refused + len(signers) == len(variants) and refused > count // 2 and len(set(signers)) == 1, answer)
+    expect(f"each of {count} damaged inputs has a verdict ({refused} refused)",
+           refused + len(signers) == len(variants) and refused > count // 2 and len(set(signers)) == 1, answer)
 
 
 def body(root, with_peers=False, damaged=30):

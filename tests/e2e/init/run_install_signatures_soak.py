@@ -2,7 +2,7 @@
 """Terraform and OpenTofu give the verdicts that run_install_signatures.py expects, and many damaged inputs have one."""
 # ctest-labels: soak
 # ctest-timeout: 900
-from expectations import main
+from harness import main
 from run_install_signatures import body
 
 if __name__ == "__main__":

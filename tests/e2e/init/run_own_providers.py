@@ -1,5 +1,6 @@
 #!/usr/bin/env python3
-# ctest-labels: cli
+# ctest-labels: core terraform
+# ctest-cost: 55
 # ctest-timeout: 900
 """The providers of runtime/builtin. Terraform installs `pravoc-provider` from a mirror and drives it over protocol 6; pravoc
 has the same providers in its own process. Each case goes through its steps in both, and has to leave the same states, but for
@@ -501,6 +502,8 @@ resource "local_file" "made" {
 def body(directory):
     root = pathlib.Path(directory)
     without_configuration(root)
+    if skip_without_terraform("providers driven by terraform"):
+        return
     settings = make_mirror(root)
     choice(root, settings)
     blocks_in_json(root)
@@ -525,6 +528,4 @@ def body(directory):
 
 
 if __name__ == "__main__":
-    if skip_without_terraform("providers driven by terraform"):
-        raise SystemExit(77)
     raise SystemExit(main(body))
