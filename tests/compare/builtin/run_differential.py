@@ -18,7 +18,8 @@ import subprocess
 import threading
 
 from arguments import BUILTIN_ONLY, DATA_SOURCES, DOUBTFUL, DRAWN, IMPORT_IDS, NOT_CREATED, PROXIES, RESOURCES
-from sides import Side, block, expect, main, peers, resource
+from harness import expect, main, peers
+from sides import Side, block, resource
 
 UNKNOWN = "jsondecode(terraform_data.later.id)"
 LATER = 'resource "terraform_data" "later" {}\n'
@@ -200,7 +201,7 @@ def check_imports(sides):
             results = []
             for side in sides:
                 side.start(resource(type_name, "a", {}))
-                imported = side.run("import", "--", f"{type_name}.a", text).returncode == 0
+                imported = side.attempt("import", "--", f"{type_name}.a", text).returncode == 0
                 results.append(attributes(side.resources()["a"]) | {"bcrypt_hash": None} if imported else "refused")
             expect_same(f"import {type_name} {text}", *results)
 
@@ -213,7 +214,7 @@ def check_validation(sides):
         codes = []
         for side in sides:
             side.start(text)
-            codes.append(side.run("apply", "-auto-approve").returncode)
+            codes.append(side.attempt("apply", "-auto-approve").returncode)
         expect_same(f"exit code of {' '.join(text.split())}", *codes)
 
 

@@ -7,7 +7,8 @@ import shutil
 import socket
 
 from arguments import BUILTIN_ONLY
-from sides import Side, expect, main, resource
+from harness import expect, main
+from sides import Side, resource
 
 NOTICE = "note: using pravoc's built-in provider for hashicorp/tls"
 LOCK = ".terraform.lock.hcl"
@@ -33,7 +34,7 @@ def check_notice(root):
     side = directory(root, "notice")
     for command in ("validate", "validate -json", "providers schema -json", "plan -json", "plan -out=p", "apply p",
                     "plan -detailed-exitcode", "refresh", "apply -auto-approve -json"):
-        answer = side.run(*command.split())
+        answer = side.attempt(*command.split())
         expect(f"{command} names the provider once",
                answer.returncode == 0 and answer.stderr.count("note:") == 1 and NOTICE in answer.stderr, answer)
         if "-json" in command:
@@ -41,13 +42,13 @@ def check_notice(root):
             expect(f"{command} has no warning", all(not json.loads(d).get("diagnostic") and
                                                     not json.loads(d).get("warning_count") for d in documents), answer)
     side.must("init")
-    expect("no notice for an installed provider", side.run("plan").stderr == "", "there is one")
+    expect("no notice for an installed provider", side.attempt("plan").stderr == "", "there is one")
     side.environment["PRAVO_OWN_PROVIDERS"] = "tls"
-    expect("a notice for a selected provider", NOTICE in side.run("plan").stderr, "there is none")
+    expect("a notice for a selected provider", NOTICE in side.attempt("plan").stderr, "there is none")
     side = directory(root, "state-only")
     side.must("apply", "-auto-approve")
     (side.path / "main.tf").unlink()
-    answer = side.run("destroy", "-auto-approve")
+    answer = side.attempt("destroy", "-auto-approve")
     expect("a notice for a provider of the state", answer.returncode == 0 and NOTICE in answer.stderr, answer)
 
 
@@ -55,7 +56,7 @@ def check_opentofu(root):
     side = directory(root, "opentofu")
 
     def expect_refusal(what):
-        answer = side.run("apply", "-auto-approve")
+        answer = side.attempt("apply", "-auto-approve")
         expect(what, "[provider-missing]" in answer.stderr and NOTICE not in answer.stderr and not side.resources(),
                answer)
 
@@ -66,9 +67,9 @@ def check_opentofu(root):
     side.must("init")
     (side.path / LOCK).write_text(OPENTOFU_LOCK)
     expect_refusal("locked by OpenTofu after init chose the built-in provider")
-    answer = side.run("init")
+    answer = side.attempt("init")
     expect("init does not replace OpenTofu's entry by the built-in provider",
-           answer.returncode == 1 and (side.path / LOCK).read_text() == OPENTOFU_LOCK, answer)
+           answer.returncode == 1 and side.read(LOCK) == OPENTOFU_LOCK, answer)
     side.environment["PRAVO_OWN_PROVIDERS"] = "tls"
     side.must("init")
     side.environment["PRAVO_OWN_PROVIDERS"] = ""
@@ -81,20 +82,20 @@ def check_outage(root):
         down = f'network_mirror {{ url = "https://127.0.0.1:{closed.getsockname()[1]}/" }}'
         side = directory(root, "outage")
         install_from(side, down)
-        answer = side.run("init")
+        answer = side.attempt("init")
         expect("an outage fails init", answer.returncode == 1 and "PRAVO_OWN_PROVIDERS=tls" in answer.stderr
                and not (side.path / ".terraform/providers-of-pravoc").exists(), answer)
         install_from(side, 'filesystem_mirror { path = "./unmounted" }')
-        answer = side.run("init")
+        answer = side.attempt("init")
         expect("a missing mirror fails init", answer.returncode == 1 and "unmounted" in answer.stderr, answer)
         side = directory(root, "upgrade")
         side.must("init")
-        locked = (side.path / LOCK).read_text()
+        locked = side.read(LOCK)
         for method in (down, 'filesystem_mirror { path = "./directory" }'):
             install_from(side, method)
-            answer = side.run("init", "-upgrade")
+            answer = side.attempt("init", "-upgrade")
             expect(f"an upgrade keeps the lock entry: {method}",
-                   answer.returncode == 1 and (side.path / LOCK).read_text() == locked, answer)
+                   answer.returncode == 1 and side.read(LOCK) == locked, answer)
 
 
 def check_extra_arguments(root):
@@ -112,7 +113,7 @@ def check_extra_arguments(root):
                                                          + resource("random_pet", "b", {}))
             side.must("apply", "-auto-approve")
             expect("init says why it keeps the built-in provider", argument + suffix in side.must("init"), type_name)
-            answer = side.run("plan", "-detailed-exitcode")
+            answer = side.attempt("plan", "-detailed-exitcode")
             expect(f"{type_name}.{argument}{suffix} after init",
                    answer.returncode == 0 and NOTICE in answer.stderr and "random" not in answer.stderr, answer)
 
@@ -126,9 +127,9 @@ def check_unreplaced_pem(root):
 
     side = directory(root, "crlf", request("key"))
     side.must("apply", "-auto-approve")
-    expect("no warning for the same key", "warning" not in side.run("plan").stderr, "there is one")
-    (side.path / "main.tf").write_text(request("other"))
-    answer = side.run("plan")
+    expect("no warning for the same key", "warning" not in side.attempt("plan").stderr, "there is one")
+    side.write(request("other"))
+    answer = side.attempt("plan")
     expect("a warning for another key", "does not replace this object" in answer.stderr, answer)
 
 

@@ -1,16 +1,11 @@
 #!/usr/bin/env python3
 # ctest-labels: soak aws
 """The benchmark of real modules works, and its bare client follows the identifiers that the cloud chooses."""
-import json
-import os
 import pathlib
-import subprocess
-import sys
 
-import peers
-from expectations import PRAVOC, expect, main
+from benchmark import figures_of
+from harness import PRAVOC, Project, expect_equal, main, peers
 
-TESTS = pathlib.Path(__file__).resolve().parents[2]
 FILES = {
     "main.tf": """
 resource "aws_vpc" "main" { cidr_block = "10.0.0.0/16" }
@@ -27,21 +22,13 @@ resource "aws_subnet" "part" {
 def body(directory):
     peers.environment("aws")
     peers.program("moto_server")
-    module = pathlib.Path(directory, "module")
-    (module / "example").mkdir(parents=True)
-    for name, text in FILES.items():
-        (module / name).write_text(text)
-    figures = pathlib.Path(directory, "figures.json")
-    answer = subprocess.run([sys.executable, TESTS.parent / "tools/bench/modules.py", "--pravoc", PRAVOC, "--barerun",
-                             os.path.join(os.path.dirname(PRAVOC), "barerun"), "--tofu", "none", "--repeats", "1",
-                             "--json", figures, module / "example"], capture_output=True, text=True, check=False)
-    expect("the benchmark succeeds", answer.returncode == 0, answer)
-    result = json.loads(figures.read_text())[str(module / "example")] if figures.exists() else {}
-    expect("it counts the objects", result.get("objects") == 4, answer)
-    expect("each program destroys them", sorted(result.get("steps", {}).get("destroy", ())) ==
-           ["Terraform", "bare", "pravoc"], answer)
-    expect("the module is not changed", sum(path.is_file() for path in module.rglob("*")) == len(FILES), answer)
+    module = Project(pathlib.Path(directory, "module"), FILES).path
+    result = figures_of("modules.py", directory, "--barerun", pathlib.Path(PRAVOC).with_name("barerun"), "--tofu",
+                        "none", module / "example")[str(module / "example")]
+    expect_equal("it counts the objects", result["objects"], 4)
+    expect_equal("each program destroys them", sorted(result["steps"]["destroy"]), ["Terraform", "bare", "pravoc"])
+    expect_equal("the module is not changed", sum(path.is_file() for path in module.rglob("*")), len(FILES))
 
 
 if __name__ == "__main__":
-    sys.exit(main(body))
+    raise SystemExit(main(body))

@@ -6,14 +6,12 @@
 As in the other growth tests, the measure is the ratio of processor times. Arguments select cases.
 """
 import json
-import os
-import pathlib
 import resource
-import subprocess
 import sys
 import tempfile
 
-PRAVOC = os.environ.get("PRAVOC")
+from harness import Project, require
+
 SMALL, LARGE = 1_000, 10_000
 MAX_RATIO = 30  # linear growth gives 10, quadratic growth 100
 SHORT = 0.03  # seconds: a shorter run is mostly the start of the program
@@ -169,22 +167,15 @@ CASES = [
 def seconds(case, count):
     files, options, expected = case(count)
     with tempfile.TemporaryDirectory() as directory:
-        for name, text in files.items():
-            path = pathlib.Path(directory, name)
-            path.parent.mkdir(exist_ok=True)
-            path.write_text(text, encoding="utf-8")
+        project = Project(f"{directory}/work", files)
         before = resource.getrusage(resource.RUSAGE_CHILDREN)
-        result = subprocess.run([PRAVOC, "plan", *options], cwd=directory, capture_output=True, text=True, check=False)
+        result = project.run("plan", *options)
         after = resource.getrusage(resource.RUSAGE_CHILDREN)
-    if result.returncode != 0 or expected not in result.stdout:
-        sys.exit(f"{case.__name__}: no `{expected}`\n{result.stdout[-1000:]}\n{result.stderr[:1000]}")
+    require(f"{case.__name__} says `{expected}`", expected in result.stdout, result.stdout[-1000:])
     return after.ru_utime + after.ru_stime - before.ru_utime - before.ru_stime
 
 
 def main():
-    if not PRAVOC:
-        print("skipped: pravoc is not built (PRAVOC is not set)")
-        return 77
     failed = False
     for case in CASES:
         if sys.argv[1:] and case.__name__ not in sys.argv[1:]:
