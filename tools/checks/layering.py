@@ -28,7 +28,7 @@ FOLDERS = """
     ir/base ir/diagnostics ir/value ir/cue ir/schema/index ir/schema ir/program ir/eval ir/text ir/functions
     ir/cue/library ir/cue/pending ir/ops ir/verify ir/testing
     frontend frontend/hcl frontend/terraform/load frontend/terraform/lower frontend/terraform/query
-    frontend/terraform/edit frontend/terraform
+    frontend/terraform/index frontend/terraform/edit frontend/terraform
     frontend/cue/syntax frontend/cue/load frontend/cue/eval frontend/cue/spec frontend/cue/gen frontend/cue/policy
     frontend/cue frontend/settings
     passes/analysis passes/fold passes/order passes/marks passes/trace passes/leaks passes/lint passes

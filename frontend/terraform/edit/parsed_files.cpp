@@ -1,9 +1,9 @@
 #include "frontend/terraform/edit/parsed_files.h"
 
+#include <algorithm>
 #include <set>
 
 #include "frontend/hcl/char_class.h"
-#include "frontend/hcl/parse.h"
 #include "frontend/terraform/load/file_names.h"
 #include "frontend/terraform/load/files.h"
 
@@ -15,20 +15,40 @@ std::string_view directory_part(std::string_view path) { return path.substr(0, p
 
 }  // namespace
 
-const hcl::SyntaxTree* ParsedFiles::tree(FileId file) {
-  auto [at, fresh] = trees_.try_emplace(file);
-  if (fresh && load::is_plain_configuration_name(sources_.name(file))) {
-    Diagnostics diags;
-    at->second = hcl::parse_native(sources_, file, diags);
-    if (diags.has_errors()) at->second = {};
-  }
-  return at->second.root ? &at->second : nullptr;
+bool ModuleSyntax::is_named_elsewhere(std::string_view first, std::string_view second) const {
+  return std::ranges::any_of(others,
+                             [&](const std::string& text) { return has_word(text, first) && has_word(text, second); });
 }
 
-const ParsedFiles::ModuleFiles& ParsedFiles::module_of(FileId file) {
+const std::shared_ptr<const tfindex::Document>& ParsedFiles::document(FileId file) {
+  auto [at, fresh] = documents_.try_emplace(file);
+  if (fresh && load::is_plain_configuration_name(sources_.name(file))) {
+    at->second = std::make_shared<const tfindex::Document>(sources_, file);
+    if (at->second->first_error) at->second = nullptr;
+  }
+  return at->second;
+}
+
+const tfindex::Item* ParsedFiles::block_at(SourceRange range) {
+  if (!range.valid() || document(range.file) == nullptr) return nullptr;
+  const tfindex::Item* item = tfindex::item_at(document(range.file)->items, range.begin);
+  return item != nullptr && item->is_block() ? item : nullptr;
+}
+
+const ModuleSyntax& ParsedFiles::module_of(FileId file) {
+  ModuleSyntax& module = list_module(file);
+  if (!module.files.empty()) return module;
+  std::vector<std::shared_ptr<const tfindex::Document>> files;
+  for (const FileId member : module.editable)
+    if (document(member) != nullptr) files.push_back(document(member));
+  module.set_files(std::move(files));
+  return module;
+}
+
+ModuleSyntax& ParsedFiles::list_module(FileId file) {
   const std::string directory(directory_part(sources_.name(file)));
   auto [at, fresh] = modules_.try_emplace(directory);
-  ModuleFiles& module = at->second;
+  ModuleSyntax& module = at->second;
   if (!fresh) return module;
   std::set<std::string_view> loaded;
   for (uint32_t i = 0; i < sources_.size(); ++i) {
@@ -54,20 +74,6 @@ const ParsedFiles::ModuleFiles& ParsedFiles::module_of(FileId file) {
       if (!loaded.contains(place + name)) module.others.push_back(load::read_file(load::join_path(path, name)).text);
   }
   return module;
-}
-
-hcl::NodeId item_at(const hcl::SyntaxTree& tree, hcl::NodeId body, uint32_t offset) {
-  for (uint32_t low = 0, high = tree.child_count(body); low < high;) {
-    const uint32_t middle = (low + high) / 2;
-    const SourceRange range = tree.range(tree.child(body, middle));
-    if (range.end <= offset)
-      low = middle + 1;
-    else if (range.begin > offset)
-      high = middle;
-    else
-      return tree.child(body, middle);
-  }
-  return {};
 }
 
 bool has_word(std::string_view text, std::string_view word) {

@@ -3,14 +3,23 @@
 #pragma once
 
 #include <map>
+#include <memory>
 #include <string>
 #include <string_view>
 #include <vector>
 
-#include "frontend/hcl/syntax.h"
-#include "ir/diagnostics/source.h"
+#include "frontend/terraform/index/module.h"
 
 namespace pravo::edit {
+
+// What can refer to the declarations of a file. The index covers `editable`.
+struct ModuleSyntax : tfindex::Module {
+  std::vector<FileId> editable;     // `.tf` files, except override files
+  std::vector<std::string> others;  // the texts of JSON, override, `.tofu` and test files
+
+  // Whether one of `others` has both words.
+  bool is_named_elsewhere(std::string_view first, std::string_view second) const;
+};
 
 class ParsedFiles {
  public:
@@ -19,25 +28,22 @@ class ParsedFiles {
 
   const SourceManager& sources() const { return sources_; }
 
-  // Null unless it is a `.tf` file without syntax errors, and no override file.
-  const hcl::SyntaxTree* tree(FileId file);
+  // The top-level block that a range starts in. Null unless it is in an editable file without syntax errors.
+  const tfindex::Item* block_at(SourceRange range);
 
-  // What can refer to the declarations of a file.
-  struct ModuleFiles {
-    std::vector<FileId> editable;     // `.tf` files, except override files
-    std::vector<std::string> others;  // the texts of JSON, override, `.tofu` and test files
-  };
-  const ModuleFiles& module_of(FileId file);
+  // Only the second parses the files of the module and indexes them.
+  const ModuleSyntax& unindexed_module_of(FileId file) { return list_module(file); }
+  const ModuleSyntax& module_of(FileId file);
 
  private:
+  const std::shared_ptr<const tfindex::Document>& document(FileId file);
+  ModuleSyntax& list_module(FileId file);
+
   const SourceManager& sources_;
   std::string prefix_;
-  std::map<FileId, hcl::SyntaxTree> trees_;
-  std::map<std::string, ModuleFiles, std::less<>> modules_;  // by directory
+  std::map<FileId, std::shared_ptr<const tfindex::Document>> documents_;
+  std::map<std::string, ModuleSyntax, std::less<>> modules_;  // by directory
 };
-
-// The argument or block of a body that covers an offset; invalid if there is none.
-hcl::NodeId item_at(const hcl::SyntaxTree& tree, hcl::NodeId body, uint32_t offset);
 
 // Whether `word` occurs in `text` other than as a part of a longer identifier.
 bool has_word(std::string_view text, std::string_view word);

@@ -40,7 +40,7 @@ bool may_reject_input(const SourceManager& sources, const hcl::SyntaxTree& tree,
 
 // The text also has what the analysis drops: overridden arguments, code with errors, and code in comments.
 bool UnusedLocals::is_mentioned(FileId file, std::string_view name) {
-  const ParsedFiles::ModuleFiles& module = files_.module_of(file);
+  const ModuleSyntax& module = files_.unindexed_module_of(file);
   auto [names, fresh] = references_.try_emplace(&module);
   for (size_t i = 0; fresh && i < module.editable.size(); ++i) {
     const std::string_view text = files_.sources().text(module.editable[i]);
@@ -57,23 +57,19 @@ bool UnusedLocals::is_mentioned(FileId file, std::string_view name) {
 
 std::optional<FixEdit> UnusedLocals::removal(SourceRange name, std::string& obstacle) {
   const SourceManager& sources = files_.sources();
-  const hcl::SyntaxTree* tree = name.valid() ? files_.tree(name.file) : nullptr;
-  if (tree == nullptr) return std::nullopt;
-  const NodeId block = item_at(*tree, tree->root, name.begin);
-  if (!block || tree->kind(block) != NodeKind::Block) return std::nullopt;
-  const NodeId body = tree->child(block, tree->child_count(block) - 1);
-  const NodeId local = item_at(*tree, body, name.begin);
-  if (!local || tree->kind(local) != NodeKind::Attribute || tree->range(tree->child(local, 0)) != name)
+  const tfindex::Item* block = files_.block_at(name);
+  const tfindex::Item* local = block == nullptr ? nullptr : tfindex::item_at(block->items, name.begin);
+  if (local == nullptr || local->is_block() || local->name.span != tfindex::Span{name.begin, name.end})
     return std::nullopt;
-  if (may_reject_input(sources, *tree, tree->child(local, 1)))
+  if (may_reject_input(sources, local->document->tree, local->value))
     obstacle = "evaluating it can fail, which may be meant to stop a plan";
-  else if (has_comment(sources.text(tree->range(local))))
+  else if (has_comment(sources.text(local->range())))
     obstacle = "it contains a comment";
   else if (is_mentioned(name.file, sources.text(name)))
     obstacle = "a comment, or a JSON, override, `.tofu` or test file, mentions it";
   if (!obstacle.empty()) return std::nullopt;
-  const bool whole_block = tree->child_count(body) == 1 && !has_comment(sources.text(tree->range(block)));
-  return FixEdit{removal_range(sources, tree->range(whole_block ? block : local)), "",
+  const bool whole_block = block->items.size() == 1 && !has_comment(sources.text(block->range()));
+  return FixEdit{removal_range(sources, (whole_block ? block : local)->range()), "",
                  fmt::format("remove local `{}`", sources.text(name))};
 }
 

@@ -23,7 +23,7 @@ class UnusedLocals {
   bool is_mentioned(FileId file, std::string_view name);
 
   ParsedFiles& files_;
-  std::map<const ParsedFiles::ModuleFiles*, std::set<std::string_view>> references_;
+  std::map<const ModuleSyntax*, std::set<std::string_view>> references_;
 };
 
 }  // namespace pravo::edit

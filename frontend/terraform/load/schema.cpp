@@ -12,21 +12,21 @@ constexpr std::string_view kTypeAndName[] = {"type", "name"};
 constexpr std::string_view kProviderLabel[] = {"provider"};
 
 constexpr BlockRow kFileBlocks[] = {
-    {"terraform"},
-    {"provider", kName},
-    {"variable", kName},
+    {"terraform", {}, &kTerraform},
+    {"provider", kName, &kProvider},
+    {"variable", kName, &kVariable},
     {"locals"},
-    {"output", kName},
-    {"module", kName},
-    {"resource", kTypeAndName},
-    {"data", kTypeAndName},
-    {"ephemeral", kTypeAndName},
-    {"moved"},
-    {"import"},
-    {"check", kName},
-    {"removed"},
-    {"action", kTypeAndName},
-    {"language", {}, NewerRead},
+    {"output", kName, &kOutput},
+    {"module", kName, &kModule},
+    {"resource", kTypeAndName, &kResource},
+    {"data", kTypeAndName, &kData},
+    {"ephemeral", kTypeAndName, &kEphemeral},
+    {"moved", {}, &kMoved},
+    {"import", {}, &kImport},
+    {"check", kName, &kCheck},
+    {"removed", {}, &kRemoved},
+    {"action", kTypeAndName, &kAction},
+    {"language", {}, &kLanguage, NewerRead},
 };
 
 constexpr ArgumentRow kTerraformArguments[] = {{"required_version"}, {"experiments"}, {"language"}};
@@ -37,29 +37,34 @@ constexpr BlockRow kTerraformBlocks[] = {
 constexpr ArgumentRow kVariableArguments[] = {
     {"description"}, {"default"}, {"type"}, {"sensitive"}, {"nullable"}, {"ephemeral"}, {"deprecated"}, {"const"},
 };
-constexpr BlockRow kVariableBlocks[] = {{"validation"}};
+constexpr BlockRow kVariableBlocks[] = {{"validation", {}, &kCheckRule}};
 
 constexpr ArgumentRow kOutputArguments[] = {
     {"value", Required}, {"description"}, {"sensitive"}, {"depends_on"}, {"ephemeral"}, {"type"}, {"deprecated"},
 };
-constexpr BlockRow kOutputBlocks[] = {{"precondition"}};
+constexpr BlockRow kOutputBlocks[] = {{"precondition", {}, &kCheckRule}};
 
 constexpr ArgumentRow kProviderArguments[] = {
     {"version"}, {"alias"}, {"count", Reserved}, {"depends_on", Reserved}, {"for_each"}, {"source", Reserved},
 };
-constexpr BlockRow kProviderBlocks[] = {{"_"}, {"lifecycle", {}, Reserved}, {"locals", {}, Reserved}};
+constexpr BlockRow kProviderBlocks[] = {{"_"}, {"lifecycle", {}, nullptr, Reserved}, {"locals", {}, nullptr, Reserved}};
 
 constexpr ArgumentRow kResourceArguments[] = {{"count"}, {"for_each"}, {"provider"}, {"depends_on"}};
 constexpr BlockRow kResourceBlocks[] = {
-    {"locals", {}, Reserved}, {"lifecycle"}, {"connection"}, {"provisioner", kType}, {"_"},
+    {"locals", {}, nullptr, Reserved},
+    {"lifecycle", {}, &kLifecycle},
+    {"connection"},
+    {"provisioner", kType, &kProvisioner},
+    {"_"},
 };
-constexpr BlockRow kDataBlocks[] = {{"locals", {}, Reserved}, {"lifecycle"}, {"_"}};
+constexpr BlockRow kDataBlocks[] = {{"locals", {}, nullptr, Reserved}, {"lifecycle", {}, &kLifecycle}, {"_"}};
 
 constexpr ArgumentRow kLifecycleArguments[] = {
     {"create_before_destroy"}, {"prevent_destroy"}, {"ignore_changes"},
     {"replace_triggered_by"},  {"destroy", Newer},  {"enabled"},
 };
-constexpr BlockRow kLifecycleBlocks[] = {{"precondition"}, {"postcondition"}, {"action_trigger"}};
+constexpr BlockRow kLifecycleBlocks[] = {
+    {"precondition", {}, &kCheckRule}, {"postcondition", {}, &kCheckRule}, {"action_trigger", {}, &kActionTrigger}};
 
 constexpr ArgumentRow kActionArguments[] = {{"count"}, {"for_each"}, {"provider"}};
 constexpr BlockRow kActionBlocks[] = {{"config"}};
@@ -67,7 +72,7 @@ constexpr ArgumentRow kActionTriggerArguments[] = {
     {"events", Required}, {"condition"}, {"actions", Required}, {"on_failure", Newer}};
 
 constexpr ArgumentRow kProvisionerArguments[] = {{"when"}, {"on_failure"}};
-constexpr BlockRow kProvisionerBlocks[] = {{"connection"}, {"lifecycle", {}, Reserved}, {"_"}};
+constexpr BlockRow kProvisionerBlocks[] = {{"connection"}, {"lifecycle", {}, nullptr, Reserved}, {"_"}};
 
 constexpr ArgumentRow kModuleArguments[] = {
     {"source", Required},           {"version"}, {"count"}, {"for_each"}, {"depends_on"}, {"providers"},
@@ -75,13 +80,13 @@ constexpr ArgumentRow kModuleArguments[] = {
 };
 constexpr BlockRow kModuleBlocks[] = {
     {"_"},
-    {"lifecycle"},
-    {"locals", {}, Reserved},
-    {"provider", kType, Reserved},
+    {"lifecycle", {}, &kModuleLifecycle},
+    {"locals", {}, nullptr, Reserved},
+    {"provider", kType, nullptr, Reserved},
 };
 constexpr ArgumentRow kModuleLifecycleArguments[] = {{"enabled"}};
 
-constexpr BlockRow kCheckBlocks[] = {{"data", kTypeAndName}, {"assert"}};
+constexpr BlockRow kCheckBlocks[] = {{"data", kTypeAndName, &kData}, {"assert", {}, &kCheckRule}};
 constexpr ArgumentRow kCheckRuleArguments[] = {{"condition", Required}, {"error_message", Required}};
 
 constexpr ArgumentRow kImportArguments[] = {
@@ -90,39 +95,52 @@ constexpr ArgumentRow kImportArguments[] = {
 constexpr ArgumentRow kMovedArguments[] = {{"from", Required}, {"to", Required}};
 
 constexpr ArgumentRow kRemovedArguments[] = {{"from", Required}};
-constexpr BlockRow kRemovedBlocks[] = {{"lifecycle"}, {"connection"}, {"provisioner", kType}};
+constexpr BlockRow kRemovedBlocks[] = {
+    {"lifecycle", {}, &kRemovedLifecycle}, {"connection"}, {"provisioner", kType, &kProvisioner}};
 constexpr ArgumentRow kRemovedLifecycleArguments[] = {{"destroy"}};
 
 constexpr ArgumentRow kLanguageArguments[] = {{"edition"}, {"experiments"}};
 constexpr BlockRow kLanguageBlocks[] = {{"compatible_with"}};
 
-constexpr BlockRow kQueryFileBlocks[] = {{"list", kTypeAndName}, {"provider", kName}, {"variable", kName}, {"locals"}};
+constexpr BlockRow kQueryFileBlocks[] = {
+    {"list", kTypeAndName, &kList}, {"provider", kName, &kProvider}, {"variable", kName, &kVariable}, {"locals"}};
 constexpr ArgumentRow kListArguments[] = {
     {"provider", Required}, {"count"}, {"for_each"}, {"include_resource"}, {"limit"},
 };
 constexpr BlockRow kListBlocks[] = {{"config"}};
 
 constexpr BlockRow kTestFileBlocks[] = {
-    {"run", kName},        {"variables"},     {"provider", kName}, {"mock_provider", kName},
-    {"override_resource"}, {"override_data"}, {"override_module"}, {"test"},
-    {"variable", kName},
+    {"run", kName, &kTestRun},
+    {"variables"},
+    {"provider", kName, &kProvider},
+    {"mock_provider", kName, &kMockProvider},
+    {"override_resource", {}, &kOverride},
+    {"override_data", {}, &kOverride},
+    {"override_module", {}, &kOverrideModule},
+    {"test", {}, &kTestSettings},
+    {"variable", kName, &kVariable},
 };
 constexpr ArgumentRow kTestRunArguments[] = {
     {"command"}, {"providers"}, {"expect_failures"}, {"state_key"}, {"parallel"},
 };
 constexpr BlockRow kTestRunBlocks[] = {
-    {"plan_options"},      {"variables"},     {"module"},          {"assert"},
-    {"override_resource"}, {"override_data"}, {"override_module"},
+    {"plan_options", {}, &kTestPlanOptions},
+    {"variables"},
+    {"module", {}, &kTestModule},
+    {"assert", {}, &kCheckRule},
+    {"override_resource", {}, &kOverride},
+    {"override_data", {}, &kOverride},
+    {"override_module", {}, &kOverrideModule},
 };
 constexpr ArgumentRow kTestPlanOptionsArguments[] = {{"mode"}, {"refresh"}, {"replace"}, {"target"}};
 constexpr ArgumentRow kTestSettingsArguments[] = {{"parallel"}};
 constexpr ArgumentRow kTestModuleArguments[] = {{"source"}, {"version"}};
 constexpr ArgumentRow kMockProviderArguments[] = {{"alias"}, {"source"}, {"override_during"}, {"for_each"}};
 constexpr BlockRow kMockDataBlocks[] = {
-    {"mock_resource", kType},
-    {"mock_data", kType},
-    {"override_resource"},
-    {"override_data"},
+    {"mock_resource", kType, &kMock},
+    {"mock_data", kType, &kMock},
+    {"override_resource", {}, &kOverride},
+    {"override_data", {}, &kOverride},
 };
 constexpr ArgumentRow kMockArguments[] = {{"defaults"}, {"override_during"}};
 constexpr ArgumentRow kOverrideArguments[] = {{"target"}, {"values"}, {"override_during"}};

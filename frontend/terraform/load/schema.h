@@ -24,9 +24,12 @@ struct ArgumentRow {
   Presence presence = Presence::Optional;
 };
 
+struct BodySchema;
+
 struct BlockRow {
   std::string_view name;
   std::span<const std::string_view> labels = {};
+  const BodySchema* body = nullptr;  // what the block may hold; null if no table says
   Presence presence = Presence::Optional;
 };
 

@@ -8,7 +8,6 @@
 #include <fmt/format.h>
 
 #include "frontend/terraform/edit/layout.h"
-#include "frontend/terraform/edit/module_syntax.h"
 #include "passes/analysis/slice.h"
 #include "passes/lint/stored_secrets.h"
 #include "tools/driver/check/migration_flow.h"
@@ -20,12 +19,12 @@ namespace pravo::driver {
 
 namespace {
 
-using edit::Syntax;
 using passes::ReplaceableArgument;
 using passes::SecretOrigin;
 using passes::SecretOriginKind;
 using passes::SecretUse;
 using passes::SecretUseKind;
+using tfindex::find_item;
 
 // Sources that reach a common argument, or of which one is passed to the other.
 struct SecretGroup {
@@ -127,11 +126,15 @@ class SecretMigrator {
     return refuse("{} is in an installed module, or is named in a JSON, override, `.tofu` or test file", name);
   }
 
-  const edit::ModuleSyntax& syntax_at(SourceRange range) { return modules_.at(range); }
-
   void replace(SourceRange range, std::string text) { out_.edits.push_back({range, std::move(text), ""}); }
-  void insert(Syntax block, Syntax after, std::string_view code) {
-    for (FixEdit& edit : edit::insert_argument(files_.sources(), *block.tree, block.node, after.node, code))
+  // Of the name of an item (0), or of a label with its quotes.
+  void replace_word(const tfindex::Item& item, uint32_t position, std::string text) {
+    const hcl::SyntaxTree& tree = item.document->tree;
+    replace(tree.range(tree.child(item.node, position)), std::move(text));
+  }
+  void insert(const tfindex::Item& after, std::string_view code) {
+    for (FixEdit& edit :
+         edit::insert_argument(files_.sources(), after.document->tree, after.parent->node, after.node, code))
       out_.edits.push_back(std::move(edit));
   }
 
@@ -165,10 +168,10 @@ class SecretMigrator {
   }
 
   bool pass_through(const SecretUse& use) {
-    const edit::ModuleSyntax& syntax = syntax_at(use.range);
-    const Syntax value = syntax.argument_around(syntax.block_around(use.range), use.range);
-    if (!value) return refuse_file(use.name);
-    if (!arguments_.empty() && syntax.may_be_null(edit::last_child_of(value)))
+    const tfindex::Item* block = files_.block_at(use.range);
+    const tfindex::Item* value = block == nullptr ? nullptr : tfindex::item_at(block->items, use.range.begin);
+    if (value == nullptr || value->is_block()) return refuse_file(use.name);
+    if (!arguments_.empty() && may_be_null(modules_.at(use.range), *value))
       return refuse("{} may be null, which a write-only argument with a version cannot be", use.name);
     return declare_ephemeral(use.declaration, use.name);
   }
@@ -179,15 +182,14 @@ class SecretMigrator {
     ModuleId module(0);
     while (module.index + 1 < program_.bodies.size() && !declares(program_.body(module), header)) ++module.index;
     ephemeral_.push_back({module, header});
-    const edit::ModuleSyntax& syntax = syntax_at(header);
-    const Syntax block = syntax.block_around(header);
-    if (!block || syntax.is_named_elsewhere(syntax.label(block, 0), syntax.label(block, 1))) return refuse_file(name);
-    if (const Syntax given = syntax.item(block, "ephemeral"))
-      return syntax.text(edit::last_child_of(given)) == "true" || refuse("{} is declared not to be ephemeral", name);
+    const tfindex::Item* block = files_.block_at(header);
+    if (!block || modules_.at(header).is_named_elsewhere(block->name.text, block->label(0))) return refuse_file(name);
+    if (const tfindex::Item* given = block->argument("ephemeral"))
+      return given->document->text(given->value) == "true" || refuse("{} is declared not to be ephemeral", name);
     if (modules_.callers(module).size() > 1) return refuse("{} belongs to a module that has several calls", name);
     for (const std::string_view previous : {"sensitive", "value", "type", "description", "default", "nullable"}) {
-      if (const Syntax after = syntax.item(block, previous)) {
-        insert(block, after, "ephemeral = true");
+      if (const tfindex::Item* after = find_item(block, previous)) {
+        insert(*after, "ephemeral = true");
         return true;
       }
     }
@@ -207,26 +209,26 @@ class SecretMigrator {
     const ResourceInfo& info = body.resources[body.inst(origin.inst).payload];
     const std::string_view type = program_.text(info.type);
     const std::string_view label = program_.text(info.name);
-    const edit::ModuleSyntax& syntax = syntax_at(origin.range);
-    const Syntax block = syntax.block_around(origin.range);
+    const edit::ModuleSyntax& syntax = modules_.at(origin.range);
+    const tfindex::Item* block = files_.block_at(origin.range);
     if (!block || syntax.is_named_elsewhere(type, label)) return refuse_file(name);
     if (!check_release(origin.known_for, info.provider_address)) return false;
     if (origin.kind == SecretOriginKind::DataSource && !origin.known_for.empty() && !takes_same_arguments(type))
       return refuse("the ephemeral `{}` may need other arguments than the data source", type);
     for (const std::string_view nested : {"lifecycle", "provisioner", "connection"})
-      if (syntax.item(block, nested)) return refuse("{} has a `{}` block", name, nested);
-    if (syntax.declaration(fmt::format("ephemeral.{}.{}", origin.ephemeral_type, label)))
+      if (find_item(block, nested)) return refuse("{} has a `{}` block", name, nested);
+    if (syntax.find(tfindex::Declared::Ephemeral, fmt::format("{}.{}", origin.ephemeral_type, label)))
       return refuse("`ephemeral.{}.{}` is already declared", origin.ephemeral_type, label);
 
     ephemeral_.push_back({origin.module, origin.range});
-    replace(edit::child_of(block, 0).range(), "ephemeral");
-    if (origin.ephemeral_type != type)
-      replace(edit::child_of(block, 1).range(), fmt::format("\"{}\"", origin.ephemeral_type));
-    for (const edit::SyntaxReference& reference : syntax.references(resource_address(program_, info))) {
-      const std::string around = syntax.label(reference.block, 0);
+    replace_word(*block, 0, "ephemeral");
+    if (origin.ephemeral_type != type) replace_word(*block, 1, fmt::format("\"{}\"", origin.ephemeral_type));
+    for (const tfindex::Reference& reference : syntax.references(resource_address(program_, info))) {
+      const std::string& around = reference.argument->top().name.text;
       if (around == "moved" || around == "import" || around == "removed")
         return refuse("{} is named in a block of type `{}`", name, around);
-      if (reference.argument == "replace_triggered_by") return refuse("{} is named in `replace_triggered_by`", name);
+      if (reference.argument->name.text == "replace_triggered_by")
+        return refuse("{} is named in `replace_triggered_by`", name);
       if (reference.root == reference.type) {
         replace(reference.type, "ephemeral." + origin.ephemeral_type);
         continue;
@@ -245,12 +247,12 @@ class SecretMigrator {
       if (argument->module != origin.module)
         return refuse("`{}` is stored in several places, not all in its own module, which cannot share a version",
                       origin.name);
-    const edit::ModuleSyntax& syntax = syntax_at(origin.range);
-    const Syntax block = syntax.block_around(origin.range);
-    const std::string local = syntax.label(block, 2) + "_wo_version";
+    const tfindex::Item* block = files_.block_at(origin.range);
+    const std::string local = fmt::format("{}_wo_version", block->label(1));
     version = "local." + local;
-    if (syntax.declaration(version)) return refuse("`{}` is already declared", version);
-    replace(edit::end_of_item(files_.sources(), block.range()),
+    if (modules_.at(origin.range).find(tfindex::Declared::Local, local))
+      return refuse("`{}` is already declared", version);
+    replace(edit::end_of_item(files_.sources(), block->range()),
             fmt::format("\n\nlocals {{\n"
                         "  # Increase this to write a new secret to all resources that use it. Do so whenever one of\n"
                         "  # them is created, replaced or fails to update, or they will hold different secrets.\n"
@@ -264,14 +266,14 @@ class SecretMigrator {
     const ResourceInfo& info = body.resources[argument.resource];
     const std::string address = resource_address(program_, info);
     const std::string name = fmt::format("`{}.{}{}`", address, argument.path, argument.name);
-    const edit::ModuleSyntax& syntax = syntax_at(argument.range);
-    const Syntax block = syntax.block_around(argument.range);
+    const edit::ModuleSyntax& syntax = modules_.at(argument.range);
+    const tfindex::Item* block = files_.block_at(argument.range);
     if (!passes::is_own_code(body) || !block ||
         syntax.is_named_elsewhere(program_.text(info.type), program_.text(info.name)))
       return refuse_file(name);
     const InPlaceArgument* row = find_in_place_argument(program_.text(info.type), argument.path + argument.name);
-    const Syntax stored = syntax.item(block, argument.name);
-    if (row == nullptr || !stored || !argument.same_type || argument.version.empty())
+    const tfindex::Item* stored = find_item(block, argument.name);
+    if (row == nullptr || !stored || stored->is_block() || !argument.same_type || argument.version.empty())
       return refuse("switching {} to `{}` may replace the resource", name, argument.write_only);
     if (!row->same_value_since.empty() && generated_ != nullptr)
       return refuse("a new value of {} replaces the resource", name);
@@ -280,29 +282,28 @@ class SecretMigrator {
       return refuse("switching {} to `{}` may replace the resource before version {} of its provider", name,
                     argument.write_only, row->same_value_since);
     if (!check_release(argument.known_for, info.provider_address)) return false;
-    if (argument.already_written || syntax.item(block, argument.version))
+    if (argument.already_written || find_item(block, argument.version))
       return refuse("`{}` already sets `{}` or its version", address, argument.write_only);
     if (argument.read_back) return refuse("an expression reads {}, and would get null", name);
-    const Syntax ignored = syntax.item(syntax.item(block, "lifecycle"), "ignore_changes");
-    if (info.ignore_all_changes || (ignored && edit::has_word(syntax.text(ignored), argument.name)))
+    const tfindex::Item* ignored = find_item(find_item(block, "lifecycle"), "ignore_changes");
+    if (info.ignore_all_changes || (ignored && edit::has_word(files_.sources().text(ignored->range()), argument.name)))
       return refuse("changes of {} are ignored, so its real value may be another one and would be overwritten", name);
-    if (syntax.may_be_null(edit::last_child_of(stored)))
+    if (may_be_null(syntax, *stored))
       return refuse("{} may be null, which a write-only argument with a version cannot be", name);
-    if (const std::string input = other_input(modules_, ephemeral_, argument.module, edit::last_child_of(stored));
-        !input.empty())
+    if (const std::string input = other_input(modules_, ephemeral_, argument.module, *stored); !input.empty())
       return refuse("{} also depends on {}, whose changes would no longer be applied", name, input);
     if (!check_dependents(syntax, address, *row) || !check_callers(argument.module, address)) return false;
-    replace(edit::child_of(stored, 0).range(), argument.write_only);
-    insert(block, stored, fmt::format("{} = {}", argument.version, version));
+    replace_word(*stored, 0, argument.write_only);
+    insert(*stored, fmt::format("{} = {}", argument.version, version));
     return true;
   }
 
   // A data source that depends on a changing resource is read during apply, and its unknown result may replace its
   // users. A policy document is exempt, since policies are updated in place.
-  static bool delays_reading(const edit::ModuleSyntax& syntax, const edit::SyntaxReference& reference) {
-    const std::string around = syntax.label(reference.block, 0);
-    return (around == "data" && syntax.label(reference.block, 1) != "aws_iam_policy_document") ||
-           (around == "module" && reference.argument == "depends_on");
+  static bool delays_reading(const tfindex::Item& argument) {
+    const tfindex::Item& block = argument.top();
+    return (block.is_block("data") && block.label(0) != "aws_iam_policy_document") ||
+           (block.is_block("module") && argument.name.text == "depends_on");
   }
 
   bool refuse_delay(std::string_view address) {
@@ -310,14 +311,14 @@ class SecretMigrator {
   }
 
   bool check_dependents(const edit::ModuleSyntax& syntax, const std::string& address, const InPlaceArgument& row) {
-    for (const edit::SyntaxReference& reference : syntax.references(address)) {
-      const bool recomputed = !reference.attribute.empty() && edit::has_word(row.recomputed, reference.attribute);
+    for (const tfindex::Reference& reference : syntax.references(address)) {
+      const bool recomputed = !reference.member.empty() && edit::has_word(row.recomputed, reference.member);
       if (recomputed)
         return refuse("an expression reads `{}.{}`, which changes and may replace other resources", address,
-                      reference.attribute);
-      if (reference.argument == "replace_triggered_by")
+                      reference.member);
+      if (reference.argument->name.text == "replace_triggered_by")
         return refuse("`{}` is named in `replace_triggered_by`, so updating it may replace another resource", address);
-      if (delays_reading(syntax, reference)) return refuse_delay(address);
+      if (delays_reading(*reference.argument)) return refuse_delay(address);
     }
     return true;
   }
@@ -325,10 +326,10 @@ class SecretMigrator {
   bool check_callers(ModuleId module, const std::string& address) {
     for (const ModuleCaller& caller : modules_.callers(module)) {
       const ModuleCallInfo& call = *caller.call;
-      const edit::ModuleSyntax& syntax = syntax_at(call.range);
-      for (const edit::SyntaxReference& reference :
-           syntax.references(fmt::format("module.{}", program_.text(call.name))))
-        if (reference.argument == "depends_on" && delays_reading(syntax, reference)) return refuse_delay(address);
+      const edit::ModuleSyntax& syntax = modules_.at(call.range);
+      for (const tfindex::Reference& reference : syntax.references(fmt::format("module.{}", program_.text(call.name))))
+        if (reference.argument->name.text == "depends_on" && delays_reading(*reference.argument))
+          return refuse_delay(address);
       if (!check_callers(caller.module, address)) return false;
     }
     return true;

@@ -13,8 +13,14 @@ namespace pravo::driver {
 namespace {
 
 using edit::ModuleSyntax;
-using edit::Syntax;
-using edit::SyntaxReference;
+using hcl::NodeId;
+using hcl::NodeKind;
+using tfindex::Declared;
+using tfindex::find_item;
+using tfindex::Reference;
+
+// Of a chain of locals, which may be a cycle.
+constexpr int kMaxLocalDepth = 16;
 
 // Their results are not given by their arguments. That of `ephemeralasnull` changes with the migration itself.
 constexpr std::string_view kFunctionsWithInput =
@@ -25,30 +31,68 @@ bool encloses(SourceRange outer, SourceRange inner) {
   return outer.file == inner.file && outer.begin <= inner.begin && inner.begin < outer.end;
 }
 
-std::string address_of_block(const ModuleSyntax& syntax, Syntax block) {
-  const std::string type = syntax.label(block, 0);
-  std::string out = type == "resource" ? "" : type == "variable" ? "var." : type + ".";
-  out += syntax.label(block, 1);
-  if (const std::string name = syntax.label(block, 2); !name.empty()) out += "." + name;
-  return out;
+std::string address_of_block(const tfindex::Item& block) {
+  const auto [kind, name] = tfindex::declared_by(block);
+  const bool has_address = kind != Declared::None && kind != Declared::Provider;
+  return has_address ? tfindex::address_of(kind, name) : fmt::format("{}.{}", block.name.text, block.label(0));
 }
 
-// The items of an object whose keys are all bare names; otherwise none.
-std::vector<Syntax> named_items(Syntax value) {
-  std::vector<Syntax> items;
-  if (value.tree->kind(value.node) != hcl::NodeKind::Object) return items;
-  for (uint32_t i = 0; i < value.tree->child_count(value.node); ++i) {
-    items.push_back(edit::child_of(value, i));
-    if (value.tree->kind(edit::child_of(items.back(), 0).node) != hcl::NodeKind::Name) return {};
+// The keys and values of an argument that is an object whose keys are all bare names; otherwise none.
+std::vector<std::pair<std::string, NodeId>> named_items(const tfindex::Item& argument) {
+  const tfindex::Document& file = *argument.document;
+  std::vector<std::pair<std::string, NodeId>> items;
+  for (const auto& [key, value] : file.pairs(argument.value)) {
+    if (file.tree.kind(key) != NodeKind::Name) return {};
+    items.emplace_back(file.spelling(key).text, value);
   }
   return items;
 }
 
 // The attribute of a local or the output of a module that a reference selects; empty if it may be any.
-std::string_view selected_member(const ModuleSyntax& syntax, const SyntaxReference& reference) {
-  const Syntax declared = syntax.declaration(reference.address);
-  const bool repeated = syntax.item(declared, "count") || syntax.item(declared, "for_each");
-  return reference.indexes == (repeated ? 1 : 0) ? reference.attribute : "";
+std::string_view selected_member(const ModuleSyntax& syntax, const Reference& reference) {
+  const tfindex::Item* declared = syntax.declaration(reference.kind, reference.name);
+  const bool repeated = find_item(declared, "count") != nullptr || find_item(declared, "for_each") != nullptr;
+  return reference.indexes == (repeated ? 1 : 0) ? reference.member : std::string_view();
+}
+
+// What the attributes and indexes at the end of an expression are applied to.
+NodeId traversal_root(const hcl::SyntaxTree& tree, NodeId node) {
+  while (tree.kind(node) == NodeKind::GetAttr || tree.kind(node) == NodeKind::Index ||
+         tree.kind(node) == NodeKind::LegacyIndex)
+    node = tree.child(node, 0);
+  return node;
+}
+
+bool may_yield_null(const tfindex::Module& module, const tfindex::Item& argument, NodeId expression, int depth) {
+  const tfindex::Document& file = *argument.document;
+  const NodeId node = traversal_root(file.tree, expression);
+  const NodeKind kind = file.tree.kind(node);
+  if (kind == NodeKind::Null || depth > kMaxLocalDepth) return true;
+  if (kind == NodeKind::Template && file.tree.child_count(node) != 1) return false;
+  if (kind == NodeKind::Variable) {
+    const Reference reference = tfindex::references_in(argument, expression).front();
+    const tfindex::Item* declared = module.declaration(reference.kind, reference.name);
+    if (reference.kind == Declared::Variable) {
+      const tfindex::Item* type = find_item(declared, "type");
+      if (type != nullptr && edit::has_word(type->document->text(type->span), "optional")) return true;
+      declared = find_item(declared, "default");
+    }
+    return declared != nullptr && !declared->is_block() &&
+           may_yield_null(module, *declared, declared->value, depth + 1);
+  }
+  if (kind == NodeKind::Call) {
+    const std::string_view function = file.text(file.tree.child(node, 0));
+    if (function == "one") return true;
+    if (edit::has_word("base64encode coalesce format join jsonencode templatefile yamlencode", function)) return false;
+  }
+  for (uint32_t i = kind == NodeKind::Conditional ? 1 : 0; i < file.tree.child_count(node); ++i) {
+    const NodeId operand = file.tree.child(node, i);
+    const bool is_guarded =
+        kind == NodeKind::Conditional &&
+        file.text(file.tree.child(node, 0)) == fmt::format("{} {}= null", file.text(operand), i == 1 ? '!' : '=');
+    if (!is_guarded && may_yield_null(module, argument, operand, depth)) return true;
+  }
+  return false;
 }
 
 class EphemeralUseSearch {
@@ -65,24 +109,25 @@ class EphemeralUseSearch {
       const std::string root = address.substr(0, address.find('.'));
       if (syntax->is_named_elsewhere(root, address.substr(dot + 1)))
         return fmt::format("`{}` is named in a JSON, override, `.tofu` or test file", address);
-      for (const SyntaxReference& reference : syntax->references(address)) {
+      for (const Reference& reference : syntax->references(address)) {
         const std::string_view selected = selected_member(*syntax, reference);
         if (!member.empty() && !selected.empty() && selected != member) continue;
-        if (syntax->label(reference.block, 0) == "locals")
+        const tfindex::Item& argument = *reference.argument;
+        if (argument.top().is_block("locals"))
           add_local(*syntax, reference);
-        else if (!is_accepted(*syntax, reference))
+        else if (!is_accepted(argument))
           return fmt::format("`{}` of `{}` refers to `{}`, which would be ephemeral, and Terraform rejects that",
-                             reference.argument, address_of_block(*syntax, reference.block), address);
+                             argument.name.text, address_of_block(argument.top()), address);
       }
     }
     for (const EphemeralBlock& ephemeral : blocks) {
-      const ModuleSyntax& syntax = modules_.at(ephemeral.header);
-      const Syntax block = syntax.block_around(ephemeral.header);
-      if (syntax.label(block, 0) != "output" || syntax.item(block, "ephemeral")) continue;
-      if (!keeps_mark(syntax, edit::last_child_of(syntax.item(block, "value")), 0))
+      const tfindex::Item& block = *modules_.block_at(ephemeral.header);
+      if (!block.is_block("output") || find_item(&block, "ephemeral") != nullptr) continue;
+      const tfindex::Item& value = *block.argument("value");
+      if (!keeps_mark(modules_.at(ephemeral.header), value, value.value, 0))
         return fmt::format(
             "output `{}` may not always be ephemeral, which Terraform 1.11 requires of an ephemeral output",
-            syntax.label(block, 1));
+            block.label(0));
     }
     return {};
   }
@@ -96,55 +141,51 @@ class EphemeralUseSearch {
   }
 
   void add_block(const EphemeralBlock& ephemeral) {
-    const ModuleSyntax& syntax = modules_.at(ephemeral.header);
-    const Syntax block = syntax.block_around(ephemeral.header);
-    if (syntax.label(block, 0) != "output") return add({&syntax, address_of_block(syntax, block), ""});
+    const tfindex::Item& block = *modules_.block_at(ephemeral.header);
+    if (!block.is_block("output")) return add({&modules_.at(ephemeral.header), address_of_block(block), ""});
     for (const ModuleCaller& caller : modules_.callers(ephemeral.module))
       add({&modules_.at(caller.call->range), fmt::format("module.{}", modules_.program().text(caller.call->name)),
-           syntax.label(block, 1)});
+           std::string(block.label(0))});
   }
 
-  void add_local(const ModuleSyntax& syntax, const SyntaxReference& reference) {
+  void add_local(const ModuleSyntax& syntax, const Reference& reference) {
+    const tfindex::Item& local = *reference.argument;
     std::string member;
-    for (const Syntax item : named_items(edit::last_child_of(reference.holder)))
-      if (encloses(item.range(), reference.root)) member = syntax.label(item, 0);
-    add({&syntax, fmt::format("local.{}", reference.argument), member});
+    for (const auto& [key, value] : named_items(local))
+      if (encloses(local.document->tree.range(value), reference.root)) member = key;
+    add({&syntax, "local." + local.name.text, member});
   }
 
   // `try`, a loop over nothing and others can give an unmarked result, so only these forms are trusted.
-  bool keeps_mark(const ModuleSyntax& syntax, Syntax value, int locals) const {
-    using hcl::NodeKind;
-    constexpr int kMaxLocals = 16;
-    const NodeKind kind = value.tree->kind(value.node);
+  bool keeps_mark(const ModuleSyntax& syntax, const tfindex::Item& argument, NodeId value, int locals) const {
+    const hcl::SyntaxTree& tree = argument.document->tree;
+    const NodeKind kind = tree.kind(value);
     if (kind == NodeKind::Paren || kind == NodeKind::Interpolation || kind == NodeKind::Template) {
-      for (uint32_t i = 0; i < value.tree->child_count(value.node); ++i)
-        if (keeps_mark(syntax, edit::child_of(value, i), locals)) return true;
+      for (uint32_t i = 0; i < tree.child_count(value); ++i)
+        if (keeps_mark(syntax, argument, tree.child(value, i), locals)) return true;
       return false;
     }
-    Syntax root = value;
-    while (root.tree->kind(root.node) == NodeKind::GetAttr || root.tree->kind(root.node) == NodeKind::Index ||
-           root.tree->kind(root.node) == NodeKind::LegacyIndex)
-      root = edit::child_of(root, 0);
-    for (const SyntaxReference& reference : syntax.references_in(value)) {
-      if (reference.root != root.range()) continue;
-      if (!reference.address.starts_with("local."))
-        return seen_.contains({&syntax, reference.address, ""}) ||
-               seen_.contains({&syntax, reference.address, std::string(selected_member(syntax, reference))});
-      const Syntax local = syntax.declaration(reference.address);
-      return local && locals < kMaxLocals && keeps_mark(syntax, edit::last_child_of(local), locals + 1);
-    }
-    return false;
+    if (tree.kind(traversal_root(tree, value)) != NodeKind::Variable) return false;
+    const Reference reference = tfindex::references_in(argument, value).front();
+    if (reference.kind != Declared::Local)
+      return seen_.contains({&syntax, reference.address(), ""}) ||
+             seen_.contains({&syntax, reference.address(), std::string(selected_member(syntax, reference))});
+    const tfindex::Item* local = syntax.declaration(reference.kind, reference.name);
+    return local != nullptr && locals < kMaxLocalDepth && keeps_mark(syntax, *local, local->value, locals + 1);
   }
 
-  bool is_accepted(const ModuleSyntax& syntax, const SyntaxReference& reference) const {
-    if (edit::has_word("count for_each error_message", reference.argument)) return false;
-    const std::string type = syntax.label(reference.block, 0);
-    if (type == "provider" || type == "ephemeral") return true;
-    if (reference.nested.empty() && reference.argument == "depends_on") return true;
-    if (reference.nested == "provisioner" || reference.nested == "connection") return true;
-    if (reference.argument == "condition" && !reference.nested.empty())
-      return edit::has_word("assert lifecycle precondition validation", reference.nested);
-    return std::ranges::any_of(accepted_, [&](SourceRange use) { return encloses(reference.holder.range(), use); });
+  bool is_accepted(const tfindex::Item& argument) const {
+    const std::string& name = argument.name.text;
+    if (edit::has_word("count for_each error_message", name)) return false;
+    const tfindex::Item& block = argument.top();
+    if (block.is_block("provider") || block.is_block("ephemeral")) return true;
+    // The outermost nested block around the argument, or the argument itself.
+    const tfindex::Item& outer = *tfindex::item_at(block.items, argument.span.begin);
+    if (!outer.is_block() && name == "depends_on") return true;
+    if (outer.is_block("provisioner") || outer.is_block("connection")) return true;
+    if (name == "condition" && outer.is_block())
+      return edit::has_word("assert lifecycle precondition validation", outer.name.text);
+    return std::ranges::any_of(accepted_, [&](SourceRange use) { return encloses(argument.range(), use); });
   }
 
   ProgramSyntax& modules_;
@@ -159,60 +200,59 @@ class OtherInputSearch {
   OtherInputSearch(ProgramSyntax& modules, const std::vector<EphemeralBlock>& blocks)
       : modules_(modules), program_(modules.program()), blocks_(blocks) {}
 
-  std::string run(ModuleId start, Syntax value) {
-    add(start, value);
+  std::string run(ModuleId start, const tfindex::Item& first) {
+    add_argument(start, &first);
     while (!waiting_.empty()) {
-      const auto [module, expression] = waiting_.back();
+      const auto [module, argument, node] = waiting_.back();
       waiting_.pop_back();
-      const ModuleSyntax& syntax = modules_.at(expression.range());
-      if (const std::string_view function = function_with_input(syntax, expression); !function.empty())
+      if (const std::string_view function = function_with_input(*argument->document, node); !function.empty())
         return fmt::format("the result of `{}`", function);
-      for (const SyntaxReference& reference : syntax.references_in(expression))
-        if (!follow(module, syntax, reference)) return fmt::format("`{}`", reference.address);
+      for (const Reference& reference : tfindex::references_in(*argument, node))
+        if (!follow(module, modules_.at(reference.root), reference)) return fmt::format("`{}`", reference.address());
     }
     return {};
   }
 
  private:
-  static std::string_view function_with_input(const ModuleSyntax& syntax, Syntax node) {
-    if (node.tree->kind(node.node) == hcl::NodeKind::Call) {
-      const std::string_view name = syntax.text(edit::child_of(node, 0));
+  static std::string_view function_with_input(const tfindex::Document& file, NodeId node) {
+    if (file.tree.kind(node) == NodeKind::Call) {
+      const std::string_view name = file.text(file.tree.child(node, 0));
       if (edit::has_word(kFunctionsWithInput, name.substr(name.rfind(':') + 1))) return name;
     }
-    for (uint32_t i = 0; i < node.tree->child_count(node.node); ++i)
-      if (const std::string_view name = function_with_input(syntax, edit::child_of(node, i)); !name.empty())
-        return name;
+    for (uint32_t i = 0; i < file.tree.child_count(node); ++i)
+      if (const std::string_view name = function_with_input(file, file.tree.child(node, i)); !name.empty()) return name;
     return {};
   }
 
-  void add(ModuleId module, Syntax expression) {
-    if (seen_.emplace(module, expression.tree, expression.node.index).second) waiting_.emplace_back(module, expression);
+  void add(ModuleId module, const tfindex::Item* argument, NodeId node) {
+    if (seen_.emplace(module, argument, node.index).second) waiting_.emplace_back(module, argument, node);
   }
 
-  bool add_argument(ModuleId module, Syntax argument) {
-    if (argument) add(module, edit::last_child_of(argument));
-    return static_cast<bool>(argument);
+  bool add_argument(ModuleId module, const tfindex::Item* argument) {
+    if (argument == nullptr || argument->is_block()) return false;
+    add(module, argument, argument->value);
+    return true;
   }
 
-  bool follow(ModuleId module, const ModuleSyntax& syntax, const SyntaxReference& reference) {
-    const std::string& address = reference.address;
+  bool follow(ModuleId module, const ModuleSyntax& syntax, const Reference& reference) {
+    const std::string address = reference.address();
     // These never change for an instance.
     if (address == "each.key" || address == "count.index") return true;
-    if (address == "each.value") return add_argument(module, syntax.item(reference.block, "for_each"));
-    const Syntax declared = syntax.declaration(address);
-    if (!declared) return false;
+    if (address == "each.value") return add_argument(module, reference.argument->top().argument("for_each"));
+    const tfindex::Item* declared = syntax.declaration(reference.kind, reference.name);
+    if (declared == nullptr) return false;
     const std::string_view member = selected_member(syntax, reference);
-    if (address.starts_with("local.")) {
-      const std::vector<Syntax> items = named_items(edit::last_child_of(declared));
+    if (reference.kind == Declared::Local) {
+      const auto items = named_items(*declared);
       if (items.empty()) return add_argument(module, declared);
-      for (const Syntax item : items)
-        if (member.empty() || syntax.label(item, 0) == member) add_argument(module, item);
+      for (const auto& [key, value] : items)
+        if (member.empty() || key == member) add(module, declared, value);
       return true;
     }
-    if (address.starts_with("module.")) return follow_outputs(module, syntax.label(declared, 1), member);
-    if (address.starts_with("var.") && !modules_.callers(module).empty())
-      return follow_callers(module, syntax.label(declared, 1));
-    return std::ranges::any_of(blocks_, [&](const auto& block) { return encloses(declared.range(), block.header); });
+    if (reference.kind == Declared::Call) return follow_outputs(module, reference.name, member);
+    if (reference.kind == Declared::Variable && !modules_.callers(module).empty())
+      return follow_callers(module, reference.name);
+    return std::ranges::any_of(blocks_, [&](const auto& block) { return encloses(declared->range(), block.header); });
   }
 
   bool follow_outputs(ModuleId module, std::string_view name, std::string_view selected) {
@@ -220,8 +260,7 @@ class OtherInputSearch {
       if (program_.text(call.name) != name || !call.target.valid()) continue;
       return std::ranges::all_of(program_.body(call.target).outputs, [&](const OutputInfo& output) {
         if (!selected.empty() && program_.text(output.name) != selected) return true;
-        const ModuleSyntax& syntax = modules_.at(output.range);
-        return add_argument(call.target, syntax.item(syntax.block_around(output.range), "value"));
+        return add_argument(call.target, find_item(modules_.block_at(output.range), "value"));
       });
     }
     return false;
@@ -230,10 +269,10 @@ class OtherInputSearch {
   // Without an argument the variable has its default, which is a literal.
   bool follow_callers(ModuleId module, std::string_view variable) {
     for (const ModuleCaller& caller : modules_.callers(module)) {
-      const ModuleSyntax& syntax = modules_.at(caller.call->range);
-      const Syntax block = syntax.block_around(caller.call->range);
-      if (!block || syntax.is_named_elsewhere(syntax.label(block, 1), variable)) return false;
-      add_argument(caller.module, syntax.item(block, variable));
+      const tfindex::Item* block = modules_.block_at(caller.call->range);
+      if (block == nullptr || modules_.at(caller.call->range).is_named_elsewhere(block->label(0), variable))
+        return false;
+      add_argument(caller.module, block->argument(variable));
     }
     return true;
   }
@@ -241,8 +280,8 @@ class OtherInputSearch {
   ProgramSyntax& modules_;
   const Program& program_;
   const std::vector<EphemeralBlock>& blocks_;
-  std::set<std::tuple<ModuleId, const hcl::SyntaxTree*, uint32_t>> seen_;
-  std::vector<std::pair<ModuleId, Syntax>> waiting_;
+  std::set<std::tuple<ModuleId, const tfindex::Item*, uint32_t>> seen_;
+  std::vector<std::tuple<ModuleId, const tfindex::Item*, NodeId>> waiting_;
 };
 
 }  // namespace
@@ -254,18 +293,18 @@ ProgramSyntax::ProgramSyntax(const Program& program, edit::ParsedFiles& files)
       if (call.target.valid()) callers_[call.target.index].push_back({ModuleId(i), &call});
 }
 
-const ModuleSyntax& ProgramSyntax::at(SourceRange range) {
-  return modules_.try_emplace(&files_.module_of(range.file), files_, range.file).first->second;
-}
-
 std::string rejected_ephemeral_use(ProgramSyntax& modules, const std::vector<EphemeralBlock>& blocks,
                                    const std::vector<SourceRange>& accepted) {
   return EphemeralUseSearch(modules, accepted).run(blocks);
 }
 
 std::string other_input(ProgramSyntax& modules, const std::vector<EphemeralBlock>& blocks, ModuleId module,
-                        Syntax expression) {
-  return OtherInputSearch(modules, blocks).run(module, expression);
+                        const tfindex::Item& argument) {
+  return OtherInputSearch(modules, blocks).run(module, argument);
+}
+
+bool may_be_null(const tfindex::Module& module, const tfindex::Item& argument) {
+  return may_yield_null(module, argument, argument.value, 0);
 }
 
 }  // namespace pravo::driver

@@ -9,17 +9,11 @@
 #include <string_view>
 #include <vector>
 
+#include "frontend/span.h"
+
 namespace pravo::driver::editor {
 
-// Half-open.
-struct Span {
-  uint32_t begin = 0;
-  uint32_t end = 0;
-
-  // A cursor at the end still touches the span.
-  bool touches(uint32_t offset) const { return begin <= offset && offset <= end; }
-  bool operator==(const Span&) const = default;
-};
+using frontend::Span;
 
 struct Location {
   std::string path;

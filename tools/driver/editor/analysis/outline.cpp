@@ -5,12 +5,11 @@
 #include <utility>
 
 #include <fmt/format.h>
-#include <llvm/ADT/ArrayRef.h>
 #include <llvm/ADT/Hashing.h>
-#include <llvm/ADT/SmallVector.h>
 #include <llvm/Support/xxhash.h>
 
-#include "frontend/hcl/parse.h"
+#include "frontend/terraform/index/names.h"
+#include "ir/base/unicode.h"
 
 namespace pravo::driver::incremental {
 
@@ -18,299 +17,212 @@ namespace {
 
 using hcl::NodeId;
 using hcl::NodeKind;
+using tfindex::Declared;
+
+std::string key_of(Declared kind, const std::string& name) {
+  return kind == Declared::Resource ? "resource." + name : tfindex::address_of(kind, name);
+}
+
+// `count`, `for_each`, or a `lifecycle` block with `enabled`.
+bool decides_instances(const tfindex::Item& member) {
+  if (!member.is_block()) return member.name.text == "count" || member.name.text == "for_each";
+  return member.is_block("lifecycle") && tfindex::find_item(&member, "enabled") != nullptr;
+}
 
 class OutlineBuilder {
  public:
-  OutlineBuilder(Outline& out, const hcl::SyntaxTree& tree) : out_(out), tree_(tree) {}
+  OutlineBuilder(Outline& out, const tfindex::Document& document)
+      : out_(out), document_(document), tree_(document.tree) {}
 
   void run() {
-    for (uint32_t i = 0; i < tree_.child_count(tree_.root); ++i) top_level(tree_.child(tree_.root, i));
+    out_.items.reserve(document_.items.size());
+    for (const tfindex::Item& item : document_.items) top_level(item);
     for (Item& item : out_.items) {
       item.file = &out_;
       for (uint32_t i = 1; i <= item.part_count; ++i) (&item)[i].parent = &item;
+      // Slices have not been compared with full checks for other names.
+      out_.incomplete |=
+          !is_ascii(item.key) || !std::ranges::all_of(item.members, is_ascii) ||
+          std::ranges::any_of(item.uses, [](const Use& use) { return !is_ascii(use.key) || !is_ascii(use.member); });
     }
   }
 
  private:
-  std::string_view text(NodeId node) const { return out_.sources.text(tree_.range(node)); }
-  std::string_view name_of(NodeId item) const { return text(tree_.child(item, 0)); }
-  bool is_block(NodeId item) const { return tree_.kind(item) == NodeKind::Block; }
-  NodeId last_child(NodeId node) const { return tree_.child(node, tree_.child_count(node) - 1); }
-  ByteRange range_of(NodeId node) const { return {tree_.range(node).begin, tree_.range(node).end}; }
-
-  llvm::SmallVector<NodeId, 16> contents(NodeId block) const {
-    llvm::SmallVector<NodeId, 16> out;
-    const NodeId body = last_child(block);
-    for (uint32_t i = 0; i < tree_.child_count(body); ++i) out.push_back(tree_.child(body, i));
-    return out;
-  }
-
-  llvm::SmallVector<std::string, 2> labels(NodeId block) {
-    llvm::SmallVector<std::string, 2> out;
-    for (uint32_t i = 1; i + 1 < tree_.child_count(block); ++i)
-      if (!hcl::literal_text(out_.sources, tree_, tree_.child(block, i), &out.emplace_back())) out_.incomplete = true;
-    return out;
-  }
-
-  // The loader normalises other names.
-  std::string checked(std::string name) {
-    if (std::ranges::any_of(name, [](char c) { return (c & 0x80) != 0; })) out_.incomplete = true;
-    return name;
-  }
-
-  // --- hashes
-
-  llvm::hash_code shape(NodeId node, uint32_t base) const {
+  void add_shape(NodeId node, uint32_t base) {
     const SourceRange range = tree_.range(node);
-    llvm::hash_code hash = llvm::hash_combine(tree_.words[node.index], range.begin - base, range.end - base);
-    for (uint32_t i = 0; i < tree_.child_count(node); ++i)
-      hash = llvm::hash_combine(hash, shape(tree_.child(node, i), base));
-    return hash;
+    shape_.insert(shape_.end(), {tree_.words[node.index], range.begin - base, range.end - base});
+    for (uint32_t i = 0; i < tree_.child_count(node); ++i) add_shape(tree_.child(node, i), base);
   }
 
   // After a syntax error, the same text may give another tree.
-  uint64_t hash_of(NodeId node) const {
-    return llvm::hash_combine(llvm::xxHash64(text(node)), shape(node, tree_.range(node).begin));
+  uint64_t hash_of(const tfindex::Item& source) {
+    shape_.clear();
+    add_shape(source.node, source.span.begin);
+    return llvm::hash_combine(llvm::xxHash64(document_.text(source.span)),
+                              llvm::hash_combine_range(shape_.data(), shape_.data() + shape_.size()));
   }
 
-  uint64_t hash_of_header(NodeId block) const {
-    uint64_t hash = 0;
-    for (uint32_t i = 0; i + 1 < tree_.child_count(block); ++i)
-      hash = llvm::hash_combine(hash, hash_of(tree_.child(block, i)));
-    return hash;
+  void check_labels(const tfindex::Item& block) {
+    for (const tfindex::Word& label : block.labels)
+      out_.incomplete |= label.text.empty() && label.span.begin != label.span.end;
   }
 
-  // --- items
-
-  Item leaf(std::string key, NodeId node) {
-    Item item;
-    item.key = checked(std::move(key));
-    item.range = range_of(node);
-    item.hash = hash_of(node);
+  // The result is valid until the next call.
+  Item& add(std::string key, const tfindex::Item& source) {
+    Item& item = out_.items.emplace_back();
+    item.key = std::move(key);
+    item.range = source.span;
+    item.hash = hash_of(source);
     return item;
   }
 
-  void add_plain(std::string key, NodeId node) {
-    Item item = leaf(std::move(key), node);
-    member(item, node, {});
-    out_.items.push_back(std::move(item));
-  }
-
-  void top_level(NodeId node) {
+  void top_level(const tfindex::Item& source) {
+    check_labels(source);
+    const auto [kind, name] = tfindex::declared_by(source);
+    if (kind == Declared::Variable || kind == Declared::Output) return add_described(key_of(kind, name), source);
+    if (kind == Declared::Call) return add_with_parts(key_of(kind, name), source);
+    if (kind != Declared::None && kind != Declared::Provider) return add_resource(key_of(kind, name), source);
+    if (source.is_block("check") && source.labels.size() == 1)
+      return add_with_parts("check." + source.labels[0].text, source);
+    if (source.is_block("moved") || source.is_block("import") || source.is_block("removed"))
+      return add_refactoring(source);
     const std::string other = "other@" + std::to_string(llvm::xxHash64(out_.path));
-    if (!is_block(node)) return add_plain(other, node);
-    const std::string_view type = name_of(node);
-    const auto names = labels(node);
-    if ((type == "resource" || type == "data" || type == "ephemeral" || type == "action") && names.size() == 2)
-      return add_resource(fmt::format("{}.{}.{}", type, names[0], names[1]), node);
-    if (type == "variable" && names.size() == 1) return add_described("var." + names[0], node);
-    if (type == "output" && names.size() == 1) return add_described("output." + names[0], node);
-    if (type == "module" && names.size() == 1) return add_with_parts("module." + names[0], node);
-    if (type == "check" && names.size() == 1) return add_with_parts("check." + names[0], node);
-    if (type == "locals" && names.empty()) return add_with_parts(other, node);
-    if (type == "moved" || type == "import" || type == "removed") return add_refactoring(node);
-    const bool settings = type == "terraform" || type == "provider" || type == "language";
-    add_plain(settings ? std::string(kSettingsKey) : other, node);
+    if (source.is_block("locals") && source.labels.empty()) return add_with_parts(other, source);
+    const bool settings = source.is_block("terraform") || source.is_block("provider") || source.is_block("language");
+    add_uses(add(settings ? std::string(kSettingsKey) : other, source), source);
   }
 
-  void add_described(std::string key, NodeId block) {
-    Item item = leaf(std::move(key), block);
-    for (const NodeId node : contents(block)) {
-      member(item, node, {});
-      item.ephemeral |= name_of(node) == "ephemeral";
-      if (name_of(node) != "description") item.interface_hash = llvm::hash_combine(item.interface_hash, hash_of(node));
+  void add_described(std::string key, const tfindex::Item& block) {
+    Item& item = add(std::move(key), block);
+    for (const tfindex::Item& member : block.items) {
+      add_uses(item, member);
+      item.ephemeral |= member.name.text == "ephemeral";
+      if (member.name.text != "description")
+        item.interface_hash = llvm::hash_combine(item.interface_hash, hash_of(member));
     }
-    out_.items.push_back(std::move(item));
   }
 
-  void add_resource(std::string key, NodeId block) {
-    Item item = leaf(std::move(key), block);
-    for (const NodeId node : contents(block)) {
-      const std::string_view name = name_of(node);
-      const bool repeats = decides_instances(node);
-      Use context;
-      context.in_header = repeats || name == "provider";
-      member(item, node, context);
+  void add_resource(std::string key, const tfindex::Item& block) {
+    Item& item = add(std::move(key), block);
+    for (const tfindex::Item& member : block.items) {
+      const bool repeats = decides_instances(member);
+      const bool in_header = repeats || member.name.text == "provider";
+      add_uses(item, member, in_header);
       item.repeated |= repeats;
-      if (context.in_header) {
-        item.interface_hash = llvm::hash_combine(item.interface_hash, hash_of(node));
+      if (in_header) {
+        item.interface_hash = llvm::hash_combine(item.interface_hash, hash_of(member));
         continue;
       }
-      item.body.push_back(range_of(node));
-      add_member_names(item, node);
+      item.body.push_back(member.span);
+      add_member_names(item, member);
     }
-    out_.items.push_back(std::move(item));
   }
 
-  void add_member_names(Item& item, NodeId node) {
-    item.members.push_back(checked(std::string(name_of(node))));
-    if (!is_block(node)) return;
-    for (std::string& label : labels(node)) item.members.push_back(checked(std::move(label)));
+  void add_member_names(Item& item, const tfindex::Item& member) {
+    check_labels(member);
+    item.members.push_back(member.name.text);
+    for (const tfindex::Word& label : member.labels) item.members.push_back(label.text);
     // The block that escapes arguments which are named like meta-arguments.
-    if (name_of(node) == "_")
-      for (const NodeId inner : contents(node)) add_member_names(item, inner);
+    if (member.is_block("_"))
+      for (const tfindex::Item& inner : member.items) add_member_names(item, inner);
   }
 
-  void add_refactoring(NodeId block) {
-    Item item = leaf(std::string(kRefactoringKey), block);
-    for (const NodeId node : contents(block)) {
+  void add_refactoring(const tfindex::Item& block) {
+    Item& item = add(std::string(kRefactoringKey), block);
+    for (const tfindex::Item& member : block.items) {
       const size_t first = item.uses.size();
-      member(item, node, {});
-      if (is_block(node) || (name_of(node) != "from" && name_of(node) != "to")) continue;
-      if (first < item.uses.size()) item.uses.back().address = true;
-      add_names(item, tree_.child(node, 1));
+      add_uses(item, member);
+      if (member.is_block() || (member.name.text != "from" && member.name.text != "to")) continue;
+      if (first < item.uses.size()) item.uses[first].address = true;
+      add_names(item, member.value);
     }
-    out_.items.push_back(std::move(item));
   }
 
   void add_names(Item& item, NodeId node) {
-    if (tree_.kind(node) == NodeKind::Name) item.members.emplace_back(text(node));
+    if (tree_.kind(node) == NodeKind::Name) item.members.emplace_back(document_.text(node));
     for (uint32_t i = 0; i < tree_.child_count(node); ++i) add_names(item, tree_.child(node, i));
   }
 
-  // Adds `node` as an item if it is a part of a block of this type.
-  bool add_part(std::string_view type, const std::string& block_key, NodeId node) {
-    const std::string_view name = name_of(node);
-    if (type == "check") {
-      const auto names = is_block(node) && name == "data" ? labels(node) : llvm::SmallVector<std::string, 2>();
-      if (names.size() == 2) add_resource(fmt::format("data.{}.{}", names[0], names[1]), node);
-      return names.size() == 2;
+  // Adds a member of a `check`, `locals` or `module` block as an item if it stands on its own.
+  bool add_part(const tfindex::Item& member) {
+    const tfindex::Item& block = *member.parent;
+    const auto [kind, name] = tfindex::declared_by(member);
+    check_labels(member);
+    if (block.is_block("check")) {
+      if (kind == Declared::Data) add_resource(key_of(kind, name), member);
+      return kind == Declared::Data;
     }
-    if (is_block(node)) {
-      if (name == "_") out_.incomplete = true;
+    out_.incomplete |= member.is_block("_");
+    const bool is_call = block.is_block("module");
+    if (member.is_block() ||
+        (is_call && tfindex::find_argument_row(&load::schema::kModule, member.name.text) != nullptr))
       return false;
-    }
-    static constexpr std::string_view kMeta[] = {
-        "source", "version", "count", "for_each", "providers", "depends_on", "ignore_nested_deprecations"};
-    if (type == "module" && std::ranges::count(kMeta, name) > 0) return false;
-    Item item = leaf(type == "locals" ? fmt::format("local.{}", name)
-                                      : fmt::format("argument{}.{}", block_key.substr(type.size()), name),
-                     node);
-    expression(item, tree_.child(node, 1), {});
-    out_.items.push_back(std::move(item));
+    Item& item =
+        add(is_call ? fmt::format("argument.{}.{}", block.label(0), member.name.text) : key_of(kind, name), member);
+    tfindex::each_reference(member, [&](tfindex::Reference& reference) { add_use(item, reference); });
     return true;
   }
 
-  // `count`, `for_each`, or a `lifecycle` block with `enabled`.
-  bool decides_instances(NodeId member) const {
-    if (!is_block(member)) return name_of(member) == "count" || name_of(member) == "for_each";
-    if (name_of(member) != "lifecycle") return false;
-    const auto inner = contents(member);
-    return std::any_of(inner.begin(), inner.end(), [&](NodeId node) { return name_of(node) == "enabled"; });
-  }
-
-  void add_with_parts(std::string key, NodeId block) {
-    const std::string_view type = name_of(block);
-    const size_t index = out_.items.size();
+  void add_with_parts(std::string key, const tfindex::Item& block) {
+    const size_t position = out_.items.size();
     out_.items.emplace_back();
     Item item;
-    item.key = checked(std::move(key));
-    item.range = range_of(block);
-    item.hash = hash_of_header(block);
-    for (const NodeId node : contents(block)) {
-      if (!add_part(type, item.key, node)) {
-        member(item, node, {});
-        item.repeated |= decides_instances(node);
-        item.hash = llvm::hash_combine(item.hash, hash_of(node));
+    item.key = std::move(key);
+    item.range = block.span;
+    item.hash = llvm::xxHash64(document_.text(block.header));
+    for (const tfindex::Item& member : block.items) {
+      if (!add_part(member)) {
+        add_uses(item, member);
+        item.repeated |= decides_instances(member);
+        item.hash = llvm::hash_combine(item.hash, hash_of(member));
         continue;
       }
       ++item.part_count;
-      if (type != "check") continue;
+      if (!block.is_block("check")) continue;
       item.uses.emplace_back().key = out_.items.back().key;
       item.hash = llvm::hash_combine(item.hash, out_.items.back().key);
     }
-    out_.items[index] = std::move(item);
+    out_.items[position] = std::move(item);
   }
 
-  // --- references
+  // Null for a name that the language defines.
+  static Use* add_use(Item& item, tfindex::Reference& reference) {
+    if (reference.kind == Declared::None) return nullptr;
+    Use& use = item.uses.emplace_back();
+    use.key = key_of(reference.kind, reference.name);
+    use.indexed = reference.indexes > 0;
+    if (reference.indexes <= 1) use.member = std::move(reference.member);
+    use.iterator = reference.iterator;
+    return &use;
+  }
 
-  // An attribute or a block. `context` has the flags for its references.
-  void member(Item& item, NodeId node, Use context) {
-    if (is_block(node)) return nested_block(item, node, context);
-    const NodeId value = tree_.child(node, 1);
+  void add_uses(Item& item, const tfindex::Item& member, bool in_header = false) {
     // In a nested block it is an argument like any other.
-    context.ordering = depth_ == 0 && name_of(node) == "depends_on";
-    const NodeKind kind = tree_.kind(value);
-    const bool text_of_parts = kind == NodeKind::Template && tree_.child_count(value) > 1;
-    context.direct = !text_of_parts && kind != NodeKind::Object && kind != NodeKind::Tuple && kind != NodeKind::Binary;
-    expression(item, value, context);
+    const bool ordering = !member.is_block() && member.name.text == "depends_on";
+    out_.incomplete |= ordering && has_quoted_reference(member.value);
+    tfindex::each_reference(member, [&](tfindex::Reference& reference) {
+      Use* use = add_use(item, reference);
+      if (use == nullptr) return;
+      const NodeId value = reference.argument->value;
+      const NodeKind kind = tree_.kind(value);
+      const bool text_of_parts = kind == NodeKind::Template && tree_.child_count(value) > 1;
+      use->direct = !text_of_parts && kind != NodeKind::Object && kind != NodeKind::Tuple && kind != NodeKind::Binary;
+      use->in_header = in_header;
+      use->ordering = ordering;
+    });
   }
 
-  void nested_block(Item& item, NodeId block, const Use& context) {
-    const auto nodes = contents(block);
-    std::string iterator;
-    if (name_of(block) == "dynamic") {
-      if (const auto names = labels(block); names.size() == 1) iterator = names[0];
-      for (const NodeId node : nodes)
-        if (!is_block(node) && name_of(node) == "iterator") iterator = text(tree_.child(node, 1));
-    }
-    ++depth_;
-    for (const NodeId node : nodes) {
-      const bool in_scope = name_of(node) == "content";
-      if (in_scope) iterators_.push_back(iterator);
-      member(item, node, context);
-      if (in_scope) iterators_.pop_back();
-    }
-    --depth_;
-  }
-
-  // The steps of a traversal: the name of an attribute, or nothing for an index. Returns what it starts at.
-  NodeId flatten(Item& item, NodeId node, const Use& context, llvm::SmallVectorImpl<std::string_view>& steps) {
-    const NodeKind kind = tree_.kind(node);
-    if (kind != NodeKind::GetAttr && kind != NodeKind::Index && kind != NodeKind::LegacyIndex &&
-        kind != NodeKind::Splat)
-      return node;
-    const NodeId base = flatten(item, tree_.child(node, 0), context, steps);
-    steps.push_back(kind == NodeKind::GetAttr ? text(tree_.child(node, 1)) : std::string_view());
-    if (kind == NodeKind::Index) expression(item, tree_.child(node, 1), context);
-    if (kind == NodeKind::Splat) flatten(item, tree_.child(node, 1), context, steps);
-    return base;
-  }
-
-  void expression(Item& item, NodeId node, const Use& context) {
-    llvm::SmallVector<std::string_view, 8> steps;
-    node = flatten(item, node, context, steps);
-    const NodeKind kind = tree_.kind(node);
-    if (kind == NodeKind::Variable) return reference(item, text(node), steps, context);
-    // `depends_on = ["a.b"]` is a deprecated form of a reference.
-    if (kind == NodeKind::Template && context.ordering && tree_.child_count(node) > 0) out_.incomplete = true;
-    uint32_t first = 0;
-    const size_t outer = bound_.size();
-    if (kind == NodeKind::ForTuple || kind == NodeKind::ForObject || kind == NodeKind::TemplateFor) {
-      const uint32_t names = tree_.has(node, hcl::kHasKey) ? 2 : 1;
-      expression(item, tree_.child(node, names), context);
-      for (; first < names; ++first) bound_.push_back(text(tree_.child(node, first)));
-      ++first;
-    }
-    for (uint32_t i = first; i < tree_.child_count(node); ++i) expression(item, tree_.child(node, i), context);
-    bound_.resize(outer);
-  }
-
-  void reference(Item& item, std::string_view root, llvm::ArrayRef<std::string_view> steps, Use use) {
-    static constexpr std::string_view kBuiltIn[] = {"each", "count", "self", "path", "terraform"};
-    if (std::ranges::count(bound_, root) > 0 || std::ranges::count(kBuiltIn, root) > 0) return;
-    use.iterator = std::ranges::count(iterators_, root) > 0;
-    const auto step = [&](size_t i) { return i < steps.size() ? steps[i] : std::string_view(); };
-    size_t next = 1;
-    if (root == "var" || root == "local" || root == "module") {
-      use.key = fmt::format("{}.{}", root, step(0));
-    } else if (root == "data" || root == "ephemeral" || root == "action" || root == "resource") {
-      use.key = fmt::format("{}.{}.{}", root, step(0), step(1));
-      next = 2;
-    } else {
-      use.key = fmt::format("resource.{}.{}", root, step(0));
-    }
-    use.key = checked(std::move(use.key));
-    use.indexed = next < steps.size() && steps[next].empty();
-    use.member = checked(std::string(step(use.indexed ? next + 1 : next)));
-    item.uses.push_back(std::move(use));
+  // `depends_on = ["a.b"]` is a deprecated form of a reference.
+  bool has_quoted_reference(NodeId node) const {
+    for (uint32_t i = 0; i < tree_.child_count(node); ++i)
+      if (tree_.kind(node) == NodeKind::Template || has_quoted_reference(tree_.child(node, i))) return true;
+    return false;
   }
 
   Outline& out_;
+  const tfindex::Document& document_;
   const hcl::SyntaxTree& tree_;
-  std::vector<std::string_view> bound_;  // by `for`
-  std::vector<std::string> iterators_;
-  int depth_ = 0;  // of nested blocks
+  std::vector<uint32_t> shape_;  // reused by hash_of()
 };
 
 }  // namespace
@@ -346,10 +258,9 @@ std::unique_ptr<Outline> make_outline(std::string path, std::string text) {
   for (const std::string_view word : {"ravoc", "tflint-ignore"})
     out->has_directives |= memmem(text.data(), text.size(), word.data(), word.size()) != nullptr;
   out->id = out->sources.add(out->path, std::move(text));
-  Diagnostics errors;
-  const hcl::SyntaxTree tree = hcl::parse_native(out->sources, out->id, errors);
-  out->has_syntax_errors = !errors.empty();
-  OutlineBuilder(*out, tree).run();
+  const tfindex::Document document(out->sources, out->id);
+  out->has_syntax_errors = document.has_diagnostics;
+  OutlineBuilder(*out, document).run();
   return out;
 }
 

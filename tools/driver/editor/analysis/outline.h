@@ -1,4 +1,5 @@
-// What a `.tf` file declares and refers to, by syntax alone. It errs on the side of too many references.
+// The index of a `.tf` file as a slice needs it: cut into symbols, with hashes in place of the syntax tree. It errs on
+// the side of too many references.
 #pragma once
 
 #include <cstdint>
@@ -7,6 +8,7 @@
 #include <string_view>
 #include <vector>
 
+#include "frontend/span.h"
 #include "ir/diagnostics/source.h"
 
 namespace pravo::driver::incremental {
@@ -30,10 +32,7 @@ inline constexpr std::string_view kRefactoringKey = "refactoring";
 
 ItemKind kind_of_key(std::string_view key);
 
-struct ByteRange {
-  uint32_t begin = 0;
-  uint32_t end = 0;
-};
+using frontend::Span;
 
 struct Symbol;
 
@@ -58,14 +57,14 @@ struct Item {
   const Item* parent = nullptr;
   uint32_t part_count = 0;  // the parts follow their block
   std::string key;
-  ByteRange range;
+  Span range;
   uint64_t hash = 0;  // of the text and the tree, without the parts
   // Of a resource: what its users see whichever attribute they read. Of a variable or an output: all but its
   // description.
   uint64_t interface_hash = 0;
   std::vector<Use> uses;
   std::vector<std::string> members;  // a resource's arguments and nested blocks; the names in a refactoring's addresses
-  std::vector<ByteRange> body;       // of a resource: everything but `count`, `for_each` and `provider`
+  std::vector<Span> body;            // of a resource: everything but `count`, `for_each` and `provider`
   bool repeated = false;             // has `count` or `for_each`
   bool ephemeral = false;            // has an argument of that name
 };

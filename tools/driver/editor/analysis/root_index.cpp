@@ -7,6 +7,7 @@
 
 #include "frontend/hcl/parse.h"
 #include "frontend/settings/preflight_settings.h"
+#include "frontend/terraform/index/owner.h"
 #include "frontend/terraform/load/address.h"
 #include "frontend/terraform/load/file_names.h"
 #include "frontend/terraform/load/file_system.h"
@@ -30,7 +31,7 @@ bool is_walked(std::string_view path, std::string_view folder) {
   return std::none_of(below.begin(), below.end(), [](const auto& part) { return is_skipped_name(part.native()); });
 }
 
-// Equal for two texts of a file if they call the same modules.
+// Equal for two texts of a file if they call the same modules. It runs on each keystroke, so it builds no index.
 std::string call_signature(const std::string& text) {
   if (text.find("module") == std::string::npos) return {};
   SourceManager sources;
@@ -223,8 +224,7 @@ bool RootIndex::is_root(const std::string& directory) const {
 std::vector<std::string> RootIndex::roots_of(const std::string& file) const {
   // What `init` has installed belongs to the root that it was installed for.
   const std::string own = parent_directory(file);
-  if (const size_t at = file.find("/.terraform/"); at != std::string::npos && has_configuration(file.substr(0, at)))
-    return {file.substr(0, at)};
+  if (const auto root = tfindex::installing_root(file); root && has_configuration(*root)) return {*root};
   std::set<std::string> reached{file, own};
   std::vector<std::string> pending{file, own};
   while (!pending.empty()) {

@@ -13,7 +13,7 @@ std::string sliced_text(const ModuleFile& file, const Slice& slice) {
   const Outline& outline = *file.outline;
   std::string text(outline.text());
   if (outline.has_syntax_errors) return text;
-  const auto blank = [&](ByteRange range) {
+  const auto blank = [&](Span range) {
     std::replace_if(
         text.begin() + range.begin, text.begin() + range.end, [](char c) { return c != '\n'; }, ' ');
   };

@@ -8,7 +8,8 @@
 #include <fmt/format.h>
 
 #include "frontend/settings/preflight_settings.h"
-#include "frontend/terraform/load/file_names.h"
+#include "frontend/terraform/index/document.h"
+#include "frontend/terraform/index/owner.h"
 #include "frontend/terraform/load/file_system.h"
 #include "frontend/terraform/load/files.h"
 #include "tools/driver/check/documents.h"
@@ -23,25 +24,9 @@ namespace pravo::driver {
 
 namespace {
 
-bool is_variable_file(std::string_view path) { return path.ends_with(".tfvars") || path.ends_with(".tfvars.json"); }
-
-// Whether a root reads a variable file of its directory without `-var-file`.
-bool is_read_by_default(std::string_view path) {
-  if (path.ends_with(".json")) path.remove_suffix(std::string_view(".json").size());
-  return path.ends_with("/terraform.tfvars") || path.ends_with(".auto.tfvars");
-}
-
-bool is_test_file(std::string_view path) {
-  return load::is_test_name(path) || path.find(".tfmock.") != std::string_view::npos;
-}
-
-// The directories that may be a document's root, nearest first. Variable files and tests often lie below it.
+// A link to a file belongs to the directory that has the link.
 std::vector<std::string> home_directories(const std::string& path) {
-  constexpr size_t kMaxLevels = 3;
-  std::vector<std::string> out{resolved_path(parent_directory(path))};
-  while ((is_variable_file(path) || is_test_file(path)) && out.size() < kMaxLevels && out.back() != "/")
-    out.push_back(parent_directory(out.back()));
-  return out;
+  return tfindex::owner_candidates(load::join_path(resolved_path(parent_directory(path)), tfindex::file_name(path)));
 }
 
 }  // namespace
@@ -123,17 +108,23 @@ class Workspace::State {
   }
 
   std::vector<AnalysisTarget> targets_of(const std::string& resolved, const std::vector<std::string>& homes) const {
+    // The candidates are nested, and the innermost is the directory of the document.
+    const std::string& own = *std::ranges::max_element(homes);
     const auto home = std::ranges::find_if(homes, [&](const auto& path) { return index.has_configuration(path); });
+    const bool below = home != homes.end() && *home != own;
+    if (home != homes.end() && tfindex::file_kind(resolved) == tfindex::FileKind::Variables &&
+        (below || !tfindex::is_automatic_variable_file(resolved)))
+      return {{*home, resolved}};
+    if (!is_source_file_name(resolved) && tfindex::file_name(resolved) != settings::kSettingsFileName) return {};
+    std::set<std::string> roots;
+    if (below)
+      for (std::string& root : index.roots_of(*home + "/.")) roots.insert(std::move(root));
+    // A test beside a configuration is also read with that one.
+    if (!below || index.has_configuration(own))
+      for (std::string& root : index.roots_of(resolved)) roots.insert(std::move(root));
     std::vector<AnalysisTarget> out;
-    if (home != homes.end() && is_variable_file(resolved)) {
-      const bool by_default = home == homes.begin() && is_read_by_default(resolved);
-      if (!by_default) return {{*home, resolved}};
-    }
-    const bool below = home != homes.end() && home != homes.begin();
-    if (below && !is_test_file(resolved)) return out;
-    if (!is_source_file_name(resolved) && !resolved.ends_with(fmt::format("/{}", settings::kSettingsFileName)))
-      return out;
-    for (std::string& root : index.roots_of(below ? *home + "/." : resolved)) out.push_back({std::move(root), {}});
+    out.reserve(roots.size());
+    for (const std::string& root : roots) out.push_back({root, {}});
     return out;
   }
 

@@ -1,6 +1,7 @@
 #include "tools/driver/editor/analysis/workspace.h"
 
 #include <algorithm>
+#include <cstdlib>
 #include <filesystem>
 #include <fstream>
 #include <map>
@@ -110,6 +111,35 @@ TEST_CASE("documents need not exist on disk") {
     editor.workspace.close(editor.path(name));
     CHECK_MESSAGE(editor.ids(name).empty(), name);
   }
+}
+
+TEST_CASE("a test or a variable file belongs to a module at most four directories above it") {
+  EditorSession editor(FileTexts{{"main.tf", "variable \"n\" {\n  type = number\n}\n"}});
+  for (const std::string name : {"x.tfvars", "x.tftest.hcl"}) {
+    editor.workspace.open(editor.path("a/b/c/d/" + name), "");
+    CHECK(editor.workspace.roots_of(editor.path("a/b/c/d/" + name)) == editor.workspace.roots());
+    editor.workspace.open(editor.path("a/b/c/d/e/" + name), "");
+    CHECK(editor.workspace.roots_of(editor.path("a/b/c/d/e/" + name)).empty());
+  }
+  editor.workspace.change(editor.path("a/b/c/d/x.tfvars"), "n = []\n");
+  CHECK(editor.ids("a/b/c/d/x.tfvars").size() == 1);
+}
+
+TEST_CASE("a test in `tests` is checked with the module above, and with one beside it") {
+  EditorSession editor({{"a/main.tf", ""}, {"a/tests/main.tf", ""}, {"a/tests/x.tftest.hcl", ""}});
+  CHECK(editor.workspace.roots_of(editor.path("a/tests/x.tftest.hcl")) ==
+        std::vector{editor.path("a"), editor.path("a/tests")});
+}
+
+TEST_CASE("a module in TF_DATA_DIR is checked through the root that installed it") {
+  EditorSession editor(
+      {{"a/main.tf", ""}, {"a/.cache/tf/modules/modules.json", "{}"}, {"a/.cache/tf/modules/m/main.tf", ""}});
+  const std::string installed = editor.path("a/.cache/tf/modules/m/main.tf");
+  editor.open("a/.cache/tf/modules/m/main.tf");
+  setenv("TF_DATA_DIR", ".cache/tf", 1);
+  CHECK(editor.workspace.roots_of(installed) == std::vector{editor.path("a")});
+  unsetenv("TF_DATA_DIR");
+  CHECK(editor.workspace.roots_of(installed) == std::vector{editor.path("a/.cache/tf/modules/m")});
 }
 
 TEST_CASE("a link sees the unsaved text of its target") {

@@ -91,7 +91,7 @@ class Completer {
   std::set<std::string> taken() const {
     std::set<std::string> names;
     if (!is_item_name_) return names;
-    for (const Item& item : at_.parent ? at_.parent->items : document_.items)
+    for (const Item& item : at_.item->parent ? at_.item->parent->items : document_.items)
       if (!item.is_block() && item.name.span.begin != at_.span.begin) names.insert(item.name.text);
     return names;
   }

@@ -96,10 +96,10 @@ bool has_value(const Shape& shape) {
 
 // A `default` and the `value` of an output are as secret as what their block declares.
 Shape described_shape(Resolver& resolver, const Occurrence& at) {
-  if (at.member.argument_row == nullptr || at.parent == nullptr ||
+  if (at.member.argument_row == nullptr || at.item->parent == nullptr ||
       (at.member.name != "default" && at.member.name != "value"))
     return at.member.shape;
-  const auto [kind, name] = declared_by(*at.document, *at.parent);
+  const auto [kind, name] = tfindex::declared_by(*at.item->parent);
   Shape declared =
       resolver.member(Shape(Kind::Declarations, &resolver.project().owner(*at.document), kind), name).shape;
   return declared.secret ? declared : at.member.shape;
@@ -129,9 +129,10 @@ std::string marks_at(Resolver& resolver, const Occurrence& at) {
   if (at.value == Span()) return "";
   if (at.document->kind == FileKind::Configuration)
     return marks_text(*resolver.facts(), *at.document, at.value, described_shape(resolver, at).secret);
-  const Symbol symbol = at.document->kind == FileKind::Variables && at.role == Role::Key
-                            ? Symbol{Declared::Variable, &resolver.project().owner(*at.document), at.top->name.text}
-                            : at.member.symbol;
+  const Symbol symbol =
+      at.document->kind == FileKind::Variables && at.role == Role::Key
+          ? Symbol{Declared::Variable, &resolver.project().owner(*at.document), at.item->top().name.text}
+          : at.member.symbol;
   const auto* declarations = symbol.kind == Declared::Variable ? symbol.declarations() : nullptr;
   if (declarations == nullptr) return marks_text(*resolver.facts(), *at.document, at.value);
   return marks_text(*resolver.facts(), *declarations->front().document, declarations->front().item->header);

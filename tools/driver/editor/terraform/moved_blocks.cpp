@@ -27,11 +27,11 @@ TextEdit new_block(const Declaration& declaration, const Symbol& from, const Sym
 std::string own_name(const Symbol& symbol) { return symbol.name.substr(symbol.name.find('.') + 1); }
 
 bool MovedBlocks::record(const Occurrence& occurrence) {
-  if (!occurrence.top->is_block("moved") || occurrence.document->kind != FileKind::Configuration) return false;
+  const Item* block = &occurrence.item->top();
+  if (!block->is_block("moved") || occurrence.document->kind != FileKind::Configuration) return false;
   const std::string& argument = occurrence.item->name.text;
   if (occurrence.member.symbol.kind == Declared::None || (argument != "from" && argument != "to")) return false;
-  if (moves_.empty() || moves_.back().block != occurrence.top)
-    moves_.push_back({occurrence.document, occurrence.top, {}, {}});
+  if (moves_.empty() || moves_.back().block != block) moves_.push_back({block, {}, {}});
   (argument == "from" ? moves_.back().from : moves_.back().to).push_back({occurrence.member.symbol, occurrence.span});
   return true;
 }
@@ -44,7 +44,7 @@ bool MovedBlocks::names(const Address& address, const Symbol& symbol) {
 bool MovedBlocks::is_undone(const Move& move) const {
   auto is_whole = [&](const Address& address, const Symbol& symbol, std::string_view argument) {
     return address.size() == 1 && address[0].symbol == symbol &&
-           move.document->span(move.block->argument(argument)->value).end == address[0].span.end;
+           move.block->document->span(move.block->argument(argument)->value).end == address[0].span.end;
   };
   return is_whole(move.from, new_, "from") && is_whole(move.to, old_, "to");
 }
@@ -73,14 +73,14 @@ const MovedBlocks::Move* MovedBlocks::find_round_trip() const {
 void MovedBlocks::rename_in(const Move& move, const Address& address, const Symbol& from, const Symbol& to,
                             std::vector<TextEdit>& edits) const {
   for (const Step& step : address)
-    if (step.symbol == from) edits.push_back({{move.document->path, step.span}, own_name(to)});
+    if (step.symbol == from) edits.push_back({{move.block->document->path, step.span}, own_name(to)});
 }
 
 std::string MovedBlocks::rewrite(const Declaration& declaration, std::vector<TextEdit>& edits) const {
   if (const Move* start = find_round_trip())
     return fmt::format(
         "the `moved` block at {} and others move objects out of `{}` and back; another move would form a cycle",
-        project_.place(*start->document, start->block->span.begin), old_.address());
+        project_.place(*start->block->document, start->block->span.begin), old_.address());
   bool is_reversed = false;
   for (const Move& move : moves_) {
     if (!is_reversed && is_undone(move)) {
@@ -89,7 +89,7 @@ std::string MovedBlocks::rewrite(const Declaration& declaration, std::vector<Tex
       is_reversed = true;
     } else if (names(move.from, new_) || names(move.to, new_)) {
       return fmt::format("`{}` is an address in the `moved` block at {}, so a state may hold other objects there",
-                         new_.address(), project_.place(*move.document, move.block->span.begin));
+                         new_.address(), project_.place(*move.block->document, move.block->span.begin));
     } else if (names(move.from, old_)) {
       // Moves into the object keep the old name and so precede the new move. These get the new name and follow it.
       rename_in(move, move.from, old_, new_, edits);

@@ -26,7 +26,6 @@ class MovedBlocks {
   };
   using Address = std::vector<Step>;
   struct Move {
-    const Document* document;
     const Item* block;
     Address from;
     Address to;

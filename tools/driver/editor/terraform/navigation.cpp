@@ -24,9 +24,9 @@ DocumentSymbol item_symbol(const Document& document, const Item& item, bool is_t
   symbol.kind = item.is_block() ? SymbolKind::Block : SymbolKind::Attribute;
   symbol.selection = item.labels.empty() ? item.name.span : item.labels.back().span;
   symbol.span = {std::min(item.span.begin, symbol.selection.begin), std::max(item.span.end, symbol.selection.end)};
-  const auto [kind, name] = declared_by(document, item);
+  const auto [kind, name] = tfindex::declared_by(item);
   if (kind != Declared::None && document.kind == FileKind::Configuration && (is_top || kind == Declared::Data)) {
-    symbol.name = Symbol{kind, nullptr, name}.address();
+    symbol.name = tfindex::address_of(kind, name);
     symbol.detail = item.name.text;
     symbol.kind = symbol_kind(kind);
   } else {
@@ -122,7 +122,7 @@ std::vector<WorkspaceSymbol> workspace_symbols(Project& project, std::string_vie
   std::vector<WorkspaceSymbol> symbols;
   for (const Module* module : project.all_modules()) {
     for (const auto& [key, declarations] : module->declarations) {
-      std::string name = Symbol{key.first, module, key.second}.address();
+      std::string name = tfindex::address_of(key.first, key.second);
       if (!has_subsequence(name, query)) continue;
       const Declaration& first = declarations.front();
       symbols.push_back({std::move(name),

@@ -35,10 +35,10 @@ class BlockWalk {
 
   void run() {
     Shape top(Kind::Body);
-    top.language = file_schema(document_.kind);
+    top.language = tfindex::file_schema(document_.kind);
     if (document_.kind == FileKind::Variables) top = inputs(Kind::Body, nullptr);
     if (document_.kind == FileKind::Test) enter_test(nullptr);
-    body(document_.items, nullptr, top);
+    body(document_.items, top);
   }
 
  private:
@@ -57,11 +57,9 @@ class BlockWalk {
     walk_.bind("run", std::move(runs));
   }
 
-  void body(const std::vector<Item>& items, const Item* parent, const Shape& owner) {
+  void body(const std::vector<Item>& items, const Shape& owner) {
     for (const Item& item : items) {
       if (walk_.skips(item.span)) continue;
-      if (parent == nullptr) walk_.position.top = &item;
-      walk_.position.parent = parent;
       walk_.position.item = &item;
       const Shape outer = walk_.scope;
       if (item.is_block())
@@ -89,19 +87,11 @@ class BlockWalk {
 
   void requirement(const Item& item) {
     walk_.name(Role::Declaration, Shape(Kind::Declarations, &module_, Declared::Provider), item.name);
-    each_pair(item.value, [&](NodeId key, NodeId value) {
-      if (document_.word(key).value_or(Word()).text != "configuration_aliases") return;
+    for (const auto& [key, value] : document_.pairs(item.value)) {
+      if (document_.spelling(key).text != "configuration_aliases") continue;
       for (uint32_t i = 0; i < document_.tree.child_count(value); ++i)
         walk_.provider_reference(document_.tree.child(value, i), &module_);
-    });
-  }
-
-  template <class Visit>
-  void each_pair(NodeId object, const Visit& visit) {
-    const hcl::SyntaxTree& tree = document_.tree;
-    for (uint32_t i = 0; i < tree.child_count(object); ++i)
-      if (const NodeId pair = tree.child(object, i); tree.kind(pair) == NodeKind::ObjectItem)
-        visit(tree.child(pair, 0), tree.child(pair, 1));
+    }
   }
 
   void meta_argument(const Item& item, const Shape& owner) {
@@ -121,19 +111,19 @@ class BlockWalk {
     } else if (name == "provider") {
       walk_.provider_reference(item.value, &module_);
     } else if (name == "providers") {
-      each_pair(item.value, [&](NodeId inner, NodeId outer) {
+      for (const auto& [inner, outer] : document_.pairs(item.value)) {
         walk_.provider_reference(inner, in_configuration ? owner.module : walk_.scope.module);
         if (in_configuration) walk_.provider_reference(outer, &module_);
-      });
+      }
     } else if (name == "source" && (language == &schema::kModule || language == &schema::kTestModule)) {
       Member source;
       source.shape = Shape(Kind::Instance, in_configuration ? owner.module : walk_.scope.module);
       walk_.emit(Role::Source, document_.span(item.value), {}, owner, source);
       walk_.use(item.value);
     } else if (name == "alias" && in_configuration) {
-      if (auto alias = document_.word(item.value); alias && walk_.position.top->labels.size() == 1)
+      if (auto alias = document_.word(item.value); alias && item.top().labels.size() == 1)
         walk_.name(Role::Declaration, Shape(Kind::Declarations, &module_, Declared::Provider),
-                   {walk_.position.top->labels[0].text + "." + alias->text, alias->span});
+                   {item.top().labels[0].text + "." + alias->text, alias->span});
     } else if (name == "outputs") {
       overridden_outputs(item);
     } else if (name == "default") {
@@ -145,7 +135,8 @@ class BlockWalk {
 
   // The modules that an address starts in. An override outside a run applies to every module that the file tests.
   Modules address_roots(NodeId node) {
-    if (document_.kind == FileKind::Configuration || walk_.position.top->is_block("run")) return {walk_.scope.module};
+    if (document_.kind == FileKind::Configuration || walk_.position.item->top().is_block("run"))
+      return {walk_.scope.module};
     Modules roots;
     for (const Module* root : project_.consumers(document_))
       if (address_target(node, root).symbol.declarations() != nullptr) roots.push_back(root);
@@ -170,7 +161,7 @@ class BlockWalk {
   }
 
   void overridden_outputs(const Item& item) {
-    const Item* target = walk_.position.parent->argument("target");
+    const Item* target = item.parent->argument("target");
     if (target == nullptr) return walk_.use(item.value);
     const Modules roots = address_roots(target->value);
     walk_.position.ambiguous = roots.size() > 1;
@@ -190,12 +181,12 @@ class BlockWalk {
     if (type == "_") {  // its arguments are not the language's
       Shape escaped = owner;
       escaped.language = nullptr;
-      return body(item.items, &item, escaped);
+      return body(item.items, escaped);
     }
     if (type == "dynamic" && member.block_row != nullptr) return dynamic_block(item, owner);
 
     Shape inner(Kind::Body);
-    inner.language = nested_schema(owner.language, type);
+    if (const load::BlockRow* row = find_block_row(owner.language, type)) inner.language = row->body;
     inner.indexed = owner.indexed && member.block_row == nullptr;
     if (member.block_row == nullptr) {
       const SchemaNestedBlock* nested = owner.block ? owner.block->block_or_form(type) : nullptr;
@@ -212,14 +203,14 @@ class BlockWalk {
       inner.block = provider ? &provider->provider : nullptr;
       inner.expandable = true;
     }
-    body(item.items, &item, inner);
+    body(item.items, inner);
   }
 
   void configuration_block(const Item& item, const Shape& owner, Shape& inner) {
     const std::string& type = item.name.text;
     const bool is_language = find_block_row(owner.language, type) != nullptr;
     if (!is_language) return;
-    const auto [kind, name] = declared_by(document_, item);
+    const auto [kind, name] = tfindex::declared_by(item);
     if (const Declared mode = resource_mode(inner.language); mode != Declared::None) {
       resource(item, mode, inner);
       // The provider's arguments are in the `config` block.
@@ -272,7 +263,6 @@ class BlockWalk {
       // Here `var.x` is the file's variable, whatever the run's module declares.
       walk_.bind("var", inputs(Kind::Declarations, nullptr));
     } else if (item.name.text == "variable" && owner.language == &schema::kTestFile && item.labels.size() == 1) {
-      inner.language = &schema::kVariable;
       walk_.name(Role::Use, inputs(Kind::Declarations, nullptr), item.labels[0]);
     }
   }
@@ -352,11 +342,10 @@ class BlockWalk {
     for (const Item& part : item.items) {
       if (walk_.skips(part.span)) continue;
       walk_.scope = part.name.text == "for_each" ? outside : inside;
-      walk_.position.parent = &item;
       walk_.position.item = &part;
       if (part.is_block()) {
         walk_.name(Role::Label, own, part.name);
-        body(part.items, &part, content);
+        body(part.items, content);
       } else {
         argument(part, own);
       }
@@ -389,8 +378,7 @@ std::optional<Occurrence> occurrence_at(Resolver& resolver, const Document& docu
 }
 
 std::string provider_local_name(const Document& document, const Item& argument) {
-  const std::string text =
-      document.word(argument.value).value_or(Word{std::string(document.text(document.span(argument.value))), {}}).text;
+  const std::string text = document.spelling(argument.value).text;
   return text.substr(0, text.find('.'));
 }
 

@@ -31,9 +31,7 @@ struct Occurrence {
   // Several modules share it, so `member.symbol` is not all that it means.
   bool ambiguous = false;
   const Document* document = nullptr;
-  const Item* top = nullptr;     // the top-level block or argument
-  const Item* parent = nullptr;  // the innermost block; null at the top
-  const Item* item = nullptr;    // the innermost block or argument
+  const Item* item = nullptr;  // the innermost block or argument
 };
 using OccurrenceVisitor = llvm::function_ref<void(const Occurrence&)>;
 

@@ -20,8 +20,6 @@ namespace pravo::driver::editor::terraform {
 namespace {
 
 constexpr uint64_t kRequestsToKeep = 200;
-// How far below its module a variable or test file may lie.
-constexpr int kMaxOwnerDistance = 4;
 
 template <class Visit>
 void each_entry(const std::string& directory, const Visit& visit) {
@@ -30,121 +28,11 @@ void each_entry(const std::string& directory, const Visit& visit) {
     visit(*at);
 }
 
-void add_requirement(Module& module, const Document& document, const Item& entry) {
-  const hcl::SyntaxTree& tree = document.tree;
-  module.provider_addresses.try_emplace(entry.name.text, load::implied_provider_address(entry.name.text));
-  module.declarations[{Declared::Provider, entry.name.text}].push_back({&document, &entry, entry.name.span});
-  if (entry.is_block() || tree.kind(entry.value) != hcl::NodeKind::Object) return;
-  for (uint32_t i = 0; i < tree.child_count(entry.value); ++i) {
-    const hcl::NodeId pair = tree.child(entry.value, i);
-    if (tree.kind(pair) != hcl::NodeKind::ObjectItem) continue;
-    const std::string key = document.word(tree.child(pair, 0)).value_or(Word()).text;
-    const hcl::NodeId value = tree.child(pair, 1);
-    if (auto source = document.word(value); source && key == "source")
-      module.provider_addresses[entry.name.text] = load::parse_provider_source(source->text).address;
-    for (uint32_t n = 0; key == "configuration_aliases" && n < tree.child_count(value); ++n) {
-      const Span span = document.span(tree.child(value, n));
-      const Word alias = document.word(tree.child(value, n)).value_or(Word{std::string(document.text(span)), span});
-      module.declarations[{Declared::Provider, alias.text}].push_back({&document, &entry, alias.span});
-    }
-  }
-}
-
-void add_declarations(Module& module, const Document& document, const Item& block) {
-  if (auto key = declared_by(document, block); key.first != Declared::None) {
-    const auto alias = key.first == Declared::Provider ? document.literal(block, "alias") : std::nullopt;
-    module.declarations[key].push_back({&document, &block, alias ? alias->span : block.labels.back().span});
-  }
-  for (const Item& item : block.items) {
-    if (block.name.text == "locals" && !item.is_block())
-      module.declarations[{Declared::Local, item.name.text}].push_back({&document, &item, item.name.span});
-    if (block.name.text == "check" && item.is_block("data")) add_declarations(module, document, item);
-    if (block.name.text == "terraform" && item.is_block("required_providers"))
-      for (const Item& entry : item.items) add_requirement(module, document, entry);
-  }
-}
-
 void add_once(Modules& modules, const Module* module) {
   if (module != nullptr && std::ranges::count(modules, module) == 0) modules.push_back(module);
 }
 
 }  // namespace
-
-std::pair<Declared, std::string> declared_by(const Document& document, const Item& block) {
-  const std::string& type = block.name.text;
-  if (block.labels.size() == 1) {
-    const std::string& name = block.labels[0].text;
-    if (type == "variable") return {Declared::Variable, name};
-    if (type == "output") return {Declared::Output, name};
-    if (type == "module") return {Declared::Call, name};
-    if (type == "provider") {
-      const auto alias = document.literal(block, "alias");
-      return {Declared::Provider, alias ? name + "." + alias->text : name};
-    }
-  } else if (block.labels.size() == 2) {
-    const std::string name = block.labels[0].text + "." + block.labels[1].text;
-    if (type == "resource") return {Declared::Resource, name};
-    if (type == "data") return {Declared::Data, name};
-    if (type == "ephemeral") return {Declared::Ephemeral, name};
-    if (type == "action") return {Declared::Action, name};
-  }
-  return {};
-}
-
-std::string Symbol::address() const {
-  switch (kind) {
-    case Declared::Variable:
-      return "var." + name;
-    case Declared::Local:
-      return "local." + name;
-    case Declared::Output:
-    case Declared::RemoteOutput:
-      return "output." + name;
-    case Declared::Data:
-      return "data." + name;
-    case Declared::Ephemeral:
-      return "ephemeral." + name;
-    case Declared::Action:
-      return "action." + name;
-    case Declared::Call:
-      return "module." + name;
-    case Declared::Provider:
-      return "provider." + name;
-    case Declared::None:
-    case Declared::Resource:
-    case Declared::Binding:
-      break;
-  }
-  return name;
-}
-
-const std::vector<Declaration>* Module::find(Declared kind, const std::string& name) const {
-  const auto at = declarations.find({kind, name});
-  return at == declarations.end() ? nullptr : &at->second;
-}
-
-std::vector<std::string> Module::names(Declared kind, const std::string& prefix) const {
-  std::vector<std::string> result;
-  for (auto at = declarations.lower_bound({kind, prefix});
-       at != declarations.end() && at->first.first == kind && at->first.second.starts_with(prefix); ++at)
-    result.push_back(at->first.second.substr(prefix.size()));
-  return result;
-}
-
-Declaration Module::argument(Declared kind, const std::string& name, std::string_view wanted) const {
-  Declaration result;
-  if (const auto* found = find(kind, name))
-    for (const Declaration& declaration : *found)
-      if (const Item* item = declaration.item->argument(wanted)) result = {declaration.document, item, item->name.span};
-  return result;
-}
-
-std::optional<Word> Module::literal(Declared kind, const std::string& name, std::string_view wanted) const {
-  const Declaration found = argument(kind, name, wanted);
-  if (found.item == nullptr || found.document->tree.kind(found.item->value) != hcl::NodeKind::Template)
-    return std::nullopt;
-  return found.document->word(found.item->value);
-}
 
 void Project::begin_request(const std::string& path) {
   ++request_;
@@ -239,27 +127,15 @@ const Module& Project::module(const std::string& directory) {
   files.reserve(paths.size());
   for (const std::string& path : paths) files.push_back(load(path));
   std::stable_partition(files.begin(), files.end(), [](const auto& file) { return !file->is_override(); });
-  if (files != result.files) {
-    result.declarations.clear();
-    result.provider_addresses.clear();
-    for (const auto& file : files)
-      for (const Item& item : file->items) add_declarations(result, *file, item);
-    result.files = std::move(files);
-  }
+  result.set_files(std::move(files));
   entry.request = request_;
   return result;
 }
 
 const Module& Project::owner(const Document& document) {
-  const std::string own = parent_directory(document.path);
-  if (document.kind == FileKind::Configuration) return module(own);
-  // Terraform runs `tests/*.tftest.hcl` from the directory above, whatever else lies beside them.
-  if (document.kind == FileKind::Test && file_name(own) == "tests" && !module(parent_directory(own)).files.empty())
-    return module(parent_directory(own));
-  std::string directory = own;
-  for (int i = 0; i <= kMaxOwnerDistance; ++i, directory = parent_directory(directory))
+  for (const std::string& directory : tfindex::owner_candidates(document.path))
     if (!module(directory).files.empty()) return module(directory);
-  return module(own);
+  return module(parent_directory(document.path));
 }
 
 const Modules& Project::consumers(const Document& document) {
@@ -302,14 +178,14 @@ const Module* Project::local_callee(const Module& caller, const std::string& cal
 
 const Module* Project::run_module(const Document& test, const Item& run) {
   for (const Item& item : run.items)
-    if (item.is_block("module")) return local_module(owner(test), test.literal(item, "source"));
+    if (item.is_block("module")) return local_module(owner(test), item.literal("source"));
   return &owner(test);
 }
 
 void Project::find_installed(const Module& root) {
   auto [at, fresh] = installed_.try_emplace(&root);
   if (!fresh) return;
-  const load::Manifest manifest(root.directory + "/.terraform");
+  const load::Manifest manifest(tfindex::data_directory_of(root.directory));
   std::vector<std::pair<const Module*, std::string>> queue = {{&root, ""}};
   std::set<const Module*> seen = {&root};
   for (size_t i = 0; i < queue.size(); ++i) {
@@ -334,8 +210,8 @@ const Module* Project::callee(const Module& caller, const std::string& call) {
     const auto at = installed_[&root].find({&caller, call});
     return at == installed_[&root].end() ? nullptr : at->second;
   };
-  if (const Module* found = installed_by(caller.directory.substr(0, caller.directory.find("/.terraform/"))))
-    return found;
+  const std::string own_root = tfindex::installing_root(caller.directory).value_or(caller.directory);
+  if (const Module* found = own_root.empty() ? nullptr : installed_by(own_root)) return found;
   for (const std::string& root : scan().initialised)
     if (const Module* found = installed_by(root)) return found;
   return nullptr;
@@ -351,18 +227,21 @@ const Project::Scan& Project::scan() {
   while (!queue.empty()) {
     const std::string directory = std::move(queue.back());
     queue.pop_back();
+    const bool is_installed = tfindex::installing_root(directory).has_value();
     bool has_sources = false;
     each_entry(directory, [&](const std::filesystem::directory_entry& entry) {
       std::error_code error;
       const std::string_view name = file_name(entry.path().native());
       has_sources |= file_kind(name) != FileKind::Other;
-      if (name == ".terraform")
-        result.initialised.push_back(directory);
-      else if (name != ".git" && name != ".terragrunt-cache" && name != "node_modules" && !entry.is_symlink(error) &&
-               entry.is_directory(error))
+      if (name != ".terraform" && name != ".git" && name != ".terragrunt-cache" && name != "node_modules" &&
+          !entry.is_symlink(error) && entry.is_directory(error) &&
+          (is_installed || !tfindex::installing_root(entry.path().native())))
         queue.push_back(entry.path().string());
     });
-    if (has_sources) result.directories.push_back(directory);
+    if (!has_sources) continue;
+    result.directories.push_back(directory);
+    if (std::error_code error; std::filesystem::exists(tfindex::data_directory_of(directory), error))
+      result.initialised.push_back(directory);
   }
   std::sort(result.directories.begin(), result.directories.end());
   std::sort(result.initialised.begin(), result.initialised.end());

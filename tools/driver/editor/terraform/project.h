@@ -11,7 +11,9 @@
 #include <utility>
 #include <vector>
 
-#include "tools/driver/editor/terraform/document.h"
+#include "frontend/terraform/index/module.h"
+#include "frontend/terraform/index/owner.h"
+#include "tools/driver/editor/queries.h"
 
 namespace pravo::driver {
 class Workspace;
@@ -19,43 +21,23 @@ class Workspace;
 
 namespace pravo::driver::editor::terraform {
 
-enum class Declared : uint8_t {
-  None,
-  Variable,
-  Local,
-  Output,
-  Resource,  // named `TYPE.NAME`, as are the next three
-  Data,
-  Ephemeral,
-  Action,
-  Call,
-  Provider,      // named `NAME` or `NAME.ALIAS`
-  Binding,       // of a `for` expression or a `dynamic` block, or a `run` block: declared in the same file
-  RemoteOutput,  // read through `terraform_remote_state`, so of an unknown root
-};
-
-struct Declaration {
-  const Document* document = nullptr;
-  const Item* item = nullptr;
-  Span name;
-};
+using tfindex::Declaration;
+using tfindex::Declared;
+using tfindex::Document;
+using tfindex::file_kind;
+using tfindex::file_name;
+using tfindex::FileKind;
+using tfindex::find_block_row;
+using tfindex::Item;
+using tfindex::Word;
 
 // A directory. It need not have configuration files.
-struct Module {
+struct Module : tfindex::Module {
   std::string directory;
-  std::vector<std::shared_ptr<const Document>> files;  // of the configuration; override files last
-  std::vector<std::string> other_files;                // paths of the other kinds
-  std::vector<std::string> links;                      // those of both that are symbolic links
-  std::map<std::pair<Declared, std::string>, std::vector<Declaration>> declarations;
-  std::map<std::string, std::string, std::less<>> provider_addresses;  // by local name
+  std::vector<std::string> other_files;  // paths of the files that are no part of the configuration
+  std::vector<std::string> links;        // those of all files that are symbolic links
 
-  // The declaration, followed by those that override it; or null.
-  const std::vector<Declaration>* find(Declared kind, const std::string& name) const;
-  std::vector<std::string> names(Declared kind, const std::string& prefix = "") const;
-  // An argument of a declaration after overrides. `item` is null if there is none.
-  Declaration argument(Declared kind, const std::string& name, std::string_view wanted) const;
-  std::optional<Word> literal(Declared kind, const std::string& name, std::string_view wanted) const;
-  bool is_installed() const { return directory.find("/.terraform/") != std::string::npos; }
+  bool is_installed() const { return tfindex::installing_root(directory).has_value(); }
 };
 using Modules = std::vector<const Module*>;
 
@@ -66,13 +48,9 @@ struct Symbol {
   Span binding{};  // where a Binding is declared
 
   const std::vector<Declaration>* declarations() const { return module ? module->find(kind, name) : nullptr; }
-  // As the module refers to it: `var.region`.
-  std::string address() const;
+  std::string address() const { return tfindex::address_of(kind, name); }
   bool operator==(const Symbol&) const = default;
 };
-
-// What a block of a configuration file declares; None if it is not one name, or labels are missing.
-std::pair<Declared, std::string> declared_by(const Document& document, const Item& block);
 
 // Pointers stay valid until the next begin_request().
 class Project {
@@ -114,7 +92,7 @@ class Project {
   };
   struct Scan {
     std::vector<std::string> directories;
-    std::vector<std::string> initialised;  // those with `.terraform`
+    std::vector<std::string> initialised;  // those with a data directory
   };
 
   std::shared_ptr<const Document> load(const std::string& path);

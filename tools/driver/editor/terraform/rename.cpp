@@ -64,10 +64,10 @@ std::string name_refusal(const Symbol& symbol, const std::string& name) {
     return "a name must start with a letter or `_`, and may contain only letters, digits, `_` and `-`";
   constexpr std::string_view kKeywords[] = {"true", "false", "null", "for", "in", "if"};
   const load::BodySchema& call = load::schema::kModule;
-  const bool is_reserved = symbol.kind == Declared::Variable
-                               ? find_block_row(&call, name) != nullptr ||
-                                     std::ranges::count(call.arguments, name, &load::ArgumentRow::name) > 0
-                               : symbol.kind == Declared::Binding && std::ranges::count(kKeywords, name) > 0;
+  const bool is_reserved =
+      symbol.kind == Declared::Variable
+          ? find_block_row(&call, name) != nullptr || tfindex::find_argument_row(&call, name) != nullptr
+          : symbol.kind == Declared::Binding && std::ranges::count(kKeywords, name) > 0;
   return is_reserved ? fmt::format("`{}` is a reserved name", name) : "";
 }
 
@@ -80,7 +80,8 @@ RenameResult rename_binding(Resolver& resolver, const Occurrence& at, const std:
       result.edits.push_back({{at.document->path, occurrence.span}, name});
       is_declared |= occurrence.role == Role::Declaration;
     } else if (occurrence.member.name == name && occurrence.owner.kind == at.owner.kind &&
-               occurrence.role != Role::Function && (at.owner.kind == Kind::Runs || occurrence.top == at.top)) {
+               occurrence.role != Role::Function &&
+               (at.owner.kind == Kind::Runs || &occurrence.item->top() == &at.item->top())) {
       result.refusal = fmt::format("`{}` already has a meaning at {}", name,
                                    resolver.project().place(*at.document, occurrence.span.begin));
     }

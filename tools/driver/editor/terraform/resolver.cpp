@@ -328,13 +328,9 @@ Member Resolver::value_member(const Shape& value, const std::string& name) {
 
 Member Resolver::body_member(const Shape& body, const std::string& name) {
   Member result;
-  if (body.language != nullptr) {
-    for (const load::ArgumentRow& row : body.language->arguments)
-      if (row.name == name && row.presence != load::Presence::Reserved) result.argument_row = &row;
-    result.block_row = find_block_row(body.language, name);
-    // A module's variable may be named like a block of the language.
-    if (body.language == &load::schema::kModule) result.block_row = nullptr;
-  }
+  result.argument_row = tfindex::find_argument_row(body.language, name);
+  // A module's variable may be named like a block of the language.
+  if (body.language != &load::schema::kModule) result.block_row = find_block_row(body.language, name);
   if (body.expandable && name == "dynamic") {
     static constexpr std::string_view kLabels[] = {"type"};
     static constexpr load::BlockRow kDynamic{"dynamic", kLabels};

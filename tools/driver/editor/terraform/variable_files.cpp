@@ -55,9 +55,7 @@ VariableFiles::VariableFiles(Project& project) : project_(project) {
 }
 
 bool VariableFiles::is_loaded_automatically(const Document& file) const {
-  std::string_view name = file_name(file.path);
-  if (name.ends_with(".json")) name.remove_suffix(std::string_view(".json").size());
-  if (name != "terraform.tfvars" && !name.ends_with(".auto.tfvars")) return false;
+  if (!tfindex::is_automatic_variable_file(file.path)) return false;
   const Module& owner = project_.owner(file);
   const std::string directory = parent_directory(file.path);
   return !owner.files.empty() && (directory == owner.directory || directory == owner.directory + "/tests");

@@ -1,4 +1,4 @@
-#include "tools/driver/editor/terraform/document.h"
+#include "frontend/terraform/index/document.h"
 
 #include <algorithm>
 #include <utility>
@@ -8,7 +8,7 @@
 #include "ir/base/unicode.h"
 #include "ir/diagnostics/diagnostics.h"
 
-namespace pravo::driver::editor::terraform {
+namespace pravo::tfindex {
 
 namespace {
 
@@ -28,11 +28,13 @@ std::vector<Item> native_items(const Document& document, NodeId body) {
     item.header = name->span;
     item.name = std::move(*name);
     item.span = document.span(node);
+    item.node = node;
     const uint32_t last = tree.child_count(node) - 1;
     if (tree.kind(node) == NodeKind::Attribute) {
       item.value = tree.child(node, last);
       continue;
     }
+    item.labels.reserve(last - 1);
     for (uint32_t label = 1; label < last; ++label) {
       const Span span = document.span(tree.child(node, label));
       item.labels.push_back(document.word(tree.child(node, label)).value_or(Word{"", span}));
@@ -86,14 +88,21 @@ std::vector<Item> json_items(const Document& document, NodeId body, const load::
     Item item;
     item.name = key;
     if (const load::BlockRow* row = find_block_row(schema, key.text))
-      return add_json_blocks(document, property, std::move(item), row->labels.size(), nested_schema(schema, key.text),
-                             items);
+      return add_json_blocks(document, property, std::move(item), row->labels.size(), row->body, items);
     item.span = document.span(property);
     item.header = key.span;
     item.value = document.tree.child(property, 1);
     items.push_back(std::move(item));
   });
   return items;
+}
+
+void link_items(std::vector<Item>& items, const Document& document, const Item* parent) {
+  for (Item& item : items) {
+    item.document = &document;
+    item.parent = parent;
+    link_items(item.items, document, &item);
+  }
 }
 
 }  // namespace
@@ -112,17 +121,53 @@ FileKind file_kind(std::string_view path) {
   return FileKind::Other;
 }
 
+bool is_automatic_variable_file(std::string_view path) {
+  const std::string_view name = load::without_json_suffix(file_name(path));
+  return name == "terraform.tfvars" || name.ends_with(".auto.tfvars");
+}
+
 const Item* Item::argument(std::string_view wanted) const {
   for (const Item& item : items)
     if (!item.is_block() && item.name.text == wanted) return &item;
   return nullptr;
 }
 
-Document::Document(std::string file_path, std::string content) : path(std::move(file_path)), kind(file_kind(path)) {
-  const FileId file = sources.add(path, std::move(content), true);
+std::optional<Word> Item::literal(std::string_view wanted) const {
+  const Item* item = argument(wanted);
+  if (item == nullptr || document->tree.kind(item->value) != NodeKind::Template) return std::nullopt;
+  return document->word(item->value);
+}
+
+SourceRange Item::range() const { return {document->tree.file, span.begin, span.end}; }
+
+const Item* find_item(const Item* block, std::string_view name) {
+  if (block == nullptr) return nullptr;
+  for (const Item& item : block->items)
+    if (item.name.text == name) return &item;
+  return nullptr;
+}
+
+const Item* item_at(const std::vector<Item>& items, uint32_t offset) {
+  const auto at = std::ranges::partition_point(items, [&](const Item& item) { return item.span.end <= offset; });
+  return at != items.end() && at->span.begin <= offset ? &*at : nullptr;
+}
+
+Document::Document(std::string file_path, std::string content)
+    : path(std::move(file_path)), kind(file_kind(path)), sources(own_sources_) {
+  parse(own_sources_.add(path, std::move(content), true), path.ends_with(".json"));
+}
+
+Document::Document(const SourceManager& all, FileId id)
+    : path(all.name(id)), kind(FileKind::Configuration), sources(all) {
+  parse(id, false);
+}
+
+void Document::parse(FileId file, bool json) {
+  text_ = sources.text(file);
+  tree.file = file;
   if (kind == FileKind::Foreign || kind == FileKind::Other) return;
   Diagnostics diags;
-  if (path.ends_with(".json")) {
+  if (json) {
     tree = hcl::parse_json(sources, file, diags,
                            kind == FileKind::Variables ? hcl::JsonStrings::Literal : hcl::JsonStrings::Templates);
     items = json_items(*this, tree.root, file_schema(kind));
@@ -130,13 +175,28 @@ Document::Document(std::string file_path, std::string content) : path(std::move(
     tree = hcl::parse_native(sources, file, diags);
     items = native_items(*this, tree.root);
   }
+  link_items(items, *this, nullptr);
+  has_diagnostics = !diags.empty();
   for (const Diagnostic& diagnostic : diags.all())
     if (diagnostic.severity == Severity::Error && !first_error) first_error = diagnostic.range.begin;
 }
 
+std::vector<std::pair<NodeId, NodeId>> Document::pairs(NodeId object) const {
+  std::vector<std::pair<NodeId, NodeId>> out;
+  for (uint32_t i = 0; i < tree.child_count(object); ++i)
+    if (const NodeId pair = tree.child(object, i); tree.kind(pair) == NodeKind::ObjectItem)
+      out.emplace_back(tree.child(pair, 0), tree.child(pair, 1));
+  return out;
+}
+
+Word Document::spelling(NodeId node) const { return word(node).value_or(Word{std::string(text(node)), span(node)}); }
+
 std::optional<Word> Document::word(NodeId node) const {
   Word result{"", span(node)};
-  if (!hcl::literal_text(sources, tree, node, &result.text)) return std::nullopt;
+  if (const auto plain = hcl::plain_string(sources, tree, node))
+    result.text = *plain;
+  else if (!hcl::literal_text(sources, tree, node, &result.text))
+    return std::nullopt;
   if (!is_surely_normal(result.text)) result.text = normalize_nfc(result.text);
   if (tree.kind(node) != NodeKind::Template) return result;
   const uint32_t parts = tree.child_count(node);
@@ -147,18 +207,19 @@ std::optional<Word> Document::word(NodeId node) const {
   return result;
 }
 
-std::optional<Word> Document::literal(const Item& block, std::string_view argument) const {
-  const Item* item = block.argument(argument);
-  if (item == nullptr || tree.kind(item->value) != NodeKind::Template) return std::nullopt;
-  return word(item->value);
-}
-
 bool Document::is_override() const { return kind == FileKind::Configuration && load::is_override_name(path); }
 
 const load::BodySchema* file_schema(FileKind kind) {
   if (kind == FileKind::Configuration) return &load::schema::kFile;
   if (kind == FileKind::Test) return &load::schema::kTestFile;
   return kind == FileKind::Mock ? &load::schema::kMockData : nullptr;
+}
+
+const load::ArgumentRow* find_argument_row(const load::BodySchema* schema, std::string_view name) {
+  if (schema == nullptr) return nullptr;
+  for (const load::ArgumentRow& row : schema->arguments)
+    if (row.name == name && row.presence != load::Presence::Reserved) return &row;
+  return nullptr;
 }
 
 const load::BlockRow* find_block_row(const load::BodySchema* schema, std::string_view type) {
@@ -168,48 +229,4 @@ const load::BlockRow* find_block_row(const load::BodySchema* schema, std::string
   return nullptr;
 }
 
-const load::BodySchema* nested_schema(const load::BodySchema* parent, std::string_view type) {
-  namespace schema = load::schema;
-  const load::BlockRow* row = find_block_row(parent, type);
-  if (row == nullptr || row->presence == load::Presence::Reserved) return nullptr;
-  if (parent == &schema::kRemoved && type == "lifecycle") return &schema::kRemovedLifecycle;
-  if (parent == &schema::kModule && type == "lifecycle") return &schema::kModuleLifecycle;
-  if (parent == &schema::kTestRun && type == "module") return &schema::kTestModule;
-  static constexpr std::pair<std::string_view, const load::BodySchema*> kBlocks[] = {
-      {"action", &schema::kAction},
-      {"action_trigger", &schema::kActionTrigger},
-      {"assert", &schema::kCheckRule},
-      {"check", &schema::kCheck},
-      {"data", &schema::kData},
-      {"ephemeral", &schema::kEphemeral},
-      {"import", &schema::kImport},
-      {"language", &schema::kLanguage},
-      {"lifecycle", &schema::kLifecycle},
-      {"mock_data", &schema::kMock},
-      {"mock_provider", &schema::kMockProvider},
-      {"mock_resource", &schema::kMock},
-      {"module", &schema::kModule},
-      {"moved", &schema::kMoved},
-      {"output", &schema::kOutput},
-      {"override_data", &schema::kOverride},
-      {"override_module", &schema::kOverrideModule},
-      {"override_resource", &schema::kOverride},
-      {"plan_options", &schema::kTestPlanOptions},
-      {"postcondition", &schema::kCheckRule},
-      {"precondition", &schema::kCheckRule},
-      {"provider", &schema::kProvider},
-      {"provisioner", &schema::kProvisioner},
-      {"removed", &schema::kRemoved},
-      {"resource", &schema::kResource},
-      {"run", &schema::kTestRun},
-      {"terraform", &schema::kTerraform},
-      {"test", &schema::kTestSettings},
-      {"validation", &schema::kCheckRule},
-      {"variable", &schema::kVariable},
-  };
-  for (const auto& [name, nested] : kBlocks)
-    if (name == type) return nested;
-  return nullptr;
-}
-
-}  // namespace pravo::driver::editor::terraform
+}  // namespace pravo::tfindex
