@@ -41,9 +41,9 @@ class Board {
   }
   std::string time() const { return fmt::format("moment {}", last_); }
 
-  Pass lend_pass() {
+  Pass lend_pass(const std::string& holder) {
     passes_ = 1;
-    return {"p", "0000", Clock::now() + std::chrono::minutes(10)};
+    return {"p", holder + "-0000", Clock::now() + std::chrono::minutes(10)};
   }
   Clock::time_point prolong(const std::string&) { return Clock::now() + std::chrono::minutes(10); }
   void take_back(const std::string& id) { passes_ -= id == "p" ? 1 : 0; }
@@ -86,6 +86,16 @@ Resource note() {
   return r;
 }
 
+Resource planned_note() {
+  Resource r = note();
+  r.body.attributes.push_back(computed("heading", Type::string(), "The title as it is shown").constant());
+  r.plan = [](Planning& planning) {
+    if (planning.planned.has("title"))
+      planning.planned.set("heading", Value::string("# " + planning.planned.text("title")));
+  };
+  return r;
+}
+
 Resource checked_note() {
   Resource r = note();
   r.check_create = [](CreateCheck& check) {
@@ -107,9 +117,12 @@ Resource identified_note() {
 Ephemeral pass() {
   Ephemeral e;
   e.type = "notes_pass";
-  e.body.attributes = {computed("code", Type::string(), "Opens the door to the board").sensitive()};
+  e.body.attributes = {
+      optional("holder", Type::string(), "Who gets the pass"),
+      computed("code", Type::string(), "Opens the door to the board").sensitive(),
+  };
   e.open = [](Opening& opening) {
-    Pass pass = board().lend_pass();
+    Pass pass = board().lend_pass(opening.config.text("holder", "guest"));
     opening.result.set("code", Value::string(pass.code));
     opening.private_data.set("pass", pass.id);
     opening.renew_at = pass.ends - std::chrono::minutes(2);
@@ -151,6 +164,9 @@ TEST_CASE("the provider that the documentation shows") {
   CHECK(checked.messages == "error .title: there is a note `bread` already");
   provider::OpenResponse opened = checked.open("notes_pass", "{}");
   CHECK(opened.renew_at.has_value());
+  CHECK(pravo::testing::attribute_text(opened.result, "code") == "guest-0000");
+  opened = checked.open("notes_pass", R"({"holder":"ci"})");
+  CHECK(pravo::testing::attribute_text(opened.result, "code") == "ci-0000");
   provider::RenewResponse renewed = checked->renew_ephemeral("notes_pass", opened.private_data);
   CHECK(checked->close_ephemeral("notes_pass", renewed.private_data).empty());
   CHECK(board().passes() == 0);
@@ -166,5 +182,15 @@ TEST_CASE("the identity that the documentation shows") {
   const provider::ImportResponse imported = notes->import_resource_state({"notes_note", "", identity});
   REQUIRE(imported.objects.size() == 1);
   CHECK(imported.objects[0].state.find("id")->equals_raw(*note.find("id")));
+  CHECK(notes.remove("notes_note", note).is_null());
+}
+
+TEST_CASE("the plan callback that the documentation shows") {
+  Definition definition = define_notes();
+  definition.resources = {planned_note()};
+  Driver notes(std::move(definition));
+  const Value note = notes.create("notes_note", R"({"title":"jam"})");
+  REQUIRE(notes.planned.find("heading")->is_known());
+  CHECK(pravo::testing::attribute_text(notes.planned, "heading") == "# jam");
   CHECK(notes.remove("notes_note", note).is_null());
 }
