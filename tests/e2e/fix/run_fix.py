@@ -4,11 +4,11 @@ import json
 import os
 import random
 import re
-import subprocess
 import sys
 import threading
 
-from projects import PRAVOC, check, contents, expect, main, peers, project
+from harness import expect, main, peers
+from projects import Sources
 
 UNUSED = 'locals {\n  spare = "x"\n}\n'
 QUOTED = 'resource "terraform_data" "a" {}\nresource "terraform_data" "b" {\n  depends_on = ["terraform_data.a"]\n}\n'
@@ -59,10 +59,10 @@ locals {
 
 
 def fixes_to(root, what, before, after, *arguments):
-    directory = project(root, before)
-    answer = check(directory, *(arguments or ["-fix"]))
-    expect(what, contents(directory) == {**before, **after}, f"{contents(directory)}\n{answer.stderr}")
-    return directory, answer
+    project = Sources(root, before)
+    answer = project.check(*(arguments or ["-fix"]))
+    expect(what, project.contents() == {**before, **after}, f"{project.contents()}\n{answer.stderr}")
+    return project, answer
 
 
 def stays(root, what, files, phrase, *arguments):
@@ -72,10 +72,10 @@ def stays(root, what, files, phrase, *arguments):
 
 def safe_fixes(root):
     for name, change in [("LF", str), ("CRLF", lambda text: text.replace("\n", "\r\n")), ("BOM", "\ufeff{}".format)]:
-        directory, answer = fixes_to(root, name, {"main.tf": change(BEFORE)}, {"main.tf": change(AFTER)})
+        project, answer = fixes_to(root, name, {"main.tf": change(BEFORE)}, {"main.tf": change(AFTER)})
         expect(f"{name}: the summary", answer.returncode == 0 and "no warnings" in answer.stdout and
                "Fixed 2 quoted-reference, 7 unused-local in 1 file." in answer.stderr, answer)
-        answer = check(directory, "-fix")
+        answer = project.check("-fix")
         expect(f"{name}: a second run does nothing", "No fix to apply." in answer.stderr, answer)
     untidy = QUOTED.replace("  depends_on = ", "\tdepends_on=")
     fixes_to(root, "other layouts stay", {"main.tf": "locals { a = 1 }\n\n" + untidy},
@@ -117,11 +117,11 @@ def locals_that_stay(root):
                        ("override.tf", UNUSED), ("b.tf", "# value = local.spare\n")]:
         fixes_to(root, f"a use in {name}", {"main.tf": UNUSED, name: text}, {}, "-fix", "-no-tests")
     for argument in ("a", "b", "./..."):
-        directory = project(root, {"a/shared.tf": UNUSED, "b/main.tf": "", "c/main.tf": "# uses it\n"})
+        project = Sources(root, {"a/shared.tf": UNUSED, "b/main.tf": "", "c/main.tf": "# uses it\n"})
         for other in "bc":
-            (directory / other / "shared.tf").symlink_to("../a/shared.tf")
-        answer = check(directory, "-fix", argument)
-        expect(f"a linked file, from {argument}", contents(directory)["a/shared.tf"] == UNUSED, answer)
+            (project.path / other / "shared.tf").symlink_to("../a/shared.tf")
+        answer = project.check("-fix", argument)
+        expect(f"a linked file, from {argument}", project.contents()["a/shared.tf"] == UNUSED, answer)
 
 
 def comments_that_stay(root):
@@ -130,7 +130,7 @@ def comments_that_stay(root):
                  'lifecycle {\nignore_changes = [\n"*", # why\n]\n}']:
         files = {"main.tf": QUOTED.replace('depends_on = ["terraform_data.a"]', line)}
         stays(root, line, files, "not fixed: the edit would delete a comment")
-        found = json.loads(check(project(root, files), "-json").stdout)["diagnostics"]
+        found = json.loads(Sources(root, files).check("-json").stdout)["diagnostics"]
         expect(f"{line}: JSON has no fix", len(found) == 1 and not found[0].get("fixes"), str(found))
     plain = QUOTED.replace('"terraform_data.a"', "terraform_data.a")
     fixes_to(root, "a `#` in a string is no comment", {"main.tf": plain.replace(".a]", '.a.output["#"]]')},
@@ -148,7 +148,7 @@ def skipped_blocks(root):
     ]:
         files = {"main.tf": declared + 'module "m" {\n  source = "./m"\n}\n', "m/main.tf": "locals {\n  a = 1\n}\n",
                  name: text}
-        answer = check(project(root, files), "-compact")
+        answer = Sources(root, files).check("-compact")
         unused = re.findall(r"^(\S+?):.* `(\S+)` is .*not used", answer.stdout + answer.stderr, re.M)
         expect(f"used in {text[:12]}", sorted(unused) == [("m/main.tf", "a"), ("main.tf", "ab")], answer)
 
@@ -163,8 +163,8 @@ def masks(root):
         ('{ password = "hunter" }', '{ password = "..." }'), ('"hun7x9k2ter"', '"..."'),
         ('1\n  db_password = "hunter"', 'db_password = "..."'),
     ]:
-        directory = project(root, {"main.tf": f"locals {{\n  a = {value}\n}}\n"})
-        diff, snippets = check(directory, "-diff"), check(directory, "-json")
+        project = Sources(root, {"main.tf": f"locals {{\n  a = {value}\n}}\n"})
+        diff, snippets = project.check("-diff"), project.check("-json")
         outputs = [diff.stdout, diff.stderr,
                    str([found["snippet"]["code"] for found in json.loads(snippets.stdout)["diagnostics"]])]
         expect(f"masked: {value}", all(shown in text and not re.search("hun|ter[@&\"]", text) for text in outputs),
@@ -179,17 +179,17 @@ def files_that_stay(root):
         files = {"main.tf": call % "git::https://example.com/m.git", f"{data}/modules/modules.json": manifest,
                  f"{data}/modules/m/main.tf": QUOTED}
         for argument in (".", f"{data}/modules/m"):
-            directory = project(root, files)
-            answer = check(directory, "-fix", argument, TF_DATA_DIR=data)
-            expect(f"{data} from {argument}", contents(directory) == files and "installed" in answer.stderr, answer)
+            project = Sources(root, files)
+            answer = project.check("-fix", argument, TF_DATA_DIR=data)
+            expect(f"{data} from {argument}", project.contents() == files and "installed" in answer.stderr, answer)
     stays(root, "another directory", {"a/main.tf": call % "../m", "m/main.tf": QUOTED}, "outside of", "-fix", "a")
     for comment in ("pravoc:ignore unused-local needed", "tflint-ignore: terraform_unused_declarations"):
         stays(root, comment, {"main.tf": UNUSED.replace("  spare", f"  # {comment}\n  spare")}, "No fix")
-    directory = project(root, {"a.tf": UNUSED})
-    check(directory, "-baseline", "known.json", "-update-baseline")
-    (directory / "b.tf").write_text(UNUSED.replace("spare", "new"))
-    answer = check(directory, "-baseline", "known.json", "-fix")
-    expect("the baseline", [contents(directory)[name] for name in ("a.tf", "b.tf")] == [UNUSED, ""], answer)
+    project = Sources(root, {"a.tf": UNUSED})
+    project.check("-baseline", "known.json", "-update-baseline")
+    project.write("b.tf", UNUSED.replace("spare", "new"))
+    answer = project.check("-baseline", "known.json", "-fix")
+    expect("the baseline", [project.contents()[name] for name in ("a.tf", "b.tf")] == [UNUSED, ""], answer)
     # Without its quotes, this name starts a `for` expression.
     breaking = 'resource "a_b" "c" {\n  lifecycle {\n    ignore_changes = ["for"]\n  }\n}\n'
     _, answer = fixes_to(root, "a new error", {"a.tf": breaking, "b.tf": QUOTED}, {})
@@ -198,44 +198,44 @@ def files_that_stay(root):
 
 def changed_meanwhile(root):
     """The variable file is a pipe, which holds each check until the test has had its turn."""
-    directory = project(root, {"a.tf": UNUSED, "b.tf": QUOTED})
-    pipe = directory / "values.tfvars"
+    project = Sources(root, {"a.tf": UNUSED, "b.tf": QUOTED})
+    pipe = project.path / "values.tfvars"
     os.mkfifo(pipe)
 
     def serve():
         for _ in range(2):
             with open(pipe, "w"):
                 # The next check opens a new pipe, so it cannot be confused with this one.
-                os.mkfifo(directory / "next")
-                os.replace(directory / "next", pipe)
-                (directory / "b.tf").write_text(QUOTED + "# edited\n")
+                os.mkfifo(project.path / "next")
+                os.replace(project.path / "next", pipe)
+                project.write("b.tf", QUOTED + "# edited\n")
 
     threading.Thread(target=serve, daemon=True).start()
-    answer = check(directory, "-fix", "-var-file=values.tfvars")
+    answer = project.check("-fix", "-var-file=values.tfvars")
     expect("a file that changes is not overwritten, nor any other", answer.returncode == 1 and
-           "has changed" in answer.stderr and contents(directory) == {"a.tf": UNUSED, "b.tf": QUOTED + "# edited\n"},
+           "has changed" in answer.stderr and project.contents() == {"a.tf": UNUSED, "b.tf": QUOTED + "# edited\n"},
            answer)
 
 
 def previews(root):
-    directory, answer = fixes_to(root, "-diff writes nothing", {"main.tf": BEFORE}, {}, "-fix", "-diff")
-    expect("-diff alone is the same", check(directory, "-diff").stdout.split("---")[1] == answer.stdout.split("---")[1]
+    project, answer = fixes_to(root, "-diff writes nothing", {"main.tf": BEFORE}, {}, "-fix", "-diff")
+    expect("-diff alone is the same", project.check("-diff").stdout.split("---")[1] == answer.stdout.split("---")[1]
            and "Would fix" in answer.stderr, answer)
-    subprocess.run([peers.program("patch"), "-sp1"], cwd=directory, input=answer.stdout, text=True, check=True)
-    expect("the diff is the fix", contents(directory) == {"main.tf": AFTER}, answer)
+    project.run("-sp1", program=peers.program("patch"), stdin=answer.stdout)
+    expect("the diff is the fix", project.contents() == {"main.tf": AFTER}, answer)
     secrets = 'variable "v" { default = "x" }\nlocals {\n  db_password = "hunter2"\n  spare = sensitive(<<E\n' \
               'hunter3\nE\n)\n  other = "zq8Xw3Lp0"\n  shown = "plain"\n}\nprovider "aws" { secret_key = "hunter4" }\n'
-    answer = check(project(root, {"main.tf": secrets}), "-diff")
+    answer = Sources(root, {"main.tf": secrets}).check("-diff")
     expect("secret literals are masked", '-  shown = "plain"' in answer.stdout and 'secret_key = "..."' in answer.stdout
            and not re.search("hunter|zq8", answer.stdout), answer)
-    directory = project(root, {"main.tf": UNUSED})
-    expect("-diff is text", check(directory, "-diff", "-json").returncode == 1, "")
-    answer = check(directory, "-diff", "-baseline", "b.json", "-update-baseline")
+    project = Sources(root, {"main.tf": UNUSED})
+    expect("-diff is text", project.check("-diff", "-json").returncode == 1, "")
+    answer = project.check("-diff", "-baseline", "b.json", "-update-baseline")
     expect("-diff writes no baseline", answer.returncode == 1 and "-update-baseline" in answer.stderr and
-           contents(directory) == {"main.tf": UNUSED}, answer)
-    sarif = json.loads(check(directory, "-format", "sarif").stdout)
+           project.contents() == {"main.tf": UNUSED}, answer)
+    sarif = json.loads(project.check("-format", "sarif").stdout)
     expect("SARIF has the fix", "remove local" in sarif["runs"][0]["results"][0]["fixes"][0]["description"]["text"], "")
-    expect("JSON stays valid", json.loads(check(directory, "-fix", "-json").stdout)["warning_count"] == 0, "")
+    expect("JSON stays valid", json.loads(project.check("-fix", "-json").stdout)["warning_count"] == 0, "")
 
 
 def random_locals(root):
@@ -253,19 +253,15 @@ def random_locals(root):
         lines += ["}", "", 'output "o" {', "value = [" + ", ".join(f"local.n{i}" for i in needed) + "]", "}", ""]
         for i in reversed(range(len(uses))):
             needed |= set(uses[i]) if i in needed else set()
-        directory = project(root, {"main.tf": "\n".join(lines)})
-
-        def run(*arguments):
-            return subprocess.run([PRAVOC, *arguments], cwd=directory, capture_output=True, text=True)
-
-        run("fmt")
-        before, plan = contents(directory)["main.tf"], run("plan").stdout
-        answer = check(directory, "-fix")
-        after = contents(directory)["main.tf"]
+        project = Sources(root, {"main.tf": "\n".join(lines)})
+        project.run("fmt")
+        before, plan = project.contents()["main.tf"], project.run("plan").stdout
+        answer = project.check("-fix")
+        after = project.contents()["main.tf"]
         expect(f"seed {seed}", set(map(int, re.findall(r"n(\d+) +=", after))) == needed and "\n\n\n" not in after and
-               re.findall("#.*", before) == re.findall("#.*", after) and run("fmt", "-check").returncode == 0 and
-               "{\n}" not in after and "o = " in plan and run("plan").stdout == plan,
-               f"{before}\n{after}\n{answer.stderr}")
+               re.findall("#.*", before) == re.findall("#.*", after) and "{\n}" not in after and "o = " in plan and
+               project.run("plan").stdout == plan, f"{before}\n{after}\n{answer.stderr}")
+        project.run("fmt", "-check")
 
 
 def body(root):

@@ -3,7 +3,8 @@
 import json
 import sys
 
-from projects import check, contents, expect, main, project
+from harness import expect, main
+from projects import Sources
 
 PASSWORD = '# The password\nresource "random_password" "db" {\n  length = 20\n}\n'
 RESULT = "random_password.db.result"
@@ -28,13 +29,13 @@ def call(name, value=RESULT):
 
 
 def migrates(root, what, before, after, *arguments):
-    directory = project(root, before)
-    answer = check(directory, "-fix=secret-in-state", *arguments)
-    expect(what, contents(directory) == {**before, **after} and "no errors, no warnings" in answer.stdout,
-           "".join(contents(directory).values()) + answer.stderr)
+    project = Sources(root, before)
+    answer = project.check("-fix=secret-in-state", *arguments)
+    expect(what, project.contents() == {**before, **after} and "no errors, no warnings" in answer.stdout,
+           "".join(project.contents().values()) + answer.stderr)
     generated = 'resource "random' in "".join(before.values())
     given = not generated and "variable" in "".join(before.values())
-    sarif = check(project(root, before), "-format", "sarif").stdout
+    sarif = Sources(root, before).check("-format", "sarif").stdout
     expect(f"{what}: only the caveats that apply", all(
         ("rotates" in text) == generated and ("needs its value again" in text) == given and "`_wo_version`" in text
         for text in (" ".join(answer.stderr.split()), sarif)), answer.stderr)
@@ -42,11 +43,11 @@ def migrates(root, what, before, after, *arguments):
 
 def migrations(root):
     plain = {"main.tf": PASSWORD + database()}
-    directory = project(root, plain)
-    expect("-fix alone does not migrate", check(directory, "-fix").returncode == 0 and contents(directory) == plain, "")
-    fixes = json.loads(check(directory, "-json").stdout)["diagnostics"][0]["fixes"]
+    project = Sources(root, plain)
+    expect("-fix alone does not migrate", project.check("-fix").returncode == 0 and project.contents() == plain, "")
+    fixes = json.loads(project.check("-json").stdout)["diagnostics"][0]["fixes"]
     expect("the finding carries the edits", len(fixes) == 4, str(fixes))
-    answer = check(directory, "-fix=secret-in-state", "-diff")
+    answer = project.check("-fix=secret-in-state", "-diff")
     expect("the preview warns too", "+  password_wo " in answer.stdout and "rotates" in answer.stderr, answer)
     done = ephemeral(PASSWORD) + migrated()
     migrates(root, "a generated password", plain, {"main.tf": done})
@@ -80,10 +81,10 @@ def migrations(root):
     loop = 'join("", [for part in [{ a = var.pw }] : part.a])'
     migrates(root, "an iterator is no other input", {"a.tf": VARIABLE, "b.tf": database(loop)},
              {"a.tf": ephemeral(VARIABLE), "b.tf": migrated(loop)})
-    directory = project(root, {"a.tf": PASSWORD, "b.tf": database() + database(name="b")})
-    answer = check(directory, "-fix=secret-in-state")
-    expect("two consumers share a version", "  db_wo_version = 1\n" in contents(directory)["a.tf"] and
-           contents(directory)["b.tf"] == "".join(migrated(version="local.db_wo_version", name=name) for name in "ab")
+    project = Sources(root, {"a.tf": PASSWORD, "b.tf": database() + database(name="b")})
+    answer = project.check("-fix=secret-in-state")
+    expect("two consumers share a version", "  db_wo_version = 1\n" in project.contents()["a.tf"] and
+           project.contents()["b.tf"] == "".join(migrated(version="local.db_wo_version", name=name) for name in "ab")
            and "Fixed 2 secret-in-state" in answer.stderr, answer)
 
 
@@ -162,28 +163,27 @@ def obstacles(root):
                          database("var.pw.secret", "  db_name = var.pw.name\n")}),
     ]:
         files = files if isinstance(files, dict) else {"main.tf": files}
-        directory = project(root, files)
-        answer = check(directory, "-fix=secret-in-state", "./...")
-        expect(f"left alone: {phrase}", contents(directory) == files and answer.returncode == 0 and
+        project = Sources(root, files)
+        answer = project.check("-fix=secret-in-state", "./...")
+        expect(f"left alone: {phrase}", project.contents() == files and answer.returncode == 0 and
                any("not fixed" in line and phrase in line for line in answer.stderr.splitlines()), answer.stderr[-700:])
 
-    directory = project(root, {"main.tf": both})
-    check(directory, "-baseline", "known.json", "-update-baseline")
-    (directory / "b.tf").write_text(database(name="b"))
-    answer = check(directory, "-baseline", "known.json", "-fix=secret-in-state")
-    expect("left alone: the baseline", contents(directory)["main.tf"] == both and "in the baseline" in answer.stderr,
+    project = Sources(root, {"main.tf": both})
+    project.check("-baseline", "known.json", "-update-baseline")
+    project.write("b.tf", database(name="b"))
+    answer = project.check("-baseline", "known.json", "-fix=secret-in-state")
+    expect("left alone: the baseline", project.contents()["main.tf"] == both and "in the baseline" in answer.stderr,
            answer)
 
 
 def shared_module(root):
     caller = VARIABLE.replace("pw", "%s") + call("a", "var.%s").replace("./m", "../m")
-    directory = project(root, {"m/main.tf": VARIABLE + database("var.pw"), "one/main.tf": caller % ("a", "a")})
-    check(directory, "-baseline", "known.json", "-update-baseline", "./...")
-    (directory / "two").mkdir()
-    (directory / "two/main.tf").write_text(caller % ("b", "b"))
-    answer = check(directory, "-baseline", "known.json", "-strict", "./...")
+    project = Sources(root, {"m/main.tf": VARIABLE + database("var.pw"), "one/main.tf": caller % ("a", "a")})
+    project.check("-baseline", "known.json", "-update-baseline", "./...")
+    project.write("two/main.tf", caller % ("b", "b"))
+    answer = project.check("-baseline", "known.json", "-strict", "./...")
     expect("another caller adds no finding to the baseline", answer.returncode == 0, answer)
-    found = [json.loads(check(directory, "-json", *roots).stdout)["diagnostics"]
+    found = [json.loads(project.check("-json", *roots).stdout)["diagnostics"]
              for roots in (["one", "two"], ["two", "one"])]
     expect("one finding in any order, without the edits for one root",
            len(found[0]) == 1 and found[0] == found[1] and not found[0][0].get("fixes"), str(found))

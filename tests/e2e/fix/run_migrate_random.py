@@ -3,12 +3,11 @@
 # ctest-timeout: 900
 """Migrates generated uses of a secret. Terraform must validate and plan whatever `-fix=secret-in-state` changes."""
 import random
-import subprocess
 import sys
 
-from projects import check, contents, expect, main, peers, project
-
 from aws_server import Server
+from harness import expect, main, peers
+from projects import Sources
 
 CASES = 300
 PROVIDER = '''provider "aws" {
@@ -102,21 +101,19 @@ def body(root):
     together, migrated = {"main.tf": PROVIDER}, 0
     for seed in range(CASES):
         before = generated_case(random.Random(seed))
-        directory = project(root, before)
-        check(directory, "-fix=secret-in-state")
-        if (after := contents(directory)) != before:
+        project = Sources(root, before)
+        project.check("-fix=secret-in-state")
+        if (after := project.contents()) != before:
             migrated += 1
             together["main.tf"] += block(f'module "seed{seed}"', f'source = "./seed{seed}"')
             together |= {f"seed{seed}/{name}": text for name, text in after.items()}
     expect(f"{migrated} of {CASES} are migrated", CASES // 20 < migrated < CASES * 9 // 10, "")
     with Server() as server:
         environment = peers.environment("aws", "random") | {"AWS_ENDPOINT_URL": server.url}
-        directory = project(root, together)
+        project = Sources(root, together, program=terraform, environment=environment)
         for command in ("init", "validate", "plan"):
-            answer = subprocess.run([terraform, command, "-no-color"], cwd=directory, env=environment, text=True,
-                                    stdin=subprocess.DEVNULL, capture_output=True)
-            expect(f"terraform {command}", answer.returncode == 0 and
-                   "refers to ephemeral" not in answer.stdout, answer.stderr[:6000] or answer.stdout[-3000:])
+            answer = project.run(command, "-no-color")
+            expect(f"terraform {command}", "refers to ephemeral" not in answer.stdout, answer.stdout[-3000:])
 
 
 sys.exit(main(body))
