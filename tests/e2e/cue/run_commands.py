@@ -4,7 +4,8 @@ import json
 import pathlib
 import sys
 
-from expectations import ONE_RESOURCE, expect, main
+from expectations import ONE_RESOURCE
+from harness import expect, main
 from spec_directory import Directory
 
 PROVIDERS = """package estate
@@ -42,28 +43,28 @@ def languages(root: pathlib.Path) -> None:
     work.write("main.tf", ONE_RESOURCE)
     work.write("other.cue", 'package other\n\n// import "pravo.dev/pravo"\nnot even CUE {\n')
     work.says("apply -auto-approve", 'resource "terraform_data" "a"', "1 added, 0 changed, 0 destroyed.\n")
-    work.says("plan -t a=b", "tag-without-specification", status=1)
+    work.says("plan -t a=b", "tag-without-specification", code=1)
     work.write("providers.cue", PROVIDERS)
     state = (work.path / "terraform.tfstate").read_bytes()
     for command in ("init", "get", "check", "validate", "plan", "apply -auto-approve", "destroy -auto-approve",
                     "refresh", "graph", "ir", "ir -print-after=parse", "audit", "providers", "providers lock",
                     "providers schema -json", "console", "eval 1", "show", "output", "state list",
                     "state rm terraform_data.a", "workspace new a"):
-        work.says(command, "two-languages", "main.tf", "providers.cue", status=1)
+        work.says(command, "two-languages", "main.tf", "providers.cue", code=1)
     expect("nothing touched a state", (work.path / "terraform.tfstate").read_bytes() == state
            and not (work.path / "pravo.state").exists(), "something did")
 
 
 def without_sources(root: pathlib.Path) -> None:
     work = specification(root / "bare", NOTE)
-    work.run("apply", "-auto-approve")
+    work.apply()
     work.remove("providers.cue")
     declare(work, "unrelated: 1")
-    work.says("apply -auto-approve", "no configuration files", status=1)
+    work.says("apply -auto-approve", "no configuration files", code=1)
     work.remove("main.cue")
-    work.says("apply -auto-approve", "no configuration files", status=1)
+    work.says("apply -auto-approve", "no configuration files", code=1)
     work.write("terraform.tfstate", "")
-    work.says("destroy -auto-approve", "two-states", status=1)
+    work.says("destroy -auto-approve", "two-states", code=1)
     work.remove("terraform.tfstate")
     expect("the object is still there", (work.path / "note.txt").exists(), "it is gone")
     work.says("destroy -auto-approve", "# note (local_file) will be destroyed", "Resources: 1 destroyed. [txn ")
@@ -78,7 +79,7 @@ def generated_files(root: pathlib.Path) -> None:
     text = work.says("init")
     expect("a second init writes nothing",
            [file.stat().st_ino for file in files] == before and "wrote" not in text, text)
-    expect("the module file is the user's", (work.path / "cue.mod/module.cue").read_text() == module, "it changed")
+    expect("the module file is the user's", work.read("cue.mod/module.cue") == module, "it changed")
     inner = specification(work.path / "inner", NOTE)
     expect("a directory in a module gets no module of its own", not (inner.path / "cue.mod").exists(), "it did")
     work.write("plain/main.tf", ONE_RESOURCE)
@@ -88,7 +89,7 @@ def generated_files(root: pathlib.Path) -> None:
     blocked = Directory(root / "blocked")
     blocked.write("providers.cue", PROVIDERS)
     blocked.write("cue.mod/gen", "a file")
-    blocked.says("init", "package-not-written", status=1)
+    blocked.says("init", "package-not-written", code=1)
 
 
 def refusals(root: pathlib.Path) -> None:
@@ -96,7 +97,7 @@ def refusals(root: pathlib.Path) -> None:
     for command in ("plan -var a=b", "check -var-file=a.tfvars", "graph -var a=b", "console", "eval 1",
                     "ir -print-after=parse", "init -backend-config=path=a", "init -migrate-state",
                     "plan -generate-config-out=new.tf"):
-        work.says(command, "not-for-specification", status=1)
+        work.says(command, "not-for-specification", code=1)
 
 
 def inspection(root: pathlib.Path) -> None:
@@ -125,7 +126,7 @@ $tls: proxy: [{url: "http://127.0.0.1:1", username: "a", password: key.value}]""
     work.says("apply -json saved", '"type":"change_summary"')
     work.says("audit", "derived from `word.result`", "`#Ephemeral.random_password`")
     work.says("refresh", "Graph: planned 3 of 3.\n")
-    work.says("plan -out=pravo.state/outputs.json", "specify a different file for -out", status=1)
+    work.says("plan -out=pravo.state/outputs.json", "specify a different file for -out", code=1)
     work.says("plan -replace=site.note -target=site.note -out=saved", "# site.note (local_file) must be replaced")
     work.says("apply -replace=site.note -target=site.note saved", "1 added, 0 changed, 1 destroyed")
 
@@ -137,15 +138,15 @@ region: pravo.#Env & {name: "REGION", default: "north"}
 note: $local.#Resource.local_file & {filename: "\\(stage).txt", content: region.value} // a remark in the source""")
     for command in ("check", "validate", "graph", "ir"):
         work.says(f"{command} -t stage=live")
-        work.says(f"{command} -t stage=other", status=1)
+        work.says(f"{command} -t stage=other", code=1)
     work.says("plan -t=stage=live -out=saved", '"live.txt"', REGION="south")
     expect("the plan holds no source", not work.holders("a remark", "saved"), "it does")
     work.says("graph -plan=saved", "note")
-    work.says("apply -t stage=test saved", "was not planned with", status=1, REGION="south")
-    text = work.says("apply saved", "variable-changed", "#Env", status=1)
+    work.says("apply -t stage=test saved", "was not planned with", code=1, REGION="south")
+    text = work.says("apply saved", "variable-changed", "#Env", code=1)
     expect("the message quotes no value", "south" not in text, text)
     work.says("apply saved", REGION="south")
-    expect("the plan kept its tag", (work.path / "live.txt").read_text() == "south", "it did not")
+    expect("the plan kept its tag", work.read("live.txt") == "south", "it did not")
 
 
 def rendering(root: pathlib.Path) -> None:
@@ -194,10 +195,10 @@ header: "Bearer \\(key.value)"
         ("a: $local.#Function.direxists & {args: [header]}", "ephemeral-in-function", "`key`"),
     ):
         declare(work, secrets + text)
-        found = json.loads(work.run("check", "--json", status=1).stdout)["diagnostics"]
+        found = work.json("check", "--json", code=1)["diagnostics"]
         expect(f"{code}, with its path", len(found) == 1 and found[0]["code"] == code and message in found[0]["summary"]
                and len(found[0]["trace"]) > 1 and not found[0].get("fixes"), json.dumps(found))
-        told = work.says("plan", code.split("-")[0], status=1, KEY="a-long-secret")
+        told = work.says("plan", code.split("-")[0], code=1, KEY="a-long-secret")
         expect(f"{code} points to the use", found[0]["range"]["start"]["line"] == 9, json.dumps(found))
         expect(f"{code} advises nothing of Terraform", not any(word in told for word in TERRAFORM_WORDS), told)
         work.says("validate", "Success! ")

@@ -6,11 +6,9 @@ import decimal
 import json
 import os
 import pathlib
-import subprocess
 import sys
 
-import peers
-from expectations import PRAVOC, expect, main
+from harness import Project, expect, main, peers
 
 
 def parse(text):
@@ -19,18 +17,19 @@ def parse(text):
     return json.loads(text, parse_int=number, parse_float=number)
 
 
-def body(_):
+def body(scratch):
     suite = pathlib.Path(os.environ.get("PRAVO_SHARED", "/nonexistent"), "conformance/cue")
     if not suite.is_dir():
         peers.skip("there is no conformance/cue in ../shared or PRAVO_SHARED")
     lines = pathlib.Path(__file__).with_name("known_differences.txt").read_text().splitlines()
     known = {line for line in lines if not line.startswith("#")}
     rows = [parse(line) for line in (suite / "export.jsonl").read_text("utf-8").split("\n") if line]
+    project = Project(pathlib.Path(scratch, "unused"))
     for row in rows:
         directory = suite / "eval" / row["case"] / "in"
         selection = ["-e", row["expression"]] if row["expression"] else []
-        answer = subprocess.run([PRAVOC, "cue", "export", *selection, *sorted(f.name for f in directory.glob("*.cue"))],
-                                cwd=directory, capture_output=True, encoding="utf-8", timeout=120, check=False)
+        answer = project.run("cue", "export", *selection, *sorted(f.name for f in directory.glob("*.cue")),
+                             cwd=directory.resolve(), code=None)
         name = f"{row['case']} {row['expression'] or '(whole)'}"
         expect(f"{name} ends with a value or an error", answer.returncode in (0, 1), answer)
         agrees = (answer.returncode == 0 and parse(answer.stdout) == row["value"] if "value" in row

@@ -5,8 +5,8 @@ import json
 import pathlib
 import sys
 
+from harness import expect, main
 from spec_directory import Directory
-from expectations import expect, main
 
 VALUES = [
     ("#S: {port: *80 | int, name!: string}\nx: #S & {name: \"a\"}", {"port": 80, "name": "a"}),
@@ -58,7 +58,7 @@ def values(directory):
 def errors(directory):
     for source, *parts in ERRORS:
         directory.write("a.cue", source)
-        directory.says("cue export a.cue", *parts, status=1)
+        directory.says("cue export a.cue", *parts, code=1)
 
 
 def options(directory):
@@ -66,15 +66,15 @@ def options(directory):
     directory.says("cue export -e names --out yaml -t stage=live", "- a\n- live\n")
     directory.says("cue export -e stage -e len(names) .", '"test"\n2\n')
     directory.says("cue eval", 'stage: "test"\nsize:  int\nnames: ["a", "test"]\n')
-    directory.says("cue eval -c", "cue-incomplete", status=1)
-    directory.says("cue vet", "cue-incomplete", status=1)
+    directory.says("cue eval -c", "cue-incomplete", code=1)
+    directory.says("cue vet", "cue-incomplete", code=1)
     directory.run("cue", "vet", "-c=false")
-    directory.says("cue export -e nothing", "nothing", status=1)
-    directory.says("cue export --out toml", "toml", status=1)
+    directory.says("cue export -e nothing", "nothing", code=1)
+    directory.says("cue export --out toml", "toml", code=1)
     directory.write("good.json", '{"size": 1}')
     directory.write("bad.yaml", "size: large\n")
     directory.run("cue", "vet", "a.cue", "good.json")
-    directory.says("cue vet a.cue good.json bad.yaml", "cue-conflict", "bad.yaml", status=1)
+    directory.says("cue vet a.cue good.json bad.yaml", "cue-conflict", "bad.yaml", code=1)
 
 
 def body(directory):

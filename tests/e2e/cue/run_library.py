@@ -4,30 +4,24 @@
 import decimal
 import json
 import pathlib
-import subprocess
 import sys
 
-from expectations import PRAVOC, expect, main
+from harness import Project, expect, main
 
 
 def parse(text):
     return json.loads(text, parse_float=decimal.Decimal, object_pairs_hook=list)
 
 
-def export(directory, expression):
-    return subprocess.run([PRAVOC, "cue", "export", f"--expression={expression}"], cwd=directory, capture_output=True,
-                          encoding="utf-8", timeout=120, check=False)
-
-
 def body(directory):
-    (pathlib.Path(directory) / "empty.cue").write_text("package empty\n")
+    project = Project(pathlib.Path(directory, "empty"), {"empty.cue": "package empty\n"})
     count = 0
     for table in sorted(pathlib.Path(__file__).with_name("library").glob("*.txt")):
         for line in table.read_bytes().decode().split("\n"):
             if not line or line.startswith("# "):
                 continue
             expression, expected = line.rsplit("\t", 1)
-            answer = export(directory, expression)
+            answer = project.run("cue", "export", f"--expression={expression}", code=None)
             count += 1
             if expected == "ERROR":
                 expect(f"{expression} fails", answer.returncode == 1 and "cue-" in answer.stderr, answer)

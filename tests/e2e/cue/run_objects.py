@@ -5,8 +5,8 @@ import json
 import pathlib
 import sys
 
+from harness import expect, main
 from spec_directory import Directory
-from expectations import expect, main
 
 HEAD = """package estate
 
@@ -67,7 +67,7 @@ def declared(root):
     for number, (source, addresses) in enumerate(DECLARED):
         directory = Directory(root / f"declared-{number}")
         directory.write("main.cue", f"{HEAD}{source}\n")
-        directory.run("apply", "-auto-approve")
+        directory.apply()
         listed = directory.run("state", "list")
         expect(f"{source} declares {addresses}", sorted(listed.stdout.split()) == addresses, listed)
         directory.run("plan", "-detailed-exitcode")
@@ -77,27 +77,27 @@ def refused(root):
     for number, (source, diagnostic) in enumerate(REFUSED):
         directory = Directory(root / f"refused-{number}")
         directory.write("main.cue", f"{HEAD}{source}\n")
-        directory.says("check", f"[{diagnostic}]", "main.cue:1", status=1)
-        directory.says("apply -auto-approve", f"[{diagnostic}]", status=1)
+        directory.says("check", f"[{diagnostic}]", "main.cue:1", code=1)
+        directory.says("apply -auto-approve", f"[{diagnostic}]", code=1)
 
 
 def checked_before_use(root):
     directory = Directory(root / "checked")
     directory.write("main.cue", HEAD + 'a: _id\n_name: a.hex & =~"^x"\nf: _file & {filename: "f", content: _name}\n')
-    directory.says("apply -auto-approve", "does not satisfy", status=1)
+    directory.says("apply -auto-approve", "does not satisfy", code=1)
     expect("nothing uses a value that fails its check", not (directory.path / "f").exists(), "the file exists")
     directory.write("main.cue", HEAD + 'a: _id\nunused: len(a.hex) & >100\n')
-    directory.says("apply -auto-approve", "`unused` does not satisfy `>100`", status=1)
+    directory.says("apply -auto-approve", "`unused` does not satisfy `>100`", code=1)
 
 
 def settings(root):
     directory = Directory(root / "settings")
     directory.write("main.cue", HEAD + 'a: _id & {prefix: "p"}\no: pravo.#Output & {value: a.hex}\n')
-    directory.run("apply", "-auto-approve")
+    directory.apply()
     before = directory.run("output", "-json").stdout
     moved = HEAD + 'g: b: _id & {prefix: "q", $from: "a", $lifecycle: {%s}}\no: pravo.#Output & {value: g.b.hex}\n'
     directory.write("main.cue", moved % "prevent_destroy: true")
-    directory.says("plan", "prevent-destroy", status=1)
+    directory.says("plan", "prevent-destroy", code=1)
     directory.write("main.cue", moved % 'ignore_changes: ["prefix"]')
     directory.says("apply -auto-approve", "0 added, 0 changed, 0 destroyed")
     expect("a move keeps the object", directory.run("output", "-json").stdout == before, before)
@@ -112,13 +112,13 @@ def optional_and_computed(root):
     directory = Directory(root / "computed")
     file = HEAD + '_mode: string @tag(mode)\n#Mode: =~"^0"\nf: _file & {filename: "f", content: "x", %s}\n'
     directory.write("main.cue", file % "file_permission: _mode")
-    directory.run("apply", "-auto-approve", "-t", "mode=0600")
+    directory.apply("-t", "mode=0600")
     for unset in ("file_permission: _mode", "file_permission: string @tag(other)", "file_permission: file_permission",
                   "file_permission: #Mode & _mode", "file_permission: _mode | null", "file_permission: {m: string}.m",
                   "let m = _mode, file_permission: m", "for k, v in {file_permission: string} {(k): v}"):
         directory.write("main.cue", file % unset)
         for command in ("check", "apply -auto-approve"):
-            directory.says(command, "[cue-", "file_permission", status=1)
+            directory.says(command, "[cue-", "file_permission", code=1)
     expect("the file keeps its mode", (directory.path / "f").stat().st_mode & 0o777 == 0o600, "it was replaced")
     for constraint in ("string", "#Mode", 'string & =~"^0"', '"0777" | "0600"'):
         directory.write("main.cue", file % f"file_permission: {constraint}")
@@ -128,14 +128,14 @@ def optional_and_computed(root):
 def guarded_files(root):
     directory = Directory(root / "guarded")
     directory.write("main.cue", HEAD + "a: _id\n")
-    directory.run("apply", "-auto-approve")
+    directory.apply()
     directory.write("forgotten.cue", "c: _id\n")
-    directory.says("plan", "no package clause", "forgotten.cue", status=1)
+    directory.says("plan", "no package clause", "forgotten.cue", code=1)
     directory.remove("forgotten.cue")
-    directory.says("plan -out=main.cue", "is a source file", status=1)
-    directory.says("state rm -backup=pravo.state/manifest a", "inside the state directory", status=1)
+    directory.says("plan -out=main.cue", "is a source file", code=1)
+    directory.says("state rm -backup=pravo.state/manifest a", "inside the state directory", code=1)
     directory.write("other/main.cue", HEAD)
-    directory.says("state mv -state-out=other a a", "is not the state of a specification", status=1)
+    directory.says("state mv -state-out=other a a", "is not the state of a specification", code=1)
     directory.write("main.cue", HEAD + "a: $random.#Resource.random_pet\n")
     directory.run("refresh")
     directory.write("main.cue", HEAD + 'b: _id & {$from: "a"}\n')
@@ -147,10 +147,10 @@ def environment(root):
     directory = Directory(root / "environment")
     directory.write("main.cue", HEAD + 'key: pravo.#SecretEnv & {name: "UNSET_KEY"}\n')
     directory.run("check")
-    directory.says("plan", "spec-environment", "key: the environment variable UNSET_KEY is not set", status=1)
+    directory.says("plan", "spec-environment", "key: the environment variable UNSET_KEY is not set", code=1)
     directory.run("plan", UNSET_KEY="")
     directory.write("main.cue", HEAD + 'key: pravo.#SecretEnv & {name: "STAGE"}\n')
-    directory.says("plan", "is also declared as a `#SecretEnv`", status=1, STAGE="x")
+    directory.says("plan", "is also declared as a `#SecretEnv`", code=1, STAGE="x")
 
 
 def body(directory):

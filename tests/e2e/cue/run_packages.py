@@ -2,11 +2,9 @@
 # ctest-labels: services
 """The packages that `init` generates from released providers, judged by the real `cue`."""
 import pathlib
-import subprocess
 import sys
 
-import peers
-from expectations import expect, main
+from harness import expect, main, peers
 from spec_directory import Directory
 
 SPECIFICATION = """package estate
@@ -36,24 +34,18 @@ MISTAKES = ('bucket: buckett: "a"', 'word: upper: "yes"', "there: args: [_, _]",
 def body(directory: str) -> None:
     cue = peers.program("cue")
     work = Directory(pathlib.Path(directory) / "work", peers.environment("aws", "local", "null", "random"))
-
-    def vet() -> subprocess.CompletedProcess[str]:
-        return subprocess.run([cue, "vet", "-c=false", "."], cwd=work.path, capture_output=True, text=True, timeout=300,
-                              env={**work.environment, "CUE_REGISTRY": "none"}, check=False)
-
     work.write("main.cue", SPECIFICATION)
     work.says("init", "cue.mod/gen/pravo.dev/providers/hashicorp/aws/provider.cue")
     expect("the lock file has the constraint", work.holders('">= 3.0', ".terraform.lock.hcl"), "it does not")
     expect("descriptions are comments", work.holders("\t// The length of the string desired.", "cue.mod"), "none is")
-    answer = vet()
-    expect("cue accepts the specification", answer.returncode == 0, answer)
+    work.run("vet", "-c=false", ".", program=cue, CUE_REGISTRY="none")
     text = work.says("check", "no errors")
     expect("check has every schema", "no schema" not in text, text)
     work.write("mistakes.cue", "package estate\n\n" + "\n".join(MISTAKES) + "\n")
-    answer = vet()
+    answer = work.run("vet", "-c=false", ".", program=cue, code=1, CUE_REGISTRY="none")
     for path in ("word.upper", "there.args"):
         expect(f"cue refuses {path}", path in answer.stderr, answer)
-    work.says("check", "buckett", status=1)
+    work.says("check", "buckett", code=1)
 
 
 if __name__ == "__main__":

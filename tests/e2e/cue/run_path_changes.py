@@ -1,16 +1,12 @@
 #!/usr/bin/env python3
 """A specification never loses an object when its path gets another type, mode or provider instance."""
-import json
-import os
 import pathlib
 import subprocess
 import sys
 import time
 
-# The test providers keep their objects as files.
-os.environ["PRAVOC"] = os.environ.get("PRAVOC_WITH_TEST_PROVIDER", "")
-from spec_directory import Directory  # noqa: E402
-from expectations import PRAVOC, expect, main  # noqa: E402
+from harness import built, expect, main
+from spec_directory import Directory
 
 FILE = 'note: $local.#Resource.local_file & {filename: "note.txt", content: "old"}\n'
 SENSITIVE_FILE = 'note: $local.#Resource.local_sensitive_file & {filename: "note.txt", content: "new"%s}\n'
@@ -55,7 +51,7 @@ def expect_leased(directory: Directory, *objects: str) -> None:
 def check_new_type(directory: Directory) -> None:
     deploy(directory, FILE)
     declare(directory, SENSITIVE_FILE % ", $lifecycle: prevent_destroy: true")
-    directory.says("plan", "prevent-destroy", status=1)
+    directory.says("plan", "prevent-destroy", code=1)
     declare(directory, SENSITIVE_FILE % "")
     directory.says("plan -target=note -json", '"note@local_file"')
     deploy(directory, SENSITIVE_FILE % "", "object-superseded", "1 to add, 0 to change, 1 to destroy")
@@ -77,13 +73,13 @@ def check_new_mode(directory: Directory) -> None:
 def check_failed_destroy(directory: Directory) -> None:
     deploy(directory, LEDGER % "")
     declare(directory, FILE)
-    directory.says("apply -auto-approve", "injected failure", status=1, LEDGER_FAIL="delete n")
+    directory.says("apply -auto-approve", "injected failure", code=1, LEDGER_FAIL="delete n")
     expect_state(directory, "note@ledger_object")
     directory.says("state log", "failed")
     deploy(directory, LEDGER % "", "0 to add, 0 to change, 0 to destroy")
     expect_state(directory, "note")
     declare(directory, SENSITIVE_FILE % ", $lifecycle: create_before_destroy: true")
-    directory.says("apply -auto-approve", "injected failure", status=1, LEDGER_FAIL="delete n")
+    directory.says("apply -auto-approve", "injected failure", code=1, LEDGER_FAIL="delete n")
     expect_state(directory, "note", "note@ledger_object")
     directory.says("apply -auto-approve", "0 added, 0 changed, 1 destroyed")
     expect("the old object is gone", not list((directory.path / "objects").iterdir()), "")
@@ -95,11 +91,11 @@ def check_killed_between(directory: Directory) -> None:
     slow = ", takes_ms: 600000, $lifecycle: create_before_destroy: true"
     declare(directory, east + lease_object("note", "$east", slow))
     journal = directory.path / "pravo.state/run.journal"
-    with subprocess.Popen([str(PRAVOC), "apply", "-auto-approve"], cwd=directory.path, env=directory.environment,
-                          stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL) as run:
+    with subprocess.Popen([directory.program, "apply", "-auto-approve"], cwd=directory.path,
+                          env=directory.environment, stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL) as run:
         while run.poll() is None and not (journal.exists() and '"intent"' in journal.read_text()):
             time.sleep(0.01)
-        directory.says("plan", "state-locked", status=1)
+        directory.says("plan", "state-locked", code=1)
         run.kill()
     expect_state(directory, "note@ledger_object")
     directory.says("state log", "interrupted")
@@ -124,7 +120,7 @@ def check_renamed_instance(directory: Directory) -> None:
     deploy(directory, lease_instance('sites: "new-1"', "east") + lease_object("a", 'sites."new-1"'), "1 to destroy")
     expect_leased(directory, "east/a")
     declare(directory, lease_instance("$last", "east"))
-    directory.says("plan", "provider-config-removed", status=1)
+    directory.says("plan", "provider-config-removed", code=1)
     directory.says("state mv sites.new-1 $last", "1 object(s)")
     deploy(directory, lease_instance("$last", "east"), "1 to destroy")
     expect_leased(directory)
@@ -136,7 +132,7 @@ def check_removed_instance(directory: Directory) -> None:
     deploy(directory, FILE + west + east + lease_object("a", "$east") + lease_object("b", "$east"))
     # The instance that remains is no substitute, even if a resource moves to it.
     declare(directory, west + lease_object("a", "$west"))
-    directory.says("plan", "provider-config-removed", status=1)
+    directory.says("plan", "provider-config-removed", code=1)
     deploy(directory, west + east, "3 to destroy")
     expect_leased(directory, "west/w")
 
@@ -145,12 +141,12 @@ def check_moves_and_imports(directory: Directory) -> None:
     ledger = '$ledger.#Resource.ledger_object & {label: "n"'
     deploy(directory, f"pool: [{ledger}}}]\n")
     declare(directory, f'pool: [{ledger}}}]\nb: {ledger}, $from: "pool[0]"}}\n')
-    directory.says("plan", "moved-instance-declared", status=1)
+    directory.says("plan", "moved-instance-declared", code=1)
     declare(directory, f'b: {ledger}, $from: "pool 0"}}\n')
-    directory.says("plan", "$from", status=1)
+    directory.says("plan", "$from", code=1)
     deploy(directory, f'zones: "a-1": {ledger}, $from: "pool[0]"}}\n', "0 to add, 0 to change, 0 to destroy")
     expect_state(directory, 'zones."a-1"')
-    found = json.loads(directory.run("show", "-json").stdout)["values"]["root_module"]["resources"][0]["values"]["id"]
+    found = directory.json("show", "-json")["values"]["root_module"]["resources"][0]["values"]["id"]
     directory.run("state", "rm", "zones")
     deploy(directory, f'pool: [{ledger}, $import: "{found}"}}]\n', "1 to import, 0 to add")
     directory.run("state", "rm", "pool")
@@ -162,7 +158,8 @@ def check_moves_and_imports(directory: Directory) -> None:
 def check_all(temporary: str) -> None:
     for check in (check_new_type, check_new_mode, check_failed_destroy, check_killed_between, check_other_instance,
                   check_renamed_instance, check_removed_instance, check_moves_and_imports):
-        check(Directory(pathlib.Path(temporary) / check.__name__))
+        # The test providers keep their objects as files.
+        check(Directory(pathlib.Path(temporary) / check.__name__, program=built("PRAVOC_WITH_TEST_PROVIDER")))
 
 
 if __name__ == "__main__":

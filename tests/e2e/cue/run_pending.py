@@ -1,50 +1,51 @@
 #!/usr/bin/env python3
+# ctest-labels: core terraform
 # ctest-timeout: 900
 """A run gives what `cue export` gives once the real values are filled in, or it refuses the program.
 
     run_pending.py [COUNT [FIRST SEED]]
+
+The answers of cue for the default seeds are in pending.json.
 """
 import collections
 import json
 import pathlib
-import subprocess
 import sys
 
-import peers
 import pending_programs
-from expectations import PRAVOC, expect, main
+from harness import Project, expect, main, peers
+from recordings import Recording
 
-COUNT = int(sys.argv[1]) if len(sys.argv) > 1 else 300
+RECORDED_SEEDS = 300
+RECORDING = Recording(pathlib.Path(__file__).with_name("pending.json"), "cue")
+COUNT = int(sys.argv[1]) if len(sys.argv) > 1 else RECORDED_SEEDS
 FIRST = int(sys.argv[2]) if len(sys.argv) > 2 else 0
 # Beside what cannot be compiled: a wrong field under a condition that is false, and a validator that cue does not
 # apply to an operand.
 REFUSALS = ("cue-pending-value", "cue-field-not-allowed", "does not satisfy `list.MinItems")
 
 
-def run(directory, variables, *words):
-    environment = {**peers.environment(), "CUE_REGISTRY": "none", **variables}
-    return subprocess.run(words, cwd=directory, env=environment, capture_output=True, text=True, timeout=120,
-                          check=False)
-
-
-def oracle(directory, variables):
+def oracle(project, seed, variables):
     """The value with the variables as constants, in a list; an empty list for an error."""
-    package = directory / "cue.mod/pkg/pravo.dev/pravo"
-    package.mkdir(parents=True)
-    (directory / "cue.mod/module.cue").write_text('module: "example.test"\nlanguage: version: "v0.16.0"\n')
-    (package / "pravo.cue").write_text(f"package pravo\n_values: {json.dumps(variables)}\n"
-                                       "#Env: {name: string, value: _values[name]}\n#Output: {...}\n")
-    answer = run(directory, {}, peers.program("cue"), "export")
-    return [json.loads(answer.stdout)["result"]["value"]] if answer.returncode == 0 else []
+    def ask(cue):
+        answer = project.run("export", program=cue, code=None, CUE_REGISTRY="none")
+        return [json.loads(answer.stdout)["result"]["value"]] if answer.returncode == 0 else []
+
+    project.write({
+        "cue.mod/module.cue": 'module: "example.test"\nlanguage: version: "v0.16.0"\n',
+        "cue.mod/pkg/pravo.dev/pravo/pravo.cue": f"package pravo\n_values: {json.dumps(variables)}\n"
+                                                 "#Env: {name: string, value: _values[name]}\n#Output: {...}\n"})
+    if seed >= RECORDED_SEEDS:
+        return ask(peers.program("cue"))
+    return RECORDING.answer(f"{seed:03}", [project.read("main.cue"), variables], ask)
 
 
 def compare(directory, seed):
     value, variables = pending_programs.case(seed)
-    directory.mkdir()
-    (directory / "main.cue").write_text(pending_programs.program(value))
-    expected = oracle(directory, variables)
+    project = Project(directory, {"main.cue": pending_programs.program(value)})
+    expected = oracle(project, seed, variables)
     what = f"seed {seed}: {value} with {variables}"
-    applied = run(directory, variables, PRAVOC, "apply", "-auto-approve")
+    applied = project.apply(code=None, **variables)
     if applied.returncode == 1 and expected and any(reason in applied.stderr for reason in REFUSALS):
         return "refused"
     if not expected:
@@ -53,7 +54,7 @@ def compare(directory, seed):
     if applied.returncode != 0:
         expect(f"{what} is {expected}", False, applied)
         return "value"
-    actual = json.loads(run(directory, variables, PRAVOC, "output", "-json").stdout)["result"]["value"]
+    actual = project.json("output", "-json", **variables)["result"]["value"]
     expect(f"{what} is {expected}", [actual] == expected, json.dumps(actual))
     return "value"
 

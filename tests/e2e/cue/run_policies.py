@@ -4,7 +4,7 @@ import json
 import pathlib
 import sys
 
-from expectations import expect, main
+from harness import expect, main
 from spec_directory import Directory
 
 SECRET = "Zq8xK3vP9mW2tY7r"
@@ -71,7 +71,7 @@ def rules(work: Directory, address: str) -> None:
             work.says("plan -policy rules/rule.cue", "Policy rules/rule.cue is satisfied.")
             continue
         text = work.says("plan --policy=rules", f"policy `rules/rule.cue` refuses `{address}`: {refusal}",
-                         "policy-refused", "rules/rule.cue:", status=1)
+                         "policy-refused", "rules/rule.cue:", code=1)
         expect_no_secret(rule, text)
 
 
@@ -85,24 +85,24 @@ def other_sections(work: Directory) -> None:
         ("resource_changes: [", "rules/rule.cue:1"),
     ):
         work.write("rules/rule.cue", policy + "\n")
-        expect_no_secret(policy, work.says("plan -policy rules", words, status=1))
-    work.says("plan -policy missing.cue", "policy-unreadable", status=1)
+        expect_no_secret(policy, work.says("plan -policy rules", words, code=1))
+    work.says("plan -policy missing.cue", "policy-unreadable", code=1)
     (work.path / "empty").mkdir()
-    work.says("plan -policy empty", "policy-unreadable", status=1)
+    work.says("plan -policy empty", "policy-unreadable", code=1)
 
 
 def moments(work: Directory) -> None:
     work.write("policy/keep.cue", KEEP)
     work.says("plan -destroy", "Policy policy/keep.cue is satisfied.")
     work.says("apply -auto-approve", "Policy policy/keep.cue is satisfied.")
-    work.says("plan -destroy -out=refused", '`change.actions[0]` is "delete"', "1 to destroy", status=1)
+    work.says("plan -destroy -out=refused", '`change.actions[0]` is "delete"', "1 to destroy", code=1)
     expect("a refused plan is not saved", not (work.path / "refused").exists(), "it is")
     work.remove("policy/keep.cue")
     work.run("plan", "-destroy", "-out=saved")
     work.write("policy/keep.cue", KEEP)
     for command in ("apply saved", "destroy -auto-approve", "apply -destroy -auto-approve"):
-        work.says(command, "policy-refused", status=1)
-    lines = [json.loads(line) for line in work.run("apply", "-json", "saved", status=1).stdout.splitlines()]
+        work.says(command, "policy-refused", code=1)
+    lines = [json.loads(line) for line in work.run("apply", "-json", "saved", code=1).stdout.splitlines()]
     expect("programs get the refusal", lines[-1].get("diagnostic", {}).get("code") == "policy-refused", str(lines))
     expect("nothing was destroyed", (work.path / "note.txt").exists(), "it was")
     work.remove("policy/keep.cue")
@@ -112,7 +112,7 @@ def moments(work: Directory) -> None:
 def beside_terraform(work: Directory) -> None:
     for policy in ('variables: password: value: "a"', 'configuration: root_module: variables: password: default: "a"'):
         work.write("rules/rule.cue", policy + "\n")
-        expect_no_secret(policy, work.says("plan -policy rules", "has a sensitive value", status=1))
+        expect_no_secret(policy, work.says("plan -policy rules", "has a sensitive value", code=1))
     work.write("policy/other.cue", "// Not marked with @pravo(policy).\npackage policy\n\nof another tool {\n")
     answer = work.run("plan")
     expect("another tool's file changes nothing", "olicy" not in answer.stdout + answer.stderr, answer)
@@ -122,7 +122,7 @@ def beside_terraform(work: Directory) -> None:
 
 def beside_a_specification(work: Directory) -> None:
     work.write("policy/plain.cue", 'package policy\n\nerrored: true\n')
-    work.says("plan", "policy `policy/plain.cue` refuses the plan: `errored` is false", status=1)
+    work.says("plan", "policy `policy/plain.cue` refuses the plan: `errored` is false", code=1)
     work.write("cue.mod/module.cue", 'module: "example.test/mine"\nlanguage: version: "v0.16.0"\n')
     work.write("uses.cue", 'package estate\n\nimport "example.test/mine/policy"\n\nused: policy.errored\n')
     expect("an imported package is no policy", "Policy" not in work.says("plan"), "it was judged")

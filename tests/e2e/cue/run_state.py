@@ -1,15 +1,14 @@
 #!/usr/bin/env python3
+# ctest-labels: core terraform
 """The state directory of a specification, and the commands that work on it."""
 import json
 import pathlib
 import re
 import shutil
-import subprocess
 import sys
 
-import peers
+from harness import expect, main, peers
 from spec_directory import Directory
-from expectations import expect, main
 
 HEADER = """package estate
 
@@ -68,19 +67,18 @@ def check_files(directory: Directory) -> None:
 
 
 def check_with_cue(directory: Directory) -> None:
-    cue = peers.program("cue")
-    files = sorted(str(file) for file in (directory.path / "pravo.state").rglob("*.cue"))
-    for command in (["vet", "-c"], ["fmt", "--check"]):
-        answer = subprocess.run([cue, *command, *files], capture_output=True, text=True, check=False)
-        expect(f"`cue {command[0]}` accepts the state", answer.returncode == 0, answer)
+    if cue := peers.optional("cue"):
+        files = sorted(str(file) for file in (directory.path / "pravo.state").rglob("*.cue"))
+        for command in (["vet", "-c"], ["fmt", "--check"]):
+            directory.run(*command, *files, program=cue)
 
 
 def check_selection(directory: Directory) -> None:
     directory.says("plan -destroy -target=zones", "3 to destroy")
     directory.says("plan -destroy -exclude=pool", "4 to destroy")
-    directory.says("plan -exclude=poo", "exclude-unmatched", status=1)
+    directory.says("plan -exclude=poo", "exclude-unmatched", code=1)
     directory.says("plan -replace=zones[south/1] -replace=pool[1] -target=zones -target=pool -out=p.plan", "2 to add")
-    changes = json.loads(directory.run("show", "-json", "p.plan").stdout)["resource_changes"]
+    changes = directory.json("show", "-json", "p.plan")["resource_changes"]
     replaced = [(change["address"], change["type"]) for change in changes if len(change["change"]["actions"]) == 2]
     expect("the saved plan has addresses and types",
            replaced == [("pool[1]", "random_id"), (ADDRESSES[3], "random_id")], str(replaced))
@@ -90,7 +88,7 @@ def check_selection(directory: Directory) -> None:
     log = directory.run("state", "log").stdout.splitlines()
     expect("the log starts with the last apply",
            len(log) == 3 and log[0].split()[:3] == [*transaction, "apply", "done"], str(log))
-    directory.says("apply p.plan", "plan-stale", status=1)
+    directory.says("apply p.plan", "plan-stale", code=1)
 
 
 def check_edits(directory: Directory) -> None:
@@ -98,21 +96,21 @@ def check_edits(directory: Directory) -> None:
     directory.says("taint pool[0]", "tainted")
     directory.says("plan", "1 to add")
     directory.says("untaint pool[0]", "untainted")
-    directory.says("state mv pool[0] pool[1]", "move-refused", status=1)
-    directory.says("state show a..b", "not-an-address", status=1)
+    directory.says("state mv pool[0] pool[1]", "move-refused", code=1)
+    directory.says("state show a..b", "not-an-address", code=1)
     directory.says("state mv zones regions", "3 object(s)")
     directory.write("main.cue", HEADER + OBJECTS.replace("zones", "regions"))
     directory.run("plan", "-detailed-exitcode")
     directory.write("pulled", directory.run("state", "pull").stdout)
     directory.says("state rm regions pool", "5 resource")
     expect_addresses(directory, ["password"])
-    directory.says("state push pulled", "push-refused", status=1)
+    directory.says("state push pulled", "push-refused", code=1)
     directory.run("state", "push", "-force", "pulled")
     directory.run("plan", "-detailed-exitcode")
     directory.says("state log", "state-push", "state-rm", "state-mv", "taint")
     directory.says("show pulled", "regions: north: {")
-    directory.says("apply -auto-approve -state-out=other", "state-unsupported", status=1)
-    directory.says("force-unlock id", "it is not locked", status=1)
+    directory.says("apply -auto-approve -state-out=other", "state-unsupported", code=1)
+    directory.says("force-unlock id", "it is not locked", code=1)
 
 
 def check_workspaces(directory: Directory) -> None:
@@ -120,7 +118,7 @@ def check_workspaces(directory: Directory) -> None:
     directory.says("apply -auto-approve -target=pool", "2 added")
     expect_addresses(directory, ["pool[0]", "pool[1]"], "-state=pravo.state.d/stage/pravo.state")
     directory.run("workspace", "select", "default")
-    directory.says("workspace delete stage", "pool[0]", status=1)
+    directory.says("workspace delete stage", "pool[0]", code=1)
     expect_addresses(directory, ADDRESSES)
 
 
@@ -128,7 +126,7 @@ def check_damage(directory: Directory) -> None:
     directory.says("apply -auto-approve -replace=pool[0]", "1 added")
     directory.remove("pravo.state/resources/password.cue")
     for command in ("plan", "apply -auto-approve", "state list", "output"):
-        directory.says(command, "state-damaged", "password.cue", status=1)
+        directory.says(command, "state-damaged", "password.cue", code=1)
     (directory.path / "pravo.state").rename(directory.path / "pravo.state.damaged")
     directory.run("state", "push", "pravo.state.backup")
     expect_addresses(directory, ADDRESSES)
@@ -137,7 +135,7 @@ def check_damage(directory: Directory) -> None:
 def check_without_sources(directory: Directory) -> None:
     directory.remove("main.cue")
     expect_addresses(directory, ADDRESSES)
-    directory.run("plan", status=1)
+    directory.run("plan", code=1)
     directory.says("destroy -auto-approve", "6 destroyed")
     expect_addresses(directory, [])
 
@@ -145,24 +143,24 @@ def check_without_sources(directory: Directory) -> None:
 def check_remote_outputs(base: Directory) -> None:
     reader = Directory(base.path.parent / "reader")
     reader.write("main.cue", READER)
-    reader.says("plan", "outputs.json` does not exist", status=1)
+    reader.says("plan", "outputs.json` does not exist", code=1)
     expect("a plan leaves no state", not (reader.path / "pravo.state").exists(), "")
     reader.write("../published/outputs.json", '{"a": hunter2}')
-    text = reader.says("plan", "is malformed: line 1", status=1)
+    text = reader.says("plan", "is malformed: line 1", code=1)
     expect("the error quotes nothing", "hunter2" not in text, text)
     shutil.copy(base.path / "pravo.state/outputs.json", base.path.parent / "published")
-    reader.run("apply", "-auto-approve")
+    reader.apply()
     answer = reader.run("output", "-json", "seen")
     expect("a sensitive output is withheld", json.loads(answer.stdout or "0") == {"api-url": "https://a.test"}, answer)
-    reader.says("taint base", "only managed resources", status=1)
+    reader.says("taint base", "only managed resources", code=1)
 
 
 def check_terraform(directory: Directory) -> None:
     directory.write("main.tf", 'terraform {\n  required_providers {\n'
                                '    pravo = { source = "pravo.dev/builtin/pravo" }\n  }\n}\n'
                                'data "remote_outputs" "a" {\n  provider = pravo\n  path = "."\n}\n')
-    directory.says("plan", "provider-missing", status=1)
-    directory.says("state log", "state-unsupported", status=1)
+    directory.says("plan", "provider-missing", code=1)
+    directory.says("state log", "state-unsupported", code=1)
 
 
 def check_all(temporary: str) -> None:

@@ -6,12 +6,10 @@ import pathlib
 import sys
 
 import pages
-import peers
 from aws_server import Server
-from expectations import expect, failures, main, plugin_mirror
+from harness import SOURCE, expect, failures, main, peers
 
-TESTS = pathlib.Path(__file__).resolve().parents[2]
-PAGE = TESTS.parent / "docs/guide/specifications.md"
+PAGE = SOURCE / "docs/guide/specifications.md"
 
 
 class Reader(pages.Reader):
@@ -19,7 +17,7 @@ class Reader(pages.Reader):
 
     def __init__(self, root, server):
         (root / "cli.tfrc").write_text(
-            f'provider_installation {{\n  filesystem_mirror {{\n    path = "{plugin_mirror()}"\n  }}\n}}\n')
+            f'provider_installation {{\n  filesystem_mirror {{\n    path = "{peers.aws_5_mirror()}"\n  }}\n}}\n')
         super().__init__(root, server.url, {**peers.environment(), "TF_CLI_CONFIG_FILE": str(root / "cli.tfrc")})
         self.server = server
         self.delivered = False
@@ -36,7 +34,7 @@ class Reader(pages.Reader):
 
 
 def body(directory):
-    if not plugin_mirror():
+    if not peers.aws_5_mirror():
         peers.skip("the tutorial needs a mirror with hashicorp/aws (TF_PLUGIN_MIRROR)")
     with Server() as server:
         reader = Reader(pathlib.Path(directory), server)

@@ -1,11 +1,10 @@
 """A configuration that is applied with hashicorp/aws on moto_server, migrated, and applied again."""
 import contextlib
-import json
 import tempfile
 
-import peers
 from aws_server import Server
-from real_project import Project, require
+from harness import peers, require
+from real_project import RealProject
 
 PROVIDER = '''provider "aws" {
   region                      = "eu-west-1"
@@ -20,8 +19,8 @@ PROVIDER = '''provider "aws" {
 @contextlib.contextmanager
 def aws_project(text):
     peers.program("moto_server")
-    with tempfile.TemporaryDirectory() as source, Project(source, "aws", "random") as project, Server() as server:
-        (project.path / "main.tf").write_text(PROVIDER + text)
+    with tempfile.TemporaryDirectory() as source, RealProject(source, "aws", "random") as project, Server() as server:
+        project.write(PROVIDER + text)
         project.environment["AWS_ENDPOINT_URL"] = server.url
         project.run("init")
         yield project, server
@@ -30,17 +29,12 @@ def aws_project(text):
 def planned(project, *options):
     """The changes of a plan, which is saved as `plan`, by address."""
     project.run("plan", "-out=plan", *options)
-    changes = json.loads(project.run("show", "-json", "plan"))["resource_changes"]
+    changes = project.json("show", "-json", "plan")["resource_changes"]
     return {change["address"]: change["change"] for change in changes if change["change"]["actions"] != ["no-op"]}
 
 
-def state(project):
-    return (project.path / "terraform.tfstate").read_text()
-
-
 def generated_password(project):
-    resources = json.loads(state(project))["resources"]
-    return next(r["instances"][0]["attributes"]["result"] for r in resources if r["type"] == "random_password")
+    return project.instances("db")[0]["attributes"]["result"]
 
 
 def migrate(project, updated):

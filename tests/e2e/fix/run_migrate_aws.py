@@ -4,7 +4,8 @@
 import json
 import urllib.request
 
-from on_moto import aws_project, generated_password, migrate, require, state
+from harness import require
+from on_moto import aws_project, generated_password, migrate
 
 GIVEN, STORED = "given-canary-4817", "stored-canary-9253"
 CONFIGURATION = '''
@@ -52,9 +53,9 @@ def call(server, service, target, **request):
 with aws_project(CONFIGURATION) as (project, server):
     project.environment["TF_VAR_token"] = GIVEN
     call(server, "secretsmanager", "secretsmanager.CreateSecret", Name="existing", SecretString=STORED)
-    project.run("apply", "-auto-approve")
+    project.apply()
     old = generated_password(project)
-    require("the state has the secrets at first", GIVEN in state(project) and STORED in state(project))
+    require("the state has the secrets at first", GIVEN in project.state_text() and STORED in project.state_text())
     project.record.clear()
     migrate(project, ["aws_secretsmanager_secret_version.token"] +
             [f"aws_ssm_parameter.{name}" for name in ("first", "second", "copy")])
@@ -62,5 +63,5 @@ with aws_project(CONFIGURATION) as (project, server):
                            ["Parameter"]["Value"] for name in ("first", "second", "copy"))
     require("both consumers have the same new password", first == second != old and len(first) == 24)
     require("a secret that is read stays the same", copy == STORED)
-    require("the secrets have left the state", not any(secret in state(project) for secret in (old, GIVEN, STORED)))
+    require("the secrets have left the state", not any(text in project.state_text() for text in (old, GIVEN, STORED)))
     require("the new password was never stored", not project.places_of(first), project.places_of(first))

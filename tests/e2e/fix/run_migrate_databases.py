@@ -8,7 +8,8 @@ against a state that is made of their planned values.
 # ctest-timeout: 900
 import json
 
-from on_moto import aws_project, generated_password, migrate, planned, require, state
+from harness import require
+from on_moto import aws_project, generated_password, migrate, planned
 
 PASSWORD = 'resource "random_password" "db" {\n  length  = 24\n  special = false\n}\n'
 RDS = {"aws_db_instance": ("password", 'engine = "postgres"', 'instance_class = "db.t3.micro"', 'username = "u"',
@@ -28,7 +29,7 @@ def resources(table, value):
 
 with aws_project('variable "pw" {\n  sensitive = true\n}\n' + resources(PLANNED, "var.pw")) as (project, _):
     project.environment["TF_VAR_pw"] = "Given-canary-4817"
-    schemas = next(iter(json.loads(project.run("providers", "schema", "-json"))["provider_schemas"].values()))
+    schemas = next(iter(project.json("providers", "schema", "-json")["provider_schemas"].values()))
     (project.path / "terraform.tfstate").write_text(json.dumps({
         "version": 4, "terraform_version": "1.11.4", "serial": 1, "lineage": "planned", "resources": [{
             "mode": "managed", "type": address[:-2], "name": "a",
@@ -48,7 +49,7 @@ with aws_project('variable "pw" {\n  sensitive = true\n}\n' + resources(PLANNED,
 
 with aws_project(PASSWORD + resources(RDS, "random_password.db.result")) as (project, _):
     project.run("fmt")
-    project.run("apply", "-auto-approve")
+    project.apply()
     old = generated_password(project)
     migrate(project, ["aws_db_instance.a"])
-    require("the password has left the state", old not in state(project))
+    require("the password has left the state", old not in project.state_text())

@@ -4,15 +4,12 @@
 import os
 import pathlib
 import re
-import subprocess
 
 import cases
-from client import write_files
-
-import peers
+from harness import SOURCE, Project, peers
 
 HERE = pathlib.Path(__file__).resolve().parent
-PAGE = HERE.parents[2] / "docs/guide/editors.md"
+PAGE = SOURCE / "docs/guide/editors.md"
 FILES = {
     ".git/HEAD": "",
     "live/main.tf": '''variable "token" {
@@ -59,17 +56,12 @@ pet: $random.#Resource.random_pet & {prefix: token.value}
 def session(directory):
     nvim = peers.program("nvim")
     [setup] = re.findall(r"^```lua\n(.*?)^```$", PAGE.read_text(), re.M | re.S)
-    project = directory / "a project é"
-    write_files(project, FILES)
-    write_files(directory, {"init.lua": setup})
-    (directory / "bin").mkdir()
-    (directory / "bin/pravoc").symlink_to(os.path.abspath(os.environ["PRAVOC"]))
     environment = {name: value for name, value in peers.environment().items() if not name.startswith("XDG_")}
-    environment.update(HOME=str(directory), PATH=f"{directory}/bin{os.pathsep}{os.environ['PATH']}")
-    command = [nvim, "--headless", "-n", "-i", "NONE", "-u", directory / "init.lua", "-l", HERE / "neovim.lua"]
-    done = subprocess.run(command, cwd=project, env=environment, stdin=subprocess.DEVNULL, capture_output=True,
-                          text=True, timeout=300, check=False)
-    assert done.returncode == 0 and "session complete" in done.stderr, done.stdout + done.stderr
+    project = Project(directory / "a project é", FILES | {"../init.lua": setup}, nvim, environment)
+    done = project.run("--headless", "-n", "-i", "NONE", "-u", directory / "init.lua", "-l", HERE / "neovim.lua",
+                       HOME=str(directory),
+                       PATH=os.path.dirname(project.link("pravoc")) + os.pathsep + os.environ["PATH"])
+    assert "session complete" in done.stderr, done.stdout + done.stderr
     errors = [line for log in directory.rglob("lsp.log") for line in log.read_text().splitlines() if "[ERROR]" in line]
     assert not errors, errors
 

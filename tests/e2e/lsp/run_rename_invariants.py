@@ -1,53 +1,44 @@
 #!/usr/bin/env python3
+# ctest-labels: core terraform
 """run_rename_invariants.py [FIRST_SEED COUNT]: after any renames in a generated configuration, `check` reports the
 same, and pravoc and Terraform plan the same for every object, both from a current state and from one that is older
 than the configuration's `moved` blocks."""
 import collections
-import json
-import os
 import pathlib
 import random
 import re
 import shutil
-import subprocess
 import sys
 import tempfile
 
-from client import Client, ResponseError, write_files
+from client import Client, ResponseError
 from generated_modules import ROOTS, generate
+from harness import PRAVOC, Project, peers
 
-import peers
-
-PRAVOC = os.environ["PRAVOC"]
-TERRAFORM = peers.program("terraform-1.15")
+PROGRAMS = [program for program in (PRAVOC, peers.optional("terraform-1.15")) if program]
 RENAMES = 40
 DECLARATION = re.compile(r'^(?:(?:variable|output|module|resource "\w+"|data "\w+") "|locals \{\n  )(\w+)', re.M)
 
 
-def run(directory, *command):
-    done = subprocess.run(command, cwd=directory, env=peers.environment(), capture_output=True, text=True)
-    assert done.returncode == 0, f"{command} in {directory}:\n{done.stdout[-3000:]}{done.stderr[-3000:]}"
-    return done.stdout
-
-
-def planned(program, root, state):
+def planned(program, project, root, state):
     """What happens to each object, without addresses."""
-    shutil.copy(root / state, root / "terraform.tfstate")
-    if program == TERRAFORM:
-        run(root, program, "get")
-    run(root, program, "plan", "-out=plan")
-    changes = [one["change"] for one in json.loads(run(root, program, "show", "-json", "plan"))["resource_changes"]]
+    shutil.copy(project.path / root / state, project.path / root / "terraform.tfstate")
+    if program != PRAVOC:
+        project.run("get", program=program, cwd=root)
+    project.run("plan", "-out=plan", program=program, cwd=root)
+    plan = project.json("show", "-json", "plan", program=program, cwd=root)
+    changes = [one["change"] for one in plan["resource_changes"]]
     return collections.Counter(repr(((change["before"] or {}).get("id"), change["actions"], change.get("importing"),
                                      (change["after"] or {}).get("input"))) for change in changes)
 
 
-def observe(directory):
-    findings = json.loads(run(directory, PRAVOC, "check", "-json", "./..."))["diagnostics"]
+def observe(project):
+    findings = project.json("check", "-json", "./...")["diagnostics"]
     seen = {"check": collections.Counter(finding["code"] for finding in findings)}
     for root in ROOTS:
-        for program in (PRAVOC, TERRAFORM):
+        for program in PROGRAMS:
             for state in ("past.state", "present.state"):
-                seen[root, program, state] = planned(program, directory / root, state)
+                seen[root, program, state] = planned(program, project, root, state)
     return seen
 
 
@@ -76,20 +67,21 @@ def rename_at_random(client, generator, paths):
 
 def check_seed(seed, directory):
     generator = random.Random(seed)
+    project = Project(directory)
     past, present = generate(generator)
     for files, state in [(past, "past.state"), (present, "present.state")]:
-        write_files(directory, files)
+        project.write(files)
         for root in ROOTS:
-            run(directory / root, PRAVOC, "apply", "-auto-approve")
+            project.apply(cwd=root)
             shutil.copy(directory / root / "terraform.tfstate", directory / root / state)
-    before = observe(directory)
+    before = observe(project)
     for root in ROOTS:
-        assert all("['no-op']" in change for change in before[root, TERRAFORM, "present.state"])
+        assert all("['no-op']" in change for change in before[root, PROGRAMS[-1], "present.state"])
     with Client(directory) as client:
         renamed = rename_at_random(client, generator, [path for path in present if path.endswith(".tf")])
-        write_files(directory, client.texts)
+        project.write(client.texts)
     assert renamed > RENAMES // 2
-    for key, after in observe(directory).items():
+    for key, after in observe(project).items():
         assert after == before[key], f"seed {seed}, {key}:\n- {before[key] - after}\n+ {after - before[key]}"
     return renamed
 
@@ -97,7 +89,7 @@ def check_seed(seed, directory):
 def main(first=0, count=1):
     for seed in range(first, first + count):
         with tempfile.TemporaryDirectory() as directory:
-            print(f"seed {seed}: {check_seed(seed, pathlib.Path(directory))} renames")
+            print(f"seed {seed}: {check_seed(seed, pathlib.Path(directory, 'work'))} renames")
 
 
 if __name__ == "__main__":

@@ -4,8 +4,7 @@ import pathlib
 import sys
 
 from client import Client, write_files
-
-from expectations import expect, main
+from harness import expect, main
 
 SECRET = 'variable "%s" {\n  sensitive = true\n}\n'
 CALLER = SECRET + 'module "m" {\n  source = "../m"\n  pw     = var.%s\n}\n'

@@ -46,7 +46,7 @@ site: lib.#Site & {{provider: $random, words: 4}}
 
 
 def actions(root):
-    plan = json.loads(root.run("plan", "-json").stdout)
+    plan = root.json("plan", "-json")
     return {action for change in plan["resource_changes"] for action in change["change"]["actions"]}
 
 
@@ -55,7 +55,7 @@ def every_name(directory):
     write_files(directory, FILES)
     roots = [Directory(directory / name) for name in ("live", "test")]
     for root in roots:
-        root.run("apply", "-auto-approve")
+        root.apply()
     renamed, refused = set(), {}
     with Client(directory) as client:
         for name in ("lib/site.cue", "live/main.cue"):

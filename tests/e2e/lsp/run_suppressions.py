@@ -4,8 +4,7 @@ import pathlib
 import sys
 
 from client import Client, write_files
-
-from expectations import expect, main
+from harness import expect, main
 
 MAIN = "envs/a/main.tf"
 ERROR, WARNING, NOTE = 1, 2, 3

@@ -4,8 +4,8 @@ import pathlib
 import sys
 import time
 
-from expectations import PRAVOC, expect, main
-from leases import PLUGIN, Place
+from harness import PRAVOC, built, expect, main
+from leases import Place
 from run_stray_secrets import copies_in_memory
 
 SPECIFICATION = """package estate
@@ -72,7 +72,5 @@ def body(base):
 
 
 if __name__ == "__main__":
-    if PRAVOC and not PLUGIN:
-        print("skipped: pravoc-provider is not built (PRAVOC_PROVIDER is not set)")
-        raise SystemExit(77)
+    built("PRAVOC_PROVIDER")
     sys.exit(main(body))

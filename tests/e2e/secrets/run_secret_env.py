@@ -9,8 +9,7 @@ import secrets
 import shutil
 import sys
 
-from expectations import PRAVOC, expect, main
-from leases import PLUGIN, SYSTEM
+from harness import SYSTEM, built, expect, main, peers
 from run_canary import Watch, forms
 
 VARIABLES = ("LOGIN", "ARGUMENT", "UNUSED")
@@ -60,9 +59,7 @@ exec {root}/terraform-provider-safe
 
 
 def body(directory: str) -> None:
-    if not shutil.which("strace"):
-        print("skipped: strace is not installed")
-        raise SystemExit(77)
+    peers.program("strace")
     root = pathlib.Path(directory)
     work = root / "work"
     work.mkdir()
@@ -70,7 +67,7 @@ def body(directory: str) -> None:
     (work / "main.cue").write_text(SPECIFICATION.replace("@LITERAL@", doors["literal"]))
     package = root / "mirror/registry.terraform.io/pravo/safe/1.0.0" / SYSTEM
     package.mkdir(parents=True)
-    shutil.copy2(str(PLUGIN), root / "terraform-provider-safe")
+    shutil.copy2(built("PRAVOC_PROVIDER"), root / "terraform-provider-safe")
     (package / "terraform-provider-safe_v1.0.0").write_text(WRAPPER.format(root=root))
     (package / "terraform-provider-safe_v1.0.0").chmod(0o755)
     (root / "settings.tfrc").write_text(
@@ -107,7 +104,4 @@ def body(directory: str) -> None:
 
 
 if __name__ == "__main__":
-    if PRAVOC and not PLUGIN:
-        print("skipped: pravoc-provider is not built (PRAVOC_PROVIDER is not set)")
-        raise SystemExit(77)
     sys.exit(main(body))

@@ -4,8 +4,7 @@
 """20,000 random specifications: `check` refuses those that leak, and no secret changes what the others record."""
 import sys
 
-sys.dont_write_bytecode = True
-import specification_runs  # noqa: E402
+import specification_runs
 
 if __name__ == "__main__":
     sys.exit(specification_runs.main(count=20000, seed=20))

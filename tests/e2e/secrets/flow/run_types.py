@@ -3,12 +3,10 @@
 import json
 import pathlib
 import sys
-import tempfile
 
-sys.dont_write_bytecode = True
-import canaries  # noqa: E402
-import runs  # noqa: E402
-from random_run import PRAVOC  # noqa: E402
+import canaries
+import runs
+from harness import Project, built, expect, main
 
 COMMON = """
 variable "token" {
@@ -59,13 +57,11 @@ FAILING = ["convert([local.secret, { a = [] }], list(any))", "convert({ a = loca
 
 def attempt(directory, expression, works):
     """What goes wrong when the expression is recorded, or None."""
-    (directory / "typed").mkdir(parents=True)
-    (directory / "typed" / "main.tf").write_text(TYPED)
-    (directory / "main.tf").write_text(
-        f'{COMMON}resource "terraform_data" "x" {{\n input = {expression}\n}}\n'
-        f'output "o" {{\n value = {expression}\n}}\n')
-    (directory / "given.auto.tfvars").write_text(f"token = {json.dumps(canaries.secret('token'))}\n")
-    one = runs.Runs(PRAVOC, directory, [])
+    project = Project(directory, {
+        "typed/main.tf": TYPED, "given.auto.tfvars": f"token = {json.dumps(canaries.secret('token'))}\n",
+        "main.tf": f'{COMMON}resource "terraform_data" "x" {{\n input = {expression}\n}}\n'
+                   f'output "o" {{\n value = {expression}\n}}\n'})
+    one = runs.Runs(built("PRAVOC_WITH_TEST_PROVIDER"), project.path, [])
     try:
         applied = one.run("plan", "-out=saved") and one.run("show", "-json", "saved") and one.run("apply", "saved")
         if applied != works:
@@ -77,20 +73,12 @@ def attempt(directory, expression, works):
     return None
 
 
-def main():
-    if not PRAVOC:
-        print("skipped: pravoc_with_test_provider is not built (PRAVOC_WITH_TEST_PROVIDER is not set)")
-        return 77
+def body(work):
     cases = [(text, True) for text in RECORDED] + [(f"ephemeralasnull({text})", False) for text in FAILING]
-    failed = 0
-    with tempfile.TemporaryDirectory() as work:
-        for number, (expression, works) in enumerate(cases):
-            if fault := attempt(pathlib.Path(work, str(number)), expression, works):
-                print(f"FAILED {expression}: {fault[:300]}")
-                failed += 1
-    print(f"{len(cases)} expressions, {failed} failed")
-    return 1 if failed else 0
+    for number, (expression, works) in enumerate(cases):
+        problem = attempt(pathlib.Path(work, str(number)), expression, works)
+        expect(expression, problem is None, problem)
 
 
 if __name__ == "__main__":
-    sys.exit(main())
+    sys.exit(main(body))

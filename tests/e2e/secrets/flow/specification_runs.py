@@ -11,11 +11,12 @@ import tempfile
 
 import canaries
 import specifications
+from harness import built
 from runs import ENVIRONMENT, VIOLATION, Fault, Runs
 from specifications import Taint
 
-PRAVOC = os.environ.get("PRAVOC_WITH_TEST_PROVIDER")
-PLUGIN = os.environ.get("PRAVOC_PROVIDER")
+PRAVOC = built("PRAVOC_WITH_TEST_PROVIDER")
+PLUGIN = built("PRAVOC_PROVIDER")
 IN_EPHEMERALS = canaries.Search(specifications.EPHEMERAL)
 IN_SENSITIVES = canaries.Search(specifications.SENSITIVE)
 SHOWN = 10
@@ -119,7 +120,7 @@ def prepare(root):
     """Writes the files that all specifications read."""
     (root / "sensitive").write_text(canaries.secret("file"))
     # `providers schema` knows a test provider only as a plugin.
-    (root / "terraform-provider-safe").symlink_to(os.path.abspath(PLUGIN))
+    (root / "terraform-provider-safe").symlink_to(PLUGIN)
     (root / "cli.tfrc").write_text(
         f'provider_installation {{\n dev_overrides {{\n "hashicorp/safe" = "{root}"\n }}\n}}\n')
     providers = Directory(root / "providers", specifications.complete("both: [safes, files]\n"),
@@ -143,9 +144,6 @@ def main(count, seed):
         for number in numbers:
             print(f"// {number}\n{specifications.specification(options.seed, number).text}")
         return 0
-    if not PRAVOC or not PLUGIN:
-        print("skipped: the test providers are not built (PRAVOC_WITH_TEST_PROVIDER or PRAVOC_PROVIDER is not set)")
-        return 77
     totals = collections.Counter()
     with tempfile.TemporaryDirectory() as work, concurrent.futures.ThreadPoolExecutor(options.jobs) as pool:
         root = pathlib.Path(work)

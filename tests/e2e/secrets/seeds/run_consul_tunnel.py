@@ -12,7 +12,8 @@ import sys
 import peers
 import servers
 import sshd
-from real_project import Project, require
+from harness import require
+from real_project import RealProject
 from run_tunnel import switch_on_loopback
 
 HERE = pathlib.Path(__file__).resolve().parent
@@ -27,9 +28,9 @@ def through_the_tunnel(project, server):
     project.environment["CONSUL_HTTP_ADDR"] = f"{servers.HOST}:1"
     project.run("init")
     project.run("plan", "-out=saved.plan")
-    shown = project.run("apply", "saved.plan")
+    shown = project.run("apply", "saved.plan").stdout
     require("the sensitive value is redacted", VALUE not in shown, shown)
-    require("the value came through the tunnel", project.run("output", "-raw", "result") == VALUE)
+    require("the value came through the tunnel", project.run("output", "-raw", "result").stdout == VALUE)
     project.run("plan", "-detailed-exitcode")
     project.run("destroy", "-auto-approve")
     require("the login is the one that is written", f"Accepted password for {sshd.USER}" in server.said(),
@@ -39,7 +40,7 @@ def through_the_tunnel(project, server):
 
 def inside():
     switch_on_loopback()
-    with Project(HERE / "consul_tunnel", "consul") as project, servers.Consul(CONSUL_PORT) as consul:
+    with RealProject(HERE / "consul_tunnel", "consul") as project, servers.Consul(CONSUL_PORT) as consul:
         consul.call("PUT", "kv/thingy", VALUE.encode())
         # Outside the project's folder, which is searched for the password.
         server = sshd.Server(consul.path, port=SSH_PORT)

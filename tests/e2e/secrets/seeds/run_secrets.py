@@ -10,8 +10,7 @@ import pathlib
 import re
 import sys
 
-import peers
-from expectations import expect, main
+from harness import expect, main, peers
 from spec_directory import Directory
 
 HERE = pathlib.Path(__file__).resolve().parent
@@ -48,17 +47,17 @@ def leaks(work: Directory) -> None:
     work.says("validate",
               "Success! 2 resources, 0 data sources, 1 ephemeral, 0 function calls, 2 outputs across 2 providers.\n")
     work.says("plan", "leak.content: references token, but ephemeral values may only be used in write-only attributes, "
-              "provider configuration and other ephemeral resources (anything else is recorded in state)", status=1)
+              "provider configuration and other ephemeral resources (anything else is recorded in state)", code=1)
     work.remove("leak.cue")
     add(work, "leaked.cue")
     work.says("plan", "output leaked references token; outputs are recorded in state, so ephemeral values cannot be "
-              "used in them", status=1)
+              "used in them", code=1)
     work.remove("leaked.cue")
 
 
 def environment_variables(work: Directory) -> None:
     add(work, "env.cue")
-    work.says("plan", "api_key: the environment variable API_KEY is not set", status=1)
+    work.says("plan", "api_key: the environment variable API_KEY is not set", code=1)
     work.environment["API_KEY"] = "key-of-the-environment"
     apply(work, "-auto-approve", "1 added, 0 changed, 0 destroyed")
     expect("the state holds the region", work.holders("region = eu-west-1", "pravo.state"), "it does not")
@@ -90,7 +89,7 @@ def sensitive_attributes(work: Directory) -> None:
                      "  -     private_key_pem:               (sensitive)\n"
                      "  -     private_key_pem_pkcs8:         (sensitive)\n")
     expect("the printed plan hides it", "PRIVATE KEY" not in text, text)
-    document = json.loads(work.run("plan", "-destroy", "--json").stdout)
+    document = work.json("plan", "-destroy", "--json")
     expect("the plan document does not", "PRIVATE KEY" in json.dumps(document["resource_changes"]), str(document))
     modes = {name: (work.path / name).stat().st_mode & 0o777 for name in [*records, "destroy.plan"]}
     expect("the modes of the files", modes == {**dict.fromkeys(records, 0o644), "destroy.plan": 0o600}, str(modes))

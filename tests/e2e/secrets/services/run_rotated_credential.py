@@ -7,13 +7,14 @@ The run also destroys an object of that provider, which works only with the new 
 import pathlib
 
 import servers
-from real_project import Project, require
+from harness import require
+from real_project import RealProject
 
 HERE = pathlib.Path(__file__).resolve().parent
 
 
 def main():
-    with Project(HERE / "rotation", "vault", "local") as project, servers.Vault() as vault:
+    with RealProject(HERE / "rotation", "vault", "local") as project, servers.Vault() as vault:
         def teams():
             return [name for name in ("blue", "red") if vault.call("GET", f"sys/policies/acl/{name}")]
 
@@ -21,12 +22,12 @@ def main():
         # While the new token is unknown, the plan refreshes with the one in the environment.
         project.environment.update(vault.variables(), TF_VAR_token=old, TF_VAR_teams='["blue","red"]')
         project.run("init")
-        project.run("apply", "-auto-approve")
+        project.apply()
         require("both policies are created", teams() == ["blue", "red"], teams())
 
         vault.call("POST", "auth/token/revoke", {"token": old})
         project.environment.update(TF_VAR_token=new, TF_VAR_teams='["red"]')
-        project.run("apply", "-auto-approve")
+        project.apply()
         require("one policy is destroyed", teams() == ["red"], teams())
         project.run("plan", "-detailed-exitcode")
         project.run("destroy", "-auto-approve")

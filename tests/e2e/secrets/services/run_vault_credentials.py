@@ -7,7 +7,8 @@ Their servers refuse a client without one. No credential may be in a state, a pl
 import pathlib
 
 import servers
-from real_project import Project, require
+from harness import require
+from real_project import RealProject
 
 HERE = pathlib.Path(__file__).resolve().parent
 
@@ -32,7 +33,7 @@ def life_cycle(project, existing, issued):
     project.run("show", "-json")
     step("apply", "-auto-approve", one, leaves=["team_red"])
     step("destroy", "-auto-approve", one, leaves=[])
-    require("the state is empty", project.run("state", "list") == "")
+    require("the state is empty", project.run("state", "list").stdout == "")
 
     for place in ("work/saved.plan", "work/terraform.tfstate", "the output"):
         require(f"the search reads {place}", any(found.startswith(place) for found in project.places_of("team_red")))
@@ -41,7 +42,7 @@ def life_cycle(project, existing, issued):
 
 
 def postgresql(vault):
-    with Project(HERE / "postgresql", "vault", "postgresql") as project, servers.PostgreSQL() as database:
+    with RealProject(HERE / "postgresql", "vault", "postgresql") as project, servers.PostgreSQL() as database:
         database.query("CREATE TABLE issued (password text)")
         vault.call("POST", "sys/mounts/database", {"type": "database"})
         vault.call("POST", "database/config/main", {
@@ -59,7 +60,7 @@ def postgresql(vault):
 
 
 def consul(vault):
-    with Project(HERE / "consul", "vault", "consul") as project, servers.Consul(acl=True) as agent:
+    with RealProject(HERE / "consul", "vault", "consul") as project, servers.Consul(acl=True) as agent:
         agent.call("PUT", "acl/policy", {"Name": "deploy", "Rules": 'key_prefix "team_" { policy = "write" }\n'
                                                                     'agent_prefix "" { policy = "read" }'})
         vault.call("POST", "sys/mounts/consul", {"type": "consul"})
