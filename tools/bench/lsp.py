@@ -26,7 +26,7 @@ HERE = pathlib.Path(__file__).resolve().parent
 sys.path.append(str(HERE.parents[1] / "tests/support"))
 sys.dont_write_bytecode = True
 import report  # noqa: E402
-from client import Client, write_files  # noqa: E402
+from lsp_client import Client, write_files  # noqa: E402
 
 PER_FILE, FILES_PER_MODULE, VARIABLES, OPEN_FILES = 20, 10, 40, 20
 # Each with an argument that names it.

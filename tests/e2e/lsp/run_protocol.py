@@ -8,7 +8,7 @@ import time
 
 import cases
 from cases import same
-from client import Client, ResponseError, frame, write_files
+from lsp_client import Client, ResponseError, frame, write_files
 
 LEAK = {
     "main.tf": 'variable "token" {\n  type      = string\n  ephemeral = true\n}\n\n'

@@ -8,7 +8,7 @@ import random
 import sys
 import tempfile
 
-from client import Client, ResponseError, position_of, write_files
+from lsp_client import Client, ResponseError, position_of, write_files
 from sample_workspace import FILES, SECRET
 
 REQUEST_FAILED = -32803

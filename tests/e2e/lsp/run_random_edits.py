@@ -18,7 +18,7 @@ import tempfile
 import urllib.parse
 
 import random_workspace
-from client import Client, write_files
+from lsp_client import Client, write_files
 
 LEVELS = {"error": 1, "warning": 2, "note": 3}
 MOST_OPEN_FILES = 16

@@ -3,7 +3,7 @@
 import re
 import unittest
 
-from client import ResponseError
+from lsp_client import ResponseError
 from sample_workspace import WorkspaceTest
 
 MARK = re.compile("«(.*?)»")

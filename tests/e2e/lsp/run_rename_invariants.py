@@ -11,7 +11,7 @@ import shutil
 import sys
 import tempfile
 
-from client import Client, ResponseError
+from lsp_client import Client, ResponseError
 from generated_modules import ROOTS, generate
 from harness import PRAVOC, Project, peers
 

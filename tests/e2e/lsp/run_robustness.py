@@ -9,7 +9,7 @@ import sys
 
 import cases
 from cases import same
-from client import Client, ResponseError, frame, write_files
+from lsp_client import Client, ResponseError, frame, write_files
 
 SECRET = "hunter2-do-not-log"
 MAIN = 'variable "a" {\n  sensitive = true\n}\n\noutput "b" {\n  value = upper(var.absent)\n}\n'

@@ -5,7 +5,7 @@ import re
 
 import cases
 from cases import same
-from client import Client, ResponseError, write_files
+from lsp_client import Client, ResponseError, write_files
 
 from spec_directory import Directory
 

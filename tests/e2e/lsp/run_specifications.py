@@ -4,7 +4,7 @@ import random
 
 import cases
 from cases import same
-from client import Client, ResponseError, write_files
+from lsp_client import Client, ResponseError, write_files
 
 import specifications
 

@@ -3,7 +3,7 @@
 import pathlib
 import sys
 
-from client import Client, write_files
+from lsp_client import Client, write_files
 from harness import expect, main
 
 MAIN = "envs/a/main.tf"

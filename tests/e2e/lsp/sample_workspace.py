@@ -3,7 +3,7 @@ import pathlib
 import tempfile
 import unittest
 
-from client import Client, write_files
+from lsp_client import Client, write_files
 
 SECRET = "hunter2-Zq81x"
 FILES = {
