@@ -16,7 +16,7 @@ struct Term {
   enum class Form : uint8_t {
     Constant,
     Result,     // what the run has at `vertex`: an object, or a computed attribute in one
-    Operation,  // `name` of ir/cue/pending_ops.h
+    Operation,  // `name` of ir/cue/pending/pending_ops.h
     Select,     // operands: a value with a schema type, and a label or an index
     Struct,     // operands: label, value, label, value...
     Merge,      // structs with distinct labels
