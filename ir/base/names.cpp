@@ -1,8 +1,6 @@
 #include "ir/base/names.h"
 
-#include <algorithm>
 #include <cstring>
-#include <utility>
 
 #include <llvm/Support/Endian.h>
 
@@ -15,7 +13,7 @@ namespace pravo {
 namespace {
 
 // Most names are shorter than 16 bytes: two words, which overlap where the text is no multiple of eight.
-uint64_t hash_text(std::string_view text) {
+uint32_t hash_text(std::string_view text) {
   constexpr uint64_t kFactor = 0x9E3779B97F4A7C15;
   using llvm::support::endian::read32le;
   using llvm::support::endian::read64le;
@@ -37,41 +35,23 @@ uint64_t hash_text(std::string_view text) {
     mix(read64le(p + left - 8));
   }
   // Only the high half is used: a product's low bits know nothing of the last characters, which is where names differ.
-  return hash * 0xBF58476D1CE4E5B9;
+  return static_cast<uint32_t>((hash * 0xBF58476D1CE4E5B9) >> 32);
 }
 
 }  // namespace
 
 // Where the text is, or the free slot where it belongs.
-size_t Names::find_slot(std::string_view text, uint64_t hash) const {
-  const size_t mask = slots_.size() - 1;
-  for (size_t at = (hash >> 32) & mask;; at = (at + 1) & mask) {
-    const Slot& slot = slots_[at];
-    if (slot.id_plus_one == 0) return at;
-    if (slot.hash == static_cast<uint32_t>(hash >> 32) && same_text(this->text(NameId(slot.id_plus_one - 1)), text))
-      return at;
-  }
-}
-
-void Names::grow() {
-  const std::vector<Slot> old = std::exchange(slots_, std::vector<Slot>(std::max<size_t>(slots_.size() * 2, 1024)));
-  const size_t mask = slots_.size() - 1;
-  for (const Slot& slot : old) {
-    if (slot.id_plus_one == 0) continue;
-    size_t at = slot.hash & mask;
-    while (slots_[at].id_plus_one != 0) at = (at + 1) & mask;
-    slots_[at] = slot;
-  }
+size_t Names::find_slot(std::string_view text, uint32_t hash) const {
+  return slots_.probe(hash, [&](uint32_t id) { return same_text(this->text(NameId(id)), text); });
 }
 
 // Names become keys, and keys are in normal form C: texts that are equal in that form have equal ids. All that is in
 // the table is in that form, so what is found is, too.
 NameId Names::intern(std::string_view text) {
-  // At most two thirds are taken.
-  if ((size_ + 1) * 3 > slots_.size() * 2) grow();
-  const uint64_t hash = hash_text(text);
-  Slot& slot = slots_[find_slot(text, hash)];
-  if (slot.id_plus_one != 0) return NameId(slot.id_plus_one - 1);
+  slots_.reserve_next(size_, 1024);
+  const uint32_t hash = hash_text(text);
+  HashSlots::Slot& slot = slots_[find_slot(text, hash)];
+  if (slot.index_plus_one != 0) return NameId(slot.index_plus_one - 1);
   if (!is_surely_normal(text))
     if (Str normal = normalized(text); normal.view() != text) return intern(normal.view());
   char* copy = static_cast<char*>(arena_.Allocate(text.size() + 1, 1));
@@ -83,14 +63,14 @@ NameId Names::intern(std::string_view text) {
   if (chunk == nullptr)
     chunk = std::make_unique_for_overwrite<std::string_view[]>(size_t{1} << (kFirstBits + place.chunk));
   chunk[place.offset] = std::string_view(copy, text.size());
-  slot = {size_ + 1, static_cast<uint32_t>(hash >> 32)};
+  slot = {size_ + 1, hash};
   return NameId(size_++);
 }
 
 NameId Names::find(std::string_view text) const {
   if (slots_.empty()) return NameId();
-  const Slot& slot = slots_[find_slot(text, hash_text(text))];
-  if (slot.id_plus_one != 0) return NameId(slot.id_plus_one - 1);
+  const HashSlots::Slot& slot = slots_[find_slot(text, hash_text(text))];
+  if (slot.index_plus_one != 0) return NameId(slot.index_plus_one - 1);
   if (!is_surely_normal(text))
     if (Str normal = normalized(text); normal.view() != text) return find(normal.view());
   return NameId();

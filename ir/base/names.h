@@ -6,8 +6,8 @@
 #include <bit>
 #include <memory>
 #include <string_view>
-#include <vector>
 
+#include "ir/base/hash_slots.h"
 #include "ir/base/ids.h"
 
 #include <llvm/Support/Allocator.h>
@@ -50,17 +50,11 @@ class Names {
     return {chunk, index - (((1U << chunk) - 1) << kFirstBits)};
   }
 
-  // Open addressing: id + 1 and some bits of the hash, which tell most texts apart without a look at them.
-  struct Slot {
-    uint32_t id_plus_one = 0;  // 0: free
-    uint32_t hash = 0;
-  };
-  size_t find_slot(std::string_view text, uint64_t hash) const;
-  void grow();
+  size_t find_slot(std::string_view text, uint32_t hash) const;
 
   llvm::BumpPtrAllocator arena_;
   std::array<std::unique_ptr<std::string_view[]>, kChunks> chunks_;
-  std::vector<Slot> slots_;  // a power of two
+  HashSlots slots_;
   uint32_t size_ = 0;
 };
 

@@ -6,6 +6,7 @@
 #include <string_view>
 #include <vector>
 
+#include "ir/base/hash_slots.h"
 #include "ir/value/value.h"
 
 namespace pravo::lower {
@@ -16,14 +17,7 @@ class TextConstants {
   uint32_t find_or_add(std::vector<Value>& constants, std::string_view text);
 
  private:
-  // Open addressing.
-  struct Slot {
-    uint32_t index_plus_one = 0;  // 0: free
-    uint32_t hash = 0;
-  };
-  void grow();
-
-  std::vector<Slot> slots_;  // a power of two
+  HashSlots slots_;
   size_t count_ = 0;
 };
 
