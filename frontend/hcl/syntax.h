@@ -12,6 +12,7 @@
 #include <string_view>
 #include <vector>
 
+#include "ir/base/operator_kinds.h"
 #include "ir/diagnostics/source.h"
 
 #include <llvm/ADT/SmallVector.h>
@@ -55,22 +56,6 @@ enum class NodeKind : uint8_t {
 
 enum class TemplateForm : uint8_t { Quoted, Heredoc, HeredocFlush, Json };
 enum class SplatForm : uint8_t { Attribute, Full };  // `.*` and `[*]`
-enum class UnaryOp : uint8_t { Negate, Not };
-enum class BinaryOp : uint8_t {
-  Or,
-  And,
-  Equal,
-  NotEqual,
-  Less,
-  Greater,
-  LessEqual,
-  GreaterEqual,
-  Add,
-  Subtract,
-  Multiply,
-  Divide,
-  Modulo
-};
 
 enum NodeFlags : uint16_t {
   kStripLeft = 1,      // `~` after the opening of a template sequence

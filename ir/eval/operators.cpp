@@ -136,40 +136,6 @@ std::optional<Value> short_circuit(BinaryOp op, const Value& left, const Value& 
 
 }  // namespace
 
-std::string_view symbol(BinaryOp op) {
-  switch (op) {
-    case BinaryOp::Or:
-      return "||";
-    case BinaryOp::And:
-      return "&&";
-    case BinaryOp::Equal:
-      return "==";
-    case BinaryOp::NotEqual:
-      return "!=";
-    case BinaryOp::Less:
-      return "<";
-    case BinaryOp::Greater:
-      return ">";
-    case BinaryOp::LessEqual:
-      return "<=";
-    case BinaryOp::GreaterEqual:
-      return ">=";
-    case BinaryOp::Add:
-      return "+";
-    case BinaryOp::Subtract:
-      return "-";
-    case BinaryOp::Multiply:
-      return "*";
-    case BinaryOp::Divide:
-      return "/";
-    case BinaryOp::Modulo:
-      return "%";
-  }
-  PRAVOC_UNREACHABLE();
-}
-
-std::string_view symbol(UnaryOp op) { return op == UnaryOp::Negate ? "-" : "!"; }
-
 Type result_type(BinaryOp op) { return op >= BinaryOp::Add ? Type::number() : Type::boolean(); }
 
 Result<Value> binary(BinaryOp op, const Value& left, const Value& right) {
@@ -189,8 +155,8 @@ Result<Value> binary(BinaryOp op, const Value& left, const Value& right) {
     if (std::optional<Value> decided = short_circuit(op, left, right)) return *std::move(decided);
   MarkSet marks = MarkSet::None;
   Type type = logical ? Type::boolean() : Type::number();
-  PRAVO_TRY(a, operand(symbol(op), 2, left, type, 0, marks));
-  PRAVO_TRY(b, operand(symbol(op), 2, right, type, 1, marks));
+  PRAVO_TRY(a, operand(operator_text(op), 2, left, type, 0, marks));
+  PRAVO_TRY(b, operand(operator_text(op), 2, right, type, 1, marks));
   switch (op) {
     case BinaryOp::And:
     case BinaryOp::Or: {
@@ -221,7 +187,7 @@ Result<Value> binary(BinaryOp op, const Value& left, const Value& right) {
 
 Result<Value> unary(UnaryOp op, const Value& given) {
   MarkSet marks = MarkSet::None;
-  PRAVO_TRY(v, operand(symbol(op), 1, given, op == UnaryOp::Not ? Type::boolean() : Type::number(), 0, marks));
+  PRAVO_TRY(v, operand(operator_text(op), 1, given, op == UnaryOp::Not ? Type::boolean() : Type::number(), 0, marks));
   // Terraform forgets the marks of what these operators and `&&` and `||` do not know yet.
   if (v.is_unknown()) return op == UnaryOp::Not ? unknown_bool() : unknown_number();
   if (op == UnaryOp::Not) return Value::boolean(!v.as_bool()).with_marks(marks);

@@ -9,32 +9,13 @@
 #include <utility>
 #include <vector>
 
+#include "ir/base/operator_kinds.h"
 #include "ir/value/convert.h"
 #include "ir/value/limits.h"
 #include "ir/value/value.h"
 
 namespace pravo {
 
-enum class BinaryOp : uint8_t {
-  Or,
-  And,
-  Equal,
-  NotEqual,
-  Less,
-  Greater,
-  LessEqual,
-  GreaterEqual,
-  Add,
-  Subtract,
-  Multiply,
-  Divide,
-  Modulo,
-};
-enum class UnaryOp : uint8_t { Negate, Not };
-
-std::string_view symbol(BinaryOp op);  // "||"
-std::string_view symbol(UnaryOp op);
-// The type of an operator's result: bool or number.
 Type result_type(BinaryOp op);
 
 // Either operand of `&&` and `||` may decide the result. If the other one has failed, pass an unknown value for it.

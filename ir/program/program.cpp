@@ -28,48 +28,6 @@ std::optional<OpKind> find_op(std::string_view text) {
   return *it;
 }
 
-std::string_view binary_text(BinaryKind kind) {
-  switch (kind) {
-    case BinaryKind::Or:
-      return "||";
-    case BinaryKind::And:
-      return "&&";
-    case BinaryKind::Equal:
-      return "==";
-    case BinaryKind::NotEqual:
-      return "!=";
-    case BinaryKind::Less:
-      return "<";
-    case BinaryKind::Greater:
-      return ">";
-    case BinaryKind::LessEqual:
-      return "<=";
-    case BinaryKind::GreaterEqual:
-      return ">=";
-    case BinaryKind::Add:
-      return "+";
-    case BinaryKind::Subtract:
-      return "-";
-    case BinaryKind::Multiply:
-      return "*";
-    case BinaryKind::Divide:
-      return "/";
-    case BinaryKind::Modulo:
-      return "%";
-  }
-  PRAVOC_UNREACHABLE();
-}
-
-std::string_view unary_text(UnaryKind kind) {
-  switch (kind) {
-    case UnaryKind::Negate:
-      return "-";
-    case UnaryKind::Not:
-      return "!";
-  }
-  PRAVOC_UNREACHABLE();
-}
-
 std::string_view condition_kind_text(ConditionKind kind) {
   switch (kind) {
     case ConditionKind::Validation:

@@ -17,6 +17,7 @@
 #include "ir/base/dialect.h"
 #include "ir/base/ids.h"
 #include "ir/base/names.h"
+#include "ir/base/operator_kinds.h"
 #include "ir/base/store.h"
 #include "ir/diagnostics/source.h"
 #include "ir/value/convert.h"
@@ -51,8 +52,8 @@ enum class PayloadKind : uint8_t {
   Field,       // NameId: the attribute read
   Fields,      // index of the first of operand_count() field names, see ModuleBody::fields()
   Function,    // NameId: function name, namespaced ones whole ("provider::x::f"); kExpandLast
-  Binary,      // BinaryKind
-  Unary,       // UnaryKind
+  Binary,      // BinaryOp
+  Unary,       // UnaryOp
   Region,      // RegionId of the first of the op's regions; a second follows it
   Spread,      // index of the first of operand_count() spread flags (as fields): NameId valid = spread
   Resource,    // ResourceId
@@ -89,25 +90,6 @@ inline constexpr OpInfo kOps[] = {
 constexpr const OpInfo& op_info(OpKind kind) { return kOps[static_cast<size_t>(kind)]; }
 // The op with this text, or nothing.
 std::optional<OpKind> find_op(std::string_view text);
-
-enum class BinaryKind : uint8_t {
-  Or,
-  And,
-  Equal,
-  NotEqual,
-  Less,
-  Greater,
-  LessEqual,
-  GreaterEqual,
-  Add,
-  Subtract,
-  Multiply,
-  Divide,
-  Modulo
-};
-enum class UnaryKind : uint8_t { Negate, Not };
-std::string_view binary_text(BinaryKind kind);  // "||", "==", ...
-std::string_view unary_text(UnaryKind kind);
 
 enum class ConditionKind : uint8_t { Validation, Precondition, Postcondition, Assert };
 std::string_view condition_kind_text(ConditionKind kind);

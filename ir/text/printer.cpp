@@ -321,15 +321,15 @@ void BodyPrinter::print_operands(const Inst& inst) {
       out_ += ' ';
       name(operand(inst, 0));
       out_ += ' ';
-      if (inst.payload <= static_cast<uint32_t>(BinaryKind::Modulo))
-        out_ += binary_text(static_cast<BinaryKind>(inst.payload));
+      if (inst.payload <= static_cast<uint32_t>(BinaryOp::Modulo))
+        out_ += operator_text(static_cast<BinaryOp>(inst.payload));
       out_ += ' ';
       name(operand(inst, 1));
       return;
     case OperandForm::Prefix:
       out_ += ' ';
-      if (inst.payload <= static_cast<uint32_t>(UnaryKind::Not))
-        out_ += unary_text(static_cast<UnaryKind>(inst.payload));
+      if (inst.payload <= static_cast<uint32_t>(UnaryOp::Not))
+        out_ += operator_text(static_cast<UnaryOp>(inst.payload));
       name(operand(inst, 0));
       return;
     case OperandForm::Select:

@@ -280,11 +280,11 @@ bool BodyReader::operands(InstId id) {
       if (!operand()) return false;
       in_.peek();
       // Longer operators first: `<=` before `<`.
-      std::optional<BinaryKind> found;
+      std::optional<BinaryOp> found;
       for (int length = 2; length > 0 && !found; --length)
-        for (int i = 0; i <= static_cast<int>(BinaryKind::Modulo) && !found; ++i) {
-          auto kind = static_cast<BinaryKind>(i);
-          std::string_view text = binary_text(kind);
+        for (int i = 0; i <= static_cast<int>(BinaryOp::Modulo) && !found; ++i) {
+          auto kind = static_cast<BinaryOp>(i);
+          std::string_view text = operator_text(kind);
           if (text.size() == static_cast<size_t>(length) && in_.accept_text(text)) found = kind;
         }
       if (!found) return in_.fail("an operator");
@@ -294,9 +294,9 @@ bool BodyReader::operands(InstId id) {
     }
     case OperandForm::Prefix:
       if (in_.accept('-'))
-        inst.payload = static_cast<uint32_t>(UnaryKind::Negate);
+        inst.payload = static_cast<uint32_t>(UnaryOp::Negate);
       else if (in_.accept('!'))
-        inst.payload = static_cast<uint32_t>(UnaryKind::Not);
+        inst.payload = static_cast<uint32_t>(UnaryOp::Not);
       else
         return in_.fail("an operator");
       if (!operand()) return false;

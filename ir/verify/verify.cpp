@@ -239,10 +239,10 @@ void BodyVerifier::check_payload(InstId id, const Inst& inst) {
       expect(fits(body_.field_pool.size()), "list of spread flags");
       return;
     case PayloadKind::Binary:
-      expect(inst.payload <= static_cast<uint32_t>(BinaryKind::Modulo), "operator");
+      expect(inst.payload <= static_cast<uint32_t>(BinaryOp::Modulo), "operator");
       return;
     case PayloadKind::Unary:
-      expect(inst.payload <= static_cast<uint32_t>(UnaryKind::Not), "operator");
+      expect(inst.payload <= static_cast<uint32_t>(UnaryOp::Not), "operator");
       return;
     case PayloadKind::Region:
       return;  // check_regions()

@@ -78,13 +78,13 @@ LoopPart ElementConstants::with_key(Value key) const {
 
 std::optional<bool> ElementConstants::decide(InstId condition) {
   const Inst& inst = body_.inst(condition);
-  auto kind = static_cast<BinaryKind>(inst.payload);
-  if (inst.kind == OpKind::Unary && static_cast<UnaryKind>(inst.payload) == UnaryKind::Not) {
+  auto kind = static_cast<BinaryOp>(inst.payload);
+  if (inst.kind == OpKind::Unary && static_cast<UnaryOp>(inst.payload) == UnaryOp::Not) {
     std::optional<bool> operand = decide(body_.operand(condition, 0));
     return operand ? std::optional(!*operand) : std::nullopt;
   }
-  if (inst.kind == OpKind::Binary && (kind == BinaryKind::And || kind == BinaryKind::Or)) {
-    const bool decisive = kind == BinaryKind::Or;
+  if (inst.kind == OpKind::Binary && (kind == BinaryOp::And || kind == BinaryOp::Or)) {
+    const bool decisive = kind == BinaryOp::Or;
     std::optional<bool> left = decide(body_.operand(condition, 0));
     std::optional<bool> right = decide(body_.operand(condition, 1));
     if (left == decisive || right == decisive) return decisive;
@@ -115,8 +115,8 @@ ElementConstants::KeyTests ElementConstants::key_tests(InstId loop, InstId condi
     stack.pop_back();
     if (id < region.begin || !(id < region.end)) continue;
     const Inst& inst = body_.inst(id);
-    auto kind = static_cast<BinaryKind>(inst.payload);
-    const bool equality = inst.kind == OpKind::Binary && (kind == BinaryKind::Equal || kind == BinaryKind::NotEqual);
+    auto kind = static_cast<BinaryOp>(inst.payload);
+    const bool equality = inst.kind == OpKind::Binary && (kind == BinaryOp::Equal || kind == BinaryOp::NotEqual);
     const bool contains = inst.kind == OpKind::Call && inst.operand_count == 2 && (inst.flags & kExpandLast) == 0 &&
                           program_.text(NameId(inst.payload)) == "contains";
     for (uint32_t n = 0; n < inst.operand_count && !is_key_of(id, loop); ++n) {

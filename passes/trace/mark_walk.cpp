@@ -147,8 +147,8 @@ namespace {
 // The step of a trace through an operator or a plain op.
 std::string operand_role(const Inst& inst) {
   if (inst.kind == OpKind::TemplateJoin) return "repeated in a string";
-  const std::string_view op = inst.kind == OpKind::Binary  ? binary_text(static_cast<BinaryKind>(inst.payload))
-                              : inst.kind == OpKind::Unary ? unary_text(static_cast<UnaryKind>(inst.payload))
+  const std::string_view op = inst.kind == OpKind::Binary  ? operator_text(static_cast<BinaryOp>(inst.payload))
+                              : inst.kind == OpKind::Unary ? operator_text(static_cast<UnaryOp>(inst.payload))
                                                            : op_info(inst.kind).text;
   const bool compares = op == "==" || op == "!=" || op.starts_with('<') || op.starts_with('>');
   return fmt::format("{} `{}`", compares ? "compared by" : "an operand of", op);

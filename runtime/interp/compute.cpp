@@ -9,38 +9,6 @@ namespace pravo::runtime {
 
 namespace {
 
-BinaryOp binary_op(uint32_t payload) {
-  switch (static_cast<BinaryKind>(payload)) {
-    case BinaryKind::Or:
-      return BinaryOp::Or;
-    case BinaryKind::And:
-      return BinaryOp::And;
-    case BinaryKind::Equal:
-      return BinaryOp::Equal;
-    case BinaryKind::NotEqual:
-      return BinaryOp::NotEqual;
-    case BinaryKind::Less:
-      return BinaryOp::Less;
-    case BinaryKind::Greater:
-      return BinaryOp::Greater;
-    case BinaryKind::LessEqual:
-      return BinaryOp::LessEqual;
-    case BinaryKind::GreaterEqual:
-      return BinaryOp::GreaterEqual;
-    case BinaryKind::Add:
-      return BinaryOp::Add;
-    case BinaryKind::Subtract:
-      return BinaryOp::Subtract;
-    case BinaryKind::Multiply:
-      return BinaryOp::Multiply;
-    case BinaryKind::Divide:
-      return BinaryOp::Divide;
-    case BinaryKind::Modulo:
-      return BinaryOp::Modulo;
-  }
-  PRAVOC_UNREACHABLE();
-}
-
 bool reads_files(FunctionId function) {
   const Purity purity = function_info(function).purity;
   return purity == Purity::Files || purity == Purity::Template;
@@ -97,7 +65,7 @@ Result<Value> Interpreter::Machine::compute(const Operands& operands) {
     case OpKind::ProviderCall:
       return provider_call(operands);
     case OpKind::Binary:
-      return binary(binary_op(inst.payload), operands[0], operands[1]);
+      return binary(static_cast<BinaryOp>(inst.payload), operands[0], operands[1]);
     case PRAVO_OPS_IN(Plain):
       return evaluate_plain_op(in_.program_, inst, operands.values);
     case OpKind::Index:
@@ -166,8 +134,8 @@ Result<Value> Interpreter::Machine::compute(const Operands& operands) {
 }
 
 bool Interpreter::Machine::is_logical(const Inst& inst) {
-  const auto kind = static_cast<BinaryKind>(inst.payload);
-  return inst.kind == OpKind::Binary && (kind == BinaryKind::And || kind == BinaryKind::Or);
+  const auto kind = static_cast<BinaryOp>(inst.payload);
+  return inst.kind == OpKind::Binary && (kind == BinaryOp::And || kind == BinaryOp::Or);
 }
 
 // `x != null && x.a`: the other operand decides, or it is the first and may yet turn out to.
@@ -176,7 +144,7 @@ std::optional<Value> Interpreter::Machine::despite_fault(const Inst& inst, const
   if ((left == nullptr) == (right == nullptr) || in_.faults_[fault].silent) return std::nullopt;
   const Value failed = Value::unknown();
   Result<Value> result =
-      binary(binary_op(inst.payload), left != nullptr ? *left : failed, right != nullptr ? *right : failed);
+      binary(static_cast<BinaryOp>(inst.payload), left != nullptr ? *left : failed, right != nullptr ? *right : failed);
   const bool waits = left != nullptr && left->is_unknown();
   if (!result.ok() || (result->is_unknown() && !waits)) return std::nullopt;
   return *std::move(result);

@@ -24,12 +24,6 @@ constexpr unsigned kMaxNesting = 500;
 // More steps than this are no constant that somebody wrote: nested loops over long lists.
 constexpr uint64_t kMaxSteps = 20'000'000;
 
-hcl::UnaryOp unary_of(const SyntaxTree& tree, NodeId node) { return static_cast<hcl::UnaryOp>(tree.op(node)); }
-
-// The syntax tree names operators in the order of the IR's.
-static_assert(static_cast<int>(hcl::BinaryOp::Modulo) == static_cast<int>(BinaryOp::Modulo));
-static_assert(static_cast<int>(hcl::UnaryOp::Not) == static_cast<int>(UnaryOp::Not));
-
 class Evaluator {
  public:
   Evaluator(const SourceManager& sources, const SyntaxTree& tree, Quote quote)
@@ -138,7 +132,7 @@ class Evaluator {
       case NodeKind::Unary: {
         auto operand = eval(tree_.child(node, 0));
         if (!operand) return std::nullopt;
-        return take_operand(node, unary(static_cast<UnaryOp>(unary_of(tree_, node)), *operand));
+        return take_operand(node, unary(static_cast<UnaryOp>(tree_.op(node)), *operand));
       }
       case NodeKind::Binary:
         return eval_binary(node);

@@ -17,48 +17,6 @@ using hcl::NodeKind;
 
 namespace {
 
-BinaryKind binary_kind(hcl::BinaryOp op) {
-  switch (op) {
-    case hcl::BinaryOp::Or:
-      return BinaryKind::Or;
-    case hcl::BinaryOp::And:
-      return BinaryKind::And;
-    case hcl::BinaryOp::Equal:
-      return BinaryKind::Equal;
-    case hcl::BinaryOp::NotEqual:
-      return BinaryKind::NotEqual;
-    case hcl::BinaryOp::Less:
-      return BinaryKind::Less;
-    case hcl::BinaryOp::Greater:
-      return BinaryKind::Greater;
-    case hcl::BinaryOp::LessEqual:
-      return BinaryKind::LessEqual;
-    case hcl::BinaryOp::GreaterEqual:
-      return BinaryKind::GreaterEqual;
-    case hcl::BinaryOp::Add:
-      return BinaryKind::Add;
-    case hcl::BinaryOp::Subtract:
-      return BinaryKind::Subtract;
-    case hcl::BinaryOp::Multiply:
-      return BinaryKind::Multiply;
-    case hcl::BinaryOp::Divide:
-      return BinaryKind::Divide;
-    case hcl::BinaryOp::Modulo:
-      return BinaryKind::Modulo;
-  }
-  PRAVOC_UNREACHABLE();
-}
-
-UnaryKind unary_kind(hcl::UnaryOp op) {
-  switch (op) {
-    case hcl::UnaryOp::Negate:
-      return UnaryKind::Negate;
-    case hcl::UnaryOp::Not:
-      return UnaryKind::Not;
-  }
-  PRAVOC_UNREACHABLE();
-}
-
 // Whether a name comes twice.
 bool has_repetition(std::span<const NameId> names) {
   constexpr size_t kFew = 16;  // so few are compared with each other faster than hashed
@@ -271,10 +229,10 @@ Ref BodyLowering::keyed_object(NodeId n) {
 }
 
 Ref BodyLowering::unary(NodeId n) {
-  UnaryKind kind = unary_kind(static_cast<hcl::UnaryOp>(tree_->op(n)));
+  const auto kind = static_cast<UnaryOp>(tree_->op(n));
   Ref operand = expression(tree_->child(n, 0));
   TypeId type = types_.of_unary(kind);
-  want(operand, type, kind == UnaryKind::Not ? "the operand of `!`" : "the operand of `-`");
+  want(operand, type, kind == UnaryOp::Not ? "the operand of `!`" : "the operand of `-`");
   SourceRange range = tree_->range(n);
   return {add(OpKind::Unary, type, {operand}, range, static_cast<uint32_t>(kind)), range};
 }
@@ -282,8 +240,8 @@ Ref BodyLowering::unary(NodeId n) {
 // `a + b + c` leans to the left: its spine is walked, not recursed into.
 Ref BodyLowering::binary(NodeId n) {
   auto is_logical = [&](NodeId node) {
-    const auto op = static_cast<hcl::BinaryOp>(tree_->op(node));
-    return op == hcl::BinaryOp::And || op == hcl::BinaryOp::Or;
+    const auto op = static_cast<BinaryOp>(tree_->op(node));
+    return op == BinaryOp::And || op == BinaryOp::Or;
   };
   // At a prompt, a call in an operand of `&&` or `||` fails as late as one in an arm.
   const unsigned as_arm = evaluated_ && is_logical(n) ? 1 : 0;
@@ -300,7 +258,7 @@ Ref BodyLowering::binary(NodeId n) {
   const unsigned tests = is_logical(n) && tests_for_faults(n) ? 1 : 0;
   while (!spine.empty()) {
     at = spine.pop_back_val();
-    BinaryKind kind = binary_kind(static_cast<hcl::BinaryOp>(tree_->op(at)));
+    const auto kind = static_cast<BinaryOp>(tree_->op(at));
     const bool logical = is_logical(at);
     // The left operand guards the right one as a condition guards its arms: `!can(a.b) || a.b > 0`.
     const unsigned guards = logical ? 1 : 0;
@@ -310,11 +268,11 @@ Ref BodyLowering::binary(NodeId n) {
     tested_ -= guards * tests;
     arms_ -= guards;
     guarded_ -= guards;
-    if (kind != BinaryKind::Equal && kind != BinaryKind::NotEqual) {
+    if (kind != BinaryOp::Equal && kind != BinaryOp::NotEqual) {
       TypeId wanted = logical ? types_.boolean : types_.number;
       for (const Ref& operand : {left, right})
         if (type_of(operand) != wanted && type_of(operand) != types_.any)
-          want(operand, wanted, fmt::format("an operand of `{}`", binary_text(kind)));
+          want(operand, wanted, fmt::format("an operand of `{}`", operator_text(kind)));
     }
     SourceRange range = tree_->range(at);
     left = {add(OpKind::Binary, types_.of_binary(kind), {left, right}, range, static_cast<uint32_t>(kind)), range};

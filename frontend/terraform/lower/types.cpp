@@ -92,32 +92,32 @@ TypeId Types::tuple(std::span<const TypeId> elements) {
   return it->second = intern(Type::tuple(std::move(types)));
 }
 
-TypeId Types::of_unary(UnaryKind kind) const {
+TypeId Types::of_unary(UnaryOp kind) const {
   switch (kind) {
-    case UnaryKind::Negate:
+    case UnaryOp::Negate:
       return number;
-    case UnaryKind::Not:
+    case UnaryOp::Not:
       return boolean;
   }
   PRAVOC_UNREACHABLE();
 }
 
-TypeId Types::of_binary(BinaryKind kind) const {
+TypeId Types::of_binary(BinaryOp kind) const {
   switch (kind) {
-    case BinaryKind::Or:
-    case BinaryKind::And:
-    case BinaryKind::Equal:
-    case BinaryKind::NotEqual:
-    case BinaryKind::Less:
-    case BinaryKind::Greater:
-    case BinaryKind::LessEqual:
-    case BinaryKind::GreaterEqual:
+    case BinaryOp::Or:
+    case BinaryOp::And:
+    case BinaryOp::Equal:
+    case BinaryOp::NotEqual:
+    case BinaryOp::Less:
+    case BinaryOp::Greater:
+    case BinaryOp::LessEqual:
+    case BinaryOp::GreaterEqual:
       return boolean;
-    case BinaryKind::Add:
-    case BinaryKind::Subtract:
-    case BinaryKind::Multiply:
-    case BinaryKind::Divide:
-    case BinaryKind::Modulo:
+    case BinaryOp::Add:
+    case BinaryOp::Subtract:
+    case BinaryOp::Multiply:
+    case BinaryOp::Divide:
+    case BinaryOp::Modulo:
       return number;
   }
   PRAVOC_UNREACHABLE();

@@ -33,8 +33,8 @@ class Types {
 
   TypeId object(std::span<const NameId> names, std::span<const TypeId> fields);
   TypeId tuple(std::span<const TypeId> elements);
-  TypeId of_unary(UnaryKind kind) const;
-  TypeId of_binary(BinaryKind kind) const;
+  TypeId of_unary(UnaryOp kind) const;
+  TypeId of_binary(BinaryOp kind) const;
   // Of `c ? a : b`. Nothing: the arms can never agree.
   std::optional<TypeId> conditional(TypeId when_true, TypeId when_false);
 

@@ -163,7 +163,7 @@ class RunInspector {
         values.references.emplace_back(name, assertion_value_text(*value));
 
     const Inst& inst = body_.inst(assertion.condition);
-    if (inst.kind != OpKind::Binary || static_cast<BinaryKind>(inst.payload) != BinaryKind::Equal) return;
+    if (inst.kind != OpKind::Binary || static_cast<BinaryOp>(inst.payload) != BinaryOp::Equal) return;
     const std::optional<Value> left = value_of(body_.operand(assertion.condition, 0));
     const std::optional<Value> right = value_of(body_.operand(assertion.condition, 1));
     // What a secret is compared with may be that secret, or nearly so.
