@@ -57,6 +57,7 @@ struct Plan {
   std::vector<TargetAddress> targets;                  // -target, or the action of -invoke; none: everything
   std::vector<TargetAddress> excludes;                 // -exclude
   std::string source_digest;                           // of the configuration that was planned
+  std::string backend_digest;                          // of the name of a remote state; empty for a local one
   std::map<std::string, provider::Release> providers;  // those with a version, by address
   std::vector<std::string> tags;                       // of a specification: the arguments of -t, as they were given
   std::vector<PlanVariable> variables;                 // root variables that are not ephemeral, by name

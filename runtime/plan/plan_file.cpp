@@ -161,7 +161,8 @@ void stream_records(const Plan& plan, StateSchemas& schemas, TextSink sink) {
     record.text("workspace", plan.workspace);
     if (plan.dialect != Dialect::NotChosen) record.text("dialect", dialect_keyword(plan.dialect));
     if (plan.prior.one_line) record.flag("state_on_one_line", true);
-    record.text("sources", plan.source_digest);
+    // One member, because released versions read it so, and must keep refusing a plan for another backend.
+    record.text("sources", plan.source_digest + (plan.backend_digest.empty() ? "" : "@" + plan.backend_digest));
     record.texts("targets", texts(plan.targets));
     record.texts("excludes", texts(plan.excludes));
     if (plan.partial()) record.flag("explicit_wildcards", true);

@@ -112,7 +112,10 @@ class PlanParser {
       } else if (key == "state_on_one_line") {
         plan_.prior.one_line = read_flag(reader_);
       } else if (key == "sources") {
-        plan_.source_digest = read_text(reader_);
+        const std::string digests = read_text(reader_);  // SOURCES or SOURCES@BACKEND
+        const size_t at = digests.find('@');
+        plan_.source_digest = digests.substr(0, at);
+        plan_.backend_digest = at == std::string::npos ? "" : digests.substr(at + 1);
       } else if (key == "targets") {
         read_elements(reader_, [&] { plan_.targets.push_back(read_target()); });
       } else if (key == "excludes") {

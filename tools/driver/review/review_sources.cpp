@@ -140,7 +140,7 @@ void add_review_sources(Review& review, const runtime::Plan& plan, provider::Reg
   options.read_variables = false;
   options.lenient = true;
   const std::unique_ptr<Compilation> compilation = load_sources(options);
-  const bool same = compilation->configuration->readable() && source_digest(*compilation) == planned_sources(plan);
+  const bool same = compilation->configuration->readable() && source_digest(*compilation) == plan.source_digest;
   if (same) compile_loaded(*compilation, options);
   if (!same || !compilation->facts || compilation->diags.has_errors()) {
     review.missing_sources =

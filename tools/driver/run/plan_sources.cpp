@@ -17,7 +17,7 @@ std::unique_ptr<Compilation> sources_of(const runtime::Plan& plan) {
   options.read_variables = false;
   options.run_lowering = false;
   std::unique_ptr<Compilation> compilation = compile(options);
-  const bool same = compilation->configuration->readable() && source_digest(*compilation) == planned_sources(plan);
+  const bool same = compilation->configuration->readable() && source_digest(*compilation) == plan.source_digest;
   return same ? std::move(compilation) : nullptr;
 }
 

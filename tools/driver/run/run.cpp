@@ -133,8 +133,6 @@ bool Run::open_state() {
   runtime::RunContext& context = context_.emplace(make_context(c, workspace, settings_));
   for (const auto& [name, input] : std::exchange(inputs_, std::nullopt).value_or(InputsByName()))
     context.variables.emplace_back(input).name = c.names.intern(name);
-  // Lineages do not tell two states apart if both are new, or one is a copy of the other.
-  if (state_->is_remote()) context.source_digest += "@" + runtime::sha256_hex(state_->read_path());
   context.log = host_.log;
   context.stop = host_.stop;
   context.compiler = &templates_;
@@ -159,12 +157,18 @@ bool Run::lock(std::string_view operation, std::chrono::milliseconds timeout) {
   return true;
 }
 
+// Lineages do not tell two states apart if both are new, or one is a copy of the other.
+std::string Run::backend_digest() const { return state_->is_remote() ? runtime::sha256_hex(state_->read_path()) : ""; }
+
 runtime::PlanResult Run::plan(const runtime::PlanOptions& options, runtime::State prior) {
   if (compilation_->is_terraform()) tofu_.check_state(prior);
   if (const std::optional<std::string> notice = tofu_.notice(); notice && !options.generate_config)
     host_.notice(*notice);
   runtime::PlanResult result = runtime::make_plan(*context_, *providers_, options, std::move(prior), diags);
-  if (result.plan) result.plan->tags = settings_.tags;
+  if (result.plan) {
+    result.plan->tags = settings_.tags;
+    result.plan->backend_digest = backend_digest();
+  }
   if (!result.plan || options.import || options.generate_config || options.query != nullptr) return result;
   // Without a configuration, a refresh must not take the outputs for removed.
   if (options.mode == runtime::PlanMode::RefreshOnly && !compilation_->configuration->has_files())
@@ -182,8 +186,7 @@ bool Run::is_supported(const runtime::Plan& plan) {
 }
 
 bool Run::accept_saved_plan(const runtime::Plan& plan) {
-  auto state_of = [](std::string_view digest) { return digest.substr(std::min(digest.find('@'), digest.size())); };
-  if (state_of(plan.source_digest) != state_of(context_->source_digest)) {
+  if (plan.backend_digest != backend_digest()) {
     diags.emit({}, diag::PlanOfOtherState)
         .help("it was made for another backend or workspace; run `pravoc plan` again with this state");
     return false;

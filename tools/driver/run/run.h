@@ -61,12 +61,6 @@ inline constexpr std::string_view kImportOperation = "OperationTypeImport";
 runtime::RunContext make_context(const Compilation& compilation, const std::string& workspace,
                                  const RunSettings& settings);
 
-// The digest of a plan's sources. That of a plan for a remote state is followed by `@` and a digest of the state's
-// name.
-inline std::string_view planned_sources(const runtime::Plan& plan) {
-  return std::string_view(plan.source_digest).substr(0, plan.source_digest.find('@'));
-}
-
 // Call compile(), open_state() and lock(), in this order, then plan or apply. A step that fails has reported why:
 // compile() to the compilation's diagnostics, the others to `diags`.
 class Run {
@@ -117,6 +111,7 @@ class Run {
 
  private:
   CompileOptions compile_options() const;
+  std::string backend_digest() const;
   // False if applying the plan would skip a part of the configuration that pravoc does not implement.
   bool is_supported(const runtime::Plan& plan);
 

@@ -64,7 +64,7 @@ std::optional<runtime::OperationGraph> planned_graph(const GraphOptions& options
   runtime::RunContext context = driver::make_context(compilation, workspace, options);
   context.compiler = &templates;
   if (!options.plan_file.empty()) {
-    if (plan && driver::planned_sources(*plan) != context.source_digest) diags.emit({}, diag::PlanOfOtherSources);
+    if (plan && plan->source_digest != context.source_digest) diags.emit({}, diag::PlanOfOtherSources);
     if (plan) driver::use_planned_variables(*plan, compilation, context);
   } else {
     // The compilation has the variables that the encryption settings may use.
