@@ -291,7 +291,10 @@ bool Journal::append(const JournalRecord& record, FileError& error) {
     std::lock_guard lock(mutex_);
     idle = written_ == synced_;
     written_ = size_;
-    if (mirror_ != nullptr) unsent_ += line;
+    if (mirror_ != nullptr) {
+      unsent_ += line;
+      needs_mirror_ |= record.kind != JournalRecord::Kind::Checkpoint || mirror_->has_begun();
+    }
   }
   // It looks for itself whether more has come while it was at work; waking it up for each record would cost more than
   // the record.
@@ -335,7 +338,8 @@ void Journal::sync_loop() {
     if (removed_ || (stopping_ && (failed_ || written_ == synced_))) return;
     uint64_t target = written_;
     int fd = file_.get();
-    const std::string records = std::exchange(unsent_, {});
+    // Checkpoints alone are held back, not dropped: the mirror must stay a prefix of the file.
+    const std::string records = needs_mirror_ ? std::exchange(unsent_, {}) : std::string();
     syncing_ = true;
     lock.unlock();
     bool good = ::fdatasync(fd) == 0 && (std::exchange(named, true) || sync_directory(directory_of(path_)));

@@ -132,7 +132,8 @@ class Journal {
   uint64_t wanted_ = 0;   // somebody waits for this
   uint64_t synced_ = 0;
   std::unique_ptr<JournalMirror> mirror_;
-  std::string unsent_;  // the records that the mirror lacks
+  std::string unsent_;         // the records that the mirror lacks
+  bool needs_mirror_ = false;  // there is more to recover than checkpoints
   bool syncing_ = false;
   std::string failure_;
   bool failed_ = false;

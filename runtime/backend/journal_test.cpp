@@ -224,6 +224,38 @@ TEST_CASE("a journal of a run that found no state gives the new one its lineage"
   CHECK(slurp(left.path).find("\"lineage\": \"l\"") != std::string::npos);
 }
 
+TEST_CASE("a checkpoint is uploaded only with a record that can be recovered") {
+  struct Mirror : JournalMirror {
+    std::string uploaded;
+    bool upload(std::string_view records, uint64_t /*position*/, FileError& /*error*/) override {
+      uploaded += records;
+      return true;
+    }
+    bool has_begun() const override { return !uploaded.empty(); }
+    bool is_working() const override { return true; }
+    void remove() override {}
+  };
+  const TempDirectory directory;
+  FileError error;
+  const std::unique_ptr<Journal> journal = Journal::create(directory.file("journal"), header(), 0600, error);
+  REQUIRE(journal != nullptr);
+  auto owned = std::make_unique<Mirror>();
+  const Mirror& mirror = *owned;
+  journal->set_mirror(std::move(owned));
+  std::string all;
+  auto append = [&](const JournalRecord& record) {
+    all += format_journal_record(record);
+    REQUIRE(journal->append(record, error));
+    REQUIRE(journal->wait_durable(journal->position()));
+  };
+  append(checkpoint("d"));
+  CHECK(mirror.uploaded.empty());
+  append(result("a", R"({"id":"1"})"));
+  CHECK(mirror.uploaded == all);
+  append(checkpoint("e"));
+  CHECK(mirror.uploaded == all);
+}
+
 TEST_CASE("what a checkpoint wrote is not replayed") {
   std::string old = state_text("");
   std::string half = state_text(result("a", R"({"id":"1"})").resource, 2);
