@@ -4,7 +4,6 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "ir/base/duration.h"
 #include "ir/diagnostics/commands.h"
 #include "ir/diagnostics/runtime.h"
 #include "runtime/support/file_io.h"
@@ -55,8 +54,8 @@ std::optional<size_t> copy_local_states(const Compilation& compilation, const Mi
   const size_t errors = diags.error_count();
   const load::LocalBackend to = configured_backend(compilation, diags);
   const load::LocalBackend from = recorded_backend(compilation);
-  const std::optional<std::chrono::milliseconds> timeout = parse_timeout(options.state.lock_timeout);
-  if (diags.error_count() > errors || !timeout) return std::nullopt;
+  const std::chrono::milliseconds timeout = options.state.lock_timeout;
+  if (diags.error_count() > errors) return std::nullopt;
   size_t count = 0;
   for (const std::string& name : workspace_names(from)) {
     const std::string source = workspace_state_path(from, name);
@@ -65,11 +64,11 @@ std::optional<size_t> copy_local_states(const Compilation& compilation, const Mi
     if (source == target || !std::filesystem::exists(source, error)) continue;
     runtime::StateManager state(runtime::local_backend(runtime::StatePaths{source, "", ""}));
     runtime::StateManager copy(runtime::local_backend(runtime::StatePaths{target, "", ""}));
-    if (options.state.lock && !state.lock("migration", *timeout, diags, options.stop)) return std::nullopt;
+    if (options.state.lock && !state.lock("migration", timeout, diags, options.stop)) return std::nullopt;
     // Only a file that may be overwritten has to be locked, and two paths may name one file.
     const bool overwrites = options.force_copy && std::filesystem::exists(target, error) &&
                             !std::filesystem::equivalent(source, target, error);
-    if (overwrites && options.state.lock && !copy.lock("migration", *timeout, diags, options.stop)) return std::nullopt;
+    if (overwrites && options.state.lock && !copy.lock("migration", timeout, diags, options.stop)) return std::nullopt;
     for (const std::string& pending : {state.pending_journal(), overwrites ? copy.pending_journal() : ""})
       if (!pending.empty()) {
         diags.emit({}, diag::JournalPending, pending);

@@ -5,7 +5,6 @@
 
 #include <fmt/format.h>
 
-#include "ir/base/duration.h"
 #include "ir/diagnostics/commands.h"
 #include "ir/diagnostics/runtime.h"
 #include "runtime/backend/remote/client.h"
@@ -43,10 +42,9 @@ class WorkspaceMigration {
 
  private:
   std::optional<runtime::State> lock_and_read(runtime::StateManager& manager) {
-    const auto timeout = parse_timeout(options_.state.lock_timeout).value_or(std::chrono::milliseconds(0));
     const bool lock = options_.state.lock;
     manager.set_operation("migration");
-    if (lock && !manager.lock("migration", timeout, diags_, options_.stop)) return std::nullopt;
+    if (lock && !manager.lock("migration", options_.state.lock_timeout, diags_, options_.stop)) return std::nullopt;
     // Without the lock, the run of a journal may be alive.
     std::optional<runtime::State> state =
         manager.read(diags_, lock ? runtime::Recovery::Written : runtime::Recovery::None);

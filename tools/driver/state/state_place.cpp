@@ -4,7 +4,6 @@
 
 #include <fmt/format.h>
 
-#include "ir/base/duration.h"
 #include "ir/diagnostics/commands.h"
 #include "ir/diagnostics/runtime.h"
 #include "runtime/backend/local/state_directory.h"
@@ -177,8 +176,7 @@ bool create_workspace(const StatePlace& place, const std::string& name, const St
   std::optional<runtime::StateBackend> backend = open_state(place, name, {}, StateAccess::Write, diags);
   if (!backend) return false;
   runtime::StateManager manager(std::move(*backend));
-  const auto timeout = parse_timeout(options.lock_timeout).value_or(std::chrono::milliseconds(0));
-  if (options.lock && !manager.lock("workspace-new", timeout, diags, stop)) return false;
+  if (options.lock && !manager.lock("workspace-new", options.lock_timeout, diags, stop)) return false;
   std::optional<runtime::State> state =
       manager.read(diags, options.lock ? runtime::Recovery::Written : runtime::Recovery::None);
   // Somebody else may have been faster.

@@ -25,7 +25,7 @@ struct StateOptions {
   std::string state_path;
   std::string state_out_path;
   std::string backup_path;
-  std::string lock_timeout = "0s";
+  std::chrono::milliseconds lock_timeout{0};
   bool lock = true;
 };
 

@@ -6,7 +6,6 @@
 #include <fmt/format.h>
 #include <CLI/CLI.hpp>
 
-#include "ir/base/duration.h"
 #include "ir/diagnostics/install.h"
 #include "ir/diagnostics/load.h"
 #include "runtime/plugins.h"
@@ -53,9 +52,6 @@ std::string fault_of(const InitOptions& options) {
   if (!options.lockfile.empty() && options.lockfile != "readonly") return "-lockfile only accepts `readonly`";
   if (options.upgrade && !options.lockfile.empty()) return "-upgrade and -lockfile=readonly are mutually exclusive";
   if (options.migrate && options.reconfigure) return "-migrate-state and -reconfigure are mutually exclusive";
-  if ((options.migrate || options.force_copy) && !parse_timeout(options.state.lock_timeout))
-    return fmt::format("`{}` is not a valid duration; use a value such as 30s or 2m",
-                       printable(options.state.lock_timeout));
   for (const std::string& directory : options.plugin_directories)
     if (!std::filesystem::is_directory(directory))
       return fmt::format("-plugin-dir: `{}` is not a directory", directory);

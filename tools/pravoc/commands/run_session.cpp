@@ -2,7 +2,6 @@
 
 #include <fmt/format.h>
 
-#include "ir/base/duration.h"
 #include "ir/diagnostics/commands.h"
 #include "ir/diagnostics/runtime.h"
 #include "tools/driver/compile/specification_help.h"
@@ -105,11 +104,6 @@ bool prepare(Session& session, Run& run, const RunOptions& options, std::string_
     return refuse(session, run,
                   "no configuration files found; change to the configuration directory or use -chdir (`pravoc destroy` "
                   "does not need a configuration)");
-  std::optional<std::chrono::milliseconds> timeout = parse_timeout(options.lock_timeout);
-  if (!timeout)
-    return refuse(
-        session, run,
-        fmt::format("`{}` is not a valid duration; use a value such as 30s or 2m", printable(options.lock_timeout)));
   log_stage("the configuration is valid; opening the state");
   if (work.open_state()) {
     run.interrupts.emplace();
@@ -119,7 +113,7 @@ bool prepare(Session& session, Run& run, const RunOptions& options, std::string_
     work.context().left_behind = &run.interrupts->left_behind();
     run.ui->schemas = &work.schemas();
     if (work.compilation().is_specification()) run.ui->specification = &work.context().program;
-    if (work.lock(operation, *timeout)) return true;
+    if (work.lock(operation, options.lock_timeout)) return true;
   }
   flush(session, run);
   return false;

@@ -5,7 +5,6 @@
 
 #include <fmt/format.h>
 
-#include "ir/base/duration.h"
 #include "ir/diagnostics/commands.h"
 #include "ir/diagnostics/runtime.h"
 #include "runtime/plan/plan_file.h"
@@ -126,14 +125,6 @@ std::optional<std::string> plain_text(Session& session, std::string text, std::s
   return plain;
 }
 
-bool check_lock_timeout(Session& session, const driver::StateOptions& options) {
-  if (parse_timeout(options.lock_timeout)) return true;
-  session.err().write(fmt::format("error: `{}` is not a valid duration; use a value such as 30s or 2m\n",
-                                  printable(options.lock_timeout)));
-  session.exit_code = kError;
-  return false;
-}
-
 std::optional<ReadState> read_state(Session& session, const std::string& state_path) {
   driver::StateOptions options;
   options.state_path = state_path;
@@ -165,15 +156,14 @@ std::unique_ptr<StateSession> StateSession::open(Session& session, const driver:
   Diagnostics of_opening;
   std::optional<runtime::StateBackend> backend = driver::open_state(place, workspace, options, access, of_opening);
   report_faults(session, of_opening);
-  if (!backend || !check_lock_timeout(session, options)) return nullptr;
-  const auto timeout = parse_timeout(options.lock_timeout).value_or(std::chrono::milliseconds(0));
+  if (!backend) return nullptr;
   std::unique_ptr<StateSession> out(new StateSession(session, std::move(*backend)));
   if (out->file_.is_remote()) out->interrupts_.emplace();
   out->file_.set_operation(operation);
   std::optional<runtime::State> state;
   // What a killed run did is part of the state. Without the lock it may not be dead, and nothing is recovered.
   runtime::Recovery recovery = options.lock ? runtime::Recovery::Written : runtime::Recovery::None;
-  if (!options.lock || out->file_.lock(operation, timeout, out->diags, &interrupt_count())) {
+  if (!options.lock || out->file_.lock(operation, options.lock_timeout, out->diags, &interrupt_count())) {
     // To recover it all the same would make the state newer than its successor.
     if (options.lock && successor != nullptr) out->journal_ = out->file_.journal_within(*successor);
     if (out->journal_ != nullptr) recovery = runtime::Recovery::Needless;

@@ -48,8 +48,6 @@ std::optional<runtime::StateBackend> open_current_state(Session& session, const 
 std::optional<driver::Encryption> find_encryption(Session& session);
 // The plain text of a state or saved plan that a user names. Nothing after a fault was shown.
 std::optional<std::string> plain_text(Session& session, std::string text, std::string_view name);
-// False after a fault was shown.
-bool check_lock_timeout(Session& session, const driver::StateOptions& options);
 
 // A state that was read for reading only. Nothing after a fault was shown.
 struct ReadState {

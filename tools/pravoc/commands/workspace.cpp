@@ -120,7 +120,7 @@ void run_new(const WorkspaceOptions& options, Session& session) {
   else if (driver::workspace_is_overridden() && driver::current_workspace() != options.name)
     diags.emit({}, diag::WorkspaceOverridden, printable(driver::current_workspace()));
   report_faults(session, diags);
-  if (diags.has_errors() || !check_lock_timeout(session, options)) return;
+  if (diags.has_errors()) return;
   const std::optional<Workspaces> found = find_workspaces(session, /*keys=*/true);
   if (!found) return;
   std::optional<runtime::State> contents;

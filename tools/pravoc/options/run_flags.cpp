@@ -1,6 +1,7 @@
 #include "tools/pravoc/options/run_flags.h"
 
 #include "ir/base/duration.h"
+#include "runtime/support/visible.h"
 #include "tools/pravoc/options/deprecation_flag.h"
 #include "tools/pravoc/options/help.h"
 
@@ -178,9 +179,17 @@ void refuse_contradictions(RunCommand kind, const RunOptions& options) {
 void add_lock_flags(CLI::App& command, driver::StateOptions& options) {
   add_switch(command, "--lock", options.lock, "Do not lock the state");
   command.add_flag("!--no-lock", options.lock)->group("");  // an older spelling
-  command.add_option("--lock-timeout", options.lock_timeout, "How long to wait for the state lock, such as 30s or 2m")
+  auto set_timeout = [&options](const std::string& text) {
+    const std::optional<std::chrono::milliseconds> timeout = parse_timeout(text);
+    if (!timeout)
+      throw CLI::ValidationError("`" + printable(text) + "` is not a valid duration; use a value such as 30s or 2m");
+    options.lock_timeout = *timeout;
+  };
+  command
+      .add_option_function<std::string>("--lock-timeout", set_timeout,
+                                        "How long to wait for the state lock, such as 30s or 2m")
       ->type_name("DURATION")
-      ->capture_default_str();
+      ->default_str("0s");
 }
 
 }  // namespace pravo::cli
