@@ -1,8 +1,8 @@
 #include "tools/driver/check/check_root.h"
 
 #include "ir/schema/builtin_schemas.h"
-#include "runtime/plugins.h"
 #include "tools/driver/check/library.h"
+#include "tools/driver/check/schemas.h"
 #include "tools/driver/check/suppress.h"
 #include "tools/driver/check/uninstalled_modules.h"
 #include "tools/driver/compile/preflight.h"
@@ -30,9 +30,9 @@ CompileOptions root_compile_options(const RootOptions& options, CheckedRoot& roo
 std::unique_ptr<CheckedRoot> load_root(const RootOptions& options) {
   auto root = std::make_unique<CheckedRoot>();
   root->directory = options.directory;
-  for (const auto& source : options.schemas) root->schemas.add(source);
   root->compilation = load_sources(root_compile_options(options, *root));
-  root->schemas.add(runtime::kept_schemas(options.directory, options.environment, root->compilation->dialect.dialect));
+  root->schemas.add(
+      root_schemas(options.directory, options.environment, options.schemas, root->compilation->dialect.dialect));
   if (root->compilation->configuration->readable() && root->compilation->is_terraform()) {
     root->library = options.as_module || (options.variables.empty() && looks_like_library(*root->compilation));
     // Now, since the passes give no advice after an error.

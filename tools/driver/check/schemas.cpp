@@ -10,10 +10,12 @@
 namespace pravo::driver {
 
 std::unique_ptr<SchemaSource> root_schemas(const std::string& directory, const Environment& environment,
-                                           const std::vector<std::shared_ptr<SchemaSource>>& given) {
+                                           const std::vector<std::shared_ptr<SchemaSource>>& given,
+                                           std::optional<Dialect> dialect) {
   auto all = std::make_unique<provider::SchemaSources>();
   for (const std::shared_ptr<SchemaSource>& source : given) all->add(source);
-  all->add(runtime::kept_schemas(directory, environment, directory_dialect(directory, environment)));
+  all->add(
+      runtime::kept_schemas(directory, environment, dialect ? *dialect : directory_dialect(directory, environment)));
   return all;
 }
 

@@ -6,18 +6,22 @@
 #pragma once
 
 #include <memory>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
 
+#include "ir/base/dialect.h"
 #include "ir/base/environment.h"
 #include "ir/schema/schema.h"
 
 namespace pravo::driver {
 
 // For CompileOptions::schemas. Not thread safe, and it remembers its answers: make a new one after `init`.
+// Without `dialect`, that of the directory is detected.
 std::unique_ptr<SchemaSource> root_schemas(const std::string& directory, const Environment& environment,
-                                           const std::vector<std::shared_ptr<SchemaSource>>& given = {});
+                                           const std::vector<std::shared_ptr<SchemaSource>>& given = {},
+                                           std::optional<Dialect> dialect = std::nullopt);
 
 // For completion and hover, never for errors: the best that any of the three knows, or null. `exact` may be null.
 const ProviderSchema* best_known_schema(SchemaSource* exact, std::string_view address);
