@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <vector>
 
+#include "runtime/show/sequence_match.h"
 #include "tests/golden/runner/test_file.h"
 
 namespace pravo::testing {
@@ -10,44 +11,28 @@ namespace pravo::testing {
 std::string difference(std::string_view expected, std::string_view found) {
   std::vector<std::string_view> a = split_lines(expected);
   std::vector<std::string_view> b = split_lines(found);
-  // What both start and end with needs no search.
-  size_t head = 0;
-  while (head < a.size() && head < b.size() && a[head] == b[head]) ++head;
-  size_t tail = 0;
-  while (tail < a.size() - head && tail < b.size() - head && a[a.size() - 1 - tail] == b[b.size() - 1 - tail]) ++tail;
-  size_t rows = a.size() - head - tail;
-  size_t columns = b.size() - head - tail;
+  runtime::ElementNumbers numbers;
+  auto numbered = [&](const std::vector<std::string_view>& texts) {
+    std::vector<uint32_t> out;
+    out.reserve(texts.size());
+    for (const std::string_view text : texts) out.push_back(numbers.of(text));
+    return out;
+  };
+  std::vector<runtime::Match> common = runtime::common_elements(numbered(a), numbered(b));
+  common.emplace_back(a.size(), b.size());
 
   struct Line {
     char sign;
     std::string_view text;
   };
   std::vector<Line> lines;
-  for (size_t i = 0; i < head; ++i) lines.push_back({' ', a[i]});
-  // The longest common subsequence of the middle, where that is small enough to search for.
-  constexpr size_t kMostCells = 4'000'000;
-  if (rows * columns <= kMostCells) {
-    std::vector<uint32_t> length((rows + 1) * (columns + 1), 0);
-    auto at = [&](size_t i, size_t j) -> uint32_t& { return length[i * (columns + 1) + j]; };
-    for (size_t i = rows; i-- > 0;)
-      for (size_t j = columns; j-- > 0;)
-        at(i, j) = a[head + i] == b[head + j] ? at(i + 1, j + 1) + 1 : std::max(at(i + 1, j), at(i, j + 1));
-    for (size_t i = 0, j = 0; i < rows || j < columns;) {
-      if (i < rows && j < columns && a[head + i] == b[head + j]) {
-        lines.push_back({' ', a[head + i]});
-        ++i;
-        ++j;
-      } else if (j == columns || (i < rows && at(i + 1, j) >= at(i, j + 1))) {
-        lines.push_back({'-', a[head + i++]});
-      } else {
-        lines.push_back({'+', b[head + j++]});
-      }
-    }
-  } else {
-    for (size_t i = 0; i < rows; ++i) lines.push_back({'-', a[head + i]});
-    for (size_t j = 0; j < columns; ++j) lines.push_back({'+', b[head + j]});
+  runtime::Match next{0, 0};
+  for (const auto& [in_a, in_b] : common) {
+    for (size_t i = next.first; i < in_a; ++i) lines.push_back({'-', a[i]});
+    for (size_t i = next.second; i < in_b; ++i) lines.push_back({'+', b[i]});
+    if (in_a < a.size()) lines.push_back({' ', a[in_a]});
+    next = {in_a + 1, in_b + 1};
   }
-  for (size_t i = 0; i < tail; ++i) lines.push_back({' ', a[a.size() - tail + i]});
 
   constexpr size_t kAround = 3;
   std::vector<bool> shown(lines.size());

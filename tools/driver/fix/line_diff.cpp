@@ -20,7 +20,8 @@ struct ComparedLines {
   std::vector<bool> changed;  // has one more element, which is false
 };
 
-// Myers's algorithm in linear space, on the lines that both texts have.
+// Myers's algorithm in linear space, on the lines that both texts have. runtime::common_elements(), which plans use,
+// picks other alignments among equally short ones and gives up on long edits, so neither can replace the other.
 class LineMatcher {
  public:
   LineMatcher(ComparedLines& before, ComparedLines& after, size_t id_count) : sides_{&before, &after} {
