@@ -71,7 +71,7 @@ Outcome<WebResponse> Bucket::send(WebRequest request) {
 }
 
 Failure Bucket::failure(const WebResponse& response, std::string_view verb, std::string_view object) const {
-  std::string detail = oauth::plain_code(oauth::JsonView(response.body)["error"]["errors"].first()["reason"].text());
+  std::string detail = oauth::plain_code(JsonView(response.body)["error"]["errors"].first()["reason"].text());
   // The error of a download may be plain text.
   const llvm::StringRef body(response.body);
   const bool rejected = response.status == 400;
@@ -98,12 +98,12 @@ Outcome<std::vector<std::string>> Bucket::list_below(const std::string& prefix, 
     const Outcome<WebResponse> reply = send({"GET", oauth::with_query(objects_url(), query)});
     if (reply.failure) return *reply.failure;
     if (reply.value.status != 200) return failure(reply.value, "list", prefix);
-    const oauth::JsonView listing(reply.value.body);
+    const JsonView listing(reply.value.body);
     const std::string next = listing["nextPageToken"].text();
     if (listing["kind"].text() != "storage#objects" || (!next.empty() && next == page))
       return Failure{Failure::Kind::Transient,
                      fmt::format("cannot list `{}`: the reply is malformed", describe(prefix))};
-    for (const oauth::JsonView& item : listing["items"].elements()) names.push_back(item["name"].text());
+    for (const JsonView& item : listing["items"].elements()) names.push_back(item["name"].text());
     page = next;
   } while (!page.empty());
   return names;
@@ -170,7 +170,7 @@ Outcome<std::string> Bucket::write(const std::string& object, std::string_view d
   const Outcome<WebResponse> reply = send(std::move(request));
   if (reply.failure) return *reply.failure;
   if (!reply.value.ok()) return failure(reply.value, "write", object);
-  std::string written = oauth::JsonView(reply.value.body)["generation"].text();
+  std::string written = JsonView(reply.value.body)["generation"].text();
   if (!written.empty()) return written;
   return Failure{Failure::Kind::Transient,
                  fmt::format("cannot write `{}`: the reply names no generation", describe(object))};

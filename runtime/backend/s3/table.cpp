@@ -5,6 +5,7 @@
 #include "ir/value/json_codec.h"
 #include "runtime/cloud/aws/replies.h"
 #include "runtime/support/json_fields.h"
+#include "runtime/support/json_view.h"
 #include "runtime/support/visible.h"
 
 namespace pravo::remote::s3 {
@@ -53,8 +54,9 @@ Outcome<std::string> Item::call(std::string_view operation, std::string_view mem
 Outcome<std::optional<std::string>> Item::get() const {
   const Outcome<std::string> answer = call("GetItem", key() + R"(,"ConsistentRead":true)");
   if (answer.failure) return *answer.failure;
-  if (aws::json_text(answer.value, {"Item", "LockID"}).empty()) return std::optional<std::string>();
-  return std::optional(aws::json_text(answer.value, {"Item", attribute_, "S"}));
+  const JsonView found = JsonView(answer.value)["Item"];
+  if (!found["LockID"].exists()) return std::optional<std::string>();
+  return std::optional(found[attribute_]["S"].text());
 }
 
 Status Item::put(std::string_view text) const { return call("PutItem", item(text)).failure; }

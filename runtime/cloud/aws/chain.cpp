@@ -7,6 +7,7 @@
 #include "runtime/cloud/aws/metadata.h"
 #include "runtime/cloud/aws/replies.h"
 #include "runtime/cloud/aws/sso.h"
+#include "runtime/support/json_view.h"
 #include "runtime/support/process.h"
 #include "runtime/support/visible.h"
 
@@ -145,7 +146,7 @@ Outcome<Credentials> CredentialChain::of_process(const std::string& command, con
   if (!result.fault.empty()) return permanent(fmt::format("cannot run {}: {}", label, result.fault));
   if (!result.ok())
     return permanent(fmt::format("{} failed with exit code {}; run it to see why", label, result.exit_code));
-  if (json_text(result.output, {"Version"}) != "1")
+  if (JsonView(result.output)["Version"].text() != "1")
     return permanent(label + " did not print a JSON object with `Version` 1");
   return parse_credentials(result.output, "SessionToken", label);
 }

@@ -8,6 +8,7 @@
 #include <llvm/ADT/StringRef.h>
 
 #include "runtime/cloud/aws/replies.h"
+#include "runtime/support/json_view.h"
 
 namespace pravo::remote::aws {
 
@@ -37,9 +38,9 @@ Outcome<Credentials> checked_credentials(Credentials keys, std::string_view expi
 }
 
 Outcome<Credentials> parse_credentials(std::string_view json, std::string_view token_name, std::string_view source) {
-  return checked_credentials(
-      {json_text(json, {"AccessKeyId"}), json_text(json, {"SecretAccessKey"}), json_text(json, {token_name})},
-      json_text(json, {"Expiration"}), source);
+  const JsonView keys(json);
+  return checked_credentials({keys["AccessKeyId"].text(), keys["SecretAccessKey"].text(), keys[token_name].text()},
+                             keys["Expiration"].text(), source);
 }
 
 Outcome<Credentials> CredentialCache::get() {

@@ -1,11 +1,12 @@
 #include "runtime/cloud/aws/replies.h"
 
 #include <algorithm>
+#include <initializer_list>
 
 #include <llvm/ADT/StringExtras.h>
 
 #include "ir/base/trim.h"
-#include "runtime/support/json_fields.h"
+#include "runtime/support/json_view.h"
 #include "runtime/support/xml.h"
 
 namespace pravo::remote::aws {
@@ -17,9 +18,10 @@ bool is_one_of(std::string_view code, std::initializer_list<std::string_view> co
 }
 
 ServiceError parse_json_error(const WebResponse& response) {
-  ServiceError error{json_text(response.body, {"__type"}), json_text(response.body, {"message"})};
+  const JsonView body(response.body);
+  ServiceError error{body["__type"].text(), body["message"].text()};
   if (error.code.empty()) error.code = response.header("x-amzn-errortype");
-  if (error.message.empty()) error.message = json_text(response.body, {"Message"});
+  if (error.message.empty()) error.message = body["Message"].text();
   // `namespace#Code:address`
   error.code = error.code.substr(0, error.code.find(':'));
   error.code.erase(0, error.code.find('#') + 1);
@@ -35,27 +37,6 @@ ServiceError parse_xml_error(const WebResponse& response) {
 }
 
 }  // namespace
-
-bool is_json_object(std::string_view json) {
-  JsonReader reader(json);
-  return reader.peek() == JsonReader::Token::Object && reader.skip_value() && reader.peek() == JsonReader::Token::End;
-}
-
-std::string json_text(std::string_view json, std::initializer_list<std::string_view> path) {
-  for (const std::string_view name : path) {
-    JsonReader reader(json);
-    std::string_view found = "null";
-    const bool complete = runtime::read_members(reader, [&](std::string_view key) {
-      const std::string_view value = runtime::read_raw(reader, json);
-      if (key == name) found = value;
-    });
-    if (!complete) return {};
-    json = found;
-  }
-  JsonReader reader(json);
-  if (reader.peek() == JsonReader::Token::Null) return {};
-  return reader.peek() == JsonReader::Token::String ? runtime::read_text(reader) : std::string(trim(json));
-}
 
 ServiceError parse_error(const WebResponse& response) {
   ServiceError error = trim(response.body).starts_with('<') ? parse_xml_error(response) : parse_json_error(response);

@@ -1,7 +1,6 @@
 // Reads the answers and errors of AWS's XML and JSON APIs.
 #pragma once
 
-#include <initializer_list>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -13,10 +12,6 @@ namespace pravo::remote::aws {
 inline Failure permanent(std::string what, std::string argument = {}) {
   return {Failure::Kind::Permanent, std::move(what), std::move(argument)};
 }
-
-bool is_json_object(std::string_view json);
-// The string at a path of member names, or the JSON text of another value. Empty if it is absent or null.
-std::string json_text(std::string_view json, std::initializer_list<std::string_view> path);
 
 struct ServiceError {
   std::string code;       // such as `NoSuchKey`; empty if the body is no error of AWS

@@ -6,6 +6,7 @@
 
 #include "runtime/cloud/aws/chain.h"
 #include "runtime/cloud/aws/replies.h"
+#include "runtime/support/json_view.h"
 
 namespace pravo::remote::aws {
 
@@ -67,7 +68,7 @@ class SigningSession final : public Session {
     if (response.failure) return *response.failure;
     const std::string action = fmt::format("call {}:{}", signing_name(service), target.substr(target.find('.') + 1));
     if (!response.value.ok()) return transport_.failure(response.value, action);
-    if (!is_json_object(response.value.body))
+    if (!JsonView(response.value.body).is_object())
       return Failure{Failure::Kind::Transient, fmt::format("cannot {}: the answer is not a JSON object", action)};
     return std::move(response.value.body);
   }

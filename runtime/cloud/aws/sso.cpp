@@ -9,16 +9,12 @@
 #include "runtime/cloud/aws/sigv4.h"
 #include "runtime/support/file_io.h"
 #include "runtime/support/json_fields.h"
+#include "runtime/support/json_view.h"
 #include "runtime/support/utc.h"
 
 namespace pravo::remote::aws {
 
 namespace {
-
-int64_t whole_number(const std::string& text) {
-  int64_t number = 0;
-  return llvm::StringRef(text).getAsInteger(10, number) ? 0 : number;
-}
 
 // The object `json` with some members replaced. The AWS CLI needs the others.
 std::string with_members(std::string_view json, const Fields& changed) {
@@ -44,12 +40,12 @@ std::string with_members(std::string_view json, const Fields& changed) {
 
 Outcome<std::string> refresh_sso_token(Transport& transport, const std::string& region, const std::string& path,
                                        std::string_view cached) {
-  const std::string refresh_token = json_text(cached, {"refreshToken"});
-  const std::string client_secret = json_text(cached, {"clientSecret"});
+  const std::string refresh_token = JsonView(cached)["refreshToken"].text();
+  const std::string client_secret = JsonView(cached)["clientSecret"].text();
   if (refresh_token.empty() || client_secret.empty()) return permanent("the SSO session has expired");
   transport.conceal(refresh_token);
   transport.conceal(client_secret);
-  const std::string body = runtime::format_text_fields({{"clientId", json_text(cached, {"clientId"})},
+  const std::string body = runtime::format_text_fields({{"clientId", JsonView(cached)["clientId"].text()},
                                                         {"clientSecret", client_secret},
                                                         {"grantType", "refresh_token"},
                                                         {"refreshToken", refresh_token}});
@@ -60,12 +56,12 @@ Outcome<std::string> refresh_sso_token(Transport& transport, const std::string& 
                         .body = body};
   const Outcome<std::string> answer = transport.fetch(request, region, nullptr, "refresh the SSO token");
   if (answer.failure) return *answer.failure;
-  std::string token = json_text(answer.value, {"accessToken"});
+  std::string token = JsonView(answer.value)["accessToken"].text();
   if (token.empty()) return permanent("cannot refresh the SSO token: the answer has no token");
-  const std::chrono::seconds lifetime(whole_number(json_text(answer.value, {"expiresIn"})));
+  const std::chrono::seconds lifetime(JsonView(answer.value)["expiresIn"].number().value_or(0));
   Fields changed{{"accessToken", token},
                  {"expiresAt", runtime::format_utc(std::chrono::system_clock::now() + lifetime)}};
-  if (std::string next = json_text(answer.value, {"refreshToken"}); !next.empty())
+  if (std::string next = JsonView(answer.value)["refreshToken"].text(); !next.empty())
     changed["refreshToken"] = std::move(next);
   // The token serves this run even if the cache is read-only.
   runtime::FileError ignored;
@@ -81,10 +77,10 @@ Outcome<std::string> sso_token(Transport& transport, const std::string& region, 
   runtime::FileError error;
   const std::string cached = runtime::read_file(path, error).value_or("");
   if (error.code != 0) return permanent(error.what);
-  std::string token = json_text(cached, {"accessToken"});
+  std::string token = JsonView(cached)["accessToken"].text();
   if (token.empty()) return permanent("there is no cached SSO token");
   transport.conceal(token);
-  const int64_t left = parse_time(json_text(cached, {"expiresAt"})).value_or(0) - seconds_now();
+  const int64_t left = parse_time(JsonView(cached)["expiresAt"].text()).value_or(0) - seconds_now();
   if (left > kRefreshMargin) return token;
   Outcome<std::string> fresh = refresh_sso_token(transport, region, path, cached);
   if (fresh.failure && left > 0) return token;
@@ -122,10 +118,9 @@ Outcome<Credentials> sso_credentials(Transport& transport, const Profiles& profi
                         .headers = {{"x-amz-sso_bearer_token", token.value}}};
   const Outcome<std::string> answer = transport.fetch(request, region, nullptr, "get the credentials of the SSO role");
   if (answer.failure) return with_advice(*answer.failure);
-  const std::string role = json_text(answer.value, {"roleCredentials"});
-  Credentials keys{json_text(role, {"accessKeyId"}), json_text(role, {"secretAccessKey"}),
-                   json_text(role, {"sessionToken"})};
-  if (const int64_t milliseconds = whole_number(json_text(role, {"expiration"})); milliseconds > 0)
+  const JsonView role = JsonView(answer.value)["roleCredentials"];
+  Credentials keys{role["accessKeyId"].text(), role["secretAccessKey"].text(), role["sessionToken"].text()};
+  if (const int64_t milliseconds = role["expiration"].number().value_or(0); milliseconds > 0)
     keys.expires = milliseconds / 1000;
   return checked_credentials(std::move(keys), "", "the SSO portal");
 }

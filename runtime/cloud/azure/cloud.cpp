@@ -3,8 +3,8 @@
 #include <llvm/ADT/StringRef.h>
 
 #include "ir/base/trim.h"
-#include "runtime/cloud/oauth/json_view.h"
 #include "runtime/cloud/oauth/token.h"
+#include "runtime/support/json_view.h"
 
 namespace pravo::remote::azure {
 
@@ -27,7 +27,7 @@ Outcome<Cloud> discover_cloud(Web& web, const std::string& metadata_host) {
   const Outcome<std::string> body = oauth::ask(web, {"GET", origin + "/metadata/endpoints?api-version=2022-09-01"},
                                                "read the addresses of the cloud from `metadata_host`");
   if (body.failure) return *body.failure;
-  const oauth::JsonView reply(body.value);
+  const JsonView reply(body.value);
   Cloud cloud{
       reply["suffixes"]["storage"].text(), std::string(trim(reply["authentication"]["loginEndpoint"].text(), "/")),
       std::string(trim(reply["resourceManager"].text(), "/")), reply["authentication"]["audiences"].first().text()};

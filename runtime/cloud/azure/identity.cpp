@@ -6,10 +6,10 @@
 
 #include "ir/base/encoding.h"
 #include "ir/base/trim.h"
-#include "runtime/cloud/oauth/json_view.h"
 #include "runtime/cloud/oauth/jwt.h"
 #include "runtime/support/digest.h"
 #include "runtime/support/json_fields.h"
+#include "runtime/support/json_view.h"
 #include "runtime/support/process.h"
 
 namespace pravo::remote::azure {
@@ -100,7 +100,7 @@ Outcome<std::string> Identity::certificate_assertion(const std::string& client, 
                          fmt::format(R"({{"alg":"RS256","typ":"JWT","x5t":"{}","x5c":["{}"]}})",
                                      oauth::to_base64url(key.value.thumbprint), to_base64(key.value.certificate)),
                          fmt::format(R"({{"aud":{0},"iss":{1},"sub":{1},"jti":"{2}","nbf":{3},"exp":{4}}})",
-                                     oauth::json_string(url), oauth::json_string(client), id, issued, issued + 600));
+                                     json_string(url), json_string(client), id, issued, issued + 600));
 }
 
 Outcome<std::string> Identity::federated_assertion() {
@@ -130,7 +130,7 @@ Outcome<std::string> Identity::federated_assertion() {
                            {{"Authorization", "Bearer " + bearer}, {"Content-Type", "application/json"}}};
   Outcome<std::string> body = oauth::ask(web_, request, "get an OIDC token from `oidc_request_url`");
   if (body.failure) return body;
-  std::string assertion = oauth::JsonView(body.value)[github ? "value" : "oidcToken"].text();
+  std::string assertion = JsonView(body.value)[github ? "value" : "oidcToken"].text();
   if (!assertion.empty()) return assertion;
   return Failure{Failure::Kind::Permanent, "the reply of `oidc_request_url` holds no token", "oidc_request_url"};
 }
@@ -175,7 +175,7 @@ Outcome<oauth::Token> Identity::cli_token(const std::string& resource) const {
     command.push_back("--subscription=" + id);
   const Outcome<std::string> output = run_cli(std::move(command));
   if (output.failure) return *output.failure;
-  const oauth::JsonView reply(output.value);
+  const JsonView reply(output.value);
   // Older versions give only a local time, but promise five minutes.
   oauth::Token token{reply["accessToken"].text(), reply["expires_on"].number().value_or(oauth::now() + 300)};
   if (!token.text.empty()) return token;
@@ -184,7 +184,7 @@ Outcome<oauth::Token> Identity::cli_token(const std::string& resource) const {
 
 Outcome<std::string> Identity::subscription() {
   std::string id = settings_.text("subscription_id", {"ARM_SUBSCRIPTION_ID"});
-  if (id.empty() && uses_cli()) id = oauth::JsonView(run_cli({"az", "account", "show"}).value)["id"].text();
+  if (id.empty() && uses_cli()) id = JsonView(run_cli({"az", "account", "show"}).value)["id"].text();
   if (!id.empty()) return id;
   return Failure{Failure::Kind::Permanent, "`subscription_id` is required to look up the storage account",
                  "subscription_id"};

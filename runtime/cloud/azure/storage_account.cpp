@@ -8,7 +8,7 @@
 #include "ir/base/encoding.h"
 #include "ir/base/trim.h"
 #include "runtime/cloud/azure/shared_key.h"
-#include "runtime/cloud/oauth/json_view.h"
+#include "runtime/support/json_view.h"
 #include "runtime/support/url.h"
 
 namespace pravo::remote::azure {
@@ -93,7 +93,7 @@ Status StorageAccount::locate() {
   if (looks_up_endpoint_) {
     const Outcome<std::string> body = ask_manager("GET", "", "look up the address");
     if (body.failure) return body.failure;
-    endpoint = trim(oauth::JsonView(body.value)["properties"]["primaryEndpoints"]["blob"].text(), "/");
+    endpoint = trim(JsonView(body.value)["properties"]["primaryEndpoints"]["blob"].text(), "/");
     if (!endpoint.starts_with("https://"))
       return Failure{Failure::Kind::Permanent, fmt::format("the storage account `{}` has no blob service", name_)};
   }
@@ -107,7 +107,7 @@ Outcome<oauth::Token> StorageAccount::fetch_credential() {
   if (method_ == Method::Entra) return identity_.token(cloud_.login, "https://storage.azure.com");
   const Outcome<std::string> body = ask_manager("POST", "/listKeys", "fetch the key");
   if (body.failure) return *body.failure;
-  for (const oauth::JsonView& key : oauth::JsonView(body.value)["keys"].elements())
+  for (const JsonView& key : JsonView(body.value)["keys"].elements())
     if (llvm::StringRef(key["permissions"].text()).equals_insensitive("full")) return oauth::Token{key["value"].text()};
   return Failure{Failure::Kind::Permanent, fmt::format("the storage account `{}` has no key with full access", name_)};
 }

@@ -13,9 +13,6 @@ namespace pravo::remote::google {
 
 namespace {
 
-using oauth::json_string;
-using oauth::JsonView;
-
 constexpr const char* kEveryApi = "https://www.googleapis.com/auth/cloud-platform";
 
 Failure unusable(std::string_view why) {

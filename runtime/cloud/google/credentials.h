@@ -4,8 +4,8 @@
 #include <string>
 #include <vector>
 
-#include "runtime/cloud/oauth/json_view.h"
 #include "runtime/cloud/oauth/token.h"
+#include "runtime/support/json_view.h"
 
 namespace pravo::remote::google {
 
@@ -33,10 +33,10 @@ class Credentials {
   Token fetch();
   Token own_token(const std::string& scope);
   Token from_file(std::string_view path, std::string_view origin, const std::string& scope);
-  Token from_json(const oauth::JsonView& json, const std::string& scope);
-  Token from_service_account(const oauth::JsonView& json, const std::string& scope);
-  Token from_external_account(const oauth::JsonView& json, const std::string& scope);
-  Outcome<std::string> subject_token(const oauth::JsonView& source);
+  Token from_json(const JsonView& json, const std::string& scope);
+  Token from_service_account(const JsonView& json, const std::string& scope);
+  Token from_external_account(const JsonView& json, const std::string& scope);
+  Outcome<std::string> subject_token(const JsonView& source);
   Token from_metadata_server();
   Token impersonate(const Token& source, const std::string& url, const std::vector<std::string>& delegates,
                     const std::string& scope, int64_t seconds = 3600);

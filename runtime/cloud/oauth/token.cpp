@@ -7,8 +7,8 @@
 #include <fmt/format.h>
 #include <llvm/ADT/StringExtras.h>
 
-#include "runtime/cloud/oauth/json_view.h"
 #include "runtime/support/file_io.h"
+#include "runtime/support/json_view.h"
 
 namespace pravo::remote::oauth {
 

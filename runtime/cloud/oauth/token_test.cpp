@@ -2,7 +2,7 @@
 
 #include <doctest/doctest.h>
 
-#include "runtime/cloud/oauth/json_view.h"
+#include "runtime/support/json_view.h"
 
 namespace pravo::remote::oauth {
 namespace {

@@ -1,4 +1,4 @@
-#include "runtime/cloud/oauth/json_view.h"
+#include "runtime/support/json_view.h"
 
 #include <llvm/ADT/StringRef.h>
 
@@ -6,7 +6,7 @@
 #include "ir/value/json_codec.h"
 #include "runtime/support/json_fields.h"
 
-namespace pravo::remote::oauth {
+namespace pravo::remote {
 
 JsonView::JsonView(std::string_view document) {
   JsonReader reader(document);
@@ -64,4 +64,4 @@ std::string json_string(std::string_view text) {
   return out;
 }
 
-}  // namespace pravo::remote::oauth
+}  // namespace pravo::remote

@@ -7,7 +7,7 @@
 #include <string_view>
 #include <vector>
 
-namespace pravo::remote::oauth {
+namespace pravo::remote {
 
 // Refers to the text, which must outlive it. What is absent, or a part of a malformed document, is empty.
 class JsonView {
@@ -33,4 +33,4 @@ class JsonView {
 // As a JSON string.
 std::string json_string(std::string_view text);
 
-}  // namespace pravo::remote::oauth
+}  // namespace pravo::remote
