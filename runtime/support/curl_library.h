@@ -1,4 +1,4 @@
-// The functions of libcurl, which is loaded on first use, and what downloads and API clients both need of it.
+// The functions of libcurl, which is loaded on first use. Only web.cpp calls them.
 #pragma once
 
 #include <string>
@@ -28,12 +28,5 @@ struct Curl {
 };
 
 const Curl& curl();
-
-// For CURLOPT_HEADERFUNCTION. `headers` is a std::map<std::string, std::string>; it gets the names in lower case.
-size_t take_curl_header(char* data, size_t size, size_t count, void* headers);
-// `message` is the error buffer.
-std::string curl_fault_text(CURLcode code, const char* message);
-// Whether another attempt may succeed.
-bool is_transient(CURLcode code);
 
 }  // namespace pravo::install

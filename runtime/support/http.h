@@ -1,6 +1,5 @@
-// Getting things from servers: redirects are followed, faults that may pass are tried again, proxies and authorities
-// come from the environment (HTTPS_PROXY, NO_PROXY, SSL_CERT_FILE, SSL_CERT_DIR). Its proxies are not used for
-// loopback.
+// Downloads on top of remote::Web, which chooses proxies and certificate authorities. Redirects are followed, and
+// transient errors are retried.
 #pragma once
 
 #include <atomic>
@@ -10,6 +9,9 @@
 #include <optional>
 #include <string>
 #include <vector>
+
+#include "ir/base/environment.h"
+#include "runtime/support/url.h"  // providers get resolve_url() and url_host() through this header
 
 namespace pravo::install {
 
@@ -49,11 +51,6 @@ class Http {
 };
 
 // `stop`: when it is not 0, what runs ends with a fault.
-std::unique_ptr<Http> make_http(const std::atomic<int>* stop);
-
-// A URL or path in the way of a browser: relative to that of the document it stands in.
-std::string resolve_url(const std::string& base, const std::string& relative);
-// The host, with its port where it has one.
-std::string url_host(const std::string& url);
+std::unique_ptr<Http> make_http(const std::atomic<int>* stop, Environment environment = {});
 
 }  // namespace pravo::install

@@ -1,7 +1,6 @@
 #include "runtime/support/netrc.h"
 
 #include <algorithm>
-#include <cstdlib>
 #include <optional>
 #include <vector>
 
@@ -106,13 +105,13 @@ std::optional<TextFault> netrc_text_fault(std::string text) {
 
 }  // namespace
 
-NetrcLogin find_netrc_login(std::string_view host, bool allow_default) {
-  const char* named = std::getenv("NETRC");
-  const char* home = std::getenv("HOME");
-  const bool is_named = named != nullptr && *named != '\0';
+NetrcLogin find_netrc_login(std::string_view host, bool allow_default, const Environment& environment) {
+  const std::string named = environment.get("NETRC");
+  const std::optional<std::string_view> home = environment.find("HOME");
+  const bool is_named = !named.empty();
   NetrcLogin login;
-  if (!is_named && home == nullptr) return login;
-  const std::string path = is_named ? named : fmt::format("{}/.netrc", home);
+  if (!is_named && !home) return login;
+  const std::string path = environment.resolve(is_named ? named : fmt::format("{}/.netrc", home.value_or("")));
   runtime::FileError error;
   const std::optional<std::string> text = runtime::read_file(path, error);
   if (!text) {

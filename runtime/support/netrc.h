@@ -4,6 +4,8 @@
 #include <string>
 #include <string_view>
 
+#include "ir/base/environment.h"
+
 namespace pravo::install {
 
 struct NetrcLogin {
@@ -15,6 +17,6 @@ struct NetrcLogin {
 };
 
 // The login for a `host[:port]`: the entry with that port, else the one without a port, else `default` if allowed.
-NetrcLogin find_netrc_login(std::string_view host, bool allow_default);
+NetrcLogin find_netrc_login(std::string_view host, bool allow_default, const Environment& environment);
 
 }  // namespace pravo::install

@@ -4,6 +4,7 @@
 #include "ir/base/encoding.h"
 #include "ir/value/json_codec.h"
 #include "runtime/support/digest.h"
+#include "runtime/support/http.h"
 #include "runtime/support/settings.h"
 #include "runtime/support/web.h"
 #include "runtime/support/xml.h"
@@ -41,6 +42,19 @@ TEST_CASE("text stays text in URLs and headers") {
   Web web(WebOptions{Environment()});
   const Outcome<WebResponse> response = web.send({"GET", "http://127.0.0.1:1/", {{"X-Name", "a\r\nX-Other: b"}}});
   CHECK(response.failure.value_or(Failure()).what.find("newline") != std::string::npos);
+}
+
+TEST_CASE("downloads take the proxy and the netrc file from their environment") {
+  install::HttpRequest request;
+  request.url = "http://packages.localhost:0/m.zip";
+  request.only_https = false;
+  request.use_netrc = true;
+  for (const std::string variable : {"HTTP_PROXY", "http_proxy", "ALL_PROXY"}) {
+    const Environment environment({variable + "=http://me:password@127.0.0.1:port", "NETRC=/dev/null/netrc"}, "/");
+    const install::HttpAnswer answer = install::make_http(nullptr, environment)->get(request);
+    CHECK(answer.fault == "the URL of the proxy is malformed or not supported");
+    CHECK(answer.login_problem.find("/dev/null/netrc") != std::string::npos);
+  }
 }
 
 TEST_CASE("digests equal the vectors of RFC 1321 and RFC 4231") {

@@ -78,4 +78,30 @@ std::string escape_url(std::string_view url) {
   return out;
 }
 
+std::string resolve_url(const std::string& base, const std::string& relative) {
+  if (!url_scheme(relative).empty()) return relative;
+  const size_t host = base.find("://");
+  if (host == std::string::npos) return relative;
+  if (relative.starts_with("//")) return base.substr(0, host + 1) + relative;
+  const size_t path = std::min(base.find_first_of("/?#", host + 3), base.size());
+  if (relative.starts_with('/')) return base.substr(0, path) + relative;
+  std::string directory = base.substr(0, std::min(base.find_first_of("?#"), base.size()));
+  const size_t slash = directory.rfind('/');
+  directory = slash < path || slash == std::string::npos ? base.substr(0, path) + "/" : directory.substr(0, slash + 1);
+  std::string rest = relative;
+  while (rest.starts_with("./") || rest.starts_with("../")) {
+    if (rest.starts_with("../") && directory.size() > path + 1)
+      directory.resize(directory.rfind('/', directory.size() - 2) + 1);
+    rest.erase(0, rest.find('/') + 1);
+  }
+  return directory + rest;
+}
+
+std::string url_host(const std::string& url) {
+  const size_t scheme = url.find("://");
+  const size_t begin = scheme == std::string::npos ? 0 : scheme + 3;
+  std::string host = url.substr(begin, url.find_first_of("/?#", begin) - begin);
+  return host.substr(host.rfind('@') + 1);
+}
+
 }  // namespace pravo::install

@@ -21,4 +21,9 @@ bool is_loopback_host(std::string_view host);
 // Percent-encodes the bytes that a path or query cannot hold. Existing escapes are kept.
 std::string escape_url(std::string_view url);
 
+// A URL or path in the way of a browser: relative to that of the document it stands in.
+std::string resolve_url(const std::string& base, const std::string& relative);
+// The host, with its port where it has one.
+std::string url_host(const std::string& url);
+
 }  // namespace pravo::install

@@ -1,5 +1,7 @@
 #include "runtime/support/web.h"
 
+#include <unistd.h>
+
 #include <algorithm>
 #include <array>
 #include <cctype>
@@ -9,7 +11,6 @@
 #include <llvm/ADT/StringRef.h>
 
 #include "runtime/support/curl_library.h"
-#include "runtime/support/http.h"
 #include "runtime/support/url.h"
 
 namespace pravo::remote {
@@ -18,12 +19,23 @@ namespace {
 
 using install::curl;
 
-size_t append_to_body(char* data, size_t size, size_t count, void* body) {
-  constexpr size_t kLargestBody = size_t{2} << 30;
-  auto& text = *static_cast<std::string*>(body);
-  if (text.size() + size * count > kLargestBody) return 0;
-  text.append(data, size * count);
-  return size * count;
+size_t take_curl_body(char* data, size_t size, size_t count, void* how) {
+  return static_cast<const TransferOptions*>(how)->on_body({data, size * count}) ? size * count : 0;
+}
+
+int take_curl_progress(void* how, curl_off_t total, curl_off_t now, curl_off_t /*to_send*/, curl_off_t /*sent*/) {
+  const auto& on_progress = static_cast<const TransferOptions*>(how)->on_progress;
+  return on_progress(static_cast<uint64_t>(now), static_cast<uint64_t>(total)) ? 0 : 1;
+}
+
+size_t take_curl_header(char* data, size_t size, size_t count, void* headers) {
+  auto& all = *static_cast<std::map<std::string, std::string>*>(headers);
+  const llvm::StringRef line(data, size * count);
+  // A redirect or an interim response has a status line and headers of its own.
+  if (std::string_view(line).starts_with("HTTP/")) all.clear();
+  if (const auto [name, value] = line.split(':'); name.size() < line.size())
+    all[name.lower()] = value.trim(" \t\r\n").str();
+  return line.size();
 }
 
 // libcurl sends a request again by itself if a reused connection breaks before any reply. The first may have arrived.
@@ -31,14 +43,32 @@ int allow_one_attempt(void* attempts, char* /*server*/, char* /*local*/, int /*s
   return ++*static_cast<int*>(attempts) == 1 ? CURL_PREREQFUNC_OK : CURL_PREREQFUNC_ABORT;
 }
 
-Failure transfer_failure(const std::string& url, CURLcode code, const char* message, bool repeated) {
-  const bool transient = repeated || install::is_transient(code) || code == CURLE_COULDNT_RESOLVE_HOST ||
-                         code == CURLE_SSL_CONNECT_ERROR || code == CURLE_SEND_FAIL_REWIND;
-  std::string why = repeated ? "the connection was closed without a reply" : install::curl_fault_text(code, message);
+std::string curl_error_text(CURLcode code, const char* message) {
+  std::string text = *message != '\0' ? message : curl().error_text(code);
+  if (text.size() > 1 && std::islower(static_cast<unsigned char>(text[1])) != 0)
+    text[0] = static_cast<char>(std::tolower(static_cast<unsigned char>(text[0])));
   // libcurl quotes the URL of a proxy that it cannot use, with its password.
-  if (why.find('@') != std::string::npos) why = "the URL of the proxy is malformed or not supported";
-  return {transient ? Failure::Kind::Transient : Failure::Kind::Permanent,
-          fmt::format("the request to `{}` failed: {}", install::url_host(url), why)};
+  return text.find('@') == std::string::npos ? text : "the URL of the proxy is malformed or not supported";
+}
+
+Transfer::Cause curl_error_cause(CURLcode code) {
+  switch (code) {
+    case CURLE_COULDNT_RESOLVE_HOST:
+    case CURLE_SSL_CONNECT_ERROR:
+      return Transfer::Cause::Setup;
+    case CURLE_COULDNT_CONNECT:
+    case CURLE_OPERATION_TIMEDOUT:
+    case CURLE_PARTIAL_FILE:
+    case CURLE_GOT_NOTHING:
+    case CURLE_SEND_ERROR:
+    case CURLE_SEND_FAIL_REWIND:
+    case CURLE_RECV_ERROR:
+    case CURLE_HTTP2:
+    case CURLE_HTTP2_STREAM:
+      return Transfer::Cause::Connection;
+    default:
+      return Transfer::Cause::Other;
+  }
 }
 
 bool has_control_character(std::string_view text) {
@@ -53,6 +83,98 @@ void set_pem(CURL* handle, CURLoption option, const std::string& pem) {
   if (pem.empty()) return;
   curl_blob blob{const_cast<char*>(pem.data()), pem.size(), CURL_BLOB_COPY};
   curl().set(handle, option, &blob);
+}
+
+void set_proxy(CURL* handle, const WebOptions& options, const std::string& url) {
+  const Environment& environment = options.environment;
+  const bool secure = install::url_scheme(url) == "https";
+  std::optional<std::string> proxy = secure ? options.https_proxy : options.http_proxy;
+  if (!proxy && !install::is_loopback_host(install::url_host(url))) {
+    proxy = proxy_variable(environment, secure ? "HTTPS_PROXY" : "HTTP_PROXY");
+    if (proxy->empty() && options.use_all_proxy) proxy = proxy_variable(environment, "ALL_PROXY");
+  }
+  // Both are always set, or libcurl would read the environment of the process.
+  curl().set(handle, CURLOPT_PROXY, proxy.value_or("").c_str());
+  curl().set(handle, CURLOPT_NOPROXY, options.no_proxy.value_or(proxy_variable(environment, "NO_PROXY")).c_str());
+  if (!options.proxy_login.empty()) curl().set(handle, CURLOPT_PROXYUSERPWD, options.proxy_login.c_str());
+}
+
+// libcurl's default is a path of the distribution that built it, and the tarball runs on others. Null if the host has
+// no bundle: a file that does not exist would fail the request even if SSL_CERT_DIR has the authority.
+const char* host_ca_bundle(CURL* handle) {
+  const char* built_in = nullptr;
+  curl().info(handle, CURLINFO_CAINFO, &built_in);
+  for (const char* path : {built_in, "/etc/pki/ca-trust/extracted/pem/tls-ca-bundle.pem",
+                           "/etc/pki/tls/certs/ca-bundle.crt", "/etc/ssl/ca-bundle.pem", "/etc/ssl/cert.pem"})
+    if (path != nullptr && ::access(path, F_OK) == 0) return path;
+  return nullptr;
+}
+
+// The only place where certificate authorities are chosen.
+void set_tls(CURL* handle, const WebOptions& options) {
+  const install::Curl& library = curl();
+  const Environment& environment = options.environment;
+  library.set(handle, CURLOPT_SSL_VERIFYPEER, options.verify ? 1L : 0L);
+  library.set(handle, CURLOPT_SSL_VERIFYHOST, options.verify ? 2L : 0L);
+  const char* bundle = host_ca_bundle(handle);
+  const std::string file = environment.get("SSL_CERT_FILE");
+  library.set(handle, CURLOPT_CAINFO, file.empty() ? bundle : file.c_str());
+  library.set(handle, CURLOPT_PROXY_CAINFO, bundle);
+  if (const std::string directory = environment.get("SSL_CERT_DIR"); !directory.empty())
+    library.set(handle, CURLOPT_CAPATH, directory.c_str());
+  if (!options.authorities.empty()) library.set(handle, CURLOPT_CAPATH, static_cast<const char*>(nullptr));
+  set_pem(handle, CURLOPT_CAINFO_BLOB, options.authorities);
+  set_pem(handle, CURLOPT_SSLCERT_BLOB, options.client_certificate);
+  set_pem(handle, CURLOPT_SSLKEY_BLOB, options.client_key);
+}
+
+void set_request(CURL* handle, const WebOptions& options, const WebRequest& request, const TransferOptions& how) {
+  const install::Curl& library = curl();
+  library.set(handle, CURLOPT_URL, request.url.c_str());
+  library.set(handle, CURLOPT_PATH_AS_IS, how.normalize_path ? 0L : 1L);
+  library.set(handle, CURLOPT_PROTOCOLS_STR, how.only_https ? "https" : "https,http");
+  library.set(handle, CURLOPT_NOSIGNAL, 1L);
+  library.set(handle, CURLOPT_USERAGENT, "pravoc");
+  library.set(handle, CURLOPT_CONNECTTIMEOUT_MS, static_cast<long>(options.connect_timeout.count()));
+  library.set(handle, CURLOPT_LOW_SPEED_LIMIT, 1L);
+  library.set(handle, CURLOPT_LOW_SPEED_TIME, static_cast<long>(options.stall_timeout.count()));
+  if (request.method == "HEAD") {
+    library.set(handle, CURLOPT_NOBODY, 1L);
+  } else if (!request.body.empty() || request.method == "PUT" || request.method == "POST") {
+    library.set(handle, CURLOPT_POSTFIELDSIZE_LARGE, static_cast<curl_off_t>(request.body.size()));
+    library.set(handle, CURLOPT_POSTFIELDS, request.body.empty() ? "" : request.body.data());
+  }
+  library.set(handle, CURLOPT_CUSTOMREQUEST, request.method.c_str());
+  if (how.decompress) library.set(handle, CURLOPT_ACCEPT_ENCODING, "");
+  if (how.certificates_only) {
+    library.set(handle, CURLOPT_CONNECT_ONLY, 1L);
+    library.set(handle, CURLOPT_CERTINFO, 1L);
+  }
+  library.set(handle, CURLOPT_WRITEFUNCTION, &take_curl_body);
+  library.set(handle, CURLOPT_WRITEDATA, &how);
+  if (how.on_progress) {
+    library.set(handle, CURLOPT_NOPROGRESS, 0L);
+    library.set(handle, CURLOPT_XFERINFOFUNCTION, &take_curl_progress);
+    library.set(handle, CURLOPT_XFERINFODATA, &how);
+  }
+}
+
+std::string curl_info_text(CURL* handle, CURLINFO what) {
+  char* text = nullptr;
+  curl().info(handle, what, &text);
+  return text == nullptr ? "" : text;
+}
+
+std::vector<std::string> server_certificates(CURL* handle) {
+  constexpr std::string_view kField = "Cert:";
+  std::vector<std::string> out;
+  curl_certinfo* info = nullptr;
+  curl().info(handle, CURLINFO_CERTINFO, &info);
+  for (int i = 0; info != nullptr && i < info->num_of_certs; ++i)
+    for (const curl_slist* line = info->certinfo[i]; line != nullptr; line = line->next)
+      if (const std::string_view text = line->data; text.starts_with(kField))
+        out.emplace_back(text.substr(kField.size()));
+  return out;
 }
 
 }  // namespace
@@ -89,56 +211,18 @@ void* Web::take_handle() {
   return handle;
 }
 
-void Web::set_up(void* handle, const WebRequest& request) const {
+Transfer Web::transfer(const WebRequest& request, const TransferOptions& how) {
   const install::Curl& library = curl();
-  const Environment& environment = options_.environment;
-  library.set(handle, CURLOPT_URL, request.url.c_str());
-  library.set(handle, CURLOPT_PATH_AS_IS, 1L);  // an object's key may hold `..`
-  library.set(handle, CURLOPT_PROTOCOLS_STR, "https,http");
-  library.set(handle, CURLOPT_NOSIGNAL, 1L);
-  library.set(handle, CURLOPT_USERAGENT, "pravoc");
-  library.set(handle, CURLOPT_CONNECTTIMEOUT_MS, static_cast<long>(options_.connect_timeout.count()));
-  library.set(handle, CURLOPT_LOW_SPEED_LIMIT, 1L);
-  library.set(handle, CURLOPT_LOW_SPEED_TIME, static_cast<long>(options_.stall_timeout.count()));
-  if (request.method == "HEAD") {
-    library.set(handle, CURLOPT_NOBODY, 1L);
-  } else if (!request.body.empty() || request.method == "PUT" || request.method == "POST") {
-    library.set(handle, CURLOPT_POSTFIELDSIZE_LARGE, static_cast<curl_off_t>(request.body.size()));
-    library.set(handle, CURLOPT_POSTFIELDS, request.body.empty() ? "" : request.body.data());
-  }
-  library.set(handle, CURLOPT_CUSTOMREQUEST, request.method.c_str());
-
-  const bool secure = install::url_scheme(request.url) == "https";
-  const std::optional<std::string>& own_proxy = secure ? options_.https_proxy : options_.http_proxy;
-  std::string proxy = own_proxy.value_or(proxy_variable(environment, secure ? "HTTPS_PROXY" : "HTTP_PROXY"));
-  if (!own_proxy && install::is_loopback_host(install::url_host(request.url))) proxy.clear();
-  library.set(handle, CURLOPT_PROXY, proxy.c_str());
-  library.set(handle, CURLOPT_NOPROXY, options_.no_proxy.value_or(proxy_variable(environment, "NO_PROXY")).c_str());
-
-  library.set(handle, CURLOPT_SSL_VERIFYPEER, options_.verify ? 1L : 0L);
-  library.set(handle, CURLOPT_SSL_VERIFYHOST, options_.verify ? 2L : 0L);
-  if (const std::string file = environment.get("SSL_CERT_FILE"); !file.empty())
-    library.set(handle, CURLOPT_CAINFO, file.c_str());
-  if (const std::string directory = environment.get("SSL_CERT_DIR"); !directory.empty())
-    library.set(handle, CURLOPT_CAPATH, directory.c_str());
-  if (!options_.authorities.empty()) library.set(handle, CURLOPT_CAPATH, static_cast<const char*>(nullptr));
-  set_pem(handle, CURLOPT_CAINFO_BLOB, options_.authorities);
-  set_pem(handle, CURLOPT_SSLCERT_BLOB, options_.client_certificate);
-  set_pem(handle, CURLOPT_SSLKEY_BLOB, options_.client_key);
-}
-
-Outcome<WebResponse> Web::send(const WebRequest& request) {
-  const install::Curl& library = curl();
-  if (!library.fault.empty()) return Failure{Failure::Kind::Permanent, "cannot load libcurl: " + library.fault};
+  if (!library.fault.empty()) return {.error = "cannot load libcurl: " + library.fault};
   if (request.method.empty() ||
       !std::ranges::all_of(request.method, [](unsigned char c) { return std::isalpha(c) != 0 || c == '-'; }))
-    return Failure{Failure::Kind::Permanent, "the HTTP method is not a word"};
+    return {.error = "the HTTP method is not a word"};
   std::unique_ptr<curl_slist, decltype(library.free_list)> headers(library.append(nullptr, "Expect:"),
                                                                    library.free_list);
   bool has_type = false;
   for (const auto& [name, value] : request.headers) {
     if (has_control_character(name) || name.find_first_of(": ") != std::string::npos || has_control_character(value))
-      return Failure{Failure::Kind::Permanent, "a request header contains a newline or another invalid character"};
+      return {.error = "a request header contains a newline or another invalid character"};
     has_type |= llvm::StringRef(name).equals_insensitive("content-type");
     // libcurl takes `NAME:` for a header to leave out, and `NAME;` for an empty one.
     library.append(headers.get(), (value.empty() ? name + ";" : fmt::format("{}: {}", name, value)).c_str());
@@ -146,16 +230,16 @@ Outcome<WebResponse> Web::send(const WebRequest& request) {
   if (!has_type) library.append(headers.get(), "Content-Type:");
 
   void* handle = take_handle();
-  if (handle == nullptr) return Failure{Failure::Kind::Permanent, "libcurl is out of memory"};
-  WebResponse response;
+  if (handle == nullptr) return {.error = "libcurl is out of memory"};
+  Transfer out;
   std::array<char, CURL_ERROR_SIZE> message{};
-  set_up(handle, request);
+  set_request(handle, options_, request, how);
+  set_proxy(handle, options_, request.url);
+  set_tls(handle, options_);
   library.set(handle, CURLOPT_ERRORBUFFER, message.data());
   library.set(handle, CURLOPT_HTTPHEADER, headers.get());
-  library.set(handle, CURLOPT_WRITEFUNCTION, &append_to_body);
-  library.set(handle, CURLOPT_WRITEDATA, &response.body);
-  library.set(handle, CURLOPT_HEADERFUNCTION, &install::take_curl_header);
-  library.set(handle, CURLOPT_HEADERDATA, &response.headers);
+  library.set(handle, CURLOPT_HEADERFUNCTION, &take_curl_header);
+  library.set(handle, CURLOPT_HEADERDATA, &out.response.headers);
   int attempts = 0;
   if (request.method != "GET" && request.method != "HEAD") {
     library.set(handle, CURLOPT_PREREQFUNCTION, &allow_one_attempt);
@@ -164,14 +248,37 @@ Outcome<WebResponse> Web::send(const WebRequest& request) {
   const CURLcode code = library.perform(handle);
   long status = 0;
   library.info(handle, CURLINFO_RESPONSE_CODE, &status);
-  response.status = static_cast<int>(status);
-  library.reset(handle);
-  {
-    const std::lock_guard lock(mutex_);
-    idle_.push_back(handle);
+  out.response.status = static_cast<int>(status);
+  out.url = curl_info_text(handle, CURLINFO_EFFECTIVE_URL);
+  out.redirect = curl_info_text(handle, CURLINFO_REDIRECT_URL);
+  if (code != CURLE_OK) {
+    out.error = attempts > 1 ? "the connection was closed without a reply" : curl_error_text(code, message.data());
+    out.cause = attempts > 1 ? Transfer::Cause::Connection : curl_error_cause(code);
+  } else if (how.certificates_only) {
+    out.certificates = server_certificates(handle);
   }
-  if (code == CURLE_OK) return response;
-  return transfer_failure(request.url, code, message.data(), attempts > 1);
+  library.reset(handle);
+  const std::lock_guard lock(mutex_);
+  idle_.push_back(handle);
+  return out;
+}
+
+Outcome<WebResponse> Web::send(const WebRequest& request) {
+  constexpr size_t kLargestBody = size_t{2} << 30;
+  std::string body;
+  auto append = [&](std::string_view part) {
+    if (body.size() + part.size() > kLargestBody) return false;
+    body += part;
+    return true;
+  };
+  Transfer done = transfer(request, {.on_body = append});
+  if (done.error.empty()) {
+    done.response.body = std::move(body);
+    return std::move(done.response);
+  }
+  if (done.cause == Transfer::Cause::NotSent) return Failure{Failure::Kind::Permanent, std::move(done.error)};
+  return Failure{done.cause == Transfer::Cause::Other ? Failure::Kind::Permanent : Failure::Kind::Transient,
+                 fmt::format("the request to `{}` failed: {}", install::url_host(request.url), done.error)};
 }
 
 std::string escape_component(std::string_view text, std::string_view keep) {

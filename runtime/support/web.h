@@ -1,7 +1,9 @@
-// A client for HTTP APIs. It makes one attempt, follows no redirect, and keeps its connections open.
+// The HTTP client. It makes one attempt, follows no redirect, and keeps its connections open.
 #pragma once
 
 #include <chrono>
+#include <cstdint>
+#include <functional>
 #include <map>
 #include <mutex>
 #include <optional>
@@ -26,6 +28,8 @@ struct WebOptions {
   std::optional<std::string> http_proxy{};
   std::optional<std::string> https_proxy{};
   std::optional<std::string> no_proxy{};
+  std::string proxy_login{};   // NAME:PASSWORD
+  bool use_all_proxy = false;  // ALL_PROXY is the default of HTTP_PROXY and HTTPS_PROXY
   std::chrono::milliseconds connect_timeout = std::chrono::seconds(10);
   std::chrono::seconds stall_timeout = std::chrono::seconds(30);  // without a byte in either direction
 };
@@ -49,6 +53,32 @@ struct WebResponse {
   Failure failure(std::string_view action, std::string_view detail = {}) const;
 };
 
+// The callbacks run on the caller's thread, and abort the transfer by returning false.
+struct TransferOptions {
+  std::function<bool(std::string_view part)> on_body;
+  std::function<bool(uint64_t received, uint64_t total)> on_progress{};  // total 0: not known
+  bool only_https = false;
+  bool normalize_path = false;  // off for APIs, since an object's key may hold `..`
+  bool decompress = false;
+  bool certificates_only = false;  // connects, and sends no request
+};
+
+struct Transfer {
+  enum class Cause : uint8_t {
+    NotSent,     // the request is invalid, or libcurl is not available
+    Setup,       // the host name or the TLS handshake
+    Connection,  // it was refused, timed out or broke
+    Other,
+  };
+
+  WebResponse response{};                   // without the body
+  std::string error{};                      // empty: the response is complete
+  Cause cause = Cause::NotSent;             // of the error
+  std::string url{};                        // as it was sent
+  std::string redirect{};                   // absolute
+  std::vector<std::string> certificates{};  // with `certificates_only`: the server's chain in PEM, its own first
+};
+
 // Any thread may use it.
 class Web {
  public:
@@ -59,10 +89,11 @@ class Web {
 
   // A response of any status is a success. A failure names the host, but no other part of the request.
   Outcome<WebResponse> send(const WebRequest& request);
+  // The same, but streams the body.
+  Transfer transfer(const WebRequest& request, const TransferOptions& how);
 
  private:
   void* take_handle();
-  void set_up(void* handle, const WebRequest& request) const;
 
   const WebOptions options_;
   std::mutex mutex_;

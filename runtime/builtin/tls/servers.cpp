@@ -158,7 +158,7 @@ std::vector<std::string> ask_server(Call& call, const Object& config, const TlsP
     request.proxy_login = proxy.login.view();
   }
   request.url = url;
-  install::HttpAnswer answer = install::make_http(call.stop())->get(request);
+  install::HttpAnswer answer = install::make_http(call.stop(), call.environment())->get(request);
   ::explicit_bzero(request.proxy_login.data(), request.proxy_login.size());
   if (answer.certificates.empty())
     call.error(at("url"), fmt::format("cannot retrieve a certificate: {}",
