@@ -1,4 +1,9 @@
 // Evaluates the expressions of the encryption settings, before there is a state.
+//
+// This is not a load::StaticScope, because the rules for both kinds of names differ. An ephemeral variable has its
+// value here, every value is a secret, and those that reach a key are recorded. Local values may come from a `.tofu`
+// file that the loader ignores, and are parsed again, since the syntax that StaticScope reads has been released by
+// then.
 #pragma once
 
 #include <optional>
