@@ -4,24 +4,18 @@ import email.utils
 import gzip
 import os
 import pathlib
-import re
 import shutil
-import subprocess
 import sys
 import tempfile
 import time
 
-ROOT = pathlib.Path(__file__).resolve().parents[2]
-LICENCE_ROW = re.compile(r"^\| (.+) \| `(\S+)` \| (static|shared) \| (.+) \|$", re.M)
+from staging import GRPC_MODULE, ROOT, cache_value, late_sonames, library_owners, output, stage
+
 MAINTAINER = os.environ.get("DEBEMAIL", "pravo maintainers <maintainers@pravo.invalid>")
 DESCRIPTION = """compiler and runtime for Terraform configurations
  pravoc checks where ephemeral and sensitive values can flow, and plans and
  applies configurations with unmodified Terraform providers. pravoc-provider
  serves its built-in providers as plugins."""
-
-
-def output(*command: str | pathlib.Path, cwd: pathlib.Path | None = None) -> str:
-    return subprocess.run(command, cwd=cwd, stdout=subprocess.PIPE, text=True, check=True).stdout.strip()
 
 
 def linked_packages(binaries: list[pathlib.Path]) -> list[str]:
@@ -36,33 +30,12 @@ def linked_packages(binaries: list[pathlib.Path]) -> list[str]:
     return found.removeprefix("shlibs:Depends=").split(", ")
 
 
-def package_of(soname: str) -> str:
-    """The package that provides a library on this release of the distribution."""
-    listed = output("dpkg-query", "--search", f"*/lib/*/{soname}")
-    return listed.partition(":")[0]
-
-
-def write_copyright(docs: pathlib.Path, rows: list[tuple[str, str, str, str]]) -> None:
-    """The notices of statically linked libraries must travel with the binary."""
-    text = ("Copyright 2026 The pravo maintainers\n\n"
-            "pravo is licensed under the Apache License, Version 2.0: /usr/share/common-licenses/Apache-2.0\n\n"
-            "The programs contain these libraries. Their copyright notices are in third-party/.\n\n")
-    (docs / "third-party").mkdir()
-    for library, package, use, licence in rows:
-        if use == "static":
-            text += f"  {library.replace('`', '')}: {licence}\n"
-            notice = "libstdc++6" if package == "g++" else package
-            shutil.copyfile(f"/usr/share/doc/{notice}/copyright", docs / "third-party" / f"{notice}.copyright")
-    (docs / "copyright").write_text(text)
-    (docs / "LICENSE").unlink()
-
-
 def write_gzip(path: pathlib.Path, data: bytes) -> None:
     path.write_bytes(gzip.compress(data, mtime=0))
 
 
-def stage(build: pathlib.Path, root: pathlib.Path) -> None:
-    output("cmake", "--install", build, "--component", "programs", "--strip", "--prefix", root / "usr")
+def stage_for_debian(build: pathlib.Path, root: pathlib.Path) -> None:
+    (stage(build, root / "usr") / "LICENSE").unlink()
     # Debian's zsh reads site-functions only under /usr/local.
     (root / "usr/share/zsh/site-functions").rename(root / "usr/share/zsh/vendor-completions")
     for page in list(root.glob("usr/share/man/man1/*.1")):
@@ -75,28 +48,23 @@ def stage(build: pathlib.Path, root: pathlib.Path) -> None:
 
 def main(build: pathlib.Path, directory: pathlib.Path) -> None:
     os.umask(0o022)
-    version = re.findall(r"^CMAKE_PROJECT_VERSION:STATIC=(.+)$", (build / "CMakeCache.txt").read_text(), re.M)[0]
+    version = cache_value(build, "CMAKE_PROJECT_VERSION")
     architecture = output("dpkg", "--print-architecture")
-    # tools/checks/licences.py keeps this table complete, the libraries that are loaded with dlopen included.
-    rows = LICENCE_ROW.findall((ROOT / "docs/reference/licences.md").read_text())
-    loaded = [soname for row in rows for soname in re.findall(r"`(lib\S+\.so[.\d]*)`", row[0])]
     with tempfile.TemporaryDirectory() as name:
         root = pathlib.Path(name) / "root"
-        stage(build, root)
+        stage_for_debian(build, root)
         docs = root / "usr/share/doc/pravoc"
-        write_copyright(docs, rows)
         date = email.utils.formatdate(int(os.environ.get("SOURCE_DATE_EPOCH", time.time())))
         write_gzip(docs / "changelog.gz", f"pravoc ({version}) unstable; urgency=medium\n\n  * Version {version}.\n\n"
                                           f" -- {MAINTAINER}  {date.replace('-0000', '+0000')}\n".encode())
-        # The gRPC module is embedded in the programs, so their own ELF headers do not name its libraries.
-        depends = linked_packages([*root.glob("usr/bin/*"), build / "generated/libpravo_grpc.so"])
+        depends = linked_packages([*root.glob("usr/bin/*"), build / GRPC_MODULE])
         control = {
             "Package": "pravoc",
             "Version": version,
             "Architecture": architecture,
             "Maintainer": MAINTAINER,
             "Installed-Size": output("du", "--apparent-size", "-sk", root).split()[0],
-            "Depends": ", ".join(sorted({*depends, *map(package_of, loaded), "ca-certificates"})),
+            "Depends": ", ".join(sorted({*depends, *library_owners(late_sonames()).values(), "ca-certificates"})),
             "Recommends": "git",
             "Suggests": "graphviz",
             "Section": "admin",

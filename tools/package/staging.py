@@ -1,0 +1,69 @@
+"""What the Debian package and the tarball have in common: the installed files, and the notices of their libraries."""
+import pathlib
+import re
+import shutil
+import subprocess
+from typing import NamedTuple
+
+ROOT = pathlib.Path(__file__).resolve().parents[2]
+LICENCE_ROW = re.compile(r"^\| (.+) \| `(\S+)` \| (static|shared) \| (.+) \|$", re.M)
+# The programs embed this module, so their own ELF headers do not name its libraries.
+GRPC_MODULE = "generated/libpravo_grpc.so"
+
+
+class Library(NamedTuple):
+    name: str
+    package: str
+    use: str
+    licence: str
+
+
+def output(*command: str | pathlib.Path, cwd: pathlib.Path | None = None) -> str:
+    return subprocess.run(command, cwd=cwd, stdout=subprocess.PIPE, text=True, check=True).stdout.strip()
+
+
+def cache_value(build: pathlib.Path, variable: str) -> str:
+    return str(re.findall(rf"^{variable}:\w+=(.+)$", (build / "CMakeCache.txt").read_text(), re.M)[0])
+
+
+def libraries() -> list[Library]:
+    """tools/checks/licences.py keeps this table complete, the libraries that are loaded with dlopen included."""
+    return [Library(*row) for row in LICENCE_ROW.findall((ROOT / "docs/reference/licences.md").read_text())]
+
+
+def late_sonames() -> list[str]:
+    return [soname for library in libraries() for soname in re.findall(r"`(lib\S+\.so[.\d]*)`", library.name)]
+
+
+def owners(*patterns: str) -> dict[pathlib.Path, str]:
+    """The installed files that match, each with its Debian package."""
+    lines = (line.split(": ") for line in output("dpkg-query", "--search", *patterns).splitlines())
+    return {pathlib.Path(path): package.partition(":")[0] for package, path in lines if path.startswith("/")}
+
+
+def library_owners(sonames: list[str]) -> dict[pathlib.Path, str]:
+    """dpkg knows some libraries under /lib and some under /usr/lib, and /usr/lib32 may hold namesakes."""
+    return owners(*(f"*/lib/{output('gcc', '-print-multiarch')}/{soname}" for soname in sonames))
+
+
+def copy_notice(package: str, docs: pathlib.Path) -> None:
+    shutil.copyfile(f"/usr/share/doc/{package}/copyright", docs / "third-party" / f"{package}.copyright")
+
+
+def stage(build: pathlib.Path, prefix: pathlib.Path) -> pathlib.Path:
+    """Installs the programs with the notices of their static libraries, and returns the folder of the documentation."""
+    output("cmake", "--install", build, "--component", "programs", "--strip", "--prefix", prefix)
+    docs = prefix / "share/doc/pravoc"
+    (docs / "third-party").mkdir()
+    # These two only depend on the packages that hold the code.
+    [llvm] = owners(cache_value(build, "PRAVO_llvm_LLVMSupport_LIB")).values()
+    holders = {"g++": "libstdc++6", "llvm-dev": llvm}
+    text = ("Copyright 2026 The pravo maintainers\n\n"
+            "pravo is licensed under the Apache License, Version 2.0: /usr/share/common-licenses/Apache-2.0\n\n"
+            "The programs contain these libraries. Their copyright notices are in third-party/.\n\n")
+    for library in libraries():
+        if library.use == "static":
+            text += f"  {library.name.replace('`', '')}: {library.licence}\n"
+            copy_notice(holders.get(library.package, library.package), docs)
+    (docs / "copyright").write_text(text)
+    return docs
