@@ -36,9 +36,9 @@ pravo_dependency(tinfo HEADER term.h PACKAGE libncurses-dev LIBS tinfo)
 
 # Only the two archives of LLVM that hold ADT and Support. libLLVM.so would add 100 ms and 52 MB to every start, and
 # LLVM's own CMake package searches libraries that Support does not need, so it is not asked.
-set(PRAVO_LLVM_ROOT /usr/lib/llvm-14 CACHE PATH "where llvm-14-dev lies")
-pravo_dependency(llvm HEADER llvm/ADT/SmallVector.h PACKAGE llvm-14-dev LIBS LLVMSupport LLVMDemangle
-  HINTS "${PRAVO_LLVM_ROOT}"
+set(PRAVO_LLVM_ROOT /usr/lib/llvm-14 /usr/lib/llvm-19 CACHE STRING "prefixes in which LLVM is searched")
+pravo_dependency(llvm HEADER llvm/ADT/SmallVector.h PACKAGE llvm-dev LIBS LLVMSupport LLVMDemangle
+  HINTS ${PRAVO_LLVM_ROOT}
   LINK pravo::zlib pravo::tinfo Threads::Threads ${CMAKE_DL_LIBS})
 
 # Debian has no archive of it, and its shared object would bring the shared C++ library along.
@@ -48,6 +48,16 @@ target_include_directories(pravo_fmt SYSTEM PRIVATE "${PRAVO_fmt_INCLUDE}")
 pravo_dependency(boost HEADER boost/multiprecision/cpp_bin_float.hpp PACKAGE libboost-dev)
 pravo_dependency(json HEADER nlohmann/json.hpp PACKAGE nlohmann-json3-dev)
 pravo_dependency(re2 HEADER re2/re2.h PACKAGE libre2-dev LIBS re2 LINK Threads::Threads)
+# Since 2023, RE2 needs Abseil, which is dozens of archives that refer to each other.
+file(STRINGS "${PRAVO_re2_INCLUDE}/re2/re2.h" re2_uses_absl REGEX "^#include .absl/")
+if(re2_uses_absl)
+  cmake_path(REPLACE_FILENAME PRAVO_re2_re2_LIB "libabsl_*.a" OUTPUT_VARIABLE absl_pattern)
+  file(GLOB absl_archives "${absl_pattern}")
+  list(FILTER absl_archives EXCLUDE REGEX "(test|mock|matchers)[^/]*$")
+  list(JOIN absl_archives "," absl_archives)
+  pravo_dependency(absl HEADER absl/base/config.h PACKAGE libabsl-dev LINK "-Wl,--start-group,${absl_archives},--end-group")
+  target_link_libraries(pravo_dep_re2 INTERFACE pravo::absl)
+endif()
 pravo_dependency(utf8proc HEADER utf8proc.h PACKAGE libutf8proc-dev LIBS utf8proc)
 pravo_dependency(yaml HEADER yaml.h PACKAGE libyaml-dev LIBS yaml)
 # Under the LGPL, so it stays a shared object that users can replace (docs/reference/licences.md).

@@ -32,6 +32,12 @@ add_compile_definitions(PRAVO_VERSION="${PROJECT_VERSION}")
 add_compile_options(-Wall -Wextra -ffunction-sections -fdata-sections)
 if(PRAVO_WERROR)
   add_compile_options(-Werror)
+  # The optimizer's warnings have false positives in the standard library, which differ with each release. They fail the
+  # build only with the compiler that CI uses.
+  if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND CMAKE_CXX_COMPILER_VERSION VERSION_GREATER_EQUAL 13)
+    add_compile_options(-Wno-error=array-bounds -Wno-error=free-nonheap-object -Wno-error=maybe-uninitialized
+      -Wno-error=stringop-overflow -Wno-error=stringop-overread)
+  endif()
 endif()
 # Shared libraries cost at every start, so only those that are really used may stay.
 add_link_options(-Wl,--gc-sections -Wl,--as-needed)
