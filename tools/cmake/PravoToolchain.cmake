@@ -30,6 +30,10 @@ set(CMAKE_CXX_COMPILE_OPTIONS_PIE "-fPIC")
 add_compile_definitions(PRAVO_VERSION="${PROJECT_VERSION}")
 
 add_compile_options(-Wall -Wextra -ffunction-sections -fdata-sections)
+# It guesses from signatures, and reports every reference that a temporary handle returns into shared data.
+if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND CMAKE_CXX_COMPILER_VERSION VERSION_GREATER_EQUAL 13)
+  add_compile_options(-Wno-dangling-reference)
+endif()
 if(PRAVO_WERROR)
   add_compile_options(-Werror)
   # The optimizer's warnings have false positives in the standard library, which differ with each release. They fail the
