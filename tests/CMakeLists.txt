@@ -42,18 +42,11 @@ function(pravo_test name labels timeout)
     TIMEOUT ${timeout})
 endfunction()
 
-add_library(pravo_doctest_main OBJECT support/doctest_main.cpp)
-target_link_libraries(pravo_doctest_main PUBLIC pravo::doctest)
+include(PravoUnitTests)
 
 # pravo_unit_test(TEST PROGRAM LIBRARY LABELS SOURCE...)
 function(pravo_unit_test name program library labels)
-  add_executable(${program} ${ARGN})
-  pravo_own_target(${program})
-  # At -O1, GCC 12 wrongly reports string concatenation as out of bounds.
-  target_compile_options(${program} PRIVATE $<$<CONFIG:Release>:-O1> -Wno-array-bounds -Wno-stringop-overflow)
-  # Tests may look behind a layer's interface, so they get what the layer itself links.
-  target_link_libraries(${program} PRIVATE ${library} pravo_doctest_main
-    pravo::doctest pravo::json pravo::re2 pravo::utf8proc pravo::yaml pravo::crypto pravo::zlib)
+  pravo_test_program(${program} ${library} ${ARGN})
   pravo_test(${name} "${labels}" 300 $<TARGET_FILE:${program}>)
 endfunction()
 
