@@ -13,7 +13,7 @@ TIERS = ("core", "terraform", "services")
 # Every other program is in a Debian package of the core tier.
 PROGRAM_TIERS = dict.fromkeys("terraform terraform-1.15 tofu cue tflint".split(), "terraform") | dict.fromkeys(
     """terragrunt vault consul weed nvim azurite-blob moto_server chromium chromedriver sshd node npm pre-commit
-    dpkg-shlibdeps mandoc zsh fish""".split(), "services")
+    dpkg-shlibdeps patchelf mandoc zsh fish""".split(), "services")
 SMALL_PROVIDERS = "random tls local null time external".split()  # of the terraform tier; the others need services
 
 
