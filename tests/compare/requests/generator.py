@@ -177,7 +177,7 @@ class Configuration:
     def note_paths(self, path, member, text):
         """Leaves out the deviations: what is ignored becomes sensitive, is an unknown map, or has untyped blocks."""
         is_map = member.type[0] == "map"
-        may_be_unknown = "terraform_data" in text and not text.partition(" = ")[2].startswith("{")
+        may_be_unknown = "terraform_data" in text and (member.is_block or not text.partition(" = ")[2].startswith("{"))
         is_untyped_map = member.nesting == "map" and member.type == "dynamic"
         if "sensitive(" in text or (is_map and may_be_unknown) or is_untyped_map:
             self.never_ignored.add(path)
