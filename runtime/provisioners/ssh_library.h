@@ -2,6 +2,8 @@
 // start of a program that nearly never uses them (docs/decisions/ssh.md).
 #pragma once
 
+// libssh 0.11 deprecates ssh_channel_get_exit_status, but 0.10 lacks its replacement.
+#define SSH_SUPPRESS_DEPRECATED
 #include <libssh/libssh.h>
 
 namespace pravo::runtime {
