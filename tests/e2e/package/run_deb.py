@@ -1,4 +1,5 @@
 #!/usr/bin/env python3
+# ctest-labels: services
 """The Debian package runs a real provider with only the libraries that it declares, and without the checkout."""
 import os
 import pathlib
@@ -10,7 +11,7 @@ import tempfile
 from installed import BUILD, SOURCE, output
 
 import peers
-from real_project import require
+from harness import require
 
 CONTENTS = """bin/pravoc bin/pravoc-provider share/man/man1/pravoc.1.gz share/man/man1/pravoc-provider.1.gz
     share/bash-completion/completions/pravoc share/zsh/vendor-completions/_pravoc

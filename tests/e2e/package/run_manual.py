@@ -1,4 +1,5 @@
 #!/usr/bin/env python3
+# ctest-labels: services
 """The installed man pages are valid and complete, and the completions work when Tab is typed in each shell."""
 import os
 import pathlib
@@ -12,7 +13,7 @@ import time
 from installed import install, output
 
 import peers
-from real_project import require
+from harness import require
 
 # What is typed before Tab, and the arguments that the command line has afterwards.
 CASES = [
