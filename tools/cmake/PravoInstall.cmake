@@ -57,6 +57,14 @@ while(pending)
   endif()
 endwhile()
 
+# The SDK's headers, what the built-in providers use (they are its examples), and the released paths. These bring along
+# what they include; every other header is internal.
+file(GLOB sdk_headers RELATIVE "${PROJECT_SOURCE_DIR}" CONFIGURE_DEPENDS runtime/builtin/sdk/*.h runtime/builtin/common/*.h)
+list(APPEND sdk_headers ${PRAVO_RELEASED_HEADERS}
+  ir/functions/private_key.h ir/functions/secrets.h runtime/builtin/tls/openssl.h runtime/plan/rules.h
+  runtime/provider/serve.h runtime/support/url.h runtime/testing/providers/driver.h
+  runtime/testing/temp_directory.h)
+
 set(package "${CMAKE_INSTALL_LIBDIR}/cmake/pravo")
 write_basic_package_version_file("${PRAVO_GENERATED_DIR}/pravoConfigVersion.cmake" COMPATIBILITY AnyNewerVersion)
 block()
@@ -64,7 +72,9 @@ block()
   install(TARGETS ${exported} EXPORT pravo ARCHIVE DESTINATION "${CMAKE_INSTALL_LIBDIR}/pravo")
   install(EXPORT pravo NAMESPACE pravo:: FILE pravoTargets.cmake DESTINATION "${package}")
   install(FILES tools/cmake/pravoConfig.cmake "${PRAVO_GENERATED_DIR}/pravoConfigVersion.cmake" DESTINATION "${package}")
-  install(DIRECTORY ir passes runtime "${PRAVO_RELEASED_HEADERS_DIR}/" DESTINATION "${CMAKE_INSTALL_INCLUDEDIR}/pravo"
-    FILES_MATCHING PATTERN "*.h" PATTERN "*.def")
-  install(FILES "${PRAVO_GENERATED_DIR}/op_groups.inc" DESTINATION "${CMAKE_INSTALL_INCLUDEDIR}/pravo")
+  install(CODE "
+    set(pending \"${sdk_headers}\")
+    set(header_folders \"${PROJECT_SOURCE_DIR};${PRAVO_GENERATED_DIR};${PRAVO_RELEASED_HEADERS_DIR}\")
+    set(header_destination \"${CMAKE_INSTALL_INCLUDEDIR}/pravo\")")
+  install(SCRIPT tools/cmake/InstallHeaders.cmake)
 endblock()

@@ -8,7 +8,7 @@ import tempfile
 from installed import BUILD, SOURCE, install, output
 
 import peers
-from real_project import require
+from harness import require
 
 PAGE = (SOURCE / "docs/writing_a_provider.md").read_text()
 RELEASED_HEADERS = """
@@ -21,6 +21,7 @@ RELEASED_HEADERS = """
 #include "ir/value.h"
 #include "runtime/builtin/bytes.h"
 #include "runtime/builtin/keepers.h"
+#include "runtime/install/process.h"
 #include "runtime/state/file_io.h"
 #include "runtime/testing/providers/driver.h"
 auto* const kDecode = &pravo::functions::decode_base64;
@@ -50,7 +51,9 @@ def main():
     pravoc = os.environ.get("PRAVOC") or peers.skip("pravoc is not built (PRAVOC is not set)")
     with tempfile.TemporaryDirectory() as name:
         directory = pathlib.Path(name)
-        plugins = build_plugin(directory / "project", install(directory, "sdk"))
+        prefix = install(directory, "sdk")
+        require("internal headers are not installed", not (prefix / "include/pravo/runtime/exec").exists())
+        plugins = build_plugin(directory / "project", prefix)
         (directory / "dev.tfrc").write_text(block("dev_overrides").replace("/path/to/notes/build", str(plugins)))
         (directory / "main.tf").write_text(block('resource "notes_note"'))
         environment = {**peers.environment(), "TF_CLI_CONFIG_FILE": str(directory / "dev.tfrc"), "HOME": name}
