@@ -1,13 +1,13 @@
 #include "tools/driver/fix/line_diff.h"
 
 #include <algorithm>
-#include <array>
 #include <cstddef>
-#include <span>
-#include <unordered_map>
-#include <utility>
+#include <cstdint>
+#include <unordered_set>
 
 #include <fmt/format.h>
+
+#include "runtime/show/sequence_match.h"
 
 namespace pravo::driver {
 
@@ -16,74 +16,34 @@ namespace {
 constexpr size_t kDiffContext = 3;
 
 struct ComparedLines {
-  std::vector<size_t> ids;    // equal lines have equal ids
+  std::vector<uint32_t> ids;  // equal lines have equal ids
   std::vector<bool> changed;  // has one more element, which is false
 };
 
-// Myers's algorithm in linear space, on the lines that both texts have. runtime::common_elements(), which plans use,
-// picks other alignments among equally short ones and gives up on long edits, so neither can replace the other.
-class LineMatcher {
- public:
-  LineMatcher(ComparedLines& before, ComparedLines& after, size_t id_count) : sides_{&before, &after} {
-    for (size_t side = 0; side < 2; ++side) {
-      std::vector<bool> in_other(id_count);
-      for (const size_t id : sides_[1 - side]->ids) in_other[id] = true;
-      const std::vector<size_t>& ids = sides_[side]->ids;
-      sides_[side]->changed.assign(ids.size(), true);
-      sides_[side]->changed.push_back(false);
-      for (size_t line = 0; line < ids.size(); ++line)
-        if (in_other[ids[line]]) candidates_[side].push_back(line);
-    }
-  }
-
-  void run() { match(candidates_[0], candidates_[1]); }
-
- private:
-  using Lines = std::span<const size_t>;
-
-  bool equal(size_t a, size_t b) const { return sides_[0]->ids[a] == sides_[1]->ids[b]; }
-  void keep(size_t a, size_t b) { sides_[0]->changed[a] = sides_[1]->changed[b] = false; }
-
-  void match(Lines a, Lines b) {
-    for (; !a.empty() && !b.empty() && equal(a[0], b[0]); a = a.subspan(1), b = b.subspan(1)) keep(a[0], b[0]);
-    for (; !a.empty() && !b.empty() && equal(a.back(), b.back()); a = a.first(a.size() - 1), b = b.first(b.size() - 1))
-      keep(a.back(), b.back());
-    if (a.empty() || b.empty()) return;
-    const auto [x, y] = midpoint(a, b);
-    match(a.first(x), b.first(y));
-    match(a.subspan(x), b.subspan(y));
-  }
-
-  // A point on a shortest edit path, where the searches from both ends meet. The first lines differ, as do the last.
-  std::pair<size_t, size_t> midpoint(Lines a, Lines b) const {
-    const ptrdiff_t n = std::ssize(a);
-    const ptrdiff_t m = std::ssize(b);
-    // For each direction and each diagonal k = x - y from -m - 1: the furthest x, counted from that end.
-    std::array<std::vector<ptrdiff_t>, 2> reach;
-    for (auto& furthest : reach) furthest.assign(n + m + 3, -1);
-    for (ptrdiff_t edits = 0;; ++edits) {
-      for (const bool back : {false, true}) {
-        ptrdiff_t* own = reach[back].data() + m + 1;
-        const ptrdiff_t* other = reach[!back].data() + m + 1;
-        for (ptrdiff_t step = edits; step >= -edits; step -= 2) {
-          const ptrdiff_t k = back ? -step : step;
-          if (k > n || k < -m) continue;
-          ptrdiff_t x = edits == 0 ? 0 : own[k];
-          if (own[k - 1] >= 0 && own[k - 1] < n) x = std::max(x, own[k - 1] + 1);
-          if (own[k + 1] - k <= m) x = std::max(x, own[k + 1]);
-          if (x < 0) continue;
-          while (x < n && x - k < m && (back ? equal(a[n - 1 - x], b[m - 1 - x + k]) : equal(a[x], b[x - k]))) ++x;
-          own[k] = x;
-          if (other[n - m - k] >= 0 && x + other[n - m - k] >= n)
-            return back ? std::pair(n - x, m - x + k) : std::pair(x, x - k);
-        }
-      }
-    }
-  }
-
-  std::array<ComparedLines*, 2> sides_;
-  std::array<std::vector<size_t>, 2> candidates_;
+// The lines that the other text has too. Leaving out the rest keeps the edit distance of a reformatted file small.
+struct SharedLines {
+  std::vector<size_t> positions;
+  std::vector<uint32_t> ids;
 };
+
+SharedLines shared_lines(const ComparedLines& lines, const ComparedLines& other) {
+  const std::unordered_set<uint32_t> in_other(other.ids.begin(), other.ids.end());
+  SharedLines out;
+  for (size_t line = 0; line < lines.ids.size(); ++line) {
+    if (!in_other.contains(lines.ids[line])) continue;
+    out.positions.push_back(line);
+    out.ids.push_back(lines.ids[line]);
+  }
+  return out;
+}
+
+ComparedLines numbered_lines(std::string_view text, runtime::ElementNumbers& numbers) {
+  ComparedLines out;
+  for (const std::string_view line : lines_with_endings(text)) out.ids.push_back(numbers.of(line));
+  out.changed.assign(out.ids.size(), true);
+  out.changed.push_back(false);
+  return out;
+}
 
 // Among equal lines, a run of changes has several possible positions. Runs are joined where they can be, and then put
 // opposite a change of the other text, or else as late as possible.
@@ -137,12 +97,13 @@ struct DiffRow {
 };
 
 std::vector<DiffRow> diff_rows(std::string_view before, std::string_view after) {
-  std::unordered_map<std::string_view, size_t> ids;
-  ComparedLines a;
-  ComparedLines b;
-  for (std::string_view line : lines_with_endings(before)) a.ids.push_back(ids.emplace(line, ids.size()).first->second);
-  for (std::string_view line : lines_with_endings(after)) b.ids.push_back(ids.emplace(line, ids.size()).first->second);
-  LineMatcher(a, b, ids.size()).run();
+  runtime::ElementNumbers numbers;
+  ComparedLines a = numbered_lines(before, numbers);
+  ComparedLines b = numbered_lines(after, numbers);
+  const SharedLines of_a = shared_lines(a, b);
+  const SharedLines of_b = shared_lines(b, a);
+  for (const auto& [i, j] : runtime::common_elements(of_a.ids, of_b.ids))
+    a.changed[of_a.positions[i]] = b.changed[of_b.positions[j]] = false;
   slide_changes(a, b);
   slide_changes(b, a);
   std::vector<DiffRow> rows;
