@@ -65,7 +65,8 @@ llvm::ErrorOr<llvm::vfs::Status> DocumentFileSystem::status(const llvm::Twine& p
   return found;
 }
 
-std::error_code DocumentFileSystem::getRealPath(const llvm::Twine& path, llvm::SmallVectorImpl<char>& out) const {
+std::error_code DocumentFileSystem::getRealPath(const llvm::Twine& path,
+                                                llvm::SmallVectorImpl<char>& out) PRAVO_CONST_BEFORE_LLVM_19 {
   const std::string resolved = resolved_path(path.str());
   const std::error_code error = ProxyFileSystem::getRealPath(resolved, out);
   if (error) accesses_.missing.insert(resolved);
@@ -80,7 +81,7 @@ llvm::vfs::directory_iterator DocumentFileSystem::dir_begin(const llvm::Twine& p
   const std::string& directory = *accesses_.listed.insert(resolve(path.str())).first;
   llvm::vfs::directory_iterator first = ProxyFileSystem::dir_begin(directory, error);
   // The overlay of LLVM 14 reports an empty directory as missing.
-  if (error == std::errc::no_such_file_or_directory && exists(directory)) error.clear();
+  if (error == std::errc::no_such_file_or_directory && status(directory)) error.clear();
   return first;
 }
 

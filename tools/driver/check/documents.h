@@ -8,7 +8,14 @@
 #include <string_view>
 #include <unordered_map>
 
+#include <llvm/Config/llvm-config.h>
 #include <llvm/Support/VirtualFileSystem.h>
+
+#if LLVM_VERSION_MAJOR < 19
+#define PRAVO_CONST_BEFORE_LLVM_19 const
+#else
+#define PRAVO_CONST_BEFORE_LLVM_19
+#endif
 
 namespace pravo::driver {
 
@@ -40,7 +47,8 @@ class DocumentFileSystem : public llvm::vfs::ProxyFileSystem {
   llvm::ErrorOr<llvm::vfs::Status> status(const llvm::Twine& path) override;
   llvm::ErrorOr<std::unique_ptr<llvm::vfs::File>> openFileForRead(const llvm::Twine& path) override;
   llvm::vfs::directory_iterator dir_begin(const llvm::Twine& path, std::error_code& error) override;
-  std::error_code getRealPath(const llvm::Twine& path, llvm::SmallVectorImpl<char>& out) const override;
+  std::error_code getRealPath(const llvm::Twine& path,
+                              llvm::SmallVectorImpl<char>& out) PRAVO_CONST_BEFORE_LLVM_19 override;
 
   const std::string& resolve(const std::string& path);
   const FileAccesses& accesses() const { return accesses_; }
