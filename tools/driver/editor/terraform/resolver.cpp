@@ -330,7 +330,8 @@ Member Resolver::body_member(const Shape& body, const std::string& name) {
   Member result;
   result.argument_row = tfindex::find_argument_row(body.language, name);
   // A module's variable may be named like a block of the language.
-  if (body.language != &load::schema::kModule) result.block_row = find_block_row(body.language, name);
+  const bool is_input = body.module != nullptr && body.module->find(Declared::Variable, name) != nullptr;
+  if (!is_input) result.block_row = find_block_row(body.language, name);
   if (body.expandable && name == "dynamic") {
     static constexpr std::string_view kLabels[] = {"type"};
     static constexpr load::BlockRow kDynamic{"dynamic", kLabels};
