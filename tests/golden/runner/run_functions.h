@@ -33,4 +33,10 @@ void run_order(RunContext& c);
 void run_plan(RunContext& c);
 void run_apply(RunContext& c);
 
+void run_hover(RunContext& c);
+void run_definition(RunContext& c);
+void run_references(RunContext& c);
+void run_completion(RunContext& c);
+void run_rename(RunContext& c);
+
 }  // namespace pravo::testing

@@ -43,6 +43,12 @@ constexpr Row kRuns[] = {
     // runtime
     {"plan", run_plan},
     {"apply", run_apply},
+    // editor
+    {"hover", run_hover},
+    {"definition", run_definition},
+    {"references", run_references},
+    {"completion", run_completion},
+    {"rename", run_rename},
 };
 
 }  // namespace
