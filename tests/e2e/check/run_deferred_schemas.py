@@ -25,7 +25,7 @@ def install(root, name, size, command=f'exec "{PLUGIN}"'):
 
 
 def check(what, place, starts, expected_starts, knows):
-    answer = place.check()
+    answer = place.run("check")
     expect(f"{what}: {starts()} starts", starts() == expected_starts
            and ("[unknown-argument]" in answer.stderr) == knows
            and answer.returncode == knows, answer)
