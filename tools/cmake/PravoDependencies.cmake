@@ -68,6 +68,17 @@ if(PRAVO_SANITIZE)
 endif()
 pravo_dependency(crypto HEADER openssl/evp.h PACKAGE libssl-dev LIBS ssl crypto
   LINK Threads::Threads ${CMAKE_DL_LIBS})
+# Since 3.2, OpenSSL can compress certificates, and its archive then needs the libraries for that.
+if(PRAVO_crypto_crypto_LIB MATCHES "\\.a$")
+  cmake_path(REPLACE_FILENAME PRAVO_crypto_crypto_LIB "pkgconfig/libcrypto.pc" OUTPUT_VARIABLE crypto_pc)
+  if(EXISTS "${crypto_pc}")
+    file(STRINGS "${crypto_pc}" crypto_uses_zstd REGEX "-lzstd")
+  endif()
+endif()
+if(crypto_uses_zstd)
+  pravo_dependency(zstd HEADER zstd.h PACKAGE libzstd-dev LIBS zstd)
+  target_link_libraries(pravo_dep_crypto INTERFACE pravo::zstd pravo::zlib)
+endif()
 pravo_dependency(uuid HEADER uuid/uuid.h PACKAGE uuid-dev LIBS uuid)
 
 # The runtime's Vocabulary has const members that only GCC default-initialises. Clang, which tidy and the fuzzers need,

@@ -55,9 +55,9 @@ def stage(build: pathlib.Path, prefix: pathlib.Path) -> pathlib.Path:
     output("cmake", "--install", build, "--component", "programs", "--strip", "--prefix", prefix)
     docs = prefix / "share/doc/pravoc"
     (docs / "third-party").mkdir()
-    # These two only depend on the packages that hold the code.
+    # The first two only depend on the packages that hold the code; only Debian 13 has the third installed.
     [llvm] = owners(cache_value(build, "PRAVO_llvm_LLVMSupport_LIB")).values()
-    holders = {"g++": "libstdc++6", "llvm-dev": llvm}
+    holders = {"g++": "libstdc++6", "llvm-dev": llvm, "libzstd-dev": "libzstd1"}
     text = ("Copyright 2026 The pravo maintainers\n\n"
             "pravo is licensed under the Apache License, Version 2.0: /usr/share/common-licenses/Apache-2.0\n\n"
             "The programs contain these libraries. Their copyright notices are in third-party/.\n\n")
