@@ -73,8 +73,6 @@ void add_cue_action(CLI::App& parent, Session& session, driver::CueRequest::Acti
   if (action != Action::Export)
     command->add_flag("-c,--concrete", request.concrete,
                       action == Action::Vet ? "Require concrete values (default: true)" : "Require concrete values");
-  // `-c=false` arrives as a long option, as every option with one dash and a value does.
-  if (action != Action::Export) command->add_flag("--c", request.concrete)->group("");
   if (action != Action::Vet)
     command->add_option("--out", options->format, "Output format: json, yaml or cue")
         ->type_name("FORMAT")

@@ -55,6 +55,12 @@ std::vector<std::string> normalise_arguments(const std::vector<std::string>& arg
       out.insert(out.end(), {"-t", std::string(text.substr(kTag.size()))});
       continue;
     }
+    // CLI11 2.4 refuses a long name `--c` beside `-c`.
+    const std::string_view name = text.substr(0, text.find('='));
+    if (!options_end && (name == "--c" || text.starts_with("-c=")) && std::ranges::count(out, "cue") > 0) {
+      out.push_back("--concrete" + std::string(text.substr(name.size())));
+      continue;
+    }
     bool long_with_one_dash = !options_end && text.size() > 2 && text[0] == '-' && text[1] != '-' &&
                               std::isalpha(static_cast<unsigned char>(text[1])) != 0;
     out.push_back(long_with_one_dash ? "-" + std::string(text) : std::string(text));
