@@ -77,7 +77,8 @@ if(PRAVO_crypto_crypto_LIB MATCHES "\\.a$")
 endif()
 if(crypto_uses_zstd)
   pravo_dependency(zstd HEADER zstd.h PACKAGE libzstd-dev LIBS zstd)
-  target_link_libraries(pravo_dep_crypto INTERFACE pravo::zstd pravo::zlib)
+  # As a flag, or CMake drops zlib here because it stands earlier, where GNU ld has already passed it.
+  target_link_libraries(pravo_dep_crypto INTERFACE pravo::zstd "-Wl,${PRAVO_zlib_z_LIB}")
 endif()
 pravo_dependency(uuid HEADER uuid/uuid.h PACKAGE uuid-dev LIBS uuid)
 
