@@ -97,7 +97,7 @@ def interrupted(directory):
     path = fresh(directory, "interrupted")
     screen = start(path, "apply", "-auto-approve", "-parallelism=2", columns=100, rows=40, delay=1500)
     screen.keep_output()
-    screen.until(lambda s: "a[2]: Creating" in s.text() and left_over(s))
+    screen.until(lambda s: "a[3]: Creating" in s.text() and left_over(s))
     screen.type("\x03")
     status = screen.end()
     begun = len(re.findall(r": Creating\.\.\.", screen.text()))
