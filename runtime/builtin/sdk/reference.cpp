@@ -39,11 +39,11 @@ void write_rows(std::string& out, const std::vector<Attribute>& attributes, bool
     return std::pair(!a->schema.required, std::string_view(a->schema.name)) <
            std::pair(!b->schema.required, std::string_view(b->schema.name));
   });
-  out += results ? "\n| result | type | |\n| --- | --- | --- |\n" : "\n| argument | type | |\n| --- | --- | --- |\n";
+  out += results ? "\nResults:\n\n" : "\nArguments:\n\n";
   for (const Attribute* a : sorted) {
     const std::string more = remarks(*a);
-    out += fmt::format("| `{}`{} | `{}` | {}{} |\n", a->schema.name, a->schema.required ? " (required)" : "",
-                       a->schema.type.to_string(), a->schema.description, more.empty() ? "" : ". " + more);
+    out += fmt::format("- `{}` (`{}`{}): {}{}.\n", a->schema.name, a->schema.type.to_string(),
+                       a->schema.required ? ", required" : "", a->schema.description, more.empty() ? "" : ". " + more);
   }
 }
 
