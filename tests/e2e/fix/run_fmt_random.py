@@ -41,12 +41,13 @@ def is_stable(names, results):
 
 
 def diffs_apply(directory, texts, results):
-    for i, text in enumerate(texts):
-        (directory / f"{i}.tf").write_bytes(text)
+    files = [directory / f"{i}{' copy' * (i % 2)}.tf" for i in range(len(texts))]
+    for file, text in zip(files, texts):
+        file.write_bytes(text)
     diff = subprocess.run([PRAVOC, "fmt", "-diff", "-write=false", "-list=false"], cwd=directory, capture_output=True)
     subprocess.run([peers.program("patch"), "--binary", "-sp1", "-F0"], cwd=directory, input=diff.stdout, check=True)
-    for i, result in enumerate(results):
-        expect(f"the diff of file {i} leads to the result", (directory / f"{i}.tf").read_bytes() == result, "")
+    for file, result in zip(files, results):
+        expect(f"the diff of {file.name} leads to the result", file.read_bytes() == result, "")
 
 
 def body(directory):

@@ -138,7 +138,9 @@ std::string unified_diff(std::string_view path, DiffSide before, DiffSide after)
   const std::vector<DiffRow> rows = diff_rows(before.text, after.text);
   const std::vector<std::string_view> old_lines = lines_with_endings(before.shown);
   const std::vector<std::string_view> new_lines = lines_with_endings(after.shown);
-  std::string out = fmt::format("--- old/{0}\n+++ new/{0}\n", path);
+  // `patch` ends a name at its first space, unless a tab follows the name.
+  std::string out =
+      fmt::format("--- old/{0}{1}\n+++ new/{0}{1}\n", path, path.find(' ') == std::string_view::npos ? "" : "\t");
   for (size_t first = 0; first < rows.size(); ++first) {
     if (rows[first].sign == ' ') continue;
     size_t last = first;
