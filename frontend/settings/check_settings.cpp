@@ -110,8 +110,13 @@ CheckSettings read_check_settings(const SourceManager& sources, FileId file, Nam
   load::FileContext context{sources, names, diags, tree};
   CheckSettings out;
   SourceRange first;
-  for (const load::RawBlock& raw : load::read_body(of_file, load::file_body(of_file), settings_file_schema()).blocks) {
-    if (raw.row->name != "check") continue;
+  const load::Content top = load::read_body(of_file, load::file_body(of_file), settings_file_schema());
+  if (const load::Attribute* dialect = top.find("dialect")) out.for_root.emplace_back("dialect", dialect->range);
+  for (const load::RawBlock& raw : top.blocks) {
+    if (raw.row->name != "check") {
+      out.for_root.emplace_back(raw.row->name, raw.header);
+      continue;
+    }
     if (first.valid()) {
       diags.emit(raw.header, diag::DuplicateDeclaration, "block", "check").note(first, "first declared here");
       continue;

@@ -5,6 +5,7 @@
 #include <optional>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 #include "ir/base/names.h"
@@ -15,6 +16,8 @@ namespace pravo::settings {
 struct CheckSettings {
   std::map<std::string, std::optional<Severity>, std::less<>> severities;  // by id; nothing: "off"
   std::vector<std::string> exclude;
+  // The other settings of the file, which apply only to a root in the same directory.
+  std::vector<std::pair<std::string_view, SourceRange>> for_root;
 
   // Whether a pattern matches `path`, which is relative to the settings file, or a directory above it.
   bool excludes(std::string_view path) const;

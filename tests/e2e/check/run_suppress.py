@@ -232,6 +232,16 @@ def invalid_settings(top):
     expect("no secret of a parent's file", answer.returncode == 1 and "hunter2" not in answer.stderr, answer)
 
 
+def settings_of_roots(top):
+    repository = Repository(top, {"a/main.tf": "", "b/main.tf": "",
+                                  "pravoc.hcl": 'dialect = "tofu"\ncheck {}\npreflight {\n  mode = "warn"\n}\n'})
+    found = [(d["code"], d["severity"], d["range"]["start"]["line"]) for d in repository.report("./...")["diagnostics"]]
+    expect("settings that no root reads", found == [("setting-not-inherited", "warning", n) for n in (1, 3)],
+           str(found))
+    repository.write({"main.tf": ""})
+    expect("the directory is a root too", not repository.report("./...")["diagnostics"], "")
+
+
 def like_tflint(top):
     rule = "terraform_unused_declarations"
     generator = random.Random(22)
@@ -271,7 +281,7 @@ def like_tflint(top):
 
 def body(top):
     for part in (comments, malformed_comments, specifications, errors_stay, errors_of_roots_only, settings,
-                 invalid_settings, like_tflint):
+                 invalid_settings, settings_of_roots, like_tflint):
         part(top)
 
 

@@ -6,8 +6,10 @@
 #include "frontend/terraform/load/file_system.h"
 #include "frontend/terraform/load/files.h"
 #include "ir/base/trim.h"
+#include "ir/diagnostics/commands.h"
 #include "ir/diagnostics/load.h"
 #include "runtime/support/file_io.h"
+#include "tools/driver/compile/language.h"
 
 namespace pravo::driver {
 
@@ -32,6 +34,8 @@ const LintSettings::Level& LintSettings::level_of(const std::string& directory) 
   level.directory_length = directory.size();
   const std::string path = load::join_path(directory, settings::kSettingsFileName);
   if (load::file_kind(path) != load::FileKind::Missing) level.settings = read_file(path);
+  if (!level.settings.for_root.empty() && directory != root_ && !has_sources(directory))
+    for (const auto& [name, range] : level.settings.for_root) diags_.emit(range, diag::SettingNotInherited, name);
   if (directory != "/" && load::file_kind(directory + "/.git") == load::FileKind::Missing)
     level.parent = &level_of(runtime::directory_of(directory));
   return level;
