@@ -12,7 +12,6 @@
 #include <zlib.h>
 
 #include "ir/value/json_codec.h"
-#include "runtime/support/digest.h"
 #include "runtime/support/json_fields.h"
 
 namespace pravo::runtime {
@@ -138,8 +137,10 @@ bool parse_record(std::string_view line, JournalRecord& record) {
       record.action = action.value_or(Action::NoOp);
     } else if (key == "time") {
       record.time = read_text(reader);
-    } else if (key == "untouched") {
-      record.untouched = read_count(reader);
+    } else if (key == "name") {
+      record.name.text = read_text(reader);
+    } else if (key == "name_check") {
+      record.name.set_kind(read_text(reader));
     } else if (key == "resource") {
       record.resource = read_raw(reader, line);
     } else {
@@ -150,11 +151,6 @@ bool parse_record(std::string_view line, JournalRecord& record) {
 }
 
 }  // namespace
-
-// 48 bits, which every JSON reader keeps exactly.
-uint64_t address_digest(std::string_view address) {
-  return std::stoull(sha256_hex(address).substr(0, 12), nullptr, 16);
-}
 
 std::string format_journal_header(const JournalHeader& header) {
   return Fields()
@@ -176,10 +172,11 @@ std::string format_journal_record(const JournalRecord& record) {
   switch (record.kind) {
     case JournalRecord::Kind::Intent:
       object("intent");
+      if (record.name != PlannedName())
+        fields.text("name", record.name.text).text("name_check", record.name.kind_word());
       return fields.text("time", record.time).line();
     case JournalRecord::Kind::Result:
       object("result");
-      if (record.untouched) fields.number("untouched", *record.untouched);
       if (!record.resource.empty()) fields.json("resource", record.resource);
       return fields.line();
     case JournalRecord::Kind::Checkpoint:

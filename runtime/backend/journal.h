@@ -16,6 +16,7 @@
 #include <vector>
 
 #include "runtime/plan/change.h"
+#include "runtime/plan/planned_name.h"
 #include "runtime/support/file_io.h"
 
 namespace pravo::runtime {
@@ -43,15 +44,12 @@ struct JournalRecord {
   std::string deposed;           // the object that it is about; empty: the current one
   Action action = Action::NoOp;  // Create, Update or Delete
   std::string time;              // Intent: RFC 3339
+  PlannedName name;              // Intent of a create
   std::string resource;          // Result: the resource with this instance alone, as the state file has it; or empty
-  // Result: the XOR of address_digest() over the resource's instances that have no result yet. Version 0.1.0 omits it.
-  std::optional<uint64_t> untouched;
   // Checkpoint
   uint64_t serial = 0;
   std::string digest;
 };
-
-uint64_t address_digest(std::string_view address);
 
 // The text of a record, and of the header, as lines of the file.
 std::string format_journal_header(const JournalHeader& header);

@@ -1,6 +1,7 @@
 #include "runtime/backend/journal_store.h"
 
 #include <algorithm>
+#include <cerrno>
 #include <filesystem>
 
 #include <fmt/format.h>
@@ -17,6 +18,7 @@ class LocalJournals final : public JournalStore {
   std::vector<LeftJournal> find(bool /*whole*/, FileError& error) override {
     bool alive = false;
     std::optional<std::string> text = read_dead_journal(journal_path(), alive, error);
+    if (error.code == EACCES) note_unreadable(std::exchange(error, {}).what);
     if (!text && !alive) return {};
     return {{journal_path(), alive, std::move(text).value_or("")}};
   }
@@ -62,7 +64,7 @@ bool add_unconfirmed(JournalStore& store, const std::vector<UnconfirmedObject>& 
   if (error.code != 0) return false;
   const size_t before = known.size();
   for (const UnconfirmedObject& object : objects)
-    if (std::ranges::count(known, object) == 0) known.push_back(object);
+    if (std::ranges::count(known, object.key(), &UnconfirmedObject::key) == 0) known.push_back(object);
   return known.size() == before || store.set_unconfirmed(known, error);
 }
 

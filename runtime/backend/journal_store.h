@@ -3,6 +3,7 @@
 
 #include <memory>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "runtime/backend/backend.h"
@@ -32,12 +33,20 @@ class JournalStore {
   virtual std::unique_ptr<Journal> reopen(const LeftJournal& journal, size_t length, FileError& error) = 0;
   // Warns of what went wrong in the background.
   virtual void report(Diagnostics& /*diags*/) {}
+  // Why find() and unconfirmed() have left something out since the last call: this user may not read it.
+  std::vector<std::string> take_unreadable() { return std::exchange(unreadable_, {}); }
   // For help texts: what a user does to be rid of a journal.
   virtual std::string how_to_discard(const LeftJournal& journal) const = 0;
 
   virtual std::string unconfirmed_name() const = 0;
   virtual std::vector<UnconfirmedObject> unconfirmed(FileError& error) = 0;
   virtual bool set_unconfirmed(const std::vector<UnconfirmedObject>& objects, FileError& error) = 0;
+
+ protected:
+  void note_unreadable(std::string why) { unreadable_.push_back(std::move(why)); }
+
+ private:
+  std::vector<std::string> unreadable_;
 };
 
 // Files beside a state, as its local_files() say. The store must have some, and outlive the result.

@@ -4,7 +4,6 @@
 #include <chrono>
 #include <cstdlib>
 #include <map>
-#include <unordered_set>
 #include <utility>
 
 #include <fmt/format.h>
@@ -23,35 +22,13 @@ namespace pravo::runtime {
 
 namespace {
 
-// The instances that a run has not changed. By them, recovery tells whether somebody else added or renamed one.
-class UntouchedInstances {
- public:
-  explicit UntouchedInstances(const State& state) {
-    state.for_each([&](const StateResource& resource) {
-      uint64_t& digest = digests_[resource.address.static_text()];
-      for (const StateInstance& instance : resource.instances) {
-        if (instance.empty()) continue;
-        digest ^= address_digest(*addresses_.insert(InstanceAddress{resource.address, instance.key}.to_string()).first);
-      }
-    });
-  }
-
-  // Returns JournalRecord::untouched.
-  uint64_t touch(const InstanceAddress& where) {
-    uint64_t& digest = digests_[where.resource.static_text()];
-    if (const std::string address = where.to_string(); addresses_.erase(address) > 0) digest ^= address_digest(address);
-    return digest;
-  }
-
- private:
-  std::unordered_set<std::string> addresses_;
-  std::map<std::string, uint64_t> digests_;
-};
+// Terraform reads no journal. With the time of the write itself, it sees a finished object within 20 seconds.
+constexpr std::chrono::seconds kLongestInterval{15};
 
 class JournalWriter : public StateWriter {
  public:
-  JournalWriter(StateManager& file, StateSchemas& schemas, Environment environment)
-      : file_(file), schemas_(schemas), environment_(std::move(environment)) {}
+  JournalWriter(StateManager& file, StateSchemas& schemas, Environment environment, std::set<std::string> settled)
+      : file_(file), schemas_(schemas), environment_(std::move(environment)), settled_(std::move(settled)) {}
 
   bool start(Diagnostics& diags) override {
     // A key that cannot be had must stop the run before there is something to record.
@@ -64,13 +41,14 @@ class JournalWriter : public StateWriter {
   }
 
   std::optional<Ticket> intent(const InstanceAddress& address, std::string_view deposed, Action action,
-                               Diagnostics& diags) override {
+                               const PlannedName& name, Diagnostics& diags) override {
     if (!holds_lock(diags)) return std::nullopt;
     if (journal_ == nullptr) return 0;
     JournalRecord record = record_of(JournalRecord::Kind::Intent, address, deposed, action);
     record.time = format_utc(std::chrono::system_clock::now());
+    record.name = name;
     if (!append(record, diags)) return std::nullopt;
-    if (action == Action::Create) begun_[record.address] = record.time;
+    if (action == Action::Create) begun_[record.address] = {record.time, name};
     return journal_->position();
   }
 
@@ -81,8 +59,12 @@ class JournalWriter : public StateWriter {
   }
 
   bool unconfirmed(const InstanceAddress& address, Diagnostics& diags) override {
-    const std::string name = address.to_string();
-    return file_.remember_unconfirmed(name, begun_[name], diags);
+    const std::string text = address.to_string();
+    const auto& [time, name] = begun_[text];
+    UnconfirmedObject object{text, time, "", "", "", name};
+    // Two runs may have begun it within one second.
+    settled_.erase(object.key());
+    return file_.remember_unconfirmed(std::move(object), diags);
   }
 
   bool result(const InstanceAddress& address, std::string_view deposed, Action action, const State& state,
@@ -91,8 +73,6 @@ class JournalWriter : public StateWriter {
     if (journal_ == nullptr) return true;
     JournalRecord record = record_of(JournalRecord::Kind::Result, address, deposed, action);
     begun_.erase(record.address);
-    if (!untouched_) untouched_.emplace(state);
-    record.untouched = untouched_->touch(address);
     const StateResource* resource = state.find(address.resource);
     const StateInstance* instance = resource == nullptr ? nullptr : resource->find(address.key);
     if (instance != nullptr && !instance->empty()) {
@@ -114,7 +94,7 @@ class JournalWriter : public StateWriter {
   bool checkpoint(State& state) override {
     auto now = std::chrono::steady_clock::now();
     if (!holds_lock(checkpoint_failures_)) return false;
-    if (!behind_ || now - last_ < interval_ || !is_worth_an_upload()) return true;
+    if (!behind_ || (now - last_ < kLongestInterval && (now - last_ < interval_ || !is_worth_an_upload()))) return true;
     behind_ = false;
     state.compact();
     // The end will tell whether it matters: until then the journal has everything.
@@ -132,6 +112,8 @@ class JournalWriter : public StateWriter {
   bool finish(State& state, bool changed, Diagnostics& diags) override {
     const bool written = file_.write(state, schemas_, changed, diags, journal_.get());
     if (written && journal_ != nullptr) journal_->remove();
+    if (written && !settled_.empty())
+      file_.forget_unconfirmed([this](const UnconfirmedObject& one) { return settled_.contains(one.key()); }, diags);
     file_.report_journal_warnings(diags);
     if (written) {
       const bool whole = !checkpoint_failures_.has_errors();
@@ -220,10 +202,10 @@ class JournalWriter : public StateWriter {
   StateManager& file_;
   StateSchemas& schemas_;
   Environment environment_;
+  std::set<std::string> settled_;
   std::unique_ptr<Journal> journal_;
-  std::optional<UntouchedInstances> untouched_;
-  std::map<std::string, std::string> begun_;  // creations under way: address and time
-  bool behind_ = false;                       // the file lacks a result
+  std::map<std::string, std::pair<std::string, PlannedName>> begun_;  // creates under way, by address: time and name
+  bool behind_ = false;                                               // the file lacks a result
   bool failed_ = false;
   std::atomic<bool> lost_ = false;  // an intent did not reach the disk
   Diagnostics checkpoint_failures_;
@@ -237,8 +219,8 @@ class JournalWriter : public StateWriter {
 }  // namespace
 
 std::unique_ptr<StateWriter> make_state_writer(StateManager& file, StateSchemas& schemas,
-                                               const Environment& environment) {
-  return std::make_unique<JournalWriter>(file, schemas, environment);
+                                               const Environment& environment, std::set<std::string> settled) {
+  return std::make_unique<JournalWriter>(file, schemas, environment, std::move(settled));
 }
 
 }  // namespace pravo::runtime

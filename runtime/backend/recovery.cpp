@@ -7,6 +7,7 @@
 #include <fmt/format.h>
 #include <unistd.h>
 
+#include "ir/diagnostics/remote.h"
 #include "ir/diagnostics/runtime.h"
 #include "runtime/backend/state_manager.h"
 #include "runtime/backend/unconfirmed.h"
@@ -137,11 +138,10 @@ class Replay {
     return true;
   }
 
-  // For a state that somebody else went on with: it holds, since the next refresh reads what was changed or destroyed,
-  // and what lives in a state alone is what that says. Only what was created is still missing. It takes its address
-  // unless the next plan could then destroy it, or the state may have it already; what is real is then in beside().
-  void yield_to_state(const JournalContents& journal, size_t start,
-                      const std::function<bool(const ResourceAddress&)>& is_declared) {
+  // For a state that somebody else has written since. Nothing is added to it: only a plan can tell that an object was
+  // not renamed or superseded. What was created and is not in the state moves to beside(). The next refresh finds what
+  // was changed or destroyed.
+  void yield_to_state(const JournalContents& journal, size_t start) {
     std::set<std::string> created;
     for (size_t i = 0; i < journal.records.size(); ++i) {
       const JournalRecord& record = journal.records[i];
@@ -149,34 +149,22 @@ class Replay {
       if (i >= start && record.kind == RecordKind::Result && record.action == Action::Create)
         created.insert(record.address);
     }
-    const ObjectsById taken = objects_by_id();
-    const std::set<std::string> rekeyed = resources_with_other_instances(journal);
-    const auto is_wanted = [&](const ResourceAddress& resource) {
-      return !rekeyed.contains(resource.static_text()) && (!is_declared || is_declared(resource));
-    };
-    std::erase_if(missing_, [&](const auto& missing) {
-      const InstanceAddress& where = missing.first;
-      const JournalRecord* record = missing.second;
-      if (record->resource.empty() || !created.contains(record->address)) return true;
-      // It may have been renamed since. An id may be unique only within a region or a parent, and that of `local_file`
-      // is a hash of its content.
-      const auto [first, last] = taken.equal_range({recorded_.find(where.resource)->address.type, id_of(where)});
-      const auto is_same = [&](const auto& other) {
-        return differing_attribute(*recorded_.find(where)->current, *other.second).empty();
-      };
-      if (std::any_of(first, last, is_same)) return true;
-      if (state_.find(where) == nullptr && first == last && is_wanted(where.resource)) return false;
-      if (real_.contains(record->address)) beside_.emplace_back(where, record);
-      return true;
-    });
+    const ObjectsById known(state_);
+    for (const auto& [where, record] : std::exchange(missing_, {})) {
+      const StateInstance* instance = recorded_.find(where);
+      if (instance == nullptr || !instance->current || !created.contains(record->address)) continue;
+      if (known.find(recorded_.find(where.resource)->address.type, *instance->current) ==
+          ObjectsById::Match::SameObject)
+        continue;
+      if (is_real(*record) || state_.find(where) == nullptr) beside_.emplace_back(where, record);
+    }
   }
-  // After that: whether something exists outside the state that the state does not have.
+  // Whether it is about something that exists outside the state.
+  bool is_real(const JournalRecord& record) const { return real_.contains(record.address); }
   bool lacks_real_objects() const {
-    return !beside_.empty() || std::any_of(missing_.begin(), missing_.end(), [&](const auto& missing) {
-      return real_.contains(missing.second->address);
-    });
+    return std::ranges::any_of(beside_, [&](const auto& one) { return is_real(*one.second); });
   }
-  void forget_missing() { missing_.clear(); }
+  void forget_beside() { beside_.clear(); }
 
   void carry_out() {
     for (auto& [where, record] : missing_) {
@@ -209,50 +197,6 @@ class Replay {
   }
 
  private:
-  // By resource type and id_text().
-  using ObjectsById = std::multimap<std::pair<std::string, std::string>, const InstanceObject*>;
-
-  ObjectsById objects_by_id() const {
-    ObjectsById out;
-    std::as_const(state_).for_each([&](const StateResource& resource) {
-      if (resource.address.mode != ResourceMode::Managed) return;
-      const auto add = [&](const InstanceObject& object) {
-        if (std::string id = id_text(object); !id.empty())
-          out.insert({{resource.address.type, std::move(id)}, &object});
-      };
-      for (const StateInstance& instance : resource.instances) {
-        if (instance.current) add(*instance.current);
-        for (const auto& deposed : instance.deposed) add(deposed.second);
-      }
-    });
-    return out;
-  }
-
-  // Only a plan knows which keys are configured. An instance that the run did not know may have taken the place of one
-  // that it created.
-  std::set<std::string> resources_with_other_instances(const JournalContents& journal) const {
-    std::set<std::string_view> touched;
-    std::map<std::string, uint64_t> differences;
-    for (const JournalRecord& record : journal.records) {
-      if (!record.untouched) continue;
-      touched.insert(record.address);
-      if (const std::optional<InstanceAddress> where = codec_.addresses().parse_instance(record.address))
-        differences[where->resource.static_text()] = *record.untouched;
-    }
-    std::as_const(state_).for_each([&](const StateResource& resource) {
-      const auto difference = differences.find(resource.address.static_text());
-      if (difference == differences.end()) return;
-      for (const StateInstance& instance : resource.instances) {
-        const std::string address = InstanceAddress{resource.address, instance.key}.to_string();
-        if (!touched.contains(address)) difference->second ^= address_digest(address);
-      }
-    });
-    std::set<std::string> out;
-    for (const auto& [resource, difference] : differences)
-      if (difference != 0) out.insert(resource);
-    return out;
-  }
-
   // Whether the state says of an instance what the journal does.
   bool has(const InstanceAddress& where) {
     const StateInstance* now = recorded_.find(where);
@@ -274,20 +218,22 @@ class Replay {
 
 }  // namespace
 
+bool StateManager::open_record(std::string& record, std::string& why) const {
+  if (record.empty() || (backend_.cipher == nullptr && !looks_encrypted(record))) return true;
+  Result<Cipher::Opened> opened = backend_.cipher != nullptr
+                                      ? backend_.cipher->open(record)
+                                      : fail(EvalErrorKind::Value, "no encryption is configured");
+  if (opened.ok())
+    record = std::move(opened->text);
+  else
+    why = "it cannot be decrypted: " + opened.error().message;
+  return opened.ok();
+}
+
 std::optional<JournalContents> StateManager::open_journal(std::string_view text, std::string& why) const {
   std::optional<JournalContents> journal = parse_journal(text, why);
-  for (size_t i = 0; journal && i < journal->records.size(); ++i) {
-    std::string& resource = journal->records[i].resource;
-    if (resource.empty() || (backend_.cipher == nullptr && !looks_encrypted(resource))) continue;
-    Result<Cipher::Opened> opened = backend_.cipher != nullptr
-                                        ? backend_.cipher->open(resource)
-                                        : fail(EvalErrorKind::Value, "no encryption is configured");
-    if (!opened.ok()) {
-      why = "it cannot be decrypted: " + opened.error().message;
-      return std::nullopt;
-    }
-    resource = std::move(opened->text);
-  }
+  for (size_t i = 0; journal && i < journal->records.size(); ++i)
+    if (!open_record(journal->records[i].resource, why)) return std::nullopt;
   return journal;
 }
 
@@ -305,7 +251,8 @@ std::unique_ptr<Journal> StateManager::journal_within(const State& state) {
   return journals_->reopen(left[0], journal->length, error);
 }
 
-bool StateManager::recover(State& state, Recovery recovery, Diagnostics& diags) {
+bool StateManager::recover(State& state, Recovery recovery, std::vector<UnconfirmedObject>& unconfirmed,
+                           Diagnostics& diags) {
   if (!has_journal() || recovery == Recovery::Needless) return true;
   FileError error;
   const std::vector<LeftJournal> journals = journals_->find(recovery != Recovery::None, error);
@@ -330,7 +277,8 @@ bool StateManager::recover(State& state, Recovery recovery, Diagnostics& diags) 
   std::vector<UnconfirmedObject> unwritten;
   for (const LeftJournal& left : journals)
     if (!recover_from(left, state, recovery, unwritten, diags)) return false;
-  tell_unconfirmed(state, unwritten, diags);
+  unconfirmed = unconfirmed_of(state, unwritten, diags);
+  for (const std::string& why : journals_->take_unreadable()) diags.emit({}, diag::JournalUnreadable, why);
   return true;
 }
 
@@ -362,11 +310,11 @@ bool StateManager::recover_from(const LeftJournal& left, State& state, Recovery 
     return false;
   }
   std::vector<const JournalRecord*> open = open_intents(*journal);
-  // A state that the journal does not know: somebody else put it there. What it has of the run's is fine, however it
-  // came about; what it lacks is recovered where both are the same state, and must not be forgotten where they are not.
+  // Somebody else has written a state that the journal does not know. What it lacks is left to the next plan if both
+  // have one lineage, and to the user if not.
   const Replay::Missing missing = known ? Replay::Missing() : replay.missing();
-  if (!known) replay.yield_to_state(*journal, start, is_declared_);
-  if (!known && !same_lineage && !replay.lacks_real_objects()) replay.forget_missing();
+  if (!known) replay.yield_to_state(*journal, start);
+  if (!known && !same_lineage && !replay.lacks_real_objects()) replay.forget_beside();
   if (!known && !same_lineage && replay.lacks_real_objects()) {
     auto report =
         diags.emit({}, diag::JournalOfOtherState, write_path(), left.name, journal->header.who, journal->header.begun);
@@ -397,12 +345,24 @@ bool StateManager::recover_from(const LeftJournal& left, State& state, Recovery 
   std::vector<UnconfirmedObject> beside;
   for (const auto& [where, record] : replay.beside()) {
     const StateInstance* recorded = replay.recorded(where);
-    std::string id = recorded->current ? id_in_file(*recorded->current) : "";
+    std::string id = id_in_file(*recorded->current);
     // With the plain id, it would count as imported.
     const StateInstance* there = state.find(where);
     if (!id.empty() && there != nullptr && there->current && id_in_file(*there->current) == id)
       id += fmt::format(" (with another `{}`)", differing_attribute(*recorded->current, *there->current));
-    beside.push_back({record->address, journal->header.begun, journal->header.who, state.lineage, id});
+    Result<std::string> stored = sealed(record->resource, Cipher::Content::Other);
+    if (!stored.ok()) {
+      diags.emit({}, diag::EncryptionFailed, write_path(), stored.error().message);
+      return false;
+    }
+    beside.push_back({record->address,
+                      journal->header.begun,
+                      journal->header.who,
+                      state.lineage,
+                      id,
+                      {},
+                      std::move(*stored),
+                      !replay.is_real(*record)});
   }
   replay.carry_out();
   if (state.lineage.empty()) state.lineage = lineage_ = journal->header.lineage;
@@ -431,7 +391,7 @@ bool StateManager::recover_from(const LeftJournal& left, State& state, Recovery 
   lineage_ = state.lineage;
   for (const JournalRecord* intent : open)
     if (intent->action == Action::Create)
-      beside.push_back({intent->address, intent->time, journal->header.who, state.lineage, ""});
+      beside.push_back({intent->address, intent->time, journal->header.who, state.lineage, "", intent->name});
   unwritten.insert(unwritten.end(), beside.begin(), beside.end());
   return true;
 }
@@ -444,7 +404,7 @@ bool StateManager::record_recovery(State& state, const LeftJournal& left, const 
   std::vector<UnconfirmedObject> unconfirmed;
   for (const JournalRecord* intent : open_intents(journal))
     if (intent->action == Action::Create)
-      unconfirmed.push_back({intent->address, intent->time, journal.header.who, state.lineage});
+      unconfirmed.push_back({intent->address, intent->time, journal.header.who, state.lineage, "", intent->name});
   if (file == nullptr || !add_unconfirmed(*journals_, unconfirmed, error)) {
     diags.emit({}, diag::StateWriteFailed, error.what);
     return false;

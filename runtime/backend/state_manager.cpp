@@ -172,9 +172,17 @@ std::optional<State> StateManager::read_stored(Diagnostics& diags) {
   return state;
 }
 
-std::optional<State> StateManager::read(Diagnostics& diags, Recovery recovery) {
+std::optional<State> StateManager::read(Diagnostics& diags, Recovery recovery,
+                                        std::vector<ImportCandidate>* candidates) {
   std::optional<State> state = read_stored(diags);
-  if (state && !recover(*state, recovery, diags)) return std::nullopt;
+  std::vector<UnconfirmedObject> unconfirmed;
+  if (!state || !recover(*state, recovery, unconfirmed, diags)) return std::nullopt;
+  for (UnconfirmedObject& object : unconfirmed) {
+    if (candidates != nullptr)
+      candidates->push_back(import_candidate(std::move(object)));
+    else
+      report_unconfirmed(object, *state, diags);
+  }
   return state;
 }
 

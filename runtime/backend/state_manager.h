@@ -43,11 +43,12 @@ class StateManager {
   // Who else holds the lock now. Nothing: nobody. An information file that a dead process left says nothing.
   std::optional<LockInfo> holder() const { return backend_.lock->holder(); }
 
-  // Which resources the configuration declares. Recovery adds no other to a state that somebody else has written.
-  void set_declared(std::function<bool(const ResourceAddress&)> is_declared) { is_declared_ = std::move(is_declared); }
-
-  // Reads the state; an absent file is an empty state. Nothing, after a diagnostic, when it cannot be used.
-  std::optional<State> read(Diagnostics& diags, Recovery recovery = Recovery::None);
+  // Reads the state; an absent file is an empty state. Nothing, after a diagnostic, when it cannot be used. It warns of
+  // unconfirmed objects, unless the caller takes them as `candidates`, and then passes those that its plan does not
+  // settle to report_unconfirmed().
+  std::optional<State> read(Diagnostics& diags, Recovery recovery = Recovery::None,
+                            std::vector<ImportCandidate>* candidates = nullptr);
+  void report_unconfirmed(const UnconfirmedObject& object, const State& state, Diagnostics& diags) const;
 
   // Writes the state when it differs from what the file says (`changed`: it certainly does): gives it a lineage if it
   // has none and the next serial, and keeps what the file held before this object's first write as the backup.
@@ -69,11 +70,14 @@ class StateManager {
   // Keeps in mind, for as long as the user does not say otherwise, that an object may exist although no state has it:
   // its creation was begun then (RFC 3339), and nobody said how it ended. False, after a diagnostic: that cannot be
   // written.
-  bool remember_unconfirmed(const std::string& address, const std::string& begun, Diagnostics& diags);
+  bool remember_unconfirmed(UnconfirmedObject object, Diagnostics& diags);
 
-  // After a read. Forgets the unconfirmed objects at an address, and returns how many there were; nothing after an
-  // error.
-  std::optional<size_t> dismiss_unconfirmed(const std::string& address, Diagnostics& diags);
+  // After a read. Forgets some unconfirmed objects, and returns how many there were; nothing after an error.
+  std::optional<size_t> forget_unconfirmed(const std::function<bool(const UnconfirmedObject&)>& which,
+                                           Diagnostics& diags);
+  std::optional<size_t> dismiss_unconfirmed(const std::string& address, Diagnostics& diags) {
+    return forget_unconfirmed([&](const UnconfirmedObject& object) { return object.address == address; }, diags);
+  }
   // After a read. For a state that moves to another backend: false after an error.
   bool copy_unconfirmed_to(StateManager& target, Diagnostics& diags);
 
@@ -106,17 +110,19 @@ class StateManager {
   std::optional<State> read_stored(Diagnostics& diags);
   bool store(StateStore::Contents contents, const std::string* previous, Diagnostics& diags);
   std::optional<JournalContents> open_journal(std::string_view text, std::string& why) const;
-  bool recover(State& state, Recovery recovery, Diagnostics& diags);
+  bool open_record(std::string& record, std::string& why) const;
+  bool recover(State& state, Recovery recovery, std::vector<UnconfirmedObject>& unconfirmed, Diagnostics& diags);
   bool recover_from(const LeftJournal& left, State& state, Recovery recovery, std::vector<UnconfirmedObject>& unwritten,
                     Diagnostics& diags);
   bool record_recovery(State& state, const LeftJournal& left, const JournalContents& journal, bool changed,
                        Diagnostics& diags);
-  void tell_unconfirmed(State& state, const std::vector<UnconfirmedObject>& unwritten, Diagnostics& diags);
+  std::vector<UnconfirmedObject> unconfirmed_of(State& state, const std::vector<UnconfirmedObject>& unwritten,
+                                                Diagnostics& diags);
+  ImportCandidate import_candidate(UnconfirmedObject object) const;
   bool unchanged(const State& state, StateSchemas& schemas) const;
   std::vector<Transaction> log_with_transaction(uint64_t serial);
 
   StateBackend backend_;
-  std::function<bool(const ResourceAddress&)> is_declared_;  // empty: the command has no configuration
   std::unique_ptr<JournalStore> local_journals_;
   JournalStore* journals_ = nullptr;  // null: this state has none
   bool outdated_ = false;             // it is stored with another encryption than it should have

@@ -3,10 +3,13 @@
 
 #include <memory>
 #include <optional>
+#include <set>
+#include <string>
 #include <string_view>
 
 #include "ir/base/environment.h"
 #include "runtime/plan/change.h"
+#include "runtime/plan/planned_name.h"
 #include "runtime/state/state_text.h"
 
 namespace pravo::runtime {
@@ -24,7 +27,7 @@ class StateWriter {
   // Before a provider is asked to create, update or delete an object. Nothing, after a diagnostic: do not ask it. One
   // that keeps nothing outside of the state needs no intents.
   virtual std::optional<Ticket> intent(const InstanceAddress& address, std::string_view deposed, Action action,
-                                       Diagnostics& diags) = 0;
+                                       const PlannedName& name, Diagnostics& diags) = 0;
   // Waits until an intent cannot be lost any more. False: it may be, so do not ask the provider; result() will say why.
   // For any thread.
   virtual bool durable(Ticket ticket) = 0;
@@ -48,8 +51,8 @@ class StateWriter {
 
 // Writes to a state file, with a journal beside it (runtime/backend/journal.h): the state at intervals that keep the
 // cost a small part of the run, and at the end. What cannot be written there goes to `errored.tfstate` in the working
-// directory.
+// directory. `settled` is Plan::settled: these unconfirmed objects are forgotten once the state is written.
 std::unique_ptr<StateWriter> make_state_writer(StateManager& file, StateSchemas& schemas,
-                                               const Environment& environment);
+                                               const Environment& environment, std::set<std::string> settled = {});
 
 }  // namespace pravo::runtime

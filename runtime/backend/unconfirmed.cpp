@@ -16,17 +16,29 @@ std::string format_line(const UnconfirmedObject& object) {
                              {"begun", object.begun},
                              {"who", object.who},
                              {"lineage", object.lineage},
-                             {"id", object.id}}) +
+                             {"id", object.id},
+                             {"name", object.name.text},
+                             {"name_check", object.name.kind_word()},
+                             {"record", object.record},
+                             {"state_only", object.state_only ? "yes" : ""}}) +
          "\n";
 }
 
 bool parse_line(std::string_view line, UnconfirmedObject& object) {
   JsonReader reader(line);
+  std::string name_check;
+  std::string state_only;
   const bool read = read_text_fields(reader, {{"address", object.address},
                                               {"begun", object.begun},
                                               {"who", object.who},
                                               {"lineage", object.lineage},
-                                              {"id", object.id}});
+                                              {"id", object.id},
+                                              {"name", object.name.text},
+                                              {"name_check", name_check},
+                                              {"record", object.record},
+                                              {"state_only", state_only}});
+  object.name.set_kind(name_check);
+  object.state_only = !state_only.empty();
   return read && !object.address.empty();
 }
 

@@ -1,13 +1,16 @@
-// Objects that may exist although no state knows them: a run was killed between the request to create one and the
-// answer, or somebody else went on with the state meanwhile and made another one. They are kept in a file beside the
-// state, a line each, until a user has looked and takes the line away.
+// Objects that may exist although no state has them: a run was killed between the request to create one and the answer,
+// or somebody else wrote the state before the run's results were recovered. They are kept beside the state, a line
+// each, until a plan settles them or a user dismisses them.
 #pragma once
 
+#include <optional>
 #include <string>
 #include <vector>
 
 #include <sys/types.h>
 
+#include "runtime/plan/planned_name.h"
+#include "runtime/state/state.h"
 #include "runtime/support/file_io.h"
 
 namespace pravo::runtime {
@@ -18,8 +21,19 @@ struct UnconfirmedObject {
   std::string who;      // user@host of the run
   std::string lineage;  // of the state that it belongs to
   std::string id = {};  // by which its provider knows it; empty: the answer never came
+  PlannedName name = {};
+  std::string record = {};  // if the answer came: as JournalRecord::resource, and encrypted like it
+  bool state_only = false;  // it has no remote object, so it is worth importing but not a warning
 
+  // Tells it from the others in the list.
+  std::string key() const { return address + ' ' + begun + ' ' + id; }
   bool operator==(const UnconfirmedObject&) const = default;
+};
+
+// One of them, as a plan needs it.
+struct ImportCandidate {
+  UnconfirmedObject object;
+  std::optional<StateResource> recorded{};  // of its record: one instance, which has a current object
 };
 
 // A line that is damaged is left out.

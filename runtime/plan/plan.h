@@ -78,6 +78,8 @@ struct Plan {
   std::map<std::string, std::set<std::string>> module_outputs;
   std::vector<PlannedFile> files;
   std::vector<GeneratedConfig> generated;  // where PlanOptions ask for it
+  // The keys of the unconfirmed objects that the plan imports, or found absent or in the state.
+  std::set<std::string> settled;
   // The prior state has what the state file has not: objects at new addresses, imported ones.
   bool is_ahead = false;
   State prior;  // after reading what exists; its lineage and serial are those of the file

@@ -173,6 +173,7 @@ void stream_records(const Plan& plan, StateSchemas& schemas, TextSink sink) {
     record.texts("hidden_outputs", plan.hidden_outputs);
     record.texts("same_endpoints", plan.same_endpoints);
     record.texts("ephemeral_null", plan.ephemeral_null);
+    record.texts("settled", std::vector<std::string>(plan.settled.begin(), plan.settled.end()));
     // A field and no record of its own, so that the format stays readable for programs that do not know it.
     if (!plan.files.empty()) append_files(record.raw("files"), plan.files);
     if (!plan.preflight.checks.empty()) record.raw("preflight") += plan.preflight.json();

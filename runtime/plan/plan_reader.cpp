@@ -134,6 +134,8 @@ class PlanParser {
         read_elements(reader_, [&] { plan_.hidden_outputs.push_back(read_text(reader_)); });
       } else if (key == "same_endpoints") {
         read_elements(reader_, [&] { plan_.same_endpoints.push_back(read_text(reader_)); });
+      } else if (key == "settled") {
+        read_elements(reader_, [&] { plan_.settled.insert(read_text(reader_)); });
       } else if (key == "files") {
         read_elements(reader_, [&] { read_planned_file(); });
       } else if (key == "preflight") {

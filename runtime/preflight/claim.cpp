@@ -92,4 +92,24 @@ std::optional<Claim> claim_of_existing(const TypeRules& rules, const Value& obje
   return claim && claim->known ? claim : std::nullopt;
 }
 
+std::string name_text(const Claim& claim, const Subject& subject, std::string_view provider) {
+  const Value parts = Value::tuple({claim.name.value, claim.id, claim.identity, claim.arguments, subject.location()});
+  if (!claim.known || any(parts.deep_marks())) return "";
+  return claim.key + (claim.location.empty() ? "" : " in " + claim.location) + " of " + std::string(provider);
+}
+
+std::optional<Claim> known_claim(const Subject& subject) {
+  const BoundRule* rule = subject.rules->unique();
+  std::optional<Claim> claim = rule == nullptr ? std::nullopt : claim_of(*rule, subject).claim;
+  return claim && claim->known ? claim : std::nullopt;
+}
+
+Value import_id_of(const BoundRule& rule, const Subject& subject, const Claim& claim, const Value& found) {
+  if (claim.arguments.is_null()) return claim.id;
+  Scope scope(subject, claim.name.value);
+  // An id that was found by a marked name may contain it.
+  scope.set_found(found.with_marks(claim.arguments.deep_marks()));
+  return rule->import_id ? scope.located(scope.string(rule->import_id)) : Value();
+}
+
 }  // namespace pravo::preflight

@@ -104,13 +104,7 @@ Diagnostic finished(const Finding& finding, Diagnostic d, bool own_message = tru
 
 Diagnostic Finding::already_exists(const Claim& claim, const Value& found) const {
   Diagnostic d = make_diagnostic(range, diag::AlreadyExists, named_object(*this));
-  Value id = claim.id;
-  if (!claim.arguments.is_null()) {
-    Scope scope(subject, value);
-    // An id that was found by a marked name may contain it.
-    scope.set_found(found.with_marks(claim.arguments.deep_marks()));
-    id = rule->import_id ? scope.located(scope.string(rule->import_id)) : Value();
-  }
+  const Value id = import_id_of(rule, subject, claim, found);
   const bool importable = id.kind() == ValueKind::String || !claim.identity.is_null();
   d.help = importable ? adoption_help(address, id, claim.identity) : "choose another name, or import the object";
   if (importable && any(id.deep_marks() | claim.identity.deep_marks()))

@@ -1,6 +1,6 @@
 #include "runtime/state/object_id.h"
 
-#include <map>
+#include <algorithm>
 
 #include "ir/value/json_codec.h"
 #include "runtime/support/json_fields.h"
@@ -45,6 +45,27 @@ std::string differing_attribute(const InstanceObject& a, const InstanceObject& b
   for (const auto& [name, text] : string_attributes(a))
     if (const auto other = others.find(name); other != others.end() && other->second != text) return name;
   return {};
+}
+
+ObjectsById::ObjectsById(const State& state) {
+  state.for_each([&](const StateResource& resource) {
+    if (resource.address.mode != ResourceMode::Managed) return;
+    const auto add = [&](const InstanceObject& object) {
+      if (std::string id = id_in_file(object); !id.empty())
+        objects_.insert({{resource.address.type, std::move(id)}, &object});
+    };
+    for (const StateInstance& instance : resource.instances) {
+      if (instance.current) add(*instance.current);
+      for (const auto& deposed : instance.deposed) add(deposed.second);
+    }
+  });
+}
+
+ObjectsById::Match ObjectsById::find(const std::string& type, const InstanceObject& object) const {
+  const auto [first, last] = objects_.equal_range({type, id_in_file(object)});
+  if (first == last) return Match::None;
+  const auto is_same = [&](const auto& other) { return differing_attribute(object, *other.second).empty(); };
+  return std::any_of(first, last, is_same) ? Match::SameObject : Match::SameId;
 }
 
 }  // namespace pravo::runtime

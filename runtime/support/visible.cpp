@@ -1,6 +1,7 @@
 #include "runtime/support/visible.h"
 
 #include <algorithm>
+#include <cctype>
 
 #include <fmt/format.h>
 
@@ -93,6 +94,14 @@ std::string escape_controls(std::string_view text, bool keep_colors) {
     text.remove_prefix(length);
   }
   return out;
+}
+
+std::string shell_word(std::string_view text) {
+  const auto is_safe = [](unsigned char c) { return std::isalnum(c) != 0 || c == '_' || c == '.' || c == '-'; };
+  if (!text.empty() && std::ranges::all_of(text, is_safe)) return std::string(text);
+  std::string out = "'";
+  for (const char c : text) out += c == '\'' ? std::string("'\\''") : std::string(1, c);
+  return out + "'";
 }
 
 }  // namespace pravo::runtime

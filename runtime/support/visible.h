@@ -17,6 +17,9 @@ std::string visible_line(std::string_view text);
 // language or of an address. `keep_colors` leaves the sequences that only select colours (SGR).
 std::string escape_controls(std::string_view text, bool keep_colors = false);
 
+// The text as one word of a shell command that a message suggests.
+std::string shell_word(std::string_view text);
+
 }  // namespace pravo::runtime
 
 namespace pravo {

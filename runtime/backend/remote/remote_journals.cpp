@@ -61,6 +61,7 @@ std::vector<std::string> RemoteJournals::runs() const {
   std::error_code error;
   for (fs::directory_iterator it(directory_, error), end; !error && it != end; it.increment(error))
     if (it->path().extension() == ".journal") all.insert(it->path().stem());
+  for (const std::string& run : hidden_runs_) all.erase(run);
   return {all.begin(), all.end()};
 }
 
@@ -78,6 +79,12 @@ bool RemoteJournals::read_text(const std::string& run, std::optional<std::string
                                FileError& error) {
   if (const auto found = segments_.find(run); found != segments_.end()) {
     Outcome<std::string> remote = download_journal(*side_store(), lock_.retries(), found->second);
+    if (remote.failure && remote.failure->kind == Failure::Kind::Denied) {
+      // It stays for a role that may read it, and does not keep this one from writing the state.
+      note_unreadable(remote.failure->what);
+      hidden_runs_.insert(run);
+      return false;
+    }
     if (remote.failure) error = {EIO, remote.failure->what};
     text = local && local->starts_with(remote.value) ? std::move(*local) : std::move(remote.value);
     return !remote.failure;
@@ -106,8 +113,11 @@ std::vector<LeftJournal> RemoteJournals::find(bool whole, FileError& error) {
     // A local file that is not locked shows that its run is dead, whoever holds the state's lock.
     journal.alive |= is_another_running && !local && segments_.contains(run);
     if (error.code != 0) return {};
-    if (!journal.alive && (whole || !segments_.contains(run)) && !read_text(run, std::move(local), journal.text, error))
-      return {};
+    if (!journal.alive && (whole || !segments_.contains(run)) &&
+        !read_text(run, std::move(local), journal.text, error)) {
+      if (error.code != 0) return {};
+      continue;
+    }
     // Nothing is missing if another machine has recovered all of it.
     if (whole || journal.alive || segments_.contains(run) || journal.text != first_line(journal.text))
       out.push_back(std::move(journal));
@@ -174,9 +184,13 @@ std::string RemoteJournals::how_to_discard(const LeftJournal& journal) const {
 std::vector<UnconfirmedObject> RemoteJournals::unconfirmed(FileError& error) {
   std::vector<UnconfirmedObject> objects = runtime::read_unconfirmed(unconfirmed_name(), error);
   SideStore* store = side_store();
-  if (store == nullptr || !has_unconfirmed_) return objects;
+  if (store == nullptr || !has_unconfirmed_ || hides_unconfirmed_) return objects;
   const auto text = with_retries(lock_.retries(), [&] { return store->get(kUnconfirmedObject); });
-  if (text.failure) error = {EIO, text.failure->what};
+  hides_unconfirmed_ = text.failure && text.failure->kind == Failure::Kind::Denied;
+  if (hides_unconfirmed_)
+    note_unreadable(text.failure->what);
+  else if (text.failure)
+    error = {EIO, text.failure->what};
   for (UnconfirmedObject& object : runtime::parse_unconfirmed(text.value.value_or("")))
     if (std::ranges::count(objects, object) == 0) objects.push_back(std::move(object));
   return objects;
@@ -184,7 +198,8 @@ std::vector<UnconfirmedObject> RemoteJournals::unconfirmed(FileError& error) {
 
 bool RemoteJournals::set_unconfirmed(const std::vector<UnconfirmedObject>& objects, FileError& error) {
   std::vector<UnconfirmedObject> local = objects;
-  if (SideStore* store = side_store(); store != nullptr && (has_unconfirmed_ || !objects.empty())) {
+  if (SideStore* store = side_store();
+      store != nullptr && !hides_unconfirmed_ && (has_unconfirmed_ || !objects.empty())) {
     const std::string name = kUnconfirmedObject;
     Status failure =
         with_retries(lock_.retries(), [&] { return store->put(name, runtime::format_unconfirmed(objects)); });

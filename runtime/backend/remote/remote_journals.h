@@ -3,6 +3,7 @@
 #pragma once
 
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -54,6 +55,9 @@ class RemoteJournals final : public runtime::JournalStore {
   Status list_failure_;
   Segments segments_;
   bool has_unconfirmed_ = false;  // remotely
+  // What this role may list, but not read.
+  std::set<std::string> hidden_runs_;
+  bool hides_unconfirmed_ = false;
   MirrorRefusal refusal_;
   bool told_refusal_ = false;
 };

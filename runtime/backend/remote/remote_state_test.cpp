@@ -34,7 +34,7 @@ struct RemoteRun {
     return InstanceAddress::parse(fmt::format("t.r{}", n)).value_or(InstanceAddress());
   }
   bool begin(int n) {
-    const std::optional<StateWriter::Ticket> ticket = writer->intent(address(n), {}, Action::Create, diags);
+    const std::optional<StateWriter::Ticket> ticket = writer->intent(address(n), {}, Action::Create, {}, diags);
     return ticket && writer->durable(*ticket);
   }
   bool create(int n) {

@@ -10,6 +10,7 @@
 #include "ir/diagnostics/runtime.h"
 #include "runtime/exec/core/object_parts.h"
 #include "runtime/plan/rules.h"
+#include "runtime/support/visible.h"
 
 namespace pravo::runtime {
 
@@ -187,8 +188,7 @@ void ActionInvoker::finish() {
     if (!trigger || is_before(trigger->event)) continue;
     const std::string resource = trigger->resource.to_string();
     if (changes_.at(resource).done.good != true) continue;
-    const bool plain = name.find('[') == std::string::npos;
-    walk_.diags.emit({}, diag::ActionMissed, resource, name, plain ? name : fmt::format("'{}'", name)).address(name);
+    walk_.diags.emit({}, diag::ActionMissed, resource, name, shell_word(name)).address(name);
   }
 }
 

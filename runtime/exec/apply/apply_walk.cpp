@@ -347,7 +347,10 @@ void ApplyWalk::run_managed(TaskId id, Planned& planned) {
   const Action action = replace ? Action::Create : change.action;
   provider = with_double(provider, config_of(node(module, task.item)), change.address,
                          action == Action::Update ? recorded_object(change.address, {}) : nullptr, type, config);
-  std::optional<StateWriter::Ticket> intent = note_intent(*provider, change.address, {}, action);
+  const PlannedName planned_name = action == Action::Create && provider->has_objects()
+                                       ? preflight_.name_of(change, node(module, task.item), config)
+                                       : PlannedName();
+  std::optional<StateWriter::Ticket> intent = note_intent(*provider, change.address, {}, action, planned_name);
   if (!intent) return give_up(id);
   if (change.action == Action::CreateThenDelete) {
     Destroy& destroy = destroys_[planned.node->replaced];
@@ -470,9 +473,10 @@ void ApplyWalk::finish_applied(TaskId id, Planned& planned, Value value, bool th
 
 // What the journal says before the provider is asked. Nothing: it cannot, and so nothing more is asked.
 std::optional<StateWriter::Ticket> ApplyWalk::note_intent(provider::Provider& provider, const InstanceAddress& where,
-                                                          std::string_view deposed, Action action) {
+                                                          std::string_view deposed, Action action,
+                                                          const PlannedName& name) {
   if (!provider.has_objects()) return 0;
-  std::optional<StateWriter::Ticket> ticket = writer_.intent(where, deposed, action, diags_);
+  std::optional<StateWriter::Ticket> ticket = writer_.intent(where, deposed, action, name, diags_);
   if (!ticket) broken_ = true;
   return ticket;
 }

@@ -108,7 +108,7 @@ class ApplyWalk : public Walk {
   void give_up(TaskId task);
   bool stop_here();
   std::optional<StateWriter::Ticket> note_intent(provider::Provider& provider, const InstanceAddress& address,
-                                                 std::string_view deposed, Action action);
+                                                 std::string_view deposed, Action action, const PlannedName& name = {});
   std::function<void()> apply_call(provider::Provider& provider, StateWriter::Ticket intent,
                                    std::shared_ptr<ApplyInput> input, std::shared_ptr<ApplyOutput> output);
   void after_operation(const InstanceAddress& address, std::string_view deposed, Action action);

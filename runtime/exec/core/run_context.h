@@ -27,6 +27,7 @@ struct RootVariable {
   bool insisted = false;          // named on the command line, so that a saved plan must agree with it
 };
 
+struct ImportCandidate;
 class LeftBehind;
 class QueryListener;
 class TestDoubles;
@@ -93,6 +94,8 @@ struct PlanOptions {
   bool generate_config = false;  // of what is imported and not declared
   // Takes what `list` blocks find. For a plan that has them as its targets.
   QueryListener* query = nullptr;
+  // What interrupted runs may have created; null: nothing.
+  const std::vector<ImportCandidate>* unconfirmed = nullptr;
 };
 
 struct ApplyResult {

@@ -7,8 +7,6 @@
 #include "ir/diagnostics/lower.h"
 #include "ir/diagnostics/runtime.h"
 #include "ir/program/cue_addresses.h"
-#include "ir/program/walk.h"
-#include "runtime/builtin/terraform/other_states.h"
 #include "runtime/exec/actions/action_planner.h"
 #include "runtime/exec/core/object_parts.h"
 #include "runtime/exec/providers/destroy_providers.h"
@@ -48,6 +46,7 @@ bool PlanWalk::make() {
     find_imports();
   }
   conditions_.declare_all();
+  if (options_.unconfirmed != nullptr) adoptions_.emplace(parts_, reporter_, *options_.unconfirmed);
   // Which objects go is known at the end, and their providers should not have to start twice.
   std::unordered_set<std::string_view> names;
   size_t instances = 0;
@@ -84,6 +83,7 @@ bool PlanWalk::make() {
   interrupted_ |= !plan_.preflight.checks.empty() && context_.stopping();
   end();
   if (actions_) actions_->finish();
+  if (adoptions_) plan_.settled = adoptions_->finish();
   if (!selection_.active()) removed_outputs();
   finish_prior();
   if (paths_) paths_->finish(diags_);
@@ -221,11 +221,16 @@ void PlanWalk::plan_managed(TaskId id, const ResourceInfo& info, const Schema& t
     reporter_.started(where, {}, Observer::Operation::Refresh,
                       reporter_.recorded_id(*input->refresh.recorded, type.block));
   if (!import.empty()) reporter_.started(where, {}, Observer::Operation::Import, import.id);
-  call(
-      *provider, [provider, input, output] { *output = plan_object(*provider, *input); },
-      [this, id, where, recorded, config, output, since] {
-        planned(id, where, recorded, config, std::move(*output), since);
-      });
+  const auto work = [provider, input, output] { *output = plan_object(*provider, *input); };
+  auto done = [this, id, where, recorded, config, output, since] {
+    planned(id, where, recorded, config, std::move(*output), since);
+  };
+  if (!adoptions_) return call(*provider, work, std::move(done));
+  const std::string name = config_name(node(module, task.item)) + provider_of(id).key.to_string();
+  call(*provider, work,
+       [this, instance = Adoptions::Instance{where, &info, name, provider, config, input, output, done}] {
+         adoptions_->offer(instance);
+       });
 }
 
 void PlanWalk::planned(TaskId id, const InstanceAddress& where, const StateInstance* recorded, const Value& config,
@@ -238,10 +243,11 @@ void PlanWalk::planned(TaskId id, const InstanceAddress& where, const StateInsta
   const InstanceObject* object = recorded != nullptr && recorded->current ? &*recorded->current : nullptr;
 
   // The state's marks belong to the object that it records.
+  const InstanceObject* record = object == nullptr && adoptions_ ? adoptions_->record_at(where) : object;
   auto as_recorded = [&](const Value& value) {
     if (value.is_null()) return value;
-    if (object == nullptr) return with_schema_marks(block, value);
-    Value marked = object->value ? with_sensitive_of(value, *object->value) : with_recorded_marks(value, *object);
+    if (record == nullptr) return with_schema_marks(block, value);
+    Value marked = record->value ? with_sensitive_of(value, *record->value) : with_recorded_marks(value, *record);
     return with_schema_marks(block, std::move(marked));
   };
   Value before = as_recorded(output.refreshed.current);
@@ -336,266 +342,6 @@ void PlanWalk::planned(TaskId id, const InstanceAddress& where, const StateInsta
   finish_row(module, task.item, task.row, std::move(value), changed);
   // What the configuration computed for this row is of no further use, unless its own module asks again.
   if (info.expand.valid() && info.conditions.empty()) interpreter_.release_row(module, info.expand, task.row);
-}
-
-// --- replace_triggered_by
-
-namespace {
-
-// The `enabled` of the resource that a trigger names; invalid if it has none.
-InstId switch_of_trigger(const ModuleBody& body, InstId use) {
-  InstId at = body.operand(use, 0);
-  while (body.inst(at).kind == OpKind::Attr || body.inst(at).kind == OpKind::Index) at = body.operand(at, 0);
-  const InstId expand = body.inst(at).kind == OpKind::At ? body.inst(body.operand(at, 0)).domain : InstId();
-  return is_enabled_switch(body, expand) ? expand : InstId();
-}
-
-}  // namespace
-
-bool PlanWalk::triggered(TaskId id, const ResourceInfo& info, bool& waits, bool& failed) {
-  Task task = tasks_[id];
-  bool out = false;
-  for (InstId use : info.replace_triggered_by) {
-    // A disabled resource has no attributes, and triggers nothing.
-    if (const InstId enabled = switch_of_trigger(task.module->body(), use); enabled.valid()) {
-      Evaluated expanded;
-      const Domain* domain = interpreter_.expand(*task.module, enabled, expanded);
-      if (domain != nullptr && domain->rows == 0) continue;
-    }
-    Evaluated value = interpreter_.evaluate(*task.module, use, task.row);
-    if (!settle(id, value, failed)) {
-      waits = !failed;
-      return false;
-    }
-    out |= trigger_changes(*task.module, task.row, use, failed);
-    if (failed) return false;
-  }
-  return out;
-}
-
-// A trigger is a resource, one of its instances, or an attribute of one. It fires when what it names is updated or
-// replaced, an attribute when it may change.
-bool PlanWalk::trigger_changes(ModuleInstance& module, uint32_t row, InstId use, bool& failed) {
-  const ModuleBody& body = module.body();
-  InstId at = body.operand(use, 0);
-  Path path;
-  std::optional<InstanceKey> key;
-  while (true) {
-    const Inst& inst = body.inst(at);
-    if (inst.kind == OpKind::Attr) {
-      path.insert(path.begin(), PathStep::attribute(Str(context_.program.text(NameId(inst.payload)))));
-      at = body.operand(at, 0);
-      continue;
-    }
-    bool indexed = inst.kind == OpKind::Index || inst.kind == OpKind::At;
-    if (!indexed) break;
-    if (inst.kind == OpKind::At && switch_of_trigger(body, use).valid()) {
-      at = body.operand(at, 0);
-      break;
-    }
-    Evaluated index = interpreter_.evaluate(module, body.operand(at, 1), row);
-    InstId base = body.operand(at, 0);
-    OpKind base_kind = body.inst(base).kind;
-    bool selects = inst.kind == OpKind::At || base_kind == OpKind::Collect;
-    if (!index.ready() || index.value.is_unknown() || index.value.is_null()) {
-      failed = true;
-      diags_.emit(body.range(use), diag::EvaluationFailed, "the index in `replace_triggered_by` is not known");
-      return false;
-    }
-    Value plain = index.value.without_marks();
-    if (selects) {
-      const ResourceInfo* named = nullptr;
-      InstId resource = base_kind == OpKind::Collect ? body.operand(base, 0) : base;
-      named = &body.resources[body.inst(resource).payload];
-      bool count = body.inst(named->expand).kind == OpKind::ExpandCount;
-      Result<Value> converted = convert(plain, count ? Type::number() : Type::string());
-      if (!converted.ok()) return false;
-      key = count ? InstanceKey::at(static_cast<uint64_t>(converted->as_number().to_int64().value_or(0)))
-                  : InstanceKey::named(converted->as_str());
-      at = resource;
-      break;
-    }
-    if (plain.kind() == ValueKind::Number)
-      path.insert(path.begin(), PathStep::at(static_cast<uint64_t>(plain.as_number().to_int64().value_or(0))));
-    else if (plain.kind() == ValueKind::String)
-      path.insert(path.begin(), PathStep::key(plain.as_str()));
-    at = base;
-  }
-  if (body.inst(at).kind == OpKind::Collect) at = body.operand(at, 0);
-  if (body.inst(at).kind != OpKind::Resource) return false;
-  uint32_t resource = body.inst(at).payload;
-  if (module.index >= change_of_.size() || resource >= change_of_[module.index].size()) return false;
-  const std::vector<uint32_t>& rows = change_of_[module.index][resource];
-  for (uint32_t r = 0; r < rows.size(); ++r) {
-    if (rows[r] == UINT32_MAX) continue;
-    const InstanceChange& change = plan_.changes[rows[r]];
-    if (key && !(change.address.key == *key)) continue;
-    bool acts = change.action == Action::Update || is_replace(change.action);
-    if (!acts) continue;
-    if (path.empty()) return true;
-    const Value* before = follow_path(change.before, path);
-    const Value* after = follow_path(change.after, path);
-    if (before == nullptr || after == nullptr || !before->is_wholly_known() || !after->is_wholly_known() ||
-        !before->without_deep_marks().equals_raw(after->without_deep_marks()))
-      return true;
-  }
-  return false;
-}
-
-// --- data sources
-
-// Whether something that the data source waits for will change: then it is read when that is done. One with conditions
-// waits for every change that it could depend on, since that may be what makes them hold.
-bool PlanWalk::loses_objects(const std::string& address, const ModulePath* module) {
-  if (options_.mode != PlanMode::Normal) return false;
-  return pending_destroys_.any(address, module, [&](const StateResource& resource, const StateInstance& instance) {
-    const bool is_orphan = instance.current && !matched_.contains(&instance);
-    if (!is_orphan && instance.deposed.empty()) return false;
-    const InstanceAddress where{resource.address, instance.key};
-    return (is_orphan || selects_deposed(where)) && !is_kept(resource.address) && is_selected(where);
-  });
-}
-
-bool PlanWalk::dependency_pending(const Task& task, bool conditions) {
-  static const DependencyGraph::Awaited kNothing;
-  const NodeIndex self = node(*task.module, task.item);
-  const DependencyGraph::Awaited* awaited = graph_.awaited(self);
-  if (awaited == nullptr) awaited = &kNothing;
-  auto changes = [&](NodeIndex n) {
-    if (!graph_[n].is_resource() || graph_.info(n).mode != ResourceMode::Managed) return false;
-    bool same_module = graph_[n].module == task.module->static_module;
-    for (uint32_t m = 0; m < interpreter_.module_count(); ++m) {
-      const ModuleInstance& instance = interpreter_.module(m);
-      if (instance.static_module != graph_[n].module || (same_module && &instance != task.module)) continue;
-      if (instances_.has_module(m) && instances_.group(instance, graph_[n].resource).changed) return true;
-    }
-    return completion_.is_complete(n) &&
-           loses_objects(graph_.address(n), same_module ? task.module->path.get() : nullptr);
-  };
-  // These may have objects whose resources are no longer configured.
-  for (const std::string& module : graph_.awaited_modules(self))
-    if (loses_objects(module, nullptr)) return true;
-  if (std::any_of(awaited->resources.begin(), awaited->resources.end(), changes)) return true;
-  std::vector<NodeIndex> todo = awaited->sources;
-  if (conditions) todo.insert(todo.end(), graph_[self].needs.begin(), graph_[self].needs.end());
-  std::unordered_set<NodeIndex> seen(todo.begin(), todo.end());
-  while (!todo.empty()) {
-    NodeIndex n = todo.back();
-    todo.pop_back();
-    if (changes(n)) return true;
-    for (NodeIndex next : graph_[n].needs)
-      if (seen.insert(next).second) todo.push_back(next);
-  }
-  return false;
-}
-
-// A data source that the apply reads. One in a check is read there again, so that the check sees what the apply made.
-void PlanWalk::add_read(TaskId id, const InstanceAddress& where, ActionReason reason, Value after) {
-  if (on_demand_ || (options_.mode == PlanMode::RefreshOnly && reason == ActionReason::ReadBecauseCheckNested)) return;
-  const Task& task = tasks_[id];
-  const Schema& type = *schema(task.module->body().resources[task.item]);
-  InstanceChange change;
-  change.address = where;
-  change.provider = config_name(node(*task.module, task.item));
-  change.provider_key = provider_of(id).key;
-  change.action = Action::Read;
-  change.reason = reason;
-  change.before = Value::null(type.block.type);
-  change.after = std::move(after);
-  change.schema_version = type.version;
-  plan_.changes.push_back(std::move(change));
-}
-
-void PlanWalk::plan_data(TaskId id, const ResourceInfo& info, const Schema& type) {
-  Task task = tasks_[id];
-  ModuleInstance& module = *task.module;
-  auto give_up = [&] { fail_row(module, task.item, task.row); };
-  bool failed = false;
-  if (!holds_preconditions(id, failed)) {
-    if (failed) give_up();
-    return;
-  }
-  Value config;
-  if (!evaluate_config(id, info, type, config, failed)) {
-    if (failed) give_up();
-    return;
-  }
-  // One with conditions waits for every change that it could depend on, since that may be what makes them hold.
-  NodeIndex n = node(module, task.item);
-  NodeIndex awaited = graph_.explicit_dependencies(n);
-  if (!info.conditions.empty() && !graph_[n].needs.empty()) awaited = graph_[n].needs[0];
-  if (!await_explicit(id, awaited)) return;
-  InstanceAddress where = address(module, task.item, task.row);
-  ActionReason reason = ActionReason::None;
-  if (!config.is_wholly_known())
-    reason = ActionReason::ReadBecauseConfigUnknown;
-  else if (dependency_pending(task, !info.conditions.empty()))
-    reason = ActionReason::ReadBecauseDependencyPending;
-  if (reason != ActionReason::None) {
-    if (!choose_provider_instance(id, failed)) {
-      if (failed) give_up();
-      return;
-    }
-    // A backend or a setting that does not exist must not stop an apply half way.
-    if (reads_other_state(info) && !info.in_check &&
-        reporter_.report(builtin::validate_state_location(config), module.body(), module.body().operand(info.inst, 0),
-                         info.range, where.to_string(), {&config, 1}))
-      return give_up();
-    Value value = with_credential_marks(info, not_read_yet(type.block, config));
-    add_read(id, where, reason, value);
-    if (!holds_postconditions(id, info, value)) return give_up();
-    return finish_row(module, task.item, task.row, std::move(value), true);
-  }
-  provider::Provider* provider = provider_for(id, {config_of(node(module, task.item)), false}, failed);
-  if (provider == nullptr) {
-    if (failed) give_up();
-    return;
-  }
-  provider = with_double(provider, config_of(n), where, nullptr, type, config);
-  auto input = std::make_shared<DataInput>();
-  input->type = context_.program.text(info.type);
-  input->schema = &type;
-  input->config = config.without_deep_marks();
-  input->provider_meta = metas_.find(where.resource, info.provider_address);
-  auto output = std::make_shared<DataOutput>();
-  auto since = std::chrono::steady_clock::now();
-  reporter_.started(where, {}, Observer::Operation::Read, {});
-  call_read(
-      *provider, config, 0, [provider, input, output] { *output = read_data(*provider, *input); },
-      [this, id, where, config, output, since] {
-        Task t = tasks_[id];
-        const ResourceInfo& r = t.module->body().resources[t.item];
-        const Value told = output->messages.empty() ? config : with_private_marks(schema(r)->block, config);
-        bool errors = reporter_.report(output->messages, t.module->body(), t.module->body().operand(r.inst, 0), r.range,
-                                       where.to_string(), {&told, 1}, r.in_check);
-        bool good = !errors && !output->failed;
-        reporter_.ended(where, {}, Observer::Operation::Read, good ? id_of(output->state) : std::string_view(), since,
-                        good);
-        if (!good) {
-          // What a check reads may come to be there by what the apply makes.
-          if (r.in_check)
-            add_read(id, where, ActionReason::ReadBecauseCheckNested,
-                     with_credential_marks(r, not_read_yet(schema(r)->block, config)));
-          return fail_row(*t.module, t.item, t.row);
-        }
-        finish_data(id, where, with_sensitive_of(output->state, config));
-      });
-}
-
-void PlanWalk::finish_data(TaskId id, const InstanceAddress& where, Value value) {
-  Task task = tasks_[id];
-  ModuleInstance& module = *task.module;
-  const ResourceInfo& info = module.body().resources[task.item];
-  const Schema& type = *schema(info);
-  value = with_credential_marks(info, with_schema_marks(type.block, std::move(value)));
-  if (info.in_check) add_read(id, where, ActionReason::ReadBecauseCheckNested, value);
-  InstanceObject object;
-  object.schema_version = type.version;
-  object.value = value;
-  object.provider_key = provider_of(id).key;
-  corrections_.push_back({where, {}, std::move(object)});
-  if (!holds_postconditions(id, info, value)) return fail_row(module, task.item, task.row);
-  finish_row(module, task.item, task.row, std::move(value), false);
 }
 
 }  // namespace pravo::runtime

@@ -8,6 +8,7 @@
 
 #include <llvm/ADT/DenseSet.h>
 
+#include "runtime/exec/plan/adoptions.h"
 #include "runtime/exec/plan/merge_dependencies.h"
 #include "runtime/exec/plan/path_changes.h"
 #include "runtime/exec/plan/pending_destroys.h"
@@ -48,12 +49,16 @@ class PlanWalk : public Walk {
   void plan_managed(TaskId task, const ResourceInfo& info, const Schema& schema);
   void planned(TaskId task, const InstanceAddress& address, const StateInstance* recorded, const Value& config,
                PlanOutput output, std::chrono::steady_clock::time_point since);
+
+  // --- plan_data.cpp
   void plan_data(TaskId task, const ResourceInfo& info, const Schema& schema);
   void add_read(TaskId task, const InstanceAddress& address, ActionReason reason, Value after);
   void finish_data(TaskId task, const InstanceAddress& address, Value value);
   bool dependency_pending(const Task& task, bool conditions);
   // As PendingDestroys::any(), once the configured instances are planned.
   bool loses_objects(const std::string& address, const ModulePath* module);
+
+  // --- plan_triggers.cpp
   // Whether something that replace_triggered_by names changes. False and `waits`: not known yet.
   bool triggered(TaskId task, const ResourceInfo& info, bool& waits, bool& failed);
   bool trigger_changes(ModuleInstance& module, uint32_t row, InstId use, bool& failed);
@@ -170,8 +175,9 @@ class PlanWalk : public Walk {
   Plan& plan_;
   const std::set<InstanceAddress> to_replace_{options_.replace.begin(), options_.replace.end()};
   PendingDestroys pending_destroys_{plan_.prior};
-  preflight::PlanPhase preflight_{
-      {context_, plan_, providers_.registry(), scheduler_, dependencies_, metas_, diags_}, providers_, options_};
+  const preflight::WalkParts parts_{context_, plan_, providers_.registry(), scheduler_, dependencies_, metas_, diags_};
+  preflight::PlanPhase preflight_{parts_, providers_, options_};
+  std::optional<Adoptions> adoptions_;  // if there are unconfirmed objects
   std::vector<passes::MoveStatement> moves_;
   MoveRecord moved_;
   std::optional<PathChanges> paths_;  // of a specification

@@ -18,6 +18,11 @@ bool is_turned_on(const runtime::RunContext& context) {
   return context.preflight != nullptr && context.preflight->mode != PreflightMode::Off;
 }
 
+// These overwrite a file, or keep their objects in the state alone.
+bool is_safe_to_create_twice(std::string_view provider) {
+  return provider.ends_with("/hashicorp/local") || provider.ends_with("/hashicorp/time");
+}
+
 // One warning for each reason.
 void report_unchecked(const std::vector<PreflightResult>& results, Diagnostics& diags) {
   std::map<std::string_view, std::set<std::string_view>> by_reason;
@@ -93,9 +98,11 @@ runtime::PreflightResults PlanPhase::finish(bool complete) {
 
 ApplyPhase::ApplyPhase(const WalkParts& walk) : walk_(walk) {
   if (!is_turned_on(walk.context)) return;
-  for (const PreflightResult& result : walk.plan.preflight.checks)
+  for (const PreflightResult& result : walk.plan.preflight.checks) {
     if (result.status == PreflightStatus::Waiting) waiting_[result.address].rules.insert(result.rule);
-  if (!waiting_.empty()) checker_.emplace(walk, true, false);
+    if (result.status == PreflightStatus::Passed) passed_.emplace(result.address, result.rule);
+  }
+  if (!walk.plan.preflight.checks.empty()) checker_.emplace(walk, true, false);
 }
 
 bool ApplyPhase::admits(runtime::TaskId task, const runtime::InstanceChange& change, passes::NodeIndex node,
@@ -126,9 +133,26 @@ bool ApplyPhase::admits(runtime::TaskId task, const runtime::InstanceChange& cha
     }
   }
   failed = std::ranges::count(inspection->results, PreflightStatus::Failed, &PreflightResult::status) > 0;
+  for (const PreflightResult& result : inspection->results)
+    if (result.status == PreflightStatus::Passed) passed_.emplace(result.address, result.rule);
   take_verdicts(*inspection, results_, walk_.diags);
   waiting_.erase(found);
   return !failed;
+}
+
+runtime::PlannedName ApplyPhase::name_of(const runtime::InstanceChange& change, passes::NodeIndex node,
+                                         const Value& config) {
+  using Kind = runtime::PlannedName::Kind;
+  const ResourceInfo& info = walk_.context.order->graph.info(node);
+  if (is_safe_to_create_twice(info.provider_address)) return {};
+  const TypeRules* rules = checker_ && change.after.is_compound() ? &checker_->rules_of(info) : nullptr;
+  if (rules == nullptr || rules->unique() == nullptr) return {Kind::None};
+  const Subject subject = subject_of(*rules, change, config);
+  const std::optional<Claim> claim = known_claim(subject);
+  std::string text = claim ? name_text(*claim, subject, change.provider + change.provider_key.to_string()) : "";
+  if (text.empty()) return {Kind::None};
+  const bool was_free = passed_.contains({change.address.to_string(), rules->unique()->rule->name});
+  return {was_free ? Kind::Absent : Kind::Unchecked, std::move(text)};
 }
 
 void ApplyPhase::finish() {

@@ -9,6 +9,7 @@
 
 #include "runtime/exec/preflight/checker.h"
 #include "runtime/exec/providers/provider_lifetimes.h"
+#include "runtime/plan/planned_name.h"
 
 namespace pravo::preflight {
 
@@ -44,6 +45,8 @@ class ApplyPhase {
   // when the provider has answered.
   bool admits(runtime::TaskId task, const runtime::InstanceChange& change, passes::NodeIndex node, const Value& config,
               provider::Provider& provider, bool& failed);
+  // Of an object that admits() has let start its create.
+  runtime::PlannedName name_of(const runtime::InstanceChange& change, passes::NodeIndex node, const Value& config);
   // Reports what could not be checked.
   void finish();
 
@@ -57,6 +60,7 @@ class ApplyPhase {
   std::optional<Checker> checker_;
   std::unordered_map<std::string, Waiting> waiting_;  // by address
   std::vector<runtime::PreflightResult> results_;
+  std::set<std::pair<std::string, std::string>> passed_;  // address and rule
 };
 
 }  // namespace pravo::preflight

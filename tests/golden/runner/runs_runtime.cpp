@@ -67,7 +67,8 @@ class Log : public runtime::Observer {
 class MemoryWriter : public runtime::StateWriter {
  public:
   bool start(Diagnostics&) override { return true; }
-  std::optional<Ticket> intent(const InstanceAddress&, std::string_view, runtime::Action, Diagnostics&) override {
+  std::optional<Ticket> intent(const InstanceAddress&, std::string_view, runtime::Action, const runtime::PlannedName&,
+                               Diagnostics&) override {
     return 0;
   }
   bool durable(Ticket) override { return true; }

@@ -1,13 +1,13 @@
 #include "tools/driver/run/run.h"
 
-#include <algorithm>
+#include <set>
 #include <utility>
 
 #include "ir/diagnostics/encryption.h"
 #include "ir/diagnostics/runtime.h"
-#include "passes/analysis/static_modules.h"
 #include "runtime/plugins.h"
 #include "runtime/support/digest.h"
+#include "runtime/support/visible.h"
 #include "tools/driver/compile/follow_ups.h"
 #include "tools/driver/compile/preflight.h"
 #include "tools/driver/compile/workspaces.h"
@@ -15,21 +15,6 @@
 #include "tools/driver/state/backend_record.h"
 
 namespace pravo::driver {
-
-namespace {
-
-bool declares_resource(const Program& program, const ResourceAddress& address) {
-  const passes::StaticModules modules(program);
-  const std::string module = address.module->static_text();
-  const std::string local = address.local_text();
-  for (uint32_t i = 0; i < modules.size(); ++i)
-    if (modules[i].address == module)
-      return std::ranges::any_of(modules.body(i).resources,
-                                 [&](const ResourceInfo& info) { return resource_address(program, info) == local; });
-  return false;
-}
-
-}  // namespace
 
 runtime::RunContext make_context(const Compilation& compilation, const std::string& workspace,
                                  const RunSettings& settings) {
@@ -127,7 +112,6 @@ bool Run::open_state() {
   }
   if (!backend) return false;
   state_.emplace(std::move(*backend));
-  state_->set_declared([&c](const ResourceAddress& address) { return declares_resource(*c.program, address); });
   schemas_.emplace(*providers_);
 
   runtime::RunContext& context = context_.emplace(make_context(c, workspace, settings_));
@@ -160,29 +144,60 @@ bool Run::lock(std::string_view operation, std::chrono::milliseconds timeout) {
 // Lineages do not tell two states apart if both are new, or one is a copy of the other.
 std::string Run::backend_digest() const { return state_->is_remote() ? runtime::sha256_hex(state_->read_path()) : ""; }
 
-runtime::PlanResult Run::plan(const runtime::PlanOptions& options, runtime::State prior) {
+runtime::PlanResult Run::plan(runtime::PlanOptions options, runtime::State prior) {
   if (compilation_->is_terraform()) tofu_.check_state(prior);
   if (const std::optional<std::string> notice = tofu_.notice(); notice && !options.generate_config)
     host_.notice(*notice);
+  if (!unconfirmed_.empty()) options.unconfirmed = &unconfirmed_;
   runtime::PlanResult result = runtime::make_plan(*context_, *providers_, options, std::move(prior), diags);
   if (result.plan) {
     result.plan->tags = settings_.tags;
     result.plan->backend_digest = backend_digest();
+    report_unsettled(*result.plan);
   }
   if (!result.plan || options.import || options.generate_config || options.query != nullptr) return result;
   // Without a configuration, a refresh must not take the outputs for removed.
   if (options.mode == runtime::PlanMode::RefreshOnly && !compilation_->configuration->has_files())
     result.plan->outputs.clear();
-  if (result.ok && !is_supported(*result.plan)) {
+  if (result.ok && !is_safe(*result.plan)) {
     result.ok = false;
     result.plan->errored = true;
   }
   return result;
 }
 
-bool Run::is_supported(const runtime::Plan& plan) {
+bool Run::is_safe(const runtime::Plan& plan) {
   tofu_.check_plan(plan, diags);
+  refuse_second_creates(plan);
   return !diags.has_errors();
+}
+
+std::optional<runtime::State> Run::read_state(runtime::Recovery recovery) {
+  unconfirmed_.clear();
+  return state_->read(diags, recovery, &unconfirmed_);
+}
+
+void Run::report_unsettled(const runtime::Plan& plan) {
+  for (const runtime::ImportCandidate& candidate : unconfirmed_)
+    if (!plan.settled.contains(candidate.object.key())) state_->report_unconfirmed(candidate.object, plan.prior, diags);
+}
+
+void Run::refuse_second_creates(const runtime::Plan& plan) {
+  std::set<std::string> unnamed;
+  for (const runtime::ImportCandidate& candidate : unconfirmed_)
+    if (candidate.object.name.kind == runtime::PlannedName::Kind::None) unnamed.insert(candidate.object.address);
+  if (unnamed.empty()) return;
+  const passes::DependencyGraph& graph = context_->order->graph;
+  for (const runtime::InstanceChange& change : plan.changes) {
+    const std::string address = change.address.to_string();
+    if ((change.action != runtime::Action::Create && !is_replace(change.action)) || !unnamed.contains(address))
+      continue;
+    const passes::NodeIndex node = graph.find(change.address.resource.static_text());
+    diags
+        .emit(node == passes::kNoNode ? SourceRange() : graph.info(node).range, diag::CreateUnconfirmed, address,
+              runtime::shell_word(address))
+        .address(address);
+  }
 }
 
 bool Run::accept_saved_plan(const runtime::Plan& plan) {
@@ -192,9 +207,10 @@ bool Run::accept_saved_plan(const runtime::Plan& plan) {
     return false;
   }
   const std::optional<runtime::State> current = read_state(runtime::Recovery::Written);
+  if (current) report_unsettled(plan);
   std::vector<runtime::RootVariable> variables;
-  if (!current || !runtime::check_apply(*context_, *providers_, plan, *current, variables, diags) ||
-      !is_supported(plan) || !satisfies_policies(plan))
+  if (!current || !runtime::check_apply(*context_, *providers_, plan, *current, variables, diags) || !is_safe(plan) ||
+      !satisfies_policies(plan))
     return false;
   context_->variables = std::move(variables);
   context_->hidden_outputs = plan.hidden_outputs;
@@ -204,7 +220,7 @@ bool Run::accept_saved_plan(const runtime::Plan& plan) {
 
 runtime::ApplyResult Run::apply(const runtime::Plan& plan) {
   const std::unique_ptr<runtime::StateWriter> writer =
-      runtime::make_state_writer(*state_, *schemas_, context_->environment);
+      runtime::make_state_writer(*state_, *schemas_, context_->environment, plan.settled);
   return runtime::apply_plan(*context_, *providers_, plan, *writer, diags);
 }
 

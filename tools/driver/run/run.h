@@ -81,8 +81,9 @@ class Run {
   // The destructor unlocks too, but reports no failure.
   bool unlock() { return !state_ || state_->unlock(diags); }
 
-  std::optional<runtime::State> read_state(runtime::Recovery recovery) { return state_->read(diags, recovery); }
-  runtime::PlanResult plan(const runtime::PlanOptions& options, runtime::State prior);
+  // Unconfirmed objects are reported by plan(), which may settle them.
+  std::optional<runtime::State> read_state(runtime::Recovery recovery);
+  runtime::PlanResult plan(runtime::PlanOptions options, runtime::State prior);
   // Whether every policy accepts a plan. One that is refused must be neither saved nor applied.
   bool satisfies_policies(const runtime::Plan& plan) { return policies_.accept(plan, *schemas_, diags); }
   std::vector<std::string> policy_names() const { return policies_.names(); }
@@ -112,8 +113,11 @@ class Run {
  private:
   CompileOptions compile_options() const;
   std::string backend_digest() const;
-  // False if applying the plan would skip a part of the configuration that pravoc does not implement.
-  bool is_supported(const runtime::Plan& plan);
+  // False if applying the plan would skip a part of the configuration that pravoc does not implement, or may duplicate
+  // an unconfirmed object.
+  bool is_safe(const runtime::Plan& plan);
+  void refuse_second_creates(const runtime::Plan& plan);
+  void report_unsettled(const runtime::Plan& plan);
 
   // In the order in which they depend on each other.
   const RunSettings settings_;
@@ -132,6 +136,7 @@ class Run {
   std::optional<runtime::RunContext> context_;
   std::optional<runtime::RegistrySchemas> schemas_;
   std::optional<runtime::StateManager> state_;
+  std::vector<runtime::ImportCandidate> unconfirmed_;
 };
 
 }  // namespace pravo::driver

@@ -47,8 +47,8 @@ class RealObjectWriter : public runtime::StateWriter {
 
   bool start(Diagnostics& diags) override { return file_->start(diags); }
   std::optional<Ticket> intent(const InstanceAddress& address, std::string_view deposed, runtime::Action action,
-                               Diagnostics& diags) override {
-    return file_->intent(address, deposed, action, diags);
+                               const runtime::PlannedName& name, Diagnostics& diags) override {
+    return file_->intent(address, deposed, action, name, diags);
   }
   bool durable(Ticket ticket) override { return file_->durable(ticket); }
   bool unconfirmed(const InstanceAddress& address, Diagnostics& diags) override {

@@ -16,7 +16,8 @@ class UnrecordedApply : public runtime::StateWriter {
  public:
   bool start(Diagnostics& /*diags*/) override { return true; }
   std::optional<Ticket> intent(const InstanceAddress& /*address*/, std::string_view /*deposed*/,
-                               runtime::Action /*action*/, Diagnostics& /*diags*/) override {
+                               runtime::Action /*action*/, const runtime::PlannedName& /*name*/,
+                               Diagnostics& /*diags*/) override {
     return 0;
   }
   bool durable(Ticket /*ticket*/) override { return true; }

@@ -165,11 +165,14 @@ void run_dismiss(const ChangeOptions& options, Session& session) {
   std::unique_ptr<StateSession> state =
       StateSession::open(session, options, "state-dismiss", driver::StateAccess::Write);
   if (!state) return;
-  const std::optional<InstanceAddress> address = parse_instance(options.from, *state->state.addresses, state->diags);
-  const std::string text = address ? address->to_string() : "";
-  if (address && state->file().dismiss_unconfirmed(text, state->diags) == size_t{0})
-    state->diags.emit({}, diag::NothingToDismiss, text);
-  if (!state->flush()) session.out().write(fmt::format("Dismissed the warning about {}.\n", text));
+  for (const std::string& written : options.addresses) {
+    const std::optional<InstanceAddress> address = parse_instance(written, *state->state.addresses, state->diags);
+    const std::string text = address ? address->to_string() : "";
+    if (address && state->file().dismiss_unconfirmed(text, state->diags) == size_t{0})
+      state->diags.emit({}, diag::NothingToDismiss, text);
+    if (state->flush()) return;
+    session.out().write(fmt::format("Dismissed the warning about {}.\n", text));
+  }
 }
 
 void add_change_flags(CLI::App& command, ChangeOptions& options) {
@@ -217,7 +220,7 @@ void add_state_changing_commands(CLI::App& group, Session& session) {
   {
     auto* command = group.add_subcommand("dismiss", "Stop warning that an object may exist without being in the state");
     auto options = std::make_shared<ChangeOptions>();
-    command->add_option("ADDRESS", options->from, "Address in the warning `possibly-created`")->required();
+    command->add_option("ADDRESS", options->addresses, "Addresses in the warnings `possibly-created`")->required();
     command->add_option("--state", options->state_path, "Use this state file")->type_name("FILE");
     add_lock_flags(*command, *options);
     command->callback([options, &session] { run_dismiss(*options, session); });

@@ -1,0 +1,164 @@
+// Data sources in a plan: each is read now, or deferred to the apply.
+#include <algorithm>
+
+#include "runtime/builtin/terraform/other_states.h"
+#include "runtime/exec/core/object_parts.h"
+#include "runtime/exec/plan/plan_walk.h"
+
+namespace pravo::runtime {
+
+// Whether something that the data source waits for will change: then it is read when that is done. One with conditions
+// waits for every change that it could depend on, since that may be what makes them hold.
+bool PlanWalk::loses_objects(const std::string& address, const ModulePath* module) {
+  if (options_.mode != PlanMode::Normal) return false;
+  return pending_destroys_.any(address, module, [&](const StateResource& resource, const StateInstance& instance) {
+    const bool is_orphan = instance.current && !matched_.contains(&instance);
+    if (!is_orphan && instance.deposed.empty()) return false;
+    const InstanceAddress where{resource.address, instance.key};
+    return (is_orphan || selects_deposed(where)) && !is_kept(resource.address) && is_selected(where);
+  });
+}
+
+bool PlanWalk::dependency_pending(const Task& task, bool conditions) {
+  static const DependencyGraph::Awaited kNothing;
+  const NodeIndex self = node(*task.module, task.item);
+  const DependencyGraph::Awaited* awaited = graph_.awaited(self);
+  if (awaited == nullptr) awaited = &kNothing;
+  auto changes = [&](NodeIndex n) {
+    if (!graph_[n].is_resource() || graph_.info(n).mode != ResourceMode::Managed) return false;
+    bool same_module = graph_[n].module == task.module->static_module;
+    for (uint32_t m = 0; m < interpreter_.module_count(); ++m) {
+      const ModuleInstance& instance = interpreter_.module(m);
+      if (instance.static_module != graph_[n].module || (same_module && &instance != task.module)) continue;
+      if (instances_.has_module(m) && instances_.group(instance, graph_[n].resource).changed) return true;
+    }
+    return completion_.is_complete(n) &&
+           loses_objects(graph_.address(n), same_module ? task.module->path.get() : nullptr);
+  };
+  // These may have objects whose resources are no longer configured.
+  for (const std::string& module : graph_.awaited_modules(self))
+    if (loses_objects(module, nullptr)) return true;
+  if (std::any_of(awaited->resources.begin(), awaited->resources.end(), changes)) return true;
+  std::vector<NodeIndex> todo = awaited->sources;
+  if (conditions) todo.insert(todo.end(), graph_[self].needs.begin(), graph_[self].needs.end());
+  std::unordered_set<NodeIndex> seen(todo.begin(), todo.end());
+  while (!todo.empty()) {
+    NodeIndex n = todo.back();
+    todo.pop_back();
+    if (changes(n)) return true;
+    for (NodeIndex next : graph_[n].needs)
+      if (seen.insert(next).second) todo.push_back(next);
+  }
+  return false;
+}
+
+// A data source that the apply reads. One in a check is read there again, so that the check sees what the apply made.
+void PlanWalk::add_read(TaskId id, const InstanceAddress& where, ActionReason reason, Value after) {
+  if (on_demand_ || (options_.mode == PlanMode::RefreshOnly && reason == ActionReason::ReadBecauseCheckNested)) return;
+  const Task& task = tasks_[id];
+  const Schema& type = *schema(task.module->body().resources[task.item]);
+  InstanceChange change;
+  change.address = where;
+  change.provider = config_name(node(*task.module, task.item));
+  change.provider_key = provider_of(id).key;
+  change.action = Action::Read;
+  change.reason = reason;
+  change.before = Value::null(type.block.type);
+  change.after = std::move(after);
+  change.schema_version = type.version;
+  plan_.changes.push_back(std::move(change));
+}
+
+void PlanWalk::plan_data(TaskId id, const ResourceInfo& info, const Schema& type) {
+  Task task = tasks_[id];
+  ModuleInstance& module = *task.module;
+  auto give_up = [&] { fail_row(module, task.item, task.row); };
+  bool failed = false;
+  if (!holds_preconditions(id, failed)) {
+    if (failed) give_up();
+    return;
+  }
+  Value config;
+  if (!evaluate_config(id, info, type, config, failed)) {
+    if (failed) give_up();
+    return;
+  }
+  // One with conditions waits for every change that it could depend on, since that may be what makes them hold.
+  NodeIndex n = node(module, task.item);
+  NodeIndex awaited = graph_.explicit_dependencies(n);
+  if (!info.conditions.empty() && !graph_[n].needs.empty()) awaited = graph_[n].needs[0];
+  if (!await_explicit(id, awaited)) return;
+  InstanceAddress where = address(module, task.item, task.row);
+  ActionReason reason = ActionReason::None;
+  if (!config.is_wholly_known())
+    reason = ActionReason::ReadBecauseConfigUnknown;
+  else if (dependency_pending(task, !info.conditions.empty()))
+    reason = ActionReason::ReadBecauseDependencyPending;
+  if (reason != ActionReason::None) {
+    if (!choose_provider_instance(id, failed)) {
+      if (failed) give_up();
+      return;
+    }
+    // A backend or a setting that does not exist must not stop an apply half way.
+    if (reads_other_state(info) && !info.in_check &&
+        reporter_.report(builtin::validate_state_location(config), module.body(), module.body().operand(info.inst, 0),
+                         info.range, where.to_string(), {&config, 1}))
+      return give_up();
+    Value value = with_credential_marks(info, not_read_yet(type.block, config));
+    add_read(id, where, reason, value);
+    if (!holds_postconditions(id, info, value)) return give_up();
+    return finish_row(module, task.item, task.row, std::move(value), true);
+  }
+  provider::Provider* provider = provider_for(id, {config_of(node(module, task.item)), false}, failed);
+  if (provider == nullptr) {
+    if (failed) give_up();
+    return;
+  }
+  provider = with_double(provider, config_of(n), where, nullptr, type, config);
+  auto input = std::make_shared<DataInput>();
+  input->type = context_.program.text(info.type);
+  input->schema = &type;
+  input->config = config.without_deep_marks();
+  input->provider_meta = metas_.find(where.resource, info.provider_address);
+  auto output = std::make_shared<DataOutput>();
+  auto since = std::chrono::steady_clock::now();
+  reporter_.started(where, {}, Observer::Operation::Read, {});
+  call_read(
+      *provider, config, 0, [provider, input, output] { *output = read_data(*provider, *input); },
+      [this, id, where, config, output, since] {
+        Task t = tasks_[id];
+        const ResourceInfo& r = t.module->body().resources[t.item];
+        const Value told = output->messages.empty() ? config : with_private_marks(schema(r)->block, config);
+        bool errors = reporter_.report(output->messages, t.module->body(), t.module->body().operand(r.inst, 0), r.range,
+                                       where.to_string(), {&told, 1}, r.in_check);
+        bool good = !errors && !output->failed;
+        reporter_.ended(where, {}, Observer::Operation::Read, good ? id_of(output->state) : std::string_view(), since,
+                        good);
+        if (!good) {
+          // What a check reads may come to be there by what the apply makes.
+          if (r.in_check)
+            add_read(id, where, ActionReason::ReadBecauseCheckNested,
+                     with_credential_marks(r, not_read_yet(schema(r)->block, config)));
+          return fail_row(*t.module, t.item, t.row);
+        }
+        finish_data(id, where, with_sensitive_of(output->state, config));
+      });
+}
+
+void PlanWalk::finish_data(TaskId id, const InstanceAddress& where, Value value) {
+  Task task = tasks_[id];
+  ModuleInstance& module = *task.module;
+  const ResourceInfo& info = module.body().resources[task.item];
+  const Schema& type = *schema(info);
+  value = with_credential_marks(info, with_schema_marks(type.block, std::move(value)));
+  if (info.in_check) add_read(id, where, ActionReason::ReadBecauseCheckNested, value);
+  InstanceObject object;
+  object.schema_version = type.version;
+  object.value = value;
+  object.provider_key = provider_of(id).key;
+  corrections_.push_back({where, {}, std::move(object)});
+  if (!holds_postconditions(id, info, value)) return fail_row(module, task.item, task.row);
+  finish_row(module, task.item, task.row, std::move(value), false);
+}
+
+}  // namespace pravo::runtime

@@ -1,0 +1,112 @@
+// `replace_triggered_by`: whether what it names changes in this plan.
+#include "ir/diagnostics/lower.h"
+#include "ir/diagnostics/runtime.h"
+#include "ir/program/walk.h"
+#include "runtime/exec/core/object_parts.h"
+#include "runtime/exec/plan/plan_walk.h"
+
+namespace pravo::runtime {
+
+namespace {
+
+// The `enabled` of the resource that a trigger names; invalid if it has none.
+InstId switch_of_trigger(const ModuleBody& body, InstId use) {
+  InstId at = body.operand(use, 0);
+  while (body.inst(at).kind == OpKind::Attr || body.inst(at).kind == OpKind::Index) at = body.operand(at, 0);
+  const InstId expand = body.inst(at).kind == OpKind::At ? body.inst(body.operand(at, 0)).domain : InstId();
+  return is_enabled_switch(body, expand) ? expand : InstId();
+}
+
+}  // namespace
+
+bool PlanWalk::triggered(TaskId id, const ResourceInfo& info, bool& waits, bool& failed) {
+  Task task = tasks_[id];
+  bool out = false;
+  for (InstId use : info.replace_triggered_by) {
+    // A disabled resource has no attributes, and triggers nothing.
+    if (const InstId enabled = switch_of_trigger(task.module->body(), use); enabled.valid()) {
+      Evaluated expanded;
+      const Domain* domain = interpreter_.expand(*task.module, enabled, expanded);
+      if (domain != nullptr && domain->rows == 0) continue;
+    }
+    Evaluated value = interpreter_.evaluate(*task.module, use, task.row);
+    if (!settle(id, value, failed)) {
+      waits = !failed;
+      return false;
+    }
+    out |= trigger_changes(*task.module, task.row, use, failed);
+    if (failed) return false;
+  }
+  return out;
+}
+
+// A trigger is a resource, one of its instances, or an attribute of one. It fires when what it names is updated or
+// replaced, an attribute when it may change.
+bool PlanWalk::trigger_changes(ModuleInstance& module, uint32_t row, InstId use, bool& failed) {
+  const ModuleBody& body = module.body();
+  InstId at = body.operand(use, 0);
+  Path path;
+  std::optional<InstanceKey> key;
+  while (true) {
+    const Inst& inst = body.inst(at);
+    if (inst.kind == OpKind::Attr) {
+      path.insert(path.begin(), PathStep::attribute(Str(context_.program.text(NameId(inst.payload)))));
+      at = body.operand(at, 0);
+      continue;
+    }
+    bool indexed = inst.kind == OpKind::Index || inst.kind == OpKind::At;
+    if (!indexed) break;
+    if (inst.kind == OpKind::At && switch_of_trigger(body, use).valid()) {
+      at = body.operand(at, 0);
+      break;
+    }
+    Evaluated index = interpreter_.evaluate(module, body.operand(at, 1), row);
+    InstId base = body.operand(at, 0);
+    OpKind base_kind = body.inst(base).kind;
+    bool selects = inst.kind == OpKind::At || base_kind == OpKind::Collect;
+    if (!index.ready() || index.value.is_unknown() || index.value.is_null()) {
+      failed = true;
+      diags_.emit(body.range(use), diag::EvaluationFailed, "the index in `replace_triggered_by` is not known");
+      return false;
+    }
+    Value plain = index.value.without_marks();
+    if (selects) {
+      const ResourceInfo* named = nullptr;
+      InstId resource = base_kind == OpKind::Collect ? body.operand(base, 0) : base;
+      named = &body.resources[body.inst(resource).payload];
+      bool count = body.inst(named->expand).kind == OpKind::ExpandCount;
+      Result<Value> converted = convert(plain, count ? Type::number() : Type::string());
+      if (!converted.ok()) return false;
+      key = count ? InstanceKey::at(static_cast<uint64_t>(converted->as_number().to_int64().value_or(0)))
+                  : InstanceKey::named(converted->as_str());
+      at = resource;
+      break;
+    }
+    if (plain.kind() == ValueKind::Number)
+      path.insert(path.begin(), PathStep::at(static_cast<uint64_t>(plain.as_number().to_int64().value_or(0))));
+    else if (plain.kind() == ValueKind::String)
+      path.insert(path.begin(), PathStep::key(plain.as_str()));
+    at = base;
+  }
+  if (body.inst(at).kind == OpKind::Collect) at = body.operand(at, 0);
+  if (body.inst(at).kind != OpKind::Resource) return false;
+  uint32_t resource = body.inst(at).payload;
+  if (module.index >= change_of_.size() || resource >= change_of_[module.index].size()) return false;
+  const std::vector<uint32_t>& rows = change_of_[module.index][resource];
+  for (uint32_t r = 0; r < rows.size(); ++r) {
+    if (rows[r] == UINT32_MAX) continue;
+    const InstanceChange& change = plan_.changes[rows[r]];
+    if (key && !(change.address.key == *key)) continue;
+    bool acts = change.action == Action::Update || is_replace(change.action);
+    if (!acts) continue;
+    if (path.empty()) return true;
+    const Value* before = follow_path(change.before, path);
+    const Value* after = follow_path(change.after, path);
+    if (before == nullptr || after == nullptr || !before->is_wholly_known() || !after->is_wholly_known() ||
+        !before->without_deep_marks().equals_raw(after->without_deep_marks()))
+      return true;
+  }
+  return false;
+}
+
+}  // namespace pravo::runtime
