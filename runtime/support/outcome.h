@@ -16,8 +16,9 @@ struct Failure {
     Permanent,
   };
   Kind kind = Kind::Permanent;
-  std::string what;        // one fact in lower case; it never holds a credential, a key or a part of a state
-  std::string argument{};  // the setting at fault, if there is one
+  std::string what;         // one fact in lower case; it never holds a credential, a key or a part of a state
+  std::string argument{};   // the setting at fault, if there is one
+  int64_t retry_after = 0;  // seconds for which the server has asked not to be called
 };
 
 // Nothing: success.

@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <array>
 #include <cctype>
+#include <ctime>
 #include <memory>
 
 #include <fmt/format.h>
@@ -159,6 +160,16 @@ void set_request(CURL* handle, const WebOptions& options, const WebRequest& requ
   }
 }
 
+// The header holds seconds or a date.
+int64_t retry_after_seconds(const std::string& text) {
+  constexpr int64_t kYear = int64_t{365} * 24 * 3600;
+  int64_t seconds = 0;
+  if (std::tm date{}; llvm::StringRef(text).getAsInteger(10, seconds) &&
+                      ::strptime(text.c_str(), "%a, %d %b %Y %H:%M:%S GMT", &date) != nullptr)
+    seconds = ::timegm(&date) - std::time(nullptr);
+  return std::clamp<int64_t>(seconds, 0, kYear);
+}
+
 std::string curl_info_text(CURL* handle, CURLINFO what) {
   char* text = nullptr;
   curl().info(handle, what, &text);
@@ -192,6 +203,7 @@ Failure WebResponse::failure(std::string_view action, std::string_view detail) c
     out.kind = Failure::Kind::Conflict;
   else if (status == 408 || status == 429 || (status >= 500 && status != 501))
     out.kind = Failure::Kind::Transient;
+  out.retry_after = retry_after_seconds(header("retry-after"));
   out.what = fmt::format("cannot {}: {}{}", action,
                          out.kind == Failure::Kind::Denied ? fmt::format("the server denied access ({})", status)
                                                            : fmt::format("the server returned status {}", status),

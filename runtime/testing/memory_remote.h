@@ -142,7 +142,9 @@ class MemoryRemote final : public remote::Backend {
   std::unique_ptr<remote::Client> open(const std::string& /*workspace*/) override {
     return std::make_unique<MemoryClient>(server);
   }
-  remote::RetryPolicy retry_policy() const override { return {.attempts = 20, .first_pause = {}, .longest_pause = {}}; }
+  remote::RetryPolicy retry_policy() const override {
+    return {.attempts = 20, .first_pause = {}, .longest_pause = {}, .is_strict = true};
+  }
 };
 
 }  // namespace pravo::runtime::testing

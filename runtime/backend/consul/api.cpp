@@ -25,8 +25,11 @@ Failure failure_of(const WebResponse& response, std::string_view action) {
                              {"Permission denied", Failure::Kind::Denied},
                              {"No path to datacenter", Failure::Kind::Permanent},
                              {"No cluster leader", Failure::Kind::Transient}})
-    if (llvm::StringRef(response.body).contains(known.phrase))
-      return {known.kind, response.failure(action, known.phrase).what};
+    if (llvm::StringRef(response.body).contains(known.phrase)) {
+      Failure out = response.failure(action, known.phrase);
+      out.kind = known.kind;
+      return out;
+    }
   return response.failure(action);
 }
 

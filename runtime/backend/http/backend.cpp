@@ -94,7 +94,7 @@ class SettingsReader {
     const auto repeats = count("retry_max"), shortest = count("retry_wait_min"), longest = count("retry_wait_max");
     if (!repeats && !shortest && !longest) return {};
     return {static_cast<unsigned>(repeats.value_or(2)) + 1, std::chrono::seconds(shortest.value_or(1)),
-            std::chrono::seconds(longest.value_or(30))};
+            std::chrono::seconds(longest.value_or(30)), true};
   }
 
  private:

@@ -144,6 +144,7 @@ std::unique_ptr<Journal> RemoteJournals::mirrored(std::unique_ptr<Journal> journ
 std::unique_ptr<Journal> RemoteJournals::create(const runtime::JournalHeader& header, FileError& error,
                                                 Diagnostics& diags) {
   side_store();
+  lock_.retries().outage->has_changes = true;
   report(diags);
   std::error_code ignored;  // Journal::create() reports it
   fs::create_directories(directory_, ignored);

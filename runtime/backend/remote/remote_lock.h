@@ -14,8 +14,10 @@ namespace pravo::remote {
 // It owns the backend and the client, since a lock outlives its store.
 class RemoteLock final : public runtime::StateLock {
  public:
-  RemoteLock(std::shared_ptr<Backend> backend, const std::string& workspace)
-      : backend_(std::move(backend)), client_(backend_->open(workspace)), retries_(backend_->retry_policy()) {}
+  RemoteLock(std::shared_ptr<Backend> backend, const std::string& workspace, std::shared_ptr<Outage> outage)
+      : backend_(std::move(backend)), client_(backend_->open(workspace)), retries_(backend_->retry_policy()) {
+    retries_.outage = std::move(outage);
+  }
   ~RemoteLock() override { release(); }
   RemoteLock(const RemoteLock&) = delete;
   RemoteLock& operator=(const RemoteLock&) = delete;
@@ -40,7 +42,7 @@ class RemoteLock final : public runtime::StateLock {
 
   const std::shared_ptr<Backend> backend_;
   const std::unique_ptr<Client> client_;
-  const RetryPolicy retries_;
+  RetryPolicy retries_;
   LockInfo info_;
   bool held_ = false;  // as far as this run knew when it took it
   std::atomic<bool> lost_ = false;

@@ -38,6 +38,7 @@ class RemoteStore final : public runtime::StateStore {
   }
 
   bool write(Contents contents, const std::string* previous, Diagnostics& diags) override {
+    lock_.retries().outage->has_changes = true;
     std::string data = runtime::whole_text([&](runtime::TextSink sink) { contents(sink); });
     if (runtime::FileError error;
         previous != nullptr && !backup_.empty() && !runtime::write_file_atomic(backup_, *previous, {}, error)) {
@@ -78,17 +79,17 @@ class RemoteStore final : public runtime::StateStore {
 
   // After a failure the state is read back: the write may have arrived, or only the version may have changed.
   Status put(std::string data) {
-    for (unsigned attempt = 1;; ++attempt) {
+    for (Attempts attempts(lock_.retries());;) {
       Outcome<std::string> version = client_.put(data, base_);
       if (!version.failure) return settle({std::move(data), std::move(version.value)});
       const Failure::Kind kind = version.failure->kind;
       if (kind == Failure::Kind::Denied || kind == Failure::Kind::Permanent) return version.failure;
-      if (kind == Failure::Kind::Transient) lock_.retries().pause(attempt);
+      const bool may_repeat = attempts.wait_for_next(*version.failure);
       Outcome<Stored> now = get();
       if (!now.failure && now.value.data == data) return settle(std::move(now.value));
       if (!now.failure && !is_own(now.value.data)) return Failure{Failure::Kind::Conflict, "it has changed"};
       if (!now.failure) base_ = std::move(now.value);
-      if (now.failure || attempt >= lock_.retries().attempts) {
+      if (now.failure || !may_repeat) {
         uncertain_ = std::move(data);
         return Failure{Failure::Kind::Transient, now.failure.value_or(*version.failure).what};
       }
@@ -114,7 +115,7 @@ class RemoteStore final : public runtime::StateStore {
 
 runtime::StateBackend remote_state(std::shared_ptr<Backend> backend, const std::string& workspace,
                                    const RemoteOptions& options) {
-  auto lock = std::make_unique<RemoteLock>(std::move(backend), workspace);
+  auto lock = std::make_unique<RemoteLock>(std::move(backend), workspace, options.outage);
   auto store = std::make_unique<RemoteStore>(*lock, options);
   return {std::move(lock), std::move(store), options.codec};
 }

@@ -13,6 +13,7 @@ struct RemoteOptions {
   const runtime::StateCodec* codec = &runtime::state_v4_codec();
   std::string local_directory;  // for this machine's copy of the journal, such as `.terraform`
   std::string backup{};         // a local file that gets the previous state; empty: none
+  std::shared_ptr<Outage> outage = std::make_shared<Outage>();
 };
 
 runtime::StateBackend remote_state(std::shared_ptr<Backend> backend, const std::string& workspace,

@@ -111,6 +111,7 @@ Outcome<RetryPolicy> configured_retries(const Settings& settings) {
   const int64_t retries = settings.number("max_retries").value_or(-1);
   if (retries < 0) return permanent("`max_retries` must be a whole number that is not negative", "max_retries");
   policy.attempts = static_cast<unsigned>(std::min(retries, kMostRetries)) + 1;
+  policy.is_strict = true;
   return policy;
 }
 

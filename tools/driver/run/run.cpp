@@ -108,6 +108,8 @@ bool Run::open_state() {
     if (backend->cipher == nullptr) backend->cipher = encryption_.state;
   } else if (std::optional<StatePlace> place = find_backend(c, diags)) {
     place->cipher = encryption_.state;
+    place->stop = host_.stop;
+    place->notice = host_.notice;
     backend = driver::open_state(*place, workspace, settings_, StateAccess::Write, diags);
   }
   if (!backend) return false;

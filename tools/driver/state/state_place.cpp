@@ -4,6 +4,7 @@
 
 #include <fmt/format.h>
 
+#include "ir/base/duration.h"
 #include "ir/diagnostics/commands.h"
 #include "ir/diagnostics/runtime.h"
 #include "runtime/backend/local/state_directory.h"
@@ -67,6 +68,16 @@ std::optional<runtime::StateBackend> open_remote_state(const StatePlace& place, 
   }
   if (!has_workspace_support(place, workspace, diags)) return std::nullopt;
   remote::RemoteOptions remote;
+  remote.outage->stop = place.stop;
+  remote.outage->notice = place.notice;
+  if (const std::string text = place.environment.get("PRAVO_OUTAGE_TIMEOUT"); !text.empty()) {
+    const std::optional<std::chrono::milliseconds> timeout = parse_timeout(text);
+    if (!timeout) {
+      diags.emit({}, diag::InvalidBackendSetting, "PRAVO_OUTAGE_TIMEOUT", "it must be a duration, such as `10m`");
+      return std::nullopt;
+    }
+    remote.outage->timeout = *timeout;
+  }
   if (place.specification) remote.codec = &runtime::specification_state_codec();
   remote.local_directory = data_directory(place.environment);
   if (has_backup_path(options))

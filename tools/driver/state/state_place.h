@@ -3,6 +3,7 @@
 
 #include <atomic>
 #include <chrono>
+#include <functional>
 #include <memory>
 #include <optional>
 #include <string>
@@ -37,6 +38,9 @@ struct StatePlace {
   bool specification = false;
   Environment environment;
   std::shared_ptr<const runtime::Cipher> cipher;  // null: they are not encrypted
+  // As in remote::Outage.
+  const std::atomic<int>* stop = nullptr;
+  std::function<void(std::string_view)> notice;
 };
 
 enum class StateAccess : uint8_t {
