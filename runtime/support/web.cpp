@@ -9,6 +9,7 @@
 #include <memory>
 
 #include <fmt/format.h>
+#include <llvm/ADT/StringExtras.h>
 #include <llvm/ADT/StringRef.h>
 
 #include "runtime/support/curl_library.h"
@@ -86,6 +87,31 @@ void set_pem(CURL* handle, CURLoption option, const std::string& pem) {
   curl().set(handle, option, &blob);
 }
 
+// Go programs also accept `*.DOMAIN`, `HOST:PORT`, and `*` among other entries. libcurl knows none of them.
+std::string no_proxy_for_curl(const std::string& list, const std::string& url) {
+  const auto port_of = [](llvm::StringRef host) {
+    const bool is_bare_ipv6 = host.count(':') > 1 && !host.contains(']');
+    return is_bare_ipv6 ? std::string() : host.substr(host.rfind(']') + 1).split(':').second.str();
+  };
+  const std::string host = install::url_host(url);
+  std::string port = port_of(host);
+  if (port.empty()) port = install::url_scheme(url) == "https" ? "443" : "80";
+  llvm::SmallVector<llvm::StringRef> entries;
+  llvm::SplitString(list, entries, ", \t");
+  std::string out;
+  for (const llvm::StringRef entry : entries) {
+    if (entry == "*") return "*";
+    const std::string own_port = port_of(entry);
+    std::string name = own_port.empty() && entry.front() != '[' ? entry.str() : install::host_without_port(entry);
+    const bool subdomains_only = name.starts_with("*.");
+    if (subdomains_only) name.erase(0, 2);
+    if ((own_port.empty() || own_port == port) &&
+        !(subdomains_only && llvm::StringRef(name).equals_insensitive(install::host_without_port(host))))
+      out += name + ',';
+  }
+  return out;
+}
+
 void set_proxy(CURL* handle, const WebOptions& options, const std::string& url) {
   const Environment& environment = options.environment;
   const bool secure = install::url_scheme(url) == "https";
@@ -96,7 +122,8 @@ void set_proxy(CURL* handle, const WebOptions& options, const std::string& url) 
   }
   // Both are always set, or libcurl would read the environment of the process.
   curl().set(handle, CURLOPT_PROXY, proxy.value_or("").c_str());
-  curl().set(handle, CURLOPT_NOPROXY, options.no_proxy.value_or(proxy_variable(environment, "NO_PROXY")).c_str());
+  const std::string exceptions = options.no_proxy.value_or(proxy_variable(environment, "NO_PROXY"));
+  curl().set(handle, CURLOPT_NOPROXY, no_proxy_for_curl(exceptions, url).c_str());
   if (!options.proxy_login.empty()) curl().set(handle, CURLOPT_PROXYUSERPWD, options.proxy_login.c_str());
 }
 
