@@ -12,6 +12,7 @@
 #include <llvm/ADT/StringExtras.h>
 #include <llvm/ADT/StringRef.h>
 
+#include "runtime/support/certificate_directory.h"
 #include "runtime/support/curl_library.h"
 #include "runtime/support/url.h"
 
@@ -139,7 +140,7 @@ const char* host_ca_bundle(CURL* handle) {
 }
 
 // The only place where certificate authorities are chosen.
-void set_tls(CURL* handle, const WebOptions& options) {
+void set_tls(CURL* handle, const WebOptions& options, std::once_flag& once, std::string& with_directories) {
   const install::Curl& library = curl();
   const Environment& environment = options.environment;
   library.set(handle, CURLOPT_SSL_VERIFYPEER, options.verify ? 1L : 0L);
@@ -148,8 +149,13 @@ void set_tls(CURL* handle, const WebOptions& options) {
   const std::string file = environment.get("SSL_CERT_FILE");
   library.set(handle, CURLOPT_CAINFO, file.empty() ? bundle : file.c_str());
   library.set(handle, CURLOPT_PROXY_CAINFO, bundle);
-  if (const std::string directory = environment.get("SSL_CERT_DIR"); !directory.empty())
+  if (const std::string directory = environment.get("SSL_CERT_DIR"); !directory.empty()) {
     library.set(handle, CURLOPT_CAPATH, directory.c_str());
+    std::call_once(once, [&] {
+      with_directories = bundle_with_directories(file.empty() && bundle != nullptr ? bundle : file, directory);
+    });
+    set_pem(handle, CURLOPT_CAINFO_BLOB, with_directories);
+  }
   if (!options.authorities.empty()) library.set(handle, CURLOPT_CAPATH, static_cast<const char*>(nullptr));
   set_pem(handle, CURLOPT_CAINFO_BLOB, options.authorities);
   set_pem(handle, CURLOPT_SSLCERT_BLOB, options.client_certificate);
@@ -274,7 +280,7 @@ Transfer Web::transfer(const WebRequest& request, const TransferOptions& how) {
   std::array<char, CURL_ERROR_SIZE> message{};
   set_request(handle, options_, request, how);
   set_proxy(handle, options_, request.url);
-  set_tls(handle, options_);
+  set_tls(handle, options_, read_directories_, authorities_);
   library.set(handle, CURLOPT_ERRORBUFFER, message.data());
   library.set(handle, CURLOPT_HTTPHEADER, headers.get());
   library.set(handle, CURLOPT_HEADERFUNCTION, &take_curl_header);

@@ -96,6 +96,8 @@ class Web {
   void* take_handle();
 
   const WebOptions options_;
+  std::once_flag read_directories_;
+  std::string authorities_;  // with those of SSL_CERT_DIR; empty if it adds none
   std::mutex mutex_;
   std::vector<void*> idle_;  // libcurl's handles, each with its connections
 };
