@@ -87,6 +87,11 @@ ProcessResult run_process(const std::vector<std::string>& command, const Process
   how.errors = errors.write.get();
   // It ends with its children, Ctrl-C reaches it through us only, and without a terminal it cannot wait for a password.
   how.group = runtime::SpawnOptions::Group::OwnSession;
+  const FileHandle terminal(options.may_prompt ? ::open("/dev/tty", O_RDWR | O_CLOEXEC) : -1);
+  if (terminal.valid() && ::tcgetpgrp(terminal.get()) == ::getpgrp()) {
+    how.input = how.errors = terminal.get();
+    how.group = runtime::SpawnOptions::Group::Inherited;
+  }
   how.shell_fallback = true;
   const auto [child, error] = runtime::spawn(command, how);
   if (error != 0) {

@@ -25,6 +25,9 @@ struct ProcessOptions {
   std::string_view input;                  // what it can read
   bool all_errors = false;                 // keep everything that it writes to its standard error
   const std::atomic<int>* stop = nullptr;  // not 0: the program is ended, with all that it started
+  // If this process is in the foreground of a terminal, that becomes the program's input and standard error. Not with
+  // `stop`.
+  bool may_prompt = false;
 };
 
 // Runs a program of the PATH to its end.

@@ -142,6 +142,7 @@ Outcome<Credentials> CredentialChain::of_process(const std::string& command, con
   install::ProcessOptions options;
   options.environment = settings_.environment();
   options.directory = settings_.environment().absolute_directory();
+  options.may_prompt = true;
   const install::ProcessResult result = install::run_process({"/bin/sh", "-c", command}, options);
   if (!result.fault.empty()) return permanent(fmt::format("cannot run {}: {}", label, result.fault));
   if (!result.ok())
