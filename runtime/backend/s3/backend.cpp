@@ -19,6 +19,11 @@ class BucketBackend final : public Backend {
 
   Outcome<std::vector<std::string>> workspaces() override {
     Outcome<std::vector<std::string>> names = bucket_.list(options_.layout.listing_prefix());
+    // A role for one key of a shared bucket may not list the default prefix, and so has no other workspaces. Reading
+    // its state tells that apart from invalid credentials.
+    if (names.failure && names.failure->kind == Failure::Kind::Denied && options_.layout.listing_prefix() == "env:/" &&
+        !bucket_.get(options_.layout.object_of("default")).failure)
+      return std::vector<std::string>();
     for (std::string& name : names.value) name = options_.layout.workspace_of(name);
     std::erase(names.value, "");
     return names;

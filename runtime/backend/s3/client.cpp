@@ -87,8 +87,9 @@ class ObjectClient final : public Client {
     Outcome<std::optional<Object>> object = bucket_.get(key_);
     if (reader.joinable()) reader.join();
     if (object.failure) return *object.failure;
-    if (recorded.failure) return *recorded.failure;
-    if (has_table())
+    // A reader, such as `terraform_remote_state` with the producer's settings, often has no access to the table.
+    if (recorded.failure && (!object.value || locks_.is_held())) return *recorded.failure;
+    if (has_table() && !recorded.failure)
       if (Status failure = check_digest(object.value, recorded.value.value_or(""))) return *failure;
     if (!object.value) return Stored();
     return Stored{std::move(object.value->data), std::move(object.value->etag)};
