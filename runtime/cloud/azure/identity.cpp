@@ -3,6 +3,7 @@
 #include <chrono>
 
 #include <fmt/format.h>
+#include <llvm/ADT/StringRef.h>
 
 #include "ir/base/encoding.h"
 #include "ir/base/trim.h"
@@ -167,13 +168,20 @@ Outcome<std::string> Identity::run_cli(std::vector<std::string> command) const {
 }
 
 Outcome<oauth::Token> Identity::cli_token(const std::string& resource) const {
-  std::vector<std::string> command = {"az", "account", "get-access-token", "--resource=" + resource};
+  const auto ask = [&](const std::string& option, const std::string& value) {
+    std::vector<std::string> command = {"az", "account", "get-access-token", "--resource=" + resource};
+    if (!value.empty()) command.push_back(option + value);
+    return run_cli(std::move(command));
+  };
   // It accepts only one of the two.
-  if (const std::string id = settings_.text("subscription_id", {"ARM_SUBSCRIPTION_ID"}); !tenant().empty())
-    command.push_back("--tenant=" + tenant());
-  else if (!id.empty())
-    command.push_back("--subscription=" + id);
-  const Outcome<std::string> output = run_cli(std::move(command));
+  Outcome<std::string> output = tenant().empty()
+                                    ? ask("--subscription=", settings_.text("subscription_id", {"ARM_SUBSCRIPTION_ID"}))
+                                    : ask("--tenant=", tenant());
+  // With a managed identity and in Cloud Shell it refuses even the tenant that it is signed in to.
+  if (output.failure && !tenant().empty() &&
+      llvm::StringRef(JsonView(run_cli({"az", "account", "show"}).value)["tenantId"].text())
+          .equals_insensitive(tenant()))
+    output = ask("", "");
   if (output.failure) return *output.failure;
   const JsonView reply(output.value);
   // Older versions give only a local time, but promise five minutes.

@@ -4,6 +4,7 @@
 
 #include <fmt/format.h>
 
+#include "ir/base/encoding.h"
 #include "ir/base/trim.h"
 #include "runtime/cloud/oauth/jwt.h"
 #include "runtime/support/json_fields.h"
@@ -75,6 +76,19 @@ Credentials::Token Credentials::from_json(const JsonView& json, const std::strin
                                    {"client_secret", json["client_secret"].text()},
                                    {"refresh_token", json["refresh_token"].text()}},
                                   "renew the login of `gcloud auth application-default login`");
+  }
+  if (type == "external_account_authorized_user") {
+    if (Status missing = require(json, {"client_id", "client_secret", "refresh_token", "token_url"})) return *missing;
+    const std::string form =
+        oauth::encode_fields({{"grant_type", "refresh_token"}, {"refresh_token", json["refresh_token"].text()}});
+    const std::string login = to_base64(json["client_id"].text() + ':' + json["client_secret"].text());
+    return oauth::ask_for_token(
+        web_,
+        {"POST",
+         json["token_url"].text(),
+         {{"Authorization", "Basic " + login}, {"Content-Type", "application/x-www-form-urlencoded"}},
+         form},
+        "renew the workforce login of `gcloud auth application-default login`");
   }
   if (type == "impersonated_service_account") {
     if (Status missing = require(json, {"service_account_impersonation_url"})) return *missing;
