@@ -37,6 +37,13 @@ std::string check_package(const install::InstalledProvider& provider, const std:
 
 }  // namespace
 
+Environment without_inputs(const Environment& environment) {
+  std::vector<std::string> hidden;
+  for (const std::string_view entry : environment.entries())
+    if (entry.starts_with("TF_VAR_") || entry.starts_with("TF_CLI_ARGS")) hidden.emplace_back(variable_name(entry));
+  return environment.without(hidden);
+}
+
 Plugins find_plugins(const std::string& directory, const Environment& environment, Dialect dialect) {
   Plugins plugins;
   std::vector<provider::PluginOptions>& out = plugins.found;
@@ -134,7 +141,7 @@ class KeptSchemas : public SchemaSource {
   const ProviderSchema* find(std::string_view address) override {
     if (auto known = schemas_.find(address); known != schemas_.end()) return known->second ? &*known->second : nullptr;
     // Most configurations that need no provider never come here.
-    if (!plugins_) plugins_ = find_plugins(directory_, environment_, dialect_);
+    if (!plugins_) plugins_ = find_plugins(directory_, without_inputs(environment_), dialect_);
     auto& kept = schemas_.emplace(std::string(address), look_up(address)).first->second;
     return kept ? &*kept : nullptr;
   }

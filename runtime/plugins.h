@@ -23,6 +23,10 @@ struct Plugins {
   std::set<std::string> own;
 };
 
+// Without the environment variables that may set an input variable. Providers get this one unless a configuration has
+// told which inputs are ephemeral.
+Environment without_inputs(const Environment& environment);
+
 // For the root module in `directory`. Files that cannot be read have none: `init` and what needs them say why.
 Plugins find_plugins(const std::string& directory, const Environment& environment,
                      Dialect dialect = Dialect::NotChosen);

@@ -34,7 +34,8 @@ provider::Registry make_registry(const ProviderSurroundings& around) {
     options.decode_variables = [compiler](std::string_view text) { return compiler->parse_variables(text); };
   registry.add(std::string(kBuiltinProvider), [options] { return builtin::make_terraform_provider(options); });
   registry.add(std::string(kPravoProvider), [states = options.states] { return builtin::make_pravo_provider(states); });
-  Plugins plugins = find_plugins(".", around.environment, around.dialect);
+  const Environment environment = around.passes_inputs ? around.environment : without_inputs(around.environment);
+  Plugins plugins = find_plugins(".", environment, around.dialect);
   for (provider::PluginOptions& plugin : plugins.found) {
     plugin.stop = around.stop;
     plugin.log = around.log;
@@ -50,7 +51,7 @@ provider::Registry make_registry(const ProviderSurroundings& around) {
     std::string address = own.address(around.dialect);
     const bool is_free = !registry.has(address) && !plugins.missing.contains(address);
     if (is_free || builtin::is_own_provider_chosen(address, around.environment))
-      registry.add(std::move(address), [&own, environment = around.environment] { return own.make(environment); },
+      registry.add(std::move(address), [&own, environment] { return own.make(environment); },
                    {std::string(own.version), {}});
   }
   return registry;

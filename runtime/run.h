@@ -27,6 +27,7 @@ struct ProviderSurroundings {
   // Gives the cipher for the states that data sources read, which may be null. It is asked when the first one is read.
   std::function<std::shared_ptr<const Cipher>()> remote_cipher = {};
   Dialect dialect = Dialect::NotChosen;
+  bool passes_inputs = false;  // `environment` has no ephemeral input, so providers may see the others
 };
 // The providers that this program has built in, and those that are installed.
 provider::Registry make_registry(const ProviderSurroundings& around);

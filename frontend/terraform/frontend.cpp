@@ -140,7 +140,14 @@ class TerraformConfiguration : public Configuration {
       auto is_set = [&](const load::Variable& variable) {
         return variable.ephemeral && sets_variable(entry, names_.text(variable.name.id));
       };
-      if (std::ranges::any_of(blocks_.root().variables, is_set)) out.emplace_back(variable_name(entry));
+      const auto sets_one = [&](const std::vector<load::Variable>& variables) {
+        return std::ranges::any_of(variables, is_set);
+      };
+      if (sets_one(blocks_.root().variables) ||
+          std::ranges::any_of(blocks_.tests, sets_one, &load::TestFile::declared) ||
+          std::ranges::any_of(blocks_.test_modules,
+                              [&](const auto& helper) { return sets_one(helper->root().variables); }))
+        out.emplace_back(variable_name(entry));
     }
     return out;
   }

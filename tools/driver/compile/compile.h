@@ -59,6 +59,7 @@ struct Compilation {
   SourceManager sources;
   Names names;
   Environment environment;
+  std::vector<std::string> ephemeral_environment;  // the names that start_providers() has removed from it
   std::unique_ptr<frontend::Configuration> configuration;
   Language language = Language::Terraform;
   frontend::Inputs inputs;

@@ -12,6 +12,7 @@
 #include "tools/driver/compile/preflight.h"
 #include "tools/driver/compile/workspaces.h"
 #include "tools/driver/install/chosen_providers.h"
+#include "tools/driver/install/start_providers.h"
 #include "tools/driver/state/backend_record.h"
 
 namespace pravo::driver {
@@ -64,12 +65,11 @@ CompileOptions Run::compile_options() const {
 
 Run::Run(RunSettings settings, RunHost host)
     : settings_(std::move(settings)), host_(std::move(host)), compilation_(load_sources(compile_options())) {
-  if (compilation_->configuration->readable())
-    ephemeral_environment_ = compilation_->configuration->ephemeral_environment();
-  compilation_->environment = host_.environment.without(ephemeral_environment_);
-  providers_.emplace(
-      runtime::make_registry({settings_.directory, &templates_, host_.stop, host_.log, compilation_->environment,
-                              [this] { return encryption_.remote_states; }, compilation_->dialect.dialect}));
+  providers_.emplace(start_providers(*compilation_, {.directory = settings_.directory,
+                                                     .compiler = &templates_,
+                                                     .stop = host_.stop,
+                                                     .log = host_.log,
+                                                     .remote_cipher = [this] { return encryption_.remote_states; }}));
   if (host_.add_providers) host_.add_providers(*providers_);
   provider_schemas_ = runtime::live_schemas(*providers_);
 }

@@ -92,8 +92,6 @@ class Run {
   runtime::ApplyResult apply(const runtime::Plan& plan);
 
   Compilation& compilation() { return *compilation_; }
-  // The environment variables that hold ephemeral inputs. Child processes do not get them.
-  const std::vector<std::string>& ephemeral_environment() const { return ephemeral_environment_; }
   provider::Registry& providers() { return *providers_; }
   // After compile(). Null: saved plans are not encrypted.
   const runtime::Cipher* plan_cipher() const { return encryption_.plan.get(); }
@@ -127,7 +125,6 @@ class Run {
   std::optional<provider::Registry> providers_;
   std::unique_ptr<SchemaSource> provider_schemas_;
   std::unique_ptr<Compilation> compilation_;
-  std::vector<std::string> ephemeral_environment_;
   std::optional<InputsByName> inputs_;
   TofuGuard tofu_;
   Policies policies_;

@@ -26,7 +26,6 @@ struct SuiteContext {
   TemplateCompiler templates;
   Encryption encryption;
   std::unique_ptr<Compilation> compilation;
-  std::vector<std::string> ephemeral_environment;
   std::optional<provider::Registry> providers;  // for the runner's thread; each worker has its own
   std::unique_ptr<SchemaSource> schemas;
   std::optional<runtime::ConfigValidator> validator;

@@ -14,6 +14,7 @@
 #include "tools/driver/compile/follow_ups.h"
 #include "tools/driver/compile/workspaces.h"
 #include "tools/driver/install/chosen_providers.h"
+#include "tools/driver/install/start_providers.h"
 #include "tools/driver/tftest/file_runner.h"
 #include "tools/driver/tftest/file_scope.h"
 #include "tools/driver/tftest/run_order.h"
@@ -74,17 +75,6 @@ void select_test_files(SuiteContext& suite) {
   drop_warnings_in(unselected, *suite.compilation);
   for (const std::string& name : wanted) suite.compilation->diags.emit({}, diag::TestFilterUnmatched, name);
   std::ranges::sort(suite.files, {}, &load::TestFile::name);
-}
-
-std::vector<std::string> ephemeral_test_environment(const Compilation& c) {
-  std::vector<std::string> out = c.configuration->ephemeral_environment();
-  auto add = [&](const std::vector<load::Variable>& variables) {
-    for (const load::Variable& variable : variables)
-      if (variable.ephemeral) out.push_back(fmt::format("TF_VAR_{}", c.names.text(variable.name.id)));
-  };
-  for (const load::TestFile& file : c.terraform().tests) add(file.declared);
-  for (const auto& helper : c.terraform().test_modules) add(helper->root().variables);
-  return out;
 }
 
 struct AbandonedState {
@@ -156,16 +146,11 @@ TestSuite::TestSuite(TestSettings settings, TestHost host)
   options.tests = true;
   options.test_directory = context_->settings.test_directory;
   context_->compilation = load_sources(options);
-  Compilation& c = *context_->compilation;
-  if (c.is_terraform() && c.configuration->readable()) context_->ephemeral_environment = ephemeral_test_environment(c);
-  c.environment = context_->host.environment.without(context_->ephemeral_environment);
 }
 
 TestSuite::~TestSuite() = default;
 
 Compilation& TestSuite::compilation() { return *context_->compilation; }
-
-const std::vector<std::string>& TestSuite::ephemeral_environment() const { return context_->ephemeral_environment; }
 
 bool TestSuite::prepare() {
   SuiteContext& suite = *context_;
@@ -181,9 +166,10 @@ bool TestSuite::prepare() {
   options.directory = options.environment.resolve(".");
   options.test_directory = suite.settings.test_directory;
   suite.inputs.emplace(c.terraform(), options, suite.settings.variables, c.sources, c.names, c.diags);
-  suite.providers.emplace(
-      runtime::make_registry({".", &suite.templates, &suite.stop, suite.host.log, c.environment,
-                              [&suite] { return suite.encryption.remote_states; }, c.dialect.dialect}));
+  suite.providers.emplace(start_providers(
+      c, {.compiler = &suite.templates, .stop = &suite.stop, .log = suite.host.log, .remote_cipher = [&suite] {
+            return suite.encryption.remote_states;
+          }}));
   if (suite.host.add_providers) suite.host.add_providers(*suite.providers);
   suite.validator.emplace(*suite.providers, provider::cache_directory(c.environment));
   suite.schemas = runtime::live_schemas(*suite.providers);

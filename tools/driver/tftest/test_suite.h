@@ -114,8 +114,6 @@ class TestSuite {
   // The files that are selected, in the order in which they run.
   const std::vector<FileReport>& files() const { return files_; }
   Compilation& compilation();
-  // The environment variables that hold ephemeral inputs. Child processes do not get them.
-  const std::vector<std::string>& ephemeral_environment() const;
 
  private:
   std::unique_ptr<SuiteContext> context_;

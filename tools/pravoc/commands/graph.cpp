@@ -100,16 +100,6 @@ void run_graph(const GraphOptions& options, Session& session) {
     if (known.type == type) kind = &known;
   driver::TemplateCompiler templates;
   std::optional<driver::Encryption> encryption;
-  provider::Registry providers =
-      runtime::make_registry({".",
-                              &templates,
-                              nullptr,
-                              nullptr,
-                              {},
-                              [&] { return encryption ? encryption->remote_states : nullptr; },
-                              driver::directory_dialect()});
-  if (session.add_providers) session.add_providers(providers);
-  std::unique_ptr<SchemaSource> schemas = runtime::live_schemas(providers);
   Diagnostics of_saved;
   std::optional<runtime::Plan> saved;
   if (!options.plan_file.empty()) {
@@ -122,22 +112,26 @@ void run_graph(const GraphOptions& options, Session& session) {
   compile_options.tags = saved && options.tags.empty() ? saved->tags : options.tags;
   if (saved && !std::ranges::is_permutation(compile_options.tags, saved->tags))
     of_saved.emit({}, diag::PlanOfOtherSources).help("omit `-t`; a saved plan has the tags that it was made with");
-  // Without schemas, a specification cannot tell which attributes the provider fills in.
-  const std::unique_ptr<SchemaSource> kept = runtime::kept_schemas(".", Environment());
-  if (driver::is_specification_directory(".")) compile_options.schemas = kept.get();
-  // What is planned is read as `plan` reads it.
-  if (kind != nullptr) {
-    compile_options.schemas = schemas.get();
-    compile_options.examine = [&](driver::Compilation& loaded) {
-      driver::check_chosen_providers(loaded, providers, print_note);
-    };
-  }
   compile_options.variables = options.variables;
   if (saved) compile_options.saved_plan = &*saved;
   compile_options.read_variables = kind != nullptr && options.plan_file.empty();
   compile_options.run_passes = kind != nullptr;
   compile_options.lenient = true;
-  std::unique_ptr<driver::Compilation> compilation = driver::compile(compile_options);
+  const std::unique_ptr<driver::Compilation> compilation = driver::load_sources(compile_options);
+  provider::Registry providers = driver::start_providers(
+      *compilation,
+      {.compiler = &templates, .remote_cipher = [&] { return encryption ? encryption->remote_states : nullptr; }});
+  if (session.add_providers) session.add_providers(providers);
+  // What is planned is read as `plan` reads it. Without schemas, a specification cannot tell which attributes the
+  // provider fills in.
+  const std::unique_ptr<SchemaSource> schemas =
+      kind != nullptr ? runtime::live_schemas(providers) : runtime::kept_schemas(".", compilation->environment);
+  if (kind != nullptr || compilation->is_specification()) compile_options.schemas = schemas.get();
+  if (kind != nullptr)
+    compile_options.examine = [&](driver::Compilation& loaded) {
+      driver::check_chosen_providers(loaded, providers, print_note);
+    };
+  driver::compile_loaded(*compilation, compile_options);
   if (!report(session, *compilation)) return;
   if (kind != nullptr && !encryption) {
     Diagnostics ignored;  // reading the state reports the same

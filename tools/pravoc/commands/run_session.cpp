@@ -9,7 +9,6 @@
 #include "tools/pravoc/commands/state_session.h"
 #include "tools/pravoc/options/arguments.h"
 #include "tools/pravoc/process/core_log.h"
-#include "tools/pravoc/process/freed_memory.h"
 #include "tools/pravoc/process/secrecy.h"
 #include "tools/pravoc/ui/ask.h"
 #include "tools/pravoc/ui/json_ui.h"
@@ -87,12 +86,11 @@ bool prepare(Session& session, Run& run, const RunOptions& options, std::string_
   driver::Run& work = run.work.emplace(options, std::move(host));
   run.ui->dialect = work.compilation().dialect.dialect;
   const frontend::Configuration& configuration = *work.compilation().configuration;
-  if (configuration.readable() && configuration.has_ephemeral_values()) overwrite_freed_memory();
   if (work.compilation().is_specification() && !options.generate_config.empty())
     work.compilation().diags.emit({}, diag::NotForSpecification, "`-generate-config-out`",
                                   "declare the resource, and give it `$import`");
-  const bool compiled = work.compile(!options.plan_file.empty(), inputs);
-  erase_from_environment(work.ephemeral_environment());
+  const bool compiled =
+      compile_privately(work.compilation(), [&] { return work.compile(!options.plan_file.empty(), inputs); });
   run.ui->report(work.compilation(), work.compilation().diags);
   if (!compiled) {
     session.exit_code = kError;

@@ -8,6 +8,7 @@
 
 #include "runtime/run.h"
 #include "tools/driver/compile/choose_dialect.h"
+#include "tools/driver/install/start_providers.h"
 #include "tools/driver/state/encryption.h"
 #include "tools/driver/state/state_place.h"
 #include "tools/pravoc/process/interrupts.h"
@@ -21,19 +22,10 @@ void report_faults(Session& session, const Diagnostics& diags);
 // The providers' schemas without a program: for states and plans of earlier runs.
 struct ProviderSchemas {
   // `stop` counts interrupts, and may be null.
-  explicit ProviderSchemas(const std::atomic<int>* stop = nullptr) : providers(open(context, stop)) {}
+  explicit ProviderSchemas(const std::atomic<int>* stop = nullptr) : providers(driver::start_providers(stop)) {}
 
-  Names names;
-  Program program{names};
-  runtime::RunContext context{program};
   provider::Registry providers;
   runtime::RegistrySchemas registry{providers};
-
- private:
-  static provider::Registry open(runtime::RunContext& context, const std::atomic<int>* stop) {
-    context.stop = stop;
-    return runtime::make_registry({.stop = stop, .dialect = driver::directory_dialect()});
-  }
 };
 
 // Where the states of the working directory are. With `state_path` (-state) its backend does not matter. A

@@ -7,7 +7,6 @@
 #include "tools/driver/run/provider_log.h"
 #include "tools/pravoc/formats/junit_of_tests.h"
 #include "tools/pravoc/options/arguments.h"
-#include "tools/pravoc/process/freed_memory.h"
 #include "tools/pravoc/process/interrupts.h"
 #include "tools/pravoc/process/secrecy.h"
 #include "tools/pravoc/ui/test_ui.h"
@@ -77,10 +76,7 @@ bool run_tests(const TestOptions& options, Session& session) {
     ui->fault(fault);
     return false;
   }
-  if (compilation.configuration->readable() && compilation.configuration->has_ephemeral_values())
-    overwrite_freed_memory();
-  const bool prepared = suite.prepare();
-  erase_from_environment(suite.ephemeral_environment());
+  const bool prepared = compile_privately(compilation, [&] { return suite.prepare(); });
   compilation.diags.sort(compilation.sources);
   ui->report(compilation.diags);
   if (!prepared) return false;

@@ -13,6 +13,7 @@
 #include "tools/driver/compile/validation.h"
 #include "tools/driver/install/chosen_providers.h"
 #include "tools/driver/install/requirements.h"
+#include "tools/driver/install/start_providers.h"
 #include "tools/pravoc/options/arguments.h"
 #include "tools/pravoc/options/deprecation_flag.h"
 #include "tools/pravoc/process/interrupts.h"
@@ -51,12 +52,6 @@ std::string specification_counts(const driver::Compilation& compilation) {
 void run_validate(const ValidateOptions& options, Session& session) {
   InterruptWatch interrupts;
   driver::TemplateCompiler templates;
-  // Providers say what their resources take before the configuration is looked at.
-  provider::Registry providers = runtime::make_registry(
-      {.compiler = &templates, .stop = &interrupts.count(), .dialect = driver::directory_dialect()});
-  if (session.add_providers) session.add_providers(providers);
-  std::unique_ptr<SchemaSource> schemas = runtime::live_schemas(providers);
-
   driver::CompileOptions compile_options;
   compile_options.variables = session.variables;
   compile_options.read_variables = false;
@@ -67,11 +62,15 @@ void run_validate(const ValidateOptions& options, Session& session) {
   compile_options.deprecations = options.deprecations;
   compile_options.specification_leaks = false;
   compile_options.read_files = true;
+  auto compilation = driver::load_sources(compile_options);
+  provider::Registry providers =
+      driver::start_providers(*compilation, {.compiler = &templates, .stop = &interrupts.count()});
+  if (session.add_providers) session.add_providers(providers);
+  const std::unique_ptr<SchemaSource> schemas = runtime::live_schemas(providers);
   compile_options.schemas = schemas.get();
   compile_options.examine = [&](driver::Compilation& loaded) {
     driver::check_chosen_providers(loaded, providers, print_note, false);
   };
-  auto compilation = driver::load_sources(compile_options);
   const bool finished =
       driver::validate_loaded(*compilation, compile_options, {providers, templates, interrupts.count()});
   Diagnostics& diags = compilation->diags;

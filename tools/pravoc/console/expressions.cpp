@@ -16,6 +16,7 @@
 #include "tools/driver/compile/follow_ups.h"
 #include "tools/driver/compile/workspaces.h"
 #include "tools/driver/install/chosen_providers.h"
+#include "tools/driver/install/start_providers.h"
 #include "tools/driver/state/state_place.h"
 #include "tools/pravoc/console/missing_part.h"
 
@@ -96,6 +97,7 @@ bool ExpressionSession::prepare(const ExpressionOptions& options, Diagnostics& p
     return false;
   }
   stop_ = options.stop;
+  providers_.emplace(driver::start_providers(c, {.compiler = &templates_, .stop = stop_}));
   refused_ = std::exchange(c.diags, {});
   const bool hopeless = c.terraform().modules.empty() ||
                         std::any_of(refused_.all().begin(), refused_.all().end(),
@@ -109,7 +111,6 @@ bool ExpressionSession::prepare(const ExpressionOptions& options, Diagnostics& p
   workspace_ = driver::current_workspace();
   context_.emplace(context(scope_->program()));
   if (!read_scope_state(options, problems)) return false;
-  providers_.emplace(runtime::make_registry(*context_));
   // Who needs no function of a provider needs no provider.
   const auto& bodies = scope_->program().bodies;
   if (std::any_of(bodies.begin(), bodies.end(), [](const auto& body) { return calls_provider(*body, 0); }))

@@ -6,7 +6,6 @@
 
 #include "tools/driver/run/provider_log.h"
 #include "tools/driver/run/run.h"
-#include "tools/pravoc/process/freed_memory.h"
 #include "tools/pravoc/process/interrupts.h"
 #include "tools/pravoc/process/secrecy.h"
 #include "tools/pravoc/ui/text_ui.h"
@@ -44,10 +43,7 @@ std::unique_ptr<runtime::Plan> plan_for_console(driver::RunSettings settings, dr
   host.stop = &interrupt_count();
   const InterruptWatch interrupts;
   driver::Run run(std::move(settings), std::move(host));
-  const frontend::Configuration& configuration = *run.compilation().configuration;
-  if (configuration.readable() && configuration.has_ephemeral_values()) overwrite_freed_memory();
-  const bool compiled = run.compile(false, std::move(inputs));
-  erase_from_environment(run.ephemeral_environment());
+  const bool compiled = compile_privately(run.compilation(), [&] { return run.compile(false, std::move(inputs)); });
   // The console has loaded the configuration too, and reports its warnings.
   if (!compiled) {
     ui.report(run.compilation(), run.compilation().diags);

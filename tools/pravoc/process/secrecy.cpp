@@ -8,15 +8,11 @@
 #include <unistd.h>
 
 #include "ir/base/environment.h"
+#include "tools/pravoc/process/freed_memory.h"
 
 namespace pravo::cli {
 
-void forbid_core_dumps() {
-  // Where dumps go to a program (core_pattern with a pipe), a limit of 0 is not looked at, but one of 1 is: see core(5)
-  // and fs/coredump.c of Linux. A file of one byte is never written.
-  const rlimit none{1, 1};
-  ::setrlimit(RLIMIT_CORE, &none);
-}
+namespace {
 
 void erase_from_environment(const std::vector<std::string>& names) {
   std::vector<const char*> entries = Environment().entries();
@@ -27,6 +23,23 @@ void erase_from_environment(const std::vector<std::string>& names) {
     char* value = std::strchr(const_cast<char*>(entry), '=') + 1;
     ::explicit_bzero(value, std::strlen(value));
   }
+}
+
+}  // namespace
+
+void forbid_core_dumps() {
+  // Where dumps go to a program (core_pattern with a pipe), a limit of 0 is not looked at, but one of 1 is: see core(5)
+  // and fs/coredump.c of Linux. A file of one byte is never written.
+  const rlimit none{1, 1};
+  ::setrlimit(RLIMIT_CORE, &none);
+}
+
+bool compile_privately(const driver::Compilation& compilation, llvm::function_ref<bool()> compile) {
+  if (compilation.configuration->readable() && compilation.configuration->has_ephemeral_values())
+    overwrite_freed_memory();
+  const bool compiled = compile();
+  erase_from_environment(compilation.ephemeral_environment);
+  return compiled;
 }
 
 }  // namespace pravo::cli

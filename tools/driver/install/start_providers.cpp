@@ -1,0 +1,26 @@
+#include "tools/driver/install/start_providers.h"
+
+#include <utility>
+
+#include "tools/driver/compile/choose_dialect.h"
+
+namespace pravo::driver {
+
+provider::Registry start_providers(Compilation& compilation, runtime::ProviderSurroundings around) {
+  const bool readable = compilation.configuration->readable();
+  if (readable) compilation.ephemeral_environment = compilation.configuration->ephemeral_environment();
+  compilation.environment = compilation.environment.without(compilation.ephemeral_environment);
+  around.environment = compilation.environment;
+  around.dialect = compilation.dialect.dialect;
+  // An error may have hidden a declaration.
+  around.passes_inputs = readable && !compilation.diags.has_errors();
+  return runtime::make_registry(around);
+}
+
+provider::Registry start_providers(const std::atomic<int>* stop) {
+  // Any environment variable may be a secret of a specification.
+  if (is_specification_directory(".")) return start_providers(*load_sources({}), {.stop = stop});
+  return runtime::make_registry({.stop = stop, .dialect = directory_dialect()});
+}
+
+}  // namespace pravo::driver
