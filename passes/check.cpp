@@ -75,7 +75,7 @@ CheckFacts check(const Program& program, const SourceManager& sources, Diagnosti
   if (options.deprecations) report_deprecations(program, options.schemas, *options.deprecations, diags);
   if (options.stored_secrets) report_stored_secrets(program, options.exact_schemas, diags);
   if (options.decoded_files != nullptr) report_misread_files(program, *options.decoded_files, diags);
-  if (options.proof != nullptr) *options.proof = prove(program, facts->marks, options.schemas, diags);
+  if (options.proof != nullptr) *options.proof = prove(program, facts->marks, options.schemas, diags, options.outside);
   return std::move(*facts);
 }
 

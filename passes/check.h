@@ -31,6 +31,7 @@ struct CheckOptions {
   SchemaSource* exact_schemas = nullptr;  // for that: `schemas` without those that are only assumed
   EvalHost* decoded_files = nullptr;      // reads the files of `csvdecode` and `yamldecode`; null: they are not checked
   std::optional<Proof>* proof = nullptr;  // if not null, receives what becomes of each secret
+  std::vector<OutsideRecipient> outside{};  // for that
 };
 
 struct CheckFacts {

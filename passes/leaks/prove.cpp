@@ -35,6 +35,8 @@ std::string_view place_kind_text(PlaceKind kind) {
       return "declassified";
     case PlaceKind::Recorded:
       return "recorded";
+    case PlaceKind::KeyProvider:
+      return "key-provider";
     case PlaceKind::Unseen:
       return "unseen";
   }
@@ -49,8 +51,9 @@ constexpr size_t kMaxContexts = 1000;
 
 class Prover {
  public:
-  Prover(const Program& program, MarkFacts& facts, SchemaSource* schemas)
-      : program_(program), facts_(facts), schemas_(schemas), explainer_(program, facts, schemas) {}
+  Prover(const Program& program, MarkFacts& facts, SchemaSource* schemas,
+         std::span<const OutsideRecipient> outside = {})
+      : program_(program), facts_(facts), schemas_(schemas), outside_(outside), explainer_(program, facts, schemas) {}
 
   Proof run(const Diagnostics& diags, const PathVisitor& visit = {}) {
     visit_ = visit;
@@ -140,6 +143,9 @@ class Prover {
   void place(ModuleId module, InstId id) {
     const ModuleBody& body = program_.body(module);
     const Inst& inst = body.inst(id);
+    if (module.index == 0 && (inst.kind == OpKind::Variable || inst.kind == OpKind::Local))
+      for (const OutsideRecipient& recipient : outside_)
+        if (recipient.names.contains(node_name(program_, module, id))) takes(module, id, recipient.place);
     switch (inst.kind) {
       case OpKind::Provider:
         provider(module, id);
@@ -305,6 +311,7 @@ class Prover {
   const Program& program_;
   MarkFacts& facts_;
   SchemaSource* schemas_;
+  std::span<const OutsideRecipient> outside_;
   Explainer explainer_;
   ContextId context_ = kAnyCall;  // in which call of its module a body is looked at
   bool complete_ = true;
@@ -336,14 +343,15 @@ std::vector<ProofGap> find_gaps(const Program& program, IndexedSchemas& schemas)
 
 }  // namespace
 
-Proof prove(const Program& program, MarkFacts& facts, SchemaSource* schemas, const Diagnostics& diags) {
+Proof prove(const Program& program, MarkFacts& facts, SchemaSource* schemas, const Diagnostics& diags,
+            std::span<const OutsideRecipient> outside) {
   IndexedSchemas indexed(schemas);
   std::vector<ProofGap> gaps = find_gaps(program, indexed);
   // The marks that decide errors know nothing of the index.
   std::optional<MarkFacts> indexed_facts;
   if (std::any_of(gaps.begin(), gaps.end(), [](const ProofGap& gap) { return gap.kind == ProofGap::Kind::Indexed; }))
     indexed_facts.emplace(propagate_marks(program, &indexed, facts.made_blocks));
-  Proof proof = Prover(program, indexed_facts ? *indexed_facts : facts, &indexed).run(diags);
+  Proof proof = Prover(program, indexed_facts ? *indexed_facts : facts, &indexed, outside).run(diags);
   proof.gaps = std::move(gaps);
   return proof;
 }

@@ -3,6 +3,8 @@
 #pragma once
 
 #include <functional>
+#include <set>
+#include <span>
 #include <string>
 #include <vector>
 
@@ -20,6 +22,7 @@ enum class PlaceKind : uint8_t {
   Condition,    // decides whether a condition holds, which is recorded
   Removed,      // `ephemeralasnull` or `nonsensitive`: the author says that what comes out is no secret
   Recorded,     // stored in state and plans; sensitive values only
+  KeyProvider,  // the settings of one that encrypts states or plans
   Unseen,       // an argument of a module that is not installed
 };
 std::string_view place_kind_text(PlaceKind kind);  // "provider", "write-only", ...
@@ -60,9 +63,16 @@ struct Proof {
   bool complete = true;         // false: the program has so many ways that not all were followed
 };
 
+// A place that is evaluated apart from the program, from variables and local values of the root module.
+struct OutsideRecipient {
+  SecretPlace place;
+  std::set<std::string> names;  // `var.NAME` and `local.NAME`
+};
+
 // `diags` holds what check_marks() reported. `schemas` may be null; the index stands in for the providers that it
 // lacks.
-Proof prove(const Program& program, MarkFacts& facts, SchemaSource* schemas, const Diagnostics& diags);
+Proof prove(const Program& program, MarkFacts& facts, SchemaSource* schemas, const Diagnostics& diags,
+            std::span<const OutsideRecipient> outside = {});
 
 // The same, and `visit` gets a shortest path from each secret to each of its places; the place is not a step of it.
 using PathVisitor = std::function<void(const Secret&, const SecretPlace&, const std::vector<TraceStep>&)>;

@@ -6,6 +6,7 @@
 #include <openssl/rand.h>
 
 #include "ir/base/encoding.h"
+#include "runtime/redact/secret_filter.h"
 
 namespace pravo::encryption {
 
@@ -33,7 +34,9 @@ Result<Str> KeyProvider::opening_key(const Metadata& metadata) {
 }
 
 std::unique_ptr<EvalError> KeyProvider::fault(std::string_view what) const {
-  return fail(EvalErrorKind::Host, fmt::format("`{}`: {}", identity_.address, what));
+  std::string shown(what);
+  runtime::SecretFilter(secrets_).hide(shown);
+  return fail(EvalErrorKind::Host, fmt::format("`{}`: {}", identity_.address, shown));
 }
 
 remote::Failure invalid_setting(std::string_view name, std::string_view what) {

@@ -30,6 +30,8 @@ class KeyProvider {
   // The same key throughout a run. Adds to `metadata` what opening_key() will need.
   Result<Str> sealing_key(Metadata& metadata);
   Result<Str> opening_key(const Metadata& metadata);
+  // Its errors, and those of the programs and servers that it asks, will not show these.
+  void redact(std::vector<Str> secrets) { secrets_ = std::move(secrets); }
   // A document with this metadata was authentic, so that its key may be used again.
   virtual void trust(const Metadata& /*metadata*/) {}
   // In bytes; 0 if it is not known beforehand.
@@ -48,6 +50,7 @@ class KeyProvider {
 
  private:
   const Identity identity_;
+  std::vector<Str> secrets_;
   Str sealing_key_;
   Metadata sealing_metadata_;
   std::map<Metadata, Str> opening_keys_;

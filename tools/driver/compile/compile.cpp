@@ -14,6 +14,7 @@
 #include "tools/driver/compile/choose_dialect.h"
 #include "tools/driver/compile/empty_configuration.h"
 #include "tools/driver/compile/follow_ups.h"
+#include "tools/driver/compile/key_recipients.h"
 #include "tools/driver/compile/skipped_blocks.h"
 #include "tools/driver/compile/source_files.h"
 #include "tools/driver/compile/specification_help.h"
@@ -106,7 +107,10 @@ void run_passes(Compilation& c, const CompileOptions& options, bool runs_next) {
   checks.stored_secrets = !runs_next;
   checks.exact_schemas = options.schemas;
   if (options.read_files || options.planning) checks.decoded_files = &files;
-  if (options.prove) checks.proof = &c.proof;
+  if (options.prove) {
+    checks.proof = &c.proof;
+    checks.outside = key_recipients(c);
+  }
   c.facts.emplace(passes::check(*c.program, c.sources, c.diags, checks));
   drop_unused_of_skipped_blocks(c.sources, c.diags);
 }

@@ -5,6 +5,7 @@
 #include "ir/diagnostics/encryption.h"
 #include "runtime/encryption/aes_gcm.h"
 #include "runtime/encryption/ciphers.h"
+#include "runtime/redact/secret_filter.h"
 #include "tools/driver/state/encryption_scope.h"
 
 namespace pravo::driver {
@@ -154,7 +155,9 @@ class CipherBuilder {
     encryption::MadeProvider made = is_pbkdf2 ? encryption::make_pbkdf2(std::move(identity), settings, std::move(chain))
                                     : part.type == "external" ? encryption::make_external(std::move(identity), settings)
                                                               : encryption::make_aws_kms(std::move(identity), settings);
-    return made.failure ? refuse(part, *made.failure) : std::move(made.value);
+    if (made.failure) return refuse(part, *made.failure);
+    made.value->redact(scope_.marked_texts());
+    return std::move(made.value);
   }
 
   // A nested block, such as `endpoints`, counts as an argument that is an object.
@@ -182,7 +185,9 @@ class CipherBuilder {
   void refuse(SourceRange range, std::string_view what) { diags_.emit(range, diag::InvalidEncryption, what); }
   Provider refuse(const load::EncryptionPart& part, const remote::Failure& failure) {
     const load::Expr at_fault = argument(part, failure.argument);
-    refuse(at_fault ? at_fault.range() : part.header, failure.what);
+    std::string shown = failure.what;
+    runtime::SecretFilter(scope_.marked_texts()).hide(shown);
+    refuse(at_fault ? at_fault.range() : part.header, shown);
     return nullptr;
   }
 

@@ -4,6 +4,7 @@
 
 #include "frontend/terraform/load/literal.h"
 #include "ir/diagnostics/encryption.h"
+#include "runtime/redact/secret_filter.h"
 #include "tools/driver/compile/static_evaluation.h"
 #include "tools/driver/compile/workspaces.h"
 
@@ -28,9 +29,14 @@ std::nullopt_t EncryptionScope::refuse(SourceRange range, std::string_view what)
 std::optional<Value> EncryptionScope::evaluate(load::Expr expr, bool secret) {
   std::map<std::string, Members> roots;
   bool bound = true;
+  const size_t uses = marked_uses_;
   load::each_reference(c_.sources, expr, [&](const load::Reference& found) { bound &= bind(found, secret, roots); });
-  return bound ? run(expr, roots, secret) : std::nullopt;
+  std::optional<Value> value = bound ? run(expr, roots, secret) : std::nullopt;
+  if (value && marked_uses_ > uses) marked_results_.push_back(value->with_marks(MarkSet::Sensitive));
+  return value;
 }
+
+std::vector<Str> EncryptionScope::marked_texts() const { return runtime::secret_texts(marked_results_); }
 
 bool EncryptionScope::bind(const load::Reference& reference, bool secret, std::map<std::string, Members>& roots) {
   const std::string root(reference.root);
@@ -63,6 +69,7 @@ std::optional<Value> EncryptionScope::variable(const std::string& name, SourceRa
   if (declared == nullptr) return refuse(use, fmt::format("no `.tf` file declares `var.{}`", name));
   const NameId id = declared->name.id;
   if ((secret || declared->sensitive) && !declared->ephemeral) stored_secrets_.insert(name);
+  if (declared->sensitive || declared->ephemeral) ++marked_uses_;
 
   // Errors about a marked value do not quote it.
   if (const auto given = c_.inputs.find(id); given != c_.inputs.end())
@@ -91,6 +98,7 @@ std::optional<Value> EncryptionScope::variable(const std::string& name, SourceRa
 
 std::optional<Value> EncryptionScope::local(const std::string& name, SourceRange use, bool secret) {
   constexpr size_t kDeepest = 100;
+  marked_uses_ += marked_locals_.count(name);
   if (const auto known = locals_.find({name, secret}); known != locals_.end()) return known->second;
   const load::Expr expr = sources_.local(name);
   if (!expr) return refuse(use, fmt::format("no `.tf` file declares `local.{}`", name));
@@ -98,7 +106,9 @@ std::optional<Value> EncryptionScope::local(const std::string& name, SourceRange
     return refuse(use, fmt::format("local value `{}` depends on itself", name));
   if (open_locals_.size() >= kDeepest) return refuse(use, "local values are nested too deeply");
   open_locals_.push_back(name);
+  const size_t uses = marked_uses_;
   std::optional<Value> value = evaluate(expr, secret);
+  if (marked_uses_ > uses) marked_locals_.insert(name);
   open_locals_.pop_back();
   if (value) value = value->with_marks(MarkSet::Sensitive);
   return locals_[{name, secret}] = std::move(value);

@@ -29,6 +29,8 @@ class EncryptionScope {
 
   // The variables that went into secrets and that a saved plan would store.
   const std::set<std::string>& stored_secrets() const { return stored_secrets_; }
+  // The texts of the results so far that depend on a sensitive or ephemeral variable.
+  std::vector<Str> marked_texts() const;
 
  private:
   using Members = std::map<std::string, Value>;
@@ -48,6 +50,10 @@ class EncryptionScope {
   std::vector<std::string> open_locals_;
   std::map<std::pair<std::string, bool>, std::optional<Value>> locals_;  // by name, and whether it is a secret
   std::set<std::string> stored_secrets_;
+  // Marks cannot follow these, since functions such as `ephemeralasnull` would then give other keys.
+  size_t marked_uses_ = 0;
+  std::set<std::string> marked_locals_;
+  std::vector<Value> marked_results_;
 };
 
 }  // namespace pravo::driver

@@ -48,6 +48,7 @@ std::string_view explanation(const SecretPlace& place) {
     case PlaceKind::Ephemeral:
     case PlaceKind::Provisioner:
     case PlaceKind::Connection:
+    case PlaceKind::KeyProvider:
       return "";
   }
   PRAVOC_UNREACHABLE();

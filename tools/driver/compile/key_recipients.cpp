@@ -1,0 +1,29 @@
+#include "tools/driver/compile/key_recipients.h"
+
+#include <fmt/format.h>
+
+#include "frontend/terraform/load/encryption_sources.h"
+
+namespace pravo::driver {
+
+std::vector<passes::OutsideRecipient> key_recipients(Compilation& compilation) {
+  if (!compilation.is_terraform()) return {};
+  Diagnostics reported;
+  load::EncryptionSources sources(&compilation.terraform().root(), compilation.environment, compilation.sources,
+                                  compilation.names, reported);
+  const std::optional<load::EncryptionBlock> settings = sources.settings();
+  if (!settings) return {};
+  std::vector<passes::OutsideRecipient> out;
+  for (const auto& [address, part] : settings->parts) {
+    load::EncryptionBlock alone;
+    alone.parts.emplace(address, part);
+    const std::string name = fmt::format("`{}`", address);
+    const std::string trusted = part.type == "external"  ? "the program run by " + name
+                                : part.type == "aws_kms" ? "the AWS endpoints of " + name
+                                                         : "";
+    out.push_back({{passes::PlaceKind::KeyProvider, name, trusted, part.header}, sources.check_references(alone)});
+  }
+  return out;
+}
+
+}  // namespace pravo::driver
