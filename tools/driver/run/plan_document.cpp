@@ -1,6 +1,7 @@
 #include "tools/driver/run/plan_document.h"
 
 #include <algorithm>
+#include <initializer_list>
 #include <memory>
 #include <string_view>
 #include <utility>
@@ -46,6 +47,16 @@ Value edit_elements(const Value& compound, Edit edit) {
   return with_elements(compound, std::move(edited));
 }
 
+// The document is closed: a member that no list here names is sensitive, so a new one cannot leak. `names` are those
+// that hold no value of the configuration, or that the caller marks itself.
+Value mark_unlisted(const Value& object, std::initializer_list<std::string_view> names) {
+  std::vector<Value> members;
+  for (size_t i = 0; i < object.length(); ++i)
+    members.push_back(object.element(i).with_marks(
+        std::ranges::count(names, object.key(i).view()) > 0 ? MarkSet::None : MarkSet::Sensitive));
+  return with_elements(object, std::move(members));
+}
+
 // What a shape says of element `i` of a compound value.
 Value shape_at(const Value& shape, const Value& value, size_t i) {
   if (is_json_object(value)) return json_member(shape, value.key(i).view());
@@ -89,11 +100,29 @@ Value annotate_change(const Value& change) {
                          json_member(change, "after_sensitive"));
   };
   const Value after = with_unknowns(json_member(change, "after"), json_member(change, "after_unknown"));
-  return with_member(edit_member(change, "before", mark), "after", mark(after));
+  // Identities, generated configuration and the keys in paths may repeat sensitive attributes.
+  const bool has_secret =
+      has_true(json_member(change, "before_sensitive")) || has_true(json_member(change, "after_sensitive"));
+  const Value marked = with_member(edit_member(change, "before", mark), "after", mark(after));
+  if (has_secret) return mark_unlisted(marked, {"actions", "before", "after", "before_sensitive", "after_sensitive"});
+  return mark_unlisted(marked, {"actions", "before", "after", "before_sensitive", "after_sensitive", "after_unknown",
+                                "replace_paths", "importing", "before_identity", "after_identity"});
 }
 
 Value annotate_resource_changes(const Value& changes) {
-  return edit_elements(changes, [](const Value& entry) { return edit_member(entry, "change", annotate_change); });
+  return edit_elements(changes, [](const Value& entry) {
+    return mark_unlisted(edit_member(entry, "change", annotate_change),
+                         {"address", "previous_address", "module_address", "mode", "type", "name", "index",
+                          "provider_name", "deposed", "change", "action_reason"});
+  });
+}
+
+Value annotate_invocation(const Value& entry) {
+  const Value marked = edit_member(entry, "config_values", [&](const Value& config) {
+    return mark_by_shape(config, json_member(entry, "config_sensitive"));
+  });
+  return mark_unlisted(marked, {"address", "type", "name", "provider_name", "config_values", "config_sensitive",
+                                "config_unknown", "lifecycle_action_trigger", "invoke_action_trigger"});
 }
 
 // For entries that hold a value and, beside it, its sensitive shape.
@@ -104,8 +133,14 @@ Value mark_entries(const Value& entries, std::string_view value, std::string_vie
 }
 
 Value annotate_module(const Value& module) {
-  const Value marked = edit_member(module, "resources",
-                                   [](const Value& all) { return mark_entries(all, "values", "sensitive_values"); });
+  const auto close = [](const Value& resource) {
+    return mark_unlisted(resource,
+                         {"address", "mode", "type", "name", "index", "provider_name", "schema_version", "values",
+                          "sensitive_values", "depends_on", "tainted", "deposed_key", "identity_schema_version"});
+  };
+  const Value marked = edit_member(module, "resources", [&](const Value& all) {
+    return edit_elements(mark_entries(all, "values", "sensitive_values"), close);
+  });
   return edit_member(marked, "child_modules", [](const Value& all) { return edit_elements(all, annotate_module); });
 }
 
@@ -154,7 +189,13 @@ Result<Value> plan_document(const runtime::Plan& plan, runtime::RegistrySchemas&
   document = edit_member(document, "prior_state",
                          [](const Value& state) { return edit_member(state, "values", annotate_values); });
   document = edit_member(document, "configuration", mark_constants);
-  return edit_member(document, "variables", [&](const Value& all) { return mark_variables(all, plan); });
+  document = edit_member(document, "action_invocations",
+                         [](const Value& all) { return edit_elements(all, annotate_invocation); });
+  document = edit_member(document, "variables", [&](const Value& all) { return mark_variables(all, plan); });
+  return mark_unlisted(
+      document, {"format_version", "terraform_version", "timestamp", "applyable", "complete", "errored", "checks",
+                 "preflight", "relevant_attributes", "resource_changes", "resource_drift", "output_changes",
+                 "planned_values", "prior_state", "configuration", "action_invocations", "variables"});
 }
 
 }  // namespace pravo::driver
