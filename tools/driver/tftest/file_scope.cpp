@@ -58,8 +58,10 @@ FileScope::FileScope(SuiteContext& suite, const load::TestFile& file)
   for (const load::Variable& variable : file.declared)
     variables_[std::string(suite.text(variable.name))].declared = &variable;
   const auto note_secrets = [&](const std::vector<load::Variable>& variables) {
-    for (const load::Variable& variable : variables)
+    for (const load::Variable& variable : variables) {
       if (variable.sensitive || variable.ephemeral) secret_names_.emplace(suite.text(variable.name));
+      if (variable.ephemeral) ephemeral_names_.emplace(suite.text(variable.name));
+    }
   };
   note_secrets(file.declared);
   note_secrets(suite.compilation->terraform().root().variables);
@@ -103,6 +105,24 @@ std::optional<Value> FileScope::as_secret(const std::string& name, const Value& 
   const auto found = secret_values_.find({expr.tree, expr.node.index});
   return found == secret_values_.end() ? std::nullopt : std::optional(found->second);
 }
+
+bool FileScope::is_ephemeral(const std::string& name) const {
+  if (ephemeral_names_.contains(name)) return true;
+  const auto variable = variables_.find(name);
+  if (variable == variables_.end() || variable->second.assigned == nullptr) return false;
+  const load::Expr expr = variable->second.assigned->value;
+  return ephemeral_expressions_.contains({expr.tree, expr.node.index});
+}
+
+void FileScope::note_stored(const std::string& name, load::Expr expr, const Value& value) {
+  const std::pair key(expr.tree, expr.node.index);
+  if (!expr && is_ephemeral(name)) stored_ephemeral_.push_back(as_secret(name, value).value_or(value));
+  if (const auto found = secret_values_.find(key);
+      found != secret_values_.end() && ephemeral_expressions_.contains(key))
+    stored_ephemeral_.push_back(found->second);
+}
+
+std::vector<Str> FileScope::stored_ephemeral_texts() const { return runtime::secret_texts(stored_ephemeral_); }
 
 bool FileScope::resolve(const TestReferences& references, std::vector<runtime::RootVariable>& out, Diagnostics& diags) {
   Names& names = suite_.compilation->names;
@@ -182,6 +202,8 @@ std::optional<Value> FileScope::evaluate(load::Expr expr, Diagnostics& diags) {
   std::optional<Value> secret;
   std::optional<Value> value = run_program(inst, references, secret, diags);
   if (secret) secret_values_.emplace(key, std::move(*secret));
+  if (std::ranges::any_of(references.variables, [&](const auto& variable) { return is_ephemeral(variable.first); }))
+    ephemeral_expressions_.insert(key);
   if (value) values_.emplace(key, *value);
   return value;
 }

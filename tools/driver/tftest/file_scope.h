@@ -46,6 +46,11 @@ class FileScope {
   // What no output may show: the values of variables that the file or a module declares sensitive or ephemeral, and
   // what the file computes from them. As in Terraform, runs get these values without the marks that they have here.
   const std::vector<Value>& secrets() const { return secrets_; }
+  // A run gives a value to a variable that is not ephemeral, and so may store it: by an expression, or if that is
+  // invalid by the variable's name. Notes the parts that come from an ephemeral variable.
+  void note_stored(const std::string& name, load::Expr expr, const Value& value);
+  // What no state on disk may hold.
+  std::vector<Str> stored_ephemeral_texts() const;
 
  private:
   struct FileVariable {
@@ -62,6 +67,7 @@ class FileScope {
   std::optional<Value> run_program(InstId inst, const TestReferences& references, std::optional<Value>& secret,
                                    Diagnostics& diags);
   std::optional<Value> run_with(InstId inst, std::vector<runtime::RootVariable> inputs, Diagnostics& diags);
+  bool is_ephemeral(const std::string& name) const;
   bool is_available(const TestReferences& references);
 
   SuiteContext& suite_;
@@ -78,6 +84,9 @@ class FileScope {
   std::set<std::string> secret_names_;
   std::map<std::pair<const hcl::SyntaxTree*, uint32_t>, Value> secret_values_;  // marked forms of values_
   std::vector<Value> secrets_;
+  std::set<std::string> ephemeral_names_;
+  std::set<std::pair<const hcl::SyntaxTree*, uint32_t>> ephemeral_expressions_;  // those that read one
+  std::vector<Value> stored_ephemeral_;
 };
 
 // Takes the text of FileScope::secrets() out of what is reported.

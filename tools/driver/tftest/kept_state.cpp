@@ -10,6 +10,7 @@
 #include "ir/diagnostics/testing.h"
 #include "runtime/backend/local/local_backend.h"
 #include "runtime/plan/value_text.h"
+#include "runtime/redact/withhold.h"
 
 namespace pravo::driver {
 
@@ -43,7 +44,8 @@ State without_mocked_objects(const State& state) {
 // The journal has every change, so the state itself is written only before and after the apply.
 class RealObjectWriter : public runtime::StateWriter {
  public:
-  RealObjectWriter(std::unique_ptr<StateWriter> file, uint64_t& serial) : file_(std::move(file)), serial_(serial) {}
+  RealObjectWriter(KeptState& kept, std::unique_ptr<StateWriter> file, uint64_t& serial)
+      : kept_(kept), file_(std::move(file)), serial_(serial) {}
 
   bool start(Diagnostics& diags) override { return file_->start(diags); }
   std::optional<Ticket> intent(const InstanceAddress& address, std::string_view deposed, runtime::Action action,
@@ -59,7 +61,7 @@ class RealObjectWriter : public runtime::StateWriter {
     State one;
     if (const runtime::StateInstance* instance = state.find(address))
       one.get(address.resource, state.find(address.resource)->provider).get(address.key) = *instance;
-    return file_->result(address, deposed, action, without_mocked_objects(one), diags);
+    return file_->result(address, deposed, action, kept_.storable(one), diags);
   }
   bool write_now(State& state, Diagnostics& diags) override {
     return write(state, [&](State& real) { return file_->write_now(real, diags); });
@@ -71,13 +73,14 @@ class RealObjectWriter : public runtime::StateWriter {
 
  private:
   bool write(const State& state, llvm::function_ref<bool(State&)> store) {
-    State real = without_mocked_objects(state);
+    State real = kept_.storable(state);
     real.serial = serial_;
     const bool written = store(real);
     serial_ = real.serial;
     return written;
   }
 
+  KeptState& kept_;
   const std::unique_ptr<StateWriter> file_;
   uint64_t& serial_;
 };
@@ -182,10 +185,38 @@ std::optional<StateOrigin> KeptState::read_origin(Diagnostics& diags) {
   return origin;
 }
 
+State KeptState::storable(const State& state) {
+  State out = without_mocked_objects(state);
+  if (secrets_.empty()) return out;
+  const auto clean = [this](runtime::InstanceObject& object) {
+    if (!object.value || object.value->kind() != ValueKind::Object) return;
+    std::vector<Value> attributes;
+    // Without its id, nobody could destroy the object.
+    for (size_t i = 0; i < object.value->length(); ++i)
+      attributes.push_back(object.value->key(i).view() == "id"
+                               ? object.value->element(i)
+                               : runtime::withhold(object.value->element(i), secrets_, has_withheld_));
+    object.value = Value::object(object.value->keys(), std::move(attributes)).with_marks(object.value->marks());
+  };
+  out.for_each([&](runtime::StateResource& resource) {
+    for (runtime::StateInstance& instance : resource.instances) {
+      if (instance.current) clean(*instance.current);
+      for (auto& deposed : instance.deposed) clean(deposed.second);
+    }
+  });
+  for (auto& output : out.outputs)
+    output.second.value = runtime::withhold(output.second.value, secrets_, has_withheld_);
+  // Their messages may quote a variable, and a clean-up does not need them.
+  out.checks.clear();
+  return out;
+}
+
 bool KeptState::write(const StateOrigin& origin, const State& state, runtime::StateSchemas& schemas,
                       Diagnostics& diags) {
   runtime::StateManager origin_file(backend(kKeptOriginName));
-  State described = origin_as_state(origin);
+  StateOrigin cleaned = origin;
+  for (auto& outputs : cleaned.outputs) outputs.second = runtime::withhold(outputs.second, secrets_, has_withheld_);
+  State described = origin_as_state(cleaned);
   if (!origin_file.read(diags) || !origin_file.write(described, schemas, true, diags)) return false;
   // Warnings of objects that may exist are for the clean-up.
   auto read_quietly = [&] {
@@ -195,7 +226,7 @@ bool KeptState::write(const StateOrigin& origin, const State& state, runtime::St
     return good;
   };
   if (!read_quietly()) return false;
-  State real = without_mocked_objects(state);
+  State real = storable(state);
   real.serial = serial_;
   // A journal builds on the state as it was last read.
   return manager_.write(real, schemas, true, diags) && read_quietly();
@@ -203,7 +234,7 @@ bool KeptState::write(const StateOrigin& origin, const State& state, runtime::St
 
 std::unique_ptr<runtime::StateWriter> KeptState::writer(runtime::StateSchemas& schemas) {
   return std::make_unique<RealObjectWriter>(
-      runtime::make_state_writer(manager_, schemas, suite_.compilation->environment), serial_);
+      *this, runtime::make_state_writer(manager_, schemas, suite_.compilation->environment), serial_);
 }
 
 void KeptState::remove() {

@@ -1,5 +1,5 @@
 // The copy on disk of a test's state, from which `pravoc test -cleanup` destroys what a failed clean-up or a killed
-// process has left (docs/decisions/test-states.md). It never holds a mocked object.
+// process has left (docs/decisions/test-states.md). It never holds a mocked object or an ephemeral value.
 #pragma once
 
 #include <map>
@@ -37,6 +37,11 @@ class KeptState {
   std::optional<runtime::State> read(Diagnostics& diags);
   // Its `file` is empty if none was written.
   std::optional<StateOrigin> read_origin(Diagnostics& diags);
+  // Later writes leave these texts out.
+  void withhold(std::vector<Str> secrets) { secrets_ = std::move(secrets); }
+  bool has_withheld() const { return has_withheld_; }
+  // What may be written of a state.
+  runtime::State storable(const runtime::State& state);
   bool write(const StateOrigin& origin, const runtime::State& state, runtime::StateSchemas& schemas,
              Diagnostics& diags);
   // After write(): journals one apply. `schemas` must outlive it.
@@ -50,6 +55,8 @@ class KeptState {
   const std::string directory_;
   runtime::StateManager manager_;
   uint64_t serial_ = 0;
+  std::vector<Str> secrets_;
+  bool has_withheld_ = false;
 };
 
 // The managed objects that exist.

@@ -1,6 +1,7 @@
 #include "tools/driver/tftest/prepared_run.h"
 
 #include <algorithm>
+#include <tuple>
 
 #include "frontend/terraform/load/target.h"
 #include "ir/diagnostics/runtime.h"
@@ -29,6 +30,7 @@ class RunPreparation {
     module_.report(diags_);
     diags_.append(Diagnostics(lowered.provider_errors));
     if (!set_variables() || diags_.has_errors()) return nullptr;
+    out_.withheld = scope_.stored_ephemeral_texts();
     if (purpose == RunPurpose::Test) {
       // Before anything is created for a run that cannot pass.
       diags_.append(Diagnostics(lowered.assertion_errors));
@@ -74,10 +76,12 @@ class RunPreparation {
     const std::string name(suite_.text(variable.name));
     std::optional<Value> value;
     SourceRange range;
+    load::Expr expr;
     if (const auto own = own_.find(variable.name.id); own != own_.end()) {
       value = own->second;
       for (const load::Attribute& attribute : run_.variables)
-        if (attribute.name.id == variable.name.id) range = attribute.name.range;
+        if (attribute.name.id == variable.name.id)
+          std::tie(range, expr) = std::pair(attribute.name.range, attribute.value);
     } else if (scope_.declares(name)) {
       value = scope_.variable(name);
       range = scope_.range_of(name);
@@ -91,6 +95,7 @@ class RunPreparation {
           .help("set it in a `variables` block of the run or the file, or with `-var`");
     }
     if (range.valid() && selects_modules(variable)) diags_.emit(range, diag::TestValueNotStatic, name);
+    if (value && !variable.ephemeral) scope_.note_stored(name, expr, *value);
     return value && accept(variable, *value, range);
   }
 

@@ -19,6 +19,7 @@ struct PreparedRun {
   std::shared_ptr<runtime::TestDoubles> doubles;
   runtime::PlanOptions options;
   std::vector<ExpectedFailure> expected;
+  std::vector<Str> withheld;  // from a state on disk
 };
 
 enum class RunPurpose : uint8_t { Test, Cleanup };

@@ -76,8 +76,10 @@ bool TestState::needs_cleanup() const {
 
 bool TestState::keep(provider::Registry& providers, Diagnostics& diags) {
   if (kept_ == nullptr) kept_ = KeptState::create(suite_, origin_.runs.back(), diags);
+  if (kept_ == nullptr) return false;
+  kept_->withhold(withheld_);
   runtime::RegistrySchemas schemas(providers);
-  return kept_ != nullptr && kept_->write(origin_, state_, schemas, diags);
+  return kept_->write(origin_, state_, schemas, diags);
 }
 
 void TestState::carry_out(const runtime::RunContext& context, provider::Registry& providers, const runtime::Plan& plan,
@@ -93,6 +95,7 @@ void TestState::apply(std::shared_ptr<const PreparedRun> run, StateOrigin origin
   origin.runs.insert(origin.runs.begin(), origin_.runs.begin(), origin_.runs.end());
   origin.outputs.insert(origin_.outputs.begin(), origin_.outputs.end());
   std::swap(origin_, origin);
+  withheld_.insert(withheld_.end(), run->withheld.begin(), run->withheld.end());
   origin_.time =
       std::chrono::duration_cast<std::chrono::microseconds>(std::chrono::system_clock::now().time_since_epoch())
           .count();
@@ -150,6 +153,7 @@ CleanupReport TestState::clean_up(TestWorker& worker) {
   if (!out.left.empty() && !runs_.empty() && !found.has_errors() && suite_.stop == 0)
     report_mocks_in_the_way(*runs_.front(), state_, out.diags);
   if (!out.left.empty() && (runs_.empty() || keep(worker.providers(), out.diags))) out.state_file = kept_->state_file();
+  if (!out.state_file.empty() && kept_->has_withheld()) out.diags.emit({}, diag::TestValueWithheld, out.state_file);
   if (kept_ != nullptr && !reports_unconfirmed(out.diags) && out.left.empty()) kept_->remove();
   kept_.reset();
   return out;

@@ -36,6 +36,7 @@ class TestState {
   runtime::State state_;
   std::vector<std::shared_ptr<const PreparedRun>> runs_;  // that were applied, also in part
   StateOrigin origin_;
+  std::vector<Str> withheld_;  // of all those runs
   std::unique_ptr<KeptState> kept_;
 };
 

@@ -1,0 +1,31 @@
+#include "runtime/redact/withhold.h"
+
+#include <algorithm>
+
+#include "runtime/redact/readings.h"
+
+namespace pravo::runtime {
+
+Value withhold(const Value& value, std::span<const Str> secrets, bool& found) {
+  constexpr size_t kShortest = 8;
+  const auto has_secret = [&](std::string_view text) {
+    bool has = false;
+    for_each_reading(text, kShortest, [&](const Reading& reading) {
+      has = has || std::ranges::any_of(secrets, [&](const Str& secret) {
+              return secret.size() >= kShortest && reading.text.find(secret.view()) != std::string::npos;
+            });
+    });
+    found |= has;
+    return has;
+  };
+  return value.transform([&](std::span<const PathStep> /*path*/, const Value& part) {
+    if (part.kind() == ValueKind::String && has_secret(part.as_string()))
+      return Value::string("").with_marks(part.marks());
+    if (part.kind() != ValueKind::Map && part.kind() != ValueKind::Object) return part;
+    if (std::ranges::none_of(part.keys().all(), [&](const Str& key) { return has_secret(key.view()); })) return part;
+    // The names of an object's attributes are in its type too.
+    return part.kind() == ValueKind::Map ? Value::null(part.type()) : Value();
+  });
+}
+
+}  // namespace pravo::runtime
