@@ -53,12 +53,13 @@ class InputSlice {
     const ModuleBody& body = modules_.body(module);
     const Inst& inst = body.inst(id);
     if (resource_of(body, id) != nullptr) return false;
-    if (inst.kind == OpKind::Variable || inst.kind == OpKind::Output) {
-      if (any(inst.marks & MarkSet::Ephemeral)) return false;
-      if (inst.kind == OpKind::Variable && module != 0) add_argument(modules_[module], NameId(inst.payload));
+    if (inst.kind == OpKind::Attr) {
+      add_selected(module, id);
+      return false;
     }
-    if (inst.kind == OpKind::ModuleOut)
-      add_output(module, body.inst(body.operand(id, 0)).payload, NameId(inst.payload));
+    if ((inst.kind == OpKind::Variable || inst.kind == OpKind::Output) && any(inst.marks & MarkSet::Ephemeral))
+      return false;
+    if (const auto [other, value] = across_modules(module, id); value.valid()) add(other, value);
     if (inst.kind == OpKind::Call) calls_.emplace(module, id.index);
     if (inst.kind != OpKind::Key && inst.kind != OpKind::Each) return true;
     const InstId owner = body.operand(id, 0);
@@ -68,15 +69,51 @@ class InputSlice {
     return inst.kind == OpKind::Each && !(source.valid() && modules_.program().type(source).kind() == TypeKind::Set);
   }
 
-  void add_argument(const StaticModule& callee, NameId name) {
-    for (const auto& [argument, value] : modules_.body(callee.parent).calls[callee.call].args)
-      if (argument == name) add(callee.parent, value);
+  // Adds only the attribute that is read, as far as it can be followed to an object constructor.
+  void add_selected(uint32_t module, InstId id) {
+    std::vector<NameId> path;
+    do {
+      const ModuleBody& body = modules_.body(module);
+      const Inst& inst = body.inst(id);
+      if (resource_of(body, id) != nullptr) break;
+      const bool is_ephemeral = any(inst.marks & MarkSet::Ephemeral);
+      if (inst.kind == OpKind::Attr) {
+        path.emplace_back(inst.payload);
+        id = body.operand(id, 0);
+      } else if (inst.kind == OpKind::Object) {
+        const auto fields = body.fields(id);
+        const auto field = std::ranges::find(fields, path.back());
+        if (field == fields.end()) break;
+        id = body.operand(id, static_cast<uint32_t>(field - fields.begin()));
+        path.pop_back();
+      } else if (inst.kind == OpKind::Local || inst.kind == OpKind::ModuleArg ||
+                 (inst.kind == OpKind::Output && !is_ephemeral)) {
+        id = body.operand(id, 0);
+      } else if (const auto [other, value] = is_ephemeral ? Across() : across_modules(module, id); value.valid()) {
+        module = other;
+        id = value;
+      } else {
+        break;
+      }
+    } while (!path.empty());
+    add(module, id);
   }
 
-  void add_output(uint32_t caller, uint32_t call, NameId name) {
-    const uint32_t callee = modules_[caller].children[call];
-    for (const OutputInfo& output : modules_.body(callee).outputs)
-      if (output.name == name) add(callee, output.inst);
+  // The argument of a called module's variable, or the output that a caller reads. Otherwise an invalid instruction.
+  using Across = std::pair<uint32_t, InstId>;
+  Across across_modules(uint32_t module, InstId id) const {
+    const ModuleBody& body = modules_.body(module);
+    const Inst& inst = body.inst(id);
+    if (inst.kind == OpKind::Variable && module != 0) {
+      const StaticModule& callee = modules_[module];
+      for (const auto& [argument, value] : modules_.body(callee.parent).calls[callee.call].args)
+        if (argument == NameId(inst.payload)) return {callee.parent, value};
+    } else if (inst.kind == OpKind::ModuleOut) {
+      const uint32_t callee = modules_[module].children[body.inst(body.operand(id, 0)).payload];
+      for (const OutputInfo& output : modules_.body(callee).outputs)
+        if (output.name == NameId(inst.payload)) return {callee, output.inst};
+    }
+    return {};
   }
 
   const StaticModules& modules_;
