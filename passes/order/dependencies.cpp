@@ -276,6 +276,7 @@ class DependencyGraph::Builder {
     std::vector<NodeIndex> explicit_nodes;
     for (const Ref& ref : named) explicit_nodes.push_back(get(ref));
     if (info.mode == ResourceMode::Data) add_awaited(m, g_.resource(m, r), named, explicit_nodes);
+    if (info.mode == ResourceMode::Ephemeral && !values_only_) add_awaited_by_ephemeral(m, r, named);
     // Nothing waits for itself, whatever depends_on says.
     NodeIndex explicitly = join(explicit_nodes, g_.resource(m, r));
 
@@ -367,6 +368,14 @@ class DependencyGraph::Builder {
       (itself ? out.resources : out.sources).push_back(nodes[i]);
     }
     if (!out.resources.empty() || !out.sources.empty()) g_.awaited_.emplace(data, std::move(out));
+  }
+
+  // As for a data source. They are not explicit dependencies, so an apply still waits only for the instances it reads.
+  void add_awaited_by_ephemeral(uint32_t m, uint32_t r, Refs named) {
+    add_direct(m, g_.modules_.body(m).resources[r], named);
+    std::vector<NodeIndex> nodes;
+    for (const Ref& ref : named) nodes.push_back(get(ref));
+    add_awaited(m, g_.resource(m, r), named, nodes);
   }
 
   // One node for all of them. A join never holds `without` at its first level.

@@ -267,7 +267,9 @@ void Ephemerals::run(TaskId id) {
     if (failed) give_up(e);
     return;
   }
-  if (e.left || !config.is_wholly_known()) {
+  const std::optional<bool> deferred = e.left || recorded ? false : with_.steps.opens_at_apply(id);
+  if (!deferred) return;
+  if (e.left || *deferred || !config.is_wholly_known()) {
     if (!e.left && applying_ && !recorded) {
       with_.diags.emit(r.range, diag::ConfigUnknown, where.to_string()).address(where.to_string());
       return give_up(e);

@@ -40,6 +40,9 @@ class InstanceSteps {
   virtual provider::Provider* provider_for(TaskId task, ProviderUse use, bool& failed) = 0;
   // The instance of `config` that provider_for() has given to the task: `config` itself, unless it has `for_each`.
   virtual ConfigIndex provider_instance(TaskId /*task*/, ConfigIndex config) const { return config; }
+  // Whether a plan leaves an ephemeral instance to the apply, since something that it depends on changes first.
+  // Nothing: the task waits.
+  virtual std::optional<bool> opens_at_apply(TaskId /*task*/) { return false; }
   // With `value` as `self`, which nothing else can read before.
   virtual bool holds_postconditions(TaskId task, const ResourceInfo& info, const Value& value) = 0;
   virtual void finish_row(ModuleInstance& module, uint32_t resource, uint32_t row, Value value, bool changed) = 0;

@@ -1,4 +1,4 @@
-// Data sources in a plan: each is read now, or deferred to the apply.
+// What a plan reads now, and what it defers to the apply: data sources and ephemeral resources.
 #include <algorithm>
 
 #include "runtime/builtin/terraform/other_states.h"
@@ -50,6 +50,18 @@ bool PlanWalk::dependency_pending(const Task& task, bool conditions) {
       if (seen.insert(next).second) todo.push_back(next);
   }
   return false;
+}
+
+std::optional<bool> PlanWalk::opens_at_apply(TaskId id) {
+  const Task task = tasks_[id];
+  const NodeIndex self = node(*task.module, task.item);
+  const DependencyGraph::Awaited* awaited = graph_.awaited(self);
+  if (awaited == nullptr || options_.mode != PlanMode::Normal) return false;
+  // Terraform opens it, and a provider that needs it for existing objects could not refresh them otherwise.
+  if (context_.program.dialect != Dialect::OpenTofu && order_.uses.is_needed_at_plan(self)) return false;
+  for (const NodeIndex n : awaited->resources)
+    if (!completion_.await(id, n)) return std::nullopt;
+  return dependency_pending(task, false);
 }
 
 // A data source that the apply reads. One in a check is read there again, so that the check sees what the apply made.

@@ -45,6 +45,7 @@ class PlanWalk : public Walk {
   void configuring(const ProviderConfig& config, const SchemaBlock& schema, const Value& value) override;
   void run_output(TaskId task) override;
   void run_other(TaskId task) override;
+  std::optional<bool> opens_at_apply(TaskId task) override;
 
   void plan_managed(TaskId task, const ResourceInfo& info, const Schema& schema);
   void planned(TaskId task, const InstanceAddress& address, const StateInstance* recorded, const Value& config,
