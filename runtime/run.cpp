@@ -17,6 +17,7 @@
 #include "runtime/builtin/terraform/state_credentials.h"
 #include "runtime/exec/apply/apply_walk.h"
 #include "runtime/exec/plan/plan_walk.h"
+#include "runtime/exec/plan/shared_secrets.h"
 #include "runtime/plan/verify.h"
 #include "runtime/plugins.h"
 #include "runtime/support/digest.h"
@@ -232,7 +233,10 @@ PlanResult make_plan(const RunContext& context, provider::Registry& providers, c
   Diagnostics found;
   PlanWalk walk(context, providers, found, options, plan);
   result.interrupted = !walk.make() || context.stopping();
-  if (!result.interrupted && !found.has_errors()) report_action_cycles(plan, *context.order, found);
+  if (!result.interrupted && !found.has_errors()) {
+    report_action_cycles(plan, *context.order, found);
+    report_diverging_secrets(plan, *context.order, providers, found);
+  }
   builtin::withhold_credentials(plan);
   if (options.import) {
     // Nothing else is told, and nothing else changes.

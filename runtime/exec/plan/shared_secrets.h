@@ -1,0 +1,12 @@
+// Finds the generated ephemeral secrets that a plan writes to only some of their recipients.
+#pragma once
+
+#include "runtime/exec/core/order.h"
+#include "runtime/plan/plan.h"
+
+namespace pravo::runtime {
+
+// Each run generates another value, and nothing stores it, so the other recipients keep one that no longer matches.
+void report_diverging_secrets(const Plan& plan, Order& order, provider::Registry& providers, Diagnostics& diags);
+
+}  // namespace pravo::runtime
