@@ -92,6 +92,28 @@ class ChangedFiles(ProjectCase):
         self.pravoc("apply", "p")
         self.assertEqual(self.read("used"), "renewed\n")
 
+    def test_reads_are_followed_per_attribute(self):
+        files = {"m/main.tf": 'variable "api" {}\noutput "api" { value = var.api }\n', "main.tf": """
+            locals { settings = { api = { host = file("outer.tftpl"), token = file("data/a.txt") } } }
+            module "m" {
+              source = "./m"
+              api    = local.settings.api
+            }
+            resource "terraform_data" "login" {
+              input = [local.settings.api.host, module.m.api.host]
+              provisioner "local-exec" { command = "echo ${module.m.api.token} >used" }
+            }
+            """}
+        self.write(files)
+        self.pravoc("init")
+        self.plan(files)
+        self.assertNotIn('"path":"data/a.txt"', self.read("p"))
+        self.write({"data/a.txt": "renewed", "outer.tftpl": "afterthought"})
+        self.refused("file-changed-after-plan", "apply", "p")
+        self.write("outer.tftpl", FILES["outer.tftpl"])
+        self.pravoc("apply", "p")
+        self.assertEqual(self.read("used"), "renewed\n")
+
     def test_the_plan_is_applied_in_a_copy(self):
         self.plan(joined('file(abspath("data/a.txt"))'))
         planned = self.path

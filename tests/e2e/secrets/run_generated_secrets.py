@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""A plan names the recipients that keep an old secret, and opens no ephemeral resource before its dependencies exist."""
+"""A plan names the recipients that keep an old secret, and opens no ephemeral resource before its dependencies."""
 import json
 import unittest
 

@@ -1,0 +1,133 @@
+#!/usr/bin/env python3
+"""A secret leaves by no side channel: providers' environments, key providers, policies, and the states of tests."""
+import re
+import unittest
+
+from project_case import ProjectCase, block
+
+SECRET = "Kw82nVx5TqLr"
+TOKEN = block('variable "token"', "type = string", "ephemeral = true")
+PROBED = TOKEN + """
+terraform {
+  required_providers {
+    probe = { source = "example/probe" }
+  }
+}
+variable "plain" {}
+resource "probe_thing" "a" {}
+"""
+STATE = """{"version": 4, "serial": 1, "lineage": "l", "outputs": {}, "resources": [{"mode": "managed",
+  "type": "probe_thing", "name": "a", "provider": "provider[\\"registry.terraform.io/example/probe\\"]",
+  "instances": [{"schema_version": 0, "attributes": {"id": "1"}}]}]}"""
+FUNCTION = "provider::probe::f()"
+# Each command of `pravoc help`, with the arguments that bring it closest to a provider.
+COMMANDS = {
+    "check": ["", "-prove"], "audit": [""], "init": [""], "get": [""], "validate": [""], "test": [""], "fmt": ["-check"],
+    "providers": ["", "schema -json"], "modules": ["-json"], "plan": [""], "apply": ["-auto-approve"],
+    "destroy": ["-auto-approve"], "import": ["probe_thing.a 1"], "refresh": [""], "query": [""], "show": ["", "-json"],
+    "output": [""], "graph": ["", "-type=plan"], "state": ["list", "show probe_thing.a", "identities -json", "pull"],
+    "taint": ["probe_thing.a"], "untaint": ["probe_thing.a"], "workspace": ["list"], "force-unlock": ["-force 1"],
+    "console": ["", "-plan"], "eval": [FUNCTION], "cue": ["eval -e 1"], "functions": [""], "metadata": ["functions -json"],
+    "ir": [""], "explain": ["secret-in-state"], "lsp": [""], "version": [""], "help": [""]}
+
+
+class Environment(ProjectCase):
+    def setUp(self):
+        super().setUp()
+        self.seen = self.home / "seen"
+        program = self.home / "terraform-provider-probe"
+        program.write_text(f'#!/bin/sh\nenv >>"{self.seen}"\nexit 1\n')
+        program.chmod(0o755)
+        overrides = block("dev_overrides", f'"example/probe" = "{self.home}"')
+        (self.home / "cli.tfrc").write_text(block("provider_installation", overrides))
+        self.environment |= {"TF_CLI_CONFIG_FILE": str(self.home / "cli.tfrc"), "PRAVO_CACHE_DIR": "",
+                             "TF_VAR_token": SECRET, "TF_VAR_plain": "visible", "TF_INPUT": "0"}
+
+    def environment_of_providers(self, command):
+        self.seen.write_text("")
+        answer = self.pravoc(*command.split(), code=None, stdin=FUNCTION + "\n")
+        self.assertNotIn(SECRET, answer.stdout + answer.stderr + self.seen.read_text(), command)
+        return self.seen.read_text()
+
+    def test_no_command_passes_an_ephemeral_input(self):
+        listed = re.findall(r"^  ([a-z-]+)  ", self.out("help").partition("Subcommands:")[2], re.M)
+        self.assertCountEqual(listed, COMMANDS, "a new command needs a row in COMMANDS")
+        self.write({"main.tf": PROBED, "terraform.tfstate": STATE, "a.tftest.hcl": 'run "a" {}'})
+        starting = {name for name, rows in COMMANDS.items()
+                    for arguments in rows if self.environment_of_providers(f"{name} {arguments}")}
+        self.assertLessEqual({"init", "validate", "test", "providers", "plan", "apply", "show", "graph", "state",
+                              "audit", "console", "eval"}, starting)
+        self.assertIn("TF_VAR_plain=visible", self.environment_of_providers("plan"))
+
+
+class KeyProviders(ProjectCase):
+    def configure(self, provider, *arguments):
+        kind = provider.split()[0].strip('"')
+        self.write(TOKEN + 'locals { shouted = upper(var.token) }\nresource "terraform_data" "a" {}\n' + block(
+            "terraform", block("encryption", block(f"key_provider {provider}", *arguments),
+                               block('method "aes_gcm" "m"', f"keys = key_provider.{kind}.k"),
+                               block("state", "method = method.aes_gcm.m"))))
+
+    def test_they_are_recipients_and_their_errors_are_redacted(self):
+        for provider, arguments in (
+                ('"external" "k"', ['command = ["./key --token ${var.token}"]']),
+                ('"external" "k"', ['command = ["./${local.shouted}"]']),
+                ('"aws_kms" "k"', ["profile = var.token", 'kms_key_id = "k"', 'key_spec = "AES_256"',
+                                   'region = "eu-west-1"', block("endpoints", 'kms = "http://127.0.0.1:1"')])):
+            self.configure(provider, *arguments)
+            (secret,) = self.json("check", "-prove", "-json")["secrets"]
+            self.assertEqual([place["kind"] for place in secret["places"]], ["key-provider"])
+            errors = self.apply(code=1, TF_VAR_token=SECRET).stderr
+            self.assertIn("(sensitive value)", " ".join(errors.split()))
+            self.assertNotIn(SECRET.lower(), errors.lower())
+
+
+class Policies(ProjectCase):
+    def refusal(self, policy):
+        self.write("policy/p.cue", "@pravo(policy)\n" + policy + "\n")
+        return self.fails_with("[policy-refused]", "plan", TF_VAR_hook=SECRET)
+
+    def test_the_arguments_of_actions_keep_their_marks(self):
+        config = block("config", 'command = "true"', "arguments = [var.hook]")
+        trigger = block("action_trigger", "events = [after_create]", "actions = [action.local_command.a]")
+        self.write(block('variable "hook"', "sensitive = true") + block('action "local_command" "a"', config) +
+                   block('resource "terraform_data" "a"', block("lifecycle", trigger)))
+        self.assertNotIn(SECRET, self.refusal('action_invocations: [...{config_values: arguments: [...=~"^x"]}]'))
+        self.assertIn('"true"', self.refusal('action_invocations: [...{config_values: command: =~"^x"}]'))
+
+
+class TestStates(ProjectCase):
+    SETUP = """
+        variable "token" { type = string }
+        resource "terraform_data" "server" {
+          input = { plain = "kept", copy = "Bearer ${var.token}", encoded = base64encode(var.token) }
+          provisioner "local-exec" {
+            when    = destroy
+            command = "test -e may-destroy"
+          }
+        }
+        output "token" { value = var.token }
+        """
+
+    def test_they_withhold_ephemeral_values_and_still_clean_up(self):
+        module = block("module", 'source = "./setup"')
+        for variables, shown in (("", SECRET), ("variables { token = var.token }", SECRET),
+                                 ("variables { token = strrev(var.token) }", SECRET[::-1])):
+            self.fresh_directory()
+            check = block("assert", "condition = length(output.token) == 12", 'error_message = "the run has the value"')
+            self.write({"main.tf": TOKEN, "setup/main.tf": self.SETUP,
+                        "a.tftest.hcl": block('run "setup"', module, variables, check)})
+            self.pravoc("init")
+            answer = self.pravoc("test", code=1, TF_VAR_token=f'"{SECRET}"' if variables else SECRET)
+            self.assertIn("1 passed", answer.stdout)
+            self.assertIn("[test-value-withheld]", answer.stderr)
+            stored = "".join(file.read_text() for file in self.path.glob(".pravoc-test/*/*"))
+            self.assertIn('"kept"', stored)
+            self.assertNotRegex(stored, shown + '|"encoded": "[^"s]')
+            self.write("may-destroy", "")
+            self.pravoc("test", "-cleanup", TF_VAR_token=f'"{SECRET}"')
+            self.assertFalse((self.path / ".pravoc-test").exists())
+
+
+if __name__ == "__main__":
+    unittest.main()
