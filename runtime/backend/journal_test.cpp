@@ -294,10 +294,15 @@ TEST_CASE("a journal is not replayed over a state of another lineage, unless tha
     CHECK(ids(left.diags) == "journal-left journal-pending ");
   }
   {
-    // A later one of its own lineage gets what it lacks.
+    // A later one of its own lineage is left as it is. What it lacks is kept for a plan to import.
     Left left(state_text("", 2), header(sha256_hex(old)), records);
-    CHECK(find(left.read(Recovery::Written), "t.a") != nullptr);
-    CHECK(ids(left.diags) == "state-recovered possibly-created ");
+    CHECK(find(left.read(Recovery::Written), "t.a") == nullptr);
+    CHECK(ids(left.diags) == "state-recovered possibly-created possibly-created ");
+    std::vector<ImportCandidate> candidates;
+    CHECK(
+        StateManager(local_backend({left.path, "", ""})).read(left.diags, Recovery::Written, &candidates).has_value());
+    REQUIRE(candidates.size() == 2);
+    CHECK((candidates[0].recorded.has_value() && !candidates[1].recorded.has_value()));
     CHECK_FALSE(left.journal_there());
   }
   {

@@ -79,5 +79,7 @@ class History(histories.History):
                  "a kill loses no object", f"{name} at {address}\n{recovery.stderr[:1500]}")
             (workspace.path / "objects" / name).unlink()
             self.counts["objects reported as possibly created"] += 1
+        if warnings:
+            workspace.run(self.pravoc, "state", "dismiss", *{warning.split("`")[1] for warning in warnings})
         self.converged = False
         self.earlier_edges |= step.configuration.edges()

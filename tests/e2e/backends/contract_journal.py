@@ -51,9 +51,9 @@ class JournalContract(Contract):
         self.assertEqual((len(objects), self.recorded_objects()), (3, {}))
         return objects, result
 
-    def expect_recovery(self, checkout, objects):
+    def expect_recovery(self, checkout, objects, warning="state-recovered"):
         result = self.after_kill(checkout, "apply", "-auto-approve")
-        self.assertIn("[state-recovered]", result.output)
+        self.assertIn(f"[{warning}]", result.output)
         self.assertNotIn("[possibly-created]", result.output)
         self.assertEqual((self.real_objects(), self.recorded_objects().keys()), (objects, objects.keys()))
         return result
@@ -83,7 +83,7 @@ class JournalContract(Contract):
         self.after_kill(self.checkout(THREE), "plan")
         self.checkout('resource "terraform_data" "theirs" {}', self.fixture.port, peer=True).apply("-lock-timeout=60s")
         lineage = json.loads(self.stored())["lineage"]
-        self.expect_recovery(self.checkout(THREE), objects)
+        self.expect_recovery(self.checkout(THREE), objects, "create-recovered")
         self.assertEqual(json.loads(self.stored())["lineage"], lineage)
 
     def test_terraform_takes_no_journal_for_a_workspace(self):

@@ -9,6 +9,7 @@ import signal
 import time
 
 from fixtures import BackendCase, mentions, wait_until
+from unconfirmed import stopped_creates
 
 # An object's label is its address.
 CONFIGURATION = """
@@ -77,7 +78,7 @@ class KillCase(BackendCase):
             checkout = self.fresh()
             result = self.after_kill(checkout, *arguments, code=None)
             shutil.rmtree(checkout.path)
-            if result.code == 0:
+            if result.code == 0 or stopped_creates(result.output):
                 return result
             self.assertTrue(self.is_excused(result), result)
             self.counts["runs that lost their lock"] += 1
@@ -108,7 +109,6 @@ class KillCase(BackendCase):
         return result
 
     def recover(self, killed):
-        # Only a run that creates nothing leaves the address free for an import.
         refresh_only = self.chance.random() < 0.4
         result = self.insist("apply", "-auto-approve", *["-refresh-only"] * refresh_only)
         self.counts["recoveries from a journal"] += "[state-recovered]" in result.output
@@ -117,7 +117,9 @@ class KillCase(BackendCase):
         strays = {identifier: label for identifier, label in real.items() if identifier not in recorded}
         story = f"seed {self.seed}, {dict(self.counts)}\n{killed}\n{result}"
         self.assertFalse(collections.Counter(strays.values()) - warned, f"objects are lost: {strays}\n{story}")
-        if not refresh_only:
+        if result.code != 0:
+            self.assertCountEqual(stopped_creates(result.output), warned, story)
+        elif not refresh_only:
             wanted = [f'ledger_object.{name}["{key}"]' for name, objects in self.wanted.items() for key in objects]
             self.assertCountEqual(recorded.values(), wanted, story)
             self.assertEqual({identifier: real.get(identifier) for identifier in recorded}, recorded, story)

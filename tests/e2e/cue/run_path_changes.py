@@ -99,7 +99,9 @@ def check_killed_between(directory: Directory) -> None:
         run.kill()
     expect_state(directory, "note@ledger_object")
     directory.says("state log", "interrupted")
-    deploy(directory, east + lease_object("note", "$east"), "possibly-created", "1 to add, 0 to change, 1 to destroy")
+    directory.says("plan", "possibly-created", "create-unconfirmed", code=1)
+    directory.says("state dismiss note")
+    deploy(directory, east + lease_object("note", "$east"), "1 to add, 0 to change, 1 to destroy")
     expect_state(directory, "note")
 
 

@@ -54,7 +54,8 @@ def expect_lost(place, what, said, lost):
     if lost:
         for command in (["plan"], ["apply", "-auto-approve"], ["plan"]):
             answer = place.run(*command)
-            expect(f"{what}: {command} after it", answer.returncode == 0 and answer.stderr.count("[possibly-created]") == 1, answer)
+            expect(f"{what}: {command} after it", answer.returncode == 1 and answer.stderr.count("[possibly-created]") == 1
+                   and answer.stderr.count("[create-unconfirmed]") == 1, answer)
         unconfirmed.unlink()
         answer = place.run("destroy", "-auto-approve")
         expect(f"{what}: until it was looked for", answer.returncode == 0 and "[possibly-created]" not in answer.stderr, answer)

@@ -277,13 +277,17 @@ def errors(place):
     fails("one that is not closed", "could not be closed", *change, "-var=fails_at=close")
     fails("an object that is not made", "does not fit", *change, "-var=goes_wrong=error")
     fails("a provider that breaks down", "crashed", *change, "-var=goes_wrong=crash")
+    (place.root / "terraform.tfstate.unconfirmed").unlink(missing_ok=True)
     fails("a provider that breaks down, for programs", "crashed", "-json", *change, "-var=goes_wrong=crash")
+    (place.root / "terraform.tfstate.unconfirmed").unlink(missing_ok=True)
 
 
 def ends(place):
     slow = ["-var", "steps=touch runs; sleep 3", "-var=version_of_it=4"]
     place.apply("an interrupted run", *slow, stop=signal.SIGINT, status=None)
     place.apply("a killed run", *slow, stop=signal.SIGKILL, status=None)
+    place.run("the recovery", "apply", "-auto-approve", "-refresh-only", *place.given)
+    (place.root / "terraform.tfstate.unconfirmed").unlink(missing_ok=True)
     place.apply("the run after it")
     place.run("destroy", "destroy", "-auto-approve", *place.given)
 

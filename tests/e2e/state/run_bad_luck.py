@@ -5,6 +5,7 @@
 """Full disks, read-only directories, states that are replaced, cut short or newer, dead locks, two runs at once, interrupts: each
 ends with a message that says what to do, and nothing is lost.
 """
+import functools
 import json
 import os
 import pathlib
@@ -20,6 +21,7 @@ import zlib
 
 import peers
 from expectations import ONE_RESOURCE, expect, failures, main
+from unconfirmed import past_the_stop, stopped_creates
 
 PROGRAM = os.environ.get("PRAVOC_WITH_TEST_PROVIDER")
 MANY = """
@@ -173,15 +175,16 @@ def a_dead_lock(directory):
     expect("show after a kill", answer.returncode == 0 and "journal-left" in answer.stderr and journal.exists(), answer)
     answer = run(path, "plan")
     expect("plan after a kill",
-           answer.returncode == 0 and all(word in answer.stderr for word in (
+           answer.returncode == 1 and all(word in answer.stderr for word in (
                "lock-left-behind", "state-recovered", "recovered: created `fake_object.a[", "possibly-created"))
            and journal.exists(), answer)
-    answer = run(path, "plan", "-out=p")
+    stopped = stopped_creates(answer.stderr)
+    answer = run(path, "plan", "-out=p", *(f"-exclude={address}" for address in stopped))
     applied = run(path, "apply", "p")
     expect("a plan from recovered changes", answer.returncode == 0 and applied.returncode == 0
-           and not journal.exists() and len(recorded(path)) == 40, applied)
+           and not journal.exists() and len(recorded(path)) == 40 - len(stopped), applied)
     again = run(path, *APPLY)
-    expect("what may exist is told again", again.returncode == 0 and "possibly-created" in again.stderr
+    expect("what may exist is told again", stopped_creates(again.stderr) == stopped and "possibly-created" in again.stderr
            and "state-recovered" not in again.stderr, again)
     (path / "terraform.tfstate.unconfirmed").unlink()
     again = run(path, *APPLY)
@@ -248,9 +251,10 @@ def what_was_taken_out(directory):
     objects["instances"] = [i for i in objects["instances"] if i["index_key"] == 0]
     document["serial"] += 1
     state.write_text(json.dumps(document))
-    answer = run(path, *APPLY, "-refresh-only", "-var=n=3")
+    answer = run(path, *APPLY, "-exclude=fake_object.a[1]", "-var=n=3")
+    expect("what was taken out is not offered", "fake_object.a[1]` may exist" not in answer.stderr, answer)
     now = json.loads(state.read_text())["resources"][0]["instances"]
-    expect("only what nobody had seen comes back", answer.returncode == 0 and "state-recovered" in answer.stderr
+    expect("only what nobody had seen comes back", answer.returncode == 0 and "create-recovered" in answer.stderr
            and [i["index_key"] for i in now] == [0, 2] and now[1]["attributes"]["id"] == lost, answer)
 
 
@@ -289,7 +293,7 @@ def a_replaced_state(directory):
     with_another_object(path)
     answer = run(path, *APPLY, "-var=n=120")
     expect("the next apply takes what was created into the state", answer.returncode == 0
-           and "state-recovered" in answer.stderr and before <= recorded(path) == existing(path)
+           and "create-recovered" in answer.stderr and before <= recorded(path) == existing(path)
            and len(existing(path)) == 120 and not (path / "terraform.tfstate.journal").exists(), answer)
     expect("modes are kept", mode(path / "terraform.tfstate") == mode(path / "terraform.tfstate.backup") == 0o640,
            oct(mode(path / "terraform.tfstate.backup")))
@@ -329,7 +333,7 @@ def interrupts(directory):
     process.kill()
     answer = end(process)
     answer = run(path, "plan")
-    expect("the kill of a creation", answer.returncode == 0 and "`fake_object.stuck` may exist" in answer.stderr, answer)
+    expect("the kill of a creation", stopped_creates(answer.stderr) == ["fake_object.stuck"], answer)
 
 
 def a_limited_file(directory):
@@ -343,8 +347,8 @@ def a_limited_file(directory):
     expect("files that may not grow", answer.returncode == 1 and "journal-write-failed" in answer.stderr
            and 0 < len(existing(path)) < 40, answer)
     made = existing(path)
-    after = run(path, *APPLY)
-    named = after.stderr.count("may exist")
+    after = past_the_stop(functools.partial(run, path), *APPLY)
+    named = after.stderr.count("may exist without")
     expect("an apply with room again", after.returncode == 0 and len(made - recorded(path)) <= named
            and len(recorded(path)) == 40, after)
 
@@ -377,10 +381,10 @@ def disks(directory):
             pushed = run(path, *advice[1].split(), advice[2])
             expect(f"the advised command, after {size}", pushed.returncode == 0 and recorded(path, advice[2]) == recorded(path)
                    and not (path / "terraform.tfstate.journal").exists() and "was killed" not in pushed.stderr, pushed)
-        after = run(path, *APPLY, "-var=n=300")
+        after = past_the_stop(functools.partial(run, path), *APPLY, "-var=n=300")
         lost = made - recorded(path)
         expect(f"an apply with room again, after {size}", after.returncode == 0 and len(recorded(path)) == 300
-               and len(lost) <= after.stderr.count("may exist"), after)
+               and len(lost) <= after.stderr.count("may exist without"), after)
         print(f"disk of {size}: {len(made)} objects were made, {len(lost)} only named")
 
     path = fresh(directory, "read-only")

@@ -21,6 +21,7 @@ import sys
 import time
 
 from expectations import expect, main
+from unconfirmed import past_the_stop, stopped_creates
 
 PROGRAM = os.environ.get("PRAVOC_WITH_TEST_PROVIDER")
 ROUNDS = int(sys.argv[1]) if len(sys.argv) > 1 else 30
@@ -107,11 +108,6 @@ def existing(directory):
     return {p.name: p.read_text() for p in (directory / "cloud").iterdir() if not p.name.startswith(".")}
 
 
-def unconfirmed(directory):
-    path = directory / "terraform.tfstate.unconfirmed"
-    return [json.loads(line)["address"] for line in path.read_text().splitlines()] if path.exists() else []
-
-
 def address_of(name):
     kind, index = re.fullmatch(r"([a-z]+)-(\d+)(?:-\d+)?", name).groups()
     return f"fake_object.{kind}[{index}]"
@@ -126,7 +122,7 @@ def one_round(number, base, directory, first, second):
     before = {p.name: p.read_bytes() for p in directory.iterdir() if p.is_file()}
     shown = run(directory, "show", "-no-color")
     plan = run(directory, "plan", "-no-color", "-var=step=2", "-detailed-exitcode")
-    if shown.returncode or plan.returncode not in (0, 2):
+    if shown.returncode or (plan.returncode not in (0, 2) and not stopped_creates(plan.stderr)):
         wrong.append(f"show or plan after the kill: {shown.stderr} {plan.stderr}")
     now = {p.name: p.read_bytes() for p in directory.iterdir() if p.is_file() and not p.name.endswith(".info")}
     if now != {name: text for name, text in before.items() if not name.endswith(".info")}:
@@ -134,19 +130,19 @@ def one_round(number, base, directory, first, second):
     if second is not None:
         process = start(directory)
         kill(process, directory, *second)
-    told = run(directory, *APPLY)
+    told = past_the_stop(lambda *arguments: run(directory, *arguments), *APPLY)
     if told.returncode:
         wrong.append(f"the next apply fails with {told.returncode}: {told.stderr[-1500:]}")
     files = {p.name for p in directory.iterdir()} - {"terraform.tfstate.backup", "terraform.tfstate.unconfirmed"}
     if files != {"main.tf", "cloud", "terraform.tfstate"}:
         wrong.append(f"these files are there: {sorted(files)}")
-    state, cloud, maybe = recorded(directory), existing(directory), unconfirmed(directory)
+    state, cloud, maybe = recorded(directory), existing(directory), stopped_creates(told.stderr)
     for identifier, name in cloud.items():
         if identifier in state:
             continue
         address = address_of(name)
         if address not in maybe:
-            wrong.append(f"{name} exists, and neither the state nor an intent knows it")
+            wrong.append(f"{name} exists, and no run stopped before creating it again")
         elif f"`{address}` may exist" not in told.stderr:
             wrong.append(f"{name} may exist, and nobody was told")
     for identifier, name in state.items():

@@ -85,8 +85,8 @@ class ExistingInstances(ProjectCase):
         self.remove("killer.tf")
         self.write({"terraform.tfstate": json.dumps(self.state() | {"serial": 100})})
         result = self.apply()
-        self.assertIn('recovered: created `local_file.f["c"]`', result.stderr)
-        self.assertIn("0 added, 0 changed, 0 destroyed", result.stdout)
+        self.assertIn("[create-recovered]", result.stderr)
+        self.assertIn("1 imported, 0 added, 0 changed, 0 destroyed", result.stdout)
 
 
 if __name__ == "__main__":

@@ -1,0 +1,148 @@
+#!/usr/bin/env python3
+"""What an interrupted run has created is imported by a plan, or else not created a second time without a word."""
+import json
+import unittest
+
+from depot import Depot, item, later
+from harness import PRAVOC
+
+KILLER = """resource "terraform_data" "killer" {
+  depends_on = [%s]
+  provisioner "local-exec" { command = "kill -9 $(cat pid)" }
+}
+"""
+RECOVERED = ("warning", "create-recovered", "")
+MAY_EXIST = ("warning", "possibly-created", "depot_item.a")
+
+
+class Interrupted(Depot):
+    def kill_apply(self, text, *options, address="depot_item.a"):
+        """Only the journal has what the apply has done."""
+        self.write({"main.tf": text, "killer.tf": KILLER % address})
+        self.pravoc("init")
+        before = self.state_text()
+        self.project.run("-c", 'echo $$ >pid; exec "$0" apply -auto-approve "$@"', PRAVOC, *options,
+                         program="sh", code=-9)
+        for name in ("killer.tf", ".terraform.tfstate.lock.info"):
+            self.remove(name)
+        self.write("terraform.tfstate", before)
+        self.drop_records('"terraform_data.killer"', '{"state":')
+
+    def drop_records(self, *parts):
+        lines = self.read("terraform.tfstate.journal").splitlines(keepends=True)
+        self.write("terraform.tfstate.journal", "".join(line for line in lines if not any(p in line for p in parts)))
+
+    def assert_settled(self):
+        self.assertEqual(self.plan("-detailed-exitcode").findings, [])
+        self.assertFalse((self.path / "terraform.tfstate.unconfirmed").exists())
+
+
+class LostAnswer(Interrupted):
+    def lose_answer(self, text, *options, **names):
+        self.kill_apply(text, *options, **names)
+        self.drop_records('{"result":"depot_')
+
+    def test_a_named_object_is_imported(self):
+        for text, then in ((item("a", "one"), None), (later("two") + item("a", "terraform_data.later.output"), None),
+                           (item("a", "three", 'zone = "north"'), item("renamed", "three", 'zone = "north"')),
+                           (item("a", "four", kind="blob"), None)):
+            self.setUp()
+            self.lose_answer(text, address="depot_blob.a" if "blob" in text else "depot_item.a")
+            self.write(then or text)
+            self.assertIn(RECOVERED, self.plan("-out=saved").findings)
+            applied = self.pravoc("apply", "saved")
+            self.assertIn("1 imported, 0 added", applied.stdout)
+            self.assertNotIn("possibly-created", applied.stderr)
+            self.assert_settled()
+
+    def test_a_create_that_never_arrived_is_repeated(self):
+        self.lose_answer(item("a", "one"))
+        self.remove("depot/main/item/one")
+        self.assertNotIn(MAY_EXIST, self.apply().findings)
+        self.assertEqual(len(self.instances("a")), 1)
+        self.assert_settled()
+
+    def test_an_object_that_somebody_has_imported_is_settled(self):
+        self.lose_answer(item("a", "one"))
+        self.write(item("b", "one"))
+        self.pravoc("import", "depot_item.b", "one")
+        self.assertEqual(self.apply().findings, [])
+        self.assert_settled()
+
+    def test_a_name_that_was_taken_before_is_not_adopted(self):
+        self.exists("one", "blob")
+        self.lose_answer(item("a", "one", kind="blob"), address="depot_blob.a")
+        findings = self.plan().findings
+        self.assertIn(("warning", "possibly-created", "depot_blob.a"), findings)
+        self.assertNotIn(RECOVERED, findings)
+
+    def test_another_name_leaves_the_warning(self):
+        self.lose_answer(item("a", "one"))
+        self.write(item("a", "two"))
+        applied = self.apply()
+        self.assertIn(MAY_EXIST, applied.findings)
+        self.assertIn('\\"one\\"', applied.text)
+
+    def test_missed_provisioners_are_named(self):
+        self.lose_answer(item("a", "one", 'provisioner "local-exec" { command = "true" }'))
+        self.assertIn("provisioners and actions have not run", self.plan().text)
+        self.assertIn("1 to import, 1 to add, 0 to change, 1 to destroy", self.plan("-replace=depot_item.a").text)
+
+    def test_an_object_without_a_name_stops_the_plan(self):
+        for text, options in ((item("a", "one"), ["-preflight=off"]),
+                              ('locals { name = sensitive("hidden") }\n' + item("a", "local.name"), [])):
+            self.setUp()
+            self.write(text)
+            self.plan("-out=earlier")
+            self.lose_answer(text, *options)
+            self.assertNotIn("hidden", self.read("terraform.tfstate.journal"))
+            for object_file in self.path.glob("depot/main/item/*"):
+                object_file.unlink()
+            for command in (["plan"], ["apply", "earlier"], ["apply", "-auto-approve"]):
+                errors = self.fails_with("[create-unconfirmed]", *command)
+            self.assertIn("`pravoc state dismiss depot_item.a`", " ".join(errors.split()))
+            self.assertEqual(list(self.path.glob("depot/main/item/*")), [])
+            self.pravoc("state", "dismiss", "depot_item.a")
+            self.assertEqual(self.apply().findings, [])
+
+
+class AnotherWriter(Interrupted):
+    def interrupt(self, text):
+        """Somebody else writes the state after the kill."""
+        self.write('resource "terraform_data" "first" {}')
+        self.apply()
+        self.write("first.tf", self.read("main.tf"))
+        self.kill_apply(text)
+        self.write("terraform.tfstate", json.dumps(self.state() | {"serial": 100}))
+
+    def test_no_command_inserts_what_a_plan_would_destroy(self):
+        for text in ("", item("a", "one", "count = 0"), item("a", "other")):
+            self.setUp()
+            self.interrupt(item("a", "one"))
+            self.write(text)
+            self.pravoc("taint", "terraform_data.first")
+            self.assertEqual(self.instances("a"), [])
+            self.assertIn(MAY_EXIST, self.apply().findings)
+            self.assertIn(MAY_EXIST, self.apply("-destroy").findings)
+            self.assertTrue((self.path / "depot/main/item/one").exists())
+
+    def test_the_record_outlasts_the_journal_and_keeps_its_marks(self):
+        self.interrupt(item("a", "one", "size = sensitive(4711)"))
+        self.pravoc("apply", "-refresh-only", "-auto-approve")
+        self.assertFalse((self.path / "terraform.tfstate.journal").exists())
+        self.write(item("a", "one", "size = 4712"))
+        applied = self.pravoc("apply", "-auto-approve")
+        self.assertIn("1 imported, 0 added, 1 changed, 0 destroyed", applied.stdout)
+        self.assertNotIn("4711", applied.stdout + applied.stderr)
+        self.assert_settled()
+
+    def test_an_object_that_is_gone_is_created_again(self):
+        self.interrupt(item("a", "one"))
+        self.remove("depot/main/item/one")
+        self.assertEqual(self.apply().findings, [])
+        self.assertTrue((self.path / "depot/main/item/one").exists())
+        self.assert_settled()
+
+
+if __name__ == "__main__":
+    unittest.main()
