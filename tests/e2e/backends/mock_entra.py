@@ -72,7 +72,8 @@ class Fixture(fixture_azurerm.Fixture):
         reply = shlex.quote(f'{{"accessToken": "{token}", "expires_on": {int(time.time()) + 3600}}}')
         (folder / "az").write_text(f"""#!/bin/sh
 case "$*" in
-  "account show "*) echo '{{"id": "{SUBSCRIPTION}"}}' ;;
+  "account show "*) echo '{{"id": "{SUBSCRIPTION}", "tenantId": "{TENANT}"}}' ;;
+  *--tenant*) exit 1 ;;  # as with a managed identity
   "account get-access-token --resource={resource} "*) echo {reply} ;;
   *) echo {token} >&2; exit 1 ;;
 esac

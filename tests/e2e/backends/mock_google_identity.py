@@ -1,4 +1,5 @@
 """The GCS fixture with Google's token services and a metadata server, after their documentation."""
+import base64
 import json
 import re
 import secrets
@@ -13,6 +14,7 @@ IMPERSONATION = f"https://iamcredentials.googleapis.com/v1/projects/-/serviceAcc
 AUDIENCE = "//iam.googleapis.com/projects/1/locations/global/workloadIdentityPools/ci/providers/ci"
 TOKEN_URL = "https://oauth2.googleapis.com/token"
 EVERY_API = "https://www.googleapis.com/auth/cloud-platform"
+WORKFORCE_CLIENT = "Basic " + base64.b64encode(b"gcloud:public").decode()
 NO_TOKEN = {"GOOGLE_OAUTH_ACCESS_TOKEN": None}
 
 
@@ -55,12 +57,15 @@ class Fixture(fixture_gcs.Fixture):
                                  service_account_impersonation_url=IMPERSONATION)
         impersonated = {"type": "impersonated_service_account", "source_credentials": self.user(),
                         "service_account_impersonation_url": IMPERSONATION}
+        workforce = self.user() | {"type": "external_account_authorized_user", "audience": AUDIENCE,
+                                   "token_url": "https://sts.googleapis.com/v1/oauthtoken"}
         (self.gateway.path / ".config/gcloud").mkdir(parents=True, exist_ok=True)
         self.file(".config/gcloud/application_default_credentials.json", user)
         ways = {
             "key file": ({"credentials": self.file("key.json", key)}, {}, ["key"]),
             "key text": ({}, {"GOOGLE_BACKEND_CREDENTIALS": key, "GOOGLE_CREDENTIALS": user}, ["key"]),
             "gcloud": ({}, {"HOME": str(self.gateway.path)}, ["user"]),
+            "workforce": ({}, {"GOOGLE_CREDENTIALS": json.dumps(workforce)}, ["user"]),
             "external file": ({}, {"GOOGLE_APPLICATION_CREDENTIALS": self.file("ci.json", json.dumps(from_file))},
                               ["exchange"]),
             "external URL": ({}, {"GOOGLE_CREDENTIALS": json.dumps(from_url)}, ["exchange", "impersonate"]),
@@ -94,7 +99,8 @@ class Fixture(fixture_gcs.Fixture):
 
     def serve(self, request):
         if request.host in ("oauth2.googleapis.com", "sts.googleapis.com"):
-            token = self.grant(request.form)
+            has_client = request.path != "/v1/oauthtoken" or request.headers["Authorization"] == WORKFORCE_CLIENT
+            token = has_client and self.grant(request.form)
             return json_reply(token) if token else json_reply(
                 {"error": "invalid_grant", "error_description": str(request.form)}, 400)
         if request.host == "iamcredentials.googleapis.com":

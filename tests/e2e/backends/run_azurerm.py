@@ -7,7 +7,7 @@ import time
 
 from cloud_project import APPLY, CloudTest, damage_reply, damage_request, lose_reply, main
 from fixture_azurerm import ACCOUNT, BLOB_HOSTS, CLOUDS
-from mock_entra import APPLICATION, STORAGE, Fixture
+from mock_entra import APPLICATION, STORAGE, TENANT, Fixture
 
 LOCK_ENTRY = "x-ms-meta-terraformlockid"
 UUID = r"[0-9a-f]{8}-[0-9a-f-]{27}"
@@ -174,6 +174,15 @@ class Credentials(CloudTest):
             self.assertIn("az login", project.refusal())
             self.fixture.install_cli(project.path / "bin", resource)
             self.check(resource, project, [] if direct else ["key"])
+
+    def test_az_with_a_managed_identity_must_be_in_the_tenant(self):
+        for tenant in (TENANT, "another"):
+            project = self.root({"ARM_ACCESS_KEY": None, "ARM_USE_CLI": None}, use_azuread_auth=True, tenant_id=tenant)
+            self.fixture.install_cli(project.path / "bin", STORAGE)
+            if tenant == TENANT:
+                self.check("managed identity", project, [])
+            else:
+                self.assertIn("az login", project.refusal())
 
     def test_key_is_fetched_in_each_cloud(self):
         for name, (suffix, *hosts) in CLOUDS.items():

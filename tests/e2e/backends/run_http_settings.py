@@ -1,7 +1,10 @@
 #!/usr/bin/env python3
 # ctest-labels: core terraform
 """What is particular to the `http` backend."""
+import email.utils
 import json
+import ssl
+import time
 import unittest
 
 import fixture_http
@@ -58,6 +61,53 @@ class Test(SettingsCase):
         self.fixture.intercept = lambda request: (503, b"", {})
         self.assert_init_fails("503", retry_max=3, retry_wait_min=0)
         self.assertEqual(len(self.fixture.requests), 4)
+
+    def outage_after_the_gate(self, checkout, seconds, status, headers):
+        """Returns the running apply, and the list of the refused requests but those that watch the lock."""
+        run, refused = self.hold(checkout, "-var=release=r1"), []
+        end = time.monotonic() + seconds
+
+        def refuse(request):
+            if time.monotonic() < end:
+                refused.extend([request] * (request.method != "LOCK"))
+                return status, b"", headers
+            return None
+
+        self.fixture.intercept = refuse
+        self.open_gate(checkout)
+        return run, refused
+
+    def test_retry_after_is_honoured(self):
+        for header in (lambda: "2", lambda: email.utils.formatdate(time.time() + 4, usegmt=True)):
+            self.fixture.states.clear()
+            run, refused = self.outage_after_the_gate(self.ready(), 1.5, 429, {"Retry-After": header()})
+            run.finish()
+            self.assertLessEqual(len(refused), 1)
+            self.assertIn(b'"r1"', self.stored())
+
+    def test_an_apply_outlasts_an_outage_but_not_an_interrupt_or_the_timeout(self):
+        run, _ = self.outage_after_the_gate(self.ready(), 12, 503, {})
+        self.assertIn("trying again for up to 300 s", " ".join(run.finish().output.split()))
+        for environment in ({"PRAVO_OUTAGE_TIMEOUT": "1s"}, {}):
+            self.setUp()
+            checkout = self.ready(environment=environment)
+            run, refused = self.outage_after_the_gate(checkout, 600, 503, {"Retry-After": "100"})
+            if not environment:
+                fixtures.wait_until(lambda: refused, "the write is refused")
+                run.process.terminate()
+            run.finish(1)
+            self.assertIn('"r1"', (checkout.path / "errored.tfstate").read_text())
+        self.assert_init_fails("PRAVO_OUTAGE_TIMEOUT", {"PRAVO_OUTAGE_TIMEOUT": "soon"})
+
+    def test_certificates_of_a_directory_need_no_hashed_names(self):
+        certificate, key = self.certificate("server")
+        context = ssl.create_default_context(ssl.Purpose.CLIENT_AUTH)
+        context.load_cert_chain(certificate, key)
+        (self.top / "damaged.pem").write_text("-----BEGIN CERTIFICATE-----\nAAAA\n-----END CERTIFICATE-----\n")
+        with fixture_http.Fixture(context) as server:
+            self.assert_init_fails("certificate", **server.settings(self.state))
+            for program in (None, fixtures.PEER) if peers.enabled("terraform") else (None,):
+                self.ready(program, {"SSL_CERT_DIR": f"{self.top}/none:{self.top}"}, **server.settings(self.state))
 
     def test_wrong_content_md5(self):
         self.fixture.intercept = lambda request: (200, b"", {"Content-MD5": fixture_http.md5(b"{}")})

@@ -1,11 +1,15 @@
 #!/usr/bin/env python3
 """Each source of AWS credentials, their order and their renewal, against a mock on loopback."""
+import contextlib
 import hashlib
 import json
+import os
+import pty
 import unittest
 
 import aws_mock
 import s3_case
+from harness import PRAVOC
 
 ROLE = f"arn:aws:iam::{aws_mock.ACCOUNT}:role/"
 SSO_ROLE = f"sso_account_id = {aws_mock.ACCOUNT}\nsso_role_name = Admin\n"
@@ -112,6 +116,23 @@ class Credentials(s3_case.MockCase):
         self.check_identity("process")
         self.refuses("exit code 3", profile="failing")
         self.refuses("did not print a JSON object", profile="cut")
+
+    def test_credential_process_prompts_at_a_terminal(self):
+        self.write("keys", json.dumps({"Version": 1, **self.mock.temporary("process", "SessionToken")}))
+        self.write(".aws/config", '[default]\ncredential_process = printf Code: >&2 && read -r code && '
+                                  '[ "$code" = 123 ] && cat "$HOME/keys"\n')
+        self.refuses("exit code 1")
+        child, terminal = pty.fork()
+        if child == 0:
+            os.chdir(self.work)
+            os.execve(PRAVOC, [PRAVOC, "init"], self.environment)
+        shown = b""
+        with contextlib.suppress(OSError), open(terminal, "r+b", buffering=0) as screen:
+            while part := screen.read(4096):
+                screen.write(b"123\n" * ((shown + part).count(b"Code:") - shown.count(b"Code:")))
+                shown += part
+        self.assertEqual(os.waitpid(child, 0)[1], 0, shown)
+        self.assertIn("Code:", self.project.guard(shown.decode()))
 
     def test_sso_without_a_session(self):
         self.write(".aws/config", f"[default]\n{SSO_PORTAL}{SSO_ROLE}")

@@ -65,6 +65,16 @@ class Signatures(RequestCase):
             self.ok("plan")
             self.assertEqual({one.host for one in self.mock.requests}, {host})
 
+    def test_patterns_of_no_proxy(self):
+        """Names below `localhost` need no resolver, and nothing listens at the proxy's address."""
+        port = self.mock.url.rpartition(":")[2]
+        settings = {"endpoint": f"http://s3.corp.localhost:{port}", "http_proxy": "http://127.0.0.1:1",
+                    "force_path_style": True, "max_retries": 0}
+        for pattern in (".corp.localhost", "a, *.corp.localhost", f"s3.corp.localhost:{port}", "a,*"):
+            self.init(no_proxy=pattern, **settings)
+        for pattern in ("*.s3.corp.localhost", "s3.corp.localhost:1", "orp.localhost"):
+            self.refuses("port 1", no_proxy=pattern, **settings)
+
     def test_password_of_a_malformed_proxy_is_not_shown(self):
         self.project.secrets.append("proxy-password")
         self.refuses("proxy", http_proxy="http://me:proxy-password@127.0.0.1:port")
@@ -195,6 +205,21 @@ class Objects(RequestCase):
         self.mock.objects.update((key, (b"", {})) for key in keys)
         return keys
 
+    def test_a_role_for_one_key_has_only_the_default_workspace(self):
+        self.init()
+        self.mock.intercept = lambda request: error(403, "AccessDenied") if "prefix" in request.query else None
+        self.assertEqual(self.workspaces(), ["default"])
+        self.mock.intercept = lambda request: error(403, "AccessDenied")
+        self.fails("AccessDenied", "workspace", "list")
+
+    def test_a_journal_that_may_not_be_read_is_a_warning(self):
+        self.init()
+        names = ["state.pravoc/journal-20260101T000000Z-0000000a-000000001", "state.pravoc/unconfirmed"]
+        self.mock.objects |= {name: (b"theirs", {}) for name in names}
+        self.mock.intercept = lambda request: error(403, "AccessDenied") if ".pravoc/" in request.key else None
+        self.assertEqual(self.apply().count("[journal-unreadable]"), 2)
+        self.assertEqual((self.release(), [self.mock.objects[name][0] for name in names]), ("r1", [b"theirs"] * 2))
+
     def test_journal_is_removed_in_a_batch_or_else_one_by_one(self):
         for reply, singles in ((None, 1), (error(501, "NotImplemented"), 3)):
             keys = self.leave_journal()
@@ -242,6 +267,12 @@ class Table(RequestCase):
         self.mock.intercept = lambda request: None
         self.ok("plan", "-var=release=r2")
         self.assertTrue(self.digest_is_current())
+
+    def test_a_reader_needs_no_access_to_the_table(self):
+        self.mock.intercept = lambda request: (
+            (400, {"__type": "AccessDeniedException"}, {}) if DIGEST.encode() in request.body else None)
+        self.assertIn('"r1"', self.ok("state", "pull"))
+        self.fails("AccessDeniedException", "plan")
 
     def test_real_mismatch_is_refused(self):
         older = self.mock.objects["state"]
