@@ -5,6 +5,7 @@
 
 #include "ir/diagnostics/encryption.h"
 #include "ir/diagnostics/runtime.h"
+#include "runtime/exec/apply/account_check.h"
 #include "runtime/plugins.h"
 #include "runtime/support/digest.h"
 #include "runtime/support/visible.h"
@@ -217,7 +218,7 @@ bool Run::accept_saved_plan(const runtime::Plan& plan) {
   context_->variables = std::move(variables);
   context_->hidden_outputs = plan.hidden_outputs;
   preflight_.mode = settings_.preflight.value_or(plan.preflight.mode);
-  return true;
+  return runtime::check_accounts(*context_, *providers_, plan, diags);
 }
 
 runtime::ApplyResult Run::apply(const runtime::Plan& plan) {

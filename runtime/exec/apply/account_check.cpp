@@ -1,0 +1,120 @@
+#include "runtime/exec/apply/account_check.h"
+
+#include <map>
+#include <set>
+#include <string>
+#include <vector>
+
+#include "ir/diagnostics/preflight.h"
+#include "runtime/exec/walk/walk.h"
+#include "runtime/plan/rules.h"
+#include "runtime/preflight/request.h"
+
+namespace pravo::runtime {
+
+namespace {
+
+// Only the AWS provider takes the account from its credentials alone. Azure's and Google's objects name their own.
+constexpr std::string_view kAccountProvider = "/hashicorp/aws";
+constexpr std::string_view kAccountSource = "aws_caller_identity";
+constexpr std::string_view kAccountAttribute = "account_id";
+constexpr std::string_view kAccountOptOut = "skip_requesting_account_id";
+
+// Empty if it has none.
+std::string account_in(const Value& object) {
+  constexpr size_t kDigits = 12;
+  const Value* value = object.is_compound() ? object.find(kAccountAttribute) : nullptr;
+  const std::string text(value != nullptr && value->kind() == ValueKind::String ? value->as_string() : "");
+  return text.size() == kDigits && text.find_first_not_of("0123456789") == std::string::npos ? text : "";
+}
+
+struct AccountUse {
+  ConfigIndex config = kNoConfig;
+  bool has_changes = false;
+  std::set<std::string> planned;  // the accounts in the identities of its objects
+  std::string current;            // empty: not known
+};
+
+std::vector<AccountUse> account_uses(const Plan& plan, ProviderConfigs& configs) {
+  std::map<ConfigIndex, AccountUse> by_config;
+  for (const InstanceChange& change : plan.changes) {
+    const ConfigIndex block =
+        change.provider.find(kAccountProvider) == std::string::npos ? kNoConfig : configs.find(change.provider);
+    if (block == kNoConfig || !configs[block].address.ends_with(kAccountProvider)) continue;
+    const ConfigIndex config = configs.instance(block, change.provider_key);
+    AccountUse& use = by_config[config];
+    use.config = config;
+    use.has_changes |= change.action != Action::NoOp && change.action != Action::Forget;
+    if (std::string account = account_in(change.before_identity); !account.empty())
+      use.planned.insert(std::move(account));
+  }
+  std::vector<AccountUse> out;
+  for (auto& [config, use] : by_config)
+    if (use.has_changes && !use.planned.empty()) out.push_back(std::move(use));
+  return out;
+}
+
+// Configures providers as a destroy does, with the values of the prior state, so that it waits for no change.
+class AccountWalk : public Walk {
+ public:
+  AccountWalk(const RunContext& context, provider::Registry& providers, Diagnostics& diags, const Plan& plan,
+              std::vector<AccountUse>& uses)
+      : Walk(context, providers, diags, plan, true), uses_(uses) {}
+
+  void ask_all() {
+    for (uint32_t i = 0; i < uses_.size(); ++i) {
+      providers_.hold({uses_[i].config, true});
+      tasks_.add(TaskKind::Other, nullptr, i, 0, 0);
+    }
+    scheduler_.run();
+    end();
+  }
+
+ private:
+  void run_instance(TaskId /*task*/) override { PRAVOC_UNREACHABLE(); }
+  void run_output(TaskId /*task*/) override { PRAVOC_UNREACHABLE(); }
+
+  void configuring(const ProviderConfig& config, const SchemaBlock& /*schema*/, const Value& value) override {
+    const Value* opt_out = value.is_compound() ? value.find(kAccountOptOut) : nullptr;
+    if (opt_out != nullptr && opt_out->kind() == ValueKind::Bool && opt_out->as_bool()) opted_out_.insert(config.name);
+  }
+
+  void run_other(TaskId task) override {
+    AccountUse& use = uses_[tasks_[task].item];
+    bool failed = false;
+    provider::Provider* provider = provider_for(task, {use.config, true}, failed);
+    if (provider == nullptr && !failed) return;
+    const Schema* source = provider == nullptr ? nullptr : provider->schema().data_sources.find(kAccountSource);
+    if (source == nullptr || opted_out_.contains(configs_[use.config].name))
+      return providers_.release({use.config, true});
+    const auto ask = [provider, source, &use] {
+      const preflight::Request request{std::string(kAccountSource), source, {}, {}, empty_block(source->block)};
+      use.current = account_in(preflight::perform(*provider, request, PreflightSettings().request_timeout).found);
+    };
+    call(*provider, ask, [this, &use] { providers_.release({use.config, true}); });
+  }
+
+  std::vector<AccountUse>& uses_;
+  std::set<std::string> opted_out_;
+};
+
+}  // namespace
+
+bool check_accounts(const RunContext& context, provider::Registry& providers, const Plan& plan, Diagnostics& diags) {
+  std::vector<AccountUse> uses = account_uses(plan, context.order->configs);
+  if (uses.empty()) return true;
+  RunContext quiet = context;
+  quiet.observer = nullptr;
+  Diagnostics repeated_by_apply;
+  AccountWalk(quiet, providers, repeated_by_apply, plan, uses).ask_all();
+  bool same = true;
+  for (const AccountUse& use : uses) {
+    if (use.current.empty() || use.planned.contains(use.current)) continue;
+    // The current account is not named: it may be part of an ephemeral value.
+    diags.emit({}, diag::PlanOfOtherAccount, *use.planned.begin(), context.order->configs[use.config].name);
+    same = false;
+  }
+  return same;
+}
+
+}  // namespace pravo::runtime
