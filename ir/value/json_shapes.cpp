@@ -17,6 +17,8 @@ void JsonWriter::text(std::string_view value) {
 }
 
 void write_plain(JsonWriter& w, const Value& value) {
+  // No caller should have one; if one does, it stays unwritten.
+  if (any(value.marks() & MarkSet::Ephemeral)) return w.text("(ephemeral value)");
   switch (value.kind()) {
     case ValueKind::Null:
     case ValueKind::Unknown:
