@@ -80,6 +80,8 @@ struct Plan {
   std::vector<GeneratedConfig> generated;  // where PlanOptions ask for it
   // The keys of the unconfirmed objects that the plan imports, or found absent or in the state.
   std::set<std::string> settled;
+  // By address: the ids of objects that may be the result of an unconfirmed create. Not saved.
+  std::map<std::string, std::vector<std::string>> lookalikes;
   // The prior state has what the state file has not: objects at new addresses, imported ones.
   bool is_ahead = false;
   State prior;  // after reading what exists; its lineage and serial are those of the file

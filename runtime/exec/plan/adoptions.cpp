@@ -7,6 +7,7 @@
 
 #include "ir/diagnostics/runtime.h"
 #include "runtime/exec/core/object_parts.h"
+#include "runtime/exec/plan/lookalikes.h"
 
 namespace pravo::runtime {
 
@@ -33,6 +34,8 @@ Adoptions::Adoptions(const preflight::WalkParts& walk, Reporter& reporter,
     // A complete plan is the only chance of one that has no remote object.
     if (candidate.object.state_only && walk.plan.mode != PlanMode::RefreshOnly && !walk.plan.partial())
       settle({&candidate});
+    if (candidate.object.name.kind == PlannedName::Kind::None && !candidate.recorded)
+      unnamed_[candidate.object.address].push_back(&candidate);
     if (!candidate.recorded) continue;
     const ObjectsById::Match match = in_state_.find(candidate.recorded->address.type, recorded_object_of(candidate));
     if (match == ObjectsById::Match::SameObject)
@@ -73,7 +76,7 @@ void Adoptions::offer(const Instance& instance) {
   const bool is_create = walk_.plan.mode == PlanMode::Normal && !instance.output->failed &&
                          instance.output->action == Action::Create && instance.input->refresh.recorded == nullptr &&
                          instance.input->import.empty();
-  if (!is_create || !(offer_record(instance) || offer_name(instance))) instance.done();
+  if (!is_create || !(offer_record(instance) || offer_name(instance) || offer_search(instance))) instance.done();
 }
 
 // The provider has answered, so the object is known, and only has to be read again.
@@ -135,6 +138,26 @@ bool Adoptions::offer_name(const Instance& instance) {
   return true;
 }
 
+// An object that only looks like the lost one may be somebody else's, so it is named but not imported.
+bool Adoptions::offer_search(const Instance& instance) {
+  const auto found = unnamed_.find(instance.address.to_string());
+  const ProviderSchema* schemas = walk_.registry.schema(instance.info->provider_address);
+  if (found == unnamed_.end() || schemas == nullptr) return false;
+  const auto result = std::make_shared<Lookalikes>();
+  call(
+      *instance.provider,
+      [this, instance, schemas, result] {
+        *result = find_lookalikes(*instance.provider, *schemas, *instance.input, in_state_);
+      },
+      [this, instance, found, result] {
+        if (result->none_exists) settle(found->second);
+        for (std::string& id : result->ids) reporter_.redact(id, instance.config);
+        lookalikes_[found->first] = std::move(result->ids);
+        instance.done();
+      });
+  return true;
+}
+
 void Adoptions::import_by_name(const Instance& instance, const Value& identity, const Value& id,
                                const Candidates& candidates) {
   PlanInput input = *instance.input;
@@ -185,14 +208,15 @@ const InstanceObject* Adoptions::record_at(const InstanceAddress& address) const
   return found == records_.end() ? nullptr : found->second;
 }
 
-std::set<std::string> Adoptions::finish() {
-  if (adopted_.empty()) return std::move(settled_);
+void Adoptions::finish(Plan& plan) {
+  plan.settled = std::move(settled_);
+  plan.lookalikes = std::move(lookalikes_);
+  if (adopted_.empty()) return;
   auto report = walk_.diags.emit({}, diag::CreateRecovered, adopted_.size(), adopted_.size() == 1 ? "" : "s");
   for (const auto& [address, missed_steps] : adopted_)
     report.note({},
                 fmt::format("`{}`{}", address,
                             missed_steps ? ": its provisioners and actions have not run; `-replace` runs them" : ""));
-  return std::move(settled_);
 }
 
 }  // namespace pravo::runtime

@@ -39,8 +39,8 @@ class Adoptions {
   void offer(const Instance& instance);
   // The record that an instance was adopted from, for its marks; null if there is none.
   const InstanceObject* record_at(const InstanceAddress& address) const;
-  // Reports the adoptions, and returns Plan::settled.
-  std::set<std::string> finish();
+  // Reports the adoptions, and sets Plan::settled and Plan::lookalikes.
+  void finish(Plan& plan);
 
  private:
   using Candidates = std::vector<const ImportCandidate*>;
@@ -50,6 +50,7 @@ class Adoptions {
   const preflight::TypeRules* rules_of(const std::string& provider, const std::string& type);
   bool offer_record(const Instance& instance);
   bool offer_name(const Instance& instance);
+  bool offer_search(const Instance& instance);
   void import_by_name(const Instance& instance, const Value& identity, const Value& id, const Candidates& candidates);
   void plan_again(const Instance& instance, PlanInput input, Step then);
   bool adopt(const Instance& instance, PlanOutput& output, const Candidates& candidates);
@@ -62,9 +63,11 @@ class Adoptions {
   std::optional<preflight::RuleBook> book_;
   std::map<std::string, const ImportCandidate*> by_address_;  // those with a record
   std::map<std::string, Candidates> by_name_;
+  std::map<std::string, Candidates> unnamed_;  // by address
   std::map<std::string, const InstanceObject*> records_;
   std::map<std::string, bool> adopted_;  // by address: whether the steps after its create were missed
   std::set<std::string> settled_;
+  std::map<std::string, std::vector<std::string>> lookalikes_;
 };
 
 }  // namespace pravo::runtime

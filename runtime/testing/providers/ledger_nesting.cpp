@@ -41,7 +41,7 @@ class Ledger : public provider::Provider {
       for (const std::string_view name : flat.names()) names.emplace_back(name);
       std::ranges::sort(names);
       return SchemaTable(std::move(names), [flat, managed, own = flat_schema().attributes](std::string_view name) {
-        if (!is_nested_type(name)) return std::optional(*flat.find(name));
+        if (!is_nested_type(name)) return flat.find(name) == nullptr ? std::nullopt : std::optional(*flat.find(name));
         return std::optional(
             nested_schema(name == kTreeType ? Nesting::Everything : Nesting::BlocksOnly, managed, own));
       });

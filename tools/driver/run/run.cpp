@@ -18,6 +18,17 @@
 
 namespace pravo::driver {
 
+namespace {
+
+std::string first_few(const std::vector<std::string>& ids) {
+  constexpr size_t kShown = 5;
+  std::string out;
+  for (size_t i = 0; i < ids.size() && i < kShown; ++i) out += (i == 0 ? "" : ", ") + ids[i];
+  return ids.size() <= kShown ? out : out + " and " + std::to_string(ids.size() - kShown) + " more";
+}
+
+}  // namespace
+
 runtime::RunContext make_context(const Compilation& compilation, const std::string& workspace,
                                  const RunSettings& settings) {
   runtime::RunContext context(*compilation.program);
@@ -188,7 +199,9 @@ void Run::report_unsettled(const runtime::Plan& plan) {
 void Run::refuse_second_creates(const runtime::Plan& plan) {
   std::set<std::string> unnamed;
   for (const runtime::ImportCandidate& candidate : unconfirmed_)
-    if (candidate.object.name.kind == runtime::PlannedName::Kind::None) unnamed.insert(candidate.object.address);
+    if (candidate.object.name.kind == runtime::PlannedName::Kind::None &&
+        !plan.settled.contains(candidate.object.key()))
+      unnamed.insert(candidate.object.address);
   if (unnamed.empty()) return;
   const passes::DependencyGraph& graph = context_->order->graph;
   for (const runtime::InstanceChange& change : plan.changes) {
@@ -196,10 +209,11 @@ void Run::refuse_second_creates(const runtime::Plan& plan) {
     if ((change.action != runtime::Action::Create && !is_replace(change.action)) || !unnamed.contains(address))
       continue;
     const passes::NodeIndex node = graph.find(change.address.resource.static_text());
-    diags
-        .emit(node == passes::kNoNode ? SourceRange() : graph.info(node).range, diag::CreateUnconfirmed, address,
-              runtime::shell_word(address))
-        .address(address);
+    auto report = diags.emit(node == passes::kNoNode ? SourceRange() : graph.info(node).range, diag::CreateUnconfirmed,
+                             address, runtime::shell_word(address));
+    report.address(address);
+    if (const auto found = plan.lookalikes.find(address); found != plan.lookalikes.end() && !found->second.empty())
+      report.note({}, "not in the state, and may be it: " + runtime::visible_line(first_few(found->second)));
   }
 }
 
