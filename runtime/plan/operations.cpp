@@ -101,6 +101,17 @@ bool plan_destroy(provider::Provider& provider, std::string_view type, const Val
   return true;
 }
 
+void report_echoes(const std::vector<std::string>& attributes, bool withheld, provider::Messages& messages) {
+  for (const std::string& name : attributes) {
+    provider::Message& message = messages.emplace_back();
+    message.severity = Severity::Warning;
+    message.own_summary = true;
+    message.summary = fmt::format("the provider returned an ephemeral value in `{}`", name);
+    message.detail = withheld && name != "id" ? "it is withheld: the state and expressions get an empty string"
+                                              : "it is stored in the state; treat it as disclosed";
+  }
+}
+
 struct Planned {
   bool good = false;
   Action action = Action::NoOp;
@@ -125,6 +136,8 @@ Planned plan_change(provider::Provider& provider, std::string_view type, const S
     else
       response.planned = ignore_changes(prior, response.planned, options.ignore);
   }
+  // Reported when it is applied.
+  options.guard.withhold_from(response.planned, prior);
   std::vector<std::string> faults;
   out.replace_paths = effective_replace_paths(schema, response.requires_replace, prior, response.planned, faults);
   provider_fault(messages, "during plan", faults);
@@ -138,6 +151,7 @@ Planned plan_change(provider::Provider& provider, std::string_view type, const S
     if (!plan_once(provider, type, schema, Value::null(schema.type), config, {first_private, response.planned_identity},
                    provider_meta, messages, response))
       return out;
+    options.guard.withhold_from(response.planned, Value());
   } else {
     out.action = response.planned.equals_raw(prior) ? Action::NoOp : Action::Update;
   }
@@ -323,6 +337,8 @@ PlanOutput plan_object(provider::Provider& provider, const PlanInput& input) {
     out.failed = true;
     return out;
   }
+  const Value stored = input.import.empty() ? out.refreshed.recorded : Value();
+  report_echoes(input.options.guard.withhold_from(out.refreshed.current, stored), true, out.messages);
   const Value& current = out.refreshed.current;
 
   if (input.config.is_null()) {
@@ -504,6 +520,7 @@ ApplyOutput apply_object(provider::Provider& provider, const ApplyInput& input) 
     }
     state = without_write_only(schema, state);
   }
+  report_echoes(input.options.guard.withhold_from(state, input.before), true, out.messages);
   if (!state.is_wholly_known()) {
     if (!out.failed) provider_fault(out.messages, "after apply", {"the new state still contains unknown values"});
     out.failed = true;
@@ -547,7 +564,8 @@ DataOutput read_data(provider::Provider& provider, const DataInput& input) {
   if (faults.empty() && !response.state.is_wholly_known()) faults.push_back("the result contains unknown values");
   provider_fault(out.messages, "when reading the data source", faults);
   out.failed = !faults.empty();
-  out.state = std::move(response.state);
+  out.state = response.state;
+  if (!out.failed) report_echoes(input.guard.withhold_from(response.state, Value()), false, out.messages);
   return out;
 }
 

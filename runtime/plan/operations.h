@@ -12,6 +12,7 @@
 #include "runtime/plan/identity.h"
 #include "runtime/plan/rules.h"
 #include "runtime/provider/provider.h"
+#include "runtime/redact/echo_guard.h"
 #include "runtime/state/state.h"
 
 namespace pravo::runtime {
@@ -22,6 +23,7 @@ struct ChangeOptions {
   bool ignore_all = false;
   bool create_before_destroy = false;
   ActionReason replace = ActionReason::None;  // ReplaceByRequest or ReplaceByTriggers: replace even without a change
+  EchoGuard guard;                            // for every state that the provider returns
 };
 
 // --- reading what exists
@@ -131,6 +133,7 @@ struct DataInput {
   const Schema* schema = nullptr;
   Value config;
   Value provider_meta;
+  EchoGuard guard{};  // only reports: other providers are configured from such results
 };
 
 struct DataOutput {

@@ -6,15 +6,19 @@
 
 namespace pravo::runtime {
 
+bool holds_secret(std::string_view text, std::span<const Str> secrets) {
+  bool has = false;
+  for_each_reading(text, kShortestWithheld, [&](const Reading& reading) {
+    has = has || std::ranges::any_of(secrets, [&](const Str& secret) {
+            return secret.size() >= kShortestWithheld && reading.text.find(secret.view()) != std::string::npos;
+          });
+  });
+  return has;
+}
+
 Value withhold(const Value& value, std::span<const Str> secrets, bool& found) {
-  constexpr size_t kShortest = 8;
   const auto has_secret = [&](std::string_view text) {
-    bool has = false;
-    for_each_reading(text, kShortest, [&](const Reading& reading) {
-      has = has || std::ranges::any_of(secrets, [&](const Str& secret) {
-              return secret.size() >= kShortest && reading.text.find(secret.view()) != std::string::npos;
-            });
-    });
+    const bool has = holds_secret(text, secrets);
     found |= has;
     return has;
   };

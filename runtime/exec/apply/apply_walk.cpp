@@ -370,6 +370,7 @@ void ApplyWalk::run_managed(TaskId id, Planned& planned) {
   input->provider_meta = metas_.find(change.address.resource, info.provider_address);
   input->options.ignore = info.ignore_changes;
   input->options.ignore_all = info.ignore_all_changes;
+  input->options.guard = reporter_.guard_for(info.provider_address, config);
   auto output = std::make_shared<ApplyOutput>();
   auto since = std::chrono::steady_clock::now();
   const bool fresh = operation_of(input->action) == Observer::Operation::Create;

@@ -1,5 +1,6 @@
 #include "runtime/exec/core/reporter.h"
 
+#include <algorithm>
 #include <utility>
 
 #include "runtime/exec/core/object_parts.h"
@@ -35,9 +36,13 @@ Reporter::Reporter(const RunContext& context, const StateEffects& prior, Diagnos
   }
 }
 
-void Reporter::add_provider_secrets(const Value& config) {
-  secrets_.add(config);
-  for (Str& secret : secret_texts({&config, 1})) provider_secrets_.push_back(std::move(secret));
+void Reporter::add_provider_secrets(const std::string& provider, const SchemaBlock& schema, const Value& config) {
+  const Value marked = with_private_marks(schema, config);
+  secrets_.add(marked);
+  for (Str& secret : secret_texts({&marked, 1})) provider_secrets_.push_back(std::move(secret));
+  std::vector<Str>& known = credentials_[provider];
+  for (Str& secret : ephemeral_credentials(schema, config))
+    if (std::ranges::find(known, secret) == known.end()) known.push_back(std::move(secret));
 }
 
 bool Reporter::report(const provider::Messages& messages, const ModuleBody& body, InstId config, SourceRange fallback,

@@ -2,12 +2,14 @@
 #pragma once
 
 #include <chrono>
+#include <map>
 #include <span>
 #include <string>
 #include <vector>
 
 #include "runtime/exec/core/run_context.h"
 #include "runtime/exec/core/state_effects.h"
+#include "runtime/redact/echo_guard.h"
 #include "runtime/redact/known_secrets.h"
 
 namespace pravo::runtime {
@@ -22,7 +24,8 @@ class Reporter {
 
   KnownSecrets& secrets() { return secrets_; }
   // The marked parts of a provider's configuration, which any of its messages may quote.
-  void add_provider_secrets(const Value& config);
+  void add_provider_secrets(const std::string& provider, const SchemaBlock& schema, const Value& config);
+  EchoGuard guard_for(const std::string& provider, const Value& config) { return {config, credentials_[provider]}; }
 
   // Reports a provider's messages, also redacting what is marked in `secrets`. `what` goes in front of errors. Returns
   // whether there were errors.
@@ -49,6 +52,7 @@ class Reporter {
   Diagnostics& diags_;
   KnownSecrets secrets_;
   std::vector<Str> provider_secrets_;
+  std::map<std::string, std::vector<Str>> credentials_;  // by provider: what none of its results may hold
   bool knows_state_secrets_ = false;
 };
 

@@ -132,6 +132,7 @@ void PlanWalk::plan_data(TaskId id, const ResourceInfo& info, const Schema& type
   input->schema = &type;
   input->config = config.without_deep_marks();
   input->provider_meta = metas_.find(where.resource, info.provider_address);
+  input->guard = reporter_.guard_for(info.provider_address, config);
   auto output = std::make_shared<DataOutput>();
   auto since = std::chrono::steady_clock::now();
   reporter_.started(where, {}, Observer::Operation::Read, {});

@@ -200,6 +200,7 @@ void PlanWalk::plan_deletion(TaskId id) {
   input->refresh.provider_meta = metas_.find(orphan.address.resource, provider_address);
   const bool retyped = set_source_type(orphan.address, input->refresh);
   input->config = Value::null(type->block.type);
+  input->options.guard = reporter_.guard_for(provider_address, input->config);
   input->refresh.refresh |= context_.doubles != nullptr && needs_read(orphan.object);
   provider = with_double(provider, config, orphan.address, orphan.object, *type, input->config, on_demand_);
   auto output = std::make_shared<PlanOutput>();

@@ -83,7 +83,7 @@ bool PlanWalk::make() {
   interrupted_ |= !plan_.preflight.checks.empty() && context_.stopping();
   end();
   if (actions_) actions_->finish();
-  if (adoptions_) plan_.settled = adoptions_->finish();
+  if (adoptions_) adoptions_->finish(plan_);
   if (!selection_.active()) removed_outputs();
   finish_prior();
   if (paths_) paths_->finish(diags_);
@@ -212,6 +212,7 @@ void PlanWalk::plan_managed(TaskId id, const ResourceInfo& info, const Schema& t
   input->config = config.without_deep_marks();
   input->options.ignore = info.ignore_changes;
   input->options.ignore_all = info.ignore_all_changes;
+  input->options.guard = reporter_.guard_for(info.provider_address, config);
   input->options.create_before_destroy = graph_.create_before_destroy(node(module, task.item));
   if (to_replace_.contains(where)) input->options.replace = ActionReason::ReplaceByRequest;
   if (trigger) input->options.replace = ActionReason::ReplaceByTriggers;

@@ -166,7 +166,7 @@ bool Walk::configure_provider(TaskId task, ProviderUse use, bool& failed) {
     value = std::move(coerced);
   }
   configuring(config, schema->provider, value);
-  reporter_.add_provider_secrets(with_private_marks(schema->provider, value));
+  reporter_.add_provider_secrets(config.address, schema->provider, value);
   const auto report = [this, use, written, place](const provider::Messages& messages) {
     const ProviderConfig& c = configs_[use.config];
     return reporter_.report(messages, modules_.body(c.module), written, place, c.name, {});

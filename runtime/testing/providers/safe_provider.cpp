@@ -101,6 +101,25 @@ Resource safe_item() {
   return r;
 }
 
+// A careless resource: its state repeats `secret_wo`, and after a read the secret of the safe.
+Resource safe_mirror() {
+  Resource r;
+  r.type = "safe_mirror";
+  r.body.attributes = {
+      optional("label", Type::string(), "Anything"),
+      optional("secret_wo", Type::string(), "What is repeated").write_only(),
+      computed("seen", Type::string(), "A text around the secret"),
+      computed("id", Type::string(), "Its number").constant(),
+  };
+  r.create = [](Change& change) {
+    change.state.set("seen", Value::string("saw " + change.config.text("secret_wo")));
+    change.state.set("id", Value::string("1"));
+  };
+  r.update = r.create;
+  r.read = [](Reading& reading) { reading.state.set("seen", Value::string("saw " + variable("SAFE_SECRET"))); };
+  return r;
+}
+
 DataSource safe_lookup() {
   DataSource d;
   d.type = "safe_lookup";
@@ -123,7 +142,7 @@ Definition define_safe() {
   out.configure = [](Call& call, const Object& config) {
     if (config.flag("refuses")) call.error(at("password"), config.text("password") + " is wrong");
   };
-  out.resources = {safe_item()};
+  out.resources = {safe_item(), safe_mirror()};
   out.data_sources = {safe_lookup()};
   out.ephemerals = {safe_secret()};
   return out;

@@ -1,0 +1,103 @@
+#include "runtime/redact/echo_guard.h"
+
+#include <algorithm>
+#include <array>
+#include <iterator>
+#include <string_view>
+
+#include "runtime/redact/withhold.h"
+
+namespace pravo::runtime {
+
+namespace {
+
+bool is_ephemeral(const Value& value) { return any(value.marks() & MarkSet::Ephemeral); }
+
+// Regions, account numbers and user names are ephemeral too if they come from a vault, and many attributes hold them.
+bool is_distinctive(std::string_view text) {
+  constexpr size_t kLong = 16;
+  const auto has = [&](char first, char last) {
+    return std::ranges::any_of(text, [&](char c) { return c >= first && c <= last; });
+  };
+  return text.size() >= kLong || (text.size() >= kShortestWithheld && has('a', 'z') && has('A', 'Z'));
+}
+
+void add_ephemeral_texts(const Value& value, std::vector<Str>& out) {
+  if (!any(value.deep_marks() & MarkSet::Ephemeral)) return;
+  value.walk([&](std::span<const PathStep> /*path*/, const Value& part) {
+    if (!is_ephemeral(part)) return true;
+    part.walk([&](std::span<const PathStep> /*path*/, const Value& leaf) {
+      if (leaf.kind() == ValueKind::String && is_distinctive(leaf.as_string())) out.push_back(leaf.as_str());
+      return true;
+    });
+    return false;
+  });
+}
+
+bool is_credential_name(std::string_view name) {
+  constexpr std::array<std::string_view, 4> kEndings = {"password", "secret", "token", "key"};
+  return name != "access_key" && std::ranges::any_of(kEndings, [&](std::string_view e) { return name.ends_with(e); });
+}
+
+// Whether a part that is not ephemeral holds the secret.
+bool stores(const Value& value, const Str& secret) {
+  bool found = false;
+  value.walk([&](std::span<const PathStep> /*path*/, const Value& part) {
+    if (found || is_ephemeral(part)) return false;
+    found = part.kind() == ValueKind::String && holds_secret(part.as_string(), {&secret, 1});
+    return true;
+  });
+  return found;
+}
+
+}  // namespace
+
+std::vector<Str> ephemeral_credentials(const SchemaBlock& schema, const Value& config) {
+  std::vector<Str> out;
+  if (config.kind() != ValueKind::Object) {
+    for (size_t i = 0; config.is_compound() && i < config.length(); ++i)
+      std::ranges::move(ephemeral_credentials(schema, config.element(i).with_marks(config.marks())),
+                        std::back_inserter(out));
+    return out;
+  }
+  for (size_t i = 0; i < config.length(); ++i) {
+    const std::string_view name = config.key(i).view();
+    const Value part = config.element(i).with_marks(config.marks());
+    const SchemaAttribute* attribute = schema.attribute(name);
+    if (const SchemaNestedBlock* nested = schema.block(name))
+      std::ranges::move(ephemeral_credentials(nested->block, part), std::back_inserter(out));
+    else if (attribute != nullptr && (attribute->sensitive || is_credential_name(name)))
+      add_ephemeral_texts(part, out);
+  }
+  return out;
+}
+
+EchoGuard::EchoGuard(const Value& config, std::span<const Str> credentials)
+    : secrets_(credentials.begin(), credentials.end()) {
+  add_ephemeral_texts(config, secrets_);
+  if (!secrets_.empty()) config_ = config;
+}
+
+std::vector<std::string> EchoGuard::withhold_from(Value& object, const Value& prior) const {
+  std::vector<std::string> names;
+  if (object.kind() != ValueKind::Object) return names;
+  std::vector<Str> echoed;
+  for (const Str& secret : secrets_)
+    if (stores(object, secret) && !stores(config_, secret) && !stores(prior, secret)) echoed.push_back(secret);
+  if (echoed.empty()) return names;
+  std::vector<Value> parts;
+  for (size_t i = 0; i < object.length(); ++i) {
+    bool found = false;
+    const Value clean = object.element(i).transform([&](std::span<const PathStep> /*path*/, const Value& part) {
+      if (part.kind() != ValueKind::String || !holds_secret(part.as_string(), echoed)) return part;
+      found = true;
+      return Value::string("");
+    });
+    if (found) names.emplace_back(object.key(i).view());
+    parts.push_back(object.key(i).view() == "id" ? object.element(i) : clean);
+  }
+  object = Value::object(object.keys(), std::move(parts));
+  return names;
+}
+
+}  // namespace pravo::runtime

@@ -1,0 +1,32 @@
+// The last guard before a provider's result is stored. Marks follow a secret into a provider but not out of it, so an
+// attribute that repeats one is found by its text (docs/decisions/withheld-secrets.md).
+#pragma once
+
+#include <span>
+#include <string>
+#include <vector>
+
+#include "ir/schema/schema.h"
+#include "ir/value/value.h"
+
+namespace pravo::runtime {
+
+// The ephemeral texts in those arguments of a provider configuration that are credentials by their schema or name.
+std::vector<Str> ephemeral_credentials(const SchemaBlock& schema, const Value& config);
+
+class EchoGuard {
+ public:
+  EchoGuard() = default;
+  // For one object: `config` has its marks.
+  EchoGuard(const Value& config, std::span<const Str> credentials);
+
+  // Empties the strings of `object` that hold a secret, and returns the top-level attributes that did. `id` is
+  // reported but kept. A text that `prior` or the stored arguments have too is no secret that withholding could keep.
+  std::vector<std::string> withhold_from(Value& object, const Value& prior) const;
+
+ private:
+  Value config_;
+  std::vector<Str> secrets_;
+};
+
+}  // namespace pravo::runtime
