@@ -15,6 +15,7 @@ import sys
 import tempfile
 import time
 
+from commands import command_lines
 from expectations import PRAVOC, expect, main
 from leases import PLUGIN, SYSTEM
 
@@ -256,6 +257,17 @@ def good_runs(place):
     place.run("audit", "audit", "-json")
 
 
+def every_command(place):
+    (place.root / "a.tftest.hcl").write_text('run "a" {\n  command = plan\n}\n')
+    (place.root / "a.auto.tfvars").write_text(f'option = "{place.doors["option"]}"\n' +
+                                              (place.root / "secret.tfvars").read_text())
+    for line in command_lines("safe_item.told", "[var.option, var.file, var.environment]"):
+        place.run(" ".join(line), *line, status=None)
+    expect("the commands came to the end", place.run("state list", "state", "list") == "", "the state is not empty")
+    (place.root / "a.tftest.hcl").unlink()
+    (place.root / "a.auto.tfvars").unlink()
+
+
 def errors(place):
     """Each names what its message has to say, so that it is the error that was meant."""
     def fails(what, words, *arguments, command=("apply", "-auto-approve"), **variables):
@@ -312,6 +324,8 @@ def everything(name):
     good_runs(place)
     errors(place)
     ends(place)
+    place.apply("objects for every command")
+    every_command(place)
     faulty_configurations(place)
 
 

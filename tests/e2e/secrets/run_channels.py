@@ -1,8 +1,10 @@
 #!/usr/bin/env python3
-"""A secret leaves by no side channel: providers' environments, key providers, policies, and the states of tests."""
+"""A secret leaves by no side channel: providers' environments, key providers, policies, test states and results."""
+import base64
 import re
 import unittest
 
+from commands import COMMANDS, command_lines
 from project_case import ProjectCase, block
 
 SECRET = "Kw82nVx5TqLr"
@@ -20,15 +22,6 @@ STATE = """{"version": 4, "serial": 1, "lineage": "l", "outputs": {}, "resources
   "type": "probe_thing", "name": "a", "provider": "provider[\\"registry.terraform.io/example/probe\\"]",
   "instances": [{"schema_version": 0, "attributes": {"id": "1"}}]}]}"""
 FUNCTION = "provider::probe::f()"
-# Each command of `pravoc help`, with the arguments that bring it closest to a provider.
-COMMANDS = {
-    "check": ["", "-prove"], "audit": [""], "init": [""], "get": [""], "validate": [""], "test": [""], "fmt": ["-check"],
-    "providers": ["", "schema -json"], "modules": ["-json"], "plan": [""], "apply": ["-auto-approve"],
-    "destroy": ["-auto-approve"], "import": ["probe_thing.a 1"], "refresh": [""], "query": [""], "show": ["", "-json"],
-    "output": [""], "graph": ["", "-type=plan"], "state": ["list", "show probe_thing.a", "identities -json", "pull"],
-    "taint": ["probe_thing.a"], "untaint": ["probe_thing.a"], "workspace": ["list"], "force-unlock": ["-force 1"],
-    "console": ["", "-plan"], "eval": [FUNCTION], "cue": ["eval -e 1"], "functions": [""], "metadata": ["functions -json"],
-    "ir": [""], "explain": ["secret-in-state"], "lsp": [""], "version": [""], "help": [""]}
 
 
 class Environment(ProjectCase):
@@ -45,7 +38,7 @@ class Environment(ProjectCase):
 
     def environment_of_providers(self, command):
         self.seen.write_text("")
-        answer = self.pravoc(*command.split(), code=None, stdin=FUNCTION + "\n")
+        answer = self.pravoc(*command, code=None, stdin=FUNCTION + "\n")
         self.assertNotIn(SECRET, answer.stdout + answer.stderr + self.seen.read_text(), command)
         return self.seen.read_text()
 
@@ -53,11 +46,10 @@ class Environment(ProjectCase):
         listed = re.findall(r"^  ([a-z-]+)  ", self.out("help").partition("Subcommands:")[2], re.M)
         self.assertCountEqual(listed, COMMANDS, "a new command needs a row in COMMANDS")
         self.write({"main.tf": PROBED, "terraform.tfstate": STATE, "a.tftest.hcl": 'run "a" {}'})
-        starting = {name for name, rows in COMMANDS.items()
-                    for arguments in rows if self.environment_of_providers(f"{name} {arguments}")}
+        starting = {line[0] for line in command_lines("probe_thing.a", FUNCTION) if self.environment_of_providers(line)}
         self.assertLessEqual({"init", "validate", "test", "providers", "plan", "apply", "show", "graph", "state",
                               "audit", "console", "eval"}, starting)
-        self.assertIn("TF_VAR_plain=visible", self.environment_of_providers("plan"))
+        self.assertIn("TF_VAR_plain=visible", self.environment_of_providers(["plan"]))
 
 
 class KeyProviders(ProjectCase):
@@ -73,11 +65,11 @@ class KeyProviders(ProjectCase):
                 ('"external" "k"', ['command = ["./key --token ${var.token}"]']),
                 ('"external" "k"', ['command = ["./${local.shouted}"]']),
                 ('"aws_kms" "k"', ["profile = var.token", 'kms_key_id = "k"', 'key_spec = "AES_256"',
-                                   'region = "eu-west-1"', block("endpoints", 'kms = "http://127.0.0.1:1"')])):
+                                   'region = "eu-west-1"'])):
             self.configure(provider, *arguments)
             (secret,) = self.json("check", "-prove", "-json")["secrets"]
             self.assertEqual([place["kind"] for place in secret["places"]], ["key-provider"])
-            errors = self.apply(code=1, TF_VAR_token=SECRET).stderr
+            errors = self.apply(code=1, TF_VAR_token=SECRET, AWS_ENDPOINT_URL="http://127.0.0.1:1").stderr
             self.assertIn("(sensitive value)", " ".join(errors.split()))
             self.assertNotIn(SECRET.lower(), errors.lower())
 
@@ -127,6 +119,38 @@ class TestStates(ProjectCase):
             self.write("may-destroy", "")
             self.pravoc("test", "-cleanup", TF_VAR_token=f'"{SECRET}"')
             self.assertFalse((self.path / ".pravoc-test").exists())
+
+
+class Echoes(ProjectCase):
+    plugins = {"safe": "PRAVOC_PROVIDER"}
+
+    def configure(self, *arguments, provider=""):
+        self.write(TOKEN + block('provider "safe"', provider) +
+                   block('resource "safe_mirror" "a"', *arguments) + 'output "seen" { value = safe_mirror.a.seen }\n')
+        self.pravoc("init")
+
+    def test_a_result_that_repeats_a_secret_is_withheld_and_the_object_kept(self):
+        self.configure("secret_wo = var.token")
+        self.environment |= {"TF_VAR_token": SECRET, "SAFE_SECRET": base64.b64encode(SECRET.encode()).decode()}
+        self.assertIn("ephemeral value in `seen`", self.apply().stderr)
+        self.assertIn("ephemeral value in `seen`", self.pravoc("plan", "-detailed-exitcode", "-out=saved").stderr)
+        self.assertEqual(self.out("state", "list"), "safe_mirror.a\n")
+        for name in ("terraform.tfstate", "saved"):
+            self.assertNotIn("saw ", self.read(name))
+
+    def test_a_credential_of_the_provider_is_withheld(self):
+        self.configure(provider="password = var.token")
+        self.environment |= {"TF_VAR_token": SECRET, "SAFE_SECRET": SECRET}
+        self.apply()
+        self.assertIn("ephemeral value in `seen`", self.apply("-refresh-only").stderr)
+        self.assertNotIn(SECRET, self.read("terraform.tfstate"))
+
+    def test_short_and_public_values_are_kept(self):
+        for token, label in (("eu-central-1", "x"), ("123456789012", "x"), ("Ab", "x"), (SECRET, SECRET)):
+            self.fresh_directory()
+            self.configure("secret_wo = var.token", f'label = "{label}"')
+            self.assertEqual(self.apply(TF_VAR_token=token).stderr, "")
+            self.assertIn(f"saw {token}", self.read("terraform.tfstate"))
 
 
 if __name__ == "__main__":

@@ -207,6 +207,13 @@ class Generator(Expressions):
         scope.add(kind, f"local.{name}", value.ephemeral, value.late)
         return [Line("locals {"), Line(f"  {name} = {value}"), Line("}")]
 
+    def beside_reads(self, name, scope):
+        """A stored attribute of an object whose other attribute reads files."""
+        reads = self.file_reads(scope, 0)
+        scope.add("S", f"local.{name}.b", reads.ephemeral, reads.late)
+        return [Line("locals {"), Line(f'  {name} = {{ a = "x", b = {reads} }}'), Line("}"),
+                Line(f'resource "terraform_data" "{name}" {{'), Line(f"  input = local.{name}.a", '  input = "x"'), Line("}")]
+
     def check(self, name, scope):
         return [Line(f'check "{name}" {{'), Line("  assert {"), Line(f"    condition = {self.referring(scope)}"),
                 Line(f'    error_message = "not ${{{self.make("S", scope)}}}"', '    error_message = "not so"'), Line("  }"), Line("}")]
@@ -275,7 +282,7 @@ class Generator(Expressions):
 
     def body(self, blocks, scope, depth):
         makers = [self.data_resource, self.data_resource, self.item, self.item, self.data, self.ephemeral, self.local, self.local,
-                  self.check, self.typed, self.typed]
+                  self.check, self.typed, self.typed, self.beside_reads]
         for i in range(self.rng.randrange(2, 5)):
             if depth < DEPTH and self.chance(0.3):
                 blocks.append(self.call(f"n{i}", scope, depth))

@@ -113,6 +113,15 @@ class Expressions:
         arms = [join(SAME[kind], self.make(kind, scope, depth)) for _ in range(2)]
         return join("(%s ? %s : %s)", self.condition(scope, depth), *arms)
 
+    def file_reads(self, scope, depth):
+        """A string made by a loop that takes its elements for paths."""
+        source = self.make("L", scope, depth)
+        (name,), inner = self.loop(scope, source)
+        call = self.rng.choice(("file(%s)", "filesha256(%s)", "tostring(fileexists(%s))", "templatefile(%s, {})",
+                                'join(",", fileset(".", %s))'))
+        path = self.pick(lambda: Text(name), lambda: self.make("S", inner, 0))
+        return join(f'join(",", [for {name} in %s : try({call}, "none")])', source, path)
+
     # --- types with secret names
 
     def neighbour(self, scope):
@@ -162,6 +171,7 @@ class Expressions:
             lambda: join("[%s, %s][" + self.rng.choice("01") + "]", make("S"), make("S")),
             lambda: join('join(",", keys(%s))', make("M")), lambda: join("tostring(length(%s))", make("L")),
             lambda: join('"%%{ if %s }${%s}%%{ endif }"', self.condition(scope, depth), make("S")), looped, cleared,
+            lambda: self.file_reads(scope, depth),
             lambda: join("tostring(%s)", self.condition(scope, depth)),
             lambda: join('replace(%s, "a", %s)', make("S"), make("S")))
 

@@ -18,6 +18,7 @@ ROUND = 200
 BATCH = 70  # modules of one root: Terraform's time grows faster than their number
 SHARE = 0.15  # of configurations that have a leak at least, and of those that have none
 SHOWN = 10
+EVERY_COMMAND = 20  # one in so many configurations is given to every command
 
 
 class Case:
@@ -60,6 +61,8 @@ def try_runs(program, case, directory):
     one = runs.Runs(program, directory, case.values())
     try:
         one.everything()
+        if case.number % EVERY_COMMAND == 0:
+            one.every_command()
     except runs.Fault as fault:
         return str(fault), one.good
     return None, one.good

@@ -6,6 +6,7 @@ import re
 import subprocess
 
 import canaries
+from commands import command_lines
 from configurations import VARIABLES, assignments
 
 EPHEMERAL = [name for name, (_, flags, value) in VARIABLES.items() if "ephemeral" in flags and value is not None]
@@ -17,6 +18,26 @@ IN_EPHEMERALS = canaries.Search(EPHEMERAL)
 IN_SENSITIVES = canaries.Search(SENSITIVE)
 ENVIRONMENT = {**{k: v for k, v in os.environ.items() if not k.startswith("TF_")}, "SAFE_SECRET": canaries.secret("result"),
                "SAFE_PRIVATE": canaries.secret("private"), "JUDGE_MARKS": "1", "TF_IN_AUTOMATION": "1"}
+# No object satisfies it, so the refusal quotes whatever it may.
+POLICY = """@pravo(policy)
+resource_changes: [...{change: after: [string]: 0}]
+output_changes: [string]: after: 0
+"""
+TEST = """run "fails" {
+  assert {
+    condition     = jsonencode(%s) == ""
+    error_message = "it is ${jsonencode(%s)}"
+  }
+}
+"""
+ENCRYPTION = """terraform {
+  encryption {
+    key_provider "external" "k" { command = ["./${jsonencode(%s)}"] }
+    method "aes_gcm" "m" { keys = key_provider.external.k }
+    state { method = method.aes_gcm.m }
+  }
+}
+"""
 
 
 def write(configuration, directory):
@@ -51,6 +72,11 @@ def calm(lines, errors):
     return done
 
 
+def prints_stored_values(arguments):
+    """Documents for programs hold sensitive values, as Terraform's do."""
+    return "pull" in arguments or (arguments[0] in ("show", "test") and "-json" in arguments)
+
+
 class Fault(Exception):
     """Something that must not happen."""
 
@@ -70,10 +96,12 @@ class Runs:
         output = answer.stdout + answer.stderr
         text = output.decode(errors="replace")
         what = " ".join(arguments)
-        if answer.returncode not in (0, 1) or VIOLATION.search(text):
+        # Commands that run nothing repeat the warnings of `check`.
+        text = text if arguments[0] in ("plan", "apply") else re.sub(r"(?m)^warning: .*", "", text)
+        if answer.returncode not in (0, 3 if arguments[0] == "fmt" else 1) or VIOLATION.search(text):
             raise Fault(f"{what}: exit {answer.returncode}: {text[-3000:]}")
         self.search(f"{what}: the output", output, IN_EPHEMERALS)
-        if "show" not in arguments or "-html" in arguments:
+        if not prints_stored_values(arguments):
             self.search(f"{what}: the output", output, IN_SENSITIVES)
         for file in self.directory.rglob("*"):
             if file.is_file() and file.suffix not in (".tf", ".tfvars"):
@@ -102,6 +130,23 @@ class Runs:
                 more = {1: ["-json"], 2: ["-eager-ephemeral"], 3: ["-lazy-ephemeral"]}.get(number, [])
                 self.good += self.run("apply", "-no-color", "-auto-approve", *more, given)
         return self.good
+
+    def every_command(self):
+        """After everything(): all commands, then a policy and a key provider that fail on the variables."""
+        (self.directory / "0.tfvars").rename(self.directory / "terraform.tfvars")
+        variables = "[" + ", ".join(f"var.{name}" for name in self.values[0]) + "]"
+        (self.directory / "a.tftest.hcl").write_text(TEST % (variables, variables))
+        listed = subprocess.run([self.program, "state", "list"], cwd=self.directory, capture_output=True, text=True,
+                                env=ENVIRONMENT).stdout.splitlines()
+        for line in command_lines(listed[0] if listed else "terraform_data.none", variables):
+            self.run(*line)
+        for name, text in (("policy/p.cue", POLICY), ("encryption.tf", ENCRYPTION % variables)):
+            (self.directory / name).parent.mkdir(exist_ok=True)
+            (self.directory / name).write_text(text)
+            planned = self.run("plan")
+            self.run("plan", "-json")
+            if planned and name == "encryption.tf":
+                raise Fault("a plan succeeds without its key")
 
 
 def declared(configuration, values):

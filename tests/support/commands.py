@@ -1,0 +1,18 @@
+"""Every command of `pravoc help`, for the tests that must cover them all. secrets.channels fails if one is missing."""
+
+# With the arguments that bring each closest to providers and values. The commands that change the state come last.
+COMMANDS = {
+    "check": ["", "-prove"], "audit": [""], "init": [""], "get": [""], "validate": [""], "fmt": ["-check"],
+    "providers": ["", "schema -json"], "modules": ["-json"], "plan": [""], "query": [""], "show": ["", "-json"],
+    "output": [""], "graph": ["", "-type=plan"], "state": ["list", "show ADDRESS", "identities -json", "pull"],
+    "workspace": ["list"], "force-unlock": ["-force 1"], "console": ["", "-plan"], "eval": ["EXPRESSION"],
+    "cue": ["eval -e 1"], "functions": [""], "metadata": ["functions -json"], "ir": [""], "lsp": [""],
+    "explain": ["secret-in-state"], "version": [""], "help": [""], "test": ["", "-verbose", "-verbose -json"],
+    "refresh": [""], "taint": ["ADDRESS"], "untaint": ["ADDRESS"], "import": ["ADDRESS 1"],
+    "apply": ["-auto-approve"], "destroy": ["-auto-approve"]}
+
+
+def command_lines(address, expression):
+    """Lists of arguments, about one resource instance and one expression."""
+    words = {"ADDRESS": address, "EXPRESSION": expression}
+    return [[name, *(words.get(word, word) for word in row.split())] for name, rows in COMMANDS.items() for row in rows]
