@@ -1,7 +1,5 @@
 """Applies random histories of a specification, against the state directory pravo.state."""
 import json
-import subprocess
-import time
 
 import cue_edits
 import cue_render
@@ -34,21 +32,6 @@ class SpecificationWorkspace(Workspace):
             if found["type"] == LEDGER_TYPE:
                 yield found["values"]["id"], Record(found["address"], found.get("deposed_key"), "tainted" in found)
 
-    def apply_and_kill(self, step):
-        """False if the apply ended first."""
-        command = [self.pravoc, "apply", "-auto-approve", *step.options]
-        with subprocess.Popen(command, cwd=self.path, env=self.environment, stdin=subprocess.DEVNULL,
-                              stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL) as process:
-            deadline = time.monotonic() + 300
-            while process.poll() is None and len(self.events()) < step.kill and time.monotonic() < deadline:
-                time.sleep(0.001)
-            process.kill()
-        hold(process.returncode in (0, 1, -9), "commands succeed", f"apply exits with {process.returncode}")
-        for file in (self.path / "objects").iterdir():
-            if not file.stat().st_size:  # the ledger was writing it, and reports it as gone
-                file.unlink()
-        return process.returncode == -9
-
 
 class History(histories.History):
     editor_type = cue_edits.Editor
@@ -68,7 +51,7 @@ class History(histories.History):
         workspace = self.workspace
         workspace.prepare(step)
         earlier = workspace.snapshot().objects
-        self.counts["kills"] += workspace.apply_and_kill(step)
+        self.counts["kills"] += workspace.apply_and_kill(self.pravoc, step.options, step.kill)
         recovery = workspace.run(self.pravoc, "apply", "-refresh-only", "-auto-approve")
         warnings = [line for line in recovery.stderr.splitlines() if "[possibly-created]" in line]
         addresses = {label: address for address, label in step.configuration.labels().items()}

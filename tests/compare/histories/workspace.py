@@ -2,7 +2,9 @@
 import collections
 import json
 import os
+import signal
 import subprocess
+import time
 
 import render
 from model import index
@@ -74,6 +76,22 @@ class Workspace:
         if check and result.returncode:
             raise Violation("commands succeed", f"{os.path.basename(program)} {command}\n{result.stderr[:1500]}")
         return result
+
+    def apply_and_kill(self, program, options, lines):
+        """Kills it when the ledger's log has so many lines. False if the apply ended first."""
+        with subprocess.Popen([program, "apply", "-auto-approve", *options], cwd=self.path, env=self.environment,
+                              stdin=subprocess.DEVNULL, stdout=subprocess.DEVNULL,
+                              stderr=subprocess.DEVNULL) as process:
+            deadline = time.monotonic() + 300
+            while process.poll() is None and len(self.events()) < lines and time.monotonic() < deadline:
+                time.sleep(0.001)
+            process.kill()
+        if process.returncode not in (0, 1, -signal.SIGKILL):
+            raise Violation("commands succeed", f"apply exits with {process.returncode}")
+        for file in (self.path / "objects").iterdir():
+            if not file.stat().st_size:  # the ledger was writing it, and reports it as gone
+                file.unlink()
+        return process.returncode == -signal.SIGKILL
 
     def plan(self, program, file, options):
         """The changes, by address and deposed key."""

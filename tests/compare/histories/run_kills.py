@@ -1,0 +1,8 @@
+#!/usr/bin/env python3
+# ctest-cost: 15
+"""Random histories with killed applies lose, duplicate and destroy nothing without a warning."""
+import histories
+import killed_histories
+
+if __name__ == "__main__":
+    raise SystemExit(histories.main(count=40, history_type=killed_histories.History))
