@@ -80,7 +80,9 @@ struct Plan {
   std::vector<GeneratedConfig> generated;  // where PlanOptions ask for it
   // The keys of the unconfirmed objects that the plan imports, or found absent or in the state.
   std::set<std::string> settled;
-  // By address: the ids of objects that may be the result of an unconfirmed create. Not saved.
+  // Not saved: where `moved` blocks have taken the addresses of unconfirmed objects, and by these new addresses the
+  // ids of objects that may be their result.
+  std::map<std::string, std::string> unconfirmed_moves;
   std::map<std::string, std::vector<std::string>> lookalikes;
   // The prior state has what the state file has not: objects at new addresses, imported ones.
   bool is_ahead = false;
@@ -89,6 +91,10 @@ struct Plan {
   // Those of the language that was planned.
   const AddressSyntax& addresses() const { return *prior.addresses; }
   // Whether it leaves out what -target and -exclude say.
+  const std::string& address_of_unconfirmed(const std::string& recorded) const {
+    const auto moved = unconfirmed_moves.find(recorded);
+    return moved == unconfirmed_moves.end() ? recorded : moved->second;
+  }
   bool partial() const { return !targets.empty() || !excludes.empty(); }
   // Whether it was made with -invoke: a refresh-only plan whose target is an action.
   bool is_invoke() const { return !targets.empty() && targets[0].mode == ResourceMode::Action; }

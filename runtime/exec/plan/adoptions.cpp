@@ -22,6 +22,15 @@ bool has_steps_after_create(const ResourceInfo& info) {
          std::ranges::any_of(info.provisioners, [](const ProvisionerInfo& one) { return !one.on_destroy; });
 }
 
+void warn_of_failed_import(const provider::Messages& errors, provider::Messages& out) {
+  provider::Message& warning = out.emplace_back();
+  warning.severity = Severity::Warning;
+  warning.summary = "the object that an interrupted run created exists, but cannot be imported";
+  warning.own_summary = true;
+  const auto first = std::ranges::find(errors, Severity::Error, &provider::Message::severity);
+  if (first != errors.end()) warning.detail = first->summary + (first->detail.empty() ? "" : ": " + first->detail);
+}
+
 }  // namespace
 
 Adoptions::Adoptions(const preflight::WalkParts& walk, Reporter& reporter,
@@ -30,18 +39,19 @@ Adoptions::Adoptions(const preflight::WalkParts& walk, Reporter& reporter,
   if (walk.context.preflight != nullptr && walk.context.preflight->mode != PreflightMode::Off)
     book_.emplace(*walk.context.preflight);
   for (const ImportCandidate& candidate : candidates) {
+    const std::string& address = walk.plan.address_of_unconfirmed(candidate.object.address);
     if (!candidate.object.name.text.empty()) by_name_[candidate.object.name.text].push_back(&candidate);
     // A complete plan is the only chance of one that has no remote object.
     if (candidate.object.state_only && walk.plan.mode != PlanMode::RefreshOnly && !walk.plan.partial())
       settle({&candidate});
     if (candidate.object.name.kind == PlannedName::Kind::None && !candidate.recorded)
-      unnamed_[candidate.object.address].push_back(&candidate);
+      unnamed_[address].push_back(&candidate);
     if (!candidate.recorded) continue;
     const ObjectsById::Match match = in_state_.find(candidate.recorded->address.type, recorded_object_of(candidate));
     if (match == ObjectsById::Match::SameObject)
       settle({&candidate});
     else if (match == ObjectsById::Match::None || candidate.object.state_only)
-      by_address_[candidate.object.address] = &candidate;
+      by_address_[address] = &candidate;
   }
   settle_names_in_state();
 }
@@ -99,7 +109,7 @@ bool Adoptions::offer_record(const Instance& instance) {
     }
     if (output.refreshed.current.is_null()) return settle({candidate});
     output.import.id = candidate->object.id.empty() ? "(from the journal)" : candidate->object.id;
-    if (adopt(instance, output, {candidate})) records_[candidate->object.address] = &object;
+    if (adopt(instance, output, {candidate})) records_[instance.address.to_string()] = &object;
   });
   return true;
 }
@@ -165,8 +175,8 @@ void Adoptions::import_by_name(const Instance& instance, const Value& identity, 
   if (identity.is_null() && id.kind() == ValueKind::String && !any(id.marks())) input.import.id = id.as_string();
   if (input.import.empty()) return instance.done();
   plan_again(instance, std::move(input), [this, instance, candidates](PlanOutput& output) {
-    if (output.failed || in_state_.has(std::string(instance.input->type), std::string(id_of(output.refreshed.current))))
-      return;
+    if (output.failed) return warn_of_failed_import(output.messages, instance.output->messages);
+    if (in_state_.has(std::string(instance.input->type), std::string(id_of(output.refreshed.current)))) return;
     if (adopt(instance, output, candidates))
       adopted_[instance.address.to_string()] = has_steps_after_create(*instance.info);
   });

@@ -33,6 +33,7 @@ class Adoptions {
   };
 
   // The prior state must have its objects at their final addresses, and must not change until finish().
+  // Plan::unconfirmed_moves must be set.
   Adoptions(const preflight::WalkParts& walk, Reporter& reporter, const std::vector<ImportCandidate>& candidates);
 
   // Calls `done`, at once or after provider calls.

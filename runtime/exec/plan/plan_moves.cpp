@@ -1,6 +1,7 @@
 // What a plan does before it looks at anything: objects of the state get the addresses that the configuration has for
 // them now (runtime/moves).
 #include <algorithm>
+#include <map>
 #include <set>
 
 #include <fmt/format.h>
@@ -25,6 +26,21 @@ std::string name_some(std::vector<std::string> names) {
   return out;
 }
 
+// Each is moved as the only object of a state, so that nothing blocks it.
+std::map<std::string, std::string> moves_of_unconfirmed(const std::vector<ImportCandidate>& candidates,
+                                                        std::span<const passes::MoveStatement> moves,
+                                                        const RepetitionOf& repetition) {
+  std::map<std::string, std::string> out;
+  for (const ImportCandidate& candidate : candidates) {
+    const std::optional<InstanceAddress> where = InstanceAddress::parse(candidate.object.address);
+    if (!where) continue;
+    State alone;
+    alone.get(where->resource, "").get(where->key).current.emplace();
+    for (const auto& [now, before] : apply_moves(alone, moves, repetition).previous) out[before] = now;
+  }
+  return out;
+}
+
 }  // namespace
 
 bool PlanWalk::move_objects() {
@@ -40,6 +56,8 @@ bool PlanWalk::move_objects() {
   };
   if (paths_) paths_->resolve_moves(moves_);
   moved_ = apply_moves(plan_.prior, moves_, repetition);
+  if (!paths_ && options_.unconfirmed != nullptr)
+    plan_.unconfirmed_moves = moves_of_unconfirmed(*options_.unconfirmed, moves_, repetition);
   plan_.is_ahead |= !moved_.previous.empty();
   if (paths_ && !moved_.previous.empty()) paths_->settle_paths(moved_);
   if (paths_) paths_->follow_renamed_instances();

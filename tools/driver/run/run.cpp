@@ -1,6 +1,6 @@
 #include "tools/driver/run/run.h"
 
-#include <set>
+#include <map>
 #include <utility>
 
 #include "ir/diagnostics/encryption.h"
@@ -197,11 +197,11 @@ void Run::report_unsettled(const runtime::Plan& plan) {
 }
 
 void Run::refuse_second_creates(const runtime::Plan& plan) {
-  std::set<std::string> unnamed;
+  std::map<std::string, std::string> unnamed;  // by its address now, the one that `state dismiss` knows
   for (const runtime::ImportCandidate& candidate : unconfirmed_)
     if (candidate.object.name.kind == runtime::PlannedName::Kind::None &&
         !plan.settled.contains(candidate.object.key()))
-      unnamed.insert(candidate.object.address);
+      unnamed[plan.address_of_unconfirmed(candidate.object.address)] = candidate.object.address;
   if (unnamed.empty()) return;
   const passes::DependencyGraph& graph = context_->order->graph;
   for (const runtime::InstanceChange& change : plan.changes) {
@@ -210,7 +210,7 @@ void Run::refuse_second_creates(const runtime::Plan& plan) {
       continue;
     const passes::NodeIndex node = graph.find(change.address.resource.static_text());
     auto report = diags.emit(node == passes::kNoNode ? SourceRange() : graph.info(node).range, diag::CreateUnconfirmed,
-                             address, runtime::shell_word(address));
+                             address, runtime::shell_word(unnamed[address]));
     report.address(address);
     if (const auto found = plan.lookalikes.find(address); found != plan.lookalikes.end() && !found->second.empty())
       report.note({}, "not in the state, and may be it: " + runtime::visible_line(first_few(found->second)));

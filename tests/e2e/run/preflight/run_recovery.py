@@ -11,6 +11,7 @@ KILLER = """resource "terraform_data" "killer" {
   provisioner "local-exec" { command = "kill -9 $(cat pid)" }
 }
 """
+MOVED = "moved {\n  from = depot_item.a\n  to   = depot_item.b\n}\n"
 RECOVERED = ("warning", "create-recovered", "")
 MAY_EXIST = ("warning", "possibly-created", "depot_item.a")
 
@@ -105,6 +106,13 @@ class LostAnswer(Interrupted):
             self.pravoc("state", "dismiss", "depot_item.a")
             self.assertEqual(self.apply().findings, [])
 
+    def test_the_stop_follows_moved_blocks(self):
+        self.lose_answer(item("a", "one"), "-preflight=off")
+        self.write(item("b", "one") + MOVED)
+        errors = " ".join(self.fails_with("[create-unconfirmed]", "plan", "-preflight=off").split())
+        self.assertIn("`depot_item.b` may exist already", errors)
+        self.assertIn("`pravoc state dismiss depot_item.a`", errors)
+
 
 class AnotherWriter(Interrupted):
     def interrupt(self, text):
@@ -134,6 +142,12 @@ class AnotherWriter(Interrupted):
         applied = self.pravoc("apply", "-auto-approve")
         self.assertIn("1 imported, 0 added, 1 changed, 0 destroyed", applied.stdout)
         self.assertNotIn("4711", applied.stdout + applied.stderr)
+        self.assert_settled()
+
+    def test_a_record_follows_moved_blocks(self):
+        self.interrupt(item("a", "one"))
+        self.write(item("b", "one") + MOVED)
+        self.assertIn("1 imported, 0 added", self.pravoc("apply", "-auto-approve").stdout)
         self.assert_settled()
 
     def test_an_object_that_is_gone_is_created_again(self):
