@@ -10,15 +10,6 @@
 
 namespace pravo::runtime {
 
-namespace {
-
-std::string how_to_dismiss(const StateManager& manager, const JournalStore* journals) {
-  if (journals == nullptr || manager.is_remote()) return "pass its address to `pravoc state dismiss`";
-  return fmt::format("remove its line from `{}`", journals->unconfirmed_name());
-}
-
-}  // namespace
-
 void StateManager::report_unconfirmed(const UnconfirmedObject& object, const State& state, Diagnostics& diags) const {
   const std::optional<InstanceAddress> where = codec().addresses().parse_instance(object.address);
   const StateInstance* there = where ? state.find(*where) : nullptr;
@@ -26,12 +17,17 @@ void StateManager::report_unconfirmed(const UnconfirmedObject& object, const Sta
   const std::string id = taken ? id_in_file(*there->current) : "";
   // Somebody has imported it.
   if (object.state_only || (!id.empty() && id == object.id)) return;
-  const std::string dismissal = how_to_dismiss(*this, journals_);
+  const std::string dismissal = "pass its address to `pravoc state dismiss`";
   auto report = diags.emit({}, diag::PossiblyCreated, object.address, dismissal);
   report.address(object.address).note({}, fmt::format("started at {} by {}", object.begun, object.who));
   if (!object.id.empty()) report.note({}, fmt::format("the provider identifies it as {}", object.id));
   if (!object.name.text.empty()) report.note({}, "it was planned as " + visible_line(object.name.text));
-  if (taken)
+  if (taken && object.id.empty() && object.record.empty())
+    report.help(
+        fmt::format("the state has an object at this address{}: unless that is this one, look for a second "
+                    "remote object and delete it; then {}",
+                    id.empty() ? "" : fmt::format(" [id={}]", id), dismissal));
+  else if (taken)
     report.help(
         fmt::format("the state has a different object at this address{}: check whether both remote objects exist, and "
                     "delete the one that is not in the state; then {}",
