@@ -39,6 +39,10 @@ class Recipients(ProjectCase):
                    "but `tls_cert_request.inner` keeps the old one"]
         for outer in (request("outer", "b.test"), request("outer", version=2)):
             self.assertEqual(self.divergences(KEY % "" + request("inner") + outer), message)
+        self.pravoc("plan", "-out=saved")
+        before = self.state_text()
+        self.assertIn("[secret-diverges]", self.pravoc("apply", "saved").stderr)
+        self.write("terraform.tfstate", before)
         both = KEY % "" + request("inner", version=2) + request("outer", version=2)
         self.assertEqual(self.divergences(both), [])
         self.assertEqual(self.divergences(both, "-target=tls_cert_request.outer"), message)

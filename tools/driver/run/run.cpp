@@ -6,6 +6,7 @@
 #include "ir/diagnostics/encryption.h"
 #include "ir/diagnostics/runtime.h"
 #include "runtime/exec/apply/account_check.h"
+#include "runtime/exec/plan/shared_secrets.h"
 #include "runtime/plugins.h"
 #include "runtime/support/digest.h"
 #include "runtime/support/visible.h"
@@ -232,6 +233,7 @@ bool Run::accept_saved_plan(const runtime::Plan& plan) {
   context_->variables = std::move(variables);
   context_->hidden_outputs = plan.hidden_outputs;
   preflight_.mode = settings_.preflight.value_or(plan.preflight.mode);
+  runtime::report_diverging_secrets(plan, *context_->order, *providers_, diags);
   return runtime::check_accounts(*context_, *providers_, plan, diags);
 }
 
