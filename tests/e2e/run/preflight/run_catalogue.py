@@ -152,6 +152,7 @@ def check_creates_fail(project, addresses):
         errors = [each["summary"] + each["detail"] for each in run.about(address) if each["severity"] == "error"]
         project.expect(f"the create of {address} conflicts", any(map(CONFLICT.search, errors)), errors)
     failed = [hook["resource"]["addr"] for hook in run.all("apply_errored", "hook")]
+    project.expect("the apply has started", failed, run.report)
     project.expect_equal("the creates were tried", failed, addresses)
 
 
