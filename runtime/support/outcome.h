@@ -19,6 +19,7 @@ struct Failure {
   std::string what;         // one fact in lower case; it never holds a credential, a key or a part of a state
   std::string argument{};   // the setting at fault, if there is one
   int64_t retry_after = 0;  // seconds for which the server has asked not to be called
+  bool is_busy = false;     // the server has answered that it is throttling or unavailable
 };
 
 // Nothing: success.

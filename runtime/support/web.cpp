@@ -236,6 +236,7 @@ Failure WebResponse::failure(std::string_view action, std::string_view detail) c
     out.kind = Failure::Kind::Conflict;
   else if (status == 408 || status == 429 || (status >= 500 && status != 501))
     out.kind = Failure::Kind::Transient;
+  out.is_busy = status == 429 || status == 503;
   out.retry_after = retry_after_seconds(header("retry-after"));
   out.what = fmt::format("cannot {}: {}{}", action,
                          out.kind == Failure::Kind::Denied ? fmt::format("the server denied access ({})", status)

@@ -80,9 +80,10 @@ class Handler(http.server.BaseHTTPRequestHandler):
                 self.send_header(name, value)
         self.close_connection = "Content-Length" in headers
         self.end_headers()
-        self.wfile.write(body)
+        if self.command != "HEAD":
+            self.wfile.write(body)
 
-    do_GET = do_PUT = do_POST = do_DELETE = answer
+    do_GET = do_HEAD = do_PUT = do_POST = do_DELETE = answer
 
     def date_time_string(self, timestamp=None):
         return super().date_time_string(time.time() + self.server.mock.clock_offset)
@@ -168,11 +169,11 @@ class AwsMock:
             return self.delete_objects(request) if "delete" in request.query else self.list_objects(request.query)
         data, stored_with = self.objects.get(request.key, (None, {}))
         etag = None if data is None else f'"{hashlib.md5(data).hexdigest()}"'
-        if data is None and (request.method == "GET" or "if-match" in request.headers):
+        if data is None and (request.method in ("GET", "HEAD") or "if-match" in request.headers):
             return error(404, "NoSuchKey")
         if request.headers.get("if-match", etag) != etag or etag and "if-none-match" in request.headers:
             return error(412, "PreconditionFailed")
-        if request.method == "GET":
+        if request.method in ("GET", "HEAD"):
             kept = {k: v for k, v in stored_with.items() if k.startswith(("x-amz-meta-", "x-amz-checksum-"))}
             return 200, data, {"ETag": etag, **kept}
         if request.method == "DELETE":
@@ -217,7 +218,7 @@ class AwsMock:
     def sts(self, request):
         """The identity of a role's session is `SOURCE>ROLE`."""
         form = request.form
-        result = f"<Account>{ACCOUNT}</Account>"
+        result = f"<Account>{ACCOUNT}</Account><Arn>arn:aws:iam::{ACCOUNT}:user/user</Arn>"
         if form["Action"] != "GetCallerIdentity":
             source = request.identity or form["WebIdentityToken"]
             keys = self.temporary(f"{source}>{form['RoleArn'].rpartition('/')[2]}", "SessionToken")

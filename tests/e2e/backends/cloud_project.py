@@ -19,6 +19,7 @@ resource "terraform_data" "it" {
 output "value" { value = terraform_data.it.output }
 """
 APPLY = ("apply", "-auto-approve", "-input=false")
+PROGRAMS = list(filter(None, (PRAVOC, peers.optional("terraform-1.15"))))
 
 
 def present(mapping):

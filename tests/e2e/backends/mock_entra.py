@@ -3,6 +3,7 @@
 It checks bearer tokens itself, and passes the request on to Azurite with a shared access signature."""
 import base64
 import hashlib
+import json
 import secrets
 import shlex
 import time
@@ -68,13 +69,18 @@ class Fixture(fixture_azurerm.Fixture):
                 for name, (settings, variables, grants) in ways.items()}
 
     def install_cli(self, folder, resource):
+        """An `az` that is signed in with a managed identity."""
         token = self.issue("cli", resource)["access_token"]
+        account = json.dumps({"id": SUBSCRIPTION, "tenantId": TENANT, "user": {
+            "name": "systemAssignedIdentity", "type": "servicePrincipal", "assignedIdentityInfo": "MSI"}})
         reply = shlex.quote(f'{{"accessToken": "{token}", "expires_on": {int(time.time()) + 3600}}}')
         (folder / "az").write_text(f"""#!/bin/sh
 case "$*" in
-  "account show "*) echo '{{"id": "{SUBSCRIPTION}", "tenantId": "{TENANT}"}}' ;;
+  "version "*) echo '{{"azure-cli": "2.70.0"}}' ;;
+  "account show "*) echo '{account}' ;;
   *--tenant*) exit 1 ;;  # as with a managed identity
   "account get-access-token --resource={resource} "*) echo {reply} ;;
+  "account get-access-token --scope {resource}/.default "*) echo {reply} ;;
   *) echo {token} >&2; exit 1 ;;
 esac
 """)

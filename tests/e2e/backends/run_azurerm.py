@@ -2,10 +2,11 @@
 # ctest-labels: services
 """What is particular to the `azurerm` backend: leases, metadata, snapshots, and Azure's credentials."""
 import base64
+import itertools
 import re
 import time
 
-from cloud_project import APPLY, CloudTest, damage_reply, damage_request, lose_reply, main
+from cloud_project import APPLY, PRAVOC, PROGRAMS, CloudTest, damage_reply, damage_request, lose_reply, main
 from fixture_azurerm import ACCOUNT, BLOB_HOSTS, CLOUDS
 from mock_entra import APPLICATION, STORAGE, TENANT, Fixture
 
@@ -151,11 +152,11 @@ class Credentials(CloudTest):
         super().setUp()
         self.with_secret = {**APPLICATION, "ARM_CLIENT_SECRET": self.fixture.secret}
 
-    def check(self, name, project, grants):
+    def check(self, name, project, grants, program=PRAVOC):
         with self.subTest(name):
             self.fixture.grants.clear()
             self.fixture.hosts.clear()
-            project.apply(name)
+            project.apply(name, program)
             self.assertEqual((self.value(), set(self.fixture.grants)), (name, set(grants)))
 
     def test_each_kind(self):
@@ -176,13 +177,14 @@ class Credentials(CloudTest):
             self.check(resource, project, [] if direct else ["key"])
 
     def test_az_with_a_managed_identity_must_be_in_the_tenant(self):
-        for tenant in (TENANT, "another"):
+        """Terraform ignores `tenant_id` then, and uses the token of whichever tenant `az` is signed in to."""
+        for program, tenant in itertools.product(PROGRAMS, (None, TENANT, "another")):
             project = self.root({"ARM_ACCESS_KEY": None, "ARM_USE_CLI": None}, use_azuread_auth=True, tenant_id=tenant)
             self.fixture.install_cli(project.path / "bin", STORAGE)
-            if tenant == TENANT:
-                self.check("managed identity", project, [])
-            else:
+            if (program, tenant) == (PRAVOC, "another"):
                 self.assertIn("az login", project.refusal())
+            else:
+                self.check(f"{program} in {tenant}", project, [], program)
 
     def test_key_is_fetched_in_each_cloud(self):
         for name, (suffix, *hosts) in CLOUDS.items():

@@ -1,11 +1,12 @@
 #!/usr/bin/env python3
+# ctest-labels: core terraform
 """What is particular to the `gcs` backend: generations, checksums, keys, and Google's credentials."""
 import base64
 import json
 import time
 
 from cloud_gateway import HOST, verified_jwt
-from cloud_project import APPLY, CloudTest, damage_reply, damage_request, lose_reply, main
+from cloud_project import APPLY, PRAVOC, PROGRAMS, CloudTest, damage_reply, damage_request, lose_reply, main
 from mock_google_identity import ACCOUNT, NO_TOKEN, Fixture
 import servers
 
@@ -92,11 +93,13 @@ class Store(CloudTest):
 
 class Credentials(CloudTest):
     def test_each_kind(self):
+        """Terraform applies with a workforce login too. run_cloud_turns.py has it sign in with the other kinds."""
         for name, (settings, variables, grants) in self.fixture.ways().items():
-            with self.subTest(name):
-                self.fixture.grants.clear()
-                self.root(variables, **settings).apply(name)
-                self.assertEqual((self.value(), set(self.fixture.grants)), (name, set(grants)))
+            for program in PROGRAMS if name == "workforce" else [PRAVOC]:
+                with self.subTest(value := f"{name} with {program}"):
+                    self.fixture.grants.clear()
+                    self.root(variables, **settings).apply(value, program)
+                    self.assertEqual((self.value(), set(self.fixture.grants)), (value, set(grants)))
 
     def test_renewal(self):
         self.fixture.lifetime = 2

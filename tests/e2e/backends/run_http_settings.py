@@ -14,6 +14,7 @@ from project_case import needs
 from settings_case import TOFU, SettingsCase
 
 NO_LOCK = {"lock_address": None, "unlock_address": None}
+PROGRAMS = (None, fixtures.PEER) if peers.enabled("terraform") else (None,)
 
 
 class Test(SettingsCase):
@@ -62,6 +63,11 @@ class Test(SettingsCase):
         self.assert_init_fails("503", retry_max=3, retry_wait_min=0)
         self.assertEqual(len(self.fixture.requests), 4)
 
+    def test_a_plan_waits_for_a_busy_server(self):
+        checkout, end = self.ready(), time.monotonic() + 9
+        self.fixture.intercept = lambda request: (503, b"", {}) if time.monotonic() < end else None
+        self.assertIn("trying again for up to 60 s", " ".join(checkout.run("plan").output.split()))
+
     def outage_after_the_gate(self, checkout, seconds, status, headers):
         """Returns the running apply, and the list of the refused requests but those that watch the lock."""
         run, refused = self.hold(checkout, "-var=release=r1"), []
@@ -79,15 +85,25 @@ class Test(SettingsCase):
 
     def test_retry_after_is_honoured(self):
         for header in (lambda: "2", lambda: email.utils.formatdate(time.time() + 4, usegmt=True)):
-            self.fixture.states.clear()
-            run, refused = self.outage_after_the_gate(self.ready(), 1.5, 429, {"Retry-After": header()})
-            run.finish()
-            self.assertLessEqual(len(refused), 1)
-            self.assertIn(b'"r1"', self.stored())
+            for program in PROGRAMS:
+                self.setUp()
+                run, refused = self.outage_after_the_gate(self.ready(program), 1.5, 429, {"Retry-After": header()})
+                run.finish()
+                self.assertLessEqual(len(refused), 1, program)
+                self.assertIn(b'"r1"', self.stored())
 
     def test_an_apply_outlasts_an_outage_but_not_an_interrupt_or_the_timeout(self):
         run, _ = self.outage_after_the_gate(self.ready(), 12, 503, {})
         self.assertIn("trying again for up to 300 s", " ".join(run.finish().output.split()))
+        self.assertEqual((b'"r1"' in self.stored(), self.state in self.fixture.locks), (True, False))
+        if peers.enabled("terraform"):
+            # Terraform tries three times to store the state and three times to unlock, which takes six seconds.
+            self.setUp()
+            checkout = self.ready(fixtures.PEER)
+            run, refused = self.outage_after_the_gate(checkout, 600, 503, {})
+            run.finish(1)
+            self.assertEqual((len(refused), self.stored(), self.state in self.fixture.locks), (6, None, True))
+            self.assertIn('"r1"', (checkout.path / "errored.tfstate").read_text())
         for environment in ({"PRAVO_OUTAGE_TIMEOUT": "1s"}, {}):
             self.setUp()
             checkout = self.ready(environment=environment)
@@ -106,7 +122,7 @@ class Test(SettingsCase):
         (self.top / "damaged.pem").write_text("-----BEGIN CERTIFICATE-----\nAAAA\n-----END CERTIFICATE-----\n")
         with fixture_http.Fixture(context) as server:
             self.assert_init_fails("certificate", **server.settings(self.state))
-            for program in (None, fixtures.PEER) if peers.enabled("terraform") else (None,):
+            for program in PROGRAMS:
                 self.ready(program, {"SSL_CERT_DIR": f"{self.top}/none:{self.top}"}, **server.settings(self.state))
 
     def test_wrong_content_md5(self):

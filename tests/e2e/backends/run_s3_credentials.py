@@ -1,4 +1,5 @@
 #!/usr/bin/env python3
+# ctest-labels: core terraform
 """Each source of AWS credentials, their order and their renewal, against a mock on loopback."""
 import contextlib
 import hashlib
@@ -9,7 +10,7 @@ import unittest
 
 import aws_mock
 import s3_case
-from harness import PRAVOC
+from s3_case import PRAVOC, PROGRAMS
 
 ROLE = f"arn:aws:iam::{aws_mock.ACCOUNT}:role/"
 SSO_ROLE = f"sso_account_id = {aws_mock.ACCOUNT}\nsso_role_name = Admin\n"
@@ -121,18 +122,27 @@ class Credentials(s3_case.MockCase):
         self.write("keys", json.dumps({"Version": 1, **self.mock.temporary("process", "SessionToken")}))
         self.write(".aws/config", '[default]\ncredential_process = printf Code: >&2 && read -r code && '
                                   '[ "$code" = 123 ] && cat "$HOME/keys"\n')
-        self.refuses("exit code 1")
+        for program in PROGRAMS:
+            with self.running(program):
+                self.refuses("exit code 1" if program == PRAVOC else "credential_process: exit status 1")
+                self.configure()
+                self.mock.requests.clear()
+                self.assertIn("Code:", self.init_at_a_terminal(program))
+                self.assertEqual({one.identity for one in self.requests("s3")}, {"process"})
+
+    def init_at_a_terminal(self, program):
+        """Answers each prompt for a code, and returns what the terminal showed."""
         child, terminal = pty.fork()
         if child == 0:
             os.chdir(self.work)
-            os.execve(PRAVOC, [PRAVOC, "init"], self.environment)
+            os.execve(program, [program, "init"], self.environment)
         shown = b""
         with contextlib.suppress(OSError), open(terminal, "r+b", buffering=0) as screen:
             while part := screen.read(4096):
                 screen.write(b"123\n" * ((shown + part).count(b"Code:") - shown.count(b"Code:")))
                 shown += part
         self.assertEqual(os.waitpid(child, 0)[1], 0, shown)
-        self.assertIn("Code:", self.project.guard(shown.decode()))
+        return self.project.guard(shown.decode())
 
     def test_sso_without_a_session(self):
         self.write(".aws/config", f"[default]\n{SSO_PORTAL}{SSO_ROLE}")

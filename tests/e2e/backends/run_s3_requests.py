@@ -1,4 +1,5 @@
 #!/usr/bin/env python3
+# ctest-labels: core terraform
 """What the s3 backend sends, and what it makes of unusual answers. botocore's signer checks every request."""
 import base64
 import hashlib
@@ -12,6 +13,7 @@ import aws_mock
 import fixture_s3
 import s3_case
 from aws_mock import error
+from s3_case import PRAVOC, PROGRAMS
 
 DIGEST = "states/state-md5"
 LOCK = "states/state"
@@ -66,7 +68,10 @@ class Signatures(RequestCase):
             self.assertEqual({one.host for one in self.mock.requests}, {host})
 
     def test_patterns_of_no_proxy(self):
-        """Names below `localhost` need no resolver, and nothing listens at the proxy's address."""
+        """Nothing listens at the proxy's address. For pravoc, names below `localhost` need no resolver.
+
+        Terraform would ask DNS for them, so domains are not compared. It uses no proxy for 127.0.0.1, so addresses are
+        compared on 0.0.0.0, which also leads to the mock."""
         port = self.mock.url.rpartition(":")[2]
         settings = {"endpoint": f"http://s3.corp.localhost:{port}", "http_proxy": "http://127.0.0.1:1",
                     "force_path_style": True, "max_retries": 0}
@@ -74,6 +79,14 @@ class Signatures(RequestCase):
             self.init(no_proxy=pattern, **settings)
         for pattern in ("*.s3.corp.localhost", "s3.corp.localhost:1", "orp.localhost"):
             self.refuses("port 1", no_proxy=pattern, **settings)
+        self.defaults.update(endpoints={"s3": f"http://0.0.0.0:{port}"}, use_path_style=True)
+        self.environment["HTTP_PROXY"] = settings["http_proxy"]
+        for program in PROGRAMS:
+            with self.running(program):
+                for self.environment["NO_PROXY"] in ("0.0.0.0", "a, 0.0.0.0/8 ,b", f"0.0.0.0:{port}", "a,*"):
+                    self.init()
+                for self.environment["NO_PROXY"] in ("0.0.0.1", "10.0.0.0/8", "0.0.0.0:1", ".0.0"):
+                    self.refuses("port 1" if program == PRAVOC else "proxyconnect")
 
     def test_password_of_a_malformed_proxy_is_not_shown(self):
         self.project.secrets.append("proxy-password")
@@ -205,20 +218,37 @@ class Objects(RequestCase):
         self.mock.objects.update((key, (b"", {})) for key in keys)
         return keys
 
+    def allow(self, is_allowed):
+        """S3 denies the other requests."""
+        self.mock.intercept = lambda request: (
+            error(403, "AccessDenied") if request.service == "s3" and not is_allowed(request) else None)
+
     def test_a_role_for_one_key_has_only_the_default_workspace(self):
-        self.init()
-        self.mock.intercept = lambda request: error(403, "AccessDenied") if "prefix" in request.query else None
-        self.assertEqual(self.workspaces(), ["default"])
-        self.mock.intercept = lambda request: error(403, "AccessDenied")
-        self.fails("AccessDenied", "workspace", "list")
+        for program in PROGRAMS:
+            with self.running(program):
+                self.mock.objects = {"env:/blue/state": (b"", {})}
+                self.allow(lambda request: request.key in ("state", "state.tflock"))
+                self.init()
+                self.assertEqual("[journal-only-local]" in self.apply(), program == PRAVOC)
+                self.assertEqual((self.release(), self.workspaces()), ("r1", ["default"]))
+                self.allow(lambda request: False)
+                if program == PRAVOC:
+                    self.fails("AccessDenied", "workspace", "list")
+                else:  # Terraform does not notice that the role has no access at all
+                    self.assertEqual(self.workspaces(), ["default"])
 
     def test_a_journal_that_may_not_be_read_is_a_warning(self):
-        self.init()
+        """The role may list the bucket, and use the objects that Terraform needs."""
         names = ["state.pravoc/journal-20260101T000000Z-0000000a-000000001", "state.pravoc/unconfirmed"]
-        self.mock.objects |= {name: (b"theirs", {}) for name in names}
-        self.mock.intercept = lambda request: error(403, "AccessDenied") if ".pravoc/" in request.key else None
-        self.assertEqual(self.apply().count("[journal-unreadable]"), 2)
-        self.assertEqual((self.release(), [self.mock.objects[name][0] for name in names]), ("r1", [b"theirs"] * 2))
+        for program in PROGRAMS:
+            with self.running(program):
+                self.mock.objects.clear()
+                self.allow(lambda request: request.key in ("state", "state.tflock") or "prefix" in request.query)
+                self.init()
+                self.mock.objects |= {name: (b"theirs", {}) for name in names}
+                self.assertEqual(self.apply().count("[journal-unreadable]"), 2 if program == PRAVOC else 0)
+                self.assertEqual((self.release(), [self.mock.objects[name][0] for name in names]),
+                                 ("r1", [b"theirs"] * 2))
 
     def test_journal_is_removed_in_a_batch_or_else_one_by_one(self):
         for reply, singles in ((None, 1), (error(501, "NotImplemented"), 3)):
@@ -271,8 +301,15 @@ class Table(RequestCase):
     def test_a_reader_needs_no_access_to_the_table(self):
         self.mock.intercept = lambda request: (
             (400, {"__type": "AccessDeniedException"}, {}) if DIGEST.encode() in request.body else None)
-        self.assertIn('"r1"', self.ok("state", "pull"))
-        self.fails("AccessDeniedException", "plan")
+        for program in PROGRAMS:
+            with self.running(program):
+                self.init(dynamodb_table="locks")
+                self.assertIn('"r1"', self.ok("state", "pull"))
+                self.ok("plan", "-lock=false", "-detailed-exitcode")
+                if program == PRAVOC:
+                    self.fails("AccessDeniedException", "plan")
+                else:  # Terraform does without the digest even when it holds the lock
+                    self.ok("plan")
 
     def test_real_mismatch_is_refused(self):
         older = self.mock.objects["state"]

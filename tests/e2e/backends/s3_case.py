@@ -1,4 +1,5 @@
 """A test case that runs pravoc in an empty directory, with a state in S3."""
+import contextlib
 import json
 import os
 import re
@@ -6,8 +7,9 @@ import shutil
 
 import fixture_s3
 from guarded_project import GuardedProject
-from harness import Case
+from harness import PRAVOC, Case, peers
 
+PROGRAMS = list(filter(None, (PRAVOC, peers.optional("terraform-1.15"))))
 CONFIGURATION = """
 variable "release" { default = "r1" }
 variable "command" { default = "true" }
@@ -43,6 +45,14 @@ class S3Case(Case):
         lines = [f"    {name} = {json.dumps(value, ensure_ascii=False)}\n"
                  for name, value in {**self.defaults, **settings}.items() if value is not None]
         self.write("work/main.tf", 'terraform {\n  backend "s3" {\n' + "".join(lines) + "  }\n}\n" + CONFIGURATION)
+
+    @contextlib.contextmanager
+    def running(self, program):
+        """A subtest in which this one of PROGRAMS runs the commands."""
+        self.project.program, self.environment["TF_CLI_ARGS"] = program, "" if program == PRAVOC else "-no-color"
+        with self.subTest(program):
+            yield
+        self.project.program, self.environment["TF_CLI_ARGS"] = PRAVOC, ""
 
     def ok(self, *arguments, program=None):
         return self.project.run(*arguments, program=program).output
