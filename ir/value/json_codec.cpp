@@ -495,13 +495,18 @@ void append_json_string(StrBuilder& out, std::string_view text, bool html) { app
 Result<Str> encode_json_str(const Value& value) { return Encoder().plain(value); }
 
 Result<std::string> encode_json(const Value& value) {
+  if (any(value.deep_marks() & MarkSet::Ephemeral))
+    return fail(EvalErrorKind::Value, "an ephemeral value cannot be written");
   PRAVO_TRY(text, encode_json_str(value));
   return std::string(text.view());
 }
 
 Result<Value> decode_json(std::string_view text) { return Decoder(text).plain_document(); }
 
-std::string encode_typed_json(const Value& value, const Type& type) { return Encoder().typed(value, type); }
+std::string encode_typed_json(const Value& value, const Type& type) {
+  PRAVOC_CHECK(!any(value.deep_marks() & MarkSet::Ephemeral));
+  return Encoder().typed(value, type);
+}
 
 Result<Value> decode_typed_json(std::string_view text, const Type& type) { return Decoder(text).typed_document(type); }
 

@@ -13,15 +13,16 @@
 namespace pravo {
 
 // The JSON text of a wholly known value, on one line, as jsonencode writes it: keys sorted, `<`, `>`, `&`, U+2028
-// and U+2029 escaped, numbers in full. Marks are ignored. A text larger than kMaxText is an error.
+// and U+2029 escaped, numbers in full. An ephemeral part, or a text larger than kMaxText, is an error.
 Result<std::string> encode_json(const Value& value);
-// The same in a buffer that can be overwritten when it is freed, for values that may be ephemeral.
+// The same for a function of the language, whose caller marks the result. The buffer can be overwritten when it is
+// freed.
 Result<Str> encode_json_str(const Value& value);
 // The value that jsondecode makes of a JSON text: objects, tuples, strings, numbers, bools, null of the dynamic type.
 Result<Value> decode_json(std::string_view text);
 
 // cty's typed encoding: decoding needs the same type. Dynamic parts of `type` are wrapped as
-// {"value": ..., "type": ...}. The value must conform to the type, be wholly known and carry no marks.
+// {"value": ..., "type": ...}. The value must conform to the type, be wholly known and have no ephemeral part.
 std::string encode_typed_json(const Value& value, const Type& type);
 Result<Value> decode_typed_json(std::string_view text, const Type& type);
 

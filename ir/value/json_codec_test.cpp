@@ -24,6 +24,13 @@ std::string typed(std::string_view text, std::string_view as) {
 
 }  // namespace
 
+TEST_CASE("only the encoder of functions writes an ephemeral value") {
+  const auto holding = [](MarkSet marks) { return Value::tuple({Value::string("s").with_marks(marks)}); };
+  CHECK(!encode_json(holding(MarkSet::Ephemeral)).ok());
+  CHECK(encode_json_str(holding(MarkSet::Ephemeral))->view() == R"(["s"])");
+  CHECK(*encode_json(holding(MarkSet::Sensitive)) == R"(["s"])");
+}
+
 TEST_CASE("decoding keeps numbers exact and takes the last of equal keys") {
   CHECK(decoded(R"({"b":1,"a":[true,null,"x",2.50]})") == R"({"a" = [true, null, "x", 2.5], "b" = 1})");
   CHECK(decoded("123456789012345678901234567890.5") == "123456789012345678901234567890.5");

@@ -44,7 +44,10 @@ bool stores(const Value& value, const Str& secret) {
   bool found = false;
   value.walk([&](std::span<const PathStep> /*path*/, const Value& part) {
     if (found || is_ephemeral(part)) return false;
-    found = part.kind() == ValueKind::String && holds_secret(part.as_string(), {&secret, 1});
+    const auto holds = [&](const Str& text) { return holds_secret(text.view(), {&secret, 1}); };
+    found = part.kind() == ValueKind::String
+                ? holds(part.as_str())
+                : part.kind() == ValueKind::Map && std::ranges::any_of(part.keys().all(), holds);
     return true;
   });
   return found;
@@ -88,11 +91,7 @@ std::vector<std::string> EchoGuard::withhold_from(Value& object, const Value& pr
   std::vector<Value> parts;
   for (size_t i = 0; i < object.length(); ++i) {
     bool found = false;
-    const Value clean = object.element(i).transform([&](std::span<const PathStep> /*path*/, const Value& part) {
-      if (part.kind() != ValueKind::String || !holds_secret(part.as_string(), echoed)) return part;
-      found = true;
-      return Value::string("");
-    });
+    const Value clean = withhold(object.element(i), echoed, found);
     if (found) names.emplace_back(object.key(i).view());
     parts.push_back(object.key(i).view() == "id" ? object.element(i) : clean);
   }

@@ -105,7 +105,7 @@ std::string render_outputs(const State& state, bool show_sensitive) {
 }
 
 std::string render_output(const StateOutput& output) {
-  return visible(format_value(output.value.without_deep_marks())) + "\n";
+  return visible(format_value(output.value.without_deep_marks(MarkSet::Sensitive))) + "\n";
 }
 
 std::string render_cue_output(const StateOutput& output) {

@@ -242,12 +242,11 @@ void write_check(Writer& w, const CheckRecord& record) {
 StoredAttributes stored_attributes(const InstanceObject& object, const SchemaBlock* schema) {
   if (!object.value) return {object.attributes_json, object.sensitive};
   PRAVOC_CHECK(schema != nullptr);
-  PRAVOC_CHECK(!any(object.value->deep_marks() & MarkSet::Ephemeral));
-  auto [plain, marks] = object.value->unmark_with_paths();
+  std::vector<PathMarks> marks = object.value->unmark_with_paths().second;
   // What the schema says is sensitive needs no record of its own, but Terraform keeps one.
   // What repeats another attribute has none: Terraform would take it for a change of the configuration.
   std::erase_if(marks, [&](const PathMarks& m) { return is_echo(*schema, m.path); });
-  return {encode_typed_json(plain, schema->type), std::move(marks)};
+  return {encode_typed_json(*object.value, schema->type), std::move(marks)};
 }
 
 std::string format_instance(const StateResource& resource, const StateInstance& instance, StateSchemas& schemas) {
@@ -269,13 +268,11 @@ void write_state(Writer& w, const State& state, StateSchemas& schemas) {
   w.key("outputs");
   w.open('{');
   for (const auto& [name, output] : state.outputs) {
-    PRAVOC_CHECK(!any(output.value.deep_marks() & MarkSet::Ephemeral));
-    Value plain = output.value.without_deep_marks();
-    Type type = plain.type();
+    Type type = output.value.type();
     w.key(name);
     w.open('{');
     w.key("value");
-    w.json(encode_typed_json(plain, type));
+    w.json(encode_typed_json(output.value, type));
     w.key("type");
     w.json(type.to_json());
     if (output.sensitive) w.flag("sensitive");

@@ -73,6 +73,13 @@ class KeyProviders(ProjectCase):
             self.assertIn("(sensitive value)", " ".join(errors.split()))
             self.assertNotIn(SECRET.lower(), errors.lower())
 
+    def test_review_pages_list_them(self):
+        self.configure('"pbkdf2" "k"', "passphrase = var.token")
+        self.pravoc("plan", "-out=saved", TF_VAR_token=SECRET * 2)
+        page = self.out("show", "-html", "saved", TF_VAR_token=SECRET * 2)
+        self.assertIn("key_provider.pbkdf2.k", page)
+        self.assertNotIn(SECRET, page)
+
 
 class Policies(ProjectCase):
     def refusal(self, policy):

@@ -1,0 +1,22 @@
+#include "runtime/redact/echo_guard.h"
+
+#include <doctest/doctest.h>
+
+namespace pravo::runtime {
+
+TEST_CASE("a secret is withheld as a text and as a key, but stays in the id") {
+  const Str secret("Zq8xK3vP9mW2tY7r");
+  const Value text = Value::string(secret);
+  const Value tags = Value::map(Type::string(), {{secret, Value::string("v")}});
+  Value object = Value::object({{Str("id"), text}, {Str("note"), text}, {Str("tags"), tags}});
+  const EchoGuard guard(Value::object({{Str("password_wo"), text.with_marks(MarkSet::Ephemeral)}}), {});
+  CHECK(guard.withhold_from(object, Value()) == std::vector<std::string>{"id", "note", "tags"});
+  CHECK(object.find("id")->equals_raw(text));
+  CHECK(object.find("note")->as_string().empty());
+  CHECK(object.find("tags")->is_null());
+
+  Value only_key = Value::object({{Str("tags"), tags}});
+  CHECK(guard.withhold_from(only_key, Value()) == std::vector<std::string>{"tags"});
+}
+
+}  // namespace pravo::runtime
