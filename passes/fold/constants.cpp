@@ -118,10 +118,12 @@ const ModuleConstants::Outcome& ModuleConstants::evaluate_again(InstId id) {
   return entry;
 }
 
-// What is over a domain has a value for each key, and one value only where its key is bound.
+// What is over a domain has a value for each key, and one value only where its key is bound. The elements of a loop
+// are over the domain of its source, so binding one of them is enough for what is computed from it alone.
 bool ModuleConstants::has_value(const Inst& inst) const {
-  return !inst.domain.valid() ||
-         std::any_of(loops_.begin(), loops_.end(), [&](const Loop& loop) { return loop.owner == inst.domain; });
+  return !inst.domain.valid() || std::any_of(loops_.begin(), loops_.end(), [&](const Loop& loop) {
+    return loop.owner == inst.domain || body_.inst(loop.owner).domain == inst.domain;
+  });
 }
 
 void ModuleConstants::forget_domains() {
