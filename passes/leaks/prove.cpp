@@ -51,8 +51,7 @@ constexpr size_t kMaxContexts = 1000;
 
 class Prover {
  public:
-  Prover(const Program& program, MarkFacts& facts, SchemaSource* schemas,
-         std::span<const OutsideRecipient> outside = {})
+  Prover(const Program& program, MarkFacts& facts, SchemaSource* schemas, std::span<const OutsideRecipient> outside)
       : program_(program), facts_(facts), schemas_(schemas), outside_(outside), explainer_(program, facts, schemas) {}
 
   Proof run(const Diagnostics& diags, const PathVisitor& visit = {}) {
@@ -357,8 +356,8 @@ Proof prove(const Program& program, MarkFacts& facts, SchemaSource* schemas, con
 }
 
 Proof prove_with_paths(const Program& program, MarkFacts& facts, SchemaSource* schemas, const Diagnostics& diags,
-                       const PathVisitor& visit) {
-  return Prover(program, facts, schemas).run(diags, visit);
+                       std::span<const OutsideRecipient> outside, const PathVisitor& visit) {
+  return Prover(program, facts, schemas, outside).run(diags, visit);
 }
 
 }  // namespace pravo::passes

@@ -77,6 +77,6 @@ Proof prove(const Program& program, MarkFacts& facts, SchemaSource* schemas, con
 // The same, and `visit` gets a shortest path from each secret to each of its places; the place is not a step of it.
 using PathVisitor = std::function<void(const Secret&, const SecretPlace&, const std::vector<TraceStep>&)>;
 Proof prove_with_paths(const Program& program, MarkFacts& facts, SchemaSource* schemas, const Diagnostics& diags,
-                       const PathVisitor& visit);
+                       std::span<const OutsideRecipient> outside, const PathVisitor& visit);
 
 }  // namespace pravo::passes

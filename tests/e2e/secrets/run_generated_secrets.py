@@ -40,6 +40,9 @@ class Recipients(ProjectCase):
         for outer in (request("outer", "b.test"), request("outer", version=2)):
             self.assertEqual(self.divergences(KEY % "" + request("inner") + outer), message)
         self.pravoc("plan", "-out=saved")
+        self.assertIn(message[0], self.pravoc("show", "saved").stderr)
+        for page in ("-markdown", "-html"):
+            self.assertIn("keeps the old one [secret-diverges]", self.out("show", page, "saved"))
         before = self.state_text()
         self.assertIn("[secret-diverges]", self.pravoc("apply", "saved").stderr)
         self.write("terraform.tfstate", before)

@@ -12,6 +12,7 @@
 #include "runtime/plugins.h"
 #include "runtime/support/visible.h"
 #include "tools/driver/compile/compile.h"
+#include "tools/driver/compile/key_recipients.h"
 #include "tools/driver/compile/template_compiler.h"
 #include "tools/driver/review/planned_variables.h"
 #include "tools/driver/review/review.h"
@@ -109,6 +110,7 @@ void add_review_secrets(Review& review, Compilation& compilation, const Lifetime
   std::map<RouteKey, std::vector<ReviewStep>> paths;
   const passes::Proof proof = passes::prove_with_paths(
       *compilation.program, compilation.facts->marks, compilation.schemas, compilation.diags,
+      key_recipients(compilation),
       [&](const passes::Secret& secret, const passes::SecretPlace& place, const std::vector<TraceStep>& trace) {
         std::vector<ReviewStep> path;
         path.reserve(trace.size() + 1);

@@ -2,6 +2,7 @@
 #include <fmt/format.h>
 #include <CLI/CLI.hpp>
 
+#include "ir/diagnostics/commands.h"
 #include "ir/program/cue_addresses.h"
 #include "runtime/plan/plan_file.h"
 #include "runtime/show/show.h"
@@ -49,6 +50,22 @@ void show_review(runtime::Plan plan, const ShowOptions& options, ProviderSchemas
   session.out().write_verbatim(driver::review_html(review));
 }
 
+void show_plan_with_warnings(const runtime::Plan& plan, const runtime::RenderOptions& render, Session& session) {
+  const std::string_view of_tags = diagnostic_id(diag::TagsChanged.kind);
+  const auto text = [](const runtime::PlanWarning& warning) {
+    return runtime::visible(fmt::format("warning: {} [{}]\n", warning.message, warning.id));
+  };
+  for (const runtime::PlanWarning& warning : plan.warnings)
+    if (warning.id == of_tags) session.err().write(text(warning) + "\n");
+  show_plan(plan, render, session.out());
+  for (const runtime::PlanWarning& warning : plan.warnings)
+    if (warning.id != of_tags) session.err().write("\n" + text(warning));
+  if (plan.errored)
+    session.err().write("\nwarning: this plan is incomplete because planning failed; it cannot be applied\n");
+  else if (plan.partial() && !plan.is_invoke())
+    session.err().write("\nwarning: this plan is incomplete because -target or -exclude limits it\n");
+}
+
 void run_show(const ShowOptions& options, Session& session) {
   Diagnostics diags;
   ProviderSchemas schemas;
@@ -77,15 +94,8 @@ void run_show(const ShowOptions& options, Session& session) {
       report_faults(session, diags);
       if (!plan) return;
       if (review) return show_review(std::move(*plan), options, schemas, session);
-      if (options.json)
-        session.out().write(runtime::plan_json(*plan, schemas.registry, text_of_sources(*plan, schemas, session)));
-      else
-        show_plan(*plan, render, session.out());
-      if (plan->errored && !options.json)
-        session.err().write("\nwarning: this plan is incomplete because planning failed; it cannot be applied\n");
-      else if (plan->partial() && !plan->is_invoke() && !options.json)
-        session.err().write("\nwarning: this plan is incomplete because -target or -exclude limits it\n");
-      return;
+      if (!options.json) return show_plan_with_warnings(*plan, render, session);
+      return session.out().write(runtime::plan_json(*plan, schemas.registry, text_of_sources(*plan, schemas, session)));
     }
     if (review) return refuse_review();
     // Read once: a pipe gives its text but once.
