@@ -298,8 +298,8 @@ bool StateManager::recover_from(const LeftJournal& left, State& state, Recovery 
 
   size_t start = first_missing(*journal, original_ ? sha256_hex(*original_) : std::string());
   const bool known = start != kNowhere;
-  // The run left no remote state, so the next program had to start a lineage of its own for the same objects.
-  const bool left_no_state = is_remote() && journal->header.digest.empty() &&
+  // The run left no state, so the next program had to start a lineage of its own for the same objects.
+  const bool left_no_state = journal->header.digest.empty() &&
                              std::ranges::count(journal->records, RecordKind::Checkpoint, &JournalRecord::kind) == 0;
   const bool same_lineage = !state.lineage.empty() && (state.lineage == journal->header.lineage || left_no_state);
   if (!known) start = same_lineage ? first_unseen(*journal, state.serial) : 0;

@@ -8,6 +8,7 @@
 #include "ir/diagnostics/runtime.h"
 #include "runtime/exec/core/object_parts.h"
 #include "runtime/exec/plan/lookalikes.h"
+#include "runtime/preflight/proof.h"
 
 namespace pravo::runtime {
 
@@ -128,7 +129,7 @@ bool Adoptions::offer_name(const Instance& instance) {
   const auto found = by_name_.extract(preflight::name_text(*claim, subject, instance.provider_name));
   if (!found) return false;
   const preflight::BoundRule& rule = *rules->unique();
-  preflight::Request request = preflight::claim_request(rule, *rules, *claim);
+  preflight::Request request = preflight::claim_request(rule, subject, *claim);
   request.provider_meta = instance.input->refresh.provider_meta;
   const auto answer = std::make_shared<preflight::Answer>();
   const auto look_up = [provider = instance.provider, request, answer,
@@ -137,7 +138,8 @@ bool Adoptions::offer_name(const Instance& instance) {
   };
   call(*instance.provider, look_up,
        [this, instance, &rule, subject, claim = *claim, answer, candidates = found.mapped()] {
-         if (answer->is_absent(*rule.rule)) settle(candidates);
+         *answer = preflight::proof_of(rule, subject, claim, *answer).answer;
+         if (answer->kind == preflight::Answer::Kind::Absent) settle(candidates);
          const bool was_free = std::ranges::any_of(
              candidates, [](const ImportCandidate* one) { return one->object.name.kind == PlannedName::Kind::Absent; });
          // Otherwise the pre-flight check of the create reports the name.

@@ -41,7 +41,6 @@ class History(histories.History):
         workspace.use_schedule(self.next_schedule())
         killed = workspace.apply_and_kill(self.pravoc, [], self.schedules.randint(1, self.schedules.choice([4, 20])))
         self.counts["kills"] += killed
-        # A first local state of another program has another lineage, and is refused (journal-of-other-state).
         if killed and workspace.state() and self.schedules.random() < 0.6:
             self.another_writer()
         return killed

@@ -56,7 +56,7 @@ class Unnamed(ProjectCase):
 
     def candidates(self):
         errors = " ".join(self.fails_with("[create-unconfirmed]", "plan").split())
-        return re.search(r"may be it: ([-\w, ]+?) (?:=|$)", errors)[1].split(", ")
+        return re.findall(r"`([-\w]+)`", re.search(r"may be it: (.+?) (?:=|$)", errors)[1])
 
     def test_a_list_resource_names_the_object_or_proves_its_absence(self):
         self.create(VPC % ("managed", 1))

@@ -3,7 +3,7 @@
 import json
 import unittest
 
-from depot import Depot, item, later
+from depot import RULES, Depot, item, later
 from harness import PRAVOC
 
 KILLER = """resource "terraform_data" "killer" {
@@ -12,6 +12,11 @@ KILLER = """resource "terraform_data" "killer" {
 }
 """
 MOVED = "moved {\n  from = depot_item.a\n  to   = depot_item.b\n}\n"
+SPECIFICATION = """package estate
+import "pravo.dev/providers/hashicorp/depot"
+$depot: depot.#Provider
+%s: $depot.#Resource.depot_item & {name: "unanswered"%s}
+"""
 RECOVERED = ("warning", "create-recovered", "")
 MAY_EXIST = ("warning", "possibly-created", "depot_item.a")
 
@@ -77,6 +82,25 @@ class LostAnswer(Interrupted):
         self.assertIn(("warning", "possibly-created", "depot_blob.a"), findings)
         self.assertNotIn(RECOVERED, findings)
 
+    def test_only_a_read_that_shows_the_object_counts(self):
+        self.write("pravoc.hcl", RULES.replace('noun    = "item"', 'exists = found.contents != ""'))
+        self.lose_answer(item("a", "hollow"))
+        self.assertIn(RECOVERED, self.plan().findings)
+        self.remove("depot/main/item/hollow")
+        self.assertFalse({RECOVERED, MAY_EXIST} & set(self.plan().findings))
+
+    def test_an_empty_or_another_object_is_not_adopted(self):
+        for name in ("hollow", "mistaken"):
+            self.setUp()
+            # The name was found free, but the read after the interruption proves nothing.
+            self.write("pravoc.hcl", RULES.replace('noun    = "item"', 'exists = found.contents != ""'))
+            self.lose_answer(item("a", name))
+            self.remove(f"depot/main/item/{name}")
+            self.write("pravoc.hcl", RULES)
+            findings = self.plan().findings
+            self.assertIn(MAY_EXIST, findings)
+            self.assertNotIn(RECOVERED, findings)
+
     def test_another_name_leaves_the_warning(self):
         self.lose_answer(item("a", "one"))
         self.write(item("a", "two"))
@@ -113,6 +137,13 @@ class LostAnswer(Interrupted):
         self.assertIn("`depot_item.b` may exist already", errors)
         self.assertIn("`pravoc state dismiss depot_item.a`", errors)
 
+    def test_the_stop_follows_the_from_of_a_specification(self):
+        self.write("main.cue", SPECIFICATION % ("a", ""))
+        self.pravoc("init")
+        self.apply("-preflight=off", code=1)
+        self.write("main.cue", SPECIFICATION % ("b", ', $from: "a"'))
+        self.fails_with("`b` may exist already", "plan", "-preflight=off")
+
 
 class AnotherWriter(Interrupted):
     def interrupt(self, text):
@@ -142,6 +173,13 @@ class AnotherWriter(Interrupted):
         applied = self.pravoc("apply", "-auto-approve")
         self.assertIn("1 imported, 0 added, 1 changed, 0 destroyed", applied.stdout)
         self.assertNotIn("4711", applied.stdout + applied.stderr)
+        self.assert_settled()
+
+    def test_the_first_state_may_be_another_programs(self):
+        self.kill_apply(item("a", "one"))
+        self.write("terraform.tfstate", '{"version": 4, "serial": 1, "lineage": "other", "resources": []}')
+        self.assertIn("1 imported, 0 added", self.pravoc("apply", "-auto-approve").stdout)
+        self.assertEqual(self.state()["lineage"], "other")
         self.assert_settled()
 
     def test_a_record_follows_moved_blocks(self):
