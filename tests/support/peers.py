@@ -13,7 +13,7 @@ TIERS = ("core", "terraform", "services")
 # Every other program is in a Debian package of the core tier.
 PROGRAM_TIERS = dict.fromkeys("terraform terraform-1.15 tofu cue tflint".split(), "terraform") | dict.fromkeys(
     """terragrunt vault consul weed nvim azurite-blob moto_server chromium chromedriver sshd node npm pre-commit
-    dpkg-shlibdeps patchelf mandoc zsh fish""".split(), "services")
+    etcd kube-apiserver dpkg-shlibdeps patchelf mandoc zsh fish jq""".split(), "services")
 SMALL_PROVIDERS = "random tls local null time external".split()  # of the terraform tier; the others need services
 
 
@@ -66,6 +66,7 @@ def environment(*providers):
         require_tier("terraform" if name in SMALL_PROVIDERS else "services", f"the provider {name}")
         if not any(MIRROR.glob(f"*/*/{name}")):
             skip(f"the provider {name} is not installed (tools/dev peers)")
-    kept = {k: v for k, v in os.environ.items() if not k.startswith(("TF_", "AWS_", "VAULT_", "CONSUL_", "PG"))}
+    prefixes = ("TF_", "AWS_", "VAULT_", "CONSUL_", "PG", "KUBE")
+    kept = {k: v for k, v in os.environ.items() if not k.startswith(prefixes)}
     return {**kept, "TF_CLI_CONFIG_FILE": str(DIRECTORY / "mirror.tfrc") if providers else os.devnull,
             "CHECKPOINT_DISABLE": "1", "AWS_EC2_METADATA_DISABLED": "true", "NO_COLOR": "1"}

@@ -1,4 +1,4 @@
-"""Vault, Consul and PostgreSQL on loopback, each for the length of a `with` block. tests/support/sshd.py has sshd."""
+"""Vault, Consul, PostgreSQL and Kubernetes on loopback, each for the length of a `with` block. sshd.py has sshd."""
 import contextlib
 import glob
 import json
@@ -9,6 +9,7 @@ import secrets
 import shutil
 import signal
 import socket
+import ssl
 import subprocess
 import tempfile
 import time
@@ -155,7 +156,8 @@ class PostgreSQL(Server):
         subprocess.run([self.programs / "initdb", "--no-sync", "--auth=scram-sha-256", f"--username={self.user}",
                         "--pwfile=password", "data"], cwd=self.path, env=self.environment, check=True,
                        stdout=subprocess.DEVNULL, **self.account)
-        return [self.programs / "postgres", "-D", "data", "-F", "-h", HOST, "-p", str(self.port), "-k", ""]
+        return [self.programs / "postgres", "-D", "data", "-F", "-h", HOST, "-p", str(self.port), "-k", "",
+                "-c", "wal_level=logical"]
 
     def ready(self):
         return self.query("SELECT 1")
@@ -168,3 +170,55 @@ class PostgreSQL(Server):
         if result.returncode:
             raise RuntimeError(result.stderr)
         return result.stdout.splitlines()
+
+
+class Etcd(Server):
+    def __init__(self):
+        self.program = peers.program("etcd")
+        self.port, self.peer_port = free_ports(2)
+        self.url = f"http://{HOST}:{self.port}"
+
+    def command(self):
+        peer = f"http://{HOST}:{self.peer_port}"
+        return [self.program, "--data-dir=data", f"--listen-client-urls={self.url}",
+                f"--advertise-client-urls={self.url}", f"--listen-peer-urls={peer}",
+                f"--initial-advertise-peer-urls={peer}", f"--initial-cluster=default={peer}"]
+
+    def ready(self):
+        socket.create_connection((HOST, self.port), 5).close()
+        return True
+
+
+class Kubernetes(Server):
+    """An API server without controllers or nodes: it stores objects, and nothing acts on them."""
+
+    def __init__(self, etcd):
+        self.program = peers.program("kube-apiserver")
+        self.etcd = etcd
+        self.port = free_ports(1)[0]
+        self.url = f"https://{HOST}:{self.port}"
+        self.token = secrets.token_hex(12)
+
+    def command(self):
+        (self.path / "tokens.csv").write_text(f"{self.token},admin,admin,system:masters\n")
+        subprocess.run(["openssl", "genrsa", "-out", "accounts.key", "2048"], cwd=self.path, check=True,
+                       capture_output=True)
+        return [self.program, f"--etcd-servers={self.etcd.url}", f"--bind-address={HOST}",
+                f"--advertise-address={HOST}", "--endpoint-reconciler-type=none", f"--secure-port={self.port}",
+                "--cert-dir=.", "--token-auth-file=tokens.csv", "--service-cluster-ip-range=10.0.0.0/24",
+                f"--service-account-issuer={self.url}", "--service-account-key-file=accounts.key",
+                "--service-account-signing-key-file=accounts.key", "--disable-admission-plugins=ServiceAccount"]
+
+    def call(self, method, path, body=None):
+        request = urllib.request.Request(self.url + path, body and json.dumps(body).encode(), method=method, headers={
+            "Authorization": f"Bearer {self.token}", "Content-Type": "application/json"})
+        trust = urllib.request.HTTPSHandler(context=ssl.create_default_context(cafile=self.path / "apiserver.crt"))
+        with urllib.request.build_opener(urllib.request.ProxyHandler({}), trust).open(request, timeout=60) as response:
+            return json.load(response)
+
+    def ready(self):
+        return self.call("GET", "/api/v1/namespaces/default")
+
+    def stop(self):
+        self.process.kill()
+        self.process.wait()

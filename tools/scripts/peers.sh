@@ -18,6 +18,8 @@ programs=(
   "nvim nvim 0.12.2 nvim"
   "conftest conftest 0.68.0 conftest"
   "weed seaweedfs 4.18 weed"
+  "etcd etcd 3.4.16 etcd"
+  "kube-apiserver kubernetes-server 1.34.3 kube-apiserver"
 )
 # The same, from npm.
 node_programs=(

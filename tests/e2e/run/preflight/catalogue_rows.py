@@ -1,10 +1,10 @@
-"""Reads the AWS catalogue and the fixtures of its test. Both are formatted, so patterns are enough."""
+"""Reads the catalogues, and the fixtures of the test of that for AWS. All are formatted, so patterns are enough."""
 import dataclasses
 import pathlib
 import re
 
 HERE = pathlib.Path(__file__).resolve().parent
-CATALOGUE = HERE.parents[3] / "frontend/settings/catalogue/aws.hcl"
+CATALOGUES = HERE.parents[3] / "frontend/settings/catalogue"
 FIXTURES = HERE / "catalogue"
 
 
@@ -20,9 +20,9 @@ class Row:
         return [target.split(".")[0] for target in self.targets]
 
 
-def rows(kind):
+def rows(kind, provider="aws"):
     """The `must_not_exist` or `must_exist` blocks."""
-    text = CATALOGUE.read_text()
+    text = (CATALOGUES / f"{provider}.hcl").read_text()
     found = []
     for name, body in re.findall(rf'^{kind} "([\w-]+)" {{\n(.*?)^}}', text, re.M | re.S):
         targets = re.findall(r'"(.*?)"', re.search(r"targets += \[(.*?)\]", body, re.S)[1])
@@ -30,7 +30,7 @@ def rows(kind):
         warns = not verified or re.search(r'severity += "warning"', body)
         found.append(Row(name, targets, verified, "warning" if warns else "error"))
     if not found or len(found) != len(re.findall(rf"^\s*{kind}\b", text, re.M)):
-        raise ValueError(f"{CATALOGUE} has no `{kind}` blocks, or some that are not formatted")
+        raise ValueError(f"{provider}.hcl has no `{kind}` blocks, or some that are not formatted")
     return found
 
 
