@@ -48,7 +48,7 @@ void take_over_types(const PreflightRule& rule, std::vector<PreflightRule>& earl
       if (std::erase_if(other.targets, [&](const RuleTarget& old) { return old.type == target.type; }) > 0 &&
           !other.built_in)
         diags
-            .emit(target.range, diag::InvalidPreflightRule, fmt::format("rule `{}`", rule.name),
+            .emit(target.range, diag::InvalidPreflightRule, fmt::format("pre-flight rule `{}`", rule.name),
                   fmt::format("`{}` already has a `must_not_exist` rule", target.type))
             .note(other.range, "the other rule is here");
   }
@@ -59,7 +59,9 @@ void skip_rule(const std::string& name, SourceRange range, const std::vector<std
   // Any resource type may have a derived check, which is named after it.
   if (name.find('_') == std::string::npos && std::ranges::count(rule_names, name) == 0) {
     const std::string_view meant = closest_name(name, {rule_names.begin(), rule_names.end()});
-    diags.emit(range, diag::InvalidPreflightRule, "settings", fmt::format("there is no rule `{}` to skip", name))
+    diags
+        .emit(range, diag::InvalidPreflightRule, "pre-flight settings",
+              fmt::format("there is no rule `{}` to skip", name))
         .help(meant.empty() ? "" : fmt::format("did you mean `{}`?", meant));
   }
   out.underived.insert(name);

@@ -55,7 +55,7 @@ struct PreflightRule {
   bool only_warns = false;
   bool uses_old = false;  // it does not apply to a create
   RuleExpression when;
-  RuleExpression condition;
+  RuleExpression condition;  // of a `must_not_exist` rule, its `exists`
   RuleExpression message;
 
   std::string data;  // the data source to read; empty: none

@@ -34,6 +34,12 @@ size_t PreflightResults::checked() const {
   return checks.size() - count(PreflightStatus::Waiting) - count(PreflightStatus::NotChecked);
 }
 
+size_t PreflightResults::uncovered_creates() const {
+  size_t sum = 0;
+  for (const auto& [type, creates] : uncovered) sum += creates;
+  return sum;
+}
+
 std::string PreflightResults::summary() const {
   std::string text = fmt::format("{} checked", checked());
   std::string findings;
@@ -44,6 +50,8 @@ std::string PreflightResults::summary() const {
   if (const size_t n = count(PreflightStatus::Waiting))
     text += fmt::format(", {} {} for apply", n, n == 1 ? "waits" : "wait");
   if (const size_t n = count(PreflightStatus::NotChecked)) text += fmt::format(", {} not checked", n);
+  if (const size_t n = uncovered_creates())
+    text += fmt::format(", {} {} no rule", n, n == 1 ? "create has" : "creates have");
   return text;
 }
 
@@ -54,10 +62,18 @@ std::string PreflightResults::json() const {
   w.member("mode", kPreflightModeNames[static_cast<size_t>(mode)]);
   for (const auto& [name, number] : {std::pair{"checked", checked()},
                                      {"waiting", count(PreflightStatus::Waiting)},
-                                     {"not_checked", count(PreflightStatus::NotChecked)}}) {
+                                     {"not_checked", count(PreflightStatus::NotChecked)},
+                                     {"uncovered", uncovered_creates()}}) {
     w.key(name);
     w.number(number);
   }
+  w.key("uncovered_types");
+  w.open('{');
+  for (const auto& [type, creates] : uncovered) {
+    w.key(type);
+    w.number(creates);
+  }
+  w.close('}');
   w.key("results");
   w.open('[');
   for (const PreflightResult& result : checks) {

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstdint>
+#include <map>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -28,11 +29,14 @@ struct PreflightResult {
 struct PreflightResults {
   PreflightMode mode = PreflightMode::Off;  // that they were made with
   std::vector<PreflightResult> checks;      // in the order of the plan's changes
+  std::map<std::string, size_t> uncovered;  // by resource type: creates of remote objects to which no rule applies
 
+  bool empty() const { return checks.empty() && uncovered.empty(); }
   size_t count(PreflightStatus status) const;
   // Those with a verdict.
   size_t checked() const;
-  // "12 checked, 3 wait for apply".
+  size_t uncovered_creates() const;
+  // "12 checked, 3 wait for apply, 2 creates have no rule".
   std::string summary() const;
   // As saved plans and the JSON output have it.
   std::string json() const;

@@ -22,7 +22,7 @@ Value identity_of(const SchemaBlock& schema, const Value& object) {
 }
 
 std::string key_text(const Value& value) {
-  Result<std::string> text = encode_json(value);
+  Result<std::string> text = encode_json(value.without_deep_marks());
   return text.ok() ? std::move(*text) : std::string();
 }
 
@@ -51,7 +51,10 @@ std::optional<Claim> find_claim(const BoundRule& rule, const Subject& subject, c
     key = std::move(*text);
   }
   if (!rule.derived && key.is_null()) return std::nullopt;
-  if (claim.identity.is_null() && rule->data.empty()) claim.id = scope.located(key);
+  if (claim.identity.is_null() && rule->data.empty()) {
+    claim.id = scope.located(key);
+    if (claim.id.is_null()) return std::nullopt;
+  }
   const Value location = rule->global ? Value() : subject.location();
   claim.known = Value::tuple({key, location, claim.id, claim.identity, claim.arguments}).is_wholly_known();
   if (!claim.known) return claim;
@@ -60,6 +63,8 @@ std::optional<Claim> find_claim(const BoundRule& rule, const Subject& subject, c
     key_from_identity(rule.identity->block, claim);
   } else {
     claim.key += key_text(key);
+    // The data source may list many objects, among which `exists` looks for this one.
+    if (rule->condition && !rule->data.empty()) claim.key += ' ' + key_text(name.value);
     if (!location.is_null()) claim.location = key_text(location);
   }
   return claim;
@@ -81,15 +86,17 @@ ClaimResult claim_of(const BoundRule& rule, const Subject& subject) {
   return {std::move(claim)};
 }
 
+std::optional<Claim> claim_of_name(const BoundRule& rule, const Subject& subject) {
+  const std::vector<TargetValue> names = target_values(subject.planned, *rule.target);
+  if (names.size() != 1) return std::nullopt;
+  Scope scope(subject, names[0].value);
+  std::optional<Claim> claim = find_claim(rule, subject, names[0], scope);
+  return claim && claim->known ? claim : std::nullopt;
+}
+
 std::optional<Claim> claim_of_existing(const TypeRules& rules, const Value& object) {
   const BoundRule* rule = rules.unique();
-  if (rule == nullptr || !object.is_compound()) return std::nullopt;
-  const std::vector<TargetValue> names = target_values(object, *rule->target);
-  if (names.size() != 1) return std::nullopt;
-  const Subject subject{&rules, object};
-  Scope scope(subject, names[0].value);
-  std::optional<Claim> claim = find_claim(*rule, subject, names[0], scope);
-  return claim && claim->known ? claim : std::nullopt;
+  return rule == nullptr || !object.is_compound() ? std::nullopt : claim_of_name(*rule, {&rules, object});
 }
 
 std::string name_text(const Claim& claim, const Subject& subject, std::string_view provider) {

@@ -28,6 +28,8 @@ struct ClaimResult {
 
 // For a create: `when` counts.
 ClaimResult claim_of(const BoundRule& rule, const Subject& subject);
+// Whatever `when` says. Nothing if it is not known.
+std::optional<Claim> claim_of_name(const BoundRule& rule, const Subject& subject);
 // Of an object that exists, whatever `when` says of it. Nothing if that cannot be told.
 std::optional<Claim> claim_of_existing(const TypeRules& rules, const Value& object);
 

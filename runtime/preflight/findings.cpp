@@ -151,7 +151,7 @@ Diagnostic Finding::condition_failed() const {
 }
 
 Diagnostic invalid_rule(const PreflightRule& rule, SourceRange range, std::string_view why) {
-  return make_diagnostic(range, diag::InvalidPreflightRule, fmt::format("rule `{}`", rule.name), why);
+  return make_diagnostic(range, diag::InvalidPreflightRule, fmt::format("pre-flight rule `{}`", rule.name), why);
 }
 
 }  // namespace pravo::preflight

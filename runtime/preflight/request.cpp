@@ -80,42 +80,89 @@ Answer import_and_read(provider::Provider& provider, const Request& request, std
   if (provider::has_errors(read.messages)) return failure_of(read.messages, request);
   if (read.deferred || read.state.is_unknown()) return {Answer::Kind::Error};
   if (read.state.is_null()) return {Answer::Kind::Absent};
-  std::vector<std::pair<Str, Value>> ids;
-  for (const std::string_view name : kIdAttributes)
-    if (const Value* id = read.state.find(name)) ids.emplace_back(Str(name), *id);
-  return {Answer::Kind::Found, Value::object(std::move(ids))};
+  if (!read.state.is_compound()) return {Answer::Kind::Error};
+  return {Answer::Kind::Found, read.state.unknown_as_null()};
+}
+
+Answer ask_once(provider::Provider& provider, const Request& request, std::chrono::milliseconds timeout) {
+  if (timeout.count() <= 0) return {Answer::Kind::TimedOut};
+  return request.arguments.is_null() ? import_and_read(provider, request, timeout)
+                                     : look_up(provider, request, timeout);
+}
+
+// An attribute as text, as it would be for the real name.
+std::string attribute_text(const Value& object, std::string_view name, std::string_view mark = {}) {
+  const Value* value = object.find(name);
+  const Result<std::string> json = encode_json(value == nullptr ? Value() : value->without_deep_marks());
+  std::string text = json.ok() ? *json : std::string();
+  if (!mark.empty()) RE2::GlobalReplace(&text, RE2(fmt::format("(?i){}", mark)), "");
+  return text;
+}
+
+// Whether it has nothing but zero values and parts of the request.
+bool is_blank(const Value& found, const Request& request) {
+  const std::string asked = request.key();
+  bool blank = true;
+  found.walk([&](auto /*path*/, const Value& part) {
+    if (part.kind() == ValueKind::String) blank = blank && asked.find(part.as_string()) != std::string::npos;
+    if (part.kind() == ValueKind::Number) blank = blank && part.as_number().to_int64() == 0;
+    if (part.kind() == ValueKind::Bool) blank = blank && !part.as_bool();
+    return blank;
+  });
+  return blank;
+}
+
+// Whether `found` has an attribute that free names do not read as. The second decoy rules out what differs between any
+// two reads, such as a time or a hash of the name.
+bool differs_from_decoys(provider::Provider& provider, const Request& request, const Value& found,
+                         Clock::time_point deadline) {
+  std::vector<Value> read;
+  for (Request decoy : request.decoys) {
+    decoy.provider_meta = request.provider_meta;
+    const Answer answer =
+        ask_once(provider, decoy, std::chrono::duration_cast<std::chrono::milliseconds>(deadline - Clock::now()));
+    if (answer.is_absent(request.missing)) return true;
+    // The credentials may be limited to the real name, or the decoy may be too long.
+    if (answer.kind != Answer::Kind::Found || answer.found.length() == 0) return !is_blank(found, request);
+    read.push_back(answer.found);
+    const bool differs = std::ranges::any_of(found.keys().all(), [&](const Str& name) {
+      const std::string usual = attribute_text(read.front(), name.view(), kDecoyMarks.front());
+      return usual != attribute_text(found, name.view()) &&
+             usual == attribute_text(read.back(), name.view(), kDecoyMarks.at(read.size() - 1));
+    });
+    if (!differs) return false;
+  }
+  return true;
 }
 
 }  // namespace
 
 std::string Request::key() const {
-  const Value all = Value::tuple({id, identity, arguments});
-  return type + encode_typed_json(all, all.type());
+  const Value all = Value::tuple({id, identity, arguments}).without_deep_marks();
+  return type + encode_typed_json(all, all.type()) + (decoys.empty() ? "" : decoys.front().key());
 }
 
 Request look_up_request(const BoundRule& rule, const Value& arguments) {
   return {rule->data, rule.data, {}, {}, arguments.without_deep_marks()};
 }
 
-Request claim_request(const BoundRule& rule, const TypeRules& rules, const Claim& claim) {
-  if (!claim.arguments.is_null()) return look_up_request(rule, claim.arguments);
-  return {rule.target->type, rules.schema, claim.id.without_deep_marks(), claim.identity.without_deep_marks(), {}, {},
-          rules.late_errors};
-}
-
 bool Answer::matches(const std::string& pattern) const {
   return !pattern.empty() && !error.empty() && RE2::PartialMatch(error, RE2(pattern, RE2::Quiet));
 }
 
-bool Answer::is_absent(const PreflightRule& rule) const {
+bool Answer::is_absent(const std::string& missing) const {
   static const std::string kNotFound =
       "(?i:not ?found|no matching|does ?not ?exist|(could ?not|couldn't|unable to) find|no results|empty result|"
       "no such (file|key|object))|NoSuch[A-Z]";
-  return kind == Kind::Absent || (kind == Kind::Error && matches(rule.missing.empty() ? kNotFound : rule.missing));
+  return kind == Kind::Absent || (kind == Kind::Error && matches(missing.empty() ? kNotFound : missing));
 }
 
 std::string_view Answer::reason() const {
   switch (kind) {
+    case Kind::AnyName:
+      return "the provider reads the same for any name, and the rule has no `exists`";
+    case Kind::OtherObject:
+      return "the provider read an object with another name";
     case Kind::Denied:
       return "permission was denied";
     case Kind::Throttled:
@@ -138,8 +185,12 @@ std::string_view Answer::reason() const {
 }
 
 Answer perform(provider::Provider& provider, const Request& request, std::chrono::milliseconds timeout) {
-  return request.arguments.is_null() ? import_and_read(provider, request, timeout)
-                                     : look_up(provider, request, timeout);
+  const Clock::time_point deadline = Clock::now() + timeout;
+  Answer answer = ask_once(provider, request, timeout);
+  if (answer.kind == Answer::Kind::Found && answer.found.length() > 0 &&
+      !differs_from_decoys(provider, request, answer.found, deadline))
+    return {Answer::Kind::AnyName};
+  return answer;
 }
 
 }  // namespace pravo::preflight

@@ -5,6 +5,7 @@
 #include <chrono>
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "runtime/preflight/claim.h"
 #include "runtime/provider/provider.h"
@@ -20,28 +21,44 @@ struct Request {
   Value arguments{};
   Value provider_meta{};
   std::string late_errors{};  // a read that fails with one of these has found the object
+  std::string missing{};      // as in the rule
+  // The same request for names that nobody has: the name with each of kDecoyMarks. Made only if this one finds
+  // something.
+  std::vector<Request> decoys{};
 
   // The same for equal requests.
   std::string key() const;
 };
 
 Request look_up_request(const BoundRule& rule, const Value& arguments);
-Request claim_request(const BoundRule& rule, const TypeRules& rules, const Claim& claim);
 
-// Attributes that are equal for one object, however its name was spelled.
-inline constexpr std::array<std::string_view, 3> kIdAttributes = {"id", "arn", "self_link"};
+// Lower-case letters, which nearly every kind of name allows.
+inline constexpr std::array<std::string_view, 2> kDecoyMarks = {"pravoqzx", "pravoqzy"};
 
 struct Answer {
-  enum class Kind : uint8_t { Absent, Found, Error, Denied, Throttled, Unreachable, TimedOut, OutOfTime, Interrupted };
+  enum class Kind : uint8_t {
+    Absent,
+    Found,
+    AnyName,      // a decoy reads the same
+    OtherObject,  // what was read has another name
+    Error,
+    Denied,
+    Throttled,
+    Unreachable,
+    TimedOut,
+    OutOfTime,
+    Interrupted
+  };
   Kind kind = Kind::Absent;
-  // Of a data source its result, with the schema's marks. Of a resource an object with only its kIdAttributes.
+  // What was read, with the schema's marks if it is of a data source. It may hold unmarked secrets. Empty after a late
+  // error.
   Value found{};
   std::string error{};  // the provider's text may quote what it read, so it is only matched and never shown
 
   // Whether the answer is an error with a text that a regular expression finds. An empty one finds nothing.
   bool matches(const std::string& pattern) const;
-  // Also if it is an error that means "not found" to the rule.
-  bool is_absent(const PreflightRule& rule) const;
+  // Also if it is an error that means "not found" to a rule with this `missing`.
+  bool is_absent(const std::string& missing) const;
   // Why there is no verdict: "permission was denied".
   std::string_view reason() const;
 };

@@ -122,8 +122,9 @@ Value Scope::arguments(const BoundRule& rule) {
 Value Scope::located(const Value& id) {
   if (!subject_.own_location || !subject_.rules->location->import_id || id.is_null()) return id;
   const RuleExpression& format = subject_.rules->location->import_id;
-  const Value text = evaluate(format, Value::object({{Str("id"), id}, {Str("location"), subject_.location()}}));
-  return text.is_unknown() || text.kind() == ValueKind::String ? text : fail(format, "a string is required");
+  Value text = evaluate(format, Value::object({{Str("id"), id}, {Str("location"), subject_.location()}}));
+  if (text.is_null() || text.is_unknown() || text.kind() == ValueKind::String) return text;
+  return fail(format, "a string is required");
 }
 
 }  // namespace pravo::preflight

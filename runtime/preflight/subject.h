@@ -45,7 +45,7 @@ class Scope {
   Value string(const RuleExpression& expression) { return typed(expression, Type::string()); }
   // The configuration of the rule's data source, with the subject's own location.
   Value arguments(const BoundRule& rule);
-  // An import id with the subject's own location.
+  // An import id with the subject's own location. Null without a failure if no id can name that.
   Value located(const Value& id);
 
   bool failed() const { return failed_at_ != nullptr; }

@@ -47,7 +47,7 @@ void try_expressions(const BoundRule& rule, const Schema& schema, const Type& ty
   const Value object = unknown_attributes(schema.block);
   const Subject subject{&rules, object, object};
   Scope scope(subject, Value::unknown(type));
-  if (rule.data != nullptr) scope.set_found(unknown_attributes(rule.data->block));
+  scope.set_found(rule.data != nullptr ? unknown_attributes(rule.data->block) : object);
   for (const RuleExpression* expression : {&rule->when, &rule->condition})
     if (*expression) scope.boolean(*expression);
   for (const RuleExpression* expression : {&rule->message, &rule->import_id})

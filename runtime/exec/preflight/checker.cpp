@@ -4,6 +4,7 @@
 #include <array>
 
 #include "runtime/exec/core/provider_words.h"
+#include "runtime/preflight/proof.h"
 
 namespace pravo::preflight {
 
@@ -82,8 +83,11 @@ void Checker::check_claim(Inspection& inspection, const BoundRule& rule) {
     if (inspection.change->action == Action::DeleteThenCreate) return record(c, Status::Passed);
     if (refreshed_ && inspection.provider != nullptr) return report(c, finding(c).created_before_destroy());
   }
-  ask(c, claim_request(rule, *inspection.subject.rules, claim),
-      [this, c, claim](const Answer& answer) { judge_claim(c, claim, answer); });
+  ask(c, claim_request(rule, inspection.subject, claim), [this, c, claim](const Answer& answer) {
+    const Proof proof = proof_of(c.rule, c.inspection.subject, claim, answer);
+    if (!proof.failure.empty() && !c.rule->built_in) return report_invalid(c, c.rule->condition.range, proof.failure);
+    judge_claim(c, claim, proof.answer);
+  });
 }
 
 bool Checker::is_claimed_twice(const Case& c, const Claim& claim) {
@@ -109,7 +113,7 @@ bool Checker::is_claimed_twice(const Case& c, const Claim& claim) {
 void Checker::judge_claim(const Case& c, const Claim& claim, const Answer& answer) {
   const Inspection& inspection = c.inspection;
   const bool found = answer.kind == Answer::Kind::Found;
-  if (answer.is_absent(*c.rule.rule)) return record(c, Status::Passed);
+  if (answer.kind == Answer::Kind::Absent) return record(c, Status::Passed);
   if (!found && !answer.matches(c.rule->taken)) return record(c, Status::NotChecked, std::string(answer.reason()));
   const auto releasers = effects_.releasers(c.rule, claim, answer.found);
   if (std::ranges::any_of(
@@ -146,7 +150,7 @@ void Checker::look_up(const Case& c, Scope& scope) {
     return wait_for_apply(c, "this plan creates or changes it");
   ask(c, look_up_request(c.rule, arguments), [this, c](const Answer& answer) {
     const bool may_change = !c.rule->preexisting && effects_.follows_changes(c.inspection.node);
-    if (answer.is_absent(*c.rule.rule)) return report(c, finding(c).does_not_exist(), may_change);
+    if (answer.is_absent(c.rule->missing)) return report(c, finding(c).does_not_exist(), may_change);
     if (answer.kind != Answer::Kind::Found) return record(c, Status::NotChecked, std::string(answer.reason()));
     if (!c.rule->condition) return record(c, Status::Passed);
     Scope with_found(c.inspection.subject, c.target.value);

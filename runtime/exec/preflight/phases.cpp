@@ -18,6 +18,8 @@ bool is_turned_on(const runtime::RunContext& context) {
   return context.preflight != nullptr && context.preflight->mode != PreflightMode::Off;
 }
 
+bool makes_object(runtime::Action action) { return action == runtime::Action::Create || is_replace(action); }
+
 // These overwrite a file, or keep their objects in the state alone.
 bool is_safe_to_create_twice(std::string_view provider) {
   return provider.ends_with("/hashicorp/local") || provider.ends_with("/hashicorp/time");
@@ -41,7 +43,7 @@ void report_unchecked(const std::vector<PreflightResult>& results, Diagnostics& 
 // Answers come in any order, which must not show in the output.
 void take_verdicts(Inspection& inspection, std::vector<PreflightResult>& results, Diagnostics& diags) {
   std::ranges::sort(inspection.results, {}, &PreflightResult::rule);
-  std::ranges::move(inspection.results, std::back_inserter(results));
+  std::ranges::copy(inspection.results, std::back_inserter(results));
   std::ranges::sort(inspection.findings, {}, [](const Diagnostic& d) { return std::tie(d.range.begin, d.message); });
   for (Diagnostic& d : inspection.findings) diags.add(std::move(d));
 }
@@ -61,9 +63,14 @@ void PlanPhase::provider_configured(const std::string& name, const Value& config
 void PlanPhase::add(const runtime::InstanceChange& change, passes::NodeIndex node, const Value& config) {
   if (!checker_ || change.action == runtime::Action::NoOp || !change.after.is_compound()) return;
   passes::Order& order = *walk_.context.order;
-  const TypeRules& rules = checker_->rules_of(order.graph.info(node));
-  if (rules.rules.empty()) return;
+  const ResourceInfo& info = order.graph.info(node);
   const passes::ConfigIndex index = order.configs.instance(order.config_of(node), change.provider_key);
+  // The provider of a test's mock is not running.
+  if (makes_object(change.action) && walk_.context.doubles == nullptr &&
+      providers_.running({index, false}).has_objects() && !is_safe_to_create_twice(info.provider_address))
+    remote_providers_.insert(change.provider);
+  const TypeRules& rules = checker_->rules_of(info);
+  if (rules.rules.empty()) return;
   const bool known = !unknown_providers_.contains(order.configs[index].name);
   if (known && held_.insert(index).second) providers_.hold({index, false});
   inspections_.emplace(change.address, Inspection{nullptr, node, subject_of(rules, change, config),
@@ -85,12 +92,21 @@ void PlanPhase::check_all(runtime::PreflightResults& out) {
   if (!walk_.context.stopping()) report_unchecked(out.checks, walk_.diags);
 }
 
+void PlanPhase::count_uncovered(runtime::PreflightResults& out) const {
+  for (const runtime::InstanceChange& change : walk_.plan.changes) {
+    if (!makes_object(change.action) || !remote_providers_.contains(change.provider)) continue;
+    const auto found = inspections_.find(change.address);
+    if (found == inspections_.end() || found->second.results.empty()) ++out.uncovered[change.address.resource.type];
+  }
+}
+
 runtime::PreflightResults PlanPhase::finish(bool complete) {
   runtime::PreflightResults out;
   if (!checker_) return out;
   out.mode = walk_.context.preflight->mode;
+  if (complete && !inspections_.empty()) check_all(out);
+  if (complete) count_uncovered(out);
   if (inspections_.empty()) return out;
-  if (complete) check_all(out);
   for (const passes::ConfigIndex index : held_) providers_.release({index, false});
   walk_.scheduler.run();
   return out;

@@ -28,11 +28,13 @@ class PlanPhase {
 
  private:
   void check_all(runtime::PreflightResults& out);
+  void count_uncovered(runtime::PreflightResults& out) const;
 
   WalkParts walk_;
   runtime::ProviderLifetimes& providers_;
   std::optional<Checker> checker_;
   std::set<std::string> unknown_providers_;
+  std::set<std::string> remote_providers_;  // whose creates make an object that can be in the way of another
   std::set<passes::ConfigIndex> held_;
   std::map<InstanceAddress, Inspection> inspections_;
 };

@@ -1,6 +1,7 @@
 #include "runtime/exec/preflight/plan_effects.h"
 
 #include <algorithm>
+#include <array>
 #include <utility>
 
 #include <llvm/ADT/StringRef.h>
@@ -12,6 +13,9 @@ namespace pravo::preflight {
 namespace {
 
 using runtime::Action;
+
+// Attributes that are equal for one object, however its name was spelled.
+constexpr std::array<std::string_view, 3> kIdAttributes = {"id", "arn", "self_link"};
 
 bool removes_object(Action action) { return action == Action::Delete || is_replace(action); }
 

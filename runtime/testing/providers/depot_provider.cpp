@@ -76,13 +76,19 @@ sdk::Resource depot_resource(const std::string& type, bool unique, const DepotZo
     std::filesystem::create_directories(path.parent_path());
     std::FILE* file = std::fopen(path.c_str(), unique ? "wx" : "w");
     if (file == nullptr || std::fclose(file) != 0) return change.error("the name is in use");
+    if (change.state.text("name").starts_with("hollow")) std::ofstream(path) << "made";
+    if (change.state.text("name").starts_with("unanswered")) std::_Exit(2);
     change.state.set("contents", Value::string(""));
     change.state.set("id", Value::string(path.filename().string()));
   };
   out.remove = [=](sdk::Change& change) { std::filesystem::remove(path_of(change.prior)); };
   out.read = [=](sdk::Reading& reading) {
-    const auto text = depot_fetch(reading, reading.state.text("zone", *zone), type, reading.state.text("name"));
-    reading.gone = !text && !reading.failed();
+    const std::string name = reading.state.text("name");
+    const auto text = depot_fetch(reading, reading.state.text("zone", *zone), type, name);
+    // As providers that read an absent object as an empty one, or as the first of a list.
+    const bool invents = !text && (name.starts_with("hollow") || name.starts_with("mistaken"));
+    if (invents && name.starts_with("mistaken")) reading.state.set("name", Value::string("neighbour"));
+    reading.gone = !text && !invents && !reading.failed();
     reading.state.set("contents", Value::string(text.value_or("")));
     reading.state.set("id", Value::string(path_of(reading.state).filename().string()));
   };

@@ -49,7 +49,8 @@ std::unique_ptr<provider::Provider> make_ledger();
 //   data "depot_kind"      name -> secret: the text of its file
 //
 // A read of a name that starts with `denied`, `throttled`, `foreign` or `broken` fails in that way; with `slow` it
-// takes a tenth of a second, with `hung` a minute, and with `crash` it ends the process.
+// takes a tenth of a second, with `hung` a minute, and with `crash` it ends the process. So does a create of
+// `unanswered`. An absent `hollow` is read as an empty object, and an absent `mistaken` as one named `neighbour`.
 sdk::Definition define_depot();
 
 }  // namespace pravo::testing

@@ -62,6 +62,14 @@ PreflightSettings load_preflight(Compilation& compilation, const std::string& di
   return loaded;
 }
 
+settings::PlanSettings load_plan_settings(Compilation& compilation, const std::string& directory) {
+  load::FileText file = load::read_file(settings_path(compilation, directory));
+  // With pre-flight checks off, an error in their rules must not stop a plan.
+  if (file.text.find("incremental") == std::string::npos && file.text.find("max_age") == std::string::npos) return {};
+  const FileId id = compilation.sources.add(std::string(settings::kSettingsFileName), std::move(file.text));
+  return settings::read_plan_settings(compilation.sources, id, compilation.names, compilation.diags);
+}
+
 void check_preflight(Compilation& compilation, const std::string& directory) {
   if (!compilation.program) return;
   const size_t before = compilation.diags.all().size();

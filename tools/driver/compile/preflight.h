@@ -3,6 +3,7 @@
 
 #include <string>
 
+#include "frontend/settings/plan_settings.h"
 #include "ir/program/preflight_rules.h"
 #include "tools/driver/compile/compile.h"
 
@@ -14,5 +15,8 @@ PreflightSettings load_preflight(Compilation& compilation, const std::string& di
 
 // What `check` can say without providers: invalid rules, and resources that claim one object.
 void check_preflight(Compilation& compilation, const std::string& directory);
+
+// The `plan` block of the same file.
+settings::PlanSettings load_plan_settings(Compilation& compilation, const std::string& directory);
 
 }  // namespace pravo::driver

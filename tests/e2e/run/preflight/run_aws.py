@@ -8,6 +8,7 @@ import urllib.error
 import urllib.request
 
 from aws_server import Server
+from catalogue_objects import clients
 from depot import Depot
 from harness import peers
 
@@ -20,6 +21,7 @@ provider "aws" {
 }
 """
 PARAMETER = 'resource "aws_ssm_parameter" "%s" {\n  name = "%s"\n  type = "SecureString"\n  value = var.value\n}\n'
+INSTANCE = 'resource "aws_db_instance" "%s" {\n  identifier = "%s"\n  instance_class = "db.t3.micro"\n}\n'
 LOG_GROUP = 'resource "aws_cloudwatch_log_group" "g" { name = "g" }\n'
 VALUE = 'variable "value" { default = "other" }\n'
 
@@ -70,6 +72,19 @@ class Aws(Depot):
                                          ("error", "already-exists", "aws_ssm_parameter.lost"),
                                          ("warning", "probably-taken", "aws_s3_bucket.b")])
         self.assertNotIn("hunter2", plan.text)
+
+    def test_a_read_of_another_instance_does_not_refuse_a_free_name(self):
+        with Server() as moto:
+            self.environment["AWS_ENDPOINT_URL"] = moto.url
+            clients(moto.url)("rds").create_db_instance(
+                DBInstanceIdentifier="taken", Engine="postgres", DBInstanceClass="db.t3.micro", AllocatedStorage=20,
+                MasterUsername="master", MasterUserPassword="Password1")
+            self.write("pravoc.hcl", 'preflight { request_timeout = "30s" }')
+            self.write(PROVIDER + INSTANCE % ("taken", "taken") + INSTANCE % ("free", "free"))
+            plan = self.plan(code=1)
+        self.assertEqual(plan.statuses["aws_db_instance.taken", "aws_db_instance"], "failed")
+        self.assertEqual(plan.statuses["aws_db_instance.free", "aws_db_instance"], "not_checked")
+        self.assertIn("read an object with another name", plan.text)
 
 
 if __name__ == "__main__":

@@ -59,7 +59,7 @@ class Existing(Depot):
         self.assertEqual(plan.findings, [("warning", "already-exists", "depot_blob.a")])
         self.assertIn('identity = { name = "taken" }', plan.diagnostics[0]["detail"])
         self.write("pravoc.hcl", 'preflight { skip = ["depot_blob"] }')
-        self.assertIsNone(self.plan().preflight)
+        self.assertEqual(self.plan().preflight["results"], [])
 
     def test_another_owner(self):
         self.write(item("a", "foreign"))
@@ -141,7 +141,7 @@ class Waiting(Depot):
         self.assertIn("Pre-flight: 1 checked, 1 waits for apply.", self.out("plan", "-out=saved"))
         self.assertEqual(json.loads(self.out("show", "-json", "saved"))["preflight"]["waiting"], 1)
         self.assertEqual(self.apply("saved", code=1).findings, [EXISTS])
-        self.assertEqual((self.calls(), self.calls("create")), (["item taken"], ["item free"]))
+        self.assertEqual((self.calls(), self.calls("create")), (["item taken", "item takenpravoqzx"], ["item free"]))
 
     def test_a_saved_plan_keeps_its_mode(self):
         self.exists("taken")

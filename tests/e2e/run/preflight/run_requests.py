@@ -55,7 +55,7 @@ class Requests(Depot):
         self.assertEqual(plan.findings, [("error", "already-exists", "depot_item.a"), NOT_CHECKED])
         self.assertEqual(plan.preflight["not_checked"], 100)
         self.assertEqual(self.reasons(plan), {"the API was slow, unreachable or throttling"})
-        self.assertEqual(self.calls(), ["item hung0", "item taken"])
+        self.assertEqual(self.calls(), ["item hung0", "item taken", "item takenpravoqzx"])
 
     def test_total_timeout(self):
         self.write(many("slow", 100))

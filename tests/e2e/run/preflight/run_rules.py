@@ -38,6 +38,7 @@ MALFORMED = [
     (rule("must_not_exist", 'taken = "("'), 3, INVALID),
     (rule("must_not_exist", 'missing = ".*"'), 3, INVALID),
     (rule("must_not_exist", "when = old.size > 1"), 3, INVALID),
+    (rule("must_not_exist", "exists = found.contnets != null"), 3, INVALID),
     (rule("must_not_exist", 'data = "depot_kind"'), 1, INVALID),
     (rule("must_not_exist", targets='["depot_item.kinds"]'), 2, INVALID),
     (rule("must_exist", 'data = "depot_kin"', "arguments = {}"), 3, INVALID),

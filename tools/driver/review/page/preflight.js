@@ -13,8 +13,10 @@ function preflightRow(result) {
 /** @param {Review} review */
 export function renderPreflight(review) {
   const {mode, results} = review.preflight;
-  const summary = results.length > 0 ? `${review.preflightSummary}, with -preflight=${mode}.`
+  const uncovered = Object.entries(review.preflight.uncovered_types).map(([type, creates]) => `${type} (${creates})`);
+  const summary = results.length + uncovered.length > 0 ? `${review.preflightSummary}, with -preflight=${mode}.`
     : 'No results were recorded: no rule applied, the checks were off, or an older pravoc made this plan.';
   byId('preflight').append(element('div', 'heading', element('h2', '', 'Pre-flight checks')),
     element('p', 'muted', summary), pagedList(results, preflightRow, 10));
+  if (uncovered.length > 0) byId('preflight').append(element('p', 'muted', `No rule: ${uncovered.join(', ')}.`));
 }

@@ -1,0 +1,87 @@
+#include "runtime/preflight/proof.h"
+
+#include <algorithm>
+#include <utility>
+
+#include <llvm/ADT/StringExtras.h>
+#include <llvm/ADT/StringRef.h>
+
+namespace pravo::preflight {
+
+namespace {
+
+Request plain_request(const BoundRule& rule, const TypeRules& rules, const Claim& claim) {
+  if (!claim.arguments.is_null()) return look_up_request(rule, claim.arguments);
+  return {rule.target->type, rules.schema, claim.id.without_deep_marks(), claim.identity.without_deep_marks(), {}, {},
+          rules.late_errors};
+}
+
+// The same resource, with `mark` in its name. A final separator, as in `app/`, stays at the end.
+Subject with_decoy_name(const Subject& subject, const Claim& claim, std::string_view mark) {
+  std::string name(claim.name.value.as_string());
+  name.insert(name.find_last_not_of("/.") + 1, mark);
+  Subject decoy = subject;
+  decoy.planned = subject.planned.transform([&](std::span<const PathStep> path, const Value& part) {
+    const bool is_name = part.kind() == ValueKind::String && part.as_string() == claim.name.value.as_string();
+    return is_name && path.front() == claim.name.path.front() ? Value::string(name).with_marks(part.marks()) : part;
+  });
+  return decoy;
+}
+
+// Providers change the case of a name, add or drop separators, and expand it to a URL, an ARN or a domain name.
+bool is_same_name(llvm::StringRef one, llvm::StringRef other) {
+  std::string shorter = one.trim("/.").lower();
+  std::string longer = other.trim("/.").lower();
+  if (shorter.size() > longer.size()) std::swap(shorter, longer);
+  return shorter == longer || longer.ends_with('/' + shorter) || longer.ends_with(':' + shorter) ||
+         longer.starts_with(shorter + '.');
+}
+
+bool has_name(const Value& object, const RuleTarget& target, const Value& name, bool if_unnamed) {
+  const std::vector<TargetValue> names = target_values(object, target);
+  if (names.empty()) return if_unnamed;
+  return std::ranges::any_of(names, [&](const TargetValue& one) {
+    return one.value.kind() != ValueKind::String || is_same_name(one.value.as_string(), name.as_string());
+  });
+}
+
+bool shows_other_name(const BoundRule& rule, const Claim& claim, const Value& found) {
+  const Value& name = claim.name.value;
+  if (name.kind() != ValueKind::String) return false;
+  // An attribute of a data source may be called like the target and mean something else.
+  if (!claim.arguments.is_null() && !has_name(claim.arguments, *rule.target, name, false)) return false;
+  return !has_name(found, *rule.target, name, true);
+}
+
+}  // namespace
+
+Request claim_request(const BoundRule& rule, const Subject& subject, const Claim& claim) {
+  Request request = plain_request(rule, *subject.rules, claim);
+  if ((rule->built_in && !rule.derived) || rule->condition || claim.name.value.kind() != ValueKind::String)
+    return request;
+  request.missing = rule->missing;
+  for (const std::string_view mark : kDecoyMarks) {
+    const std::optional<Claim> decoy = claim_of_name(rule, with_decoy_name(subject, claim, mark));
+    if (!decoy || decoy->key == claim.key) break;
+    request.decoys.push_back(plain_request(rule, *subject.rules, *decoy));
+  }
+  return request;
+}
+
+Proof proof_of(const BoundRule& rule, const Subject& subject, const Claim& claim, Answer answer) {
+  if (answer.is_absent(rule->missing)) return {{Answer::Kind::Absent}};
+  // After a late error there is nothing to look at.
+  if (answer.kind != Answer::Kind::Found || answer.found.length() == 0) return {std::move(answer)};
+  if (!rule->condition) {
+    if (shows_other_name(rule, claim, answer.found)) return {{Answer::Kind::OtherObject}};
+    return {std::move(answer)};
+  }
+  Scope scope(subject, claim.name.value);
+  // The error of an expression quotes only unmarked values.
+  scope.set_found(answer.found.with_marks(MarkSet::Sensitive));
+  const Value exists = scope.boolean(rule->condition);
+  if (scope.failed() || exists.is_unknown()) return {{Answer::Kind::Error}, scope.failure()};
+  return {exists.as_bool() ? std::move(answer) : Answer{Answer::Kind::Absent}};
+}
+
+}  // namespace pravo::preflight
