@@ -60,6 +60,8 @@ if(re2_uses_absl)
 endif()
 pravo_dependency(utf8proc HEADER utf8proc.h PACKAGE libutf8proc-dev LIBS utf8proc)
 pravo_dependency(yaml HEADER yaml.h PACKAGE libyaml-dev LIBS yaml)
+# Only its headers: the shared object would bring the shared C++ library along.
+pravo_dependency(toml HEADER toml++/toml.h PACKAGE libtomlplusplus-dev)
 # Under the LGPL, so it stays a shared object that users can replace (docs/reference/licences.md).
 pravo_dependency(crypt HEADER crypt.h PACKAGE libcrypt-dev LIBS crypt SHARED)
 if(PRAVO_SANITIZE)

@@ -19,6 +19,7 @@ constexpr PackageMaker kFormatPackages[] = {
     {"encoding/csv", make_csv_package},
     {"encoding/hex", make_hex_package},
     {"encoding/json", make_json_package},
+    {"encoding/toml", make_toml_package},
     {"encoding/yaml", make_yaml_package},
     {"net", make_net_package},
     {"text/template", make_template_package},

@@ -21,6 +21,7 @@ LibraryPackage make_sha256_package();
 LibraryPackage make_sha512_package();
 LibraryPackage make_template_package();
 LibraryPackage make_time_package();
+LibraryPackage make_toml_package();
 LibraryPackage make_uuid_package();
 LibraryPackage make_yaml_package();
 
