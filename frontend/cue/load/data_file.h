@@ -1,4 +1,4 @@
-// JSON and YAML files, as `cue export` and `cue vet` take them beside CUE files.
+// Data from outside CUE files: JSON and YAML files, as `cue export` and `cue vet` take them, and values for fields.
 #pragma once
 
 #include <string_view>
@@ -11,6 +11,9 @@ namespace pravo::cue {
 
 // By its extension.
 bool is_data_file(std::string_view name);
+
+// Writes `field: v` as `field: v & value`.
+void unify_with_value(syntax::Field& field, Data value, SourceRange place, SyntaxArena& arena);
 
 // For each document, a file that embeds its value. None after an error.
 std::vector<File> parse_data_file(const SourceManager& sources, FileId id, SyntaxArena& arena, Diagnostics& diags);

@@ -36,6 +36,10 @@ class Module {
   const std::string& path() const { return path_; }
   const std::vector<FileId>& files_read() const { return files_read_; }
 
+  const Path& root() const { return root_; }
+  // Of a file that was read.
+  Path path_of(FileId file) const { return (directory_ / sources_.name(file)).lexically_normal(); }
+
   std::optional<FileId> read(const Path& file);
   // The headers of the directory's files that can be part of a package, in order of name.
   const std::vector<File>& headers(const Path& directory);

@@ -4,32 +4,30 @@
 #include <map>
 
 #include "frontend/cue/load/data_file.h"
+#include "frontend/cue/load/embed.h"
 #include "frontend/cue/load/module.h"
 #include "frontend/cue/load/tags.h"
-#include "frontend/cue/syntax/children.h"
 #include "frontend/cue/syntax/lexer.h"
 #include "frontend/cue/syntax/parse.h"
 #include "frontend/cue/syntax/resolve.h"
 #include "ir/cue/library/library.h"
 #include "ir/diagnostics/cue_load.h"
+#include "ir/schema/builtin_schemas.h"
 
 namespace pravo::cue {
 
 namespace {
 
-// The provider that `pravo.dev/providers/NAMESPACE/TYPE` stands for; empty for any other path.
+// The provider that `pravo.dev/providers/[HOST/]NAMESPACE/TYPE` stands for; empty for any other path. The default host
+// is never written, so that a provider has one generated package.
 std::string provider_of_import(std::string_view path) {
   constexpr std::string_view kPrefix = "pravo.dev/providers/";
   if (!path.starts_with(kPrefix)) return {};
   path.remove_prefix(kPrefix.size());
-  return std::ranges::count(path, '/') == 1 ? fmt::format("registry.terraform.io/{}", path) : std::string();
-}
-
-void refuse_embedded_files(const Node& node, Diagnostics& diags) {
-  if (const auto* field = node.get_if<syntax::Field>())
-    for (const Attribute& attribute : field->attributes)
-      if (attribute.name == "embed") diags.emit(attribute.range, diag::CueFeature, "`@embed`");
-  for_each_child(node, [&](Node& child) { refuse_embedded_files(child, diags); });
+  constexpr std::string_view kDefaultHost = "registry.terraform.io/";
+  if (std::ranges::count(path, '/') == 1) return fmt::format("{}{}", kDefaultHost, path);
+  const bool has_host = std::ranges::count(path, '/') == 2 && path.find('.') < path.find('/');
+  return has_host && !path.starts_with(kDefaultHost) && path != kPravoProvider ? std::string(path) : std::string();
 }
 
 class PackageLoader {
@@ -54,7 +52,11 @@ class PackageLoader {
       load(package, files);
       if (!failed()) tags_.inject(package.files, packages_.arena);
     }
+    packages_.tags = tags_.understood();
     packages_.sources = module_.files_read();
+    std::multimap<std::string, FileId> by_path;
+    for (const FileId id : packages_.sources) by_path.emplace(module_.path_of(id).string(), id);
+    for (const auto& [path, id] : by_path) packages_.by_path.push_back(id);
   }
 
  private:
@@ -154,10 +156,7 @@ class PackageLoader {
     if (diags_.error_count() == errors) resolve_package(package.files, sources_, packages_.arena, diags_);
     loading_.push_back(&package);
     for (File& file : package.files) {
-      for (const Attribute& attribute : file.attributes)
-        if (attribute.name == "extern" && attribute.body.find("embed") == std::string_view::npos)
-          diags_.emit(attribute.range, diag::CueFeature, "`@extern`");
-      if (file.has_field_attributes) refuse_embedded_files(*file.body, diags_);
+      embed_files(file, module_, sources_, packages_.arena, diags_);
       for (Import& import : file.imports) import.package = find(import);
     }
     loading_.pop_back();
@@ -204,7 +203,8 @@ class PackageLoader {
     package.provider = provider_of_import(package.path);
     if (package.provider.empty() && package.path != "pravo.dev/pravo")
       return refuse(import, "pravo.dev has no such package",
-                    "its packages are `pravo.dev/pravo` and `pravo.dev/providers/NAMESPACE/TYPE`");
+                    "its packages are `pravo.dev/pravo`, `pravo.dev/providers/NAMESPACE/TYPE`, and "
+                    "`pravo.dev/providers/HOST/NAMESPACE/TYPE` for a host other than the default one");
     if (import.alias.text.empty() && !is_identifier(package.name)) return refuse_name(import);
     package.origin = package.provider.empty() ? Package::Origin::Pravo : Package::Origin::Provider;
     return add_once(std::move(package));

@@ -7,6 +7,7 @@
 #include <string_view>
 #include <vector>
 
+#include "frontend/cue/load/given_tag.h"
 #include "frontend/cue/syntax/syntax.h"
 #include "ir/base/environment.h"
 #include "ir/diagnostics/diagnostics.h"
@@ -44,10 +45,12 @@ struct PackageRequest {
 
 struct Packages {
   SyntaxArena arena;
-  std::deque<Package> all;             // the first is the root; empty if its files could not be read
-  std::vector<FileId> sources;         // every file that was read, cue.mod/module.cue included
-  std::deque<File> documents;          // see PackageRequest::separate_data; each body embeds one value
-  std::deque<Import> implied_imports;  // of load_expression()
+  std::deque<Package> all;                    // the first is the root; empty if its files could not be read
+  std::vector<FileId> sources;                // every file that was read, cue.mod/module.cue included
+  std::vector<FileId> by_path;                // the same, in the order of their absolute paths
+  std::deque<File> documents;                 // see PackageRequest::separate_data; each body embeds one value
+  std::deque<Import> implied_imports;         // of load_expression()
+  std::optional<std::vector<GivenTag>> tags;  // nothing: no file has `@tag` or `@if`
 
   const Package& root() const { return all.front(); }
 };

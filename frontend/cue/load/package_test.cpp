@@ -135,7 +135,7 @@ TEST_CASE("cue loader: tags") {
 
   Project{{"a.cue", "package p\na: [{b: _ @tag(b)}]"}}.refused("not allowed in a list");
   Project{{"a.cue", "@if(a +)\npackage p"}}.refused("`@if` takes only");
-  Project{{"a.cue", "@extern(embed)\npackage p\na: _ @embed(file=a.json)"}}.refused("does not implement `@embed`");
+  Project{{"a.cue", "@extern(embed)\npackage p\na: _ @embed(file=a.json)"}}.refused("there is no such file");
 }
 
 TEST_CASE("cue loader: expressions") {

@@ -1,0 +1,22 @@
+// `@embed`: files of the module as the values of fields.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "frontend/cue/load/module.h"
+
+namespace pravo::cue {
+
+// Unifies each field that has the attribute with what it names. The files are read through `module`, so they are
+// sources like any other, and a saved plan depends on them.
+void embed_files(File& file, Module& module, SourceManager& sources, SyntaxArena& arena, Diagnostics& diags);
+
+struct EmbeddedPath {
+  std::string text;  // from the directory of the CUE file
+  bool is_glob = false;
+};
+// What the file of a header would embed, whether that exists or not.
+std::vector<EmbeddedPath> embedded_paths(const SourceManager& sources, const File& header);
+
+}  // namespace pravo::cue
