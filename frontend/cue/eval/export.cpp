@@ -10,6 +10,7 @@
 #include "frontend/cue/eval/pending_shapes.h"
 #include "frontend/cue/eval/print.h"
 #include "frontend/cue/eval/schedule.h"
+#include "frontend/cue/eval/tables.h"
 #include "frontend/cue/eval/validate.h"
 
 namespace pravo::cue {
@@ -102,6 +103,7 @@ Operand list_term(Context& cx, Vertex& vertex, const Vertex& reader, const TermB
 Operand unchecked_term(Context& cx, Vertex& vertex, const Vertex& reader, const TermBuilder& terms) {
   if (!vertex.is_struct && !vertex.is_list)
     return Operand::of(vertex.pending != nullptr ? vertex.pending : terms.constant(vertex.scalar));
+  if (table_of(cx, vertex) != nullptr) return table_term(cx, vertex, reader);
   // A schema's fields say nothing of a pending value: the provider checks it.
   const bool has_parts = !is_pending(vertex) || !vertex.arcs.empty();
   if (!has_parts) return pending_shape(cx, vertex, nullptr, reader);
@@ -173,7 +175,7 @@ Operand term_of(Context& cx, Vertex& original, const Vertex& reader) {
   const bool is_leaf = !is_compound || vertex.arcs.empty();
   if (vertex.is_object || (is_leaf && object != nullptr && !original.is_result && !is_within(reader, *object)))
     reads = cx.join(reads, cx.arena.make<Reads>(&vertex));
-  return Operand::of(terms.after(value.term, reads));
+  return Operand::of(vertex.is_object ? terms.at_place(value.term, vertex, reads) : terms.after(value.term, reads));
 }
 
 }  // namespace pravo::cue

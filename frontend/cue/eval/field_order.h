@@ -5,9 +5,8 @@
 
 namespace pravo::cue {
 
-// The language leaves the order open, and this follows `cue` in the common cases. Several declarations of a field add
-// their fields in source order, after embedded ones. Operands of `&` each keep their own order, and are merged
-// alphabetically where they do not constrain each other.
+// The language leaves the order open, but checksums depend on it, so this is the order of `cue`
+// (docs/internals/cue.md).
 std::vector<Vertex*> ordered_arcs(Context& cx, const Vertex& vertex);
 
 }  // namespace pravo::cue

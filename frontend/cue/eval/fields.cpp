@@ -4,8 +4,10 @@
 
 #include "frontend/cue/eval/constraints.h"
 #include "frontend/cue/eval/field_order.h"
+#include "frontend/cue/eval/groups.h"
 #include "frontend/cue/eval/references.h"
 #include "frontend/cue/eval/schedule.h"
+#include "frontend/cue/eval/steps.h"
 
 namespace pravo::cue {
 
@@ -35,7 +37,7 @@ void apply_native(Context& cx, const Pattern& pattern, Vertex& arc) {
   const Definition::Member* member = definition_of(pattern).member(arc.label);
   if (member == nullptr) return;
   arc.presence = std::min(arc.presence, member->presence);
-  if (member->computed != Computed::Never) {
+  if (member->computed != Computed::Never || member->type != nullptr) {
     arc.computed = member->computed;
     arc.member = member;
   }
@@ -50,7 +52,7 @@ void apply_pattern(Context& cx, const Pattern& pattern, Vertex& arc) {
     if (arc.label.is_index() && arc.label.id >= pattern.first) add_conjunct(cx, arc, pattern.source);
     return;
   }
-  if (!arc.label.is_regular()) return;
+  if (!arc.label.is_regular() || is_group_setting(cx, arc)) return;
   Vertex& label = pattern_label(cx, pattern);
   expand(cx, label);
   if (const Fault* fault = fault_of(label); fault != nullptr && !fault->is_incomplete()) {
@@ -96,7 +98,6 @@ Vertex& ensure_arc(Context& cx, Vertex& vertex, Label label, Presence presence) 
     arc->label = label;
     arc->presence = Presence::Optional;
     arc->patterns_applied = 0;
-    arc->rank = 2 * vertex.arcs.size() + 1;
     append_arc(cx, vertex, arc);
   }
   if (vertex.enumerated && label.is_regular() && presence == Presence::Regular && !arc->is_field() &&
@@ -111,12 +112,13 @@ Vertex& ensure_arc(Context& cx, Vertex& vertex, Label label, Presence presence) 
 void add_field(Context& cx, Vertex& vertex, Label label, Presence presence, Conjunct value) {
   value.declares = presence == Presence::Regular;
   value.from_field = true;
-  value.from_schema = value.operand = value.embedded = false;
+  value.from_schema = value.embedded = false;
   add_conjunct(cx, ensure_arc(cx, vertex, label, presence), value);
 }
 
 void add_pattern(Context& cx, Vertex& vertex, Pattern pattern) {
-  pattern.source.declares = pattern.source.from_field = pattern.source.operand = pattern.source.embedded = false;
+  pattern.source.declares = pattern.source.from_field = pattern.source.embedded = false;
+  pattern.source.delay = 1;
   cx.detail(vertex).patterns.push(cx.arena, pattern);
   for (Vertex* arc : vertex.arcs)
     if (arc->state != Vertex::State::Fresh || !arc->rare().listeners.empty()) arc->needs_work = true;
@@ -160,8 +162,8 @@ std::vector<Vertex*> members_of(Context& cx, Vertex& vertex, MemberOrder order) 
   std::vector<Vertex*> members(vertex.arcs.begin(), vertex.arcs.end());
   if (order == MemberOrder::Encoding)
     members = ordered_arcs(cx, vertex);
-  else if (!std::ranges::is_sorted(members, {}, &Vertex::rank))
-    std::ranges::stable_sort(members, {}, &Vertex::rank);
+  else if (vertex.is_struct && members.size() > 1)
+    llvm::transform(arcs_as_added(vertex), members.begin(), [](const AddedArc& added) { return added.arc; });
   llvm::erase_if(members, [](const Vertex* arc) {
     return !arc->label.is_index() && (!arc->label.is_regular() || arc->presence == Presence::Optional);
   });

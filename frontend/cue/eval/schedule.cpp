@@ -9,6 +9,7 @@
 #include "frontend/cue/eval/fields.h"
 #include "frontend/cue/eval/guards.h"
 #include "frontend/cue/eval/pending.h"
+#include "frontend/cue/eval/steps.h"
 #include "frontend/cue/eval/unify.h"
 
 namespace pravo::cue {
@@ -38,7 +39,7 @@ void run_task(Context& cx, Vertex& vertex, Task& task) {
 void insert_new_conjuncts(Context& cx, Vertex& vertex) {
   apply_patterns(cx, vertex);
   while (vertex.inserted < vertex.conjuncts.size()) {
-    const Conjunct conjunct = vertex.conjuncts[vertex.inserted++];
+    const Conjunct conjunct = own_conjunct(cx, vertex, vertex.inserted++);
     if (!(vertex.is_result && conjunct.from_schema)) insert(cx, vertex, conjunct);
   }
 }
@@ -179,18 +180,18 @@ const Fault* expand_for_field(Context& cx, Vertex& vertex, Label label, SourceRa
 
 void add_task(Context& cx, Vertex& vertex, const Conjunct& conjunct, Task::Phase phase) {
   Task* task = cx.arena.make<Task>(conjunct, phase);
-  task->rank = 2 * vertex.arcs.size();
   cx.detail(vertex).tasks.push(cx.arena, task);
   if (conjunct.expression->kind == NodeKind::Comprehension && may_declare(cx, *conjunct.expression, {}))
     cx.rare(vertex).declaring.push(cx.arena, task);
 }
 
 void add_conjunct(Context& cx, Vertex& vertex, const Conjunct& conjunct) {
+  const uint32_t index = vertex.conjuncts.size();
   vertex.conjuncts.push(cx.arena, conjunct);
   if (vertex.state != Vertex::State::Fresh) vertex.needs_work = true;
   for (const Detail::Listener& listener : vertex.rare().listeners) {
     cx.check_limits(conjunct.expression->range);
-    forward_conjunct(cx, *listener.vertex, listener.reference, conjunct);
+    forward_conjunct(cx, *listener.vertex, listener.reference, vertex, index);
     if (listener.vertex->state == Vertex::State::Done) listener.vertex->needs_work = true;
   }
 }
