@@ -13,6 +13,8 @@
 #include "frontend/cue/eval/pending.h"
 #include "frontend/cue/eval/references.h"
 #include "frontend/cue/eval/schedule.h"
+#include "frontend/cue/eval/steps.h"
+#include "ir/cue/encode.h"
 
 namespace pravo::cue {
 
@@ -27,16 +29,35 @@ void conflict(Context& cx, Vertex& vertex, const Node& source, std::string messa
   vertex.fault = fault;
 }
 
+// Long texts are cut, so they are shown from near their first difference.
+std::string describe_conflict(const Context& cx, const Vertex& vertex, const Data& value) {
+  constexpr size_t kLongestCommonStart = 40;
+  const Data& known = *vertex.scalar;
+  if (value.is(kString) && known.is(kString) && cx.may_quote(value, vertex) && cx.may_quote(known, vertex)) {
+    const std::string& text = value.text();
+    size_t start =
+        std::mismatch(text.begin(), text.end(), known.text().begin(), known.text().end()).first - text.begin();
+    if (start > kLongestCommonStart) {
+      for (start -= kLongestCommonStart / 2; start > 0 && (text[start] & 0xC0) == 0x80;) --start;
+      const auto rest = [&](const Data& of) { return quoted_value(Data::string("..." + of.text().substr(start))); };
+      return fmt::format("{} conflicts with {}", rest(value), rest(known));
+    }
+  }
+  const std::string first = cx.describe(known, vertex);
+  const std::string second = cx.describe(value, vertex);
+  return first == second ? fmt::format("conflicting values of type `{}`", kinds_text(value.kind()))
+                         : fmt::format("{} conflicts with {}", second, first);
+}
+
 void insert_scalar(Context& cx, Vertex& vertex, const Data& value, const Conjunct& conjunct) {
   const Node& source = *conjunct.expression;
   vertex.has_data |= !conjunct.cyclic;
   if (vertex.scalar != nullptr) {
     if (vertex.scalar->kind() == value.kind() && equal(*vertex.scalar, value)) return;
-    const std::string first = cx.describe(*vertex.scalar, vertex);
-    const std::string second = cx.describe(value, vertex);
+    conflict(cx, vertex, source, describe_conflict(cx, vertex, value));
+  } else if ((vertex.kinds & value.kind()) == 0 && cx.may_quote(value, vertex)) {
     conflict(cx, vertex, source,
-             first == second ? fmt::format("conflicting values of type `{}`", kinds_text(value.kind()))
-                             : fmt::format("{} conflicts with {}", second, first));
+             fmt::format("{} conflicts with type `{}`", cx.describe(value, vertex), kinds_text(vertex.kinds)));
   } else if (narrow_kinds(cx, vertex, value.kind(), source)) {
     vertex.scalar = &value;
     vertex.witness = &source;
@@ -56,6 +77,7 @@ void insert_constant(Context& cx, Vertex& vertex, const Data& value, const Conju
     for (size_t i = 0; i < value.elements().size(); ++i) part(Label::index(i), value.elements()[i]);
   } else if (value.is(kStruct)) {
     if (!make_struct(cx, vertex, conjunct)) return;
+    note_literal(cx, vertex, conjunct.with(cx.constant_node(&value, conjunct.expression->range)));
     for (const auto& [name, field] : value.fields()) part(cx.syntax.regular(name), field);
   } else {
     insert_scalar(cx, vertex, value, conjunct);
@@ -99,8 +121,10 @@ void insert_struct(Context& cx, Vertex& vertex, Conjunct conjunct) {
   const std::vector<Node*>& declarations = conjunct.expression->as<syntax::Struct>().declarations;
   // A file needs its scope all the same, since references to the fields of other files are bound to it.
   const bool is_file = conjunct.env != nullptr && conjunct.env->up == nullptr && !conjunct.env->scope->range.valid();
-  if (declarations.size() == 1 && is_embedding(*declarations[0]) && !is_file)
+  if (declarations.size() == 1 && is_embedding(*declarations[0]) && !is_file) {
+    note_literal(cx, vertex, conjunct);
     return insert(cx, vertex, conjunct.with(declarations[0]));
+  }
   const auto may_embed = [](const Node* node) { return is_embedding(*node) || node->kind == NodeKind::Comprehension; };
   if (std::any_of(declarations.begin(), declarations.end(), may_embed))
     conjunct.closer = cx.arena.make<Closer>(Closer::Kind::Struct, conjunct.closer);
@@ -127,6 +151,7 @@ const Fault* insert_dynamic_field(Context& cx, Vertex& vertex, const Conjunct& c
                     fmt::format("a label must be a string, not `{}`", kinds_text(label.kinds())));
   Conjunct value = conjunct;
   value.reads = cx.reads;
+  value.delay = 1;
   if (label.term != nullptr) {
     if (field.presence != Presence::Regular)
       return cx.fault(Fault::Kind::Unsupported, vertex, field.label_range,
@@ -186,8 +211,10 @@ const Fault* insert_computed(Context& cx, Vertex& vertex, Conjunct conjunct) {
 bool narrow_kinds(Context& cx, Vertex& vertex, Kinds kinds, const Node& source) {
   const Kinds common = vertex.kinds & kinds;
   if (common == 0) {
-    conflict(cx, vertex, source,
-             fmt::format("type `{}` conflicts with type `{}`", kinds_text(kinds), kinds_text(vertex.kinds)));
+    const std::string known = vertex.scalar != nullptr && cx.may_quote(*vertex.scalar, vertex)
+                                  ? cx.describe(*vertex.scalar, vertex)
+                                  : fmt::format("type `{}`", kinds_text(vertex.kinds));
+    conflict(cx, vertex, source, fmt::format("type `{}` conflicts with {}", kinds_text(kinds), known));
     return false;
   }
   if (common != vertex.kinds && vertex.scalar == nullptr) vertex.witness = &source;
@@ -236,13 +263,14 @@ void insert_body(Context& cx, Vertex& vertex, const Conjunct& conjunct) {
   Conjunct inner = conjunct;
   inner.env = cx.make_env(conjunct.env, conjunct.expression, nullptr);
   inner.env->vertex = &vertex;
-  inner.env->operand = conjunct.operand;
-  inner.env->embedded = conjunct.embedded;
+  note_literal(cx, vertex, conjunct);
+  const bool is_body = conjunct.step != nullptr && conjunct.step->body == conjunct.expression;
   inner.declares = inner.from_schema = false;
   inner.embedded = true;
   for (const Node* declaration : declarations) {
     Conjunct part = inner.with(declaration);
     if (const auto* field = declaration->get_if<syntax::Field>()) {
+      part.delay = is_body && field->label.valid() ? -1 : 0;
       insert_field(cx, vertex, *field, part);
     } else if (declaration->kind == NodeKind::Comprehension) {
       add_task(cx, vertex, part, Task::Phase::Comprehension);
@@ -263,15 +291,11 @@ void insert(Context& cx, Vertex& vertex, const Conjunct& conjunct) {
         vertex.fault = cx.fault(Fault::Kind::Conflict, vertex, node.range, "explicit error (`_|_`)");
       return;
     case NodeKind::Literal:
-      return insert_scalar(cx, vertex, node.as<syntax::Literal>().value, conjunct);
+      return insert_constant(cx, vertex, node.as<syntax::Literal>().value, conjunct);
     case NodeKind::Evaluated:
       return insert_evaluated(cx, vertex, node.as<Evaluated>(), conjunct);
     case NodeKind::Conjunction:
-      for (const Node* operand : node.as<syntax::Conjunction>().operands) {
-        Conjunct part = conjunct.with(operand);
-        part.operand = true;
-        insert(cx, vertex, part);
-      }
+      for (const Node* operand : node.as<syntax::Conjunction>().operands) insert(cx, vertex, conjunct.with(operand));
       return;
     case NodeKind::Disjunction:
       return insert_disjunction(cx, vertex, conjunct);
@@ -313,7 +337,7 @@ const Fault* perform(Context& cx, Vertex& vertex, Task& task) {
     case Task::Phase::Field:
       return insert_dynamic_field(cx, vertex, conjunct);
     case Task::Phase::Comprehension:
-      return insert_comprehension(cx, vertex, conjunct, task.rank);
+      return insert_comprehension(cx, vertex, conjunct);
     case Task::Phase::Value:
       break;
   }
