@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include "frontend/cue/eval/fields.h"
+#include "frontend/cue/eval/groups.h"
 
 namespace pravo::cue {
 
@@ -95,7 +96,7 @@ bool Closedness::allows(Vertex& arc) const {
   // Unlike CUE's definitions, a provider's schema is not opened by embedding it.
   for (const Pattern& pattern : vertex_.details().patterns)
     if (pattern.form == Pattern::Form::Native && definition_of(pattern).member(arc.label) == nullptr) return false;
-  if (closers_.empty()) return true;
+  if (closers_.empty() || is_group_setting(cx_, arc)) return true;
   apply_patterns(cx_, arc);
   return llvm::all_of(closers_, [&](const Closer* closed) {
     return llvm::any_of(arc.conjuncts, [&](const Conjunct& conjunct) { return satisfies(conjunct.closer, closed); });

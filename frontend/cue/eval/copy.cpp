@@ -9,6 +9,8 @@
 #include "frontend/cue/eval/pending.h"
 #include "frontend/cue/eval/references.h"
 #include "frontend/cue/eval/schedule.h"
+#include "frontend/cue/eval/steps.h"
+#include "frontend/cue/eval/tables.h"
 #include "frontend/cue/eval/unify.h"
 
 namespace pravo::cue {
@@ -87,21 +89,77 @@ void insert_parts(Context& cx, Vertex& vertex, const Conjunct& reference, Vertex
   }
 }
 
-// A copy would have copies of all that the object names in `$depends_on`, and so on.
-bool share_object(Context& cx, Vertex& vertex, const Conjunct& reference, Vertex& target) {
-  if (!cx.native_package || vertex.host != nullptr || !vertex.label.is_index() || vertex.conjuncts.size() != 1 ||
-      vertex.conjuncts[0].expression != reference.expression || reference.guard != nullptr || may_grow(*vertex.parent))
-    return false;
+bool is_predeclared(const Node& node, std::string_view name) {
+  const auto* reference = node.get_if<syntax::Reference>();
+  return reference != nullptr && reference->binding == syntax::Binding::Predeclared && reference->name == name;
+}
+
+// `_`, `{...}` or `[string]: _`
+bool admits_any_struct(const Node& node) {
+  const auto* literal = node.get_if<syntax::Struct>();
+  if (literal == nullptr || literal->declarations.size() != 1) return is_predeclared(node, "_");
+  const auto* field = literal->declarations[0]->get_if<syntax::Field>();
+  if (field == nullptr) return literal->declarations[0]->kind == NodeKind::Ellipsis;
+  return field->form == syntax::Field::Form::Pattern && is_predeclared(*field->value, "_") &&
+         (is_predeclared(*field->expression, "string") || is_predeclared(*field->expression, "_"));
+}
+
+// Makes the vertex another name of a regular field of a specification. A copy of an object would have copies of all
+// that it names in `$depends_on`, and each use of a definition would have a copy of the group that is its input.
+bool share(Context& cx, Vertex& vertex, const Conjunct& reference, Vertex& target) {
+  if (!cx.native_package || vertex.host != nullptr || !vertex.label.valid() || reference.guard != nullptr) return false;
+  size_t references = 0;
+  for (const Conjunct& conjunct : vertex.conjuncts)
+    if (conjunct.expression == reference.expression)
+      ++references;
+    else if (conjunct.guard != nullptr || !admits_any_struct(*conjunct.expression))
+      return false;
+  const bool may_be_object = vertex.label.is_index() && vertex.conjuncts.size() == 1;
+  // The marks of whatever decided the reference must reach each member.
+  const bool may_be_group = cx.reads == nullptr && vertex.reads == nullptr && !may_grow(target) &&
+                            enclosing_object(vertex) == nullptr && enclosing_object(target) == nullptr;
+  if (references != 1 || !(may_be_object || may_be_group) || may_grow(*vertex.parent)) return false;
   const Vertex* top = &target;
   while (top->label.is_regular() || top->label.is_index()) top = top->parent;
   if (top != cx.root) return false;
   expand(cx, target);
-  Vertex& object = sole_disjunct(target);
-  if (!object.is_object || object.solved || object.state != Vertex::State::Done || fault_of(object) != nullptr)
+  Vertex& value = sole_disjunct(target);
+  if (value.solved || value.state != Vertex::State::Done || fault_of(value) != nullptr) return false;
+  if (value.is_object ? !may_be_object
+                      : !may_be_group || !value.is_struct || is_pending(value) || may_grow(value) ||
+                            field_guard(cx, target) != nullptr)
     return false;
-  cx.rare(vertex).disjuncts.push(cx.arena, {&object, false});
+  cx.rare(vertex).disjuncts.push(cx.arena, {&value, false});
   vertex.solved = true;
   return true;
+}
+
+// The reason why an argument of a recursive call, `(#F & {in: x}).out`, has no value; else null. Such an argument
+// excludes no term of `#F` and ends no recursion. That is the usual case where the definition is checked by itself.
+const Fault* undecided_argument(Context& cx, Vertex& call, const Vertex& function) {
+  const bool has_terms = llvm::any_of(
+      function.conjuncts, [](const Conjunct& one) { return one.expression->kind == NodeKind::Disjunction; });
+  for (const Vertex* argument : call.arcs) {
+    if (!argument->is_field()) continue;
+    // The argument itself must not be evaluated before it has all its conjuncts.
+    Vertex& probe = cx.make_vertex(&call);
+    for (const Conjunct& conjunct : argument->conjuncts) probe.conjuncts.push(cx.arena, conjunct);
+    const uint64_t early_reads = cx.early_reads;
+    expand(cx, probe);
+    if (cx.early_reads != early_reads) continue;
+    if (const Fault* fault = fault_of(probe); fault != nullptr && fault->is_incomplete()) return fault;
+    if (has_terms && probe.fault == nullptr && probe.scalar == nullptr && !probe.is_struct && !probe.is_list &&
+        !probe.solved && !is_pending(probe))
+      return cx.fault(Fault::Kind::Incomplete, *argument, position_of(*argument),
+                      "the argument of a recursive call is not concrete");
+  }
+  return nullptr;
+}
+
+bool has_recurred(const Vertex& target, const Trail* trail) {
+  size_t visits = 0;
+  for (; trail != nullptr && visits < 2; trail = trail->next) visits += trail->target == target.identity();
+  return visits == 2;
 }
 
 // Returns false if the conjuncts must be copied.
@@ -119,6 +177,8 @@ bool insert_value(Context& cx, Vertex& vertex, Conjunct reference, Vertex& targe
   }
   if (target.state != Vertex::State::Done || fault_of(target) != nullptr) return false;
   Vertex& value = sole_disjunct(target);
+  // A copy of a template declares objects of its own.
+  if (!outside && table_of(cx, value) != nullptr) return false;
   if (target.is_result || (is_pending(value) && (outside || !target.solved))) {
     const Operand pending = term_of(cx, target, vertex);
     fault = pending.fault;
@@ -157,6 +217,8 @@ const Fault* insert_reference(Context& cx, Vertex& vertex, const Conjunct& refer
       // Only data from elsewhere can end the recursion.
       if (!vertex.has_data)
         return cx.fault(Fault::Kind::StructuralCycle, vertex, reference.expression->range, "structural cycle");
+      if (!vertex.label.valid() && vertex.host == nullptr && has_recurred(target, reference.trail))
+        if (const Fault* fault = undecided_argument(cx, vertex, target)) return fault;
       via.cyclic = true;
       break;
     case Repetition::None:
@@ -168,10 +230,12 @@ const Fault* insert_reference(Context& cx, Vertex& vertex, const Conjunct& refer
       }))
     return nullptr;
   apply_patterns(cx, target);
-  if (share_object(cx, vertex, via, target)) return nullptr;
+  if (share(cx, vertex, via, target)) return nullptr;
   if (const Fault* fault = nullptr; !via.cyclic && insert_value(cx, vertex, via, target, fault)) return fault;
 
   note_read(cx, target, vertex);
+  const bool second_copy =
+      llvm::any_of(sources, [&](const Detail::Source& source) { return source.vertex == &target; });
   cx.detail(vertex).sources.push(cx.arena, {&target, reference.closer});
   via.reads = cx.reads;
   via.trail = cx.arena.make<Trail>(target.identity(), vertex.identity(), reference.trail);
@@ -187,9 +251,11 @@ const Fault* insert_reference(Context& cx, Vertex& vertex, const Conjunct& refer
   const Trail* instance = postponed || in_intermediate ? nullptr : instance_of(target, reference.trail);
   const bool is_recursive = llvm::any_of(target.conjuncts, [](const Conjunct& conjunct) { return conjunct.cyclic; });
   const bool opens = from_function || in_intermediate;
-  for (Conjunct original : target.conjuncts) {
+  for (uint32_t i = 0, count = target.conjuncts.size(); i < count; ++i) {
+    Conjunct original = target.conjuncts[i];
     if (opens) original.closer = nullptr;
     Conjunct step = via;
+    step.step = copy_step(cx, via, target, i, second_copy);
     if (instance != nullptr) {
       step.trail = splice(cx, via.trail, instance, original.trail);
       step.cyclic = original.cyclic || (via.cyclic && !is_recursive);
@@ -199,9 +265,12 @@ const Fault* insert_reference(Context& cx, Vertex& vertex, const Conjunct& refer
   return nullptr;
 }
 
-void forward_conjunct(Context& cx, Vertex& vertex, const Conjunct& reference, const Conjunct& added) {
+void forward_conjunct(Context& cx, Vertex& vertex, const Conjunct& reference, Vertex& target, uint32_t index) {
+  const Conjunct added = target.conjuncts[index];
   Grafter grafter(cx, reference.closer, {&added, 1});
-  insert_copy(cx, vertex, reference, added, grafter, nullptr);
+  Conjunct via = reference;
+  via.step = copy_step(cx, reference, target, index, false);
+  insert_copy(cx, vertex, via, added, grafter, nullptr);
 }
 
 }  // namespace pravo::cue

@@ -7,6 +7,7 @@
 #include "frontend/cue/eval/pending.h"
 #include "frontend/cue/eval/print.h"
 #include "frontend/cue/eval/schedule.h"
+#include "frontend/cue/eval/steps.h"
 #include "frontend/cue/eval/unify.h"
 #include "frontend/cue/eval/validate.h"
 
@@ -201,8 +202,11 @@ void insert_disjunction(Context& cx, Vertex& vertex, const Conjunct& conjunct) {
   for (const Choice& met : rare.met) occurrence.occurrence += same_disjunction(met.disjunction, &disjunction);
   rare.met.push(cx.arena, occurrence);
   for (const Choice& choice : rare.choices)
-    if (same_occurrence(choice, occurrence) && choice.term < disjunction.terms.size())
-      return insert(cx, vertex, conjunct.with(disjunction.terms[choice.term].value));
+    if (same_occurrence(choice, occurrence) && choice.term < disjunction.terms.size()) {
+      Conjunct term = conjunct.with(disjunction.terms[choice.term].value);
+      term.step = term_step(cx, conjunct);
+      return insert(cx, vertex, term);
+    }
   rare.open.push(cx.arena, {occurrence, conjunct.closer});
 }
 
@@ -235,6 +239,7 @@ Vertex& make_trial(Context& cx, Vertex& original) {
   trial.host = original.host != nullptr ? original.host : &original;
   trial.label = original.label;
   trial.member = original.member;
+  trial.is_row = original.is_row;
   if (original.is_result) make_result(cx, trial);
   const Detail::Rare& inherited = original.rare();
   if (inherited.key != nullptr) cx.rare(trial).key = inherited.key;
@@ -247,6 +252,7 @@ void solve_as(Context& cx, Vertex& vertex, const Term* term) {
   Vertex& value = cx.vertex_of(cx.pending_node(term, term->range), vertex.parent);
   value.host = vertex.host != nullptr ? vertex.host : &vertex;
   value.label = vertex.label;
+  value.is_row = vertex.is_row;
   expand(cx, value);
   (cx.rare(vertex).disjuncts = {}).push(cx.arena, {&value, false});
   vertex.solved = true;
