@@ -10,6 +10,8 @@
 #include "frontend/cue/eval/print.h"
 #include "frontend/cue/eval/schedule.h"
 
+#include <llvm/ADT/DenseSet.h>
+
 namespace pravo::cue {
 
 namespace {
@@ -25,7 +27,9 @@ class Validator {
     const size_t known_faults = faults.size();
     const uint64_t early_reads = cx_.early_reads;
     vertex.validating = true;
+    path_.push_back(&vertex);
     check(vertex, completeness);
+    path_.pop_back();
     vertex.validating = false;
     vertex.validated =
         faults.size() == known_faults && early_reads == cx_.early_reads && undecided_.empty() && !may_grow(vertex);
@@ -40,7 +44,7 @@ class Validator {
 
   void check(Vertex& vertex, Completeness completeness) {
     if (vertex.fault != nullptr) return report(vertex.fault, completeness);
-    if (is_shared(vertex)) return;
+    if (is_shared(vertex)) return check_shared(vertex, completeness);
     if (vertex.solved) {
       if (&sole_disjunct(vertex) != &vertex) return visit(sole_disjunct(vertex), completeness);
       if (completeness != Completeness::Concrete) return;
@@ -64,6 +68,15 @@ class Validator {
       faults.push_back(cx_.fault(Fault::Kind::Incomplete, vertex, position_of(vertex),
                                  fmt::format("{} is not concrete", describe_value(cx_, vertex))));
     }
+  }
+
+  void check_shared(Vertex& vertex, Completeness completeness) {
+    Vertex& group = sole_disjunct(vertex);
+    if (group.is_object) return;
+    if (llvm::is_contained(path_, &group))
+      faults.push_back(cx_.fault(Fault::Kind::StructuralCycle, vertex, position_of(vertex), "structural cycle"));
+    else if (shared_.insert({&group, static_cast<unsigned>(completeness)}).second)
+      visit(group, completeness);
   }
 
   void check_arcs(Vertex& vertex, Completeness completeness) {
@@ -95,7 +108,28 @@ class Validator {
   Context& cx_;
   size_t limit_;
   std::vector<const Closer*> undecided_;
+  llvm::SmallVector<const Vertex*, 8> path_;
+  llvm::DenseSet<std::pair<const Vertex*, unsigned>> shared_;
 };
+
+// Looks only at what is written out. A term with the wrong `kind` then fails before its recursive fields are evaluated.
+const Fault* plain_error(Context& cx, Vertex& vertex) {
+  expand(cx, vertex);
+  if (vertex.fault != nullptr) return vertex.fault->is_incomplete() ? nullptr : vertex.fault;
+  if (vertex.solved || vertex.state != Vertex::State::Done) return nullptr;
+  const auto is_scalar = [](const Conjunct& one) { return one.expression->kind == NodeKind::Literal; };
+  const auto is_compound = [](const Conjunct& one) {
+    return one.expression->kind == NodeKind::Struct || one.expression->kind == NodeKind::List;
+  };
+  for (Vertex* arc : vertex.arcs) {
+    if (arc->presence != Presence::Regular) continue;
+    apply_patterns(cx, *arc);
+    if (arc->conjuncts.size() > 1 &&
+        (llvm::any_of(arc->conjuncts, is_scalar) || llvm::all_of(arc->conjuncts, is_compound)))
+      if (const Fault* fault = plain_error(cx, *arc)) return fault;
+  }
+  return nullptr;
+}
 
 }  // namespace
 
@@ -106,6 +140,7 @@ std::vector<const Fault*> find_faults(Context& cx, Vertex& vertex, Completeness 
 }
 
 const Fault* first_error(Context& cx, Vertex& vertex) {
+  if (const Fault* fault = vertex.is_disjunct ? plain_error(cx, vertex) : nullptr) return fault;
   const std::vector<const Fault*> faults = find_faults(cx, vertex, Completeness::Any, 1);
   return faults.empty() ? nullptr : faults[0];
 }

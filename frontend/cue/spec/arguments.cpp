@@ -5,6 +5,7 @@
 #include "frontend/cue/eval/fields.h"
 #include "frontend/cue/eval/guards.h"
 #include "frontend/cue/eval/schedule.h"
+#include "frontend/cue/eval/tables.h"
 #include "ir/diagnostics/cue_eval.h"
 
 #include <llvm/ADT/DenseSet.h>
@@ -75,6 +76,29 @@ class ArgumentComparer {
   llvm::DenseSet<std::pair<const Term*, const Term*>> equal_;
 };
 
+// Whether a second name stands for the same instances as its object: a copy of a table or of a condition may have other
+// inputs.
+bool has_same_instances(Objects& objects, const Object& name) {
+  ArgumentComparer comparer(objects);
+  for (const Site* site = name.first->site; site != nullptr; site = site->outer) {
+    bool found = false;
+    if (site->member != nullptr) {
+      const Vertex* member = objects.keyed_member(*name.vertex);
+      found = member != nullptr &&
+              comparer.same(known_table(*member->parent).pending_rows, known_table(*site->member->parent).pending_rows);
+    } else {
+      bool is_copied = false;
+      for (const Site* own = name.site; own != nullptr && !found; own = own->outer) {
+        is_copied |= own->guard != nullptr && own->guard->range == site->guard->range;
+        found = own->guard != nullptr && comparer.same(own->guard, site->guard);
+      }
+      found |= !is_copied;
+    }
+    if (!found) return false;
+  }
+  return true;
+}
+
 }  // namespace
 
 std::vector<Argument> arguments_of(Context& cx, const Object& object) { return fields_set_on(cx, object, false); }
@@ -106,6 +130,11 @@ std::optional<Data> constant_setting(Evaluator& evaluator, Vertex& object, std::
 }
 
 void check_second_name(Context& cx, Objects& objects, const Object& name, Diagnostics& diags) {
+  if (!has_same_instances(objects, name)) {
+    diags.emit(name.range, diag::SpecSecondName, name.address, name.first->address, "for` or `if")
+        .note(name.first->range, "the object is declared here");
+    return;
+  }
   const std::vector<Argument> original = fields_set_on(cx, *name.first, true);
   ArgumentComparer comparer(objects);
   for (const Argument& argument : fields_set_on(cx, name, true)) {

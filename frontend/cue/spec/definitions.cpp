@@ -29,6 +29,16 @@ const SchemaTable& table_of(const ProviderSchema& schema, ObjectKind kind) {
   return kind == ObjectKind::Data ? schema.data_sources : schema.ephemeral_resources;
 }
 
+Marked marks_of(const SpecDefinition& owner, const SchemaBlock& block) {
+  if (owner.kind == ObjectKind::Ephemeral) return Marked::Possibly;
+  return block.any_sensitive || block.any_write_only ? Marked::InParts : Marked::Never;
+}
+
+Marked marks_of(const SpecDefinition& owner, const SchemaAttribute& attribute) {
+  if (owner.kind == ObjectKind::Ephemeral || attribute.sensitive || attribute.write_only) return Marked::Possibly;
+  return attribute.nested != nullptr ? marks_of(owner, attribute.nested->block) : Marked::Never;
+}
+
 }  // namespace
 
 std::string_view object_kind_text(ObjectKind kind) { return kObjectKindNames[static_cast<size_t>(kind)].text; }
@@ -219,6 +229,7 @@ SpecDefinition& Definitions::lifecycle() {
       add(settings, "create_before_destroy", cx_.type_node(kBool), Presence::Optional);
       add(settings, "prevent_destroy", cx_.type_node(kBool), Presence::Optional);
       add(settings, "ignore_changes", list_of(cx_.type_node(kString)), Presence::Optional);
+      add(settings, "replace_triggered_by", cx_.type_node(kList), Presence::Optional);
     });
   return *lifecycle_;
 }
@@ -230,20 +241,31 @@ void Definitions::add_block(SpecDefinition& to, const SchemaBlock& block, bool h
                                              : from_type(attribute.type);
     if (attribute.computed && has_results)
       to.add(label, {or_null(type), Presence::Regular, attribute.optional ? Computed::UnlessSet : Computed::Always,
-                     &attribute.type});
+                     &attribute.type, true, marks_of(to, attribute)});
     else
-      to.add(label, {type, attribute.required ? Presence::Required : Presence::Optional});
+      to.add(label, {.value = type,
+                     .presence = attribute.required ? Presence::Required : Presence::Optional,
+                     .marked = marks_of(to, attribute)});
   }
-  for (const SchemaNestedBlock& inner : block.blocks)
-    to.add(cx_.syntax.regular(inner.name), {nested(inner.block, inner.nesting, has_results),
-                                            inner.min_items > 0 ? Presence::Required : Presence::Optional});
+  for (const SchemaNestedBlock& inner : block.blocks) {
+    const Type* type = has_results ? &block.type.elements()[block.type.find(inner.name)] : nullptr;
+    to.add(
+        cx_.syntax.regular(inner.name),
+        {nested(inner.block, inner.nesting, has_results), inner.min_items > 0 ? Presence::Required : Presence::Optional,
+         Computed::Never, type, inner.nesting == NestingMode::Single, marks_of(to, inner.block)});
+  }
 }
 
 void Definitions::allow_any(SpecDefinition& to, bool has_results) {
   const Member any = has_results ? Member{cx_.type_node(kAnyKind), Presence::Regular, Computed::UnlessSet}
                                  : Member{cx_.type_node(kAnyKind), Presence::Optional};
-  to.make = [this, any](Label label) {
-    return cx_.syntax.name(label).starts_with('$') ? std::nullopt : std::optional(any);
+  const ProviderSchema* provider = has_results && assumed_ != nullptr ? assumed_->find(to.provider) : nullptr;
+  const Schema* assumed = provider != nullptr ? table_of(*provider, to.kind).find(to.type) : nullptr;
+  to.make = [this, any, assumed, &to](Label label) {
+    Member member = any;
+    if (const SchemaAttribute* known = assumed != nullptr ? assumed->block.attribute(cx_.syntax.name(label)) : nullptr)
+      member.marked = marks_of(to, *known);
+    return cx_.syntax.name(label).starts_with('$') ? std::nullopt : std::optional(member);
   };
 }
 

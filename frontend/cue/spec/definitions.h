@@ -59,8 +59,9 @@ class SpecDefinition : public Definition {
 
 class Definitions {
  public:
-  // `schemas` may be null.
-  Definitions(Context& cx, SchemaSource* schemas) : cx_(cx), schemas_(schemas) {}
+  // Both may be null. Of a provider that `schemas` lacks, `assumed` tells which arguments a message may quote.
+  Definitions(Context& cx, SchemaSource* schemas, SchemaSource* assumed = nullptr)
+      : cx_(cx), schemas_(schemas), assumed_(assumed) {}
 
   const Definition& package(const Package& package);
   // Whether a provider was used whose schema is unknown. Its objects allow, and compute, any attribute.
@@ -93,6 +94,7 @@ class Definitions {
 
   Context& cx_;
   SchemaSource* schemas_;
+  SchemaSource* assumed_;
   std::deque<SpecDefinition> definitions_;
   SpecDefinition* lifecycle_ = nullptr;
   bool lacks_schemas_ = false;

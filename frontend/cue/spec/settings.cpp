@@ -5,29 +5,53 @@
 #include "frontend/cue/eval/fields.h"
 #include "frontend/cue/eval/guards.h"
 #include "frontend/cue/eval/pending.h"
+#include "frontend/cue/eval/projection.h"
+#include "frontend/cue/eval/references.h"
+#include "frontend/cue/eval/tables.h"
 #include "frontend/cue/spec/arguments.h"
+#include "ir/cue/encode.h"
 #include "ir/diagnostics/cue_eval.h"
 #include "ir/program/cue_addresses.h"
+
+#include <llvm/ADT/SetVector.h>
 
 namespace pravo::cue {
 
 namespace {
 
-// A struct or list stands for all objects in it. Returns whether there was one.
-bool add_dependencies(Context& cx, Objects& objects, Vertex& place, std::vector<InstId>& after) {
+constexpr std::array<std::string_view, 3> kGroupSettings{"$depends_on", "$from", "$lifecycle"};
+constexpr std::array<std::string_view, 4> kLifecycleFields{"create_before_destroy", "ignore_changes", "prevent_destroy",
+                                                           "replace_triggered_by"};
+
+std::string suggestion(std::string_view name, std::span<const std::string_view> names) {
+  const std::string_view closest = closest_name(name, {names.begin(), names.end()});
+  return closest.empty() ? fmt::format("it can have `{}`", fmt::join(names, "`, `"))
+                         : fmt::format("did you mean `{}`?", closest);
+}
+
+// A struct or list stands for all objects in it. Returns whether it is one, or could have one.
+bool add_objects(Context& cx, Vertex& place, std::vector<Vertex*>& found) {
   Vertex* vertex = settled(cx, place);
-  if (vertex == nullptr || is_pending(*vertex)) return false;
+  if (vertex == nullptr) return false;
   if (vertex->is_object) {
-    const Object* object = objects.find(*vertex);
-    if (object == nullptr || object->kind() < ObjectKind::Resource || object->kind() > ObjectKind::Ephemeral)
-      return false;
-    after.push_back(object->inst);
+    found.push_back(vertex);
     return true;
   }
-  const std::vector<Vertex*> members = members_of(cx, *vertex);
-  bool found = members.empty() && (vertex->is_struct || vertex->is_list);
-  for (Vertex* member : members) found |= add_dependencies(cx, objects, *member, after);
-  return found;
+  std::vector<Vertex*> members;
+  if (const Table* table = table_of(cx, *vertex)) {
+    for (const Table::Member& member : table->members) members.push_back(member.vertex);
+  } else if (is_pending(*vertex)) {
+    const std::vector<Vertex*> objects =
+        vertex->pending != nullptr ? objects_in(*vertex->pending) : std::vector<Vertex*>();
+    llvm::append_range(found, objects);
+    return !objects.empty();
+  } else {
+    members = members_of(cx, *vertex);
+    std::erase_if(members, [&](const Vertex* member) { return is_group_setting(cx, *member); });
+  }
+  bool any = members.empty() && (vertex->is_struct || vertex->is_list);
+  for (Vertex* member : members) any |= add_objects(cx, *member, found);
+  return any;
 }
 
 // `tags.Name`, `rule[0].port`, `tags."a b"`
@@ -52,63 +76,248 @@ std::optional<Path> parse_attribute_path(std::string_view text) {
   return path;
 }
 
-void read_ignored_changes(const Object& resource, const Data& entries, SourceRange range, ResourceInfo& info,
-                          Diagnostics& diags) {
-  const SchemaBlock* schema = resource.definition->schema;
-  for (const Data& entry : entries.elements()) {
-    const std::optional<Path> path = parse_attribute_path(entry.text());
-    const bool names_attribute = path && !path->empty() && path->front().kind == PathStep::Kind::Attribute &&
-                                 (schema == nullptr || schema->keys.find(path->front().name.view()) != KeySet::npos);
-    if (entry.text() == "all" && (schema == nullptr || !names_attribute))
-      info.ignore_all_changes = true;
-    else if (names_attribute)
-      info.ignore_changes.push_back(*path);
-    else
-      diags.emit(range, diag::SpecInvalidObject, resource.address,
-                 fmt::format("has no attribute `{}` whose changes could be ignored", entry.text()));
+// A constant attribute keeps no trace of the reference that read it, so this follows the references themselves.
+Vertex& referent(Context& cx, Vertex& element, const Vertex& owner) {
+  llvm::SmallDenseSet<const Vertex*, 4> seen;
+  Vertex* at = &element;
+  while (seen.insert(at).second && (enclosing_object(*at) == nullptr || is_within(*at, owner))) {
+    const auto* reference = llvm::find_if(at->conjuncts, [](const Conjunct& conjunct) {
+      return !conjunct.from_schema && is_reference(*conjunct.expression);
+    });
+    const Vertex* value = settled(cx, *at);
+    if (reference == at->conjuncts.end() || value == nullptr || value->is_object) break;
+    Vertex* target = resolve(cx, *reference, *at).vertex;
+    if (target == nullptr) break;
+    at = target;
   }
+  cx.reads = nullptr;
+  return *at;
 }
 
 }  // namespace
 
-void read_settings(Evaluator& evaluator, Objects& objects, const Object& resource, ResourceInfo& info,
-                   ModuleRefactorings& refactorings, Diagnostics& diags) {
-  Context& cx = evaluator.context();
-  Vertex& vertex = *resource.vertex;
-  if (Vertex* place = setting_of(cx, vertex, "$depends_on")) {
-    Vertex* list = settled(cx, *place);
-    if (list != nullptr && (is_pending(*list) || field_guard(cx, *place) != nullptr))
-      diags.emit(position_of(*place), diag::CuePendingValue,
-                 fmt::format("`{}` must be known before the run", cx.path(*place)));
-    else if (list != nullptr)
-      for (Vertex* element : members_of(cx, *list))
-        if (!add_dependencies(cx, objects, *element, info.after))
-          diags.emit(position_of(*element), diag::SpecInvalidObject, resource.address,
-                     "can only depend on declared resources and data sources, or on structs and lists of them");
+Settings::Settings(Evaluator& evaluator, Objects& objects, Emitter& emitter, Builder& builder,
+                   ModuleRefactorings& refactorings, Diagnostics& diags)
+    : evaluator_(evaluator),
+      cx_(evaluator.context()),
+      objects_(objects),
+      emitter_(emitter),
+      builder_(builder),
+      refactorings_(refactorings),
+      diags_(diags) {}
+
+void Settings::refuse(const Vertex& holder, SourceRange range, std::string_view fact, std::string help) {
+  const std::string address = address_of(cx_, holder);
+  diags_.emit(range, diag::SpecInvalidObject, address.empty() ? "package" : address, fact).help(std::move(help));
+}
+
+// Null if it is not set, and after an error.
+Vertex* Settings::known_setting(Vertex& holder, std::string_view name, Kinds kinds) {
+  Vertex* place = setting_of(cx_, holder, name);
+  Vertex* value = place != nullptr ? settled(cx_, *place) : nullptr;
+  if (value == nullptr) return nullptr;
+  if ((value->kinds & kinds) == 0)
+    diags_.emit(position_of(*place), diag::CueConflict,
+                fmt::format("`{}` must be of type `{}`", cx_.path(*place), kinds_text(kinds)));
+  else if (field_guard(cx_, *place) != nullptr || (is_pending(*value) && table_of(cx_, *value) == nullptr))
+    diags_.emit(position_of(*place), diag::CuePendingValue,
+                fmt::format("`{}` must be known before the run", cx_.path(*place)));
+  else
+    return value;
+  return nullptr;
+}
+
+Settings::Own Settings::read(Vertex& holder) {
+  Own own;
+  if (Vertex* list = known_setting(holder, "$depends_on", kList)) {
+    for (Vertex* element : is_pending(*list) ? std::vector{list} : members_of(cx_, *list)) {
+      std::vector<Vertex*> named;
+      const size_t known = own.after.size();
+      const bool could_have = add_objects(cx_, *element, named);
+      for (Vertex* vertex : named)
+        if (const Object* object = objects_.find(*vertex);
+            object != nullptr && object->kind() >= ObjectKind::Resource && object->kind() <= ObjectKind::Ephemeral)
+          own.after.push_back(object->all);
+      if (named.empty() ? !could_have : own.after.size() == known)
+        refuse(holder, position_of(*element),
+               "can only depend on declared resources and data sources, or on structs and lists of them");
+    }
+  }
+  read_lifecycle(holder, own);
+  read_move(holder);
+  return own;
+}
+
+void Settings::read_lifecycle(Vertex& holder, Own& own) {
+  Vertex* lifecycle = known_setting(holder, "$lifecycle", kStruct);
+  if (lifecycle == nullptr) return;
+  own.lifecycle = position_of(*setting_of(cx_, holder, "$lifecycle"));
+  for (const Vertex* field : members_of(cx_, *lifecycle))
+    if (const std::string_view name = cx_.syntax.name(field->label); !llvm::is_contained(kLifecycleFields, name))
+      refuse(holder, position_of(*field), fmt::format("has no setting `$lifecycle.{}`", name),
+             suggestion(name, kLifecycleFields));
+  const auto read_switch = [&](std::string_view name) -> std::optional<Switch> {
+    const Vertex* value = known_setting(*lifecycle, name, kBool);
+    if (value == nullptr || value->scalar == nullptr) return std::nullopt;
+    const Vertex& place = *setting_of(cx_, *lifecycle, name);
+    return Switch{value->scalar->as_bool(), place.rare().disjuncts.size() > 1, position_of(place)};
+  };
+  own.create_before_destroy = read_switch("create_before_destroy");
+  own.prevent_destroy = read_switch("prevent_destroy");
+  if (known_setting(*lifecycle, "ignore_changes", kList) != nullptr)
+    if (const std::optional<Data> entries = constant_setting(evaluator_, *lifecycle, "ignore_changes", diags_))
+      for (const Data& entry : entries->elements()) own.ignored[entry.is(kString) ? entry.text() : to_cue(entry)];
+  if (Vertex* list = known_setting(*lifecycle, "replace_triggered_by", kList))
+    own.triggers = is_pending(*list) ? std::vector{list} : members_of(cx_, *list);
+}
+
+void Settings::read_move(Vertex& holder) {
+  if (known_setting(holder, "$from", kString) == nullptr) return;
+  const std::optional<Data> from = constant_setting(evaluator_, holder, "$from", diags_);
+  if (!from) return;
+  const SourceRange range = position_of(*setting_of(cx_, holder, "$from"));
+  std::optional<std::string> path = normalize_cue_path(from->text());
+  std::string address = address_of(cx_, holder);
+  if (address.empty())
+    refuse(holder, range, "has no path, so it cannot have `$from`");
+  else if (is_cue_pattern(address))
+    refuse(holder, range, "stands for several objects, so it cannot have `$from`",
+           "put `$from` on the struct that has the comprehension, or use `pravoc state mv`");
+  else if (!path)
+    refuse(holder, range, "has a `$from` that is not a path such as `site.token`");
+  else
+    refactorings_.moved.push_back({std::move(*path), std::move(address), range});
+}
+
+// The values unify as in CUE: a default gives way, and two others must agree.
+bool Settings::merge_switch(const Object& resource, std::string_view name, std::span<Own* const> holders,
+                            std::optional<Switch> Own::*member) {
+  std::optional<Switch> merged;
+  for (const Own* holder : holders) {
+    const std::optional<Switch>& next = holder->*member;
+    if (!next || (merged && next->is_default && (merged->value || !merged->is_default))) continue;
+    if (merged && !merged->is_default && merged->value != next->value)
+      diags_
+          .emit(merged->range, diag::SpecInvalidObject, resource.address,
+                fmt::format("has `{}: {}`, but a group around it has `{}`", name, merged->value, next->value))
+          .note(next->range, "the group's setting is here");
+    merged = next;
+  }
+  return merged && merged->value;
+}
+
+// Returns whether the element names a resource, one of its attributes, or a group of resources.
+bool Settings::add_triggers(Vertex& element, const Object& resource, ResourceInfo& info) {
+  const SourceRange range = position_of(element);
+  const auto add = [&](InstId named) {
+    const InstId use = emitter_.add(OpKind::Use, range, std::array{named}, resource.inst.index);
+    builder_.body().inst(use).flags = static_cast<uint16_t>(UseKind::ReplaceTrigger);
+    info.replace_triggered_by.push_back(use);
+  };
+  Vertex& place = referent(cx_, element, *resource.vertex);
+  Vertex* value = settled(cx_, place);
+  if (value == nullptr) return false;
+  const bool is_attribute = enclosing_object(place) != nullptr && !is_within(place, *resource.vertex);
+  const InstId one = value->is_object || is_attribute ? emitter_.reference(is_attribute ? place : *value, range)
+                     : value->pending != nullptr      ? emitter_.reference(*value->pending)
+                                                      : InstId();
+  if (one.valid()) add(one);
+  if (one.valid() || value->is_object || is_attribute) return one.valid();
+  std::vector<Vertex*> named;
+  const size_t known = info.replace_triggered_by.size();
+  // Of a pending value it is not known which of its objects are meant.
+  const bool could_have = value->pending == nullptr && add_objects(cx_, place, named);
+  for (Vertex* vertex : named) {
+    const Object* object = objects_.find(*vertex);
+    if (object == nullptr || object->kind() != ObjectKind::Resource) continue;
+    const bool is_beside = member_of(object->site) != nullptr && member_of(object->site) == member_of(resource.site);
+    add(is_beside ? emitter_.reference(*vertex, range) : object->all);
+  }
+  return named.empty() ? could_have : info.replace_triggered_by.size() > known;
+}
+
+void Settings::add_lifecycle(const Object& resource, Own& own, ResourceInfo& info) {
+  const SchemaBlock* schema = resource.definition->schema;
+  for (auto& [text, found] : own.ignored) {
+    const std::optional<Path> path = parse_attribute_path(text);
+    const bool names_attribute = path && !path->empty() && path->front().kind == PathStep::Kind::Attribute &&
+                                 (schema == nullptr || schema->keys.find(path->front().name.view()) != KeySet::npos);
+    if (text == "all" && (schema == nullptr || !names_attribute))
+      info.ignore_all_changes = true;
+    else if (names_attribute)
+      info.ignore_changes.push_back(*path);
+    found |= text == "all" || names_attribute;
+  }
+  for (Vertex* trigger : own.triggers)
+    if (!add_triggers(*trigger, resource, info))
+      refuse(*resource.vertex, position_of(*trigger),
+             "can only be replaced by changes of declared resources, of their attributes, or of groups of them");
+  if (!info.lifecycle_range && own.lifecycle.valid()) info.lifecycle_range = own.lifecycle;
+  own.has_managed = true;
+}
+
+void Settings::check_ignored(const Vertex& holder, const Own& own) {
+  for (const auto& [text, found] : own.ignored)
+    if (!found)
+      refuse(holder, own.lifecycle, fmt::format("has no attribute `{}` whose changes could be ignored", text));
+}
+
+void Settings::apply(const Object& resource, ResourceInfo& info) {
+  for (Vertex* group = resource.vertex->parent; group != nullptr; group = group->parent)
+    if (groups_.count(group) == 0) groups_[group] = read(*group);
+  Own own = read(*resource.vertex);
+  llvm::SmallVector<Own*, 4> holders{&own};
+  for (Vertex* group = resource.vertex->parent; group != nullptr; group = group->parent)
+    holders.push_back(&groups_[group]);
+  for (Own* holder : holders) {
+    llvm::append_range(info.after, holder->after);
+    if (resource.kind() == ObjectKind::Resource) add_lifecycle(resource, *holder, info);
   }
   std::ranges::sort(info.after, {}, &InstId::index);
   info.after.erase(std::unique(info.after.begin(), info.after.end()), info.after.end());
+  if (resource.kind() != ObjectKind::Resource) return;
+  check_ignored(*resource.vertex, own);
+  info.create_before_destroy = merge_switch(resource, "create_before_destroy", holders, &Own::create_before_destroy);
+  info.prevent_destroy = merge_switch(resource, "prevent_destroy", holders, &Own::prevent_destroy);
+  if (!info.create_before_destroy && !info.prevent_destroy && !info.ignore_all_changes && info.ignore_changes.empty() &&
+      info.replace_triggered_by.empty())
+    info.lifecycle_range.reset();
+}
 
-  if (const std::optional<Data> lifecycle = constant_setting(evaluator, vertex, "$lifecycle", diags)) {
-    const auto is_set = [&](std::string_view name) {
-      return lifecycle->find(name) != nullptr && lifecycle->find(name)->as_bool();
-    };
-    const SourceRange range = position_of(*setting_of(cx, vertex, "$lifecycle"));
-    info.create_before_destroy = is_set("create_before_destroy");
-    info.prevent_destroy = is_set("prevent_destroy");
-    if (const Data* ignored = lifecycle->find("ignore_changes"))
-      read_ignored_changes(resource, *ignored, range, info, diags);
-    if (info.create_before_destroy || info.prevent_destroy || info.ignore_all_changes || !info.ignore_changes.empty())
-      info.lifecycle_range = range;
+void Settings::check_groups() {
+  // The copy of a group has the settings of the original, which have had their effect there.
+  llvm::DenseSet<const Node*> used;
+  const auto had_effect = [&](Vertex* group, const Vertex& field) {
+    const auto* own = groups_.find(group) != groups_.end() ? &groups_[group] : nullptr;
+    return own != nullptr && (own->has_managed || cx_.syntax.name(field.label) != "$lifecycle");
+  };
+  llvm::SetVector<Vertex*> groups;
+  // Other second names would let a misspelt `$depends_on` pass.
+  llvm::DenseSet<const Vertex*> declaring;
+  for (const Object& object : objects_.all()) {
+    for (Vertex* group = object.vertex->parent; group != nullptr && groups.insert(group);) group = group->parent;
+    const bool counts = !object.is_second_name() || object.kind() == ObjectKind::Provider;
+    for (const Vertex* at = object.vertex; counts && at != nullptr && declaring.insert(at->identity()).second;)
+      at = at->parent;
   }
-  if (const std::optional<Data> from = constant_setting(evaluator, vertex, "$from", diags)) {
-    const SourceRange range = position_of(*setting_of(cx, vertex, "$from"));
-    if (std::optional<std::string> path = normalize_cue_path(from->text()))
-      refactorings.moved.push_back({std::move(*path), resource.address, range});
-    else
-      diags.emit(range, diag::SpecInvalidObject, resource.address,
-                 "has a `$from` that is not a path such as `site.token`");
+  for (auto& [group, own] : groups_) {
+    if (own.has_managed) check_ignored(*group, own);
+    for (const Vertex* field : group->arcs)
+      if (is_group_setting(cx_, *field) && had_effect(group, *field))
+        for (const Conjunct& conjunct : field->conjuncts) used.insert(conjunct.expression);
   }
+  for (Vertex* group : groups)
+    for (Vertex* field : group->arcs) {
+      const std::string_view name = field->is_field() ? cx_.syntax.name(field->label) : "";
+      if (!name.starts_with('$') || name == "$kind") continue;
+      const auto is_unused = [&](const Conjunct& one) { return one.declares && !used.contains(one.expression); };
+      const Vertex* value = settled(cx_, *field);
+      if (!is_group_setting(cx_, *field) && !declaring.contains(field) && value != nullptr && !value->is_object)
+        refuse(*group, position_of(*field), fmt::format("has no setting `{}`", name), suggestion(name, kGroupSettings));
+      else if (is_group_setting(cx_, *field) && llvm::any_of(field->conjuncts, is_unused))
+        refuse(*group, position_of(*field), fmt::format("declares no resource to which `{}` could apply", name),
+               "a second name takes no settings; put them where the resource is declared");
+    }
 }
 
 }  // namespace pravo::cue

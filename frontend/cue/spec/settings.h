@@ -1,13 +1,62 @@
-// The fields of a resource that are for pravoc: `$depends_on`, `$lifecycle` and `$from`.
+// The fields that are for pravoc, on a resource or on a group around it: `$depends_on`, `$lifecycle` and `$from`.
 #pragma once
 
-#include "frontend/cue/spec/objects.h"
-#include "ir/program/program.h"
+#include <map>
+#include <optional>
+
+#include "frontend/cue/spec/emitter.h"
 #include "ir/program/refactoring.h"
+
+#include <llvm/ADT/MapVector.h>
 
 namespace pravo::cue {
 
-void read_settings(Evaluator& evaluator, Objects& objects, const Object& resource, ResourceInfo& info,
-                   ModuleRefactorings& refactorings, Diagnostics& diags);
+class Settings {
+ public:
+  Settings(Evaluator& evaluator, Objects& objects, Emitter& emitter, Builder& builder, ModuleRefactorings& refactorings,
+           Diagnostics& diags);
+
+  // The emitter has entered the object.
+  void apply(const Object& resource, ResourceInfo& info);
+  // After all resources: reports the `$` fields of groups that had no effect.
+  void check_groups();
+
+ private:
+  struct Switch {
+    bool value = false;
+    bool is_default = false;
+    SourceRange range;
+  };
+  // What one resource or group says.
+  struct Own {
+    std::vector<InstId> after;
+    std::optional<Switch> create_before_destroy;
+    std::optional<Switch> prevent_destroy;
+    std::map<std::string, bool> ignored;  // whether a resource has that attribute
+    std::vector<Vertex*> triggers;
+    SourceRange lifecycle;
+    bool has_managed = false;
+  };
+
+  Own read(Vertex& holder);
+  Vertex* known_setting(Vertex& holder, std::string_view name, Kinds kinds);
+  void read_lifecycle(Vertex& holder, Own& own);
+  void read_move(Vertex& holder);
+  void add_lifecycle(const Object& resource, Own& own, ResourceInfo& info);
+  bool merge_switch(const Object& resource, std::string_view name, std::span<Own* const> holders,
+                    std::optional<Switch> Own::*member);
+  bool add_triggers(Vertex& element, const Object& resource, ResourceInfo& info);
+  void check_ignored(const Vertex& holder, const Own& own);
+  void refuse(const Vertex& holder, SourceRange range, std::string_view fact, std::string help = {});
+
+  Evaluator& evaluator_;
+  Context& cx_;
+  Objects& objects_;
+  Emitter& emitter_;
+  Builder& builder_;
+  ModuleRefactorings& refactorings_;
+  Diagnostics& diags_;
+  llvm::MapVector<Vertex*, Own> groups_;
+};
 
 }  // namespace pravo::cue

@@ -7,6 +7,7 @@
 #include <fmt/format.h>
 
 #include "ir/diagnostics/runtime.h"
+#include "runtime/exec/plan/group_moves.h"
 #include "runtime/exec/plan/implied_module_moves.h"
 #include "runtime/exec/plan/plan_walk.h"
 
@@ -41,6 +42,18 @@ std::map<std::string, std::string> moves_of_unconfirmed(const std::vector<Import
   return out;
 }
 
+// The same for a specification, whose addresses are paths. `moves` are in topological order.
+std::map<std::string, std::string> new_paths_of_unconfirmed(const std::vector<ImportCandidate>& candidates,
+                                                            std::span<const passes::MoveStatement> moves) {
+  std::map<std::string, std::string> out;
+  for (const ImportCandidate& candidate : candidates) {
+    std::string& path = out[candidate.object.address] = candidate.object.address;
+    for (const passes::MoveStatement& move : moves)
+      if (move.from.name == path) path = move.to.name;
+  }
+  return out;
+}
+
 }  // namespace
 
 bool PlanWalk::move_objects() {
@@ -54,10 +67,12 @@ bool PlanWalk::move_objects() {
     if (n == kNoNode) return std::nullopt;
     return key_kind(modules_.body(graph_[n].module), graph_.info(n).expand);
   };
+  if (paths_) expand_group_moves(moves_, graph_, plan_.prior, options_.unconfirmed);
   if (paths_) paths_->resolve_moves(moves_);
   moved_ = apply_moves(plan_.prior, moves_, repetition);
-  if (!paths_ && options_.unconfirmed != nullptr)
-    plan_.unconfirmed_moves = moves_of_unconfirmed(*options_.unconfirmed, moves_, repetition);
+  if (options_.unconfirmed != nullptr)
+    plan_.unconfirmed_moves = paths_ ? new_paths_of_unconfirmed(*options_.unconfirmed, moves_)
+                                     : moves_of_unconfirmed(*options_.unconfirmed, moves_, repetition);
   plan_.is_ahead |= !moved_.previous.empty();
   if (paths_ && !moved_.previous.empty()) paths_->settle_paths(moved_);
   if (paths_) paths_->follow_renamed_instances();

@@ -115,7 +115,8 @@ def optional_and_computed(root):
     directory.apply("-t", "mode=0600")
     for unset in ("file_permission: _mode", "file_permission: string @tag(other)", "file_permission: file_permission",
                   "file_permission: #Mode & _mode", "file_permission: _mode | null", "file_permission: {m: string}.m",
-                  "let m = _mode, file_permission: m", "for k, v in {file_permission: string} {(k): v}"):
+                  "let m = _mode, file_permission: m", "#mode: string, file_permission: #mode",
+                  "for k, v in {file_permission: string} {(k): v}"):
         directory.write("main.cue", file % unset)
         for command in ("check", "apply -auto-approve"):
             directory.says(command, "[cue-", "file_permission", code=1)

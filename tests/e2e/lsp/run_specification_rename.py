@@ -123,6 +123,14 @@ def refusals(directory):
                 assert reason in str(error), (text, error)
             else:
                 raise AssertionError((text, edit))
+        table = ('import "pravo.dev/pravo"\n\n$random: random.#Provider\n'
+                 'net: pravo.#RemoteOutputs & {state: path: "x"}\n'
+                 f"pets: {{for k in net.outputs.zones {{(k): {PET}}}}}\n")
+        client.open("main.cue", HEADER.replace("$random: random.#Provider\n", table))
+        try:
+            raise AssertionError(client.ask("rename", "main.cue", "pets", newName="b"))
+        except ResponseError as error:
+            assert "several objects" in str(error), error
         client.open("main.cue", f"{HEADER}{tagged}a: {PET}\n")
         assert "$from" in json.dumps(client.ask("rename", "main.cue", "a: $", newName="b"))
 

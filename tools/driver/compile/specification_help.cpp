@@ -19,6 +19,9 @@ struct SpecificationHelp {
 
 constexpr std::string_view kAddressHelp = "use the address as the plan shows it: 'site.token', 'zones.\"south-1\"'";
 
+constexpr std::string_view kSensitiveKeysHelp =
+    "addresses are shown and stored, so the labels and conditions of objects must not depend on a sensitive value";
+
 constexpr SpecificationHelp kSpecificationHelp[] = {
     {diag::EphemeralNotAllowed.kind,
      "ephemeral values may only be used in write-only attributes, provider configuration and other ephemeral "
@@ -36,6 +39,8 @@ constexpr SpecificationHelp kSpecificationHelp[] = {
     {diag::ProviderConfigRemoved.kind,
      "restore the provider instance until the object is destroyed, or remove the object from the state with "
      "`pravoc state rm`"},
+    {diag::SensitiveInForEach.kind, kSensitiveKeysHelp},
+    {diag::SensitiveInEnabled.kind, kSensitiveKeysHelp},
     {diag::ReplaceUnmatched.kind, kAddressHelp},
     {diag::TargetUnmatched.kind, kAddressHelp},
     {diag::VariableChanged.kind,
@@ -44,6 +49,26 @@ constexpr SpecificationHelp kSpecificationHelp[] = {
     {diag::EphemeralVariableMissing.kind, "its value is not saved in the plan; set the environment variable again"},
 };
 
+// A specification has a `for` or an `if` where the Terraform language has these arguments.
+void reword_repetition(Diagnostic& d) {
+  constexpr std::pair<std::string_view, std::string_view> kWords[] = {
+      {"invalid `for_each`", "cannot tell which objects this `for` declares"},
+      {"invalid `enabled`", "cannot tell whether this object exists"},
+      {"the `for_each` of", "the objects of"},
+      {"`enabled` of", "the existence of"}};
+  const bool in_run = d.kind == diag::InvalidForEach.kind || d.kind == diag::InvalidEnabled.kind;
+  if (!in_run && d.kind != diag::SensitiveInForEach.kind && d.kind != diag::SensitiveInEnabled.kind) return;
+  for (const auto& [terraform, own] : kWords)
+    if (const size_t at = d.message.find(terraform); at != std::string::npos)
+      d.message.replace(at, terraform.size(), own);
+  if (in_run && !d.help.empty()) d.help = "first apply what the data source waits for, with `-target`";
+  if (in_run) d.notes.clear();
+  const auto is_repeated = [](const TraceStep& a, const TraceStep& b) {
+    return a.message == b.message && a.range == b.range;
+  };
+  d.trace.erase(std::unique(d.trace.begin(), d.trace.end(), is_repeated), d.trace.end());
+}
+
 }  // namespace
 
 void use_specification_help(Diagnostics& diags) {
@@ -51,6 +76,7 @@ void use_specification_help(Diagnostics& diags) {
   for (Diagnostic d : diags.all()) {
     const auto* row = std::ranges::find(kSpecificationHelp, d.kind, &SpecificationHelp::kind);
     if (row != std::end(kSpecificationHelp)) d.help = row->text;
+    reword_repetition(d);
     reworded.add(std::move(d));
   }
   diags = std::move(reworded);

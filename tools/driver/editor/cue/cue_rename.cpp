@@ -142,6 +142,11 @@ class CueRenameCheck {
     std::vector<size_t> moved;
     for (size_t i = 0; i < before_.size(); ++i) {
       if (!before_[i].is_managed || before_[i].address == after_[i].address) continue;
+      if (is_cue_pattern(before_[i].address))
+        return fmt::format(
+            "`{}` stands for several objects: rename it by hand, with `$from` on a group around it or with `pravoc "
+            "state mv`",
+            before_[i].address);
       // The state has one of the two old addresses, and the source does not tell which.
       if (before_[i].from)
         return fmt::format("`{}` has a `$from` already: apply that move and remove the field first",
