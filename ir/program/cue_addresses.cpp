@@ -106,6 +106,35 @@ size_t superseded_suffix_start(std::string_view address) {
   return address.find('@', quote == std::string_view::npos ? 0 : quote);
 }
 
+struct CuePattern {
+  std::string_view before;
+  bool is_index = false;
+  std::string_view after;
+};
+
+std::optional<CuePattern> split_pattern(std::string_view name) {
+  for (std::string_view rest = name; !rest.empty();) {
+    if (rest.starts_with("[*") || rest.starts_with("[#"))
+      return CuePattern{name.substr(0, name.size() - rest.size()), rest[1] == '#', rest.substr(rest.find(']') + 1)};
+    if (!rest.starts_with('"'))
+      rest.remove_prefix(1);
+    else if (!take_cue_string(rest))
+      break;
+  }
+  return std::nullopt;
+}
+
+// Removes all up to the end of the step that stands for the placeholder, and returns its key.
+std::optional<std::string> take_key(const CuePattern& pattern, std::string_view& rest) {
+  if (!rest.starts_with(pattern.before)) return std::nullopt;
+  rest.remove_prefix(pattern.before.size());
+  if (!pattern.is_index) return pattern.before.empty() || take_byte(rest, '.') ? take_typed_label(rest) : std::nullopt;
+  if (!take_byte(rest, '[')) return std::nullopt;
+  const std::string_view digits = rest.substr(0, rest.find_first_not_of(kIndexDigits));
+  rest.remove_prefix(digits.size());
+  return take_byte(rest, ']') ? std::optional(std::string(digits)) : std::nullopt;
+}
+
 class CueAddresses : public AddressSyntax {
  public:
   std::string resource(ResourceMode /*mode*/, std::string_view /*type*/, std::string_view name) const override {
@@ -203,6 +232,33 @@ std::strong_ordering compare_cue_paths(std::string_view left, std::string_view r
     if (const auto order = end_of_digits(left) <=> end_of_digits(right); std::is_neq(order)) return order;
   }
   return left.substr(common).compare(right.substr(common)) <=> 0;
+}
+
+void append_cue_placeholder(std::string& path, bool is_index, unsigned earlier) {
+  path += fmt::format("[{}{}]", is_index ? '#' : '*', earlier == 0 ? "" : std::to_string(earlier + 1));
+}
+
+bool is_cue_pattern(std::string_view name) { return split_pattern(name).has_value(); }
+
+std::string fill_cue_pattern(std::string_view pattern, std::string_view key) {
+  const CuePattern parts = split_pattern(pattern).value_or(CuePattern());
+  std::string path(parts.before);
+  if (parts.is_index)
+    path += fmt::format("[{}]", key);
+  else
+    append_cue_label(path, key);
+  return path.append(parts.after);
+}
+
+std::optional<std::string> match_cue_pattern(std::string_view pattern, std::string_view path) {
+  const std::optional<CuePattern> parts = split_pattern(pattern);
+  std::optional<std::string> key = parts ? take_key(*parts, path) : std::nullopt;
+  return key && path == parts->after ? key : std::nullopt;
+}
+
+bool selects_in_cue_pattern(std::string_view prefix, std::string_view pattern) {
+  const std::optional<CuePattern> parts = split_pattern(pattern);
+  return parts && take_key(*parts, prefix) && (prefix.empty() || cue_path_contains(prefix, parts->after));
 }
 
 std::string superseded_address(std::string_view path, std::string_view type, unsigned ordinal) {

@@ -33,6 +33,17 @@ bool cue_path_contains(std::string_view prefix, std::string_view address);
 // The order of texts, except that `pool[2]` comes before `pool[10]`.
 std::strong_ordering compare_cue_paths(std::string_view left, std::string_view right);
 
+// A resource with an instance for each key is named by a pattern: a path with `[*]` in place of one label, or `[#]` in
+// place of one index. Further patterns at one place have an ordinal, as in `[*2]`. Its instances have ordinary paths.
+void append_cue_placeholder(std::string& path, bool is_index, unsigned earlier);
+bool is_cue_pattern(std::string_view name);
+// The path of the instance with a key.
+std::string fill_cue_pattern(std::string_view pattern, std::string_view key);
+// The key of the instance at a path. Nothing if none can have that path.
+std::optional<std::string> match_cue_pattern(std::string_view pattern, std::string_view path);
+// Whether `prefix` contains some instances that the pattern may have, but not all.
+bool selects_in_cue_pattern(std::string_view prefix, std::string_view pattern);
+
 // An object whose path now declares something else is recorded as `PATH@TYPE` until it is destroyed. No path is spelled
 // like that. `ordinal` counts from 1, for the case that such an address is taken.
 std::string superseded_address(std::string_view path, std::string_view type, unsigned ordinal);

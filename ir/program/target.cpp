@@ -96,7 +96,7 @@ bool TargetAddress::contains(const InstanceAddress& instance) const {
 }
 
 bool TargetAddress::touches(std::string_view resource) const {
-  if (is_cue(module->syntax())) return cue_path_contains(name, resource);
+  if (is_cue(module->syntax())) return cue_path_contains(name, resource) || selects_in_cue_pattern(name, resource);
   if (!whole_module) return ResourceAddress{module, mode, type, name}.static_text() == resource;
   const std::string scope = module->static_text();
   return resource.size() > scope.size() && resource.starts_with(scope) && resource[scope.size()] == '.';

@@ -15,6 +15,13 @@ class Directory(Project):
             expect(f"{self.path.name}: `{command}` says {part!r}", part in text, text)
         return text
 
+    def changes(self, *arguments):
+        """The actions of a plan by address, without no-ops. The plan is saved as `saved`."""
+        self.run("plan", "-out=saved", *arguments)
+        found = self.json("show", "-json", "saved").get("resource_changes", [])
+        return {one["address"]: "+".join(one["change"]["actions"]) for one in found
+                if one["change"]["actions"] != ["no-op"]}
+
     def holders(self, text, *names):
         """The files in and below `names` that hold a text."""
         files = [file for name in names for file in [self.path / name, *(self.path / name).rglob("*")]]

@@ -4,9 +4,12 @@
 
 #include "frontend/cue/eval/expression.h"
 #include "frontend/cue/eval/fields.h"
+#include "frontend/cue/eval/groups.h"
 #include "frontend/cue/eval/guards.h"
+#include "frontend/cue/eval/projection.h"
 #include "frontend/cue/eval/references.h"
 #include "frontend/cue/eval/schedule.h"
+#include "frontend/cue/eval/steps.h"
 #include "frontend/cue/eval/unify.h"
 
 namespace pravo::cue {
@@ -59,6 +62,12 @@ class ClauseRunner {
 
   const Term* as_condition(const Term* value) { return TermBuilder(cx_, value->range).after(value, cx_.reads); }
 
+  // In other data, a label such as `$from` means nothing special.
+  bool is_group_or_empty(Vertex& source) {
+    const auto is_setting = [&](const Vertex* member) { return is_group_setting(cx_, *member); };
+    return llvm::all_of(members_of(cx_, source), is_setting) || holds_objects(cx_, source);
+  }
+
   const Fault* run_loop(size_t index, Env* env, const PendingClause* pending, Vertex& source) {
     const Node& clause = *node_.clauses[index];
     if (source.state == Vertex::State::Running && &source != &vertex_) {
@@ -71,6 +80,7 @@ class ClauseRunner {
     const Reads* all = outer;
     for (Vertex* member : members_of(cx_, source)) {
       cx_.check_limits(clause.range);
+      if (is_group_setting(cx_, *member) && is_group_or_empty(source)) continue;
       if (member->presence == Presence::Required)
         return cx_.fault(Fault::Kind::Incomplete, vertex_, clause.range,
                          fmt::format("the required field `{}` is not set", cx_.label_name(member->label)));
@@ -86,9 +96,13 @@ class ClauseRunner {
   const Fault* run_pending_loop(size_t index, Env* env, const PendingClause* pending, const Term* source) {
     const Node& clause = *node_.clauses[index];
     const TermBuilder terms(cx_, clause.range);
-    const Term* element = terms.element(source);
-    Vertex& bound = cx_.vertex_of(cx_.pending_node(element, clause.range), &vertex_);
-    cx_.rare(bound).key = terms.key(element);
+    // The keys of a table are known before its objects are.
+    const Term* keys = keys_of_table(cx_, clause.range, source);
+    const Kinds key_kinds = (source->kinds & kList ? kInt : 0) | (source->kinds & kStruct ? kString : 0);
+    const Term* element = keys != nullptr ? terms.make(Term::Form::Element, key_kinds, {keys}) : terms.element(source);
+    const Term* value = keys != nullptr ? terms.select(source, element) : element;
+    Vertex& bound = cx_.vertex_of(cx_.pending_node(value, clause.range), &vertex_);
+    cx_.rare(bound).key = keys != nullptr ? element : terms.key(element);
     return run(index + 1, cx_.make_env(env, &clause, &bound), cx_.arena.make<PendingClause>(pending, nullptr, element));
   }
 
@@ -127,12 +141,12 @@ const Fault* run_clauses(Context& cx, Vertex& vertex, const Conjunct& comprehens
   return ClauseRunner(cx, vertex, comprehension, yields).run(0, comprehension.env, nullptr);
 }
 
-const Fault* insert_comprehension(Context& cx, Vertex& vertex, const Conjunct& comprehension, uint32_t rank) {
+const Fault* insert_comprehension(Context& cx, Vertex& vertex, const Conjunct& comprehension) {
   std::vector<Yield> yields;
   if (const Fault* fault = run_clauses(cx, vertex, comprehension, yields)) return fault;
   const TermBuilder terms(cx, comprehension.expression->range);
-  const uint32_t known_arcs = vertex.arcs.size();
   for (Yield& yield : yields) {
+    yield.body.step = iteration_step(cx, comprehension, &yield - yields.data());
     if (yield.clause == nullptr && yield.body.guard == nullptr) {
       insert_body(cx, vertex, yield.body);
       continue;
@@ -148,7 +162,6 @@ const Fault* insert_comprehension(Context& cx, Vertex& vertex, const Conjunct& c
       cx.rare(vertex).yields.push(cx.arena, yield);
     }
   }
-  for (Vertex* arc : llvm::drop_begin(vertex.arcs, known_arcs)) arc->rank = rank;
   if (yields.empty() && cx.reads != nullptr)
     note_skipped(cx, vertex, *comprehension.expression->as<syntax::Comprehension>().body);
   return nullptr;

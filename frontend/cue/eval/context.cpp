@@ -2,8 +2,12 @@
 
 #include <fmt/format.h>
 
+#include "frontend/cue/eval/fields.h"
 #include "ir/base/isolation.h"
+#include "ir/base/secret_literals.h"
 #include "ir/cue/encode.h"
+
+#include <llvm/ADT/DenseSet.h>
 
 namespace pravo::cue {
 
@@ -17,12 +21,56 @@ constexpr uint64_t kMaxEvaluationSteps = 1'000'000;
 constexpr size_t kMaxEvaluationBytes = size_t{1} << 30;
 constexpr uint64_t kMaxEvaluationSteps = 1'000'000'000;
 #endif
-constexpr size_t kLongestQuotedValue = 60;
 
 size_t shallow_bytes(const Data& value) {
   if (value.is(kText)) return value.text().size();
   if (value.is(kList)) return value.elements().size() * sizeof(Data);
   return value.is(kStruct) ? value.fields().size() * sizeof(Data::Fields::value_type) : 0;
+}
+
+// What the schemas say of a part of an object. An element or a key of a map is in no schema.
+Marked marks_of(const Vertex& part, const Vertex& object) {
+  const bool is_top = part.parent == &object;
+  if (const Marked outer = is_top ? Marked::InParts : marks_of(*part.parent, object); outer != Marked::InParts)
+    return outer;
+  std::optional<Marked> marked;
+  for (const Pattern& pattern : part.parent->details().patterns)
+    if (pattern.form == Pattern::Form::Native)
+      if (const Definition::Member* member = definition_of(pattern).member(part.label))
+        marked = std::min(marked.value_or(Marked::Never), member->marked);
+  return marked.value_or(is_top ? Marked::Possibly : Marked::InParts);
+}
+
+// Providers leave some credentials unmarked, so the name and the text count too.
+bool is_plain_attribute(const Context& cx, const Data& value, const Vertex& at) {
+  const Vertex* object = enclosing_object(at);
+  // In a specification, any field may be on its way into an argument.
+  if (cx.native_package && value.is(kText))
+    for (const Vertex* step = &at; step != object && step->label.valid(); step = step->parent)
+      if (!step->label.is_index() && (step == &at || object != nullptr) &&
+          looks_secret(cx.syntax.name(step->label), value.text()))
+        return false;
+  if (object == nullptr) return true;
+  for (const Vertex* outer = object->parent; outer != nullptr; outer = outer->parent)
+    if (outer->is_object) return false;
+  return at.pending == nullptr && marks_of(at, *object) == Marked::Never;
+}
+
+bool are_plain(const Context& cx, llvm::SmallVector<const Reads*, 8> waiting) {
+  // Disjunctions fail often, and a value can depend on a long chain of objects.
+  constexpr size_t kMostReads = 64;
+  llvm::SmallDenseSet<const Reads*, 8> seen;
+  while (!waiting.empty()) {
+    const Reads* reads = waiting.pop_back_val();
+    if (reads == nullptr || !seen.insert(reads).second) continue;
+    if (seen.size() > kMostReads) return false;
+    waiting.append({reads->left, reads->right});
+    const Vertex* attribute = reads->attribute;
+    if (attribute == nullptr) continue;
+    if (attribute->scalar == nullptr || !is_plain_attribute(cx, *attribute->scalar, *attribute)) return false;
+    waiting.push_back(attribute->reads);
+  }
+  return true;
 }
 
 }  // namespace
@@ -128,6 +176,7 @@ std::string Context::label_name(Label label) const {
 std::string Context::path(const Vertex& vertex) const {
   std::string text = vertex.parent != nullptr ? path(*vertex.parent) : std::string();
   if (!vertex.label.valid()) return text;
+  if (vertex.is_row) return text.append("[*]");
   if (vertex.label.is_index()) return text.append("[").append(label_name(vertex.label)).append("]");
   if (!text.empty()) text += '.';
   return text.append(label_name(vertex.label));
@@ -142,12 +191,14 @@ bool Context::may_quote(const Vertex& at) const {
   return quote_values && reads == nullptr && at.reads == nullptr && enclosing_object(at) == nullptr;
 }
 
+bool Context::may_quote(const Data& value, const Vertex& at) const {
+  return quote_values && !value.is(kList | kStruct) && is_plain_attribute(*this, value, at) &&
+         are_plain(*this, {reads, at.reads});
+}
+
 std::string Context::describe(const Data& value, const Vertex& at) const {
   if (value.is(kNull)) return "`null`";
-  if (may_quote(at) && !value.is(kList | kStruct)) {
-    const std::string text = to_cue(value);
-    if (text.size() <= kLongestQuotedValue) return fmt::format("`{}`", text);
-  }
+  if (may_quote(value, at)) return quoted_value(value);
   return fmt::format("a value of type `{}`", kinds_text(value.kind()));
 }
 

@@ -91,6 +91,8 @@ class Context {
   std::string label_name(Label label) const;
   // For a message about `at`: the value, or only its kind if it may be marked.
   std::string describe(const Data& value, const Vertex& at) const;
+  bool may_quote(const Data& value, const Vertex& at) const;
+  // Whatever it holds.
   bool may_quote(const Vertex& at) const;
 
  private:

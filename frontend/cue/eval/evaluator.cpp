@@ -61,9 +61,7 @@ std::vector<SourceRange> positions_of(const Fault& fault) {
 }  // namespace
 
 Evaluator::Evaluator(Packages& packages) : packages_(packages), cx_(packages.arena) {
-  // `cue` orders by path, which as a rule puts imported schemas before the data.
-  for (const Package& package : llvm::reverse(packages.all))
-    for (const File& file : package.files) cx_.file_ranks.try_emplace(file.id.index, cx_.file_ranks.size() + 1);
+  for (const FileId file : packages.by_path) cx_.file_ranks.try_emplace(file.index, cx_.file_ranks.size() + 1);
 }
 
 bool Evaluator::run(Diagnostics& diags, llvm::function_ref<void()> work) {

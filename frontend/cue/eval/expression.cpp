@@ -8,6 +8,7 @@
 #include "frontend/cue/eval/export.h"
 #include "frontend/cue/eval/fields.h"
 #include "frontend/cue/eval/pending.h"
+#include "frontend/cue/eval/projection.h"
 #include "frontend/cue/eval/references.h"
 #include "frontend/cue/eval/schedule.h"
 #include "frontend/cue/eval/validate.h"
@@ -44,6 +45,12 @@ Operand compute_unary(Context& cx, const Conjunct& conjunct, Vertex& at) {
   return Operand::of(TermBuilder(cx, node.range).operation(operator_text(node.op), kinds, {operand.term}));
 }
 
+bool names_unset_block(const Term& term) {
+  if (term.form == Term::Form::After) return names_unset_block(*term.operands[0]);
+  if (term.form == Term::Form::Bind) return names_unset_block(*term.operands[2]);
+  return term.form == Term::Form::Result && is_unset_block(*term.vertex);
+}
+
 // `x != _|_`
 Operand has_value(Context& cx, const Conjunct& conjunct, Vertex& at) {
   if (conjunct.expression->kind == NodeKind::Bottom) return Operand::of(Data::boolean(false));
@@ -52,6 +59,8 @@ Operand has_value(Context& cx, const Conjunct& conjunct, Vertex& at) {
   if (operand.fault != nullptr &&
       (operand.fault->kind == Fault::Kind::Unsupported || operand.fault->kind == Fault::Kind::Cycle))
     return operand;
+  // The test tells whether the author has set a block, though the provider's value can be read.
+  if (operand.term != nullptr && names_unset_block(*operand.term)) return Operand::of(Data::boolean(false));
   if (operand.term != nullptr) return Operand::of(TermBuilder(cx, conjunct.expression->range).defined(operand.term));
   if (operand.vertex == nullptr) return Operand::of(Data::boolean(operand.fault == nullptr));
   if (is_within(at, *operand.vertex)) return Operand::of(Data::boolean(true));

@@ -11,11 +11,27 @@ namespace pravo::cue {
 
 namespace {
 
+bool has_tag_attribute(const syntax::Field& field) {
+  return llvm::any_of(field.attributes, [](const Attribute& attribute) { return attribute.name == "tag"; });
+}
+
+// A definition that has a tag or lies in a struct is a parameter, as in `#Volume: {#size: int, size: #size}`.
+bool names_parameter(const syntax::Reference& reference, const Env* env) {
+  while (env != nullptr && env->scope != reference.scope) env = env->up;
+  const auto* scope = reference.scope->get_if<syntax::Struct>();
+  if (env == nullptr || scope == nullptr) return false;
+  if (env->up != nullptr && env->up->scope->range.valid()) return true;
+  return llvm::any_of(scope->declarations, [&](const Node* node) {
+    const auto* field = node->get_if<syntax::Field>();
+    return field != nullptr && field->label == reference.label && has_tag_attribute(*field);
+  });
+}
+
 // Whether an expression stands for a value from elsewhere, as opposed to a type, a bound or a definition.
-bool names_value(const Node& node) {
+bool names_value(const Node& node, const Env* env) {
   if (const auto* reference = node.get_if<syntax::Reference>()) {
-    if (reference->binding == syntax::Binding::Field) return !reference->label.is_definition();
-    return reference->binding != syntax::Binding::Predeclared;
+    if (reference->binding != syntax::Binding::Field) return reference->binding != syntax::Binding::Predeclared;
+    return !reference->label.is_definition() || names_parameter(*reference, env);
   }
   if (const auto* selector = node.get_if<syntax::Selector>()) {
     const auto* base = selector->base->get_if<syntax::Reference>();
@@ -23,18 +39,17 @@ bool names_value(const Node& node) {
     return !selector->label.is_definition() && (package == nullptr || package->origin == Package::Origin::Files);
   }
   if (const auto* all = node.get_if<syntax::Conjunction>())
-    return llvm::any_of(all->operands, [](const Node* operand) { return names_value(*operand); });
+    return llvm::any_of(all->operands, [&](const Node* operand) { return names_value(*operand, env); });
   if (const auto* any = node.get_if<syntax::Disjunction>())
-    return llvm::any_of(any->terms, [](const auto& term) { return names_value(*term.value); });
-  if (const auto* alias = node.get_if<syntax::Alias>()) return names_value(*alias->value);
+    return llvm::any_of(any->terms, [&](const auto& term) { return names_value(*term.value, env); });
+  if (const auto* alias = node.get_if<syntax::Alias>()) return names_value(*alias->value, env);
   return node.kind == NodeKind::Index;
 }
 
 bool has_tag(const Conjunct& conjunct) {
   const auto is_tagged = [&](const Node* declaration) {
     const auto* field = declaration->get_if<syntax::Field>();
-    return field != nullptr && field->value == conjunct.expression &&
-           llvm::any_of(field->attributes, [](const Attribute& attribute) { return attribute.name == "tag"; });
+    return field != nullptr && field->value == conjunct.expression && has_tag_attribute(*field);
   };
   for (const Env* env = conjunct.env; env != nullptr; env = env->up)
     if (const auto* scope = env->scope != nullptr ? env->scope->get_if<syntax::Struct>() : nullptr)
@@ -47,7 +62,7 @@ bool has_tag(const Conjunct& conjunct) {
 bool lacks_intended_value(const Vertex& vertex) {
   return vertex.computed == Computed::UnlessSet && llvm::any_of(vertex.conjuncts, [](const Conjunct& conjunct) {
            return !conjunct.from_schema && conjunct.declares &&
-                  (names_value(*conjunct.expression) || has_tag(conjunct));
+                  (names_value(*conjunct.expression, conjunct.env) || has_tag(conjunct));
          });
 }
 
@@ -74,11 +89,19 @@ bool is_set_by_author(Context& cx, Vertex& vertex) {
     probe = disjuncts[0].vertex;
   }
   if (probe->scalar != nullptr || is_pending(*probe)) return true;
+  if (lacks_intended_value(vertex)) return true;
   // `[...string]` and `{[string]: int}` are constraints; `[]` and `{}` are values.
-  if (probe->is_list) return probe->fixed_length;
-  if (!probe->is_struct) return lacks_intended_value(vertex);
+  if (!probe->is_struct) return probe->is_list && probe->fixed_length;
   return llvm::any_of(probe->arcs, [](const Vertex* arc) { return arc->is_field(); }) ||
          (probe->arcs.empty() && probe->details().patterns.empty());
+}
+
+// Whether a part of a term with objects is missing in some outcome.
+bool may_fail(const Term& part) {
+  if (part.form == Term::Form::After) return may_fail(*part.operands[0]);
+  if (part.form == Term::Form::Bind) return may_fail(*part.operands[2]);
+  return part.form == Term::Form::Choose ? may_fail(*part.operands[1]) || may_fail(*part.operands[2])
+                                         : part.name == "fail" || part.name == "index";
 }
 
 }  // namespace
@@ -117,8 +140,10 @@ void distribute_pending(Context& cx, Vertex& vertex) {
     if (part == nullptr) continue;
     Conjunct conjunct{cx.pending_node(part, vertex.pending_range)};
     // A typed object has all its attributes.
-    if (arc->label.is_regular() && (whole->type == nullptr || whole->type->kind() != TypeKind::Object))
+    if (arc->label.is_regular() && !whole->has_objects &&
+        (whole->type == nullptr || whole->type->kind() != TypeKind::Object))
       conjunct.guard = terms.operation("has", kBool, {whole, key});
+    if (whole->has_objects && may_fail(*part)) conjunct.guard = terms.defined(part);
     if (arc->presence == Presence::Required) conjunct.guard = nullptr;
     add_field(cx, vertex, arc->label, Presence::Regular, conjunct);
   }

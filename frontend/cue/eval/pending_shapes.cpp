@@ -4,6 +4,7 @@
 #include "frontend/cue/eval/constraints.h"
 #include "frontend/cue/eval/export.h"
 #include "frontend/cue/eval/fields.h"
+#include "frontend/cue/eval/groups.h"
 #include "frontend/cue/eval/schedule.h"
 #include "frontend/cue/eval/validate.h"
 
@@ -21,7 +22,7 @@ class ShapeBuilder {
     if (!yields.empty()) {
       if (vertex_.pending != nullptr || known != nullptr || vertex_.fixed_length)
         return refuse("a list whose length is not known until the run can only be unified with `[...T]`");
-      return from_yields({yields.begin(), yields.size()}, nullptr);
+      return yielded_values();
     }
     const Term* rest = vertex_.pending;
     if (vertex_.fixed_length) {
@@ -47,15 +48,40 @@ class ShapeBuilder {
     if (vertex_.pending != nullptr) parts.push_back(other_fields());
     const Vec<Yield>& yields = vertex_.rare().yields;
     if (!yields.empty()) {
-      if (!allows_any_label() ||
-          llvm::any_of(vertex_.arcs, [](Vertex* arc) { return arc->presence != Presence::Regular; }))
+      if (!allows_pending_labels())
         return refuse("a label that is not known until the run needs an open struct without optional fields");
-      parts.push_back(from_yields({yields.begin(), yields.size()}, nullptr));
+      parts.push_back(yielded_values());
     }
     if (fault != nullptr) return nullptr;
     if (parts.size() == 1 && parts[0]->form == Term::Form::List && parts[0]->operands.size() == 1)
       return parts[0]->operands[0];
     return terms_.operation("unify.all", kStruct, {terms_.make(Term::Form::Concat, kList, parts)});
+  }
+
+  bool allows_pending_labels() {
+    return allows_any_label() && llvm::all_of(vertex_.arcs, [&](const Vertex* arc) {
+             return arc->presence == Presence::Regular || is_group_setting(cx_, *arc);
+           });
+  }
+
+  Vertex& yielded_vertex(const Yield& yield, Vertex& parent) {
+    if (vertex_.is_list) return part_vertex(parent, yield.body, nullptr);
+    if (yield.label != nullptr) {
+      const auto& field = yield.body.expression->as<syntax::Field>();
+      return part_vertex(parent, yield.body.with(field.value), yield.label, &field);
+    }
+    Vertex& body = cx_.make_vertex(&parent);
+    Conjunct conjunct = yield.body;
+    conjunct.guard = nullptr;
+    body.conjuncts.push(cx_.arena, conjunct);
+    for (const Pattern& pattern : vertex_.details().patterns) add_pattern(cx_, body, pattern);
+    return body;
+  }
+
+  using ListOf = llvm::function_ref<const Term*(const Yield&)>;
+  const Term* from_yields(ListOf list_of) {
+    const Vec<Yield>& yields = vertex_.rare().yields;
+    return from_yields({yields.begin(), yields.size()}, nullptr, list_of);
   }
 
   const Fault* fault = nullptr;
@@ -133,8 +159,8 @@ class ShapeBuilder {
   }
 
   // An element, or the field with a pending label, unified with the patterns of the vertex.
-  const Term* part(Conjunct conjunct, const Term* key, const syntax::Field* field = nullptr) {
-    Vertex& value = cx_.make_vertex(&vertex_);
+  Vertex& part_vertex(Vertex& parent, Conjunct conjunct, const Term* key, const syntax::Field* field = nullptr) {
+    Vertex& value = cx_.make_vertex(&parent);
     if (key != nullptr) cx_.rare(value).key = key;
     if (field != nullptr && !field->label_alias.text.empty()) conjunct.env = cx_.make_env(conjunct.env, field, &value);
     conjunct.guard = nullptr;
@@ -147,21 +173,18 @@ class ShapeBuilder {
       constraint.declares = false;
       value.conjuncts.push(cx_.arena, constraint);
     }
-    return term_or_fault(value);
+    return value;
   }
 
-  const Term* yielded(const Yield& yield) {
-    if (vertex_.is_list) return part(yield.body, nullptr);
-    if (yield.label != nullptr) {
-      const auto& field = yield.body.expression->as<syntax::Field>();
-      return terms_.operation("field", kStruct, {yield.label, part(yield.body.with(field.value), yield.label, &field)});
-    }
-    Vertex& body = cx_.make_vertex(&vertex_);
-    Conjunct conjunct = yield.body;
-    conjunct.guard = nullptr;
-    body.conjuncts.push(cx_.arena, conjunct);
-    for (const Pattern& pattern : vertex_.details().patterns) add_pattern(cx_, body, pattern);
-    return term_or_fault(body);
+  const Term* part(const Conjunct& conjunct, const Term* key) {
+    return term_or_fault(part_vertex(vertex_, conjunct, key));
+  }
+
+  const Term* yielded_values() {
+    return from_yields([&](const Yield& yield) {
+      const Term* value = term_or_fault(yielded_vertex(yield, vertex_));
+      return single(yield.label != nullptr ? terms_.operation("field", kStruct, {yield.label, value}) : value);
+    });
   }
 
   // The clause of a yield that lies directly inside `outer`.
@@ -171,15 +194,15 @@ class ShapeBuilder {
     return clause == outer ? nullptr : clause;
   }
 
-  // A list of the values of yields that all lie inside `outer`.
-  const Term* from_yields(std::span<const Yield> yields, const PendingClause* outer) {
+  // For yields that all lie inside `outer`.
+  const Term* from_yields(std::span<const Yield> yields, const PendingClause* outer, ListOf list_of) {
     const Term* none = terms_.make(Term::Form::List, kList, {});
     std::vector<const Term*> lists;
     while (!yields.empty()) {
       const PendingClause* clause = next_clause(yields[0], outer);
       size_t count = 1;
       while (clause != nullptr && count < yields.size() && next_clause(yields[count], outer) == clause) ++count;
-      const Term* inner = clause != nullptr ? from_yields(yields.first(count), clause) : single(yielded(yields[0]));
+      const Term* inner = clause != nullptr ? from_yields(yields.first(count), clause, list_of) : list_of(yields[0]);
       const Term* condition = clause != nullptr ? clause->condition : yields[0].body.guard;
       if (condition != nullptr) inner = terms_.choose(condition, inner, none);
       if (clause != nullptr && clause->loop != nullptr)
@@ -202,6 +225,18 @@ Operand pending_shape(Context& cx, Vertex& vertex, const Term* known, const Vert
   ShapeBuilder builder(cx, vertex, reader);
   const Term* term = vertex.is_list ? builder.list(known) : builder.structure(known);
   return builder.fault != nullptr ? Operand::of(builder.fault) : Operand::of(term);
+}
+
+bool allows_pending_labels(Context& cx, Vertex& vertex) {
+  return ShapeBuilder(cx, vertex, vertex).allows_pending_labels();
+}
+
+Vertex& make_yielded(Context& cx, Vertex& vertex, const Yield& yield, Vertex& parent) {
+  return ShapeBuilder(cx, vertex, vertex).yielded_vertex(yield, parent);
+}
+
+const Term* concat_yields(Context& cx, Vertex& vertex, llvm::function_ref<const Term*(const Yield&)> list_of) {
+  return ShapeBuilder(cx, vertex, vertex).from_yields(list_of);
 }
 
 }  // namespace pravo::cue

@@ -10,6 +10,7 @@
 #include "frontend/cue/eval/fields.h"
 #include "frontend/cue/eval/guards.h"
 #include "frontend/cue/eval/pending.h"
+#include "frontend/cue/eval/projection.h"
 #include "frontend/cue/eval/schedule.h"
 #include "frontend/cue/eval/term.h"
 #include "frontend/cue/eval/unify.h"
@@ -53,6 +54,9 @@ const Fault* missing_field(Context& cx, Vertex& base, Label label, SourceRange r
 Located field_of(Context& cx, Vertex& base, Label label, SourceRange range, Vertex& at) {
   Vertex* arc = find_or_define_arc(cx, base, label);
   if (arc == nullptr) return {nullptr, missing_field(cx, base, label, range, at)};
+  if (const Vertex* object = is_unset_block(*arc) ? enclosing_object(*arc) : nullptr;
+      object != nullptr && !is_within(at, *object) && object->state == Vertex::State::Done)
+    return from_term(cx, TermBuilder(cx, range).result(*arc), at);
   if (arc->presence != Presence::Regular) {
     await(cx, base);
     Fault* fault =
@@ -208,7 +212,8 @@ Vertex& intermediate(Context& cx, const Conjunct& conjunct, Vertex* parent) {
     if (env->vertex != nullptr) parent = env->vertex;
   }
   Vertex& vertex = cx.make_vertex(parent);
-  vertex.conjuncts.push(cx.arena, {conjunct.expression, env, nullptr, conjunct.trail});
+  vertex.conjuncts.push(
+      cx.arena, {.expression = conjunct.expression, .env = env, .trail = conjunct.trail, .step = conjunct.step});
   if (env != nullptr) env->cache.push(cx.arena, {conjunct.expression, &vertex});
   return vertex;
 }

@@ -1,6 +1,7 @@
 #include "frontend/cue/eval/term.h"
 
 #include "frontend/cue/eval/context.h"
+#include "frontend/cue/eval/projection.h"
 
 namespace pravo::cue {
 
@@ -15,6 +16,12 @@ bool same_place(const Vertex* a, const Vertex* b) {
     if (!a->label.valid() || a->label != b->label) return false;
   }
   return a == b;
+}
+
+bool holds_operands(Term::Form form) {
+  using Form = Term::Form;
+  return form == Form::Struct || form == Form::Merge || form == Form::List || form == Form::Choose ||
+         form == Form::After || form == Form::Bind;
 }
 
 }  // namespace
@@ -60,10 +67,13 @@ Term* TermBuilder::make(Term::Form form, Kinds kinds, Terms operands) const {
   const Term** copy = cx_.arena.array<const Term*>(operands.size());
   std::copy(operands.begin(), operands.end(), copy);
   term->operands = {copy, operands.size()};
+  term->has_objects = holds_operands(form) && llvm::any_of(operands, [](const Term* one) { return one->has_objects; });
   return term;
 }
 
 const Term* TermBuilder::operation(std::string_view name, Kinds kinds, Terms operands) const {
+  if (const Term* keys = name == "len" ? keys_of_table(cx_, range_, operands[0]) : nullptr)
+    return operation(name, kinds, {keys});
   Term* term = make(Term::Form::Operation, kinds, operands);
   term->name = name;
   return term;
@@ -117,6 +127,15 @@ const Term* TermBuilder::after(const Term* value, const Reads* reads) const {
   return term;
 }
 
+const Term* TermBuilder::at_place(const Term* value, Vertex& place, const Reads* reads) const {
+  Term* term = make(Term::Form::After, value->kinds, {value});
+  term->reads = reads;
+  term->type = value->type;
+  term->vertex = &place;
+  term->has_objects |= place.is_struct || place.is_list;
+  return term;
+}
+
 const Term* TermBuilder::expect(const Term* value, const Term* condition, std::string_view message, Kinds kinds) const {
   if (condition == nullptr) return value;
   Term* term = make(Term::Form::Operation, kinds, {value, condition, text(message)});
@@ -134,6 +153,10 @@ const Term* TermBuilder::defined(const Term* value) const {
 }
 
 const Term* TermBuilder::select(const Term* base, const Term* key) const {
+  return base->has_objects ? select_part(cx_, range_, base, key) : select_in_value(base, key);
+}
+
+const Term* TermBuilder::select_in_value(const Term* base, const Term* key) const {
   const Kinds container = (key->kinds & kString ? kStruct : 0) | (key->kinds & kInt ? kList : 0);
   if ((base->kinds & container) == 0) return nullptr;
   const Type* type = base->type;

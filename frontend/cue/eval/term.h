@@ -27,10 +27,17 @@ struct Term {
     Element,  // the variable of a loop over its operand
     Key,      // of its operand, an Element
     Loop,     // operands: an Element, and a list. The concatenation of that list for each element
-    After,    // its operand, with the dependencies and marks of `reads`
+    After,    // its operand, with the dependencies and marks of `reads`. `vertex`: the object or part of one that it is
+    // See tables.h.
+    Table,   // operands: an Element over its Keys, its Lookup, and a Bind for each member
+    Lookup,  // operands: rows, and a key for each. The rows by key
+    Keys,    // of its operand, a Lookup
+    Cell,    // operands: a Lookup or a row, and a key or an index. Unlike `index`, it keeps the marks of parts apart
+    Bind,    // operands: a key, a row, a value, and Elements. The value of the member `vertex` in that row
   };
   Form form = Form::Constant;
   Kinds kinds = kAnyKind;
+  bool has_objects = false;  // selections go into its parts, so that they take no marks from the other attributes
   SourceRange range;
   std::span<const Term* const> operands;
   std::string_view name;
@@ -75,6 +82,10 @@ class TermBuilder {
   const Term* defined(const Term* value) const;
   // A field or an element. Null if the type of `base` has none.
   const Term* select(const Term* base, const Term* key) const;
+  // The same, computed from the whole of `base`.
+  const Term* select_in_value(const Term* base, const Term* key) const;
+  // `value` as that of an object, or of a part of one.
+  const Term* at_place(const Term* value, Vertex& place, const Reads* reads) const;
   const Term* element(const Term* source) const;
   const Term* key(const Term* element) const;
 

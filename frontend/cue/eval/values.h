@@ -13,6 +13,7 @@
 
 namespace pravo::cue {
 
+struct Table;
 struct Term;
 struct Vertex;
 
@@ -53,8 +54,6 @@ struct Env {
   const Node* scope = nullptr;  // see syntax::Binding
   Vertex* vertex = nullptr;     // that the nearest struct was unified into
   Vertex* bound = nullptr;      // the element of a `for`, the field that a pattern matched, an aliased value
-  bool operand = false;         // the struct is an operand of `&`
-  bool embedded = false;        // the struct is embedded, or the body of a comprehension
   Vec<Cached> cache{};          // `let` and intermediate values
 };
 
@@ -84,6 +83,27 @@ struct Reads {
   const Reads* right = nullptr;
 };
 
+// How an expression got into its vertex, as far as that decides the order of fields (steps.h).
+struct Step {
+  enum class Kind : uint8_t { Own, Copy, Iteration, Term };
+  const Step* up = nullptr;      // in the same vertex
+  const Node* at = nullptr;      // the reference, comprehension or disjunction
+  Vertex* holder = nullptr;      // Own, Copy: of the conjunct
+  const Node* origin = nullptr;  // the first reference that was followed, here or in an enclosing vertex
+  const Node* body = nullptr;    // of a comprehension, or the value of a field in that
+  uint32_t index = 0;            // of the conjunct or the iteration
+  uint32_t round = 0;            // how often `cue` would have put it off
+  Kind kind = Kind::Own;
+  bool repeats = false;      // `body` is not inserted for the first time
+  bool second_copy = false;  // it comes from a target that was copied before, which `cue` does only once
+};
+
+struct InsertedLiteral {
+  const Node* node = nullptr;
+  const Step* step = nullptr;
+  const InsertedLiteral* previous = nullptr;
+};
+
 struct Conjunct {
   const Node* expression = nullptr;
   Env* env = nullptr;
@@ -91,11 +111,12 @@ struct Conjunct {
   const Trail* trail = nullptr;
   const Reads* reads = nullptr;
   const Term* guard = nullptr;  // it applies only if this pending condition holds
-  bool cyclic = false;          // it comes from a recursive reference
-  bool declares = false;        // it makes its field a regular one
+  const Step* step = nullptr;
+  int8_t delay = 0;       // in rounds: 1 for a pattern or a computed label, -1 for a constant one in a comprehension
+  bool cyclic = false;    // it comes from a recursive reference
+  bool declares = false;  // it makes its field a regular one
   bool from_schema = false;
   bool from_field = false;  // as opposed to a pattern
-  bool operand = false;     // of `&`
   bool embedded = false;
 
   Conjunct with(const Node* other) const {
@@ -108,6 +129,9 @@ struct Conjunct {
 // Whether a provider fills in an attribute.
 enum class Computed : uint8_t { Never, UnlessSet, Always };
 
+// Whether the value of an attribute may be sensitive, write-only or ephemeral.
+enum class Marked : uint8_t { Possibly, InParts, Never };
+
 // A closed struct whose fields are made on demand, such as the schema of a resource.
 class Definition {
  public:
@@ -115,8 +139,9 @@ class Definition {
     const Node* value = nullptr;
     Presence presence = Presence::Optional;
     Computed computed = Computed::Never;
-    const Type* type = nullptr;  // of a computed one; null: any
+    const Type* type = nullptr;  // of a computed one (null: any), or of a nested block that the provider may fill in
     bool nullable = true;        // of a computed one
+    Marked marked = Marked::Possibly;
   };
 
   virtual ~Definition() = default;
@@ -174,7 +199,6 @@ struct Task {
   Conjunct conjunct;
   Phase phase = Phase::Reference;
   State state = State::Waiting;
-  uint32_t rank = 0;             // of the fields that a comprehension declares: they stand where it does
   const Fault* fault = nullptr;  // Blocked
 };
 
@@ -238,6 +262,7 @@ struct Detail {
     Vec<Assumption> assumptions;     // of a trial for one outcome of pending conditions
     Vec<Yield> yields;               // fields or elements that depend on pending values
     const Term* key = nullptr;       // in place of the label
+    Table* table = nullptr;          // see table_of()
     const Data* observed = nullptr;  // the default that another value was computed from
   };
 
@@ -274,6 +299,7 @@ struct Vertex {
   bool has_data : 1 = false;  // from a conjunct that is not cyclic
   bool is_object : 1 = false;
   bool is_result : 1 = false;    // the provider fills it in
+  bool is_row : 1 = false;       // it stands for many fields or elements of a table, and its label is a mere ordinal
   bool needs_work : 1 = false;   // it got a conjunct after it was done
   bool provisional : 1 = false;  // it needed a vertex that was not done
   bool awaited : 1 = false;      // a provisional vertex needed this one
@@ -287,18 +313,18 @@ struct Vertex {
   bool validated : 1 = false;  // no error at any depth, and nothing incomplete
   bool converting : 1 = false;
 
-  uint32_t rank = 0;              // among the arcs of its parent, for comprehensions over them
   uint32_t inserted = 0;          // how many conjuncts were unified
   uint32_t patterns_applied = 0;  // of the parent's
   Vec<Conjunct> conjuncts;
   Vec<Vertex*> arcs;
+  const InsertedLiteral* literals = nullptr;  // the last one
   const Data* scalar = nullptr;
   const Term* pending = nullptr;  // before the other conjuncts are checked against it
   SourceRange pending_range;
   const Node* witness = nullptr;  // the conjunct that gave the scalar, or else the kinds
   const Fault* fault = nullptr;   // see also fault_of()
   const Reads* reads = nullptr;
-  const Definition::Member* member = nullptr;  // of a computed attribute
+  const Definition::Member* member = nullptr;  // of what the provider may fill in
   Detail* detail = nullptr;
 
   // For reading; empty if the vertex has none.

@@ -130,6 +130,20 @@ InstId Emitter::translate(const Term& term, Encoding encoding) {
     }
     case Term::Form::Loop:
       return loop(term, encoding);
+    case Term::Form::Table:
+      return table(term, encoding);
+    case Term::Form::Lookup:
+      return lookup(term);
+    case Term::Form::Keys:
+      // A loop over the keys looks up their rows, which must not be computed again in each iteration.
+      value(*term.operands[0], Encoding::Boxed);
+      return value(*term.operands[0]->operands[1], Encoding::Boxed);
+    case Term::Form::Cell: {
+      const InstId base = value(*term.operands[0], Encoding::Boxed);
+      return add(OpKind::Index, term.range, std::array{base, value(*term.operands[1], Encoding::Plain)});
+    }
+    case Term::Form::Bind:
+      return bound(term, [&](const Term& inner) { return value(inner, encoding); });
     case Term::Form::After:
       break;
   }
@@ -213,24 +227,26 @@ InstId Emitter::loop(const Term& term, Encoding encoding) {
   const Term untyped{.range = term.range, .operands = {}, .name = {}};
   InstId collection = value(source, Encoding::Boxed);
   // Iterating directly keeps the marks of each part apart.
-  const bool direct = source.type != nullptr || source.form == Term::Form::Concat || source.form == Term::Form::Loop;
+  const bool direct = source.type != nullptr || source.form == Term::Form::Concat || source.form == Term::Form::Loop ||
+                      source.form == Term::Form::Keys;
   if (!direct) collection = cue_op("entries", untyped, std::array{collection});
   if (source.type != nullptr && source.type->kind() == TypeKind::Set)
     collection = call("tolist", term.range, std::array{collection});
   const InstId lists = add(OpKind::ForList, term.range, std::array{collection});
   const RegionId region = builder_.open_region(lists);
   const InstId each = add(OpKind::Each, term.range, std::array{lists});
-  const auto part = [&](int64_t i) {
-    return add(OpKind::Index, term.range, std::array{each, constant(Value::number(i), term.range)});
-  };
-  const InstId key = direct ? add(OpKind::Key, term.range, std::array{lists}) : part(0);
-  scopes_.push_back({Scope::Values(), term.operands[0], key, direct ? each : part(1)});
+  const InstId key = direct ? add(OpKind::Key, term.range, std::array{lists}) : part_of(each, 0, term.range);
+  scopes_.push_back({Scope::Values(), term.operands[0], key, direct ? each : part_of(each, 1, term.range)});
   const InstId yielded = value(*term.operands[1], encoding);
   scopes_.pop_back();
   builder_.close_region(region, std::array{yielded});
   const InstId flat = call("concat", term.range, std::array{add(OpKind::Tuple, term.range, {}), lists});
   builder_.body().inst(flat).flags |= kExpandLast;
   return flat;
+}
+
+InstId Emitter::part_of(InstId list, int64_t index, SourceRange range) {
+  return add(OpKind::Index, range, std::array{list, constant(Value::number(index), range)});
 }
 
 InstId Emitter::selected(const Term& term) {
@@ -257,7 +273,7 @@ InstId Emitter::result(Vertex& vertex, SourceRange range) {
 
 // Unless `exact`, only its marks matter: an enclosing value will do, and it need not exist.
 InstId Emitter::attribute_at(Vertex& vertex, const Object& object, SourceRange range, bool exact) {
-  InstId current = object.inst;
+  InstId current = instance(*enclosing_object(vertex), object, range);
   Type type = object.definition->schema != nullptr ? object.definition->schema->type : Type();
   const llvm::SmallVector<Vertex*, 4> steps = steps_from_object(vertex);
   for (const Vertex* step : steps) {
@@ -281,7 +297,8 @@ InstId Emitter::attribute_at(Vertex& vertex, const Object& object, SourceRange r
     const bool has = type.kind() == TypeKind::Object && type.find(name) != Type::npos;
     type = has ? Type(type.elements()[type.find(name)]) : type.is_collection() ? Type(type.element()) : Type();
   }
-  return exact || steps.size() == 1 ? current : call("try", range, std::array{current, constant(Value(), range)});
+  if (exact || (steps.size() == 1 && object.site == nullptr)) return current;
+  return call("try", range, std::array{current, constant(Value(), range)});
 }
 
 std::vector<Vertex*> Emitter::attributes_in(const Reads* reads) const {
@@ -320,11 +337,26 @@ InstId Emitter::with_reads(InstId value, const Term& term) {
   return value;
 }
 
+InstId Emitter::reference(Vertex& place, SourceRange range) {
+  Vertex* holder = place.is_object ? &place : enclosing_object(place);
+  const Object* object = holder != nullptr ? objects_.find(*holder) : nullptr;
+  if (object == nullptr || object->kind() != ObjectKind::Resource) return {};
+  return holder == &place ? instance(place, *object, range) : attribute_at(place, *object, range, true);
+}
+
+InstId Emitter::reference(const Term& term) {
+  if (term.form == Term::Form::Bind) return bound(term, [&](const Term& inner) { return reference(inner); });
+  if (term.vertex != nullptr) return reference(*term.vertex, term.range);
+  if (term.form == Term::Form::After) return reference(*term.operands[0]);
+  const bool is_checked = term.form == Term::Form::Choose && term.operands[2]->name == "fail";
+  return is_checked ? reference(*term.operands[1]) : InstId();
+}
+
 std::vector<InstId> Emitter::dependencies(const Reads* reads, const Object* owner) {
   std::vector<InstId> resources;
   for (Vertex* attribute : attributes_in(reads)) {
     const Object* object = objects_.find(attribute->is_object ? *attribute : *enclosing_object(*attribute));
-    if (object != nullptr && object != owner && is_resource(*object)) resources.push_back(object->inst);
+    if (object != nullptr && object != owner && is_resource(*object)) resources.push_back(object->all);
   }
   return resources;
 }

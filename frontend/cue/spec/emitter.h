@@ -23,6 +23,14 @@ class Emitter {
   // An object that is a part of the value, but neither declared nor a second name; else null.
   Vertex* undeclared_object_in(const Term& term);
 
+  // The object or attribute that a term names, without its value's checks. Invalid if it names none.
+  InstId reference(const Term& term);
+  InstId reference(Vertex& place, SourceRange range);
+  // The operand of the expansion of an object with a site.
+  InstId instances(const Object& object);
+  // Until the next call, terms are those of the object's current instance. Null: of no object.
+  void enter(const Object* object);
+
   InstId add(OpKind kind, SourceRange range, std::span<const InstId> operands, uint32_t payload = UINT32_MAX);
   InstId constant(Value value, SourceRange range);
   TypeId any() const { return any_; }
@@ -36,6 +44,7 @@ class Emitter {
     const Term* element = nullptr;
     InstId key{};
     InstId value{};
+    const Vertex* member = nullptr;  // of a table, whose row has `key`
   };
 
   InstId value(const Term& term, Encoding encoding);
@@ -46,6 +55,12 @@ class Emitter {
   InstId merged(const Term& term, Encoding encoding);
   InstId choice(const Term& term, Encoding encoding);
   InstId loop(const Term& term, Encoding encoding);
+  InstId table(const Term& term, Encoding encoding);
+  InstId lookup(const Term& term);
+  InstId bound(const Term& bind, llvm::function_ref<InstId(const Term&)> emit_value);
+  void bind_row(const Vertex& member, Terms variables, InstId key, InstId row, SourceRange range);
+  InstId instance(Vertex& vertex, const Object& object, SourceRange range);
+  InstId part_of(InstId list, int64_t index, SourceRange range);
   InstId selected(const Term& term);
   InstId result(Vertex& vertex, SourceRange range);
   InstId with_reads(InstId value, const Term& term);

@@ -8,6 +8,7 @@
 #include "frontend/cue/spec/cycles.h"
 #include "frontend/cue/spec/emitter.h"
 #include "frontend/cue/spec/settings.h"
+#include "frontend/cue/spec/sites.h"
 #include "ir/diagnostics/cue_eval.h"
 #include "ir/program/import_use.h"
 #include "ir/schema/builtin_schemas.h"
@@ -24,16 +25,6 @@ bool is_fallible(const Term& term) {
 
 bool is_hidden_place(const Vertex& vertex) {
   return vertex.label.is_hidden() || (vertex.parent != nullptr && is_hidden_place(*vertex.parent));
-}
-
-// The first object in a value, at any depth.
-Vertex* object_in(Context& cx, Vertex& place, Objects& objects) {
-  Vertex* vertex = settled(cx, place);
-  if (vertex == nullptr) return nullptr;
-  if (vertex->is_object) return objects.find(*vertex) == nullptr ? vertex : nullptr;
-  for (Vertex* member : members_of(cx, *vertex))
-    if (Vertex* found = object_in(cx, *member, objects)) return found;
-  return nullptr;
 }
 
 SourceRange cause_of_pending(Context& cx, Vertex& place) {
@@ -54,6 +45,7 @@ class SpecLowering {
         builder_(program, ModuleId(0)),
         body_(builder_.body()),
         emitter_(cx_, objects, builder_, diags),
+        settings_(evaluator, objects, emitter_, builder_, refactorings.modules[0], diags),
         refactorings_(refactorings),
         lenient_(lenient),
         diags_(diags) {}
@@ -61,13 +53,17 @@ class SpecLowering {
   std::vector<EnvironmentVariable> lower() {
     for (Object& object : objects_.all())
       if (!object.is_second_name()) declare(object);
+    for (Object& object : objects_.all())
+      if (!object.is_second_name()) declare_instances(object);
     for (Object& object : objects_.all()) {
       if (object.is_second_name())
         check_second_name(cx_, objects_, object, diags_);
       else
         define(object);
     }
-    for (Vertex* vertex : objects_.loose_values()) lower_loose_value(*vertex);
+    emitter_.enter(nullptr);
+    for (const Objects::Loose& loose : objects_.loose_values()) lower_loose_value(*loose.vertex, loose.site);
+    settings_.check_groups();
     report_object_cycles(body_, objects_, diags_);
     return std::move(variables_);
   }
@@ -150,6 +146,20 @@ class SpecLowering {
     body_.resources.back().inst = object.inst;
   }
 
+  // These instructions follow those of all objects, so that a dependency cycle starts at an object.
+  void declare_instances(Object& object) {
+    object.all = object.inst;
+    if (object.site == nullptr) return;
+    ResourceInfo& info = resource_info(object);
+    const bool has_keys = member_of(object.site) != nullptr;
+    info.expand = reserve(object, has_keys ? OpKind::ExpandForEach : OpKind::ExpandCount, emitter_.any(), UINT32_MAX);
+    if (!has_keys) body_.inst(info.expand).flags |= kEnabled;
+    body_.inst(object.inst).domain = info.expand;
+    object.all = info.collect = emitter_.add(OpKind::Collect, object.range, std::array{object.inst});
+  }
+
+  ResourceInfo& resource_info(const Object& object) { return body_.resources[body_.inst(object.inst).payload]; }
+
   InstId emit(const Operand& value, const Vertex& place, const Object* owner) {
     if (value.fault == nullptr) return emitter_.emit(*value.term, owner);
     if (!lenient_ || !value.fault->is_incomplete()) evaluator_.report(*value.fault, diags_);
@@ -209,6 +219,10 @@ class SpecLowering {
   }
 
   void define(Object& object) {
+    emitter_.enter(nullptr);
+    if (object.site != nullptr)
+      builder_.set_operands(resource_info(object).expand, std::array{emitter_.instances(object)});
+    emitter_.enter(&object);
     switch (object.kind()) {
       case ObjectKind::Provider:
         return builder_.set_operands(object.inst, std::array{configuration(object)});
@@ -257,6 +271,7 @@ class SpecLowering {
       body_.providers.push_back({name, {}, std::string(kPravoProvider), pravo_provider_, {}});
     }
     set_configuration(object, config, pravo_provider_);
+    settings_.apply(object, resource_info(object));
   }
 
   void set_configuration(const Object& object, InstId config, InstId provider) {
@@ -267,16 +282,18 @@ class SpecLowering {
 
   void define_resource(const Object& object) {
     set_configuration(object, configuration(object), object.provider != nullptr ? object.provider->inst : InstId());
-    ResourceInfo& info = body_.resources[body_.inst(object.inst).payload];
+    ResourceInfo& info = resource_info(object);
     // What decided which arguments it has.
     info.after = emitter_.dependencies(object.vertex->reads, &object);
-    read_settings(evaluator_, objects_, object, info, refactorings_.modules[0], diags_);
+    settings_.apply(object, info);
     Vertex* id = setting_of(cx_, *object.vertex, "$import");
     if (id == nullptr) return;
     const Vertex* value = settled(cx_, *id);
-    if (value != nullptr && field_guard(cx_, *id) != nullptr) {
-      diags_.emit(position_of(*id), diag::SpecInvalidObject, object.address,
-                  "cannot be imported under a pending condition");
+    if (value != nullptr && (field_guard(cx_, *id) != nullptr || object.site != nullptr)) {
+      diags_
+          .emit(position_of(*id), diag::SpecInvalidObject, object.address,
+                "cannot be imported under a pending condition or comprehension")
+          .help("use `pravoc import`");
       return;
     }
     const InstId use = emitter_.add(OpKind::Use, position_of(*id), std::array{emit(*id, object)});
@@ -286,22 +303,22 @@ class SpecLowering {
     refactorings_.imports.push_back({object.address, {}, {}, {}, {}, {}, position_of(*id)});
   }
 
-  void lower_loose_value(Vertex& vertex) {
+  void lower_loose_value(Vertex& vertex, const Site* site) {
     const bool hidden = is_hidden_place(vertex);
-    const Term* guard = field_guard(cx_, vertex);
-    if (Vertex* object = guard != nullptr ? object_in(cx_, vertex, objects_) : nullptr)
-      return report_undecided(*object, guard->range);
     Operand value = term_of(cx_, vertex, vertex);
     if (hidden && (value.fault != nullptr || emitter_.uses_template(*value.term))) return;
     if (value.fault == nullptr) {
       if (Vertex* object = hidden ? nullptr : emitter_.undeclared_object_in(*value.term))
         return report_undecided(*object, cause_of_pending(cx_, vertex));
-      const TermBuilder terms(cx_, position_of(vertex));
-      if (guard != nullptr) value.term = terms.choose(guard, value.term, terms.constant(Data()));
-      if (!is_fallible(*value.term) && !emitter_.uses_template(*value.term)) return;
+      const bool has_guard = site != nullptr && site->guard != nullptr;
+      if (!has_guard && !is_fallible(*value.term) && !emitter_.uses_template(*value.term)) return;
+      const Term* one = TermBuilder(cx_, position_of(vertex)).make(Term::Form::List, kList, {value.term});
+      if (site != nullptr) value.term = concat_at_site(cx_, site, [&](const Term*, const Term*) { return one; });
     }
     const InstId checked = emit(value, vertex, nullptr);
-    emitter_.add(OpKind::Local, position_of(vertex), std::array{checked}, builder_.name(cx_.path(vertex)).index);
+    // The members of one table have the same path.
+    const std::string name = member_of(site) != nullptr ? address_of(cx_, vertex) : cx_.path(vertex);
+    emitter_.add(OpKind::Local, position_of(vertex), std::array{checked}, builder_.name(name).index);
   }
 
   void report_undecided(const Vertex& object, SourceRange cause) {
@@ -316,6 +333,7 @@ class SpecLowering {
   Builder builder_;
   ModuleBody& body_;
   Emitter emitter_;
+  Settings settings_;
   Refactorings& refactorings_;
   const bool lenient_;  // a missing schema may be why a value is incomplete
   Diagnostics& diags_;
@@ -329,7 +347,7 @@ class SpecLowering {
 std::vector<EnvironmentVariable> lower_specification(Packages& packages, const frontend::LowerOptions& options,
                                                      Program& program, Diagnostics& diags) {
   Evaluator evaluator(packages);
-  Definitions definitions(evaluator.context(), options.schemas);
+  Definitions definitions(evaluator.context(), options.schemas, options.assumed);
   evaluator.context().native_package = [&](const Package& package) { return &definitions.package(package); };
   Refactorings unused;
   Refactorings& refactorings = options.refactorings != nullptr ? *options.refactorings : unused;
@@ -340,6 +358,11 @@ std::vector<EnvironmentVariable> lower_specification(Packages& packages, const f
     const bool lenient = definitions.lacks_schemas() && !options.runs_next;
     if (!lenient && !evaluator.validate(evaluator.root(), Completeness::Concrete, diags)) return;
     Objects objects(evaluator, diags);
+    const auto is_valid = [&](Vertex* member) {
+      return evaluator.validate(*member, Completeness::Any, diags) &&
+             (lenient || evaluator.validate(*member, Completeness::Concrete, diags));
+    };
+    if (!llvm::all_of(objects.table_members(), is_valid) || !check_sites(objects, diags)) return;
     variables = SpecLowering(evaluator, objects, program, refactorings, lenient, diags).lower();
   });
   if (finished) return variables;

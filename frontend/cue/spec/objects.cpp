@@ -6,6 +6,7 @@
 #include "frontend/cue/eval/guards.h"
 #include "frontend/cue/eval/pending.h"
 #include "frontend/cue/eval/schedule.h"
+#include "frontend/cue/eval/tables.h"
 #include "ir/diagnostics/cue_eval.h"
 #include "ir/program/cue_addresses.h"
 
@@ -20,7 +21,9 @@ bool is_data_label(Label label) { return label.is_regular() || label.is_index();
 void append_address(Context& cx, const Vertex& vertex, std::string& address) {
   if (vertex.parent == nullptr) return;
   append_address(cx, *vertex.parent, address);
-  if (vertex.label.is_index())
+  if (vertex.is_row)
+    append_cue_placeholder(address, vertex.parent->is_list, vertex.label.id);
+  else if (vertex.label.is_index())
     append_cue_index(address, vertex.label.id);
   else
     append_cue_label(address, cx.syntax.name(vertex.label));
@@ -30,7 +33,14 @@ void append_address(Context& cx, const Vertex& vertex, std::string& address) {
 Vertex* same_place_in(Context& cx, const Vertex& vertex, const Vertex& from, Vertex& to) {
   if (vertex.depth == from.depth) return settled(cx, to);
   Vertex* parent = same_place_in(cx, *vertex.parent, from, to);
-  Vertex* arc = parent != nullptr ? find_arc(*parent, vertex.label) : nullptr;
+  if (parent == nullptr) return nullptr;
+  if (vertex.is_row) {
+    const Table* table = table_of(cx, *parent);
+    if (table == nullptr || vertex.label.id >= table->members.size()) return nullptr;
+    Vertex& member = *table->members[vertex.label.id].vertex;
+    return member.is_row ? settled(cx, member) : nullptr;
+  }
+  Vertex* arc = find_arc(*parent, vertex.label);
   return arc != nullptr && arc->presence == Presence::Regular ? settled(cx, *arc) : nullptr;
 }
 
@@ -43,48 +53,68 @@ const SpecDefinition& object_definition(const Vertex& vertex) {
   PRAVOC_UNREACHABLE();
 }
 
-Vertex* settled(Context& cx, Vertex& vertex) {
-  expand(cx, vertex);
-  if (vertex.fault != nullptr) return nullptr;
-  return vertex.solved ? default_of(cx, vertex, {}, vertex).vertex : &vertex;
+Vertex* member_of(const Site* site) {
+  while (site != nullptr && site->member == nullptr) site = site->outer;
+  return site != nullptr ? site->member : nullptr;
+}
+
+std::string address_of(Context& cx, const Vertex& vertex) {
+  std::string address;
+  append_address(cx, vertex, address);
+  return address;
 }
 
 Objects::Objects(Evaluator& evaluator, Diagnostics& diags)
     : cx_(evaluator.context()), root_(evaluator.root()), diags_(diags) {
-  collect(root_, true, false);
+  collect(root_, true, false, nullptr);
   for (Object& object : objects_) first_of(object);
   for (Object& object : objects_) find_provider(object);
   check_added_objects();
 }
 
-void Objects::collect(Vertex& place, bool regular, bool in_object) {
+void Objects::collect(Vertex& place, bool regular, bool in_object, const Site* site) {
   Vertex* vertex = settled(cx_, place);
   if (vertex == nullptr || is_shared(place)) return;
   if (vertex->is_object && !in_object) {
     if (!regular) return;
-    declare(*vertex);
+    declare(*vertex, site);
     in_object = true;
+  } else if (const Table* table = regular && !in_object ? table_of(cx_, *vertex) : nullptr) {
+    if (!vertex->rare().constraints.empty()) loose_.push_back({&place, site});
+    for (const Table::Member& member : table->members) {
+      if (!member.vertex->is_row) continue;
+      members_.push_back(member.vertex);
+      collect(*member.vertex, true, false, &sites_.emplace_back(Site{site, nullptr, member.vertex}));
+    }
   } else if (!in_object ? is_pending(*vertex) || needs_run_time_check(cx_, *vertex) : place.is_result) {
-    return loose_.push_back(&place);
+    return loose_.push_back({&place, site});
   } else if (vertex->is_object || is_pending(*vertex)) {
     return;
   }
   for (uint32_t i = 0; i < vertex->arcs.size(); ++i) {
     Vertex& arc = *vertex->arcs[i];
-    if (arc.presence != Presence::Regular || arc.label.is_definition()) continue;
+    if (arc.presence != Presence::Regular || arc.label.is_definition() || is_group_setting(cx_, arc)) continue;
     if (regular && !in_object && arc.label == cx_.syntax.regular("$kind"))
       diags_.emit(position_of(arc), diag::SpecInvalidObject, cx_.path(*vertex),
                   "has `$kind`, but is not built from a definition of pravo or of a provider");
-    if (field_guard(cx_, arc) == nullptr)
-      collect(arc, regular && !arc.label.is_hidden(), in_object);
-    else if (!in_object && regular && !arc.label.is_hidden())
-      loose_.push_back(&arc);
+    const bool is_regular = regular && !arc.label.is_hidden();
+    const Term* guard = field_guard(cx_, arc);
+    if (guard == nullptr) {
+      collect(arc, is_regular, in_object, site);
+    } else if (!in_object && is_regular) {
+      const Site* inner = &sites_.emplace_back(Site{site, guard, nullptr});
+      if (holds_objects(cx_, arc))
+        collect(arc, true, false, inner);
+      else
+        loose_.push_back({&arc, inner});
+    }
   }
 }
 
-void Objects::declare(Vertex& vertex) {
-  Object& object = objects_.emplace_back(Object{&vertex, &object_definition(vertex), {}, position_of(vertex)});
-  append_address(cx_, vertex, object.address);
+void Objects::declare(Vertex& vertex, const Site* site) {
+  Object& object =
+      objects_.emplace_back(Object{&vertex, &object_definition(vertex), address_of(cx_, vertex), position_of(vertex)});
+  object.site = site;
   declared_[&vertex] = &object;
   if (object.address.empty())
     diags_.emit(object.range, diag::SpecInvalidObject, "package", "cannot itself be an object");
@@ -144,6 +174,26 @@ Object* Objects::find(Vertex& vertex) {
     if (const std::vector<Object*> origins = origins_of(vertex); !origins.empty()) object = origins[0];
   Object* first = object != nullptr ? first_of(*object) : nullptr;
   return found_[&vertex] = first;
+}
+
+// A copy of a whole table has keys of its own. A copy of less takes the key of what it was copied from.
+Vertex* Objects::keyed_member(Vertex& vertex) {
+  llvm::SmallDenseSet<const Vertex*, 4> seen;
+  Vertex* current = &vertex;
+  for (Vertex* outer = current; outer != nullptr;) {
+    const auto copied = [&](const Detail::Source& source) {
+      Vertex* original = same_place_in(cx_, *current, *outer, *source.vertex);
+      if (original == nullptr || !original->is_object || declared_at(*original) == nullptr ||
+          !seen.insert(original).second)
+        return false;
+      outer = current = original;
+      return true;
+    };
+    if (llvm::any_of(outer->details().sources, copied)) continue;
+    if (outer->is_row) return outer->host != nullptr ? outer->host : outer;
+    outer = outer->label.valid() ? outer->parent : nullptr;
+  }
+  return nullptr;
 }
 
 // `prod: dev & {count: 3}` would share the objects that `dev` has, and declare only the others.

@@ -4,9 +4,19 @@
 #include <deque>
 
 #include "frontend/cue/eval/evaluator.h"
+#include "frontend/cue/eval/groups.h"
 #include "frontend/cue/spec/definitions.h"
 
 namespace pravo::cue {
+
+// The pending conditions and the members of tables that a value lies in, innermost first. Null: there are none.
+struct Site {
+  const Site* outer = nullptr;
+  const Term* guard = nullptr;
+  Vertex* member = nullptr;  // if there is no guard
+};
+// The innermost; null if there is none.
+Vertex* member_of(const Site* site);
 
 struct Object {
   Vertex* vertex = nullptr;
@@ -15,7 +25,9 @@ struct Object {
   SourceRange range;
   Object* first = nullptr;     // itself, unless it is a second name
   Object* provider = nullptr;  // of a resource, a data source or a call; null after an error
+  const Site* site = nullptr;
   InstId inst{};
+  InstId all{};  // its instances as one value if it has a site, else `inst`
 
   ObjectKind kind() const { return definition->kind; }
   bool is_second_name() const { return first != this; }
@@ -23,8 +35,8 @@ struct Object {
 
 // Of a vertex with is_object.
 const SpecDefinition& object_definition(const Vertex& vertex);
-// The default of an expanded vertex with disjuncts, else the vertex. Null if it has a fault or no single default.
-Vertex* settled(Context& cx, Vertex& vertex);
+// In a table it has `[*]` or `[#]` in place of the label or index.
+std::string address_of(Context& cx, const Vertex& vertex);
 
 class Objects {
  public:
@@ -32,15 +44,23 @@ class Objects {
   Objects(Evaluator& evaluator, Diagnostics& diags);
 
   std::deque<Object>& all() { return objects_; }
+  struct Loose {
+    Vertex* vertex;
+    const Site* site;
+  };
   // Pending values outside of arguments that have checks, which the run must make even if nothing uses them.
-  const std::vector<Vertex*>& loose_values() const { return loose_; }
+  const std::vector<Loose>& loose_values() const { return loose_; }
+  // The members of tables, which the validation of the root does not reach.
+  const std::vector<Vertex*>& table_members() const { return members_; }
 
   // The object that a vertex with is_object declares or is a second name of. Null for a template.
   Object* find(Vertex& vertex);
+  // For an object in a table, or a second name of one: the member whose key tells which instance it is.
+  Vertex* keyed_member(Vertex& vertex);
 
  private:
-  void collect(Vertex& vertex, bool regular, bool in_object);
-  void declare(Vertex& vertex);
+  void collect(Vertex& place, bool regular, bool in_object, const Site* site);
+  void declare(Vertex& vertex, const Site* site);
   Object* declared_at(Vertex& vertex);
   std::vector<Object*> origins_of(Vertex& vertex);
   Object* first_of(Object& object);
@@ -51,7 +71,9 @@ class Objects {
   Vertex& root_;
   Diagnostics& diags_;
   std::deque<Object> objects_;
-  std::vector<Vertex*> loose_;
+  std::deque<Site> sites_;
+  std::vector<Loose> loose_;
+  std::vector<Vertex*> members_;
   llvm::DenseMap<const Vertex*, Object*> declared_;
   llvm::DenseMap<const Vertex*, Object*> found_;
 };

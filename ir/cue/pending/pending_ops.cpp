@@ -1,6 +1,7 @@
 #include "ir/cue/pending/pending_ops.h"
 
 #include <algorithm>
+#include <unordered_set>
 
 #include <fmt/format.h>
 
@@ -60,6 +61,20 @@ Result<Data> without_labels(Arguments arguments) {
   return Data::structure(std::move(fields));
 }
 
+// The second argument tells a list, whose keys are its indexes.
+Result<Data> keys_of_labels(Arguments arguments) {
+  Data::List keys;
+  std::unordered_set<std::string_view> seen;
+  for (const Data& label : arguments[0].elements()) {
+    if (label.is(kString) && !seen.insert(label.text()).second)
+      return fail(EvalErrorKind::Value,
+                  fmt::format("the label `{}` occurs twice, so two objects would have one address", label.text()));
+    if (label.is(kString) == arguments[1].as_bool()) return fail(EvalErrorKind::Value, "a label must be a string");
+    keys.push_back(label.is(kString) ? label : Data::integer(std::ssize(keys)));
+  }
+  return Data::list(std::move(keys));
+}
+
 const std::vector<Builtin>& own_operations() {
   static const std::vector<Builtin> kOperations = {
       {"choose", {kList, kList}, kAnyKind, choose_disjunct},
@@ -75,6 +90,7 @@ const std::vector<Builtin>& own_operations() {
        kBool,
        [](Arguments a) -> Result<Data> { return Data::boolean(a[0].find(a[1].text()) != nullptr); }},
       {"index", {kAnyKind, kAnyKind}, kAnyKind, [](Arguments a) { return index(a[0], a[1]); }},
+      {"keys", {kList, kBool}, kList, keys_of_labels},
       {"same",
        {kAnyKind, kAnyKind},
        kBool,

@@ -64,12 +64,7 @@ void ApplyWalk::run_data(TaskId id, Planned& planned) {
     return give_up(id);
   }
   provider = with_double(provider, config_of(node(module, task.item)), where, nullptr, type, config);
-  auto input = std::make_shared<DataInput>();
-  input->type = context_.program.text(info.type);
-  input->schema = &type;
-  input->config = config.without_deep_marks();
-  input->provider_meta = metas_.find(where.resource, info.provider_address);
-  input->guard = reporter_.guard_for(info.provider_address, config);
+  const auto input = std::make_shared<DataInput>(data_input(where, info, type, config));
   auto output = std::make_shared<DataOutput>();
   auto since = std::chrono::steady_clock::now();
   reporter_.started(where, {}, Observer::Operation::Read, {});

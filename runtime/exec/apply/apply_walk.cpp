@@ -54,9 +54,9 @@ void ApplyWalk::apply() {
   const bool changes = plan_.mode != PlanMode::RefreshOnly && changes_objects(plan_);
   writer_.begin_transaction();
   if (changes && !writer_.start(diags_)) return;
-  // What moved and what was imported is in the plan's prior state already.
-  changed_ = plan_.is_ahead;
-  if (changes && plan_.is_ahead && !writer_.write_now(result_.state, diags_)) return;
+  // What moved and what was imported is in the plan's prior state already. The journal has neither that nor the tags.
+  changed_ = plan_.is_ahead || context_.tags_are_new;
+  if (changes && changed_ && !writer_.write_now(result_.state, diags_)) return;
   for (const InstanceChange& change : plan_.changes)
     if (change.is_import()) ++result_.imported;
   forget_objects();

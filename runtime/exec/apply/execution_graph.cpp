@@ -296,11 +296,13 @@ class OrderBuilder {
     at->second = add_stage(fmt::format("provider #{} unused", provider_stages_.size()));
     const DestroyProviders::Inputs& inputs = providers_.inputs(config);
     for (NodeIndex n : inputs.all)
-      for (const Batch* batch : resource(graph_.address(n)).batches)
-        if (batch->destroys) require(at->second, batch->stage, OrderRule::Fixed);
+      for (const std::string& name : graph_.recorded_names(n))
+        for (const Batch* batch : resource(name).batches)
+          if (batch->destroys) require(at->second, batch->stage, OrderRule::Fixed);
     for (NodeIndex n : inputs.direct)
-      for (const Batch* batch : resource(graph_.address(n)).batches)
-        if (batch->action == Action::Update) require(at->second, batch->stage, OrderRule::Fixed);
+      for (const std::string& name : graph_.recorded_names(n))
+        for (const Batch* batch : resource(name).batches)
+          if (batch->action == Action::Update) require(at->second, batch->stage, OrderRule::Fixed);
     return at->second;
   }
 

@@ -2,6 +2,8 @@
 
 #include <utility>
 
+#include "ir/program/cue_addresses.h"
+
 namespace pravo::runtime {
 
 EffectResult Row::result(Scheduler& scheduler) {
@@ -80,6 +82,8 @@ InstanceAddress instance_address(Interpreter& interpreter, ModuleInstance& modul
   out.resource.type = interpreter.program().text(info.type);
   out.resource.name = interpreter.program().text(info.name);
   out.key = interpreter.key_of(module, info.expand, row);
+  if (!out.key.is_none() && is_cue(*interpreter.program().addresses))
+    out.resource.name = fill_cue_pattern(out.resource.name, std::exchange(out.key, {}).text.view());
   return out;
 }
 

@@ -91,6 +91,10 @@ DependencyList RecordedDependencies::of(NodeIndex resource) {
   for (const NodeIndex node : closure(resource).nodes) {
     // An ephemeral resource or an action leaves no object to wait for.
     if (graph_.is_ephemeral(node) || graph_.info(node).mode == ResourceMode::Action) continue;
+    if (graph_.has_pattern(node)) {
+      for (const std::string& path : graph_.recorded_names(node)) names.emplace_back(path);
+      continue;
+    }
     if (addresses_[node].empty()) addresses_[node] = Str(graph_.address(node));
     names.push_back(addresses_[node]);
   }

@@ -18,6 +18,8 @@ class RecordedDependencies {
   // the direct ones: they imply the same order, and all of a long chain would make the state quadratic. A resource
   // without objects records nothing, so such a list also names the dependencies behind it.
   DependencyList of(NodeIndex resource);
+  // The lists name the instances of resources with a pattern, so they are stale when one has got its keys.
+  void keys_changed() { lists_.clear(); }
   static constexpr size_t kMaxRecorded = 128;
 
  private:

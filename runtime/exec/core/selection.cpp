@@ -4,6 +4,7 @@
 #include <unordered_map>
 #include <utility>
 
+#include "ir/program/cue_addresses.h"
 #include "runtime/exec/core/dependency_scope.h"
 
 namespace pravo::runtime {
@@ -82,7 +83,12 @@ void Selection::select_excludes() {
   for (NodeIndex n = 0; n < graph_.size() && graph_[n].is_resource(); ++n) {
     const TargetSet::Scopes scopes = excludes_.touching(graph_.address(n));
     if (scopes.empty()) continue;
-    nodes_[n] = std::ranges::all_of(scopes, &TargetSet::Scope::all_have_keys) ? Part::Some : Part::None;
+    const auto names_some = [&](const TargetSet::Scope* scope) {
+      return scope->all_have_keys ||
+             (graph_.has_pattern(n) &&
+              selects_in_cue_pattern(excludes_.addresses()[scope->members.front()].name, graph_.address(n)));
+    };
+    nodes_[n] = std::ranges::all_of(scopes, names_some) ? Part::Some : Part::None;
     todo.push_back(n);
   }
   // What needs something excluded is left out whole. But of a module of which single instances are excluded, things

@@ -55,12 +55,14 @@ std::vector<Value> StateEffects::secrets() const {
   return out;
 }
 
-const StateResource* StateEffects::recorded(const ModuleInstance& module, const ResourceInfo& info) const {
+const StateResource* StateEffects::recorded(const ModuleInstance& module, const ResourceInfo& info,
+                                            const InstanceKey& key) const {
   ResourceAddress address;
   address.module = module.path;
   address.mode = info.mode;
   address.type = program_.text(info.type);
   address.name = program_.text(info.name);
+  if (!key.is_none() && is_cue(*program_.addresses)) address.name = fill_cue_pattern(address.name, key.text.view());
   // The path of a specification's resource may hold an object of another kind.
   const StateResource* found = state_.find(address);
   return found != nullptr && found->address.mode == address.mode && found->address.type == address.type ? found
@@ -115,8 +117,9 @@ EffectResult StateEffects::instance(ModuleInstance& module, uint32_t resource, u
   }
   InstanceKey key = InstanceKey::none();
   if (info.expand.valid()) key = module.domains[module.layout->domain_of_expand(info.expand)].domain.key(row);
-  const StateResource* found = recorded(module, info);
-  const StateInstance* instance = found == nullptr ? nullptr : found->find(key);
+  const StateResource* found = recorded(module, info, key);
+  const StateInstance* instance =
+      found == nullptr ? nullptr : found->find(is_cue(*program_.addresses) ? InstanceKey::none() : key);
   if (instance != nullptr)
     result.value = decode(*found, *instance, info);
   else if (info.expand.valid() || is_cue(*program_.addresses))
@@ -133,7 +136,8 @@ EffectResult StateEffects::all_instances(ModuleInstance&, uint32_t) {
 }
 
 std::optional<Value> StateEffects::collection(ModuleInstance& module, uint32_t resource) {
-  if (is_planned_) return std::nullopt;
+  // The state of a specification does not tell which of its objects are the instances of one resource.
+  if (is_planned_ || is_cue(*program_.addresses)) return std::nullopt;
   if (const ResourceInfo& info = module.body().resources[resource]; is_enabled_switch(module.body(), info.expand)) {
     // Without an object, `enabled` decides between null and unknown.
     const StateResource* known = recorded(module, info);

@@ -36,7 +36,8 @@ class StateEffects : public EffectSource {
   const std::vector<Diagnostic>& failures() const { return failures_; }
 
  private:
-  const StateResource* recorded(const ModuleInstance& module, const ResourceInfo& info) const;
+  const StateResource* recorded(const ModuleInstance& module, const ResourceInfo& info,
+                                const InstanceKey& key = {}) const;
   const Schema* schema_of(const StateResource& resource) const;
   Value decode(const StateResource& resource, const StateInstance& instance, const ResourceInfo& info);
 

@@ -2,6 +2,8 @@
 
 #include <utility>
 
+#include "ir/program/cue_addresses.h"
+
 namespace pravo::runtime {
 
 namespace {
@@ -36,6 +38,9 @@ TargetSet::TargetSet(std::vector<TargetAddress> addresses) : addresses_(std::mov
 
 TargetSet::Scopes TargetSet::touching(std::string_view resource) const {
   Scopes found;
+  if (!empty() && is_cue(addresses_.front().module->syntax()) && is_cue_pattern(resource))
+    for (const auto& scope : scopes_)
+      if (selects_in_cue_pattern(scope.getKey(), resource)) found.push_back(&scope.getValue());
   for (size_t end = 0; end != std::string_view::npos;) {
     end = resource.find_first_of(".[@", end + 1);
     const auto scope = scopes_.find(resource.substr(0, end));

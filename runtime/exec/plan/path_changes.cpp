@@ -73,6 +73,16 @@ void PathChanges::settle_paths(const MoveRecord& moved) {
   bring_back_fitting();
 }
 
+void PathChanges::settle_instances(NodeIndex resource, const MoveRecord& moved) {
+  const std::string_view type = program_.text(graph_.info(resource).type);
+  const auto is_unsettled = [&](const std::string& path) {
+    const StateResource* record = plan_.prior.find(path_address(path));
+    return record != nullptr ? !fits(*record, resource)
+                             : plan_.prior.find(path_address(superseded_address(path, type, 1))) != nullptr;
+  };
+  if (std::ranges::any_of(graph_.recorded_names(resource), is_unsettled)) settle_paths(moved);
+}
+
 // Whoever reverts the change after a failed apply gets the old object back, and no new one.
 void PathChanges::bring_back_fitting() {
   PathRenames renames;
@@ -123,7 +133,7 @@ void PathChanges::follow_renamed_instances() {
   std::map<std::string, std::set<ConfigIndex>> successors;  // by the provider of records
   plan_.prior.for_each([&](const StateResource& record) {
     std::set<ConfigIndex>& used = successors[record.provider];
-    const NodeIndex node = graph_.find(record.address.name);
+    const NodeIndex node = graph_.find_or_match(record.address.name, record.address.type);
     if (node != kNoNode && fits(record, node)) used.insert(configured_instance(node));
   });
   std::set<ConfigIndex> taken{kNoConfig};

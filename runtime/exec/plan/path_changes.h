@@ -24,6 +24,8 @@ class PathChanges {
   // Supersedes what does not fit its path, and brings back what fits again. `moved` exempts objects that a provider
   // is about to convert.
   void settle_paths(const MoveRecord& moved);
+  // The same when a resource with a pattern has got its keys.
+  void settle_instances(NodeIndex resource, const MoveRecord& moved);
   // Gives the ends of moves the types that their addresses lack.
   void resolve_moves(std::vector<passes::MoveStatement>& moves);
   // Takes a provider instance that is gone for renamed if all of its remaining resources now use one new instance.

@@ -257,7 +257,7 @@ void PlanWalk::report_undeclared(SourceRange range, const InstanceAddress& targe
 
 void PlanWalk::add_generation(Generation generation) {
   generations_.push_back(std::move(generation));
-  tasks_.add(TaskKind::Other, nullptr, static_cast<uint32_t>(generations_.size() - 1), kGenerates, UINT32_MAX);
+  tasks_.add(TaskKind::Other, nullptr, static_cast<uint32_t>(generations_.size() - 1), kGeneratesConfig, UINT32_MAX);
 }
 
 void PlanWalk::run_generation(TaskId task) {

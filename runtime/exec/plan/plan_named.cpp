@@ -5,6 +5,7 @@
 #include <fmt/format.h>
 
 #include "ir/diagnostics/runtime.h"
+#include "ir/program/cue_addresses.h"
 #include "runtime/exec/plan/plan_walk.h"
 
 namespace pravo::runtime {
@@ -18,6 +19,7 @@ constexpr size_t kMaxListings = 10;
 struct Candidates {
   std::vector<InstanceAddress> instances;
   bool complete = true;
+  bool by_path = false;     // the address is the path of instances of a specification's resource with a pattern
   std::vector<bool> keyed;  // by module step: one of the instances has a key there
 
   void add(const InstanceAddress& instance) {
@@ -79,7 +81,12 @@ void PlanWalk::find_named_instances() {
     const TargetSet::Scopes scopes = named.touching(graph_.address(n));
     if (scopes.empty()) continue;
     // Left out as a whole, for another reason: nobody asked for its instances.
-    for (const TargetSet::Scope* scope : scopes) candidates[scope].complete &= on_demand_ || selection_.includes(n);
+    for (const TargetSet::Scope* scope : scopes) {
+      candidates[scope].complete &= on_demand_ || selection_.includes(n);
+      candidates[scope].by_path |=
+          !on_demand_ && graph_.has_pattern(n) &&
+          selects_in_cue_pattern(named.addresses()[scope->members.front()].name, graph_.address(n));
+    }
     for (ModuleInstance* module : instances_of[graph_[n].module])
       for (uint32_t row = 0; row < instances_.group(*module, graph_[n].resource).rows.size(); ++row)
         add(scopes, address(*module, graph_[n].resource, row));
@@ -102,7 +109,9 @@ void PlanWalk::find_named_instances() {
       continue;
     }
     // Where there is no instance at all, an exclude leaves nothing to chance.
-    if (!option.has_keys() || !there->complete || (there->instances.empty() && !selection_.has_targets())) continue;
+    if (!(option.has_keys() || there->by_path) || !there->complete ||
+        (there->instances.empty() && !selection_.has_targets()))
+      continue;
     report_unnamed(option, listed);
     ++reports;
   }

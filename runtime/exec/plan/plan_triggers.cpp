@@ -96,7 +96,7 @@ bool PlanWalk::trigger_changes(ModuleInstance& module, uint32_t row, InstId use,
   for (uint32_t r = 0; r < rows.size(); ++r) {
     if (rows[r] == UINT32_MAX) continue;
     const InstanceChange& change = plan_.changes[rows[r]];
-    if (key && !(change.address.key == *key)) continue;
+    if (key && domain_of(module, resource).key(r) != *key) continue;
     bool acts = change.action == Action::Update || is_replace(change.action);
     if (!acts) continue;
     if (path.empty()) return true;

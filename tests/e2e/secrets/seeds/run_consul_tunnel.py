@@ -40,12 +40,15 @@ def through_the_tunnel(project, server):
 
 def inside():
     switch_on_loopback()
-    with RealProject(HERE / "consul_tunnel", "consul") as project, servers.Consul(CONSUL_PORT) as consul:
+    with servers.Consul(CONSUL_PORT) as consul:
         consul.call("PUT", "kv/thingy", VALUE.encode())
         # Outside the project's folder, which is searched for the password.
         server = sshd.Server(consul.path, port=SSH_PORT)
         try:
-            through_the_tunnel(project, server)
+            for name in ("consul_tunnel", "consul_tunnel_specification"):
+                with RealProject(HERE / name, "consul") as project:
+                    project.environment["SSH_PASSWORD"] = sshd.PASSWORD
+                    through_the_tunnel(project, server)
         finally:
             server.stop()
 
