@@ -7,6 +7,7 @@
 
 #include <fmt/format.h>
 
+#include "frontend/cue/policy/idle_rules.h"
 #include "frontend/cue/policy/violations.h"
 #include "ir/diagnostics/commands.h"
 #include "ir/program/cue_addresses.h"
@@ -97,7 +98,23 @@ Policy::Policy(std::string path, const Environment& environment, SourceManager& 
   PackageRequest request;
   request.environment = environment;
   request.files = {path_};
+  const size_t errors = diags.error_count();
   packages_ = load_packages(request, sources, diags);
+  loaded_ = diags.error_count() == errors;
+}
+
+bool Policy::imports(const Policy& other) const {
+  if (!loaded_ || !other.loaded_ || other.packages_->root().files.empty()) return false;
+  const std::string_view name = sources_->name(other.packages_->root().files.front().id);
+  return std::any_of(packages_->all.begin() + 1, packages_->all.end(), [&](const Package& package) {
+    return std::ranges::any_of(package.files, [&](const File& file) { return sources_->name(file.id) == name; });
+  });
+}
+
+bool Policy::check_rules(bool library, Diagnostics& diags) const {
+  if (!loaded_) return true;
+  report_idle_rules(*packages_, path_, library, *sources_, diags);
+  return !library || has_rules(*packages_);
 }
 
 void Policy::judge(const Value& document, Diagnostics& diags) {

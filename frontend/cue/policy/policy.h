@@ -18,6 +18,11 @@ class Policy {
   Policy(std::string path, const Environment& environment, SourceManager& sources, Diagnostics& diags);
 
   const std::string& name() const { return path_; }
+  // Whether the file of `other` is among those that this policy imports.
+  bool imports(const Policy& other) const;
+
+  // Reports what would silently check nothing. False for a `library`, which other policies import, if it has no rule.
+  bool check_rules(bool library, Diagnostics& diags) const;
 
   // Reports an error for each part of the document that the policy refuses. No message depends on a marked value.
   void judge(const Value& document, Diagnostics& diags);
@@ -26,6 +31,7 @@ class Policy {
   std::string path_;
   SourceManager* sources_;
   std::shared_ptr<Packages> packages_;
+  bool loaded_ = false;
 };
 
 }  // namespace pravo::cue

@@ -14,6 +14,7 @@ namespace pravo::cue {
 namespace {
 
 constexpr size_t kMaxViolations = 100;
+constexpr size_t kDepthOfChangeFields = 4;  // resource_changes[0].change.after
 
 // Of the terms of a disjunction, the one that failed deepest says most: `{a: 1}` in `null | {a: 1}`.
 const Fault& deepest_cause(const Fault& fault) {
@@ -89,7 +90,25 @@ class ViolationFinder {
     for (Violation& violation : of_last) add(std::move(violation));
   }
 
+  // An optional field that is almost one of the document's. Only where the format fixes the names: a provider may have
+  // `tag` in one type and `tags` in another.
+  bool is_misspelt(const Vertex& arc, const Value& parent) const {
+    constexpr size_t kMostLettersOff = 2;
+    if (!arc.label.is_regular() || parent.kind() != ValueKind::Object) return false;
+    const bool is_fixed = parent.find("format_version") != nullptr || parent.find("provider_name") != nullptr ||
+                          parent.find("after_sensitive") != nullptr;
+    const std::string_view name = cx_.syntax.name(arc.label);
+    if (!is_fixed || parent.find(name) != nullptr || path_of(arc).size() > kDepthOfChangeFields) return false;
+    std::vector<std::string_view> names;
+    for (size_t i = 0; i < parent.length(); ++i)
+      if (const std::string_view key = parent.key(i).view();
+          key.size() <= name.size() + kMostLettersOff && name.size() <= key.size() + kMostLettersOff)
+        names.push_back(key);
+    return !closest_name(name, names).empty();
+  }
+
   void compare_arc(Vertex& arc, const Value& parent) {
+    if (arc.presence == Presence::Optional && is_misspelt(arc, parent)) add(Violation::Kind::Absent, arc);
     if (arc.presence != Presence::Regular || arc.label.is_definition()) return;
     // CUE lets a hidden field stay incomplete, but here it may be an assertion.
     if (arc.label.is_hidden()) return check_hidden(arc);

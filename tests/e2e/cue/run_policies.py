@@ -42,7 +42,7 @@ RULES = (
     ('change: after: id?: !="a"', "`change.after.id` is not known until apply"),
     ('change: after: [=~"^id$"]: string', "`change.after.id` is not known until apply"),
     ('change: _\nif change.after.id == "a" {mode: "data"}', "it cannot be checked"),
-    ('change: _\n_same: change.after.id == "a"', "it cannot be checked"),
+    ('change: _\n_same: (change.after.id == "a") & true', "it cannot be checked"),
     ('change: _\n_ok: change.after.id & =~"^ok"', "it cannot be checked"),
     ('change: _\n_ok: change.after.id & ("a" | "b")', "it cannot be checked"),
     ('change: _\nif change.after.id != _|_ {_no: error("set")}', "it cannot be checked"),
@@ -79,9 +79,9 @@ def other_sections(work: Directory) -> None:
     for policy, words in (
         ('planned_values: root_module: resources: [...{values: content: "a"}]',
          "`values.content` has a sensitive value"),
-        ("resource_change: [...]", "refuses the plan: `resource_change` is not in the plan document"),
+        ("resource_change: []", "refuses the plan: `resource_change` is not in the plan document"),
         ("resource_changes: _\n_count: len(resource_changes) & <1", "refuses the plan"),
-        ("_broken: 1 / 0", "policy-failed"),
+        ("errored: _\n_broken: 1 / 0", "policy-failed"),
         ("resource_changes: [", "rules/rule.cue:1"),
     ):
         work.write("rules/rule.cue", policy + "\n")
@@ -117,7 +117,7 @@ def beside_terraform(work: Directory) -> None:
     answer = work.run("plan")
     expect("another tool's file changes nothing", "olicy" not in answer.stdout + answer.stderr, answer)
     (work.path / "policy/linked.cue").symlink_to("missing")
-    work.says("plan", "policy-skipped")
+    work.says("plan", "policy-unreadable", code=1)
 
 
 def beside_a_specification(work: Directory) -> None:

@@ -7,7 +7,9 @@
 #include <string_view>
 #include <system_error>
 
-#include "frontend/cue/load/package.h"
+#include <llvm/ADT/StringRef.h>
+
+#include "frontend/cue/policy/marker.h"
 #include "frontend/terraform/load/files.h"
 #include "ir/diagnostics/commands.h"
 #include "runtime/support/visible.h"
@@ -20,45 +22,81 @@ namespace {
 constexpr std::string_view kPolicyDirectory = "policy";
 
 // Sorted, with the directory in front. Like `cue`, it skips names that start with a dot or an underscore.
-std::vector<std::string> cue_files_in(const std::string& directory, const Environment& environment,
-                                      std::error_code& error) {
+std::vector<std::string> entries_in(const std::string& directory, const Environment& environment,
+                                    std::error_code& error) {
   std::vector<std::string> files;
   for (std::filesystem::directory_iterator it(environment.resolve(directory), error), end; !error && it != end;
        it.increment(error))
-    if (const std::string name = it->path().filename(); name.ends_with(".cue") && name[0] != '.' && name[0] != '_')
+    if (const std::string name = it->path().filename(); name[0] != '.' && name[0] != '_')
       files.push_back(load::join_path(directory, name));
   std::ranges::sort(files);
+  return files;
+}
+
+cue::PolicyMarker marker_of_file(const std::string& path, const Compilation& c) {
+  return cue::find_policy_marker(load::read_file(c.environment.resolve(path)).text);
+}
+
+// Reports those that are policies under a name such as `a.CUE`, or `a.cue.txt` as some editors save it.
+std::vector<std::string> cue_files_in(const std::string& directory, Compilation& c, std::error_code& error) {
+  std::vector<std::string> files;
+  for (std::string& path : entries_in(directory, c.environment, error)) {
+    const std::string lower = llvm::StringRef(path).rtrim().lower();
+    if (path.ends_with(".cue"))
+      files.push_back(std::move(path));
+    else if ((lower.ends_with(".cue") || lower.ends_with(".cue.txt")) &&
+             marker_of_file(path, c) != cue::PolicyMarker::Absent)
+      c.diags.emit({}, diag::PolicyUnreadable, printable(path), "its name does not end with `.cue`")
+          .help("rename the file");
+  }
   return files;
 }
 
 // Beside a Terraform configuration the directory may belong to another tool, so each policy has to say that it is
 // one. Beside a specification every file is one, unless the specification imports it.
 bool is_implied_policy(const std::string& path, Compilation& c) {
+  if (c.is_specification() &&
+      std::ranges::none_of(c.configuration->files(), [&](FileId id) { return c.sources.name(id) == path; }))
+    return true;
   const load::FileText file = load::read_file(c.environment.resolve(path));
-  // Not parsed: a broken policy must refuse, and another tool's file must not be judged at all.
-  std::string compact = file.text;
-  std::erase_if(compact, [](char byte) { return byte == ' ' || byte == '\t' || byte == '\0'; });  // NUL: in UTF-16
-  if (cue::mentions(compact, "@pravo(policy")) return true;
-  if (c.is_specification())
-    return std::ranges::none_of(c.configuration->files(), [&](FileId id) { return c.sources.name(id) == path; });
-  if (!file.error.empty()) c.diags.emit({}, diag::PolicySkipped, printable(path), file.error);
-  return false;
+  const cue::PolicyMarker marker = cue::find_policy_marker(file.text);
+  if (!file.error.empty())
+    c.diags.emit({}, diag::PolicyUnreadable, printable(path), file.error);
+  else if (!c.is_specification() && llvm::StringRef(file.text).trim().empty())
+    c.diags.emit({}, diag::PolicyUnreadable, printable(path), "it is empty").help("restore or remove the file");
+  else if (marker == cue::PolicyMarker::Misspelt)
+    c.diags.emit({}, diag::PolicyUnreadable, printable(path), "its attribute is misspelt")
+        .help("write it exactly as `@pravo(policy)`");
+  else if (marker == cue::PolicyMarker::Forgotten && !c.is_specification())
+    c.diags.emit({}, diag::PolicySkipped, printable(path), "it lacks the attribute `@pravo(policy)`")
+        .help("add the attribute, or move a file of another tool out of `policy`");
+  return marker == cue::PolicyMarker::Present;
 }
 
-std::vector<std::string> implied_policies(Compilation& c) {
+// Such a directory may be meant for -policy, so this is no error.
+void warn_of_misnamed_directories(Compilation& c) {
+  std::error_code ignored;
+  for (const std::string& entry : entries_in(".", c.environment, ignored)) {
+    const std::string name = std::filesystem::path(entry).filename();
+    if (closest_name(llvm::StringRef(name).lower(), {kPolicyDirectory, "policies"}).empty() ||
+        std::filesystem::equivalent(c.environment.resolve(name), c.environment.resolve(kPolicyDirectory), ignored))
+      continue;
+    for (const std::string& path : entries_in(name, c.environment, ignored))
+      if (path.ends_with(".cue") && marker_of_file(path, c) != cue::PolicyMarker::Absent)
+        c.diags.emit({}, diag::PolicySkipped, printable(path), "its directory is not `policy`")
+            .help("rename the directory, or name it with `-policy`");
+  }
+}
+
+std::vector<std::string> files_of_policy_directory(Compilation& c) {
   const std::string directory(kPolicyDirectory);
   std::error_code error;
-  std::vector<std::string> files = cue_files_in(directory, c.environment, error);
+  std::vector<std::string> files = cue_files_in(directory, c, error);
   const bool dangling = error == std::errc::no_such_file_or_directory &&
                         std::filesystem::is_symlink(c.environment.resolve(directory), error);
   if (dangling) error = std::make_error_code(std::errc::no_such_file_or_directory);
-  if (dangling || (error && error != std::errc::no_such_file_or_directory && error != std::errc::not_a_directory)) {
-    if (c.is_specification())
-      c.diags.emit({}, diag::PolicyUnreadable, directory, load::system_error(error.value()));
-    else
-      c.diags.emit({}, diag::PolicySkipped, directory, load::system_error(error.value()));
-  }
-  std::erase_if(files, [&](const std::string& path) { return !is_implied_policy(path, c); });
+  if (dangling || (error && error != std::errc::no_such_file_or_directory && error != std::errc::not_a_directory))
+    c.diags.emit({}, diag::PolicyUnreadable, directory, load::system_error(error.value()));
   return files;
 }
 
@@ -67,7 +105,7 @@ std::vector<std::string> named_policies(const std::string& path, Compilation& c)
   const std::filesystem::file_status status = std::filesystem::status(c.environment.resolve(path), error);
   if (!error && !std::filesystem::is_directory(status)) return {path};
   std::vector<std::string> files;
-  if (!error) files = cue_files_in(path, c.environment, error);
+  if (!error) files = cue_files_in(path, c, error);
   if (error || files.empty())
     c.diags.emit({}, diag::PolicyUnreadable, printable(path),
                  error ? load::system_error(error.value()) : "the directory has no .cue files");
@@ -77,12 +115,25 @@ std::vector<std::string> named_policies(const std::string& path, Compilation& c)
 }  // namespace
 
 void Policies::load(const std::vector<std::string>& named, Compilation& compilation) {
-  std::vector<std::string> paths = implied_policies(compilation);
-  for (const std::string& path : named) std::ranges::move(named_policies(path, compilation), std::back_inserter(paths));
+  const auto normal = [](const std::string& path) { return std::filesystem::path(path).lexically_normal(); };
+  std::vector<std::string> required;
+  for (const std::string& path : named)
+    std::ranges::move(named_policies(path, compilation), std::back_inserter(required));
+  if (named.empty()) warn_of_misnamed_directories(compilation);
+  std::vector<std::string> paths = files_of_policy_directory(compilation);
+  std::erase_if(paths, [&](const std::string& path) {
+    return std::ranges::count(required, normal(path), normal) == 0 && !is_implied_policy(path, compilation);
+  });
+  paths.insert(paths.end(), required.begin(), required.end());
   std::set<std::filesystem::path> seen;
+  std::vector<cue::Policy> loaded;
   for (const std::string& path : paths)
-    if (seen.insert(std::filesystem::path(path).lexically_normal()).second)
-      policies_.emplace_back(path, compilation.environment, compilation.sources, compilation.diags);
+    if (seen.insert(normal(path)).second)
+      loaded.emplace_back(path, compilation.environment, compilation.sources, compilation.diags);
+  for (const cue::Policy& policy : loaded) {
+    const bool library = std::ranges::any_of(loaded, [&](const cue::Policy& other) { return other.imports(policy); });
+    if (policy.check_rules(library, compilation.diags)) policies_.push_back(policy);
+  }
 }
 
 bool Policies::accept(const runtime::Plan& plan, runtime::RegistrySchemas& schemas, Diagnostics& diags) {
