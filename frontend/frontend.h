@@ -40,6 +40,7 @@ struct LowerOptions {
   // With runs_next: that evaluation is the one of `terraform validate`. It visits every block once, whatever its
   // instances are, and knows no variable and no module output.
   bool for_any_input = false;
+  SchemaSource* assumed = nullptr;  // also knows providers that are not installed; only tells what is sensitive
 };
 
 struct ProviderRequirement {

@@ -77,6 +77,7 @@ class Specification : public Configuration {
   }
 
   std::string enclosing_block(SourceRange /*range*/) const override { return {}; }
+  const cue::Packages& packages() const { return *packages_; }
 
  private:
   // A definition can only be selected by its name, so this spares most specifications a second evaluation.
@@ -117,6 +118,11 @@ class CueFrontend : public Frontend {
 const Frontend& cue_frontend() {
   static const CueFrontend kFrontend;
   return kFrontend;
+}
+
+std::optional<std::vector<cue::GivenTag>> specification_tags(const Configuration& configuration) {
+  const auto* specification = dynamic_cast<const Specification*>(&configuration);
+  return specification == nullptr ? std::nullopt : specification->packages().tags;
 }
 
 }  // namespace pravo::frontend

@@ -111,7 +111,8 @@ CheckSettings read_check_settings(const SourceManager& sources, FileId file, Nam
   CheckSettings out;
   SourceRange first;
   const load::Content top = load::read_body(of_file, load::file_body(of_file), settings_file_schema());
-  if (const load::Attribute* dialect = top.find("dialect")) out.for_root.emplace_back("dialect", dialect->range);
+  for (const char* name : {"dialect", "workspace_tag"})
+    if (const load::Attribute* setting = top.find(name)) out.for_root.emplace_back(name, setting->range);
   for (const load::RawBlock& raw : top.blocks) {
     if (raw.row->name != "check") {
       out.for_root.emplace_back(raw.row->name, raw.header);

@@ -68,6 +68,7 @@ State State::clone() const {
   out.outputs = outputs;
   out.checks = checks;
   out.transactions = transactions;
+  out.tags = tags;
   for (const auto& [text, resource] : resources_)
     out.resources_.emplace(text, std::make_unique<StateResource>(*resource));
   return out;

@@ -16,6 +16,7 @@
 #include "ir/schema/schema.h"
 #include "ir/value/value.h"
 #include "runtime/provider/terraform_version.h"
+#include "runtime/state/recorded_tag.h"
 #include "runtime/state/transaction.h"
 
 namespace pravo::runtime {
@@ -104,7 +105,8 @@ class State {
   bool one_line = false;  // the file has OpenTofu's layout
   std::map<std::string, StateOutput> outputs;
   std::vector<CheckRecord> checks;
-  std::vector<Transaction> transactions;  // oldest first; StateManager maintains them
+  std::vector<Transaction> transactions;         // oldest first; StateManager maintains them
+  std::optional<std::vector<RecordedTag>> tags;  // of the last apply of a specification, if that is known
 
   // Resources by address text; sorted output is sorted_resources().
   StateResource* find(const ResourceAddress& address);

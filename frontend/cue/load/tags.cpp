@@ -4,6 +4,7 @@
 
 #include <llvm/ADT/STLExtras.h>
 
+#include "frontend/cue/load/data_file.h"
 #include "frontend/cue/syntax/children.h"
 #include "frontend/cue/syntax/literals.h"
 #include "ir/base/trim.h"
@@ -89,16 +90,18 @@ std::optional<Data> tag_value(std::string_view text, std::string_view type) {
   return number.value();
 }
 
-void unify_with_tag(syntax::Field& field, Data value, SourceRange place, SyntaxArena& arena) {
-  Node*& target = field.value->kind == NodeKind::Alias ? static_cast<syntax::Alias*>(field.value)->value : field.value;
-  if (target->kind != NodeKind::Conjunction) {
-    auto* conjunction = arena.make<syntax::Conjunction>(target->range);
-    conjunction->operands.push_back(target);
-    target = conjunction;
-  }
-  auto* literal = arena.make<syntax::Literal>(place);
-  literal->value = std::move(value);
-  static_cast<syntax::Conjunction*>(target)->operands.push_back(literal);
+// The literal among the alternatives of `node` that is this string. Injected ones start at or after `attribute`.
+SourceRange spelling_among_choices(const Node& node, std::string_view text, SourceRange attribute) {
+  if (const auto* literal = node.get_if<syntax::Literal>())
+    return literal->value.is(kString) && literal->value.text() == text && node.range.begin < attribute.begin
+               ? node.range
+               : SourceRange();
+  SourceRange found;
+  if (node.kind == NodeKind::Disjunction || node.kind == NodeKind::Conjunction)
+    for_each_child(node, [&](Node& child) {
+      if (!found.valid()) found = spelling_among_choices(child, text, attribute);
+    });
+  return found;
 }
 
 }  // namespace
@@ -118,6 +121,7 @@ bool Tags::admit(const File& header, bool in_main_module) {
     bool found = false;
     for (Given& tag : given_)
       if (tag.name == name && !tag.value) found = tag.used = true;
+    if (found) understood_.push_back({std::string(name), std::nullopt, {}});
     return found;
   };
   std::optional<bool> admitted;
@@ -193,8 +197,13 @@ void Tags::inject_field(syntax::Field& field, const Attribute& attribute, Syntax
   for (Given& tag : given_) {
     if (tag.value ? tag.name != name : !llvm::is_contained(shorthands, tag.name)) continue;
     tag.used = true;
-    if (std::optional<Data> value = tag_value(tag.value.value_or(tag.name), type))
-      unify_with_tag(field, std::move(*value), attribute.range, arena);
+    const std::string_view text = tag.value.value_or(tag.name);
+    understood_.push_back({std::string(name), std::string(text),
+                           type == "bool" || llvm::is_contained(shorthands, text)
+                               ? attribute.range
+                               : spelling_among_choices(*field.value, text, field.attributes.front().range)});
+    if (std::optional<Data> value = tag_value(text, type))
+      unify_with_value(field, std::move(*value), attribute.range, arena);
     else
       refuse(fmt::format("the value of tag `{}` is not a valid `{}`", name, type));
   }

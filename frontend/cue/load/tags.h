@@ -8,6 +8,7 @@
 #include <string_view>
 #include <vector>
 
+#include "frontend/cue/load/given_tag.h"
 #include "frontend/cue/syntax/syntax.h"
 #include "ir/diagnostics/diagnostics.h"
 
@@ -24,6 +25,11 @@ class Tags {
   // Unifies the fields of the root package with the values of their tags, then reports tags that nothing has used.
   void inject(const std::deque<File>& files, SyntaxArena& arena);
 
+  // After inject(). Nothing if no file has `@tag` or `@if`.
+  std::optional<std::vector<GivenTag>> understood() const {
+    return declared_.empty() ? std::nullopt : std::optional(understood_);
+  }
+
  private:
   struct Given {
     std::string_view name;
@@ -37,6 +43,7 @@ class Tags {
 
   std::vector<Given> given_;
   std::vector<std::string_view> declared_;
+  std::vector<GivenTag> understood_;  // once for each use
   Diagnostics& diags_;
 };
 

@@ -83,7 +83,7 @@ std::string local_state_path(const Value& config, std::string_view workspace) {
 // The same for an object and a map, and whether a setting is null or left out.
 std::string settings_key(const remote::BackendKind* kind, const Value& config, std::string_view workspace) {
   if (kind == nullptr) return local_state_path(config, workspace);
-  const Value all = remote::conform_settings(kind->settings, config).value;
+  const Value all = remote::conform_settings(kind->settings, config).value.without_deep_marks();
   return encode_typed_json(all, all.type());
 }
 

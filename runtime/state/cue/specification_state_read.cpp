@@ -86,6 +86,19 @@ void read_transaction(JsonReader& reader, Transaction& transaction) {
   });
 }
 
+void read_recorded_tag(JsonReader& reader, RecordedTag& tag) {
+  read_members(reader, [&](std::string_view key) {
+    if (key == "name")
+      tag.name = read_text(reader);
+    else if (key == "value")
+      tag.value = read_text(reader);
+    else if (key == "check")
+      tag.check = read_text(reader);
+    else
+      refuse_unknown_field(reader);
+  });
+}
+
 class SpecificationStateReader {
  public:
   SpecificationStateReader(std::string_view name, Diagnostics& diags) : name_(name), diags_(diags) {
@@ -171,6 +184,9 @@ class SpecificationStateReader {
         has_serial_ = true;
       } else if (key == "records") {
         record_count_ = read_count(reader);
+      } else if (key == "tags") {
+        std::vector<RecordedTag>& tags = state_.tags.emplace();
+        read_elements(reader, [&] { read_recorded_tag(reader, tags.emplace_back()); });
       } else if (key == "outputs") {
         read_members(reader, [&](std::string_view name) { read_output_form(reader, forms_[std::string(name)]); });
       } else if (key == "checks") {

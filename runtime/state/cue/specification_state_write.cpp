@@ -30,6 +30,14 @@ std::string check_record_json(const CheckRecord& record) {
   return members.object();
 }
 
+std::string recorded_tag_json(const RecordedTag& tag) {
+  JsonMembers members;
+  members.text("name", tag.name);
+  members.optional_text("value", tag.value);
+  members.optional_text("check", tag.check);
+  return members.object();
+}
+
 // outputs.json is plain JSON for other programs, so the types of the outputs are kept here.
 std::string meta_json(const State& state, size_t record_count) {
   JsonMembers outputs;
@@ -44,6 +52,7 @@ std::string meta_json(const State& state, size_t record_count) {
   meta.text("lineage", state.lineage);
   meta.count("serial", state.serial);
   meta.count("records", record_count);
+  if (state.tags) meta.raw("tags", json_list(*state.tags, recorded_tag_json));
   meta.raw("outputs", outputs.object());
   if (!state.checks.empty()) meta.raw("checks", json_list(state.checks, check_record_json));
   return meta.object();
@@ -52,9 +61,7 @@ std::string meta_json(const State& state, size_t record_count) {
 std::string output_values_json(const State& state) {
   JsonMembers outputs;
   for (const auto& [name, output] : state.outputs) {
-    PRAVOC_CHECK(!any(output.value.deep_marks() & MarkSet::Ephemeral));
-    const Value plain = output.value.without_deep_marks();
-    std::string json = encode_typed_json(plain, plain.type());
+    std::string json = encode_typed_json(output.value, output.value.type());
     if (output.sensitive) {
       JsonMembers wrapper;
       wrapper.raw(kSensitiveWrapper, json);

@@ -133,6 +133,7 @@ std::unique_ptr<Compilation> load_sources(const CompileOptions& given) {
   options.statics = static_inputs(*result, options);
   result->prefix = display_prefix(options.directory);
   result->environment = options.environment;
+  result->tags = options.tags;
   if (options.language == &frontend::terraform_frontend()) settle_dialect(options, *result);
   result->configuration = options.language == nullptr
                               ? load_directory(options, *result)
@@ -158,7 +159,10 @@ void compile_loaded(Compilation& c, const CompileOptions& options) {
     if (c.diags.has_errors()) return;
   }
   const bool runs_next = options.planning || options.lenient;
-  c.program.emplace(c.configuration->lower({options.schemas, &c.refactorings, runs_next}, c.diags));
+  const std::unique_ptr<SchemaSource> assumed =
+      options.schemas == nullptr ? nullptr : with_builtin_schemas(*options.schemas, c, options.directory);
+  c.program.emplace(
+      c.configuration->lower({options.schemas, &c.refactorings, runs_next, false, assumed.get()}, c.diags));
   for (const Diagnostic& d : c.diags.all())
     if (d.severity == Severity::Error) c.early_errors.push_back(d);
   c.refactorings.modules.resize(c.program->bodies.size());  // a language may have none

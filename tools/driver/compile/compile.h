@@ -74,6 +74,7 @@ struct Compilation {
   load::BackendArguments backend_arguments;  // of `init -backend-config`
   DialectChoice dialect;
   std::vector<frontend::VarArgument> variable_arguments;  // as in CompileOptions
+  std::vector<std::string> tags;                          // the same
 
   // Also of a compilation that only carries diagnostics and has no configuration.
   std::string enclosing_block(SourceRange range) const {

@@ -2,8 +2,11 @@
 
 #include <filesystem>
 
+#include <llvm/ADT/StringRef.h>
+
 #include "frontend/settings/backend_settings.h"
 #include "frontend/settings/preflight_settings.h"
+#include "frontend/settings/workspace_setting.h"
 #include "frontend/terraform/load/file_system.h"
 #include "frontend/terraform/load/files.h"
 #include "ir/diagnostics/commands.h"
@@ -12,7 +15,10 @@
 
 namespace pravo::driver {
 
-std::optional<FileId> add_backend_settings(Compilation& c, Diagnostics& diags) {
+namespace {
+
+// Nothing if there is no file, or `is_needed` says so of its text.
+std::optional<FileId> add_state_settings(Compilation& c, bool (*is_needed)(std::string_view), Diagnostics& diags) {
   const std::string name(settings::kSettingsFileName);
   const std::string path = c.environment.resolve(c.prefix + name);
   if (std::error_code ignored;
@@ -20,8 +26,27 @@ std::optional<FileId> add_backend_settings(Compilation& c, Diagnostics& diags) {
     return std::nullopt;
   load::FileText file = load::read_file(path);
   if (!file.error.empty() && c.is_specification()) diags.emit({}, diag::FileUnreadable, c.prefix + name, file.error);
-  if (file.text.find("backend") == std::string::npos) return std::nullopt;
+  if (!is_needed(file.text)) return std::nullopt;
   return c.sources.add(name, std::move(file.text));
+}
+
+}  // namespace
+
+std::optional<FileId> add_backend_settings(Compilation& c, Diagnostics& diags) {
+  return add_state_settings(
+      c, [](std::string_view text) { return text.find("backend") != std::string::npos; }, diags);
+}
+
+std::string workspace_tag(Compilation& c, Diagnostics& diags) {
+  if (!c.is_specification()) return {};
+  // Either half of the name is enough to report a misspelling; a zero byte is a sign of UTF-16.
+  const auto may_have_it = [](std::string_view text) {
+    return llvm::StringRef(text).contains_insensitive("workspace") || llvm::StringRef(text).contains("_tag") ||
+           text.find('\0') != std::string_view::npos;
+  };
+  const std::optional<FileId> file = add_state_settings(c, may_have_it, diags);
+  const auto setting = file ? settings::read_workspace_setting(c.sources, *file, c.names, diags) : std::nullopt;
+  return setting ? setting->tag : std::string();
 }
 
 std::optional<load::BackendBlock> specification_block(Compilation& c, Diagnostics& diags) {
@@ -37,11 +62,17 @@ std::optional<load::BackendBlock> specification_block(Compilation& c, Diagnostic
 }
 
 void refuse_settings_backend(Compilation& c, FileId file, Diagnostics& diags) {
-  if (c.is_specification()) return;
+  if (c.is_specification()) {
+    if (!diags.has_errors()) settings::read_workspace_setting(c.sources, file, c.names, diags);
+    return;
+  }
   Diagnostics ignored;
   if (const auto block = settings::read_backend_settings(c.sources, file, c.names, ignored))
     diags.emit(block->header, diag::UnknownBlock, "backend", "the settings file of a Terraform configuration")
         .help("move it into the `terraform` block");
+  if (const auto setting = settings::read_workspace_setting(c.sources, file, c.names, ignored))
+    diags.emit(setting->range, diag::UnknownArgument, "workspace_tag", "the settings file of a Terraform configuration")
+        .help("only a specification has tags; use `pravoc workspace select` or TF_WORKSPACE");
 }
 
 bool has_settings_backend(const std::string& directory) {

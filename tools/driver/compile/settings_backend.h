@@ -1,4 +1,4 @@
-// The `backend` block of `pravoc.hcl`.
+// The settings of `pravoc.hcl` that say where a specification keeps its state: `backend` and `workspace_tag`.
 #pragma once
 
 #include <optional>
@@ -13,7 +13,9 @@ namespace pravo::driver {
 std::optional<FileId> add_backend_settings(Compilation& c, Diagnostics& diags);
 // The block of a specification.
 std::optional<load::BackendBlock> specification_block(Compilation& c, Diagnostics& diags);
-// Reports a `backend` block in the settings file of a Terraform directory.
+// The tag that selects the workspace of a specification; empty if there is none, and after an error.
+std::string workspace_tag(Compilation& c, Diagnostics& diags);
+// Reports these settings in the file of a Terraform directory, and an invalid `workspace_tag` in any other.
 void refuse_settings_backend(Compilation& c, FileId file, Diagnostics& diags);
 // Whether the settings file of a directory has a `backend` block.
 bool has_settings_backend(const std::string& directory);

@@ -10,6 +10,7 @@
 #include "ir/base/text_encoding.h"
 #include "ir/diagnostics/commands.h"
 #include "runtime/support/file_io.h"
+#include "runtime/support/visible.h"
 
 namespace pravo::driver {
 
@@ -40,6 +41,29 @@ std::string current_workspace(const Environment& environment) {
   const std::string_view contents = text ? without_byte_order_mark(*text) : "";
   const std::string name(contents.substr(0, contents.find_first_of("\r\n")));
   return name.empty() ? "default" : name;
+}
+
+std::optional<std::string> selected_workspace(std::string_view tag, const std::vector<std::string>& tags,
+                                              const Environment& environment, Diagnostics& diags) {
+  if (tag.empty()) return current_workspace(environment);
+  const auto refuse = [&](std::string_view fact, std::string help) {
+    diags.emit({}, diag::WorkspaceTag, fmt::format("the tag `{}` selects the workspace, but {}", printable(tag), fact))
+        .help(std::move(help));
+    return std::nullopt;
+  };
+  const std::string start = fmt::format("{}=", tag);
+  std::optional<std::string> name;
+  for (const std::string& given : tags) {
+    if (!given.starts_with(start)) continue;
+    if (name && start + *name != given) return refuse("it has two values", "pass one of them");
+    name = given.substr(start.size());
+  }
+  if (!name) return refuse("it is not set", fmt::format("pass `-t {}=NAME`", printable(tag)));
+  if (!is_workspace_name(*name))
+    return refuse("its value is not a valid name", "a name may contain letters, digits and `-_.~$&+=:@`");
+  if (const std::string forced = environment.get("TF_WORKSPACE"); !forced.empty() && forced != *name)
+    return refuse(fmt::format("TF_WORKSPACE is `{}` and not `{}`", printable(forced), *name), "unset TF_WORKSPACE");
+  return name;
 }
 
 bool choose_workspace(std::string_view name, Diagnostics& diags) {

@@ -148,12 +148,12 @@ std::optional<std::string> lineage_at(const StatePlace& place, const std::string
 }
 
 // A server may keep a state of one name for each user. The old credentials tell, if they still work.
-bool credentials_select_other_state(const Compilation& c, const RemoteRecord& record, const StatePlace& now) {
+bool credentials_select_other_state(Compilation& c, const RemoteRecord& record, const StatePlace& now) {
   Diagnostics ignored;
   std::optional<StatePlace> before = remote_place(c, record.type, record.config, {}, ignored);
   if (!before) return false;
   before->cipher = now.cipher;
-  const std::string workspace = current_workspace(c.environment);
+  const std::string workspace = likely_workspace(c);
   const std::string lineage = lineage_at(*before, workspace).value_or("");
   return !lineage.empty() && lineage_at(now, workspace).value_or(lineage) != lineage;
 }
@@ -231,8 +231,8 @@ InitializedBackend settle_backend(Compilation& c, const BackendInitOptions& opti
     return out;
   // A workspace that the backend cannot have can only be left once the backend is recorded.
   const bool only_default = target->place.remote && !target->place.remote->has_workspaces();
-  if (std::optional<runtime::StateBackend> backend = open_state(
-          target->place, only_default ? "default" : current_workspace(c.environment), {}, StateAccess::Read, c.diags))
+  if (std::optional<runtime::StateBackend> backend =
+          open_state(target->place, only_default ? "default" : likely_workspace(c), {}, StateAccess::Read, c.diags))
     out.state = runtime::StateManager(std::move(*backend)).read(c.diags);
   if (out.state) record_target(c, *target);
   return out;

@@ -12,6 +12,7 @@
 #include "runtime/state/cue/specification_state.h"
 #include "runtime/support/visible.h"
 #include "tools/driver/compile/empty_configuration.h"
+#include "tools/driver/compile/settings_backend.h"
 #include "tools/driver/compile/workspaces.h"
 #include "tools/driver/state/backend_record.h"
 #include "tools/driver/state/encryption.h"
@@ -164,12 +165,18 @@ std::optional<runtime::StateBackend> open_state(const StatePlace& place, const s
   return (place.remote ? open_remote_state : open_local_state)(place, workspace, options, access, diags);
 }
 
+std::string likely_workspace(Compilation& compilation) {
+  Diagnostics ignored;
+  return selected_workspace(workspace_tag(compilation, ignored), compilation.tags, compilation.environment, ignored)
+      .value_or(current_workspace(compilation.environment));
+}
+
 std::optional<runtime::State> read_current_state(Compilation& compilation, const StateOptions& options,
                                                  Diagnostics& diags) {
   std::optional<StatePlace> place = find_backend(compilation, diags);
   if (!place || !add_cipher(*place, compilation, diags)) return std::nullopt;
   std::optional<runtime::StateBackend> backend =
-      open_state(*place, current_workspace(compilation.environment), options, StateAccess::Read, diags);
+      open_state(*place, likely_workspace(compilation), options, StateAccess::Read, diags);
   return backend ? runtime::StateManager(std::move(*backend)).read(diags) : std::nullopt;
 }
 

@@ -68,7 +68,10 @@ bool add_cipher(StatePlace& place, Compilation& compilation, Diagnostics& diags)
 // The state of a workspace, neither locked nor read. Nothing after a diagnostic.
 std::optional<runtime::StateBackend> open_state(const StatePlace& place, const std::string& workspace,
                                                 const StateOptions& options, StateAccess access, Diagnostics& diags);
-// The state of the current workspace, read without a lock. Nothing after a diagnostic.
+// For a command that needs only some state, such as `init`: the workspace that its tags select, or else the current
+// one.
+std::string likely_workspace(Compilation& compilation);
+// The state of that workspace, read without a lock. Nothing after a diagnostic.
 std::optional<runtime::State> read_current_state(Compilation& compilation, const StateOptions& options,
                                                  Diagnostics& diags);
 

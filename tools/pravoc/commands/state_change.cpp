@@ -9,7 +9,6 @@
 #include "ir/diagnostics/commands.h"
 #include "ir/value/json_codec.h"
 #include "runtime/state/edit.h"
-#include "tools/driver/compile/workspaces.h"
 #include "tools/pravoc/commands/state_commands.h"
 #include "tools/pravoc/commands/state_session.h"
 #include "tools/pravoc/options/run_flags.h"
@@ -82,9 +81,10 @@ void run_move(const ChangeOptions& options, Session& session) {
   driver::StateOptions from_options = options;
   from_options.state_out_path.clear();
   std::optional<driver::StatePlace> place = find_place(session, options.state_path, true);
-  if (!place) return;
-  std::unique_ptr<StateSession> from = StateSession::open(session, from_options, *place, driver::current_workspace(),
-                                                          "state-mv", driver::StateAccess::Edit);
+  const std::optional<std::string> workspace = place ? find_workspace(session, options.state_path) : std::nullopt;
+  if (!workspace) return;
+  std::unique_ptr<StateSession> from =
+      StateSession::open(session, from_options, *place, *workspace, "state-mv", driver::StateAccess::Edit);
   if (!from || !from->require_found()) return;
   std::unique_ptr<StateSession> other;
   if (!options.state_out_path.empty() && !same_file(options.state_out_path, from->file().read_path())) {

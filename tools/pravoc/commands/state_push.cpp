@@ -9,7 +9,6 @@
 #include "runtime/state/edit.h"
 #include "runtime/state/state_text.h"
 #include "runtime/support/file_io.h"
-#include "tools/driver/compile/workspaces.h"
 #include "tools/pravoc/commands/state_commands.h"
 #include "tools/pravoc/commands/state_session.h"
 #include "tools/pravoc/options/run_flags.h"
@@ -51,7 +50,8 @@ void run_push(const PushOptions& options, Session& session) {
   Diagnostics diags;
   std::string name = options.path == "-" ? "standard input" : printable(options.path);
   const std::optional<driver::StatePlace> place = find_place(session, "", true);
-  if (!place) return;
+  const std::optional<std::string> workspace = place ? find_workspace(session) : std::nullopt;
+  if (!workspace) return;
   if (runtime::looks_encrypted(*text)) text = runtime::decrypted(std::move(*text), name, place->cipher.get(), diags);
   if (!text) return report_faults(session, diags);
   const runtime::StateCodec& codec =
@@ -62,7 +62,7 @@ void run_push(const PushOptions& options, Session& session) {
   // A local state has its usual backup.
   const auto access = place->remote ? driver::StateAccess::Edit : driver::StateAccess::Write;
   std::unique_ptr<StateSession> current =
-      StateSession::open(session, options, *place, driver::current_workspace(), "state-push", access, &*pushed);
+      StateSession::open(session, options, *place, *workspace, "state-push", access, &*pushed);
   if (!current) return;
   const bool same = current->file().same_contents(*pushed, current->schemas());
   if (!options.force && !runtime::check_push(current->state, *pushed, same, name, current->diags)) {

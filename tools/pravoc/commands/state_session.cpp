@@ -12,6 +12,7 @@
 #include "tools/driver/compile/empty_configuration.h"
 #include "tools/driver/compile/follow_ups.h"
 #include "tools/driver/compile/language.h"
+#include "tools/driver/compile/settings_backend.h"
 #include "tools/driver/compile/workspaces.h"
 #include "tools/pravoc/ui/diagnostic_list.h"
 
@@ -91,13 +92,38 @@ std::optional<driver::StatePlace> find_place(Session& session, const std::string
   return place;
 }
 
+std::optional<std::string> find_workspace_tag(Session& session) {
+  driver::Compilation settings;
+  if (driver::is_specification_directory(".")) settings.language = driver::Language::Specification;
+  std::string tag = driver::workspace_tag(settings, settings.diags);
+  report(session, settings.sources, settings.diags);
+  return settings.diags.has_errors() ? std::nullopt : std::optional(std::move(tag));
+}
+
+std::optional<std::string> find_workspace(Session& session, const std::string& state_path) {
+  const std::optional<std::string> tag = state_path.empty() ? find_workspace_tag(session) : std::string();
+  if (!tag) return std::nullopt;
+  Diagnostics diags;
+  std::optional<std::string> name;
+  // The user expects the state of one environment, and would get whichever this is.
+  if (tag->empty() && !session.tags.empty())
+    diags.emit({}, diag::WorkspaceTag, "`-t` has no effect on this command")
+        .help(state_path.empty() ? "a tag selects a state only if `pravoc.hcl` sets `workspace_tag`"
+                                 : "the state is named by its path; omit `-t`");
+  else
+    name = driver::selected_workspace(*tag, session.tags, Environment(), diags);
+  report_faults(session, diags);
+  return name;
+}
+
 std::optional<runtime::StateBackend> open_current_state(Session& session, const driver::StateOptions& options,
                                                         bool certain, bool keys) {
   const std::optional<driver::StatePlace> place = find_place(session, options.state_path, certain, keys);
-  if (!place) return std::nullopt;
+  const std::optional<std::string> workspace = place ? find_workspace(session, options.state_path) : std::nullopt;
+  if (!workspace) return std::nullopt;
   Diagnostics diags;
   std::optional<runtime::StateBackend> backend =
-      driver::open_state(*place, driver::current_workspace(), options, driver::StateAccess::Read, diags);
+      driver::open_state(*place, *workspace, options, driver::StateAccess::Read, diags);
   report_faults(session, diags);
   return backend;
 }
@@ -146,7 +172,8 @@ std::optional<runtime::State> parse_any_state(std::string_view text, std::string
 std::unique_ptr<StateSession> StateSession::open(Session& session, const driver::StateOptions& options,
                                                  std::string_view operation, driver::StateAccess access) {
   const std::optional<driver::StatePlace> place = find_place(session, options.state_path, true);
-  return place ? open(session, options, *place, driver::current_workspace(), operation, access) : nullptr;
+  const std::optional<std::string> workspace = place ? find_workspace(session, options.state_path) : std::nullopt;
+  return workspace ? open(session, options, *place, *workspace, operation, access) : nullptr;
 }
 
 std::unique_ptr<StateSession> StateSession::open(Session& session, const driver::StateOptions& options,

@@ -33,7 +33,12 @@ struct ProviderSchemas {
 // were shown: a backend that was not understood would send a change to another state. `keys`: the cipher is needed too.
 std::optional<driver::StatePlace> find_place(Session& session, const std::string& state_path, bool certain,
                                              bool keys = true);
-// The current workspace's state, for a command that does not change it. Nothing after a fault was shown.
+// The tag that selects the workspaces of the working directory; empty if there is none. Nothing after a fault was
+// shown.
+std::optional<std::string> find_workspace_tag(Session& session);
+// The workspace of a command, which does not matter with `state_path` (-state). Nothing after a fault was shown.
+std::optional<std::string> find_workspace(Session& session, const std::string& state_path = {});
+// That workspace's state, for a command that does not change it. Nothing after a fault was shown.
 std::optional<runtime::StateBackend> open_current_state(Session& session, const driver::StateOptions& options,
                                                         bool certain, bool keys = true);
 // The encryption of the working directory. Nothing after a fault was shown.

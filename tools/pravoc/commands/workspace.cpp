@@ -9,6 +9,7 @@
 #include "runtime/support/file_io.h"
 #include "tools/driver/compile/workspaces.h"
 #include "tools/pravoc/commands/state_session.h"
+#include "tools/pravoc/options/arguments.h"
 #include "tools/pravoc/options/run_flags.h"
 
 namespace pravo::cli {
@@ -27,12 +28,23 @@ bool has(const std::vector<std::string>& names, const std::string& name) {
 
 // The current workspace, or nothing after it was said that it has a name that none can have.
 std::optional<std::string> valid_current(Session& session) {
-  std::string name = driver::current_workspace();
-  if (driver::is_workspace_name(name)) return name;
+  std::optional<std::string> name = find_workspace(session);
+  if (!name || driver::is_workspace_name(*name)) return name;
   Diagnostics diags;
-  diags.emit({}, diag::InvalidWorkspaceName, printable(name));
+  diags.emit({}, diag::InvalidWorkspaceName, printable(*name));
   report_faults(session, diags);
   return std::nullopt;
+}
+
+// Where a tag selects the workspace, a recorded choice would be ignored. False after a fault was shown.
+bool allows_choice(Session& session) {
+  const std::optional<std::string> tag = find_workspace_tag(session);
+  if (!tag || tag->empty()) return tag.has_value();
+  Diagnostics diags;
+  diags.emit({}, diag::WorkspaceTag, fmt::format("the tag `{}` selects the workspace", printable(*tag)))
+      .help(fmt::format("pass `-t {}=NAME` to each command; the first apply creates the workspace", printable(*tag)));
+  report_faults(session, diags);
+  return false;
 }
 
 // The backend and its workspaces.
@@ -62,16 +74,19 @@ void run_show(Session& session) {
 }
 
 void run_list(Session& session) {
-  std::string current = driver::current_workspace();
+  const std::optional<std::string> tag = find_workspace_tag(session);
+  if (!tag) return;
+  const std::string current = tag->empty() ? driver::current_workspace() : "";
   // One that `.terraform/environment` records can be left by choosing another, so the list is shown all the same.
-  if (driver::workspace_is_overridden() && !valid_current(session)) return;
+  if (tag->empty() && driver::workspace_is_overridden() && !valid_current(session)) return;
   const std::optional<Workspaces> found = find_workspaces(session, /*keys=*/false);
   if (!found) return;
   std::string out;
   for (const std::string& name : found->names)
     out += fmt::format("{} {}\n", name == current ? '*' : ' ', printable(name));
   session.out().write(out);
-  if (driver::workspace_is_overridden()) session.err().write("note: the current workspace is set by TF_WORKSPACE\n");
+  if (tag->empty() && driver::workspace_is_overridden())
+    session.err().write("note: the current workspace is set by TF_WORKSPACE\n");
 }
 
 std::string created_text(const std::string& name) {
@@ -113,6 +128,7 @@ std::optional<runtime::State> read_named_state(const std::string& path, const dr
 }
 
 void run_new(const WorkspaceOptions& options, Session& session) {
+  if (!allows_choice(session)) return;
   Diagnostics diags;
   if (!driver::is_workspace_name(options.name))
     diags.emit({}, diag::InvalidWorkspaceName, printable(options.name))
@@ -138,6 +154,7 @@ void run_new(const WorkspaceOptions& options, Session& session) {
 }
 
 void run_select(const WorkspaceOptions& options, Session& session) {
+  if (!allows_choice(session)) return;
   const std::optional<Workspaces> found = find_workspaces(session, /*keys=*/options.create);
   if (!found) return;
   Diagnostics diags;
@@ -185,10 +202,12 @@ std::string managed_objects(const runtime::State& state) {
 void run_delete(const WorkspaceOptions& options, Session& session) {
   const std::optional<Workspaces> found = find_workspaces(session, /*keys=*/true);
   if (!found) return;
-  std::optional<std::string> current = valid_current(session);
-  if (!current) return;
+  const std::optional<std::string> tag = find_workspace_tag(session);
+  if (!tag) return;
+  const std::optional<std::string> current = tag->empty() ? valid_current(session) : std::nullopt;
+  if (tag->empty() && !current) return;
   Diagnostics diags;
-  if (options.name == *current)
+  if (options.name == current)
     diags.emit({}, diag::WorkspaceInUse, printable(options.name), "it is the current workspace")
         .help("switch to another workspace first with `pravoc workspace select`");
   else if (options.name == "default")
@@ -227,7 +246,9 @@ void add_workspace_commands(CLI::App& app, Session& session) {
   group->add_subcommand("list", "List the workspaces; `*` marks the current one")->callback([&session] {
     run_list(session);
   });
-  group->add_subcommand("show", "Show the name of the current workspace")->callback([&session] { run_show(session); });
+  auto* show = group->add_subcommand("show", "Show the name of the current workspace");
+  add_workspace_tag_option(*show, session.tags);
+  show->callback([&session] { run_show(session); });
   {
     auto* command = group->add_subcommand("new", "Create a workspace and select it");
     auto options = std::make_shared<WorkspaceOptions>();
