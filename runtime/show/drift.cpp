@@ -19,11 +19,12 @@ bool differs(const Value& before, const Value& after, const Path& path) {
 }
 
 // The object with those attributes changed that something refers to.
-Value relevant_part(const InstanceChange& change, const std::vector<RelevantAttribute>& relevant) {
+Value relevant_part(const InstanceChange& change, const std::vector<RelevantAttribute>& relevant,
+                    const AddressSyntax& addresses) {
   if (!change.before.is_compound() || !change.after.is_compound()) return change.after;
   std::vector<const Path*> paths;
   for (const RelevantAttribute& attribute : relevant) {
-    std::optional<TargetAddress> address = TargetAddress::parse(attribute.resource);
+    std::optional<TargetAddress> address = TargetAddress::parse(attribute.resource, addresses);
     if (address && address->contains(change.address) && differs(change.before, change.after, attribute.attribute))
       paths.push_back(&attribute.attribute);
   }
@@ -48,7 +49,7 @@ std::vector<InstanceChange> drift_to_tell(const Plan& plan, const std::vector<Re
   for (const InstanceChange& change : plan.drift) {
     if (change.action != Action::Update) continue;
     InstanceChange told = change;
-    if (relevant != nullptr) told.after = relevant_part(change, *relevant);
+    if (relevant != nullptr) told.after = relevant_part(change, *relevant, plan.addresses());
     if (!told.before.equals_raw(told.after)) out.push_back(std::move(told));
   }
   return out;
