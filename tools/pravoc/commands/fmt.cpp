@@ -14,8 +14,10 @@
 #include "frontend/hcl/redact.h"
 #include "frontend/terraform/load/files.h"
 #include "tools/driver/compile/choose_dialect.h"
+#include "tools/driver/fix/cue_format.h"
 #include "tools/driver/fix/line_diff.h"
 #include "tools/driver/fix/replace_file.h"
+#include "tools/pravoc/terminal/program_name.h"
 #include "tools/pravoc/terminal/session.h"
 #include "tools/pravoc/ui/render_text.h"
 
@@ -47,6 +49,7 @@ class FormatCommand {
     } else {
       for (const std::string& target : options_.targets)
         if (!format_target(target)) break;
+      format_found_cue();
     }
     if (failed_) return kFormatFailed;
     if (!options_.check) return kOk;
@@ -87,10 +90,55 @@ class FormatCommand {
       format_directory(target);
     else if (hcl::is_formattable(target.string()))
       format_path(target);
+    else if (is_cue_file(target))
+      format_named_cue(target);
     else
       fail("format", target,
-           "only .tf, .tfvars, .tftest.hcl, .tfmock.hcl, .tfquery.hcl, .tofu and .tofutest.hcl files are formatted");
+           fmt::format("only {}.tf, .tfvars, .tftest.hcl, .tfmock.hcl, .tfquery.hcl, .tofu and .tofutest.hcl files are "
+                       "formatted",
+                       formats_cue() ? ".cue, " : ""));
     return !error;
+  }
+
+  static bool formats_cue() { return stands_in_for() == Dialect::NotChosen; }
+  static bool is_cue_file(const Path& path) { return formats_cue() && path.extension() == ".cue"; }
+
+  void format_named_cue(const Path& path) {
+    if (driver::is_generated_cue(path))
+      session_.err().write(
+          fmt::format("note: skipped `{}`, which is part of `cue.mod` or of a state\n", printable(shown(path))));
+    else if (!format_cue_path(path))
+      fail("format", path, "the program `cue` is not installed");
+  }
+
+  void format_found_cue() {
+    const std::vector<Path> files = driver::files_of_specifications(found_cue_);
+    if (files.empty() && !found_cue_.empty() && !found_hcl_)
+      session_.err().write(
+          "note: skipped the CUE files, which are not part of a specification; name them to format them\n");
+    for (size_t i = 0; i < files.size(); ++i) {
+      if (format_cue_path(files[i])) continue;
+      const size_t others = files.size() - i - 1;
+      return session_.err().write(fmt::format("warning: skipped `{}`{}, because the program `cue` is not installed\n",
+                                              printable(shown(files[i])),
+                                              others == 0 ? "" : fmt::format(" and {} more", others)));
+    }
+  }
+
+  // False if `cue` is not installed.
+  bool format_cue_path(const Path& path) {
+    const load::FileText file = load::read_file(path);
+    if (!file.error.empty()) {
+      fail("read", path, file.error);
+      return true;
+    }
+    const driver::FormattedCue formatted = driver::format_cue(file.text);
+    if (formatted.lacks_program) return false;
+    if (formatted.fault.empty())
+      use_result(path, shown(path), file.text, formatted.text);
+    else
+      fail("format", path, printable(formatted.fault));
+    return true;
   }
 
   // As with Terraform, `.tofu` files must not fail the `fmt -check` of a repository that does not use them itself.
@@ -114,11 +162,14 @@ class FormatCommand {
         if (options_.recursive) format_directory(entry.path());
       } else if (hcl::is_formattable(name) && !is_left_to_opentofu(directory, name)) {
         format_path(entry.path());
+      } else if (is_cue_file(name) && !driver::is_generated_cue(entry.path())) {
+        found_cue_.push_back(entry.path());
       }
     }
   }
 
   void format_path(const Path& path) {
+    found_hcl_ = true;
     load::FileText file = load::read_file(path);
     if (!file.error.empty()) return fail("read", path, file.error);
     format_source(path, shown(path), std::move(file.text));
@@ -148,21 +199,27 @@ class FormatCommand {
       failed_ = true;
       return;
     }
-    if (*formatted != text) {
+    use_result(path, name, text, *formatted);
+  }
+
+  void use_result(const Path& path, const std::string& name, std::string_view text, const std::string& formatted) {
+    if (formatted != text) {
       differs_ = true;
       if (options_.list) print(printable(name) + "\n");
       if (options_.write)
-        if (const std::string fault = driver::replace_file(path, text, *formatted); !fault.empty())
+        if (const std::string fault = driver::replace_file(path, text, formatted); !fault.empty())
           return fail("write", path, fault);
-      if (options_.diff) print(driver::unified_diff(printable(name), {text}, {*formatted}));
+      if (options_.diff) print(driver::unified_diff(printable(name), {text}, {formatted}));
     }
     if (!options_.list && !options_.write && !options_.diff && !options_.check)
-      print(formatted->ends_with('\n') ? *formatted : *formatted + '\n');
+      print(formatted.ends_with('\n') ? formatted : formatted + '\n');
   }
 
   FormatOptions options_;
   Session& session_;
   std::string held_;
+  std::vector<Path> found_cue_;  // in directories
+  bool found_hcl_ = false;
   bool failed_ = false;
   bool differs_ = false;
 };
