@@ -17,6 +17,8 @@ std::vector<std::string> imported_directories(const Compilation& compilation) {
   std::set<std::string> read;
   for (const FileId file : compilation.configuration->files()) {
     const std::filesystem::path name(compilation.sources.name(file));
+    // A directory whose files are only embedded may be a root.
+    if (name.extension() != ".cue") continue;
     read.insert(resolve_links(compilation.prefix / name.parent_path() / ".") + "/");
   }
   const std::string own = resolve_links(compilation.prefix + ".") + "/";

@@ -1,0 +1,257 @@
+#include "tools/driver/affected/affected.h"
+
+#include <algorithm>
+#include <map>
+#include <set>
+#include <tuple>
+#include <utility>
+
+#include <fmt/format.h>
+
+#include "frontend/terraform/load/disk_cache.h"
+#include "frontend/terraform/load/files.h"
+#include "frontend/terraform/load/syntax_cache.h"
+#include "tools/driver/affected/change_index.h"
+#include "tools/driver/affected/deleted.h"
+#include "tools/driver/affected/levels.h"
+#include "tools/driver/affected/selection.h"
+#include "tools/driver/affected/survey.h"
+#include "tools/driver/estate/pattern.h"
+
+namespace pravo::affected {
+
+namespace {
+
+constexpr size_t kMostReasons = 10;
+// Enough for the modules that neighbouring roots share.
+constexpr size_t kSharedSyntaxBytes = size_t{6} << 20;
+
+struct Root {
+  Survey survey;
+  bool selected = false;
+  bool deleted = false;
+  std::vector<Reason> reasons = {};
+  size_t reason_count = 0;
+
+  bool is_affected() const { return deleted || reason_count > 0; }
+  bool is_listed() const { return selected && !deleted && is_affected(); }
+  bool counts_another() { return ++reason_count <= kMostReasons; }
+};
+
+struct Link {
+  Dependency dependency;
+  std::string block;  // that reads the state; empty for a dependency of Terragrunt
+};
+
+std::vector<Survey> survey_all(const Selection& selection, const Repository& repository) {
+  std::vector<Survey> out;
+  for (const auto& [directory, candidate] : selection.candidates) out.emplace_back().directory = directory;
+  load::DiskCache disk;
+  load::SyntaxCache syntax(kSharedSyntaxBytes);
+  load::parallel_for(out.size(), 0, [&](size_t i) {
+    const load::ScopedDiskCache scoped_disk(&disk);
+    const load::ScopedSyntaxCache scoped_syntax(&syntax);
+    out[i] = survey_directory(out[i].directory, repository);
+  });
+  return out;
+}
+
+// The directories that are parts of other configurations.
+std::set<std::string> find_parts(const std::vector<Survey>& surveys) {
+  std::map<std::string, const Survey*> by_directory;
+  for (const Survey& survey : surveys) by_directory.emplace(survey.directory, &survey);
+  std::set<std::string> out;
+  for (const Survey& user : surveys) {
+    if (user.is_library) out.insert(user.directory);
+    for (const std::string& directory : user.wrapped)
+      if (directory != user.directory) out.insert(directory);
+    for (const std::string& directory : user.modules) {
+      const auto used = by_directory.find(directory);
+      // Directories that call each other all remain roots.
+      if (used != by_directory.end() && !used->second->has_own_state && !used->second->modules.contains(user.directory))
+        out.insert(directory);
+    }
+  }
+  return out;
+}
+
+class Reach {
+ public:
+  Reach(const Repository& repository, const DeletedDirectories& deleted)
+      : repository_(repository), index_(repository, deleted.all) {}
+
+  void add_roots(const Selection& selection) {
+    std::vector<Survey> surveys = survey_all(selection, repository_);
+    const std::set<std::string> parts = find_parts(surveys);
+    std::set<std::string> idle;
+    for (const Survey& survey : surveys)
+      if (survey.does_nothing) idle.insert(survey.directory);
+    strays_ = index_.stray_settings(idle);
+    for (Survey& survey : surveys) {
+      const Candidate& candidate = selection.candidates.at(survey.directory);
+      if (parts.contains(survey.directory) && !candidate.named) continue;
+      for (const std::string& link : candidate.links) survey.inputs.insert({Input::Kind::Read, link, ""});
+      roots_.push_back({std::move(survey), candidate.selected});
+      add_own_reasons(roots_.back());
+    }
+  }
+
+  // Its backend is gone with it, so it may have written any state that no other root surely writes.
+  void add_deleted(const std::string& directory, bool selected) {
+    Survey survey;
+    survey.directory = directory;
+    roots_.push_back({std::move(survey), selected, true});
+  }
+
+  AffectedRoots finish() {
+    const std::vector<Link> links = find_links();
+    spread(links);
+    std::vector<bool> listed;
+    for (const Root& root : roots_) listed.push_back(root.is_listed());
+    std::vector<Dependency> dependencies;
+    std::vector<std::set<std::string>> after(roots_.size());
+    for (const Link& link : links) {
+      if (!roots_[link.dependency.producer].is_affected()) continue;
+      dependencies.push_back(link.dependency);
+      if (listed[link.dependency.producer]) after[link.dependency.consumer].insert(name_of(link.dependency.producer));
+    }
+    const Levels levels = find_levels(listed, dependencies);
+
+    AffectedRoots out;
+    out.merge_base = repository_.merge_base;
+    for (uint32_t i = 0; i < roots_.size(); ++i) {
+      Root& root = roots_[i];
+      if (root.deleted && root.selected) out.deleted.push_back(name_of(i));
+      if (!listed[i]) continue;
+      const size_t more = root.reason_count - root.reasons.size();
+      out.roots.push_back({name_of(i), root.survey.kind, levels.of_node[i],
+                           std::vector<std::string>(after[i].begin(), after[i].end()), std::move(root.reasons), more});
+    }
+    std::ranges::sort(out.roots, [](const AffectedRoot& a, const AffectedRoot& b) {
+      return std::tie(a.level, a.directory) < std::tie(b.level, b.directory);
+    });
+    for (const Levels::Loop& loop : levels.loops) {
+      if (std::ranges::none_of(loop.nodes, [&](uint32_t node) -> bool { return listed[node]; })) continue;
+      Cycle& cycle = out.cycles.emplace_back();
+      cycle.certain = loop.certain;
+      for (const uint32_t node : loop.nodes) cycle.roots.push_back(name_of(node));
+      std::ranges::sort(cycle.roots);
+    }
+    return out;
+  }
+
+ private:
+  std::string name_of(uint32_t root) const { return repository_.shown(roots_[root].survey.directory); }
+
+  void add_own_reasons(Root& root) {
+    Survey& survey = root.survey;
+    if (!survey.failure.empty() && root.counts_another())
+      root.reasons.push_back({"error", "it does not load: " + survey.failure});
+    std::set<std::string_view> seen;
+    const auto add = [&](const std::string& path, std::string_view kind, std::string_view how) {
+      if (!seen.insert(path).second || !root.counts_another()) return;
+      const std::string file = repository_.shown(path);
+      root.reasons.push_back({kind, fmt::format("`{}` changed{}", file, how), file});
+    };
+    // A file gets one reason, and its own directory is the plainest.
+    for (const bool directories : {true, false})
+      for (const Input& input : survey.inputs)
+        if ((input.kind == Input::Kind::Directory) == directories)
+          for (const std::string& path : index_.changes_of(input))
+            add(path, directories || input.how.empty() ? "file" : "read", input.how);
+    for (const std::string& path : strays_)
+      if (survey.kind != "terragrunt" &&
+          (path.ends_with(".tfbackend") ? survey.has_backend : survey.takes_variable_files))
+        add(path, "read", ", and a command line may pass it to any root");
+    // The edit may have broken the very file that has the backend.
+    if (!survey.failure.empty() && !survey.has_backend && !seen.empty()) survey.written = {};
+  }
+
+  std::vector<Link> find_links() const {
+    std::vector<estate::StateAddress> written;
+    written.reserve(roots_.size());
+    for (const Root& root : roots_) written.push_back(root.survey.written);
+    std::vector<Link> out;
+    for (uint32_t consumer = 0; consumer < roots_.size(); ++consumer) {
+      std::map<uint32_t, Link> by_producer;
+      const auto add = [&](size_t index, bool certain, const std::string& block) {
+        const auto producer = static_cast<uint32_t>(index);
+        if (producer == consumer) return;
+        const Link link{{consumer, producer, certain}, block};
+        Link& known = by_producer.try_emplace(producer, link).first->second;
+        if (certain && !known.dependency.certain) known = link;
+      };
+      for (const std::string& pattern : roots_[consumer].survey.dependencies)
+        for (size_t i = 0; i < roots_.size(); ++i)
+          if (estate::overlap(pattern, roots_[i].survey.directory)) add(i, estate::is_exact(pattern), "");
+      for (const estate::StateRead& read : roots_[consumer].survey.reads) {
+        const estate::StateWriters writers = estate::find_writers(read.address, written);
+        for (const size_t i : writers.indexes) add(i, writers.certain, read.block);
+      }
+      for (auto& [producer, link] : by_producer) out.push_back(std::move(link));
+    }
+    return out;
+  }
+
+  void spread(const std::vector<Link>& links) {
+    std::vector<std::vector<const Link*>> consumers(roots_.size());
+    for (const Link& link : links) consumers[link.dependency.producer].push_back(&link);
+    std::vector<uint32_t> reached;
+    for (uint32_t i = 0; i < roots_.size(); ++i)
+      if (roots_[i].is_affected()) reached.push_back(i);
+    for (size_t next = 0; next < reached.size(); ++next) {
+      for (const Link* link : consumers[reached[next]]) {
+        Root& consumer = roots_[link->dependency.consumer];
+        if (!consumer.is_affected()) reached.push_back(link->dependency.consumer);
+        if (consumer.counts_another()) consumer.reasons.push_back(reason_of(*link));
+      }
+    }
+  }
+
+  Reason reason_of(const Link& link) const {
+    const std::string producer = name_of(link.dependency.producer);
+    const std::string subject = fmt::format("`{}`, which {}", producer,
+                                            roots_[link.dependency.producer].deleted ? "was deleted" : "is affected");
+    const bool certain = link.dependency.certain;
+    if (link.block.empty())
+      return {"dependency", fmt::format("it {} on {}", certain ? "depends" : "may depend", subject), {}, producer};
+    return {"state",
+            fmt::format("`{}` {} the state of {}", link.block, certain ? "reads" : "may read", subject),
+            {},
+            producer};
+  }
+
+  const Repository& repository_;
+  ChangeIndex index_;
+  std::vector<std::string> strays_;
+  std::vector<Root> roots_;
+};
+
+AffectedRoots refusal(std::string error) {
+  AffectedRoots out;
+  out.error = std::move(error);
+  return out;
+}
+
+}  // namespace
+
+AffectedRoots find_affected(const std::string& since, const std::vector<std::string>& arguments) {
+  const std::vector<Scope> scopes(arguments.begin(), arguments.end());
+  // The change may have deleted the directory.
+  std::string start = scopes.front().directory;
+  while (start != "/" && load::file_kind(start) != load::FileKind::Directory) start = estate::parent_of(start);
+  const Repository repository = read_repository(start, since);
+  if (!repository.error.empty()) return refusal(repository.error);
+  const DeletedDirectories deleted = find_deleted(repository);
+  const Selection selection = select_directories(scopes, repository, deleted.all);
+  if (!selection.error.empty()) return refusal(selection.error);
+
+  Reach reach(repository, deleted);
+  reach.add_roots(selection);
+  for (const std::string& directory : deleted.roots)
+    reach.add_deleted(directory,
+                      std::ranges::any_of(scopes, [&](const Scope& scope) { return scope.selects(directory); }));
+  return reach.finish();
+}
+
+}  // namespace pravo::affected

@@ -1,0 +1,45 @@
+// The roots that the changes of a Git repository reach, in the order in which to run them (docs/reference/affected.md).
+#pragma once
+
+#include <cstddef>
+#include <string>
+#include <string_view>
+#include <vector>
+
+namespace pravo::affected {
+
+// It holds names of files and blocks, and never a value of the configuration.
+struct Reason {
+  std::string_view kind;  // "file", "read", "state", "dependency" or "error"
+  std::string message;
+  std::string file = {};  // that changed
+  std::string root = {};  // through which the change arrives
+};
+
+// All paths of a result are relative to the working directory.
+struct AffectedRoot {
+  std::string directory;
+  std::string_view kind;           // "terraform", "specification" or "terragrunt"
+  size_t level = 0;                // higher than that of each root that it waits for
+  std::vector<std::string> after;  // the listed roots that it depends on directly
+  std::vector<Reason> reasons;
+  size_t more_reasons = 0;  // that are left out
+};
+
+struct Cycle {
+  std::vector<std::string> roots;
+  bool certain = false;  // false: it closes only through an address that is not fully known
+};
+
+struct AffectedRoots {
+  std::string error;  // not empty: there is no result
+  std::string merge_base;
+  std::vector<AffectedRoot> roots;  // by level, then by directory
+  std::vector<std::string> deleted;
+  std::vector<Cycle> cycles;
+};
+
+// Each of `arguments`, of which there is at least one, is a directory or `DIR/...`.
+AffectedRoots find_affected(const std::string& since, const std::vector<std::string>& arguments);
+
+}  // namespace pravo::affected

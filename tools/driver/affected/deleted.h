@@ -1,0 +1,18 @@
+// The directories that had a configuration before the changes, and have none now.
+#pragma once
+
+#include <set>
+#include <string>
+
+#include "tools/driver/affected/repository.h"
+
+namespace pravo::affected {
+
+struct DeletedDirectories {
+  std::set<std::string> all;
+  std::set<std::string> roots;  // those that no changed file called or imported
+};
+
+DeletedDirectories find_deleted(const Repository& repository);
+
+}  // namespace pravo::affected

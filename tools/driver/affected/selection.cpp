@@ -1,0 +1,83 @@
+#include "tools/driver/affected/selection.h"
+
+#include <algorithm>
+#include <iterator>
+#include <string_view>
+
+#include <fmt/format.h>
+
+#include "frontend/terraform/load/file_names.h"
+#include "frontend/terraform/load/file_system.h"
+#include "frontend/terraform/load/files.h"
+#include "tools/driver/affected/change_index.h"
+#include "tools/driver/check/find_roots.h"
+#include "tools/driver/estate/pattern.h"
+#include "tools/driver/estate/terragrunt_unit.h"
+
+namespace pravo::affected {
+
+namespace {
+
+std::set<std::string> directories_with_sources(const Repository& repository) {
+  std::set<std::string> out;
+  for (const std::string& path : repository.files) {
+    const std::string_view name = estate::last_name(path);
+    if (load::is_configuration_name(name) || estate::is_terragrunt_name(name) || name.ends_with(".cue"))
+      out.insert(estate::parent_of(path));
+  }
+  std::erase_if(out, [](const std::string& directory) { return !is_configuration_directory(directory); });
+  return out;
+}
+
+}  // namespace
+
+Scope::Scope(const std::string& argument)
+    : written(argument), recursive(argument == "..." || argument.ends_with("/...")) {
+  if (recursive) written.resize(std::max<size_t>(argument.size(), 5) - 4);
+  absolute = load::join_path(load::real_path(".").value_or("/"), written);
+  directory = estate::without_links(absolute);
+}
+
+bool Scope::selects(const std::string& path) const {
+  if (!recursive || !estate::is_within(path, directory)) return path == directory;
+  const std::string below = path.substr(directory.size()) + "/";
+  return below.find("/.") == std::string::npos && below.find("/cue.mod/") == std::string::npos;
+}
+
+Selection select_directories(const std::vector<Scope>& scopes, const Repository& repository,
+                             const std::set<std::string>& deleted) {
+  Selection out;
+  const std::set<std::string> known = directories_with_sources(repository);
+  const Scope everything(repository.top + "/...");
+  for (const std::string& directory : known)
+    if (everything.selects(directory)) out.candidates[estate::without_links(directory)];
+  for (const Scope& scope : scopes) {
+    if (!estate::is_within(scope.directory, repository.top)) {
+      out.error = fmt::format("`{}` is outside the Git repository `{}`", scope.written, repository.top);
+      return out;
+    }
+    std::vector<std::string> found;
+    if (scope.recursive)
+      found = driver::find_roots({scope.directory + "/..."}).directories;
+    else if (is_configuration_directory(scope.directory))
+      found = {scope.directory};
+    const auto is_selected = [&](const std::string& directory) { return scope.selects(directory); };
+    std::ranges::copy_if(known, std::back_inserter(found), is_selected);
+    if (found.empty() && std::ranges::none_of(deleted, is_selected)) {
+      out.error =
+          fmt::format("no configuration files found in {}`{}`", scope.recursive ? "or below " : "", scope.written);
+      return out;
+    }
+    for (const std::string& directory : found) {
+      const std::string real = estate::without_links(directory);
+      Candidate& candidate = out.candidates[real];
+      candidate.selected = true;
+      candidate.named |= !scope.recursive;
+      if (real != directory) candidate.links.insert(directory);
+      if (scope.absolute != scope.directory) candidate.links.insert(scope.absolute);
+    }
+  }
+  return out;
+}
+
+}  // namespace pravo::affected

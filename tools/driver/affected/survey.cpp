@@ -1,0 +1,201 @@
+#include "tools/driver/affected/survey.h"
+
+#include <algorithm>
+#include <memory>
+#include <utility>
+
+#include <fmt/format.h>
+
+#include "frontend/terraform/load/file_system.h"
+#include "frontend/terraform/load/files.h"
+#include "ir/diagnostics/load.h"
+#include "tools/driver/affected/cue_inputs.h"
+#include "tools/driver/affected/file_reads.h"
+#include "tools/driver/check/library.h"
+#include "tools/driver/check/used_directories.h"
+#include "tools/driver/compile/settings_backend.h"
+#include "tools/driver/estate/pattern.h"
+#include "tools/driver/estate/terragrunt_unit.h"
+
+namespace pravo::affected {
+
+namespace {
+
+// In the directories above a root, they choose its checks and the programs that run it.
+constexpr std::string_view kInheritedFiles[] = {"pravoc.hcl", ".opentofu-version", ".terraform-version",
+                                                ".terragrunt-version", ".tool-versions"};
+
+bool has_entry_in(const std::string& directory, std::string_view name) {
+  return load::file_kind(load::join_path(directory, name)) != load::FileKind::Missing;
+}
+
+driver::CompileOptions survey_options(const std::string& directory) {
+  driver::CompileOptions options;
+  options.directory = directory;
+  options.threads = 1;
+  options.sources = driver::CompileOptions::Sources::Optional;
+  options.read_variables = false;
+  options.run_passes = false;
+  return options;
+}
+
+class Surveyor {
+ public:
+  Surveyor(const std::string& directory, const Repository& repository) : repository_(repository) {
+    out_.directory = directory;
+  }
+
+  Survey run() {
+    const std::string& directory = out_.directory;
+    out_.inputs.insert({Input::Kind::Directory, directory, ""});
+    for (std::string above = directory; above.size() > repository_.top.size();) {
+      above = estate::parent_of(above);
+      for (const std::string_view name : kInheritedFiles)
+        out_.inputs.insert({Input::Kind::Guess, load::join_path(above, name), ""});
+    }
+    if (estate::is_terragrunt_directory(directory))
+      add_unit(estate::read_terragrunt_unit(directory, repository_.top));
+    else
+      add_configuration(directory, false);
+    return std::move(out_);
+  }
+
+ private:
+  void depend_on_all(std::string why) {
+    out_.inputs.insert({Input::Kind::Guess, {estate::kAnyText}, ", and " + std::move(why)});
+  }
+
+  void add_module_directory(const std::string& path) {
+    if (path != out_.directory)
+      out_.inputs.insert({Input::Kind::Directory, path, fmt::format(" in the module `{}`", repository_.shown(path))});
+  }
+
+  void add_unit(const estate::TerragruntUnit& unit) {
+    const std::string& directory = out_.directory;
+    out_.kind = "terragrunt";
+    for (const std::string& module : unit.modules) {
+      add_module_directory(module);
+      const std::string real = estate::without_links(module);
+      if (!estate::is_terragrunt_directory(real)) out_.wrapped.insert(real);
+      add_configuration(real, true);
+    }
+    if (driver::has_sources(directory)) add_configuration(directory, true, !unit.has_source);
+    if (unit.state)
+      out_.written = *unit.state;
+    else if (unit.generates_backend || unit.modules.size() > 1 || (unit.has_source && unit.modules.empty()))
+      out_.written = {};
+    out_.has_own_state = true;
+    out_.has_backend |= unit.state.has_value();
+    if (unit.unreadable) out_.failure = "a file of Terragrunt is missing or has a syntax error";
+    if (unit.opaque) depend_on_all("it is not known which files Terragrunt reads for the unit");
+    if (unit.generates_state_read) out_.reads.push_back({{}, "generate"});
+    for (const std::string& file : unit.includes)
+      if (estate::is_terragrunt_name(estate::last_name(file)) && estate::is_within(directory, estate::parent_of(file)))
+        out_.wrapped.insert(estate::parent_of(file));
+    for (const std::string& file : unit.files)
+      out_.inputs.insert({Input::Kind::Read, file, ", and Terragrunt may read it for the unit"});
+    Argument argument{"", "", {directory}, ", and a value of the unit may name it"};
+    argument.starts.insert(argument.starts.end(), unit.modules.begin(), unit.modules.end());
+    for (const estate::Shape& value : unit.values) add_named_paths(value, argument, repository_, out_.inputs);
+    out_.dependencies = unit.dependencies;
+  }
+
+  // Terragrunt adds generated files to a configuration, so what is missing from it is no error there. Files that
+  // Terragrunt copies over a source are not even `whole`.
+  void add_configuration(const std::string& directory, bool in_unit, bool whole = true) {
+    const driver::CompileOptions options = survey_options(directory);
+    const std::unique_ptr<driver::Compilation> c = driver::load_sources(options);
+    if (whole) note_failure(*c, directory, in_unit);
+    if (c->is_specification() && !in_unit) out_.kind = "specification";
+    if (!c->configuration->readable()) return;
+    if (whole) out_.written = estate::written_state(*c, directory);
+    for (std::string& used : driver::used_directories(*c)) out_.modules.insert(std::move(used));
+    if (c->is_terraform()) add_terraform(*c, directory, in_unit);
+    const bool has_tags = !c->is_terraform() && add_specification(directory);
+    if (has_entry_in(directory, "policy")) out_.inputs.merge(find_cue_sources(directory + "/policy").inputs);
+
+    driver::compile_loaded(*c, options);
+    // Without its tags a specification may be incomplete.
+    if (!in_unit && !has_tags) note_failure(*c, directory, false);
+    if (!c->program || c->program->bodies.empty()) return;
+    Diagnostics ignored;
+    estate::ProgramShapes shapes(
+        *c->program, directory,
+        c->is_terraform() ? c->configuration->read_inputs({}, nullptr, ignored) : frontend::Inputs());
+    add_program_reads(shapes, c->sources, repository_, out_.inputs);
+    for (estate::StateRead& read : estate::read_states(shapes)) out_.reads.push_back(std::move(read));
+  }
+
+  void note_failure(const driver::Compilation& c, const std::string& directory, bool in_unit) {
+    for (const Diagnostic& d : c.diags.all()) {
+      if (in_unit && d.kind == diag::ProviderNotConfigured.kind) continue;
+      // A version constraint hides nothing, and another program may run the root.
+      if (d.severity != Severity::Error || d.kind == diag::UnsupportedVersion.kind || !out_.failure.empty()) continue;
+      out_.failure =
+          fmt::format("[{}] at {}", diagnostic_id(d.kind), place_in(repository_, directory, c.sources, d.range));
+    }
+  }
+
+  void add_terraform(const driver::Compilation& c, const std::string& directory, bool in_unit) {
+    const load::Configuration& configuration = c.terraform();
+    for (const load::Module& module : configuration.modules) {
+      for (const load::ModuleCall& call : module.calls) {
+        // By the path that is written: a link in it may be what has changed.
+        if (call.source.starts_with("./") || call.source.starts_with("../"))
+          add_module_directory(load::join_path(load::join_path(directory, module.directory), call.source));
+        if (call.status == load::ModuleStatus::Loaded)
+          add_module_directory(configuration.modules[call.target].canonical);
+        if (!call.computed_source) continue;
+        const std::string_view text = c.sources.text(call.computed_source.range());
+        if (!text.starts_with('"') || text.starts_with("\".") || text.starts_with("\"$") || text.starts_with("\"%"))
+          depend_on_all(fmt::format("the module source at {} is computed",
+                                    place_in(repository_, directory, c.sources, call.source_range)));
+      }
+    }
+    out_.has_backend |= configuration.root().backend.has_value();
+    if (in_unit) return;
+    out_.has_own_state = out_.has_backend || has_entry_in(directory, "terraform.tfstate") ||
+                         has_entry_in(directory, "terraform.tfstate.d");
+    out_.takes_variable_files = !configuration.root().variables.empty();
+    const load::Module& root = configuration.root();
+    out_.does_nothing = !out_.has_backend && root.resources.empty() && root.calls.empty() && root.outputs.empty();
+    out_.is_library = driver::looks_like_library(c);
+    if (!configuration.root_tests.empty() || has_entry_in(directory, "tests")) add_test_modules();
+  }
+
+  // Only those below `tests`: a test may also run a root that lies elsewhere.
+  void add_test_modules() {
+    driver::CompileOptions options = survey_options(out_.directory);
+    options.tests = true;
+    const std::unique_ptr<driver::Compilation> c = driver::load_sources(options);
+    if (!c->configuration->readable() || !c->is_terraform()) return;
+    for (const auto& tested : c->terraform().test_modules)
+      for (const load::Module& module : tested->modules)
+        if (estate::is_within(module.canonical, out_.directory + "/tests")) out_.modules.insert(module.canonical);
+  }
+
+  // Returns whether it has tags.
+  bool add_specification(const std::string& directory) {
+    CueSources sources = find_cue_sources(directory);
+    out_.inputs.merge(sources.inputs);
+    out_.has_backend = driver::has_settings_backend(directory);
+    out_.has_own_state = out_.has_backend;
+    if (!sources.has_tags) return false;
+    if (sources.reads_states) out_.reads.push_back({{}, "#RemoteOutputs"});
+    for (const std::string& path : sources.outer_paths)
+      out_.inputs.insert({Input::Kind::Read, estate::absolute_pattern(directory, path),
+                          ", and the specification may name it with other tags"});
+    return true;
+  }
+
+  const Repository& repository_;
+  Survey out_;
+};
+
+}  // namespace
+
+Survey survey_directory(const std::string& directory, const Repository& repository) {
+  return Surveyor(directory, repository).run();
+}
+
+}  // namespace pravo::affected

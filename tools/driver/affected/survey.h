@@ -1,0 +1,35 @@
+// All that can reach one directory if it is a root: files, states and other roots.
+#pragma once
+
+#include <set>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "tools/driver/affected/input.h"
+#include "tools/driver/affected/repository.h"
+#include "tools/driver/estate/state_links.h"
+
+namespace pravo::affected {
+
+// Directories are absolute, and without symbolic links.
+struct Survey {
+  std::string directory;
+  std::string_view kind = "terraform";
+  std::string failure;  // why it does not load, without any value; empty if it does
+  bool is_library = false;
+  bool does_nothing = false;   // such as a directory of declarations that other roots link to
+  bool has_own_state = false;  // it is a root even if another one calls it
+  bool has_backend = false;
+  bool takes_variable_files = false;
+  std::set<Input> inputs;
+  estate::StateAddress written;
+  std::vector<estate::StateRead> reads;
+  std::set<std::string> dependencies;  // patterns of the directories of Terragrunt units
+  std::set<std::string> modules;       // that it calls, imports, or runs in its tests
+  std::set<std::string> wrapped;       // a Terragrunt unit's source and includes, which are never roots themselves
+};
+
+Survey survey_directory(const std::string& directory, const Repository& repository);
+
+}  // namespace pravo::affected

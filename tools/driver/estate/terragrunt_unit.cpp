@@ -1,0 +1,265 @@
+#include "tools/driver/estate/terragrunt_unit.h"
+
+#include <algorithm>
+#include <filesystem>
+#include <map>
+#include <utility>
+
+#include "frontend/hcl/parse.h"
+#include "frontend/terraform/load/file_system.h"
+#include "frontend/terraform/load/files.h"
+#include "tools/driver/estate/pattern.h"
+#include "tools/driver/estate/shape_functions.h"
+#include "tools/driver/estate/syntax_shapes.h"
+
+namespace pravo::estate {
+
+namespace {
+
+constexpr std::string_view kUnitNames[] = {"terragrunt.hcl", "terragrunt.hcl.json", "terragrunt.stack.hcl"};
+
+bool is_regular_file(const std::string& path) { return load::file_kind(path) == load::FileKind::Regular; }
+
+Shape relative_path(const std::string& path, const std::string& start) {
+  return Shape::text(std::filesystem::path(path).lexically_relative(start).string());
+}
+
+class UnitReader {
+ public:
+  UnitReader(std::string directory, std::string top) : directory_(std::move(directory)), top_(std::move(top)) {}
+
+  TerragruntUnit read() {
+    const std::string file = load::join_path(directory_, kUnitNames[0]);
+    if (is_regular_file(file))
+      read_file({file, directory_, true});
+    else
+      unit_.opaque = unit_.has_source = unit_.generates_backend = true;
+    return std::move(unit_);
+  }
+
+ private:
+  struct Context {
+    std::string file;
+    std::string directory;  // what `get_terragrunt_dir()` says: the unit's in an included file, else the file's
+    bool is_merged;         // its blocks are the unit's
+    std::set<std::string> include_directories = {};
+  };
+
+  // The file as `read_terragrunt_config` returns it.
+  Shape read_file(Context context) {
+    const auto [entry, is_new] = known_.try_emplace({context.file, context.directory}, Shape::unknown());
+    if (!is_new) return entry->second;
+    if (context.file.ends_with(".json")) return Shape::unknown();
+    load::FileText text = load::read_file(context.file);
+    SourceManager sources;
+    Diagnostics diags;
+    const FileId id = sources.add(context.file, std::move(text.text), true);
+    const hcl::SyntaxTree tree = hcl::parse_native(sources, id, diags);
+    if (!text.error.empty() || diags.has_errors() || !tree.root) {
+      unit_.unreadable = true;
+      return Shape::unknown();
+    }
+    if (context.is_merged && parent_of(context.file) != context.directory)
+      context.include_directories.insert(parent_of(context.file));
+    const Shape whole = evaluate(sources, tree, context);
+    if (context.is_merged) add_blocks(whole, context);
+    add_dependencies(whole, context);
+    unit_.values.push_back(whole.at("inputs"));
+    // As the bodies of their blocks, which is how other files name them.
+    Shape::Fields result{{"locals", whole.at("locals").rest()}, {"inputs", whole.at("inputs")}};
+    return entry->second = Shape::object(std::move(result)).opened(false);
+  }
+
+  Shape evaluate(const SourceManager& sources, const hcl::SyntaxTree& tree, Context& context) {
+    SyntaxShapes shapes(sources, tree, context.directory);
+    std::map<std::string_view, hcl::NodeId> locals;
+    std::map<std::string_view, Shape> local_values;
+    Shape::Fields includes;
+    unsigned depth = 0;
+    shapes.on_call = [&](std::string_view function, const std::vector<Shape>& arguments) {
+      return call(function, arguments, context);
+    };
+    shapes.lookup = [&](std::string_view name, std::string_view attribute) -> Shape {
+      constexpr unsigned kLongestChain = 50;
+      if (name == "include") return Shape::object(includes).opened(false).at(std::string(attribute));
+      if (name != "local" || !locals.contains(attribute) || depth == kLongestChain) return Shape::unknown();
+      const auto [value, is_new] = local_values.try_emplace(attribute, Shape::unknown());
+      if (!is_new) return value->second;
+      // Another evaluator, in which the names of the loops around this use mean nothing.
+      SyntaxShapes fresh(sources, tree, context.directory);
+      fresh.lookup = shapes.lookup;
+      fresh.on_call = shapes.on_call;
+      ++depth;
+      value->second = fresh.of(locals[attribute]);
+      --depth;
+      return value->second;
+    };
+    for (uint32_t i = 0; i < tree.child_count(tree.root); ++i) {
+      const hcl::NodeId block = tree.child(tree.root, i);
+      if (tree.kind(block) != hcl::NodeKind::Block) continue;
+      const hcl::NodeId body = shapes.last_child(block);
+      if (shapes.name_of(block) == "locals")
+        for (uint32_t n = 0; n < tree.child_count(body); ++n)
+          locals.emplace(shapes.name_of(tree.child(body, n)), tree.child(body, n));
+      if (shapes.name_of(block) != "include") continue;
+      const Shape included = include(shapes.of(body).at("path"), context);
+      if (std::string label;
+          tree.child_count(block) > 2 && hcl::literal_text(sources, tree, tree.child(block, 1), &label))
+        includes[label] = included;
+    }
+    return shapes.of(tree.root);
+  }
+
+  Shape include(const Shape& paths, Context& context) {
+    Shape out;
+    bool found = false;
+    for (const std::string& path : paths.texts()) {
+      const std::string file = absolute_pattern(context.directory, path);
+      unit_.files.insert(file);
+      const bool readable = is_exact(file) && !file.ends_with(".json");
+      unit_.opaque |= !readable;
+      found |= !readable || is_regular_file(file);
+      if (!readable) out |= Shape::unknown();
+      if (!readable || !is_regular_file(file)) continue;
+      unit_.includes.insert(file);
+      context.include_directories.insert(parent_of(file));
+      out |= read_file({file, context.directory, context.is_merged});
+    }
+    unit_.unreadable |= !found;
+    return out;
+  }
+
+  // A relative path starts at the unit or at the file that has it, depending on the function and on Terragrunt's
+  // version.
+  std::set<std::string> add_files(const Shape::Texts& paths, const Context& context) {
+    std::set<std::string> out;
+    for (const std::string& path : paths)
+      for (const std::string& start : {context.directory, parent_of(context.file)})
+        out.insert(absolute_pattern(start, path));
+    unit_.files.insert(out.begin(), out.end());
+    return out;
+  }
+
+  // A new file of that name, nearer to the unit, would be found instead; so each place counts.
+  Shape find_above(const std::vector<Shape>& arguments, const Context& context) {
+    Shape out = arguments.size() > 1 ? arguments[1] : Shape();
+    for (const std::string& name :
+         arguments.empty() ? Shape::Texts{std::string(kUnitNames[0])} : arguments[0].texts()) {
+      for (std::string directory = context.directory; directory != "/";) {
+        directory = parent_of(directory);
+        const std::string path = absolute_pattern(directory, name);
+        unit_.files.insert(path);
+        if (is_exact(path) && load::file_kind(path) == load::FileKind::Missing) continue;
+        out |= Shape::text(path);
+        if (is_exact(path)) break;
+      }
+    }
+    return out;
+  }
+
+  Shape read_other(const std::vector<Shape>& arguments, const Context& context) {
+    Shape out = arguments.size() > 1 ? arguments[1] : Shape();
+    for (std::string file : add_files(arguments[0].texts(), context)) {
+      if (load::file_kind(file) == load::FileKind::Directory) {
+        file = load::join_path(file, kUnitNames[0]);
+        unit_.files.insert(file);
+      }
+      if (!is_exact(file))
+        out |= Shape::unknown();
+      else if (is_regular_file(file))
+        out |= read_file({file, parent_of(file), false});
+    }
+    return out.is_compound() ? out.opened(true) : Shape::unknown();
+  }
+
+  std::optional<Shape> call(std::string_view function, const std::vector<Shape>& arguments, const Context& context) {
+    if (function == "get_terragrunt_dir") return Shape::text(context.directory);
+    if (function == "get_original_terragrunt_dir") return Shape::text(directory_);
+    if (function == "get_repo_root") return Shape::text(top_);
+    if (function == "get_path_to_repo_root") return relative_path(top_, context.directory);
+    if (function == "get_path_from_repo_root") return relative_path(context.directory, top_);
+    if (function == "find_in_parent_folders") return find_above(arguments, context);
+    if (function == "get_parent_terragrunt_dir" || function.starts_with("path_relative_")) {
+      Shape out;
+      for (const std::string& parent :
+           context.include_directories.empty() ? std::set{context.directory} : context.include_directories)
+        out |= function == "get_parent_terragrunt_dir"  ? Shape::text(parent)
+               : function == "path_relative_to_include" ? relative_path(context.directory, parent)
+                                                        : relative_path(parent, context.directory);
+      return out;
+    }
+    if (arguments.empty()) return std::nullopt;
+    if (function == "get_env") return Shape::unknown() | (arguments.size() > 1 ? arguments[1] : Shape());
+    if (function == "read_terragrunt_config") return read_other(arguments, context);
+    if (function == "run_cmd") unit_.values.push_back(Shape::tuple(arguments));
+    if (function == "sops_decrypt_file" || function == "read_tfvars_file" || function == "mark_as_read")
+      add_files(arguments[0].texts(), context);
+    if (function == "mark_as_read") return arguments[0];
+    if (function == "mark_glob_as_read") add_files(files_of_call("fileset", {Shape::text(""), arguments[0]}), context);
+    add_files(files_of_call(function, arguments), context);
+    return std::nullopt;
+  }
+
+  void add_source(std::string source, const Context& context) {
+    unit_.has_source = true;
+    if (source.starts_with("file://")) source.erase(0, 7);
+    source = source.substr(0, source.find('?'));
+    const std::string path = absolute_pattern(context.directory, source);
+    const bool local = source.starts_with('.') || source.starts_with('/') || source.starts_with(kAnyText);
+    if (!is_exact(path))
+      unit_.opaque |= local;
+    else if (local || load::file_kind(path) == load::FileKind::Directory)
+      unit_.modules.insert(path);
+  }
+
+  // Of an included file and the unit's own, the blocks of both count: that covers each way of merging them.
+  void add_blocks(const Shape& file, const Context& context) {
+    const Shape terraform = file.at("terraform").rest();
+    for (const std::string& source : terraform.at("source").texts()) add_source(source, context);
+    for (const auto& [name, value] : terraform.fields())
+      if (name != "source") unit_.values.push_back(value);
+    const Shape state = file.at("remote_state") | file.at("remote_state").rest();
+    if (state.is_compound() || state.is_unknown()) {
+      backend_ |= state.at("backend");
+      backend_arguments_ |= state.at("config");
+      unit_.state = written_state(backend_, backend_arguments_, directory_);
+    }
+    const Shape generated = file.at("generate").elements().at("contents");
+    unit_.values.push_back(generated);
+    for (const std::string& text : generated.texts()) {
+      unit_.generates_backend |= text.find("backend") != std::string::npos || text.starts_with(kAnyText);
+      unit_.generates_state_read |= text.find("terraform_remote_state") != std::string::npos;
+    }
+  }
+
+  void add_dependencies(const Shape& file, const Context& context) {
+    const Shape paths =
+        file.at("dependency").rest().at("config_path") | file.at("dependencies").rest().at("paths").elements();
+    for (const std::string& path : paths.texts()) {
+      const std::string target = without_links(absolute_pattern(context.directory, path));
+      unit_.dependencies.insert(target.ends_with(".hcl") && target.starts_with('/') ? parent_of(target) : target);
+    }
+  }
+
+  const std::string directory_;
+  const std::string top_;
+  TerragruntUnit unit_;
+  Shape backend_;
+  Shape backend_arguments_;
+  std::map<std::pair<std::string, std::string>, Shape> known_;  // by file and directory
+};
+
+}  // namespace
+
+bool is_terragrunt_name(std::string_view name) { return std::ranges::count(kUnitNames, name) > 0; }
+
+bool is_terragrunt_directory(const std::string& directory) {
+  return std::ranges::any_of(kUnitNames,
+                             [&](std::string_view name) { return is_regular_file(load::join_path(directory, name)); });
+}
+
+TerragruntUnit read_terragrunt_unit(const std::string& directory, const std::string& top) {
+  return UnitReader(directory, top).read();
+}
+
+}  // namespace pravo::estate

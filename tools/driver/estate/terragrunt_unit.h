@@ -1,0 +1,36 @@
+// What a `terragrunt.hcl` refers to, without running Terragrunt or any command that the file names.
+#pragma once
+
+#include <optional>
+#include <set>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "tools/driver/estate/shape.h"
+#include "tools/driver/estate/state_links.h"
+
+namespace pravo::estate {
+
+// Paths are absolute patterns.
+struct TerragruntUnit {
+  bool unreadable = false;  // a file of it is missing or has a syntax error
+  bool opaque = false;      // it may depend on any file: its source or an include is computed, or it is not HCL
+  bool has_source = false;
+  bool generates_backend = false;
+  bool generates_state_read = false;
+  std::set<std::string> modules;       // what a local `source` may be
+  std::set<std::string> includes;      // exact
+  std::set<std::string> files;         // included, read, or looked for
+  std::set<std::string> dependencies;  // directories of other units
+  std::vector<Shape> values;           // of inputs, hooks and commands, which may name more files
+  std::optional<StateAddress> state;   // of `remote_state`
+};
+
+bool is_terragrunt_name(std::string_view name);
+bool is_terragrunt_directory(const std::string& directory);
+
+// `top` is that of the Git repository. Both are absolute.
+TerragruntUnit read_terragrunt_unit(const std::string& directory, const std::string& top);
+
+}  // namespace pravo::estate

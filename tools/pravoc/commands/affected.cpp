@@ -1,0 +1,57 @@
+// `pravoc affected -since GIT_REF [DIR...]`: the roots that a change reaches, in dependency order.
+#include "tools/pravoc/commands/affected.h"
+
+#include <memory>
+#include <string>
+#include <vector>
+
+#include <fmt/format.h>
+#include <CLI/CLI.hpp>
+
+#include "tools/driver/affected/affected.h"
+#include "tools/pravoc/formats/affected_output.h"
+
+namespace pravo::cli {
+
+namespace {
+
+struct AffectedFlags {
+  std::string since;
+  std::vector<std::string> directories;
+  bool json = false;
+  bool reasons = false;
+};
+
+void run_affected(const AffectedFlags& flags, Session& session) {
+  const affected::AffectedRoots result = affected::find_affected(
+      flags.since, flags.directories.empty() ? std::vector<std::string>{"./..."} : flags.directories);
+  if (!result.error.empty()) {
+    session.err().write(fmt::format("error: {}\n", printable(result.error)));
+    session.exit_code = kError;
+    return;
+  }
+  session.out().write(flags.json ? affected_json(result) : affected_text(result, flags.reasons));
+  session.err().write(affected_warnings(result));
+}
+
+}  // namespace
+
+void add_affected_command(CLI::App& app, Session& session) {
+  auto* command =
+      app.add_subcommand("affected", "List the roots that the changes since a Git commit reach, in dependency order");
+  auto flags = std::make_shared<AffectedFlags>();
+  command->add_option("DIR", flags->directories,
+                      "Roots to consider (default: ./...); DIR/... selects every root in and below DIR");
+  command
+      ->add_option("--since", flags->since,
+                   "Compare the working tree with the merge base of this branch, tag or commit and HEAD; required")
+      ->type_name("GIT_REF");
+  command->add_flag("--reasons", flags->reasons, "Print below each root why it is affected");
+  command->add_flag("--json", flags->json, "Print the roots with their reasons and levels, and a matrix for CI");
+  command->callback([flags, &session] {
+    if (flags->since.empty()) throw CLI::ValidationError("-since needs a Git reference, such as `-since=origin/main`");
+    run_affected(*flags, session);
+  });
+}
+
+}  // namespace pravo::cli

@@ -1,0 +1,10 @@
+// `pravoc affected`.
+#pragma once
+
+#include "tools/pravoc/terminal/session.h"
+
+namespace pravo::cli {
+
+void add_affected_command(CLI::App& app, Session& session);
+
+}  // namespace pravo::cli

@@ -1,0 +1,129 @@
+#include "tools/pravoc/formats/affected_output.h"
+
+#include <vector>
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include "ir/value/json_shapes.h"
+#include "runtime/support/visible.h"
+
+namespace pravo::cli {
+
+namespace {
+
+void write_directories(JsonWriter& w, const std::vector<std::string>& directories) {
+  w.open('[');
+  for (const std::string& directory : directories) w.text(directory);
+  w.close(']');
+}
+
+void write_matrix_members(JsonWriter& w, const affected::AffectedRoot& root) {
+  w.member("directory", root.directory);
+  w.member("kind", root.kind);
+  w.key("level");
+  w.number(root.level);
+}
+
+void write_affected_root(JsonWriter& w, const affected::AffectedRoot& root) {
+  w.open('{');
+  write_matrix_members(w, root);
+  w.key("after");
+  write_directories(w, root.after);
+  w.key("reasons");
+  w.open('[');
+  for (const affected::Reason& reason : root.reasons) {
+    w.open('{');
+    w.member("kind", reason.kind);
+    w.member("message", reason.message);
+    if (!reason.file.empty()) w.member("file", reason.file);
+    if (!reason.root.empty()) w.member("root", reason.root);
+    w.close('}');
+  }
+  w.close(']');
+  w.key("more_reasons");
+  w.number(root.more_reasons);
+  w.close('}');
+}
+
+void write_levels(JsonWriter& w, const std::vector<affected::AffectedRoot>& roots) {
+  std::vector<std::vector<std::string>> levels(roots.empty() ? 0 : roots.back().level + 1);
+  for (const affected::AffectedRoot& root : roots) levels[root.level].push_back(root.directory);
+  w.open('[');
+  for (const std::vector<std::string>& level : levels) write_directories(w, level);
+  w.close(']');
+}
+
+void write_matrix(JsonWriter& w, const std::vector<affected::AffectedRoot>& roots) {
+  w.open('{');
+  w.key("include");
+  w.open('[');
+  for (const affected::AffectedRoot& root : roots) {
+    w.open('{');
+    write_matrix_members(w, root);
+    w.close('}');
+  }
+  w.close(']');
+  w.close('}');
+}
+
+}  // namespace
+
+std::string affected_text(const affected::AffectedRoots& result, bool with_reasons) {
+  std::string out;
+  for (const affected::AffectedRoot& root : result.roots) {
+    out += runtime::visible_line(root.directory) + "\n";
+    if (!with_reasons) continue;
+    for (const affected::Reason& reason : root.reasons) out += "  " + runtime::visible_line(reason.message) + "\n";
+    if (root.more_reasons > 0) out += fmt::format("  and {} more\n", root.more_reasons);
+  }
+  return out;
+}
+
+std::string affected_json(const affected::AffectedRoots& result) {
+  std::string out;
+  JsonWriter w(out);
+  w.open('{');
+  w.member("format_version", "1.0");
+  w.member("merge_base", result.merge_base);
+  w.key("count");
+  w.number(result.roots.size());
+  w.key("roots");
+  w.open('[');
+  for (const affected::AffectedRoot& root : result.roots) write_affected_root(w, root);
+  w.close(']');
+  w.key("levels");
+  write_levels(w, result.roots);
+  w.key("matrix");
+  write_matrix(w, result.roots);
+  w.key("deleted");
+  write_directories(w, result.deleted);
+  w.key("cycles");
+  w.open('[');
+  for (const affected::Cycle& cycle : result.cycles) {
+    w.open('{');
+    w.key("roots");
+    write_directories(w, cycle.roots);
+    w.key("certain");
+    w.flag(cycle.certain);
+    w.close('}');
+  }
+  w.close(']');
+  w.close('}');
+  return out + "\n";
+}
+
+std::string affected_warnings(const affected::AffectedRoots& result) {
+  std::string out;
+  const auto warn = [&](const std::string& text) { out += "warning: " + runtime::visible_line(text) + "\n"; };
+  for (const std::string& directory : result.deleted)
+    warn(fmt::format("the root `{}` was deleted; no plan will destroy the objects in its state", directory));
+  for (const affected::Cycle& cycle : result.cycles)
+    warn(fmt::format("`{}` {}", fmt::join(cycle.roots, "`, `"),
+                     cycle.certain ? "depend on each other in a cycle, so no order of them is right"
+                                   : "may depend on each other, since an address is not fully known; their order "
+                                     "follows only the certain dependencies"));
+  return out;
+}
+
+}  // namespace pravo::cli
