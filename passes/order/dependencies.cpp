@@ -488,13 +488,6 @@ std::string DependencyGraph::address(NodeIndex resource) const {
   return in_scope(modules_[nodes_[resource].module].address, resource_address(modules_.program(), info(resource)));
 }
 
-NodeIndex DependencyGraph::find(std::string_view address) const {
-  if (addresses_.empty())
-    for (NodeIndex r = 0; r < explicit_.size(); ++r) addresses_.emplace(this->address(r), r);
-  auto found = addresses_.find(std::string(address));
-  return found == addresses_.end() ? kNoNode : found->second;
-}
-
 std::vector<std::string> DependencyGraph::awaited_modules(NodeIndex data) const {
   std::vector<std::string> out;
   const std::vector<InstId>* named = &info(data).after;

@@ -4,6 +4,7 @@
 #pragma once
 
 #include <cstdint>
+#include <map>
 #include <optional>
 #include <span>
 #include <string>
@@ -93,6 +94,19 @@ class DependencyGraph {
   // The resource of an address without keys, or kNoNode.
   NodeIndex find(std::string_view address) const;
 
+  // A specification's resource with keys is named by a pattern (ir/program/cue_addresses.h). Each instance has a path
+  // of its own, which find() knows from when a walk has set the keys until the next walk forgets them.
+  bool has_pattern(NodeIndex resource) const;
+  void set_keys(NodeIndex resource, std::span<const Str> keys) const;
+  void forget_keys() const;
+  // What the state calls its objects: those paths, or else address().
+  std::vector<std::string> recorded_names(NodeIndex resource) const;
+  // The resources whose pattern matches a path, whatever their keys.
+  std::vector<NodeIndex> matching(std::string_view path) const;
+  // find(), or else a managed resource of the type (empty: any) whose pattern matches, by preference one with
+  // prevent_destroy.
+  NodeIndex find_or_match(std::string_view address, std::string_view type) const;
+
  private:
   class Builder;
   static constexpr NodeIndex kInvariant = UINT32_MAX - 3;  // in values_, in place of kNoNode
@@ -107,6 +121,7 @@ class DependencyGraph {
   std::vector<uint32_t> ranks_;
   std::vector<bool> create_first_;
   mutable std::unordered_map<std::string, NodeIndex> addresses_;  // once somebody looks for one
+  mutable std::map<NodeIndex, std::vector<std::string>> paths_;   // of each resource with a pattern, from then on
 };
 
 }  // namespace pravo::passes

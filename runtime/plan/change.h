@@ -78,6 +78,9 @@ struct InstanceChange {
   // provider has set. The apply evaluates nothing then (docs/decisions/invariant-values.md).
   std::optional<std::vector<Str>> computed;
 
+  std::string cause;    // of a replacement, in one line without values; empty: `reason` says it all
+  bool unread = false;  // the record has stood in for the object
+
   bool has_moved() const { return !previous_address.empty(); }
   bool is_import() const { return !import.empty(); }
   // Whether there is something to tell and to apply.

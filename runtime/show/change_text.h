@@ -9,6 +9,8 @@
 
 namespace pravo::runtime {
 
+// "will be created"
+std::string_view action_sentence(Action action);
 // Empty if the values explain the action.
 std::string reason_sentence(const InstanceChange& change);
 // Whether only the sensitivity of values changes.
@@ -16,6 +18,7 @@ bool only_marks_change(const InstanceChange& change);
 // Whether an object is imported only to be replaced.
 bool destroys_imported(const InstanceChange& change);
 inline constexpr std::string_view kDestroysImported = "this will destroy the imported resource";
+inline constexpr std::string_view kUnreadDrift = "This plan does not show the drift of objects that were not read.";
 
 // The block of a resource with its marks, without the comments above it.
 std::string change_diff(const InstanceChange& change, const RenderOptions& options);

@@ -60,8 +60,9 @@ class Markdown(Case):
 
     def test_specification(self):
         work = plans.specification(self.home)
-        self.assertIn("- **replace** `name` (`random_pet`): `because length cannot be updated in place`",
-                      Comment(work.show("-markdown")).source)
+        self.assertRegex(Comment(work.show("-markdown")).source,
+                         r"- \*\*replace\*\* `name` \(`random_pet`\): `+ ?"
+                         r"because length cannot be updated in place; cause: ")
 
     def test_what_does_not_fit_is_counted(self):
         work = plans.large(self.home)

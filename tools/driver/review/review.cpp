@@ -8,11 +8,13 @@
 #include <fmt/format.h>
 
 #include "ir/base/check.h"
+#include "ir/diagnostics/commands.h"
 #include "ir/program/cue_addresses.h"
 #include "runtime/plan/rules.h"
 #include "runtime/show/audit.h"
 #include "runtime/show/change_text.h"
 #include "runtime/show/invocations.h"
+#include "runtime/show/likely_moves.h"
 #include "runtime/support/visible.h"
 
 namespace pravo::driver {
@@ -104,6 +106,7 @@ std::vector<std::string> change_reasons(const runtime::Plan& plan, const runtime
   const bool forced = runtime::is_replace(change.action) && (reason.empty() || !change.replace_paths.empty());
   if (!reason.empty()) reasons.push_back(std::move(reason));
   if (forced) reasons.push_back(replacement_reason(change));
+  if (!change.cause.empty()) reasons.push_back("cause: " + change.cause);
   if (change.action == runtime::Action::CreateThenDelete) reasons.emplace_back("the replacement is created first");
   if (change.is_import())
     reasons.push_back(
@@ -135,7 +138,7 @@ ReviewChange review_change(const runtime::Plan& plan, const runtime::InstanceCha
 // Many providers read back an empty value for an argument that was not set. Nobody changed anything then.
 bool only_emptiness_changes(const runtime::InstanceChange& change) {
   auto normalized = [](const Value& value) {
-    return value.without_deep_marks().transform([](std::span<const PathStep>, const Value& part) {
+    return value.without_deep_marks(MarkSet::Sensitive).transform([](std::span<const PathStep>, const Value& part) {
       const bool empty =
           part.kind() == ValueKind::String ? part.as_string().empty() : part.is_compound() && part.length() == 0;
       return empty ? Value::null(part.type()) : part;
@@ -202,6 +205,9 @@ void add_review_warnings(Review& review, const runtime::Plan& plan) {
     for (const TargetAddress& address : addresses) out += (out.empty() ? "" : ", ") + address.to_string();
     return out;
   };
+  const std::string_view of_tags = diagnostic_id(diag::TagsChanged.kind);
+  for (const runtime::PlanWarning& warning : plan.warnings)
+    if (warning.id == of_tags) warn("Check the -t options:", warning.message);
   if (plan.errored) warn("This plan is incomplete because planning failed. It cannot be applied.");
   if (plan.is_invoke())
     warn("This plan only updates the state and invokes:", listed(plan.targets));
@@ -211,6 +217,11 @@ void add_review_warnings(Review& review, const runtime::Plan& plan) {
   if (plan.mode == runtime::PlanMode::Destroy) warn("This plan was created with -destroy.");
   if (plan.mode == runtime::PlanMode::RefreshOnly && !plan.is_invoke())
     warn("This plan only updates the state (-refresh-only).");
+  if (plan.unread > 0) warn(std::string(runtime::kUnreadDrift), runtime::count_graph(plan).summary());
+  for (const runtime::LikelyMove& move : runtime::likely_moves(plan))
+    warn("This looks like a rename, which a move would keep:", fmt::format("{} -> {}", move.from, move.to));
+  for (const runtime::PlanWarning& warning : plan.warnings)
+    if (warning.id != of_tags) warn("Planning gave a warning:", fmt::format("{} [{}]", warning.message, warning.id));
   for (const runtime::InstanceChange& change : plan.changes)
     if (runtime::destroys_imported(change))
       warn("This plan imports an object and then destroys it:", change.address.to_string());

@@ -132,7 +132,7 @@ std::string comment_footer(const Review& review, const std::vector<std::string>&
   if (review.hidden_copies > 0)
     out += fmt::format("Unmarked values that are hidden because they contain a secret: {}.\n\n", review.hidden_copies);
   return out + fmt::format("Pre-flight: {}. Workspace {}, planned at {}.\n",
-                           review.preflight.checks.empty() ? "no results were recorded" : review.preflight.summary(),
+                           review.preflight.empty() ? "no results were recorded" : review.preflight.summary(),
                            comment_code(review.workspace), comment_code(review.created));
 }
 

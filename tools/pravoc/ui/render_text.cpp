@@ -103,6 +103,20 @@ std::string place_text(const RenderContext& context, SourceRange range) {
   return place_text(context.findings.locate(range));
 }
 
+std::string render_trace(const Terminal& t, const std::vector<driver::FindingRemark>& trace, std::string_view gutter) {
+  std::string out = fmt::format("{} {} {}\n", gutter, t.paint(Style::Place, "="), t.paint(Style::Bold, "trace:"));
+  size_t number_width = digits(static_cast<uint32_t>(trace.size()));
+  size_t place_width = 0;
+  for (const driver::FindingRemark& step : trace) place_width = std::max(place_width, place_text(step.location).size());
+  place_width = std::min<size_t>(place_width, 40);
+  for (size_t i = 0; i < trace.size(); ++i) {
+    const driver::FindingRemark& step = trace[i];
+    out += fmt::format("{}     {:>{}}. {:<{}}  {}\n", gutter, i + 1, number_width, place_text(step.location),
+                       place_width, printable(step.message));
+  }
+  return out;
+}
+
 std::string render_text(const RenderContext& context, const Diagnostic& diagnostic) {
   return render_text(context.terminal, titled_finding(context, diagnostic, driver::Excerpts::FirstLine));
 }
@@ -127,19 +141,7 @@ std::string render_text(const Terminal& t, const driver::Finding& d) {
     out += fmt::format("{}{} in {}\n", gutter, t.paint(Style::Place, "-->"), printable(d.address));
   }
   std::string mark = t.paint(Style::Place, "=");
-  if (!d.trace.empty()) {
-    out += fmt::format("{} {} {}\n", gutter, mark, t.paint(Style::Bold, "trace:"));
-    size_t number_width = digits(static_cast<uint32_t>(d.trace.size()));
-    size_t place_width = 0;
-    for (const driver::FindingRemark& step : d.trace)
-      place_width = std::max(place_width, place_text(step.location).size());
-    place_width = std::min<size_t>(place_width, 40);
-    for (size_t i = 0; i < d.trace.size(); ++i) {
-      const driver::FindingRemark& step = d.trace[i];
-      out += fmt::format("{}     {:>{}}. {:<{}}  {}\n", gutter, i + 1, number_width, place_text(step.location),
-                         place_width, printable(step.message));
-    }
-  }
+  if (!d.trace.empty()) out += render_trace(t, d.trace, gutter);
   for (const driver::FindingRemark& note : d.notes) {
     std::string where = place_text(note.location);
     std::string text = printable(note.message);

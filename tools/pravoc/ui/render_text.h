@@ -24,6 +24,8 @@ std::string_view severity_word(Severity severity);
 std::string place_text(const RenderContext& context, SourceRange range);
 std::string place_text(const driver::FindingLocation& location);
 
+std::string render_trace(const Terminal& terminal, const std::vector<driver::FindingRemark>& trace,
+                         std::string_view gutter);
 std::string render_text(const RenderContext& context, const Diagnostic& diagnostic);
 std::string render_text(const Terminal& terminal, const driver::Finding& finding);
 

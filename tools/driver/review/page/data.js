@@ -35,7 +35,7 @@
  * @property {Secret[]} secrets
  * @property {{address: string, reason: string}[]} stored
  * @property {string} preflightSummary
- * @property {{mode: string, results: PreflightResult[]}} preflight
+ * @property {{mode: string, results: PreflightResult[], uncovered_types: Record<string, number>}} preflight
  */
 
 /**
