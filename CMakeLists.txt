@@ -32,7 +32,7 @@ include(PravoBuiltin)
 # dependencies named here are what design calls "who may know whom": tools/checks/layering.py guards the includes.
 pravo_layer(ir
   PUBLIC pravo::llvm pravo::fmt pravo::boost
-  PRIVATE pravo::re2 pravo::utf8proc pravo::yaml pravo::crypto pravo::crypt pravo::zlib pravo::json)
+  PRIVATE pravo::re2 pravo::utf8proc pravo::yaml pravo::toml pravo::crypto pravo::crypt pravo::zlib pravo::json)
 pravo_layer(frontend
   PUBLIC pravo_ir
   PRIVATE pravo::json pravo::re2 pravo::utf8proc pravo::yaml pravo::antlr)

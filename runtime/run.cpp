@@ -1,6 +1,7 @@
 #include "runtime/run.h"
 
 #include <algorithm>
+#include <filesystem>
 #include <set>
 #include <thread>
 #include <unordered_set>
@@ -25,6 +26,18 @@
 
 namespace pravo::runtime {
 
+namespace {
+
+// A plugin that runs already has no executable, and may be another one each time.
+std::string build_of(const std::string& executable) {
+  std::error_code error;
+  const auto changed = std::filesystem::last_write_time(executable, error);
+  if (error) return new_uuid();
+  return fmt::format("{} {}", changed.time_since_epoch().count(), std::filesystem::file_size(executable, error));
+}
+
+}  // namespace
+
 provider::Registry make_registry(const ProviderSurroundings& around) {
   provider::Registry registry;
   const std::string directory = around.environment.resolve(around.directory);
@@ -42,6 +55,7 @@ provider::Registry make_registry(const ProviderSurroundings& around) {
     plugin.log = around.log;
     std::string address = plugin.address;
     provider::Release release = std::move(plugin.release);
+    if (release.version.empty()) release.build = build_of(plugin.executable);
     auto make = [shared = std::make_shared<provider::Plugin>(std::move(plugin))] {
       return provider::make_plugin_client(shared);
     };
@@ -199,6 +213,13 @@ void report_action_cycles(const Plan& plan, Order& order, Diagnostics& diags) {
   }
 }
 
+void record_warnings(const Diagnostics& diags, Plan& plan) {
+  for (const Diagnostic& d : diags.all())
+    if (d.kind == diag::SecretDiverges.kind || d.kind == diag::ReplacedInUse.kind ||
+        d.kind == diag::DestroyPostponed.kind)
+      plan.warnings.push_back({std::string(diagnostic_id(d.kind)), d.message});
+}
+
 }  // namespace
 
 PlanResult make_plan(const RunContext& context, provider::Registry& providers, const PlanOptions& options, State prior,
@@ -217,6 +238,7 @@ PlanResult make_plan(const RunContext& context, provider::Registry& providers, c
   result.plan = std::make_unique<Plan>();
   Plan& plan = *result.plan;
   plan.mode = options.mode;
+  plan.reading = options.reading;
   plan.targets = options.targets;
   plan.excludes = options.excludes;
   plan.created = format_utc(std::chrono::system_clock::now());
@@ -237,6 +259,7 @@ PlanResult make_plan(const RunContext& context, provider::Registry& providers, c
     report_action_cycles(plan, *context.order, found);
     report_diverging_secrets(plan, *context.order, providers, found);
   }
+  record_warnings(found, plan);
   builtin::withhold_credentials(plan);
   if (options.import) {
     // Nothing else is told, and nothing else changes.
@@ -275,6 +298,7 @@ ApplyResult apply_plan(const RunContext& context, provider::Registry& providers,
   ApplyResult result;
   PRAVOC_CHECK(!plan.errored);
   result.state = plan.prior.clone();
+  result.state.tags = context.tags;
   Diagnostics found;
   if (plan.partial() && !plan.is_invoke()) found.emit({}, diag::PartialApply);
   ProviderAddresses recorded;

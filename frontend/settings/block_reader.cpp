@@ -51,7 +51,7 @@ std::optional<std::chrono::milliseconds> BlockReader::duration(std::string_view 
   if (!written) return std::nullopt;
   const std::optional<std::chrono::milliseconds> parsed = parse_timeout(*written);
   if (parsed && parsed->count() > 0) return *parsed;
-  refuse(range(name), fmt::format(R"(`{}` must be a positive duration, such as "30s")", name));
+  refuse(range(name), fmt::format(R"(`{}` must be a positive duration, such as "30s" or "168h")", name));
   return std::nullopt;
 }
 

@@ -8,6 +8,7 @@
 
 #include "frontend/hcl/parse.h"
 #include "frontend/settings/block_reader.h"
+#include "frontend/settings/plan_settings.h"
 #include "ir/diagnostics/load.h"
 
 namespace pravo::settings {
@@ -22,19 +23,21 @@ constexpr auto kRequired = load::Presence::Required;
 constexpr std::string_view kNameLabel[] = {"name"};
 constexpr load::BlockRow kSettingsBlocks[] = {{"preflight"},
                                               {"check"},
+                                              {"plan"},
                                               {"backend", kNameLabel},
                                               {"location", kNameLabel},
                                               {"read_errors", kNameLabel},
                                               {"must_not_exist", kNameLabel},
                                               {"must_exist", kNameLabel},
                                               {"must_hold", kNameLabel}};
-constexpr ArgumentRow kSettingsArguments[] = {{"dialect"}};  // see dialect_setting.h
+constexpr ArgumentRow kSettingsArguments[] = {{"dialect"}, {"workspace_tag"}};  // each has a reader of its own
 constexpr ArgumentRow kPreflightArguments[] = {{"mode"}, {"timeout"}, {"request_timeout"}, {"skip"}};
 constexpr ArgumentRow kLocationArguments[] = {{"argument", kRequired}, {"import_id"}};
 constexpr ArgumentRow kReadErrorsArguments[] = {{"present", kRequired}};
 constexpr ArgumentRow kMustNotExistArguments[] = {
     {"targets", kRequired}, {"noun"},    {"when"},      {"message"}, {"severity"}, {"verified"}, {"data"},
-    {"arguments"},          {"missing"}, {"import_id"}, {"global"},  {"taken"}};
+    {"arguments"},          {"missing"}, {"import_id"}, {"global"},  {"taken"},    {"exists"}};
+static_assert(std::size(kMustNotExistArguments) <= load::kMaxArguments);
 constexpr ArgumentRow kMustExistArguments[] = {{"targets", kRequired},
                                                {"noun"},
                                                {"when"},
@@ -111,6 +114,7 @@ void read_must_not_exist(BlockReader& block, const std::vector<std::string>& var
   read_look_up(block, variables, rule);
   if (block.has("data") != block.has("arguments")) block.refuse(rule.range, "`data` and `arguments` go together");
   rule.import_id = block.expression("import_id", block.has("data") ? with_found(variables) : variables);
+  rule.condition = block.expression("exists", with_found(variables));
   rule.global = block.flag("global", false);
   rule.taken = block.pattern("taken");
   for (const RuleTarget& target : rule.targets)
@@ -160,13 +164,15 @@ SettingsFile read_settings_file(const SourceManager& sources, FileId file, Names
     const std::string_view type = raw.row->name;
     if (type == "backend" || type == "check") continue;  // see backend_settings.h and check_settings.h
     const std::string name(raw.labels.empty() ? type : names.text(raw.labels[0].id));
-    const std::string_view what = type == "preflight" ? "block" : type.starts_with("must_") ? "rule" : type;
-    const std::string subject = fmt::format("{} `{}`", what, name);
+    const std::string_view what = raw.labels.empty() ? "block" : type.starts_with("must_") ? "rule" : type;
+    const std::string subject = fmt::format("pre-flight {} `{}`", what, name);
     if (const auto [first, fresh] = declared.emplace(subject, raw.header); !fresh) {
       diags.emit(raw.header, diag::DuplicateDeclaration, what, name).note(first->second, "first declared here");
     } else if (type == "preflight") {
-      BlockReader block(context, raw, kPreflightBody, "settings");
+      BlockReader block(context, raw, kPreflightBody, "pre-flight settings");
       read_preflight(block, out);
+    } else if (type == "plan") {
+      read_plan_block(context, raw);
     } else if (type == "location") {
       BlockReader block(context, raw, kLocationBody, subject);
       out.locations[name] = {block.text("argument").value_or(""), block.expression("import_id", {"id", "location"})};

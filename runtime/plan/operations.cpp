@@ -3,37 +3,14 @@
 #include <fmt/format.h>
 
 #include "ir/value/convert.h"
+#include "runtime/plan/answer_messages.h"
 
 namespace pravo::runtime {
 
 namespace {
 
-// A fault of the provider itself: what it returned cannot be right.
-void provider_fault(provider::Messages& messages, std::string_view when, const std::vector<std::string>& faults,
-                    DiagnosticCause cause = DiagnosticCause::Unspecified) {
-  for (const std::string& fault : faults) {
-    provider::Message message;
-    message.summary = fmt::format("the provider returned an invalid result {}", when);
-    message.detail = fmt::format("{}; this is a bug in the provider", fault);
-    message.cause = cause;
-    messages.push_back(std::move(message));
-  }
-}
-
 void report_inconsistent_result(provider::Messages& messages, const std::vector<std::string>& errors) {
   provider_fault(messages, "after apply", errors, DiagnosticCause::InconsistentAfterApply);
-}
-
-void append(provider::Messages& to, provider::Messages from) {
-  for (provider::Message& message : from) to.push_back(std::move(message));
-}
-
-bool refuse_deferral(provider::Messages& messages, const std::optional<provider::Deferred>& deferred) {
-  if (!deferred) return false;
-  provider::Message message;
-  message.summary = "the provider deferred the change, but deferral is not allowed";
-  messages.push_back(std::move(message));
-  return true;
 }
 
 // What the provider is to take as the configuration, given the prior object.
@@ -99,17 +76,6 @@ bool plan_destroy(provider::Provider& provider, std::string_view type, const Val
   }
   planned_private = std::move(response.planned_private);
   return true;
-}
-
-void report_echoes(const std::vector<std::string>& attributes, bool withheld, provider::Messages& messages) {
-  for (const std::string& name : attributes) {
-    provider::Message& message = messages.emplace_back();
-    message.severity = Severity::Warning;
-    message.own_summary = true;
-    message.summary = fmt::format("the provider returned an ephemeral value in `{}`", name);
-    message.detail = withheld && name != "id" ? "it is withheld: the state and expressions get an empty string"
-                                              : "it is stored in the state; treat it as disclosed";
-  }
 }
 
 struct Planned {
@@ -317,6 +283,13 @@ ImportOutput import_object(provider::Provider& provider, std::string_view type, 
 }
 
 PlanOutput plan_object(provider::Provider& provider, const PlanInput& input) {
+  if (input.only_reads_changes) {
+    PlanInput attempt = input;
+    attempt.only_reads_changes = attempt.refresh.refresh = false;
+    PlanOutput of_record = plan_object(provider, attempt);
+    of_record.unread = !of_record.failed && of_record.action == Action::NoOp;
+    if (of_record.unread) return of_record;
+  }
   PlanOutput out;
   const SchemaBlock& schema = input.schema->block;
   RefreshInput refresh = input.refresh;
@@ -330,7 +303,7 @@ PlanOutput plan_object(provider::Provider& provider, const PlanInput& input) {
     refresh.recorded = &imported.object;
     refresh.refresh = false;
   }
-  out.refreshed = refresh_object(provider, refresh);
+  out.refreshed = input.refreshed ? *input.refreshed : refresh_object(provider, refresh);
   append(out.messages, std::move(out.refreshed.messages));
   out.refreshed.messages.clear();
   if (out.refreshed.failed) {
@@ -538,65 +511,6 @@ ApplyOutput apply_object(provider::Provider& provider, const ApplyInput& input) 
   // An object that came half way into being is there, but nobody can rely on it.
   out.tainted = out.failed && input.before.is_null() && !state.is_null();
   out.state = std::move(state);
-  return out;
-}
-
-DataOutput read_data(provider::Provider& provider, const DataInput& input) {
-  DataOutput out;
-  const SchemaBlock& schema = input.schema->block;
-  append(out.messages, provider.validate_data({input.type, input.config}));
-  if (provider::has_errors(out.messages)) {
-    out.failed = true;
-    return out;
-  }
-  provider::StateResponse response = provider.read_data({input.type, input.config, input.provider_meta});
-  out.failed = provider::has_errors(response.messages);
-  append(out.messages, std::move(response.messages));
-  if (out.failed || refuse_deferral(out.messages, response.deferred)) {
-    out.failed = true;
-    return out;
-  }
-  std::vector<std::string> faults;
-  if (response.state.is_null())
-    faults.push_back("the result is null");
-  else
-    faults = shape_faults(schema, response.state);
-  if (faults.empty() && !response.state.is_wholly_known()) faults.push_back("the result contains unknown values");
-  provider_fault(out.messages, "when reading the data source", faults);
-  out.failed = !faults.empty();
-  out.state = response.state;
-  if (!out.failed) report_echoes(input.guard.withhold_from(response.state, Value()), false, out.messages);
-  return out;
-}
-
-OpenOutput open_ephemeral(provider::Provider& provider, const DataInput& input) {
-  OpenOutput out;
-  const SchemaBlock& schema = input.schema->block;
-  append(out.messages, provider.validate_ephemeral({input.type, input.config}));
-  if (provider::has_errors(out.messages)) {
-    out.failed = true;
-    return out;
-  }
-  provider::OpenResponse response = provider.open_ephemeral({input.type, input.config});
-  out.failed = provider::has_errors(response.messages);
-  append(out.messages, std::move(response.messages));
-  if (out.failed || refuse_deferral(out.messages, response.deferred)) {
-    out.failed = true;
-    return out;
-  }
-  out.open = true;
-  out.private_data = std::move(response.private_data);
-  out.renew_at = response.renew_at;
-  std::vector<std::string> faults;
-  if (response.result.is_null())
-    faults.push_back("the result is null");
-  else
-    faults = shape_faults(schema, response.result);
-  if (faults.empty() && !response.result.is_wholly_known()) faults.push_back("the result contains unknown values");
-  if (faults.empty()) faults = plan_faults(schema, Value::null(schema.type), input.config, response.result);
-  provider_fault(out.messages, "when opening the ephemeral resource", faults);
-  out.failed = !faults.empty();
-  out.result = std::move(response.result);
   return out;
 }
 

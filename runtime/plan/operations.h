@@ -79,10 +79,13 @@ struct PlanInput {
   ImportKey import;  // of an object that is to be imported; empty: none
   Value config;      // coerced; null: the object is to go
   ChangeOptions options;
+  std::optional<RefreshOutput> refreshed;  // if `refresh` was done before
+  bool only_reads_changes = false;         // refresh only if the record shows a change
 };
 
 struct PlanOutput {
   bool failed = false;
+  bool unread = false;
   provider::Messages messages;
   RefreshOutput refreshed;
   ImportKey import;  // of the input

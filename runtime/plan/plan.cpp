@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include <fmt/format.h>
+
 namespace pravo::runtime {
 
 bool Plan::applyable() const {
@@ -54,6 +56,26 @@ PlanCounts count_changes(const Plan& plan) {
     }
   }
   return counts;
+}
+
+GraphCounts count_graph(const Plan& plan) {
+  uint64_t objects = 0;
+  for (const InstanceChange& change : plan.changes)
+    objects += change.action != Action::Read || plan.prior.find(change.address) == nullptr ? 1 : 0;
+  plan.prior.for_each([&](const StateResource& resource) {
+    if (resource.address.mode == ResourceMode::Data) objects += resource.instances.size();
+  });
+  return {objects, objects - (plan.reading == ReadScope::Incremental ? std::min(plan.unread, objects) : 0),
+          plan.unread};
+}
+
+std::string GraphCounts::summary() const {
+  return fmt::format("Graph: planned {} of {}{}", planned, objects,
+                     unread == 0 ? "" : fmt::format(", {} not read", unread));
+}
+
+std::string GraphCounts::json() const {
+  return fmt::format(R"({{"objects":{},"planned":{},"unread":{}}})", objects, planned, unread);
 }
 
 }  // namespace pravo::runtime

@@ -46,6 +46,24 @@ struct PlannedFile {
   bool sensitive = false;          // the path is
 };
 
+// A warning about the changes that whoever approves a saved plan has to see too.
+struct PlanWarning {
+  std::string id;  // of its diagnostic
+  std::string message;
+};
+
+// Why something changes, for `pravoc why`.
+struct Explanation {
+  std::string address;
+  std::string deposed{};
+  Action action = Action::NoOp;
+  bool unread = false;
+  std::vector<std::vector<TraceStep>> traces{};  // one for each attribute that matters
+};
+
+// Which objects a plan reads: all, those whose record shows a change, or those that differ from an earlier no-op.
+enum class ReadScope : uint8_t { All, Minimal, Incremental };
+
 enum class PlanMode : uint8_t { Normal, Destroy, RefreshOnly };
 
 struct Plan {
@@ -60,6 +78,7 @@ struct Plan {
   std::string backend_digest;                          // of the name of a remote state; empty for a local one
   std::map<std::string, provider::Release> providers;  // those with a version, by address
   std::vector<std::string> tags;                       // of a specification: the arguments of -t, as they were given
+  std::vector<std::string> changed_tags;               // names of those that differ from the last apply
   std::vector<PlanVariable> variables;                 // root variables that are not ephemeral, by name
   std::vector<std::string> ephemeral_given;            // names of ephemeral root variables that had a value
   std::vector<std::string> ephemeral_null;             // names of those that had none and whose default is null
@@ -77,7 +96,13 @@ struct Plan {
   // Outputs of called modules that have a value, known or not, by the module's address. A destroy needs none.
   std::map<std::string, std::set<std::string>> module_outputs;
   std::vector<PlannedFile> files;
+  std::vector<PlanWarning> warnings;
+  // Of a specification with drift: the attributes that the changes refer to. No path has more than one step.
+  std::optional<std::vector<RelevantAttribute>> relevant;
   std::vector<GeneratedConfig> generated;  // where PlanOptions ask for it
+  ReadScope reading = ReadScope::All;
+  uint64_t unread = 0;                    // objects and data sources whose record has stood in for them
+  std::vector<Explanation> explanations;  // not saved
   // The keys of the unconfirmed objects that the plan imports, or found absent or in the state.
   std::set<std::string> settled;
   // Not saved: where `moved` blocks have taken the addresses of unconfirmed objects, and by these new addresses the
@@ -90,11 +115,11 @@ struct Plan {
 
   // Those of the language that was planned.
   const AddressSyntax& addresses() const { return *prior.addresses; }
-  // Whether it leaves out what -target and -exclude say.
   const std::string& address_of_unconfirmed(const std::string& recorded) const {
     const auto moved = unconfirmed_moves.find(recorded);
     return moved == unconfirmed_moves.end() ? recorded : moved->second;
   }
+  // Whether it leaves out what -target and -exclude say.
   bool partial() const { return !targets.empty() || !excludes.empty(); }
   // Whether it was made with -invoke: a refresh-only plan whose target is an action.
   bool is_invoke() const { return !targets.empty() && targets[0].mode == ResourceMode::Action; }
@@ -115,5 +140,17 @@ struct PlanCounts {
   unsigned invoke = 0;
 };
 PlanCounts count_changes(const Plan& plan);
+
+// Of the instances of resources and data sources.
+struct GraphCounts {
+  uint64_t objects = 0;
+  uint64_t planned = 0;  // by their provider
+  uint64_t unread = 0;
+
+  // "Graph: planned 2 of 9, 7 not read"
+  std::string summary() const;
+  std::string json() const;
+};
+GraphCounts count_graph(const Plan& plan);
 
 }  // namespace pravo::runtime

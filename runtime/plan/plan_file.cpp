@@ -107,6 +107,8 @@ void append_change(std::string& out, std::string_view kind, const InstanceChange
   }
   if (!change.planned_private.empty()) record.text("private", to_base64(change.planned_private));
   if (change.computed) record.texts_or_none("computed", *change.computed);
+  record.text("cause", change.cause);
+  record.flag("unread", change.unread);
   record.count("schema", change.schema_version);
 }
 
@@ -148,6 +150,14 @@ void append_files(std::string& out, const std::vector<PlannedFile>& files) {
   out += ']';
 }
 
+std::vector<std::string> relevant_texts(const std::vector<RelevantAttribute>& relevant) {
+  std::vector<std::string> out;
+  out.reserve(relevant.size());
+  for (const auto& [resource, path] : relevant)
+    out.push_back(fmt::format("{} {}", path.empty() ? std::string_view() : path.front().name.view(), resource));
+  return out;
+}
+
 // All but the last record.
 void stream_records(const Plan& plan, StateSchemas& schemas, TextSink sink) {
   std::string out = fmt::format("{}{}}}\n", kMagic, kPlanVersion);
@@ -156,6 +166,7 @@ void stream_records(const Plan& plan, StateSchemas& schemas, TextSink sink) {
     // It comes before every address.
     if (is_cue(plan.addresses())) record.text("language", kSpecificationLanguage);
     record.texts("tags", plan.tags);
+    record.texts("changed_tags", plan.changed_tags);
     record.text("mode", mode_text(plan.mode));
     record.text("created", plan.created);
     record.text("workspace", plan.workspace);
@@ -174,9 +185,17 @@ void stream_records(const Plan& plan, StateSchemas& schemas, TextSink sink) {
     record.texts("same_endpoints", plan.same_endpoints);
     record.texts("ephemeral_null", plan.ephemeral_null);
     record.texts("settled", std::vector<std::string>(plan.settled.begin(), plan.settled.end()));
+    if (plan.reading != ReadScope::All) {
+      record.text("reading", plan.reading == ReadScope::Minimal ? "minimal" : "incremental");
+      record.count("unread", plan.unread);
+    }
+    std::vector<std::string> warnings;
+    for (const PlanWarning& warning : plan.warnings) warnings.push_back(warning.id + ' ' + warning.message);
+    record.texts("warnings", warnings);
+    if (plan.relevant) record.texts_or_none("relevant", relevant_texts(*plan.relevant));
     // A field and no record of its own, so that the format stays readable for programs that do not know it.
     if (!plan.files.empty()) append_files(record.raw("files"), plan.files);
-    if (!plan.preflight.checks.empty()) record.raw("preflight") += plan.preflight.json();
+    if (!plan.preflight.empty()) record.raw("preflight") += plan.preflight.json();
   }
   for (const auto& [address, release] : plan.providers) {
     Record record(out, "provider");

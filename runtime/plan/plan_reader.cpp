@@ -90,6 +90,15 @@ class PlanParser {
 
   TargetAddress read_target() { return known(TargetAddress::parse(read_text(reader_), plan_.addresses()), "target"); }
 
+  void read_relevant(std::vector<RelevantAttribute>& relevant) {
+    read_elements(reader_, [&] {
+      const std::string text = read_text(reader_);  // ATTRIBUTE RESOURCE; no attribute stands for all
+      const size_t space = text.find(' ');
+      relevant.push_back({text.substr(space + 1), {}});
+      if (space != 0) relevant.back().attribute.push_back(PathStep::attribute(Str(text.substr(0, space))));
+    });
+  }
+
   void read_plan() {
     bool explicit_wildcards = false;
     read_members(reader_, [&](std::string_view key) {
@@ -98,6 +107,10 @@ class PlanParser {
         plan_.prior.addresses = &cue_addresses();
       } else if (key == "tags") {
         read_elements(reader_, [&] { plan_.tags.push_back(read_text(reader_)); });
+      } else if (key == "changed_tags") {
+        read_elements(reader_, [&] { plan_.changed_tags.push_back(read_text(reader_)); });
+      } else if (key == "relevant") {
+        read_relevant(plan_.relevant.emplace());
       } else if (key == "mode") {
         std::string mode = read_text(reader_);
         plan_.mode = mode == "destroy"        ? PlanMode::Destroy
@@ -136,6 +149,16 @@ class PlanParser {
         read_elements(reader_, [&] { plan_.same_endpoints.push_back(read_text(reader_)); });
       } else if (key == "settled") {
         read_elements(reader_, [&] { plan_.settled.insert(read_text(reader_)); });
+      } else if (key == "reading") {
+        plan_.reading = read_text(reader_) == "minimal" ? ReadScope::Minimal : ReadScope::Incremental;
+      } else if (key == "unread") {
+        plan_.unread = read_count(reader_);
+      } else if (key == "warnings") {
+        read_elements(reader_, [&] {
+          const std::string text = read_text(reader_);  // ID MESSAGE
+          const size_t space = text.find(' ');
+          plan_.warnings.push_back({text.substr(0, space), text.substr(space + 1)});
+        });
       } else if (key == "files") {
         read_elements(reader_, [&] { read_planned_file(); });
       } else if (key == "preflight") {
@@ -181,6 +204,11 @@ class PlanParser {
         plan_.preflight.mode = mode.value_or(PreflightMode::Off);
       } else if (key == "results") {
         read_elements(reader_, [&] { read_preflight_result(plan_.preflight.checks.emplace_back()); });
+      } else if (key == "uncovered_types") {
+        read_members(reader_, [&](std::string_view type) {
+          size_t& creates = plan_.preflight.uncovered[std::string(type)];
+          creates = read_count(reader_);
+        });
       } else {
         reader_.skip_value();
       }
@@ -299,6 +327,10 @@ class PlanParser {
       } else if (key == "computed") {
         change.computed.emplace();
         read_elements(reader_, [&] { change.computed->emplace_back(read_text(reader_)); });
+      } else if (key == "cause") {
+        change.cause = read_text(reader_);
+      } else if (key == "unread") {
+        change.unread = read_flag(reader_);
       } else if (key == "schema") {
         change.schema_version = read_count(reader_);
       } else {

@@ -264,6 +264,7 @@ class Provider {
 struct Release {
   std::string version;
   std::vector<std::string> checksums;  // that its package may have; none: any
+  std::string build{};                 // tells apart the programs of a plugin without a version
 
   // Whether both may be the same. Of what has no version nobody knows.
   bool may_be(const Release& other) const;

@@ -4,6 +4,7 @@
 #include "runtime/show/invocations.h"
 #include "runtime/show/json_parts.h"
 #include "runtime/show/show.h"
+#include "runtime/state/cue/json_members.h"
 
 namespace pravo::runtime {
 
@@ -100,6 +101,11 @@ void write_changes(JsonWriter& w, std::string_view name, const std::vector<Insta
     w.key("change");
     write_change(w, change, generated);
     if (change.reason != ActionReason::None) w.member("action_reason", action_reason_text(change.reason));
+    if (!change.cause.empty()) w.member("cause", change.cause);
+    if (change.unread) {
+      w.key("unread");
+      w.flag(true);
+    }
     w.close('}');
   }
   w.close(']');
@@ -272,13 +278,21 @@ std::string plan_json(const Plan& plan, RegistrySchemas& schemas, const PlanSour
     }
     w.close(']');
   }
+  if (!plan.changed_tags.empty()) {
+    w.key("changed_tags");
+    w.raw(json_list(plan.changed_tags, json_text));
+  }
   if (!plan.checks.empty()) {
     w.key("checks");
     write_checks(w, plan.checks, plan.addresses());
   }
-  if (!plan.preflight.checks.empty()) {
+  if (!plan.preflight.empty()) {
     w.key("preflight");
     w.raw(plan.preflight.json());
+  }
+  if (plan.reading != ReadScope::All) {
+    w.key("graph");
+    w.raw(count_graph(plan).json());
   }
   w.member("timestamp", plan.created);
   w.key("applyable");

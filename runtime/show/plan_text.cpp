@@ -11,6 +11,7 @@
 #include "runtime/show/diff.h"
 #include "runtime/show/drift.h"
 #include "runtime/show/invocations.h"
+#include "runtime/show/likely_moves.h"
 #include "runtime/show/show.h"
 #include "runtime/support/visible.h"
 
@@ -48,6 +49,8 @@ ActionLook look(Action action) {
 }
 
 }  // namespace
+
+std::string_view action_sentence(Action action) { return look(action).sentence; }
 
 std::string reason_sentence(const InstanceChange& change) {
   const InstanceAddress& address = change.address;
@@ -95,8 +98,8 @@ std::string reason_sentence(const InstanceChange& change) {
 }
 
 bool only_marks_change(const InstanceChange& change) {
-  return change.action == Action::Update &&
-         change.before.without_deep_marks().equals_raw(change.after.without_deep_marks());
+  return change.action == Action::Update && change.before.without_deep_marks(MarkSet::Sensitive)
+                                                .equals_raw(change.after.without_deep_marks(MarkSet::Sensitive));
 }
 
 bool destroys_imported(const InstanceChange& change) { return change.is_import() && is_replace(change.action); }
@@ -122,6 +125,7 @@ std::string render_change(const InstanceChange& change, const RenderOptions& opt
   out += '\n';
   std::string reason = change.reason == ActionReason::ReplaceBecauseTainted ? "" : reason_sentence(change);
   if (!reason.empty() && change.action != Action::Forget) out += fmt::format("  # ({})\n", reason);
+  if (!change.cause.empty()) out += fmt::format("  # (cause: {})\n", visible_line(change.cause));
   if (change.is_import() && change.action != Action::NoOp)
     out += change.import.id.empty() ? fmt::format("  # (imported by identity {})\n", visible_line(change.import.text()))
                                     : fmt::format("  # (imported from \"{}\")\n", visible_line(change.import.id));
@@ -261,6 +265,20 @@ std::string marked_body(const InstanceChange& change, const RenderOptions& optio
   }
 }
 
+std::string render_likely_moves(const Plan& plan) {
+  const std::vector<LikelyMove> moves = likely_moves(plan);
+  if (moves.empty()) return {};
+  std::string out = "Some objects that are destroyed look like ones that are created. If they are the same, add:\n\n";
+  for (const LikelyMove& move : moves) out += visible(move_text(plan, move)) + '\n';
+  return out + '\n';
+}
+
+std::string render_graph_line(const Plan& plan, const RenderOptions& options) {
+  std::string out(options.after_summary);
+  if (out.empty() && plan.reading != ReadScope::All) out = count_graph(plan).summary() + ".\n";
+  return plan.unread == 0 ? out : out + std::string(kUnreadDrift) + '\n';
+}
+
 }  // namespace
 
 std::string change_diff(const InstanceChange& change, const RenderOptions& options) {
@@ -349,8 +367,9 @@ void render_plan(const Plan& plan, const RenderOptions& options, TextSink sink) 
           out += render_triggered(found->second, options);
       drain_if_full(out, sink);
     }
+    out += render_likely_moves(plan);
     out += bold(plan_summary(plan)) + "\n";
-    out += options.after_summary;
+    out += render_graph_line(plan, options);
   }
   std::string outputs = render_outputs_change(plan.outputs, options);
   if (!outputs.empty()) {
@@ -371,7 +390,7 @@ void render_plan(const Plan& plan, const RenderOptions& options, TextSink sink) 
       out +=
           fmt::format("Objects that {} leaves out were not compared.\n", plan.targets.empty() ? "-exclude" : "-target");
   }
-  if (!acts) out += options.after_summary;
+  if (!acts) out += render_graph_line(plan, options);
   sink(out);
 }
 

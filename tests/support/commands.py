@@ -2,8 +2,10 @@
 
 # With the arguments that bring each closest to providers and values. The commands that change the state come last.
 COMMANDS = {
+    "affected": ["-since=HEAD -json"],
     "check": ["", "-prove"], "audit": [""], "init": [""], "get": [""], "validate": [""], "fmt": ["-check"],
-    "providers": ["", "schema -json"], "modules": ["-json"], "plan": [""], "query": [""], "show": ["", "-json"],
+    "providers": ["", "schema -json"], "modules": ["-json"], "plan": ["", "-incremental", "-minimal-refresh"],
+    "why": ["ADDRESS", "-json ADDRESS"], "query": [""], "show": ["", "-json"],
     "output": [""], "graph": ["", "-type=plan"], "state": ["list", "show ADDRESS", "identities -json", "pull"],
     "workspace": ["list"], "force-unlock": ["-force 1"], "console": ["", "-plan"], "eval": ["EXPRESSION"],
     "cue": ["eval -e 1"], "functions": [""], "metadata": ["functions -json"], "ir": [""], "lsp": [""],

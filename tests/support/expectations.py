@@ -25,9 +25,9 @@ def expect(what, condition, answer):
     """Notes what does not hold, with a finished process or a text that shows why."""
     if condition:
         return
-    if not isinstance(answer, str):
+    if hasattr(answer, "returncode"):
         answer = f"exit {answer.returncode}\n  stdout: {answer.stdout[:1500]}\n  stderr: {answer.stderr[:1500]}"
-    failures.append(f"{what}\n  {answer[:4000]}")
+    failures.append(f"{what}\n  {str(answer)[:4000]}")
 
 
 def main(body):

@@ -20,6 +20,7 @@
 #include "ir/diagnostics/diagnostics.h"
 #include "runtime/builtin/own_providers.h"
 #include "runtime/provider/reattach.h"
+#include "tools/pravoc/commands/affected.h"
 #include "tools/pravoc/commands/install_commands.h"
 #include "tools/pravoc/options/arguments.h"
 #include "tools/pravoc/options/dialect_options.h"
@@ -107,6 +108,7 @@ std::string fault_of_own_providers() {
 
 void add_commands(CLI::App& app, Session& session) {
   add_check_command(app, session);
+  add_affected_command(app, session);
   add_audit_command(app, session);
   add_init_command(app, session);
   add_get_command(app, session);
@@ -130,6 +132,8 @@ void add_commands(CLI::App& app, Session& session) {
   add_explain_command(app, session);
   add_lsp_command(app, session);
   add_version_command(app, session);
+  for (const char* name : {"output", "show", "state", "taint", "untaint", "force-unlock"})
+    add_workspace_tag_option(*app.get_subcommand(name), session.tags);
 
   app.add_subcommand("help", "Show help for a command, for example `pravoc help plan`");
 }

@@ -74,9 +74,11 @@ class AccountWalk : public Walk {
   void run_instance(TaskId /*task*/) override { PRAVOC_UNREACHABLE(); }
   void run_output(TaskId /*task*/) override { PRAVOC_UNREACHABLE(); }
 
-  void configuring(const ProviderConfig& config, const SchemaBlock& /*schema*/, const Value& value) override {
-    const Value* opt_out = value.is_compound() ? value.find(kAccountOptOut) : nullptr;
-    if (opt_out != nullptr && opt_out->kind() == ValueKind::Bool && opt_out->as_bool()) opted_out_.insert(config.name);
+  bool configuring(ConfigIndex config, const EvaluatedProvider& evaluated) override {
+    const Value* opt_out = evaluated.value.is_compound() ? evaluated.value.find(kAccountOptOut) : nullptr;
+    if (opt_out != nullptr && opt_out->kind() == ValueKind::Bool && opt_out->as_bool())
+      opted_out_.insert(configs_[config].name);
+    return true;
   }
 
   void run_other(TaskId task) override {

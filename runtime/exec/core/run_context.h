@@ -2,6 +2,7 @@
 #pragma once
 
 #include <atomic>
+#include <functional>
 #include <memory>
 #include <optional>
 #include <string>
@@ -16,6 +17,7 @@
 #include "runtime/interp/source_compiler.h"
 #include "runtime/plan/plan.h"
 #include "runtime/provider/run_log.h"
+#include "runtime/state/recorded_tag.h"
 
 namespace pravo::runtime {
 
@@ -28,6 +30,7 @@ struct RootVariable {
 };
 
 struct ImportCandidate;
+struct IncrementalRound;
 class LeftBehind;
 class QueryListener;
 class TestDoubles;
@@ -55,7 +58,9 @@ struct RunContext {
   Environment environment;
   std::string directory = ".";  // of the root module: where relative paths of its functions start
   std::string workspace = "default";
-  std::string source_digest;  // digest_sources() of the configuration's files
+  std::string source_digest;                     // digest_sources() of the configuration's files
+  std::optional<std::vector<RecordedTag>> tags;  // what an apply leaves in State::tags
+  bool tags_are_new = false;                     // the stored state has others
   unsigned parallelism = 10;
   SourceCompiler* compiler = nullptr;  // null: what needs it is refused
   MarkOracle* oracle = nullptr;        // debug builds: what the mark analysis predicts
@@ -72,6 +77,7 @@ struct RunContext {
   const PreflightSettings* preflight = nullptr;  // null: no pre-flight checks
   TestDoubles* doubles = nullptr;                // the mocks and overrides of a test run; null outside tests
   const TestHooks* test = nullptr;               // null outside tests
+  std::function<std::string(SourceRange)> locate;  // "main.tf:3"; may be empty
 
   bool stopping() const { return stop != nullptr && stop->load() > 0; }
 };
@@ -96,6 +102,10 @@ struct PlanOptions {
   QueryListener* query = nullptr;
   // What interrupted runs may have created; null: nothing.
   const std::vector<ImportCandidate>* unconfirmed = nullptr;
+  ReadScope reading = ReadScope::All;
+  IncrementalRound* incremental = nullptr;  // null: there is no cache of no-ops
+  std::optional<TargetAddress> explained;   // for Plan::explanations
+  std::string explained_output;             // its address
 };
 
 struct ApplyResult {

@@ -80,7 +80,8 @@ void Ephemerals::found(ModuleInstance& module, uint32_t resource, uint32_t row, 
   }
   // One whose type nobody knows goes the usual way, to be reported.
   const Schema* type = schema(info(instances_[index]));
-  if (only_for_plan && type != nullptr && !order_.uses.is_needed_at_plan(instances_[index].use.node))
+  if (type != nullptr &&
+      (keeps_closed_ || (only_for_plan && !order_.uses.is_needed_at_plan(instances_[index].use.node))))
     finish(instances_[index], Value::unknown(type->block.type));
 }
 

@@ -98,6 +98,8 @@ class Ephemerals : private EphemeralLifetimes::Actions {
   bool are_in(const ModuleInstance& module, InstId value) {
     return any() && !order_.uses.of_value(module.static_module, value).empty();
   }
+  // Instances that are found from now on stay unknown.
+  void keep_closed() { keeps_closed_ = true; }
   // The task of an instance.
   void run(TaskId task);
   // Opens what a depends_on names. False: the task waits for that.
@@ -192,6 +194,7 @@ class Ephemerals : private EphemeralLifetimes::Actions {
   Opens opens_ = Opens::Now;
   std::unique_ptr<RecordedEffects> recorded_effects_;
   Leases leases_;
+  bool keeps_closed_ = false;
 };
 
 }  // namespace pravo::runtime

@@ -118,27 +118,36 @@ void PlanWalk::plan_data(TaskId id, const ResourceInfo& info, const Schema& type
       return give_up();
     Value value = with_credential_marks(info, not_read_yet(type.block, config));
     add_read(id, where, reason, value);
+    if (incremental_) incremental_->changes(id, config);
     if (!holds_postconditions(id, info, value)) return give_up();
     return finish_row(module, task.item, task.row, std::move(value), true);
   }
+  const StateResource* resource = incremental_ && config_of(n) != kNoConfig ? recorded_resource(task) : nullptr;
+  const StateInstance* recorded =
+      resource == nullptr || resource->address.mode != ResourceMode::Data || resource->provider != config_name(n)
+          ? nullptr
+          : resource->find(where.key);
+  const InstanceObject* record = recorded != nullptr && recorded->current ? &*recorded->current : nullptr;
+  std::optional<Incremental::StandIn> stand_in;
+  if (incremental_ && !incremental_->look_up({id, where, type, record, config}, stand_in, failed)) {
+    if (failed) give_up();
+    return;
+  }
+  if (stand_in)
+    return finish_data(id, where, with_sensitive_of(stand_in->value.without_deep_marks(), config), stand_in->stale);
   provider::Provider* provider = provider_for(id, {config_of(node(module, task.item)), false}, failed);
   if (provider == nullptr) {
     if (failed) give_up();
     return;
   }
   provider = with_double(provider, config_of(n), where, nullptr, type, config);
-  auto input = std::make_shared<DataInput>();
-  input->type = context_.program.text(info.type);
-  input->schema = &type;
-  input->config = config.without_deep_marks();
-  input->provider_meta = metas_.find(where.resource, info.provider_address);
-  input->guard = reporter_.guard_for(info.provider_address, config);
+  const auto input = std::make_shared<DataInput>(data_input(where, info, type, config));
   auto output = std::make_shared<DataOutput>();
   auto since = std::chrono::steady_clock::now();
   reporter_.started(where, {}, Observer::Operation::Read, {});
   call_read(
       *provider, config, 0, [provider, input, output] { *output = read_data(*provider, *input); },
-      [this, id, where, config, output, since] {
+      [this, id, where, config, output, since, record] {
         Task t = tasks_[id];
         const ResourceInfo& r = t.module->body().resources[t.item];
         const Value told = output->messages.empty() ? config : with_private_marks(schema(r)->block, config);
@@ -147,6 +156,13 @@ void PlanWalk::plan_data(TaskId id, const ResourceInfo& info, const Schema& type
         bool good = !errors && !output->failed;
         reporter_.ended(where, {}, Observer::Operation::Read, good ? id_of(output->state) : std::string_view(), since,
                         good);
+        if (incremental_) {
+          InstanceObject read;
+          read.schema_version = schema(r)->version;
+          if (good) read.value = with_schema_marks(schema(r)->block, with_sensitive_of(output->state, config));
+          incremental_->remember({id, where, *schema(r), record, config},
+                                 provider_instance(id, config_of(node(*t.module, t.item))), good ? &read : nullptr);
+        }
         if (!good) {
           // What a check reads may come to be there by what the apply makes.
           if (r.in_check)
@@ -158,7 +174,7 @@ void PlanWalk::plan_data(TaskId id, const ResourceInfo& info, const Schema& type
       });
 }
 
-void PlanWalk::finish_data(TaskId id, const InstanceAddress& where, Value value) {
+void PlanWalk::finish_data(TaskId id, const InstanceAddress& where, Value value, uint64_t stale) {
   Task task = tasks_[id];
   ModuleInstance& module = *task.module;
   const ResourceInfo& info = module.body().resources[task.item];
@@ -171,7 +187,7 @@ void PlanWalk::finish_data(TaskId id, const InstanceAddress& where, Value value)
   object.provider_key = provider_of(id).key;
   corrections_.push_back({where, {}, std::move(object)});
   if (!holds_postconditions(id, info, value)) return fail_row(module, task.item, task.row);
-  finish_row(module, task.item, task.row, std::move(value), false);
+  finish_row(module, task.item, task.row, without_stale(value, stale), false);
 }
 
 }  // namespace pravo::runtime

@@ -28,8 +28,8 @@ bool PlanWalk::has_other_provider_key(TaskId task, const StateInstance* recorded
 }
 
 void PlanWalk::adopt_object(TaskId task, const InstanceAddress& address, bool found) {
-  const StateResource* known = recorded_resource(*tasks_[task].module, tasks_[task].item);
-  if (known == nullptr || paths_) return;
+  const StateResource* known = paths_ ? nullptr : recorded_resource(tasks_[task]);
+  if (known == nullptr) return;
   const ProviderConfig& provider = provider_of(task);
   if (!is_same_block(known->provider, provider.recorded))
     provider_changes_.try_emplace(known, known->provider, config_of(node(*tasks_[task].module, tasks_[task].item)));

@@ -92,6 +92,10 @@ void PlanWalk::find_orphans() {
 bool PlanWalk::is_selected(const InstanceAddress& recorded) {
   if (!selection_.active()) return true;
   if (options_.mode == PlanMode::Destroy) return selection_.destroys(recorded);
+  // A resource that is left out has not got its keys, so its instances must not pass for orphans.
+  if (paths_ && graph_.find(recorded.resource.name) == kNoNode)
+    for (const NodeIndex n : graph_.matching(recorded.resource.name))
+      if (!selection_.includes(n)) return false;
   if (paths_ && !superseded_path(recorded.resource.name).empty()) {
     // It goes whenever its successor comes.
     const NodeIndex successor = declared_for(recorded.resource);
@@ -104,7 +108,7 @@ bool PlanWalk::is_selected(const InstanceAddress& recorded) {
 
 NodeIndex PlanWalk::declared_for(const ResourceAddress& address) const {
   const std::string_view path = paths_ ? superseded_path(address.name) : std::string_view();
-  return path.empty() ? graph_.find(address.static_text()) : graph_.find(path);
+  return path.empty() ? graph_.find_or_match(address.static_text(), address.type) : graph_.find(path);
 }
 
 void PlanWalk::add_orphans(const StateResource& resource, const StateInstance& instance, ActionReason reason) {
@@ -132,12 +136,12 @@ void PlanWalk::start_deletion(Orphan orphan) {
     orphan.config = config_of_recorded(orphan.address.resource, orphan.resource->provider);
   providers_.hold({orphan.config, false});
   orphans_.push_back(std::move(orphan));
-  tasks_.add(TaskKind::Other, nullptr, static_cast<uint32_t>(orphans_.size() - 1), 0, UINT32_MAX);
+  tasks_.add(TaskKind::Other, nullptr, static_cast<uint32_t>(orphans_.size() - 1), kPlansDeletion, UINT32_MAX);
 }
 
 ActionReason PlanWalk::orphan_reason(const ResourceAddress& where, const InstanceKey& key, bool has_module) {
   NodeIndex n = graph_.find(where.static_text());
-  if (n == kNoNode)
+  if (n == kNoNode || paths_)
     return previous_address({where, key}).empty() ? ActionReason::DeleteBecauseNoResourceConfig
                                                   : ActionReason::DeleteBecauseNoMoveTarget;
   if (!has_module) return ActionReason::DeleteBecauseNoModule;
@@ -150,10 +154,17 @@ ActionReason PlanWalk::orphan_reason(const ResourceAddress& where, const Instanc
 }
 
 void PlanWalk::run_other(TaskId id) {
-  if (tasks_[id].row == kGenerates)
-    run_generation(id);
-  else
-    plan_deletion(id);
+  switch (static_cast<OtherPlanTask>(tasks_[id].row)) {
+    case kPlansDeletion:
+      return plan_deletion(id);
+    case kGeneratesConfig:
+      return run_generation(id);
+    case kAwaitsProvider:
+    case kReadsEarly:
+      return early_reads_->run(id);
+    case kReadsInput:
+      return incremental_->run(id);
+  }
 }
 
 void PlanWalk::plan_deletion(TaskId id) {
@@ -195,8 +206,9 @@ void PlanWalk::plan_deletion(TaskId id) {
   input->refresh.schema = type;
   input->refresh.recorded = orphan.object;
   // What becomes of an object that is forgotten is nobody's business.
-  const bool refresh = options_.refresh && !orphan.forget;
-  input->refresh.refresh = refresh;
+  input->refresh.refresh = options_.refresh && !orphan.forget && options_.reading != ReadScope::Minimal;
+  if (early_reads_ && !orphan.forget && !early_reads_->take(id, orphan.object, input->refreshed)) return;
+  const bool refresh = input->refresh.refresh && !input->refreshed;
   input->refresh.provider_meta = metas_.find(orphan.address.resource, provider_address);
   const bool retyped = set_source_type(orphan.address, input->refresh);
   input->config = Value::null(type->block.type);
@@ -220,12 +232,7 @@ void PlanWalk::plan_deletion(TaskId id) {
       },
       [this, id, n, type, output, since, text, refresh, retyped] {
         const Orphan& o = orphans_[tasks_[id].item];
-        auto as_recorded = [&](const Value& value) {
-          if (value.is_null()) return value;
-          Value marked =
-              o.object->value ? with_sensitive_of(value, *o.object->value) : with_recorded_marks(value, *o.object);
-          return with_schema_marks(type->block, std::move(marked));
-        };
+        auto as_recorded = [&](const Value& value) { return with_marks_of_record(type->block, o.object, value); };
         Value before = as_recorded(output->refreshed.current);
         reporter_.secrets().add(before);
         if (refresh)
@@ -253,6 +260,7 @@ void PlanWalk::plan_deletion(TaskId id) {
         change.provider_key = o.object->provider_key;
         change.action = o.forget ? Action::Forget : Action::Delete;
         change.reason = o.reason;
+        change.unread = options_.reading == ReadScope::Minimal && !o.forget;
         change.before = before;
         change.after = Value::null(type->block.type);
         change.before_identity = output->refreshed.identity.value;
@@ -350,19 +358,26 @@ void PlanWalk::refresh_metadata(const InstanceAddress& where, const std::string&
   StateResource& resource = *plan_.prior.find(where.resource);
   StateInstance& instance = *resource.find(where.key);
   InstanceObject& object = deposed.empty() ? *instance.current : instance.deposed.at(deposed);
-  DependencyList configured = n == kNoNode ? nullptr : dependencies_.of(n);
   // What an earlier provider instance is to destroy stays with that instance.
   const bool stays = (options_.mode == PlanMode::Destroy || !deposed.empty()) && paths_ &&
                      paths_->earlier_instance(where.resource) != kNoConfig;
   if (n != kNoNode && !stays && !involves_provider_keys(object, n)) resource.provider = config_name(n);
   if (only_looks_) object.create_before_destroy = graph_.create_before_destroy(n);
-  if (unchanged)
-    object.dependencies = std::move(configured);
-  else if (configured || object.dependencies)
-    merges_.push_back({where.resource.static_text(), &object, std::move(configured)});
+  const auto update = [this, &resource, &object, n, unchanged] {
+    DependencyList configured = n == kNoNode ? nullptr : dependencies_.of(n);
+    if (unchanged)
+      object.dependencies = std::move(configured);
+    else if (configured || object.dependencies)
+      merges_.push_back({resource.address.static_text(), &object, std::move(configured)});
+  };
+  if (paths_)
+    dependency_updates_.emplace_back(update);
+  else
+    update();
 }
 
 void PlanWalk::finish_prior() {
+  for (const std::function<void()>& update : dependency_updates_) update();
   // Providers answer in any order, which must not decide where a cycle is broken.
   std::ranges::stable_sort(merges_, {}, &DependencyMerge::resource);
   merge_dependencies(merges_, options_.mode == PlanMode::Destroy ? OnCycle::KeepConfigured : OnCycle::KeepRecorded);
@@ -415,7 +430,7 @@ void PlanWalk::verify() {
     const auto found = modules.find(where.resource.module->text());
     if (n == kNoNode || found == modules.end() || is_overridden(*found->second)) return false;
     const InstId expand = graph_.info(n).expand;
-    if (!expand.valid()) return where.key.is_none();
+    if (!expand.valid() || graph_.has_pattern(n)) return where.key.is_none();
     const Domain& domain = found->second->domains[found->second->layout->domain_of_expand(expand)].domain;
     return domain.find(where.key) < domain.rows;
   };

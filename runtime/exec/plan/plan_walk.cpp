@@ -9,6 +9,7 @@
 #include "ir/program/cue_addresses.h"
 #include "runtime/exec/actions/action_planner.h"
 #include "runtime/exec/core/object_parts.h"
+#include "runtime/exec/plan/causes.h"
 #include "runtime/exec/providers/destroy_providers.h"
 #include "runtime/mocks/object_origin.h"
 #include "runtime/plan/verify.h"
@@ -23,6 +24,22 @@ PlanWalk::PlanWalk(const RunContext& context, provider::Registry& providers, Dia
   if (is_cue(*context.program.addresses)) paths_.emplace(context.program, graph_, configs_, plan);
   actions_ = ActionPlanner::make(action_walk(), plan);
   action_runner_ = actions_.get();
+  if (options.incremental == nullptr) return;
+  if (options.incremental->scouts) ephemerals_.keep_closed();
+  incremental_.emplace(shared_, *options.incremental, [this](TaskId id, ConfigIndex& index, bool& failed) {
+    const ConfigIndex block = config_of(node(*tasks_[id].module, tasks_[id].item));
+    if (configs_[block].needs_key() && !choose_provider_instance(id, failed)) return false;
+    index = provider_instance(id, block);
+    if (incremental_->knows_provider(index)) return true;
+    failed = providers_.request({index, false}) == ProviderLifetimes::Status::Failed;
+    EvaluatedProvider evaluated;
+    if (failed || !evaluate_provider(id, {index, false}, evaluated, failed)) {
+      if (failed) providers_.fail({index, false});
+      return false;
+    }
+    incremental_->add_provider(index, *evaluated.schema, evaluated.value);
+    return true;
+  });
 }
 
 bool PlanWalk::make() {
@@ -59,6 +76,12 @@ bool PlanWalk::make() {
   std::vector<ConfigIndex> of_state;
   for (std::string_view name : names) of_state.push_back(configs_.find(name));
   for (ConfigIndex config : of_state) providers_.hold({config, false});
+  const bool reuses = incremental_ && incremental_->reuses();
+  if (options_.refresh && options_.reading != ReadScope::Minimal && !reuses && !on_demand_ &&
+      context_.doubles == nullptr && options_.query == nullptr && moved_.retyped.empty())
+    early_reads_.emplace(shared_, [this](NodeIndex n, const InstanceAddress& where) {
+      return !selection_.active() || selection_.includes(n, where);
+    });
   if (on_demand_)
     instances_.add_module(interpreter_.root());
   else
@@ -74,8 +97,15 @@ bool PlanWalk::make() {
     check_provider_changes();
     check_imports();
   }
-  if (!diags_.has_errors() && !interrupted_) {
-    find_orphans();
+  const bool goes_on = !diags_.has_errors() && !interrupted_;
+  if (goes_on) find_orphans();
+  if (reuses && !interrupted_) {
+    scheduler_.run();
+    incremental_->read_remaining_inputs();
+    scheduler_.run();
+    interrupted_ |= context_.stopping() || options_.incremental->again;
+  }
+  if (goes_on) {
     for (ConfigIndex config : of_state) providers_.release({config, false});
     scheduler_.run();
   }
@@ -85,8 +115,6 @@ bool PlanWalk::make() {
   if (actions_) actions_->finish();
   if (adoptions_) adoptions_->finish(plan_);
   if (!selection_.active()) removed_outputs();
-  finish_prior();
-  if (paths_) paths_->finish(diags_);
   auto by_address = [](const InstanceChange& a, const InstanceChange& b) {
     if (auto c = a.address <=> b.address; c != 0) return c < 0;
     return a.deposed < b.deposed;
@@ -97,6 +125,11 @@ bool PlanWalk::make() {
             [](const InstanceChange& a, const InstanceChange& b) { return a.address < b.address; });
   std::sort(plan_.outputs.begin(), plan_.outputs.end(),
             [](const OutputChange& a, const OutputChange& b) { return a.name < b.name; });
+  if (!interrupted_) explain_changes(shared_, options_);
+  finish_prior();
+  if (paths_) paths_->finish(diags_);
+  plan_.unread = static_cast<uint64_t>(std::ranges::count(plan_.changes, true, &InstanceChange::unread));
+  if (incremental_ && !interrupted_) incremental_->finish();
   plan_.checks = conditions_.take_results();
   if (host_.has_reads())
     plan_.files = host_.read_by(calls_behind_changes(plan_, modules_, graph_, providers_.registry()));
@@ -110,13 +143,25 @@ bool PlanWalk::make() {
 
 void PlanWalk::found_domain(const std::string& address, Domain& domain) {
   plan_.expansions[address] = {domain.rows, domain.keys};
+  const NodeIndex n = paths_ ? graph_.find(address) : kNoNode;
+  if (n == kNoNode || !graph_.has_pattern(n)) return;
+  graph_.set_keys(n, domain.keys.all());
+  dependencies_.keys_changed();
+  if (!on_demand_) paths_->settle_instances(n, moved_);
 }
 
-void PlanWalk::configuring(const ProviderConfig& config, const SchemaBlock& schema, const Value& value) {
-  preflight_.provider_configured(config.name, value);
-  if (!config.inst.valid() || graph_.of_value(config.module, config.inst) == kNoNode) return;
-  const std::optional<Value> prior = prior_provider_config(config, schema, plan_.prior);
-  if (prior && has_same_endpoint(schema, *prior, value)) plan_.same_endpoints.push_back(config.name);
+bool PlanWalk::configuring(ConfigIndex index, const EvaluatedProvider& evaluated) {
+  if (incremental_) {
+    incremental_->add_provider(index, *evaluated.schema, evaluated.value);
+    if (!incremental_->admits_provider(evaluated.written, evaluated.value)) return false;
+  }
+  const ProviderConfig& config = configs_[index];
+  preflight_.provider_configured(config.name, evaluated.value);
+  if (!config.inst.valid() || graph_.of_value(config.module, config.inst) == kNoNode) return true;
+  const std::optional<Value> prior = prior_provider_config(config, *evaluated.schema, plan_.prior);
+  if (prior && has_same_endpoint(*evaluated.schema, *prior, evaluated.value))
+    plan_.same_endpoints.push_back(config.name);
+  return true;
 }
 
 void PlanWalk::run_instance(TaskId id) {
@@ -145,7 +190,11 @@ void PlanWalk::run_instance(TaskId id) {
   plan_managed(id, info, *type);
 }
 
-const StateResource* PlanWalk::recorded_resource(ModuleInstance& module, uint32_t resource) {
+const StateResource* PlanWalk::recorded_resource(const Task& task) {
+  ModuleInstance& module = *task.module;
+  const uint32_t resource = task.item;
+  // A specification's records can move while the walk finds their paths.
+  if (paths_) return plan_.prior.find(address(module, resource, task.row).resource);
   if (state_of_.size() <= module.index) state_of_.resize(module.index + 1);
   std::vector<const StateResource*>& of_module = state_of_[module.index];
   if (of_module.empty()) {
@@ -172,11 +221,16 @@ void PlanWalk::plan_managed(TaskId id, const ResourceInfo& info, const Schema& t
     if (failed) give_up();
     return;
   }
-  provider::Provider* provider = provider_for(id, {config_of(node(module, task.item)), false}, failed);
-  if (provider == nullptr) {
+  const ConfigIndex used = config_of(node(module, task.item));
+  provider::Provider* provider = nullptr;
+  const auto has_provider = [&] {
+    provider = provider_for(id, {used, false}, failed);
     if (failed) give_up();
-    return;
-  }
+    return provider != nullptr;
+  };
+  // The provider starts only if the record cannot stand in.
+  const bool looks_up = incremental_ && incremental_->reuses() && used != kNoConfig;
+  if (!looks_up && !has_provider()) return;
   Value config;
   if (!evaluate_config(id, info, type, config, failed)) {
     if (failed) give_up();
@@ -187,28 +241,48 @@ void PlanWalk::plan_managed(TaskId id, const ResourceInfo& info, const Schema& t
   if (failed) return give_up();
   if (waits) return;
   InstanceAddress where = address(module, task.item, task.row);
-  const StateResource* resource = recorded_resource(module, task.item);
+  const StateResource* resource = recorded_resource(task);
   const StateInstance* recorded = resource == nullptr ? nullptr : resource->find(where.key);
+  const InstanceObject* record = recorded != nullptr && recorded->current ? &*recorded->current : nullptr;
+  if (recorded != nullptr) matched_.insert(recorded);
+  if (looks_up && record != nullptr && !trigger && !to_replace_.contains(where) &&
+      resource->provider == configs_[used].recorded && moved_.retyped.empty()) {
+    std::optional<Incremental::StandIn> stand_in;
+    if (!incremental_->look_up({id, where, type, record, config}, stand_in, failed)) {
+      if (failed) give_up();
+      return;
+    }
+    if (stand_in) {
+      const Schema* identity =
+          providers_.registry().schema(info.provider_address)->identities.find(where.resource.type);
+      return planned(id, where, recorded, config, unread_no_op(*record, stand_in->value, identity),
+                     {.stale = stand_in->stale});
+    }
+  }
+  if (looks_up && !has_provider()) return;
   ImportKey import;
-  if ((recorded == nullptr || !recorded->current) && !import_key(id, where, info.provider_address, import, failed)) {
+  if (record == nullptr && !import_key(id, where, info.provider_address, import, failed)) {
     if (failed) give_up();
     return;
   }
-  if (recorded != nullptr) matched_.insert(recorded);
   auto input = std::make_shared<PlanInput>();
+  if (early_reads_ && !early_reads_->take(id, record, input->refreshed)) return;
   input->import = import;
   input->type = context_.program.text(info.type);
   input->schema = &type;
   input->refresh.type = input->type;
   input->refresh.schema = &type;
-  input->refresh.recorded = recorded != nullptr && recorded->current ? &*recorded->current : nullptr;
+  input->refresh.recorded = record;
   // Only a read tells whether another provider instance reaches the same object.
-  input->refresh.refresh = options_.refresh || has_other_provider_key(id, recorded) ||
-                           (paths_ && paths_->earlier_instance(where.resource) != kNoConfig);
+  const bool must_read =
+      has_other_provider_key(id, recorded) || (paths_ && paths_->earlier_instance(where.resource) != kNoConfig);
+  input->refresh.refresh = options_.refresh || must_read;
   input->refresh.provider_meta = metas_.find(where.resource, info.provider_address);
   if (input->refresh.recorded != nullptr) set_source_type(where, input->refresh);
   input->refresh.refresh |= context_.doubles != nullptr && needs_read(input->refresh.recorded);
-  provider = with_double(provider, config_of(node(module, task.item)), where, input->refresh.recorded, type, config);
+  input->only_reads_changes = options_.reading == ReadScope::Minimal && record != nullptr && !must_read &&
+                              record->schema_version == type.version && input->refresh.source_type.empty();
+  provider = with_double(provider, used, where, record, type, config);
   input->config = config.without_deep_marks();
   input->options.ignore = info.ignore_changes;
   input->options.ignore_all = info.ignore_all_changes;
@@ -217,14 +291,15 @@ void PlanWalk::plan_managed(TaskId id, const ResourceInfo& info, const Schema& t
   if (to_replace_.contains(where)) input->options.replace = ActionReason::ReplaceByRequest;
   if (trigger) input->options.replace = ActionReason::ReplaceByTriggers;
   auto output = std::make_shared<PlanOutput>();
-  auto since = std::chrono::steady_clock::now();
-  if (input->refresh.recorded != nullptr && options_.refresh)
+  const Refresh refresh{std::chrono::steady_clock::now(),
+                        record != nullptr && options_.refresh && !input->refreshed && !input->only_reads_changes};
+  if (refresh.is_told)
     reporter_.started(where, {}, Observer::Operation::Refresh,
                       reporter_.recorded_id(*input->refresh.recorded, type.block));
   if (!import.empty()) reporter_.started(where, {}, Observer::Operation::Import, import.id);
   const auto work = [provider, input, output] { *output = plan_object(*provider, *input); };
-  auto done = [this, id, where, recorded, config, output, since] {
-    planned(id, where, recorded, config, std::move(*output), since);
+  auto done = [this, id, where, recorded, config, output, refresh] {
+    planned(id, where, recorded, config, std::move(*output), refresh);
   };
   if (!adoptions_) return call(*provider, work, std::move(done));
   const std::string name = config_name(node(module, task.item)) + provider_of(id).key.to_string();
@@ -235,7 +310,7 @@ void PlanWalk::plan_managed(TaskId id, const ResourceInfo& info, const Schema& t
 }
 
 void PlanWalk::planned(TaskId id, const InstanceAddress& where, const StateInstance* recorded, const Value& config,
-                       PlanOutput output, std::chrono::steady_clock::time_point since) {
+                       PlanOutput output, const Refresh& refresh) {
   Task task = tasks_[id];
   ModuleInstance& module = *task.module;
   const ResourceInfo& info = module.body().resources[task.item];
@@ -245,25 +320,34 @@ void PlanWalk::planned(TaskId id, const InstanceAddress& where, const StateInsta
 
   // The state's marks belong to the object that it records.
   const InstanceObject* record = object == nullptr && adoptions_ ? adoptions_->record_at(where) : object;
-  auto as_recorded = [&](const Value& value) {
-    if (value.is_null()) return value;
-    if (record == nullptr) return with_schema_marks(block, value);
-    Value marked = record->value ? with_sensitive_of(value, *record->value) : with_recorded_marks(value, *record);
-    return with_schema_marks(block, std::move(marked));
-  };
+  auto as_recorded = [&](const Value& value) { return with_marks_of_record(block, record, value); };
   Value before = as_recorded(output.refreshed.current);
   reporter_.secrets().add(before);
-  if (object != nullptr && options_.refresh)
-    reporter_.ended(where, {}, Observer::Operation::Refresh, id_of(before), since, !output.refreshed.failed);
+  // Only now is it known that a minimal refresh has read it.
+  const bool is_told_late =
+      object != nullptr && options_.reading == ReadScope::Minimal && !output.unread && !refresh.is_told;
+  if (is_told_late) reporter_.started(where, {}, Observer::Operation::Refresh, id_of(before));
+  if (refresh.is_told || is_told_late)
+    reporter_.ended(where, {}, Observer::Operation::Refresh, id_of(before), refresh.since, !output.refreshed.failed);
   const bool imported = !output.import.empty();
   if (imported)
-    reporter_.ended(where, {}, Observer::Operation::Import, output.import.id, since,
+    reporter_.ended(where, {}, Observer::Operation::Import, output.import.id, refresh.since,
                     !output.refreshed.failed && !before.is_null());
   Value secrets[] = {output.messages.empty() ? config : with_private_marks(block, config), before};
   bool errors =
       !output.messages.empty() && reporter_.report(output.messages, module.body(), module.body().operand(info.inst, 0),
                                                    info.range, where.to_string(), secrets);
-  if (errors || output.failed) return fail_row(module, task.item, task.row);
+  const auto remember = [&](bool is_no_op) {
+    if (!incremental_ || output.unread || object == nullptr) return;
+    std::optional<InstanceObject> read;
+    if (is_no_op) read = refreshed_record(*object, before, type, output.refreshed);
+    incremental_->remember({id, where, type, object, config}, provider_instance(id, config_of(node(module, task.item))),
+                           read ? &*read : nullptr);
+  };
+  if (errors || output.failed) {
+    remember(false);
+    return fail_row(module, task.item, task.row);
+  }
 
   adopt_object(id, where, !before.is_null());
   const bool unreachable =
@@ -316,6 +400,10 @@ void PlanWalk::planned(TaskId id, const InstanceAddress& where, const StateInsta
   // What is sensitive now and was not (or the other way round) is recorded, though nothing else happens.
   if (change.action == Action::NoOp && !change.before.equals_raw(change.after)) change.action = Action::Update;
   if (change.action == Action::NoOp) change.before = change.after;  // one copy is enough
+  change.unread = output.unread;
+  // What `-replace` names may be a no-op otherwise.
+  if (change.reason != ActionReason::ReplaceByRequest) remember(change.action == Action::NoOp);
+  if (incremental_ && change.action != Action::NoOp) incremental_->changes(id, config);
   if (change.action != Action::NoOp && graph_.is_invariant(module.static_module, module.body().operand(info.inst, 0)))
     change.computed = computed_attributes(block, config, change.after);
   if (info.prevent_destroy && is_replace(change.action)) {
@@ -325,7 +413,7 @@ void PlanWalk::planned(TaskId id, const InstanceAddress& where, const StateInsta
     return fail_row(module, task.item, task.row);
   }
 
-  Value value = with_open_echoes(block, change.after);
+  Value value = without_stale(with_open_echoes(block, change.after), refresh.stale);
   bool changed = change.action != Action::NoOp;
   if (change_of_.size() <= module.index) change_of_.resize(module.index + 1);
   std::vector<std::vector<uint32_t>>& of_module = change_of_[module.index];
@@ -341,8 +429,11 @@ void PlanWalk::planned(TaskId id, const InstanceAddress& where, const StateInsta
       add_orphan({where, deposed, plan_.prior.find(where.resource), &old, ActionReason::None, kNoConfig});
   if (!holds_postconditions(id, info, value)) return fail_row(module, task.item, task.row);
   finish_row(module, task.item, task.row, std::move(value), changed);
-  // What the configuration computed for this row is of no further use, unless its own module asks again.
-  if (info.expand.valid() && info.conditions.empty()) interpreter_.release_row(module, info.expand, task.row);
+  // What the configuration computed for this row is of no further use, unless its own module asks again, or
+  // a cause is sought.
+  const bool has_cause = changed && object != nullptr;
+  if (info.expand.valid() && info.conditions.empty() && !has_cause)
+    interpreter_.release_row(module, info.expand, task.row);
 }
 
 }  // namespace pravo::runtime

@@ -9,6 +9,8 @@
 #include <llvm/ADT/DenseSet.h>
 
 #include "runtime/exec/plan/adoptions.h"
+#include "runtime/exec/plan/early_reads.h"
+#include "runtime/exec/plan/incremental.h"
 #include "runtime/exec/plan/merge_dependencies.h"
 #include "runtime/exec/plan/path_changes.h"
 #include "runtime/exec/plan/pending_destroys.h"
@@ -40,21 +42,28 @@ class PlanWalk : public Walk {
     bool forget = false;  // only the state is to lose it
   };
 
+  // How the object of an instance was read.
+  struct Refresh {
+    std::chrono::steady_clock::time_point since{};
+    bool is_told = false;  // the observer has been told of its start, and not of its end
+    uint64_t stale = 0;    // as in NoOp
+  };
+
   void run_instance(TaskId task) override;
   void found_domain(const std::string& address, Domain& domain) override;
-  void configuring(const ProviderConfig& config, const SchemaBlock& schema, const Value& value) override;
+  bool configuring(ConfigIndex index, const EvaluatedProvider& evaluated) override;
   void run_output(TaskId task) override;
   void run_other(TaskId task) override;
   std::optional<bool> opens_at_apply(TaskId task) override;
 
   void plan_managed(TaskId task, const ResourceInfo& info, const Schema& schema);
   void planned(TaskId task, const InstanceAddress& address, const StateInstance* recorded, const Value& config,
-               PlanOutput output, std::chrono::steady_clock::time_point since);
+               PlanOutput output, const Refresh& refresh);
 
   // --- plan_data.cpp
   void plan_data(TaskId task, const ResourceInfo& info, const Schema& schema);
   void add_read(TaskId task, const InstanceAddress& address, ActionReason reason, Value after);
-  void finish_data(TaskId task, const InstanceAddress& address, Value value);
+  void finish_data(TaskId task, const InstanceAddress& address, Value value, uint64_t stale = 0);
   bool dependency_pending(const Task& task, bool conditions);
   // As PendingDestroys::any(), once the configured instances are planned.
   bool loses_objects(const std::string& address, const ModulePath* module);
@@ -157,7 +166,6 @@ class PlanWalk : public Walk {
   void add_orphans(const StateResource& resource, const StateInstance& instance, ActionReason reason);
   void add_orphan(Orphan orphan);
   void start_deletion(Orphan orphan);
-  static constexpr uint32_t kGenerates = 1;  // the row of a task of kind Other that is no deletion
   void plan_deletion(TaskId task);
   // Whether an object that is as it was recorded is told all the same: because it has moved, and nothing else will.
   bool is_drift(const InstanceAddress& address) const {
@@ -170,7 +178,7 @@ class PlanWalk : public Walk {
   void finish_prior();
   void verify();
 
-  const StateResource* recorded_resource(ModuleInstance& module, uint32_t resource);
+  const StateResource* recorded_resource(const Task& task);
 
   const PlanOptions& options_;
   Plan& plan_;
@@ -178,6 +186,10 @@ class PlanWalk : public Walk {
   PendingDestroys pending_destroys_{plan_.prior};
   const preflight::WalkParts parts_{context_, plan_, providers_.registry(), scheduler_, dependencies_, metas_, diags_};
   preflight::PlanPhase preflight_{parts_, providers_, options_};
+  const PlanParts shared_{context_, plan_,      providers_.registry(), *this,     interpreter_, scheduler_,
+                          tasks_,   instances_, completion_,           reporter_, metas_,       diags_};
+  std::optional<Incremental> incremental_;  // if there is a cache of no-ops
+  std::optional<EarlyReads> early_reads_;
   std::optional<Adoptions> adoptions_;  // if there are unconfirmed objects
   std::vector<passes::MoveStatement> moves_;
   MoveRecord moved_;
@@ -203,6 +215,8 @@ class PlanWalk : public Walk {
   };
   std::vector<Correction> corrections_;
   std::vector<DependencyMerge> merges_;
+  std::vector<std::function<void()>>
+      dependency_updates_;                  // they wait until all resources with a pattern have their keys
   std::shared_ptr<ActionPlanner> actions_;  // null: there are none
   size_t object_count_ = 0;                 // as in PlanFacts
   bool interrupted_ = false;

@@ -8,12 +8,12 @@
 
 namespace pravo::runtime {
 
-namespace {
-
 bool names_credential(std::string_view argument) {
   return looks_secret(argument, {}) || argument.ends_with("user") || argument.ends_with("username") ||
          argument == "client_id" || argument == "client_certificate";
 }
+
+namespace {
 
 bool same_but_for_credentials(const Value& prior, const Value& planned) {
   if (any(planned.marks() & MarkSet::Sensitive)) return true;

@@ -5,6 +5,7 @@
 #include <fmt/format.h>
 
 #include "ir/diagnostics/runtime.h"
+#include "ir/program/cue_addresses.h"
 #include "ir/program/walk.h"
 #include "runtime/exec/core/provider_functions.h"
 #include "runtime/exec/core/test_hooks.h"
@@ -89,6 +90,11 @@ Walk::Walk(const RunContext& context, provider::Registry& providers, Diagnostics
       ephemerals_({context, diags, *this, interpreter_, recorded_, scheduler_, tasks_, instances_, completion_,
                    providers_, reporter_},
                   applying) {
+  graph_.forget_keys();
+  if (applying && is_cue(*context.program.addresses))
+    for (const auto& [name, expansion] : plan.expansions)
+      if (const NodeIndex n = graph_.find(name); n != kNoNode && graph_.has_pattern(n))
+        graph_.set_keys(n, expansion.keys.all());
   // What providers of the plan logged as they ended may hold secrets that this walk does not know.
   if (applying && context.log != nullptr) context.log->discard();
   scheduler_.on_stall(std::bind_front(&Walk::report_stalled, this));

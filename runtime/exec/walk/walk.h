@@ -13,8 +13,10 @@
 #include "runtime/exec/conditions/conditions.h"
 #include "runtime/exec/core/recorded_dependencies.h"
 #include "runtime/exec/core/tracking_host.h"
+#include "runtime/exec/core/value_tracer.h"
 #include "runtime/exec/ephemeral/ephemerals.h"
 #include "runtime/exec/providers/provider_metas.h"
+#include "runtime/plan/operations.h"
 
 namespace pravo::runtime {
 
@@ -39,6 +41,14 @@ class Walk : public EffectSource, public TaskRunner, protected InstanceSteps, pr
   void run_task(TaskId task) override;
 
  protected:
+  struct EvaluatedProvider {
+    const SchemaBlock* schema = nullptr;
+    Value value;
+    ValueRef written;  // its module is null if nothing was evaluated
+    SourceRange place;
+    IdleProviders* idle = nullptr;
+  };
+
   // --- hooks
   virtual void run_instance(TaskId task) = 0;
   virtual void run_output(TaskId task) = 0;
@@ -51,8 +61,8 @@ class Walk : public EffectSource, public TaskRunner, protected InstanceSteps, pr
   virtual void begin() {}
   // The rows of a resource or module call, by its address, that may be others in the other phase.
   virtual void found_domain(const std::string& /*address*/, Domain& /*domain*/) {}
-  // A provider is about to be configured with this value.
-  virtual void configuring(const ProviderConfig& /*config*/, const SchemaBlock& /*schema*/, const Value& /*value*/) {}
+  // A provider is about to be configured. False: it must not be, which was reported.
+  virtual bool configuring(ConfigIndex /*config*/, const EvaluatedProvider& /*evaluated*/) { return true; }
   // An instance that is to be there; the default adds its task.
   virtual void found_instance(ModuleInstance& module, uint32_t resource, uint32_t row);
   // The same of an ephemeral resource, which is opened when it is needed.
@@ -127,6 +137,8 @@ class Walk : public EffectSource, public TaskRunner, protected InstanceSteps, pr
   // The instance of a module that has provider blocks: there is one. Null: `result` says why, or there is none.
   ModuleInstance* only_instance(Interpreter& interpreter, uint32_t module, Evaluated& result) const;
 
+  // False: the task waits for a value, or has `failed` (reported).
+  bool evaluate_provider(TaskId task, ProviderUse use, EvaluatedProvider& out, bool& failed);
   // A configuration with the values of a state, and unknowns for ephemeral resources. Nothing where evaluation fails.
   std::optional<Value> prior_provider_config(const ProviderConfig& config, const SchemaBlock& schema,
                                              const State& state);
@@ -153,6 +165,7 @@ class Walk : public EffectSource, public TaskRunner, protected InstanceSteps, pr
   // the last of them, or by another walk, is fetched again.
   void call_read(provider::Provider& provider, const Value& config, size_t changes, std::function<void()> work,
                  std::function<void()> finish);
+  DataInput data_input(const InstanceAddress& where, const ResourceInfo& info, const Schema& type, const Value& config);
   // A data source's configuration or object, with the credentials of a backend marked as sensitive.
   Value with_credential_marks(const ResourceInfo& info, Value object) const;
   bool reads_other_state(const ResourceInfo& info) const;

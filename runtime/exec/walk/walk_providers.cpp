@@ -115,8 +115,7 @@ std::optional<Value> Walk::prior_provider_config(const ProviderConfig& config, c
   return provider::has_errors(messages) ? std::nullopt : std::optional(std::move(coerced));
 }
 
-// Evaluates a configuration and starts its provider. False: the task waits for a value, or `failed` (reported).
-bool Walk::configure_provider(TaskId task, ProviderUse use, bool& failed) {
+bool Walk::evaluate_provider(TaskId task, ProviderUse use, EvaluatedProvider& out, bool& failed) {
   const ProviderConfig& config = configs_[use.config];
   const ProviderSchema* schema = providers_.registry().schema(config.address);
   if (schema == nullptr) {
@@ -135,7 +134,7 @@ bool Walk::configure_provider(TaskId task, ProviderUse use, bool& failed) {
     return false;
   }
   Value value = empty_block(schema->provider);
-  IdleProviders* idle = nullptr;
+  out.written.inst = written;
   if (const TestHooks::Provider* passed = context_.test == nullptr ? nullptr : context_.test->provider(config.name)) {
     failed = !passed->config;
     if (failed) {
@@ -143,10 +142,10 @@ bool Walk::configure_provider(TaskId task, ProviderUse use, bool& failed) {
           .help("declare it in the test file, or pass one with the `providers` argument of the run");
       return false;
     }
-    written = InstId();
+    out.written.inst = written = InstId();
     place = passed->range;
     value = *passed->config;
-    idle = passed->idle.get();
+    out.idle = passed->idle.get();
   }
   // The built-in provider takes whatever is written, as it always did.
   if (written.valid() && config.address != kBuiltinProvider) {
@@ -156,6 +155,7 @@ bool Walk::configure_provider(TaskId task, ProviderUse use, bool& failed) {
     if (module != nullptr) result = interpreter.evaluate(*module, written, row);
     if (!settle(task, result, failed, interpreter)) return false;
     if (module != nullptr) value = std::move(result.value);
+    out.written = {module, written, row};
     provider::Messages messages;
     Value coerced = coerce_config(schema->provider, value, messages);
     for (provider::Message& message : messages)
@@ -165,13 +165,25 @@ bool Walk::configure_provider(TaskId task, ProviderUse use, bool& failed) {
     if (failed) return false;
     value = std::move(coerced);
   }
-  configuring(config, schema->provider, value);
-  reporter_.add_provider_secrets(config.address, schema->provider, value);
-  const auto report = [this, use, written, place](const provider::Messages& messages) {
+  out.schema = &schema->provider;
+  out.value = std::move(value);
+  out.place = place;
+  return true;
+}
+
+// Evaluates a configuration and starts its provider. False: the task waits for a value, or `failed` (reported).
+bool Walk::configure_provider(TaskId task, ProviderUse use, bool& failed) {
+  EvaluatedProvider evaluated;
+  if (!evaluate_provider(task, use, evaluated, failed)) return false;
+  failed = !configuring(use.config, evaluated);
+  if (failed) return false;
+  reporter_.add_provider_secrets(configs_[use.config].address, *evaluated.schema, evaluated.value);
+  const auto report = [this, use, written = evaluated.written.inst,
+                       place = evaluated.place](const provider::Messages& messages) {
     const ProviderConfig& c = configs_[use.config];
     return reporter_.report(messages, modules_.body(c.module), written, place, c.name, {});
   };
-  providers_.start(use, value.without_deep_marks(), report, idle);
+  providers_.start(use, evaluated.value.without_deep_marks(), report, evaluated.idle);
   return true;
 }
 

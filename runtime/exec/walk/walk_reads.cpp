@@ -26,4 +26,10 @@ Value Walk::with_credential_marks(const ResourceInfo& info, Value object) const 
   return object;
 }
 
+DataInput Walk::data_input(const InstanceAddress& where, const ResourceInfo& info, const Schema& type,
+                           const Value& config) {
+  return {context_.program.text(info.type), &type, config.without_deep_marks(),
+          metas_.find(where.resource, info.provider_address), reporter_.guard_for(info.provider_address, config)};
+}
+
 }  // namespace pravo::runtime

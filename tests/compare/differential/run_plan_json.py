@@ -26,6 +26,9 @@ def argued(document, files):
     document.pop("timestamp", None)
     # Terraform has no pre-flight checks.
     document.pop("preflight", None)
+    # Nor causes.
+    for change in document.get("resource_changes", []):
+        change.pop("cause", None)
     # In Terraform's the order changes between runs.
     # It also ends a path at an attribute of any type, as all in these cases are.
     if "relevant_attributes" in document:

@@ -176,7 +176,8 @@ Result<Value> plan_document(const runtime::Plan& plan, runtime::RegistrySchemas&
   Result<Value> decoded = decode_json(runtime::plan_json(plan, schemas, sources));
   if (!decoded.ok()) return decoded;
   Value document = std::move(*decoded);
-  for (const std::string_view name : {"resource_changes", "resource_drift", "relevant_attributes", "checks"})
+  for (const std::string_view name :
+       {"resource_changes", "resource_drift", "relevant_attributes", "checks", "changed_tags"})
     if (document.find(name) == nullptr) document = with_member(document, name, Value::empty_tuple());
   for (const std::string_view name : {"output_changes", "variables"})
     if (document.find(name) == nullptr) document = with_member(document, name, Value::empty_object());
@@ -195,7 +196,7 @@ Result<Value> plan_document(const runtime::Plan& plan, runtime::RegistrySchemas&
   return mark_unlisted(
       document, {"format_version", "terraform_version", "timestamp", "applyable", "complete", "errored", "checks",
                  "preflight", "relevant_attributes", "resource_changes", "resource_drift", "output_changes",
-                 "planned_values", "prior_state", "configuration", "action_invocations", "variables"});
+                 "planned_values", "prior_state", "configuration", "action_invocations", "variables", "changed_tags"});
 }
 
 }  // namespace pravo::driver

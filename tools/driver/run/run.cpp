@@ -3,32 +3,26 @@
 #include <map>
 #include <utility>
 
+#include "ir/diagnostics/commands.h"
 #include "ir/diagnostics/encryption.h"
 #include "ir/diagnostics/runtime.h"
 #include "runtime/exec/apply/account_check.h"
 #include "runtime/exec/plan/shared_secrets.h"
 #include "runtime/plugins.h"
+#include "runtime/provider/schema_cache.h"
 #include "runtime/support/digest.h"
 #include "runtime/support/visible.h"
 #include "tools/driver/compile/follow_ups.h"
 #include "tools/driver/compile/preflight.h"
+#include "tools/driver/compile/settings_backend.h"
 #include "tools/driver/compile/workspaces.h"
 #include "tools/driver/install/chosen_providers.h"
 #include "tools/driver/install/start_providers.h"
+#include "tools/driver/run/incremental_plan.h"
+#include "tools/driver/run/specification_relevance.h"
 #include "tools/driver/state/backend_record.h"
 
 namespace pravo::driver {
-
-namespace {
-
-std::string first_few(const std::vector<std::string>& ids) {
-  constexpr size_t kShown = 5;
-  std::string out;
-  for (size_t i = 0; i < ids.size() && i < kShown; ++i) out += (i == 0 ? "" : ", ") + ids[i];
-  return ids.size() <= kShown ? out : out + " and " + std::to_string(ids.size() - kShown) + " more";
-}
-
-}  // namespace
 
 runtime::RunContext make_context(const Compilation& compilation, const std::string& workspace,
                                  const RunSettings& settings) {
@@ -50,6 +44,9 @@ runtime::RunContext make_context(const Compilation& compilation, const std::stri
   for (frontend::ProviderMeta& meta : compilation.configuration->provider_metas())
     context.provider_metas.push_back(
         {meta.module, std::move(meta.provider), std::move(meta.value), meta.header, meta.computed});
+  context.locate = [&sources = compilation.sources](SourceRange range) {
+    return std::string(sources.name(range.file)) + ':' + std::to_string(sources.position(range.file, range.begin).line);
+  };
   context.environment = compilation.environment;
   context.directory = settings.directory;
   context.workspace = workspace;
@@ -87,7 +84,21 @@ Run::Run(RunSettings settings, RunHost host)
   provider_schemas_ = runtime::live_schemas(*providers_);
 }
 
+bool Run::select_workspace() {
+  Compilation& c = *compilation_;
+  const size_t errors = c.diags.error_count();
+  workspace_tag_ = workspace_tag(c, c.diags);
+  workspace_ = selected_workspace(workspace_tag_, settings_.tags, c.environment, c.diags).value_or("");
+  if (!workspace_tag_.empty() && !settings_.state_path.empty())
+    c.diags
+        .emit({}, diag::WorkspaceTag,
+              fmt::format("the tag `{}` selects the workspace, so `-state` cannot be used", printable(workspace_tag_)))
+        .help("omit the option");
+  return c.diags.error_count() == errors;
+}
+
 bool Run::compile(bool for_saved_plan, std::optional<InputsByName> inputs) {
+  if (!select_workspace()) return false;
   inputs_ = std::move(inputs);
   CompileOptions options = compile_options();
   options.schemas = provider_schemas_.get();
@@ -103,6 +114,7 @@ bool Run::compile(bool for_saved_plan, std::optional<InputsByName> inputs) {
   if (settings_.preflight != PreflightMode::Off) preflight_ = load_preflight(c, settings_.directory);
   preflight_.mode = settings_.preflight.value_or(preflight_.mode);
   preflight_.timeout = settings_.preflight_timeout.value_or(preflight_.timeout);
+  if (!c.diags.has_errors() && !for_saved_plan) plan_settings_ = load_plan_settings(c, settings_.directory);
   if (c.diags.has_errors()) return false;
   std::optional<Encryption> encryption = load_encryption(c, c.diags);
   if (!encryption) return false;
@@ -114,22 +126,21 @@ bool Run::compile(bool for_saved_plan, std::optional<InputsByName> inputs) {
 
 bool Run::open_state() {
   Compilation& c = *compilation_;
-  const std::string workspace = current_workspace(c.environment);
   std::optional<runtime::StateBackend> backend;
   if (host_.backend) {
     backend = host_.backend();
     if (backend->cipher == nullptr) backend->cipher = encryption_.state;
-  } else if (std::optional<StatePlace> place = find_backend(c, diags)) {
-    place->cipher = encryption_.state;
-    place->stop = host_.stop;
-    place->notice = host_.notice;
-    backend = driver::open_state(*place, workspace, settings_, StateAccess::Write, diags);
+  } else if (place_ = find_backend(c, diags); place_) {
+    place_->cipher = encryption_.state;
+    place_->stop = host_.stop;
+    place_->notice = host_.notice;
+    backend = driver::open_state(*place_, workspace_, settings_, StateAccess::Write, diags);
   }
   if (!backend) return false;
   state_.emplace(std::move(*backend));
   schemas_.emplace(*providers_);
 
-  runtime::RunContext& context = context_.emplace(make_context(c, workspace, settings_));
+  runtime::RunContext& context = context_.emplace(make_context(c, workspace_, settings_));
   for (const auto& [name, input] : std::exchange(inputs_, std::nullopt).value_or(InputsByName()))
     context.variables.emplace_back(input).name = c.names.intern(name);
   context.log = host_.log;
@@ -159,14 +170,52 @@ bool Run::lock(std::string_view operation, std::chrono::milliseconds timeout) {
 // Lineages do not tell two states apart if both are new, or one is a copy of the other.
 std::string Run::backend_digest() const { return state_->is_remote() ? runtime::sha256_hex(state_->read_path()) : ""; }
 
+runtime::PlanResult Run::make_plan(runtime::PlanOptions options, runtime::State prior) {
+  const bool compares = options.mode == runtime::PlanMode::Normal && options.refresh && !options.generate_config &&
+                        options.query == nullptr && options.reading == runtime::ReadScope::All;
+  const bool is_incremental = compares && settings_.incremental.value_or(plan_settings_.incremental);
+  if (is_incremental) options.reading = runtime::ReadScope::Incremental;
+  const std::string directory = provider::cache_directory(context_->environment);
+  std::optional<runtime::NoOpCache> cache;
+  if (compares && !directory.empty() && !prior.lineage.empty())
+    cache.emplace(directory, prior.lineage, prior.serial, plan_settings_.max_age);
+  // Once there is a cache, full plans keep it up to date, so that the drift that they find is not hidden again.
+  if (!cache || !(is_incremental || plan_settings_.incremental || cache->has_file()))
+    return runtime::make_plan(*context_, *providers_, options, std::move(prior), diags);
+  const auto read_again = [this] {
+    Diagnostics repeated;
+    unconfirmed_.clear();
+    std::optional<runtime::State> state = state_->read(repeated, recovery_, &unconfirmed_);
+    if (!state) diags.append(std::move(repeated));
+    return state;
+  };
+  runtime::PlanResult result =
+      plan_with_cache(*context_, *providers_, options, std::move(prior), *cache, read_again, diags);
+  if (const std::string error = cache->save(); !error.empty())
+    host_.notice("the cache of no-ops was not saved: " + error);
+  return result;
+}
+
+void Run::annotate_for_specification(runtime::Plan& plan) {
+  plan.tags = settings_.tags;
+  plan.changed_tags = tags_.changed;
+  if (has_other_tags()) {
+    Diagnostics told;
+    told.emit({}, diag::TagsChanged, tags_.description);
+    plan.warnings.insert(plan.warnings.begin(),
+                         {std::string(diagnostic_id(diag::TagsChanged.kind)), told.all().front().message});
+  }
+  if (!plan.drift.empty()) plan.relevant = specification_relevance(context_->program, plan);
+}
+
 runtime::PlanResult Run::plan(runtime::PlanOptions options, runtime::State prior) {
   if (compilation_->is_terraform()) tofu_.check_state(prior);
   if (const std::optional<std::string> notice = tofu_.notice(); notice && !options.generate_config)
     host_.notice(*notice);
   if (!unconfirmed_.empty()) options.unconfirmed = &unconfirmed_;
-  runtime::PlanResult result = runtime::make_plan(*context_, *providers_, options, std::move(prior), diags);
+  runtime::PlanResult result = make_plan(options, std::move(prior));
   if (result.plan) {
-    result.plan->tags = settings_.tags;
+    if (compilation_->is_specification()) annotate_for_specification(*result.plan);
     result.plan->backend_digest = backend_digest();
     report_unsettled(*result.plan);
   }
@@ -189,7 +238,35 @@ bool Run::is_safe(const runtime::Plan& plan) {
 
 std::optional<runtime::State> Run::read_state(runtime::Recovery recovery) {
   unconfirmed_.clear();
-  return state_->read(diags, recovery, &unconfirmed_);
+  recovery_ = recovery;
+  std::optional<runtime::State> state = state_->read(diags, recovery, &unconfirmed_);
+  if (state && compilation_->is_specification() && !check_tags(*state)) return std::nullopt;
+  return state;
+}
+
+bool Run::check_tags(const runtime::State& state) {
+  // Somebody has pushed, copied or linked the state of another environment.
+  if (!workspace_tag_.empty() && records_other_value(state, workspace_tag_, workspace_)) {
+    diags
+        .emit({}, diag::WorkspaceTag,
+              fmt::format("the state of workspace `{}` was applied with another value of the tag `{}`", workspace_,
+                          printable(workspace_tag_)))
+        .help("it may belong to another environment; see `pravoc explain workspace-tag`");
+    return false;
+  }
+  if (!workspace_tag_.empty() && workspace_ != "default" && state.empty()) warn_of_default_workspace();
+  tags_ = compare_tags(*compilation_, workspace_tag_, state);
+  if (has_other_tags()) diags.emit({}, diag::TagsChanged, tags_.description);
+  return true;
+}
+
+// Adding `workspace_tag` leaves the earlier state behind, and the plan would create its objects again.
+void Run::warn_of_default_workspace() {
+  Diagnostics ignored;
+  std::optional<runtime::StateBackend> backend =
+      place_ ? driver::open_state(*place_, "default", {}, StateAccess::Read, ignored) : std::nullopt;
+  const auto state = backend ? runtime::StateManager(std::move(*backend)).read(ignored) : std::nullopt;
+  if (state && state->has_resources()) diags.emit({}, diag::DefaultWorkspaceInUse, workspace_);
 }
 
 void Run::report_unsettled(const runtime::Plan& plan) {
@@ -214,7 +291,7 @@ void Run::refuse_second_creates(const runtime::Plan& plan) {
                              address, runtime::shell_word(unnamed[address]));
     report.address(address);
     if (const auto found = plan.lookalikes.find(address); found != plan.lookalikes.end() && !found->second.empty())
-      report.note({}, "not in the state, and may be it: " + runtime::visible_line(first_few(found->second)));
+      report.note({}, "not in the state, and may be it: " + runtime::visible_line(choices({}, found->second)));
   }
 }
 
@@ -238,6 +315,10 @@ bool Run::accept_saved_plan(const runtime::Plan& plan) {
 }
 
 runtime::ApplyResult Run::apply(const runtime::Plan& plan) {
+  // After a refresh, an import or a targeted apply, objects that the earlier tags have made are still there.
+  const bool records_tags = plan.mode == runtime::PlanMode::Normal && (!plan.partial() || !tags_.has_precedent);
+  context_->tags = records_tags ? tags_.given : tags_.stored;
+  context_->tags_are_new = context_->tags != tags_.stored;
   const std::unique_ptr<runtime::StateWriter> writer =
       runtime::make_state_writer(*state_, *schemas_, context_->environment, plan.settled);
   return runtime::apply_plan(*context_, *providers_, plan, *writer, diags);

@@ -10,11 +10,13 @@
 #include <string>
 #include <vector>
 
+#include "frontend/settings/plan_settings.h"
 #include "runtime/run.h"
 #include "tools/driver/compile/template_compiler.h"
 #include "tools/driver/install/builtin_providers.h"
 #include "tools/driver/run/policies.h"
 #include "tools/driver/run/predictions.h"
+#include "tools/driver/run/recorded_tags.h"
 #include "tools/driver/run/tofu_guard.h"
 #include "tools/driver/state/encryption.h"
 #include "tools/driver/state/state_place.h"
@@ -35,6 +37,7 @@ struct RunSettings : StateOptions {
   // These take precedence over `pravoc.hcl`, and over the mode of a saved plan. With Off the file is not read.
   std::optional<PreflightMode> preflight;
   std::optional<std::chrono::milliseconds> preflight_timeout;
+  std::optional<bool> incremental;
 };
 
 // What the embedding program provides. All of it is optional.
@@ -83,6 +86,8 @@ class Run {
 
   // Unconfirmed objects are reported by plan(), which may settle them.
   std::optional<runtime::State> read_state(runtime::Recovery recovery);
+  // Whether the last read has warned of other tags than those of the last apply.
+  bool has_other_tags() const { return !tags_.changed.empty(); }
   runtime::PlanResult plan(runtime::PlanOptions options, runtime::State prior);
   // Whether every policy accepts a plan. One that is refused must be neither saved nor applied.
   bool satisfies_policies(const runtime::Plan& plan) { return policies_.accept(plan, *schemas_, diags); }
@@ -110,7 +115,12 @@ class Run {
 
  private:
   CompileOptions compile_options() const;
+  bool select_workspace();
+  bool check_tags(const runtime::State& state);
+  void warn_of_default_workspace();
+  void annotate_for_specification(runtime::Plan& plan);
   std::string backend_digest() const;
+  runtime::PlanResult make_plan(runtime::PlanOptions options, runtime::State prior);
   // False if applying the plan would skip a part of the configuration that pravoc does not implement, or may duplicate
   // an unconfirmed object.
   bool is_safe(const runtime::Plan& plan);
@@ -126,9 +136,15 @@ class Run {
   std::unique_ptr<SchemaSource> provider_schemas_;
   std::unique_ptr<Compilation> compilation_;
   std::optional<InputsByName> inputs_;
+  std::string workspace_tag_;  // empty: no tag selects the workspace
+  std::string workspace_;
+  std::optional<StatePlace> place_;
+  TagComparison tags_;  // of the last read_state()
   TofuGuard tofu_;
   Policies policies_;
   PreflightSettings preflight_;
+  settings::PlanSettings plan_settings_;
+  runtime::Recovery recovery_ = runtime::Recovery::None;  // of the last read_state()
   std::optional<Predictions> predictions_;
   std::optional<runtime::RunContext> context_;
   std::optional<runtime::RegistrySchemas> schemas_;

@@ -8,6 +8,7 @@
 #include "runtime/exec/graph/lifetimes.h"
 #include "runtime/plan/plan_file.h"
 #include "runtime/plugins.h"
+#include "tools/driver/compile/settings_backend.h"
 #include "tools/driver/compile/specification_help.h"
 #include "tools/driver/compile/template_compiler.h"
 #include "tools/driver/compile/workspaces.h"
@@ -60,8 +61,13 @@ std::optional<runtime::OperationGraph> planned_graph(const GraphOptions& options
                                                      driver::TemplateCompiler& templates,
                                                      std::optional<runtime::Plan> plan, Diagnostics diags,
                                                      Session& session) {
-  const std::string workspace = driver::current_workspace();
-  runtime::RunContext context = driver::make_context(compilation, workspace, options);
+  const std::optional<std::string> workspace = driver::selected_workspace(
+      driver::workspace_tag(compilation, diags), compilation.tags, compilation.environment, diags);
+  if (!workspace) {
+    report(session, compilation, diags);
+    return std::nullopt;
+  }
+  runtime::RunContext context = driver::make_context(compilation, *workspace, options);
   context.compiler = &templates;
   if (!options.plan_file.empty()) {
     if (plan && plan->source_digest != context.source_digest) diags.emit({}, diag::PlanOfOtherSources);

@@ -94,6 +94,17 @@ std::unique_ptr<Plan> find_plan(Session& session, Run& run, const RunOptions& op
                       : options.refresh_only ? runtime::PlanMode::RefreshOnly
                                              : runtime::PlanMode::Normal;
   plan_options.refresh = options.refresh;
+  if (options.minimal_refresh) plan_options.reading = runtime::ReadScope::Minimal;
+  if (options.why) {
+    plan_options.explained = TargetAddress::parse(*options.why, addresses(run));
+    plan_options.explained_output = *options.why;
+    if (!plan_options.explained && !options.why->starts_with("output.")) {
+      refuse(session, run,
+             fmt::format("`{}` is not the address of a module, a resource, an instance or an output",
+                         printable(*options.why)));
+      return nullptr;
+    }
+  }
   if (!parse_replace(session, run, options, plan_options) || !parse_invoke(session, run, options, plan_options) ||
       !parse_targets(session, run, options.targets, plan_options.targets) ||
       !parse_targets(session, run, options.excludes, plan_options.excludes))
@@ -105,6 +116,7 @@ std::unique_ptr<Plan> find_plan(Session& session, Run& run, const RunOptions& op
     flush(session, run);
     return nullptr;
   }
+  if (run.work->has_other_tags()) flush(session, run);
   log_stage(
       fmt::format("planning from a state with serial {} and {} resources", prior->serial, prior->resource_count()));
   run.ui->planning(*prior);
@@ -246,6 +258,21 @@ void run_plan(const RunOptions& options, Session& session) {
   llvm::BuryPointer(std::move(plan));
 }
 
+void run_why(const RunOptions& options, Session& session) {
+  Run run(session);
+  if (!prepare(session, run, options, kPlanOperation)) return;
+  const std::unique_ptr<Plan> plan = find_plan(session, run, options, runtime::Recovery::InMemory);
+  if (!plan) return;
+  run.ui->planned(*plan);
+  flush(session, run);
+  if (!plan->explanations.empty()) return;
+  std::vector<std::string> changing;
+  for (const runtime::InstanceChange& change : plan->changes)
+    if (change.is_news()) changing.push_back(change.address.to_string());
+  const std::string others = changing.empty() ? "" : "; it changes " + choices(*options.why, changing);
+  refuse(session, run, printable(fmt::format("the plan has nothing at `{}`{}", *options.why, others)));
+}
+
 // Asks on the terminal; only `yes` is a yes.
 bool approve(Session& session, const RunOptions& options, bool destroy) {
   if (options.auto_approve) return true;
@@ -337,6 +364,7 @@ void apply_saved_plan(const RunOptions& options, Session& session) {
                        printable(options.plan_file), printable(asked)));
     return;
   }
+  if (run.work->has_other_tags()) flush(session, run);
   tell_policies(run);
   run.ui->applying(*plan);
   apply_plan(session, run, *plan, /*destroy=*/false);
@@ -418,6 +446,7 @@ void add_run_commands(CLI::App& app, Session& session, std::string_view only) {
   static constexpr Row kCommands[] = {
       {RunCommand::Plan, "plan", "Show the changes required by the configuration, and optionally save the plan",
        run_plan},
+      {RunCommand::Why, "why", "Trace a planned change to its cause", run_why},
       {RunCommand::Apply, "apply", "Apply the changes of a new or saved plan", run_apply},
       {RunCommand::Destroy, "destroy", "Destroy all managed objects in the state", run_apply},
       {RunCommand::Import, "import", "Import an existing remote object into the state", run_import},
@@ -439,7 +468,8 @@ void add_run_commands(CLI::App& app, Session& session, std::string_view only) {
       options->refresh_only |= row.kind == RunCommand::Refresh;
       // These create nothing, so an invalid rule must not stand in their way.
       options->queries = row.kind == RunCommand::Query;
-      if (options->destroy || options->refresh_only || options->queries || row.kind == RunCommand::Import)
+      if (options->destroy || options->refresh_only || options->queries || row.kind == RunCommand::Import ||
+          options->why)
         options->preflight = PreflightMode::Off;
       options->variables = variables.values();
       read_target_files(*options);

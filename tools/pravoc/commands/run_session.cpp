@@ -14,6 +14,7 @@
 #include "tools/pravoc/ui/json_ui.h"
 #include "tools/pravoc/ui/plan_document_ui.h"
 #include "tools/pravoc/ui/text_ui.h"
+#include "tools/pravoc/ui/why_ui.h"
 
 namespace pravo::cli {
 
@@ -56,6 +57,7 @@ bool refuse(Session& session, Run& run, std::string_view why) {
 }
 
 std::unique_ptr<RunUi> make_ui(Session& session, const RunOptions& options, std::string_view operation) {
+  if (options.why) return std::make_unique<WhyUi>(session, options.json);
   if (!options.json) return std::make_unique<TextUi>(session);
   if (operation == driver::kPlanOperation && driver::is_specification_directory(options.directory))
     return std::make_unique<PlanDocumentUi>(session);

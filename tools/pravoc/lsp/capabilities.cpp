@@ -65,12 +65,10 @@ Json server_capabilities(const ClientCapabilities& client) {
 }
 
 Json file_watcher_registration() {
-  constexpr int kCreateAndDelete = 5;
   Json watchers = Json::array();
-  watchers.push_back({{"globPattern", "**/*.{tf,tfvars,tofu,hcl,json,cue}"}});
   watchers.push_back({{"globPattern", "**/.terraform/**"}});
-  // Directories, and the files that functions read.
-  watchers.push_back({{"globPattern", "**/*"}, {"kind", kCreateAndDelete}});
+  // A function or `@embed` can read a file of any name.
+  watchers.push_back({{"globPattern", "**/*"}});
   const Json registration{
       {"id", "files"}, {"method", "workspace/didChangeWatchedFiles"}, {"registerOptions", {{"watchers", watchers}}}};
   return {{"registrations", Json::array({registration})}};

@@ -160,6 +160,14 @@ void add_tag_option(CLI::App& command, std::vector<std::string>& tags) {
       ->allow_extra_args(false);
 }
 
+void add_workspace_tag_option(CLI::App& command, std::vector<std::string>& tags) {
+  const std::vector<CLI::App*> below = command.get_subcommands({});
+  for (CLI::App* subcommand : below) add_workspace_tag_option(*subcommand, tags);
+  if (!below.empty()) return;
+  add_tag_option(command, tags);
+  command.get_option("-t")->description("Select a workspace by the `workspace_tag` of a specification");
+}
+
 std::string one_dash_help(std::string help) {
   // An option stands at the start of a line, or after a comma or a bracket; prose keeps its dashes.
   std::string out;

@@ -63,6 +63,8 @@ class VariableOptions {
 
 // The option -t of a command that evaluates a specification.
 void add_tag_option(CLI::App& command, std::vector<std::string>& tags);
+// -t for a command, or else each of its subcommands, that opens a state and evaluates no specification.
+void add_workspace_tag_option(CLI::App& command, std::vector<std::string>& tags);
 
 // A message of the parser's, with one dash before long options again.
 std::string one_dash_help(std::string help);

@@ -8,6 +8,8 @@
 
 #include "tools/pravoc/options/run_flags.h"
 
+#include "tools/pravoc/options/optional_flag.h"
+
 namespace pravo::cli {
 
 namespace {
@@ -17,13 +19,8 @@ void add_diagnostic_flags(CLI::App& command, Display& display, const std::string
       .add_flag("--compact-warnings", display.compact_warnings,
                 "Show each warning on one line, unless there are errors")
       ->group(group);
-  // Bound to an optional, CLI11 would count the flag, and so set it to false at once.
   auto add_choice = [&](const std::string& name, std::optional<bool>& choice, const std::string& help) {
-    command
-        .add_flag_function(
-            name, [&choice](std::int64_t count) { choice = count > 0; }, help)
-        ->take_last()
-        ->group(group);
+    add_optional_flag(command, name, choice, help)->group(group);
   };
   add_choice("--consolidate-warnings", display.consolidate_warnings,
              "Show one warning for all similar ones; with `=false`, show one for every instance");

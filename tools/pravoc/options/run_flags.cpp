@@ -4,6 +4,7 @@
 #include "runtime/support/visible.h"
 #include "tools/pravoc/options/deprecation_flag.h"
 #include "tools/pravoc/options/help.h"
+#include "tools/pravoc/options/optional_flag.h"
 
 namespace pravo::cli {
 
@@ -93,11 +94,12 @@ void add_run_flags(CLI::App& command, RunCommand kind, RunOptions& options) {
       ->type_name("FILE")
       ->allow_extra_args(false);
 
-  command
-      .add_option("--policy", options.policies,
-                  "Require the plan to satisfy this CUE policy, or those in this directory; may be repeated")
-      ->type_name("PATH")
-      ->allow_extra_args(false);
+  if (kind != RunCommand::Why)
+    command
+        .add_option("--policy", options.policies,
+                    "Require the plan to satisfy this CUE policy, or those in this directory; may be repeated")
+        ->type_name("PATH")
+        ->allow_extra_args(false);
 
   command.add_flag("--eager-ephemeral", options.eager_ephemeral,
                    "Open every ephemeral resource as early as possible and close it after all dependents of its users "
@@ -106,11 +108,18 @@ void add_run_flags(CLI::App& command, RunCommand kind, RunOptions& options) {
                    "During plan, do not open ephemeral resources used only by write-only attributes; their values are "
                    "unknown until apply");
 
-  command.add_flag("--json", options.json, "Print progress as JSON, one object per line; disables prompts");
+  command.add_flag("--json", options.json,
+                   kind == RunCommand::Why ? "Print the result as JSON; disables prompts"
+                                           : "Print progress as JSON, one object per line; disables prompts");
 
   if (refresh) return add_output_flags();
   add_switch(command, "--refresh", options.refresh, "Do not refresh the state before planning");
-  add_preflight_flags(command, options, destroy);
+  command.add_flag("--minimal-refresh", options.minimal_refresh,
+                   "Refresh only the objects whose record shows a change");
+  add_optional_flag(command, "--incremental", options.incremental,
+                    "Plan only what differs from an earlier plan without changes, and read what that uses")
+      ->group(destroy ? "" : command.option_defaults()->get_group());
+  add_preflight_flags(command, options, destroy || kind == RunCommand::Why);
 
   // `destroy` knows what would make it another command, to refuse it by name.
   auto unless_destroy = [&](CLI::Option* option) {
@@ -125,8 +134,13 @@ void add_run_flags(CLI::App& command, RunCommand kind, RunOptions& options) {
                      ->type_name("ADDRESS")
                      ->allow_extra_args(false));
   unless_destroy(command.add_flag("--destroy", options.destroy,
-                                  kind == RunCommand::Plan ? "Plan to destroy all managed objects in the state"
-                                                           : "Destroy all managed objects in the state"));
+                                  kind != RunCommand::Apply ? "Plan to destroy all managed objects in the state"
+                                                            : "Destroy all managed objects in the state"));
+  if (kind == RunCommand::Why) {
+    command.add_option("ADDRESS", options.why, "Resource, instance, module or output (`output.NAME`) to explain")
+        ->required();
+    return;
+  }
   if (kind == RunCommand::Plan) {
     command.add_option("--out", options.out, "Save the plan to this file")->type_name("FILE");
     command
@@ -164,6 +178,11 @@ void refuse_contradictions(RunCommand kind, const RunOptions& options) {
     refuse("-json disables prompts; use -auto-approve or apply a saved plan");
   if (!options.targets.empty() && !options.excludes.empty()) refuse("-target and -exclude are mutually exclusive");
   if (options.refresh_only && !options.refresh) refuse("-refresh-only and -refresh=false are mutually exclusive");
+  if (options.minimal_refresh && (!options.refresh || options.refresh_only || !options.invoke.empty()))
+    refuse("-minimal-refresh cannot be used with -refresh=false, -refresh-only or -invoke");
+  if (options.incremental.value_or(false) &&
+      (!options.refresh || options.refresh_only || options.minimal_refresh || !options.invoke.empty()))
+    refuse("-incremental cannot be used with -refresh=false, -refresh-only, -minimal-refresh or -invoke");
   if (options.destroy && replaces) refuse("-destroy and -replace are mutually exclusive");
   if (options.refresh_only && replaces) refuse("-refresh-only and -replace are mutually exclusive");
   if (options.invoke.size() > 1) refuse("-invoke takes one action");

@@ -17,6 +17,7 @@ struct RunOptions : driver::RunSettings {
   std::vector<std::string> invoke;
   bool input = true;
   bool refresh = true;
+  bool minimal_refresh = false;
   bool refresh_only = false;
   bool destroy = false;
   bool is_destroy_command = false;  // `apply -destroy` counts as an apply
@@ -26,7 +27,8 @@ struct RunOptions : driver::RunSettings {
   bool ignore_remote_version = false;  // taken for Terraform's sake: it is about backends that are not local
   std::string out;
   std::string plan_file;
-  std::string generate_config;  // the file to write
+  std::string generate_config;     // the file to write
+  std::optional<std::string> why;  // the address to explain
   std::string import_address;
   std::string import_id;
 };

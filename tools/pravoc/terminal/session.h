@@ -43,6 +43,7 @@ struct Session {
   int exit_code = kOk;
   // -var and -var-file of a command that needs values only for module sources, the backend and encryption.
   std::vector<frontend::VarArgument> variables;
+  std::vector<std::string> tags;  // -t of a command that needs them only to select a workspace
   // Providers beside those that are built in: for programs of tests.
   std::function<void(provider::Registry&)> add_providers;
   // Plans and applies fail where a value has one of these marks and `check` would not have known (predictions.h).

@@ -14,11 +14,17 @@ void GraphLine::completed(const runtime::Observer::Event& event) {
 
 std::string GraphLine::text(const Program& program, const runtime::Plan& plan) const {
   std::set<std::string> objects = read_;
-  for (const runtime::InstanceChange& change : plan.changes) objects.insert(change.address.to_string());
+  for (const runtime::InstanceChange& change : plan.changes)
+    if (!change.unread || plan.reading == runtime::ReadScope::Minimal) objects.insert(change.address.to_string());
   const size_t planned = objects.size();
-  for (const ResourceInfo& info : program.body(ModuleId(0)).resources) objects.insert(resource_address(program, info));
+  for (const runtime::InstanceChange& change : plan.changes) objects.insert(change.address.to_string());
+  plan.prior.for_each([&](const runtime::StateResource& record) {
+    if (record.address.mode == ResourceMode::Data) objects.insert(record.address.to_string());
+  });
+  for (const ResourceInfo& info : program.body(ModuleId(0)).resources)
+    if (!info.expand.valid() || info.mode == ResourceMode::Ephemeral) objects.insert(resource_address(program, info));
   const std::string opened = opened_ == 0 ? "" : fmt::format(", {} ephemeral opened", opened_);
-  return fmt::format("Graph: planned {} of {}{}.\n", planned, objects.size(), opened);
+  return runtime::GraphCounts{objects.size(), planned, plan.unread}.summary() + opened + ".\n";
 }
 
 }  // namespace pravo::cli

@@ -219,7 +219,7 @@ void JsonUi::changes(const runtime::Plan& plan) {
       payload["importing"] = {{"id", change.import.id}};
     return payload;
   };
-  if (!plan.preflight.checks.empty())
+  if (!plan.preflight.empty())
     write("info", "Pre-flight: " + plan.preflight.summary(), "preflight",
           {{"preflight", Json::parse(plan.preflight.json(), nullptr, false)}});
   for (const runtime::InstanceChange& change : plan.drift)
@@ -229,6 +229,7 @@ void JsonUi::changes(const runtime::Plan& plan) {
     if (!change.is_news()) continue;
     Json payload = describe(change);
     if (change.reason != runtime::ActionReason::None) payload["reason"] = reason_text(change.reason);
+    if (!change.cause.empty()) payload["cause"] = change.cause;
     std::string message = fmt::format("{}: plan to {}", object_label(change.address, change.deposed), word(change));
     if (runtime::destroys_imported(change)) message += fmt::format(" (warning: {})", runtime::kDestroysImported);
     write("info", message, "planned_change", {{"change", std::move(payload)}});
@@ -244,6 +245,10 @@ void JsonUi::planned(const runtime::Plan& plan) {
   runtime::PlanCounts counts = runtime::count_changes(plan);
   Json changes = counts_json(counts.add, counts.change, counts.import, counts.destroy, counts.invoke, "plan");
   if (plan.dialect == Dialect::OpenTofu) changes["forget"] = counts.forget;
+  if (plan.reading != runtime::ReadScope::All) {
+    const runtime::GraphCounts graph = runtime::count_graph(plan);
+    event("graph", graph.summary(), Json::parse(graph.json()));
+  }
   write("info", runtime::plan_summary(plan), "change_summary", {{"changes", changes}});
   if (plan.outputs.empty()) return;
   Json outputs = Json::object();

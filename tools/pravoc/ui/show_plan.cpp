@@ -14,6 +14,7 @@ void show_plan(const runtime::Plan& plan, runtime::RenderOptions options, const 
   std::vector<RelevantAttribute> relevant;
   const bool drifted = std::any_of(plan.drift.begin(), plan.drift.end(),
                                    [](const auto& change) { return change.action == runtime::Action::Update; });
+  if (plan.relevant) options.relevant = &*plan.relevant;
   if (drifted && plan.mode == runtime::PlanMode::Normal && options.schemas != nullptr)
     if (const std::unique_ptr<driver::Compilation> sources = driver::sources_of(plan)) {
       relevant = driver::relevant_attributes(plan, *sources, options.schemas->registry());

@@ -287,8 +287,7 @@ void TextUi::warning(std::string_view text) {
 
 void TextUi::planned(const runtime::Plan& plan) {
   end();
-  if (!plan.preflight.checks.empty())
-    session_.out().write(fmt::format("Pre-flight: {}.\n\n", plan.preflight.summary()));
+  if (!plan.preflight.empty()) session_.out().write(fmt::format("Pre-flight: {}.\n\n", plan.preflight.summary()));
   runtime::RenderOptions options{session_.out().color(), session_.out().width(), schemas};
   const std::string graph = specification == nullptr ? "" : graph_.text(*specification, plan);
   options.after_summary = graph;

@@ -1,0 +1,19 @@
+// The `plan` block of `pravoc.hcl`.
+#pragma once
+
+#include <chrono>
+
+#include "frontend/terraform/load/body.h"
+
+namespace pravo::settings {
+
+struct PlanSettings {
+  bool incremental = false;
+  std::chrono::milliseconds max_age = std::chrono::days(7);  // of a no-op
+};
+
+PlanSettings read_plan_block(load::FileContext& context, const load::RawBlock& block);
+// Reports no error of another block.
+PlanSettings read_plan_settings(const SourceManager& sources, FileId file, Names& names, Diagnostics& diags);
+
+}  // namespace pravo::settings

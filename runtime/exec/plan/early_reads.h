@@ -1,0 +1,49 @@
+// Refreshes recorded objects in the slots that would be idle while their dependencies are planned. A read needs only
+// the record and its provider.
+#pragma once
+
+#include <functional>
+#include <map>
+#include <memory>
+#include <optional>
+#include <vector>
+
+#include <llvm/ADT/DenseMap.h>
+
+#include "runtime/exec/plan/plan_parts.h"
+
+namespace pravo::runtime {
+
+class EarlyReads {
+ public:
+  using Filter = std::function<bool(NodeIndex, const InstanceAddress&)>;
+
+  // The providers of the prior state must be held until the scheduler has run.
+  EarlyReads(const PlanParts& parts, const Filter& is_wanted);
+
+  void run(TaskId task);
+  // For the task that plans an object. False: it waits for the read. Without `out`, it has to read the object itself.
+  bool take(TaskId task, const InstanceObject* object, std::optional<RefreshOutput>& out);
+
+ private:
+  struct Read {
+    const StateResource* resource;
+    const StateInstance* instance;
+    NodeIndex node;
+    bool is_taken = false;
+    EventId done = kNoEvent;  // once it has begun
+    std::shared_ptr<RefreshOutput> output{};
+  };
+  enum class Named : uint8_t { Managed, Data, Ephemeral };
+
+  Named most_demanding(NodeIndex node);
+  void read(TaskId task, Read& read);
+
+  PlanParts with_;
+  std::vector<Read> reads_;  // in topological order
+  llvm::DenseMap<const InstanceObject*, uint32_t> of_object_;
+  std::map<ConfigIndex, std::vector<uint32_t>> of_provider_;
+  llvm::DenseMap<NodeIndex, Named> named_;
+};
+
+}  // namespace pravo::runtime
