@@ -1,6 +1,7 @@
 #!/usr/bin/env python3
 """`check DIR/...`: which directories are roots, libraries, each finding once, and the order of the text output."""
 # ctest-labels: golden
+import ctypes
 import json
 import os
 import random
@@ -239,10 +240,15 @@ def memory(top):
     tree = Tree(top, "memory", {f"{group}/{i}/main.tf": root
                                 for group, size in (("few", count), ("many", count + 60)) for i in range(size)})
 
+    def without_huge_pages():
+        """Whether the kernel finds huge pages for a thread's heap is chance, and changes the peak by half."""
+        pr_set_thp_disable = 41
+        ctypes.CDLL(None).prctl(pr_set_thp_disable, 1, 0, 0, 0)
+
     def peak(pattern):
         environment = {**tree.environment, "ASAN_OPTIONS": "quarantine_size_mb=1"}
         process = subprocess.Popen([PRAVOC, "check", pattern], cwd=tree.path, stdout=subprocess.DEVNULL,
-                                   env=environment)
+                                   env=environment, preexec_fn=without_huge_pages)
         _, status, usage = os.wait4(process.pid, 0)
         expect(f"{pattern} passes", status == 0, str(status))
         return usage.ru_maxrss
