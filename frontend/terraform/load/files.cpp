@@ -244,4 +244,25 @@ std::string join_path(std::string_view directory, std::string_view path) {
   return out;
 }
 
+std::string follow_links(const std::string& base, std::string_view path) {
+  constexpr int kMaxLinks = 255;
+  std::string done = path.starts_with('/') ? "/" : ".";
+  std::string rest(path);
+  for (int links = 0; !rest.empty();) {
+    const size_t end = std::min(rest.find('/'), rest.size());
+    std::string next = join_path(done, rest.substr(0, end));
+    rest.erase(0, end + 1);
+    std::error_code no_link;
+    const std::filesystem::path target = std::filesystem::read_symlink(join_path(base, next), no_link);
+    if (no_link) {
+      done = std::move(next);
+      continue;
+    }
+    if (++links > kMaxLinks) return std::string(path);
+    if (target.is_absolute()) done = "/";
+    rest.insert(0, target.native() + '/');
+  }
+  return done;
+}
+
 }  // namespace pravo::load

@@ -53,4 +53,8 @@ void parallel_for(size_t count, unsigned threads, llvm::function_ref<void(size_t
 // `a/b` joined and cleaned without looking at the disk: `.` and `..` are taken out where possible.
 std::string join_path(std::string_view directory, std::string_view path);
 
+// `path`, which starts at the real directory `base`, with each symbolic link replaced by its target. As in Terraform's
+// `path.module`, the result stays relative unless a link is absolute.
+std::string follow_links(const std::string& base, std::string_view path);
+
 }  // namespace pravo::load

@@ -186,6 +186,7 @@ class Loader {
     }
     std::string path = join_path(options_.directory, relative);
     std::string directory = join_path(configuration_.root().directory, relative);
+    if (source.kind == ModuleSource::Kind::Local) cross_links(configuration_.root(), relative, path, directory);
     auto canonical = real_directory(path);
     if (!canonical) {
       diags_.emit(run.module_range, diag::ModuleDirectoryMissing, directory, system_error(errno));
@@ -236,6 +237,17 @@ class Loader {
     return nullptr;
   }
 
+  // A local source starts where its caller really is, so `..` in a linked module is the parent of the link's target.
+  void cross_links(const Module& caller, const std::string& source, std::string& path, std::string& directory) const {
+    const std::string plain = join_path(caller.canonical, source);
+    const std::optional<std::string> real = real_path(plain);
+    if (real != real_path(path)) path = plain;
+    if (!real || *real == plain) return;
+    const std::string& root = (main_ != nullptr ? main_ : this)->configuration_.root().canonical;
+    std::string followed = follow_links(root, directory);
+    if (join_path(root, followed) == *real) directory = std::move(followed);
+  }
+
   void resolve(size_t caller, ModuleCall& call, std::string calls) {
     if (call.source_broken || call.source.empty()) return;
     ModuleSource source = parse_module_source(call.source, false);
@@ -244,6 +256,7 @@ class Loader {
     if (source.kind == ModuleSource::Kind::Local) {
       path = join_path(places_[caller].path, source.path);
       directory = join_path(configuration_.modules[caller].directory, source.path);
+      cross_links(configuration_.modules[caller], source.path, path, directory);
     } else {
       const InstalledModule* installed = find_installed(calls, call.name, call.source, call.version, call.source_range);
       if (installed == nullptr) {

@@ -90,6 +90,22 @@ def every_source(root, site):
            answer)
 
 
+def symbolic_links(root, site):
+    """A linked module calls what is beside the link's target, and `path.module` is that target."""
+    def module(value):
+        return f'output "v" {{\n  value = {value}\n}}\n'
+
+    pair = Pair(root, site, "links", {
+        "main.tf": calls({"m": "./m"}) + module("module.m.v"), "n/main.tf": module('"the wrong module"'),
+        "lib/m/main.tf": calls({"n": "../n"}) + module('"${path.module} ${module.n.v}"'),
+        "lib/n/main.tf": module("path.module")})
+    pair.each(lambda directory: (directory / "m").symlink_to("lib/m"))
+    pair.both("init")
+    for tool, directory in pair.tools:
+        answer = pair.run(tool, directory, "plan", "-no-color")
+        expect(f"{tool} follows the link", '"lib/m lib/n"' in answer.stdout, answer)
+
+
 def commits(root, site):
     """What Terraform cannot: a commit with a depth."""
     pair = Pair(root, site, "commits", {"main.tf": calls({"a": f"git::file://{site.repository}?ref={site.commit}&depth=1"})})
@@ -221,7 +237,7 @@ def body(root):
     site.settings = {"TF_CLI_CONFIG_FILE": str(settings)}
     chosen = sys.argv[1:]
     try:
-        for part in (every_source, commits, of_tests, told_faults, left_to_validate, flags):
+        for part in (every_source, symbolic_links, commits, of_tests, told_faults, left_to_validate, flags):
             if not chosen or part.__name__ in chosen:
                 part(root, site)
     finally:

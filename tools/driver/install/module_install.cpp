@@ -7,6 +7,7 @@
 #include <fmt/format.h>
 
 #include "frontend/terraform/load/address.h"
+#include "frontend/terraform/load/files.h"
 #include "frontend/terraform/load/manifest.h"
 #include "ir/diagnostics/commands.h"
 #include "ir/diagnostics/install.h"
@@ -116,7 +117,7 @@ class CallWalk {
     std::string where;
     std::string identity;
     if (kind == load::ModuleSource::Kind::Local) {
-      where = clean(fs::path(directory) / call.source);
+      where = load::follow_links(fs::current_path(), clean(fs::path(directory) / call.source));
       const std::string source = clean(call.source);
       record_local(call.key, {source.starts_with("..") ? source : "./" + source, "", where});
     } else {
