@@ -67,6 +67,12 @@ class WithCue(Format):
         self.assertEqual(self.fmt(*kept[:3]).stderr.count("note: skipped"), 3)
         self.assertEqual({self.project.read(name) for name in kept}, {PLAIN})
 
+    def test_a_result_that_does_not_parse(self):
+        source = 'package site\n\nimport ("strings", "list")\n\na: strings.Join(list.Repeat(["a"], 2), "")\n'
+        self.project.write("a.cue", source)
+        self.assertIn("would give it a syntax error", self.fmt(code=2).stderr)
+        self.assertEqual(self.project.read("a.cue"), source)
+
     def test_files_that_cannot_be_formatted(self):
         broken = {"a.cue": 'package site\npassword: 1 "hunter2"\n', "b.cue": "// A comment.\rb: 1\r"}
         self.project.write(broken)

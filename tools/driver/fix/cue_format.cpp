@@ -8,6 +8,7 @@
 #include <llvm/ADT/StringRef.h>
 
 #include "frontend/cue/load/package.h"
+#include "frontend/cue/syntax/parse.h"
 #include "ir/base/text_encoding.h"
 #include "runtime/state/cue/file_names.h"
 #include "runtime/support/process.h"
@@ -41,6 +42,13 @@ std::string first_error_of_cue(llvm::StringRef errors) {
   return fmt::format("{}`cue fmt` failed: {}", line.empty() ? "" : fmt::format("line {}: ", line.str()), message.str());
 }
 
+bool parses_as_cue(std::string_view text) {
+  SourceManager sources;
+  cue::SyntaxArena arena;
+  Diagnostics ignored;
+  return cue::parse_file(sources, sources.add("-", std::string(text)), {}, arena, ignored).has_value();
+}
+
 }  // namespace
 
 FormattedCue format_cue(std::string_view source) {
@@ -56,6 +64,9 @@ FormattedCue format_cue(std::string_view source) {
   if (!result.ok()) return {{}, first_error_of_cue(result.errors)};
   if (result.output.empty() && !llvm::StringRef(without_byte_order_mark(source)).trim().empty())
     return {{}, "`cue fmt` printed nothing"};
+  // cue 0.16 drops the comma of `import ("a", "b")`.
+  if (result.output != source && !parses_as_cue(result.output) && parses_as_cue(source))
+    return {{}, "`cue fmt` would give it a syntax error; put each import on a line of its own"};
   return {std::move(result.output), {}};
 }
 
