@@ -67,6 +67,46 @@ struct HelperUses {
   }
 };
 
+// A plan has no action `destroy`, so a rule against it holds for every plan.
+struct ActionNames {
+  std::vector<const syntax::Literal*> near_actions;  // strings in or beside a mention of `actions`
+  std::set<std::string_view> strings;
+
+  static bool names_actions(const Node& node, const SyntaxArena& arena) {
+    if (const auto* reference = node.get_if<syntax::Reference>()) return reference->name == "actions";
+    if (const auto* selector = node.get_if<syntax::Selector>()) return arena.name(selector->label) == "actions";
+    if (const auto* field = node.get_if<syntax::Field>())
+      return field->label.valid() && arena.name(field->label) == "actions";
+    if (node.kind != NodeKind::Call && node.kind != NodeKind::Binary && node.kind != NodeKind::Index) return false;
+    bool found = false;
+    for_each_child(node, [&](Node& child) { found = found || names_actions(child, arena); });
+    return found;
+  }
+
+  void collect(const Node& node, const SyntaxArena& arena, bool is_near) {
+    if (const auto* literal = node.get_if<syntax::Literal>(); literal != nullptr && literal->value.is(kString)) {
+      strings.insert(literal->value.text());
+      if (is_near) near_actions.push_back(literal);
+    }
+    if (const auto* bound = node.get_if<syntax::Unary>();
+        bound != nullptr && (bound->op == Operator::Match || bound->op == Operator::NotMatch))
+      return;
+    if (const auto* test = node.get_if<syntax::Binary>();
+        test != nullptr && (test->op == Operator::Match || test->op == Operator::NotMatch))
+      return;
+    is_near = is_near || names_actions(node, arena);
+    for_each_child(node, [&](Node& child) { collect(child, arena, is_near); });
+  }
+
+  // Empty if the text is no slip, or if the policy names that action too.
+  std::string_view meant_by(const std::string& text) const {
+    const std::string_view action = text == "destroy" || text == "replace" || text == "remove"
+                                        ? "delete"
+                                        : closest_name(text, {"create", "delete", "forget", "no-op", "read", "update"});
+    return strings.contains(action) ? std::string_view() : action;
+  }
+};
+
 // Editors start a new line at these, but a comment goes on.
 size_t find_false_line_end(std::string_view text) {
   size_t first = find_lone_carriage_return(text).value_or(std::string_view::npos);
@@ -95,6 +135,14 @@ void report_idle_rules(const Packages& policy, std::string_view name, bool libra
             .help("save the file with LF or CRLF line endings");
         return;
       }
+  ActionNames actions;
+  for (const File& file : policy.root().files) actions.collect(*file.body, policy.arena, false);
+  for (const syntax::Literal* literal : actions.near_actions)
+    if (const std::string_view meant = actions.meant_by(literal->value.text()); !meant.empty())
+      diags
+          .emit(literal->range, diag::PolicyIneffective, name,
+                fmt::format("names the action `{}`, which no plan has", literal->value.text()))
+          .help(fmt::format("did you mean `{}`?", meant));
   if (library) return;
   HelperUses uses;
   for (const File& file : policy.root().files) uses.collect(*file.body, policy.arena);

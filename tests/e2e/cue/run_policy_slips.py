@@ -45,7 +45,8 @@ class Slips(Case):
     def test_names(self):
         for name in ("policy/rule.CUE", "policy/rule.cue.txt"):
             self.plan({name: POLICY}, 1, "[policy-unreadable]")
-        for name in ("policies/rule.cue", "Policy/rule.cue", "polcy/rule.cue"):
+        for name in ("policies/rule.cue", "Policy/rule.cue", "polcy/rule.cue", "policy/rule.cu", "policy/rule",
+                     "policy/a/b/rule.cue"):
             self.plan({name: POLICY}, 0, "[policy-skipped]")
         self.assertNotIn("skipped", self.plan({"policies/rule.cue": POLICY}, 1, "refused", options="-policy=policies"))
         self.plan({"policy/rule.cue": RULE}, 0, "[policy-skipped]", "lacks the attribute")
@@ -60,6 +61,14 @@ class Slips(Case):
         for text in ("resource_chnages?: []", "resource_changes: [...{chnage?: actions: []}]",
                      "resource_changes: [...{change: action?: []}]"):
             self.fails("@pravo(policy)\n" + text, "policy-refused", "is not in the plan document")
+
+    def test_actions_that_no_plan_has(self):
+        for text in (RULE.replace("create", "destroy"), RULE.replace("create", "craete"),
+                     'import "list"\nresource_changes: [...{change: _, _ok: !list.Contains(change.actions, "replace") '
+                     "& true}]"):
+            self.fails("@pravo(policy)\n" + text, "policy-ineffective", "which no plan has")
+        for condition in ('!="destroy" & !="delete"', '!~"^delet"', '!="s3:*"'):
+            self.plan({"policy/rule.cue": POLICY.replace('!="create"', f"({condition})")}, 0, "is satisfied")
 
     def test_helpers_that_are_used(self):
         for text in ("resource_changes: _\n_one: len(resource_changes) == 1\n_one: true",

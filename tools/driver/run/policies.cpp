@@ -34,7 +34,10 @@ std::vector<std::string> entries_in(const std::string& directory, const Environm
 }
 
 cue::PolicyMarker marker_of_file(const std::string& path, const Compilation& c) {
-  return cue::find_policy_marker(load::read_file(c.environment.resolve(path)).text);
+  const std::string file = c.environment.resolve(path);
+  std::error_code ignored;
+  return std::filesystem::is_regular_file(file, ignored) ? cue::find_policy_marker(load::read_file(file).text)
+                                                         : cue::PolicyMarker::Absent;
 }
 
 // Reports those that are policies under a name such as `a.CUE`, or `a.cue.txt` as some editors save it.
@@ -48,6 +51,9 @@ std::vector<std::string> cue_files_in(const std::string& directory, Compilation&
              marker_of_file(path, c) != cue::PolicyMarker::Absent)
       c.diags.emit({}, diag::PolicyUnreadable, printable(path), "its name does not end with `.cue`")
           .help("rename the file");
+    else if (!lower.ends_with(".md") && !lower.ends_with('~') && marker_of_file(path, c) == cue::PolicyMarker::Present)
+      c.diags.emit({}, diag::PolicySkipped, printable(path), "its name does not end with `.cue`")
+          .help("rename the file, or start its name with `_` to turn it off");
   }
   return files;
 }
@@ -88,6 +94,19 @@ void warn_of_misnamed_directories(Compilation& c) {
   }
 }
 
+// These too may be meant for -policy.
+void warn_of_nested_policies(const std::string& directory, Compilation& c) {
+  std::error_code ignored;
+  for (const std::string& inner : entries_in(directory, c.environment, ignored)) {
+    if (std::filesystem::is_symlink(c.environment.resolve(inner), ignored)) continue;
+    for (const std::string& path : entries_in(inner, c.environment, ignored))
+      if (path.ends_with(".cue") && marker_of_file(path, c) == cue::PolicyMarker::Present)
+        c.diags.emit({}, diag::PolicySkipped, printable(path), "the directories in `policy` are not searched")
+            .help("move the file up, or name it with `-policy`");
+    warn_of_nested_policies(inner, c);
+  }
+}
+
 std::vector<std::string> files_of_policy_directory(Compilation& c) {
   const std::string directory(kPolicyDirectory);
   std::error_code error;
@@ -119,7 +138,10 @@ void Policies::load(const std::vector<std::string>& named, Compilation& compilat
   std::vector<std::string> required;
   for (const std::string& path : named)
     std::ranges::move(named_policies(path, compilation), std::back_inserter(required));
-  if (named.empty()) warn_of_misnamed_directories(compilation);
+  if (named.empty()) {
+    warn_of_misnamed_directories(compilation);
+    warn_of_nested_policies(std::string(kPolicyDirectory), compilation);
+  }
   std::vector<std::string> paths = files_of_policy_directory(compilation);
   std::erase_if(paths, [&](const std::string& path) {
     return std::ranges::count(required, normal(path), normal) == 0 && !is_implied_policy(path, compilation);
