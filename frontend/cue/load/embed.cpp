@@ -115,8 +115,6 @@ class Embedder {
   // Nothing after an error.
   std::optional<Data> value() {
     if (!request_.fault.empty()) return refuse(fmt::format("invalid `@embed`: {}", request_.fault));
-    if (!module_.exists())
-      return refuse("`@embed` needs a module, and there is no `cue.mod` in this directory or above it");
     const std::string& path = request_.glob.empty() ? request_.file : request_.glob;
     if (request_.type.empty()) request_.type = type_of_name(path);
     if (request_.type.empty())
@@ -143,7 +141,7 @@ class Embedder {
 
   // Why nothing at this existing path may be read; empty if it may.
   std::string_view outside_fault(const Path& path) const {
-    const std::optional<std::string> root = load::real_path(module_.root().string());
+    const std::optional<std::string> root = load::real_path((module_.exists() ? module_.root() : directory_).string());
     const std::optional<std::string> real = load::real_path(path.string());
     if (!root || !real) return "its path cannot be resolved";
     const Path relative = Path(*real).lexically_relative(*root);
@@ -228,7 +226,8 @@ class Embedder {
 
 }  // namespace
 
-void embed_files(File& file, Module& module, SourceManager& sources, SyntaxArena& arena, Diagnostics& diags) {
+void embed_files(File& file, Module& module, bool needs_module, SourceManager& sources, SyntaxArena& arena,
+                 Diagnostics& diags) {
   for (const Attribute& attribute : file.attributes)
     if (attribute.name == "extern" && !enables_embedding(attribute))
       diags.emit(attribute.range, diag::CueFeature, "`@extern`");
@@ -237,6 +236,9 @@ void embed_files(File& file, Module& module, SourceManager& sources, SyntaxArena
     // `cue` would leave the field without its value.
     if (llvm::none_of(file.attributes, enables_embedding))
       diags.emit(attribute.range, diag::CueEmbed, "`@embed` needs `@extern(embed)` before the package clause");
+    else if (needs_module && !module.exists())
+      diags.emit(attribute.range, diag::CueEmbed,
+                 "`@embed` needs a module, and there is no `cue.mod` in this directory or above it");
     else if (std::optional<Data> value = Embedder(module, sources, diags, attribute).value())
       unify_with_value(field, std::move(*value), attribute.range, arena);
   });

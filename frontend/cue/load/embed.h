@@ -9,8 +9,10 @@
 namespace pravo::cue {
 
 // Unifies each field that has the attribute with what it names. The files are read through `module`, so they are
-// sources like any other, and a saved plan depends on them.
-void embed_files(File& file, Module& module, SourceManager& sources, SyntaxArena& arena, Diagnostics& diags);
+// sources like any other, and a saved plan depends on them. A specification needs no module yet, since `init`
+// makes its directory one.
+void embed_files(File& file, Module& module, bool needs_module, SourceManager& sources, SyntaxArena& arena,
+                 Diagnostics& diags);
 
 struct EmbeddedPath {
   std::string text;  // from the directory of the CUE file

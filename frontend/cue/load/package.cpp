@@ -156,7 +156,7 @@ class PackageLoader {
     if (diags_.error_count() == errors) resolve_package(package.files, sources_, packages_.arena, diags_);
     loading_.push_back(&package);
     for (File& file : package.files) {
-      embed_files(file, module_, sources_, packages_.arena, diags_);
+      embed_files(file, module_, !request_.specification, sources_, packages_.arena, diags_);
       for (Import& import : file.imports) import.package = find(import);
     }
     loading_.pop_back();

@@ -3,6 +3,7 @@
 import json
 import os
 import pathlib
+import shutil
 import sys
 
 from harness import expect, main
@@ -87,6 +88,14 @@ def saved_plans(site):
     site.says("apply saved", "echo other")
 
 
+def new_directory(site):
+    shutil.rmtree(site.path / "cue.mod")
+    site.write("main.cue", SPECIFICATION)
+    site.says("cue export", "needs a module", code=1)
+    site.says("init")
+    site.says("plan", "echo hello")
+
+
 def editor(site):
     site.write("main.cue", SPECIFICATION)
     with Client(site.path) as client:
@@ -99,7 +108,7 @@ def editor(site):
 
 
 def body(scratch):
-    for check in values, refusals, saved_plans, editor:
+    for check in values, refusals, saved_plans, new_directory, editor:
         site = Directory(pathlib.Path(scratch, check.__name__, "site"))
         site.write(FILES)
         check(site)
