@@ -256,6 +256,11 @@ std::optional<std::string> match_cue_pattern(std::string_view pattern, std::stri
   return key && path == parts->after ? key : std::nullopt;
 }
 
+bool share_cue_placeholder(std::string_view left, std::string_view right) {
+  const std::optional<CuePattern> parts = split_pattern(left);
+  return parts && right.starts_with(left.substr(0, left.size() - parts->after.size()));
+}
+
 bool selects_in_cue_pattern(std::string_view prefix, std::string_view pattern) {
   const std::optional<CuePattern> parts = split_pattern(pattern);
   return parts && take_key(*parts, prefix) && (prefix.empty() || cue_path_contains(prefix, parts->after));

@@ -41,6 +41,8 @@ bool is_cue_pattern(std::string_view name);
 std::string fill_cue_pattern(std::string_view pattern, std::string_view key);
 // The key of the instance at a path. Nothing if none can have that path.
 std::optional<std::string> match_cue_pattern(std::string_view pattern, std::string_view path);
+// Whether both are patterns with the same placeholder, so that instances with one key lie in one element.
+bool share_cue_placeholder(std::string_view left, std::string_view right);
 // Whether `prefix` contains some instances that the pattern may have, but not all.
 bool selects_in_cue_pattern(std::string_view prefix, std::string_view pattern);
 

@@ -215,10 +215,11 @@ const InstanceObject* ApplyWalk::recorded_object(const InstanceAddress& where, c
 
 // What the configuration says of an object beside its attributes is recorded anew each time.
 void ApplyWalk::refresh_metadata(ModuleInstance& module, uint32_t resource, uint32_t row) {
-  StateInstance* instance = recorded(address(module, resource, row));
+  const InstanceAddress where = address(module, resource, row);
+  StateInstance* instance = recorded(where);
   if (instance == nullptr || !instance->current) return;
   NodeIndex n = node(module, resource);
-  instance->current->dependencies = dependencies_.of(n);
+  instance->current->dependencies = dependencies_.of(n, where.resource);
   instance->current->create_before_destroy = graph_.create_before_destroy(n);
 }
 
@@ -387,14 +388,14 @@ StateResource& ApplyWalk::state_resource(const ResourceAddress& address, NodeInd
   return out;
 }
 
-InstanceObject ApplyWalk::new_object(ModuleInstance& module, uint32_t resource, const InstanceKey& key, Value value,
-                                     const Schema& type) {
+InstanceObject ApplyWalk::new_object(ModuleInstance& module, uint32_t resource, const InstanceAddress& where,
+                                     Value value, const Schema& type) {
   NodeIndex n = node(module, resource);
   InstanceObject object;
   object.schema_version = type.version;
   object.value = std::move(value);
-  object.dependencies = dependencies_.of(n);
-  object.create_before_destroy = created_first_.has(n, key);
+  object.dependencies = dependencies_.of(n, where.resource);
+  object.create_before_destroy = created_first_.has(n, where.key);
   return object;
 }
 
@@ -417,7 +418,7 @@ void ApplyWalk::applied(TaskId id, Planned& planned, const Value& config, ApplyO
     value = with_sensitive_of(*output.state, config);
     if (!create) value = with_ignored_marks(std::move(value), change.before, info);
     value = with_schema_marks(type.block, std::move(value));
-    InstanceObject object = new_object(module, task.item, change.address.key, value, type);
+    InstanceObject object = new_object(module, task.item, change.address, value, type);
     // After a failed update the object may still use what it used before.
     if (const InstanceObject* before = good || create ? nullptr : recorded_object(change.address, {}))
       object.dependencies = before->dependencies;

@@ -99,7 +99,7 @@ class ApplyWalk : public Walk {
   void tell_output();
   void refresh_metadata(ModuleInstance& module, uint32_t resource, uint32_t row);
   StateResource& state_resource(const ResourceAddress& address, NodeIndex node);
-  InstanceObject new_object(ModuleInstance& module, uint32_t resource, const InstanceKey& key, Value value,
+  InstanceObject new_object(ModuleInstance& module, uint32_t resource, const InstanceAddress& where, Value value,
                             const Schema& type);
   StateInstance* recorded(const InstanceAddress& address);
   const InstanceObject* recorded_object(const InstanceAddress& where, const std::string& deposed);

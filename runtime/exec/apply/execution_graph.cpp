@@ -211,7 +211,9 @@ class OrderBuilder {
     const InstanceObject* object = prior_object(plan_, change);
     // Like a new object, one that is being imported has no recorded dependencies.
     const bool recorded = object != nullptr && !change.is_import();
-    batch.dependencies = recorded ? object->dependencies : n != kNoNode ? dependencies_.of(n) : nullptr;
+    batch.dependencies = recorded       ? object->dependencies
+                         : n != kNoNode ? dependencies_.of(n, change.address.resource)
+                                        : nullptr;
     if (change.action != Action::Delete) placements_[index].change = join(batch, index);
     if (!destroys_object(change)) return;
     size_t first = index;

@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "ir/program/cue_addresses.h"
+
 namespace pravo::runtime {
 
 namespace {
@@ -85,12 +87,41 @@ DependencyList RecordedDependencies::of(NodeIndex resource) {
   const NodeIndex needs = graph_.needs_of(resource);
   if (needs == kNoNode) return nullptr;
   auto [at, added] = lists_.try_emplace(needs);
-  if (!added) return at->second;
+  if (added) at->second = list_of(resource, {}, {});
+  return at->second;
+}
+
+DependencyList RecordedDependencies::of(NodeIndex resource, const ResourceAddress& instance) {
+  if (!graph_.has_pattern(resource) || graph_.needs_of(resource) == kNoNode) return of(resource);
+  const std::optional<std::string> key = match_cue_pattern(graph_.address(resource), instance.name);
+  const std::vector<NodeIndex> same_element = in_same_element(resource);
+  return key && !same_element.empty() ? list_of(resource, same_element, *key) : of(resource);
+}
+
+// Its dependencies that lie in its own element, except those that it also needs by way of something outside.
+std::vector<NodeIndex> RecordedDependencies::in_same_element(NodeIndex resource) {
+  const std::string pattern = graph_.address(resource);
+  std::vector<NodeIndex> inside;
+  std::vector<NodeIndex> outside;
+  for (const NodeIndex node : closure(resource).nodes)
+    (share_cue_placeholder(pattern, graph_.address(node)) ? inside : outside).push_back(node);
+  for (const NodeIndex other : outside)
+    std::erase_if(inside, [&](NodeIndex node) { return std::ranges::binary_search(closure(other).nodes, node); });
+  return inside;
+}
+
+DependencyList RecordedDependencies::list_of(NodeIndex resource, std::span<const NodeIndex> same_element,
+                                             std::string_view key) {
   addresses_.resize(graph_.size());
   std::vector<Str> names;
   for (const NodeIndex node : closure(resource).nodes) {
     // An ephemeral resource or an action leaves no object to wait for.
     if (graph_.is_ephemeral(node) || graph_.info(node).mode == ResourceMode::Action) continue;
+    if (std::ranges::binary_search(same_element, node)) {
+      if (const std::string path = fill_cue_pattern(graph_.address(node), key); graph_.find(path) == node)
+        names.emplace_back(path);
+      continue;
+    }
     if (graph_.has_pattern(node)) {
       for (const std::string& path : graph_.recorded_names(node)) names.emplace_back(path);
       continue;
@@ -99,8 +130,7 @@ DependencyList RecordedDependencies::of(NodeIndex resource) {
     names.push_back(addresses_[node]);
   }
   std::sort(names.begin(), names.end(), [](const Str& a, const Str& b) { return a.view() < b.view(); });
-  if (!names.empty()) at->second = std::make_shared<const std::vector<Str>>(std::move(names));
-  return at->second;
+  return names.empty() ? nullptr : std::make_shared<const std::vector<Str>>(std::move(names));
 }
 
 }  // namespace pravo::runtime

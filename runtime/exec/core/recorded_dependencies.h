@@ -1,6 +1,8 @@
 // The dependencies that the state records for each object.
 #pragma once
 
+#include <span>
+#include <string_view>
 #include <unordered_map>
 #include <vector>
 
@@ -18,6 +20,8 @@ class RecordedDependencies {
   // the direct ones: they imply the same order, and all of a long chain would make the state quadratic. A resource
   // without objects records nothing, so such a list also names the dependencies behind it.
   DependencyList of(NodeIndex resource);
+  // The same for one instance. In an element of a specification, it depends on that element's objects only.
+  DependencyList of(NodeIndex resource, const ResourceAddress& instance);
   // The lists name the instances of resources with a pattern, so they are stale when one has got its keys.
   void keys_changed() { lists_.clear(); }
   static constexpr size_t kMaxRecorded = 128;
@@ -32,6 +36,8 @@ class RecordedDependencies {
   void merge_needs(NodeIndex node);
   std::vector<NodeIndex> nearest_resources(NodeIndex node);
   bool has_objects(NodeIndex resource);
+  std::vector<NodeIndex> in_same_element(NodeIndex resource);
+  DependencyList list_of(NodeIndex resource, std::span<const NodeIndex> same_element, std::string_view key);
 
   const DependencyGraph& graph_;
   const Plan* applied_;

@@ -37,12 +37,13 @@ void Selection::select_targets() {
   }
   // What is needed is needed whole: which instance an expression picks is not known before it is evaluated. But in a
   // module instance that is a target, things need those beside them and not those of the module's other instances.
+  // The same holds in an element of a specification.
   const bool single = std::ranges::any_of(
       targets_.addresses(), [](const TargetAddress& target) { return target.whole_module && target.has_keys(); });
   std::vector<NodeIndex> whole;
   for (NodeIndex n : todo) {
     std::vector<NodeIndex> parts = needs_with_triggers(graph_, n);
-    if (!single) {
+    if (!single && !graph_.has_pattern(n)) {
       whole.insert(whole.end(), parts.begin(), parts.end());
       continue;
     }
@@ -73,7 +74,10 @@ void Selection::select_targets() {
 // Whether everything in `by` that names a resource names the other one as well, in the same instances of modules.
 bool Selection::beside(const TargetSet& by, std::string_view resource, std::string_view other) {
   return std::ranges::all_of(by.touching(resource), [&](const TargetSet::Scope* scope) {
-    return scope->whole_module && by.addresses()[scope->members.front()].touches(other);
+    const TargetAddress& named = by.addresses()[scope->members.front()];
+    if (is_cue(named.module->syntax()))
+      return share_cue_placeholder(resource, other) && selects_in_cue_pattern(named.name, other);
+    return scope->whole_module && named.touches(other);
   });
 }
 

@@ -364,7 +364,7 @@ void PlanWalk::refresh_metadata(const InstanceAddress& where, const std::string&
   if (n != kNoNode && !stays && !involves_provider_keys(object, n)) resource.provider = config_name(n);
   if (only_looks_) object.create_before_destroy = graph_.create_before_destroy(n);
   const auto update = [this, &resource, &object, n, unchanged] {
-    DependencyList configured = n == kNoNode ? nullptr : dependencies_.of(n);
+    DependencyList configured = n == kNoNode ? nullptr : dependencies_.of(n, resource.address);
     if (unchanged)
       object.dependencies = std::move(configured);
     else if (configured || object.dependencies)

@@ -144,6 +144,26 @@ def single_instances(root):
            printed.index("uses.a: Destruction complete") < printed.index("ids.a: Destroying"), printed)
 
 
+def single_elements(root):
+    """Selecting an element that is a group leaves the other elements alone, as with constants."""
+    group = r'g: {for k in _items {(k): {one: FILE(k), two: FILE("\(one.id)"), three: FILE("3\(k)") & %s}}}'
+    group %= "{$depends_on: [two]}"
+    pending, constant = estate(root, "pending", group, "abc"), Directory(root / "constant")
+    constant.write("main.cue", f'{HEAD}_items: ["a", "b", "c"]\n{with_files(group)}\n')
+    for selections in (["-target=g.b", "-exclude=g.b"],
+                       ["-destroy -target=g.b", "-destroy -target=g.b.one", "-destroy -exclude=g.b.two"]):
+        for selection in selections:
+            found, expected = (one.changes(*selection.split()) for one in (pending, constant))
+            expect(selection, found == expected != {}, (found, expected))
+        for directory in (pending, constant):
+            directory.apply()
+    pending.write("items.json", '["a"]')
+    printed = pending.apply().stdout
+    for key in "bc":
+        expect("an element is destroyed in order",
+               printed.index(f"g.{key}.two: Destruction complete") < printed.index(f"g.{key}.one: Destroying"), printed)
+
+
 def settings(root):
     directory = estate(root, "settings", IDS % "$lifecycle: prevent_destroy: true")
     directory.apply()
@@ -191,6 +211,9 @@ def marks(root):
 REFUSED = [
     ('g: {for k in _items {(k): FILE(k)}}', ["a", "a"], "the label `a` occurs twice"),
     ('g: {a: FILE("x"), for k in _items {(k): FILE(k)}}', ["a"], "the label `a` occurs twice"),
+    ('g: {for k in _items {(k): FILE(k)}}\ng: b: $lifecycle: prevent_destroy: true', ["a"], "declares no resource"),
+    ('g: {for k in _items {(k): {one: FILE(k), two: FILE(g.a.one.id)}}}', ["a", "b"], "cycle"),
+    ('g: {for k in _items {(k): {one: FILE(k), two: FILE("2\\(k)") & {$depends_on: [g.a.one]}}}}', ["a"], "cycle"),
     ('g: {for k in _items {(k): FILE("x")}}', [1], "a label must be a string"),
     ('g: {for k in _items {(k): FILE(k)}}\nh: FILE(g.c.filename)', ["a"], "no element `c`"),
     ('g: {for k in _items {(k): FILE(k)}}\nh: FILE(g.a.idd)', ["a"], "undefined field `idd`"),
@@ -219,7 +242,7 @@ def refused(root):
 
 def body(directory):
     root = pathlib.Path(directory)
-    for part in (single_instances, settings, remote_outputs, marks, refused):
+    for part in (single_instances, single_elements, settings, remote_outputs, marks, refused):
         part(root)
     for seed in range(int(sys.argv[1]) if sys.argv[1:] else 2 * len(PRODUCERS)):
         as_constants(root, seed)
