@@ -111,6 +111,7 @@ Vertex& ensure_arc(Context& cx, Vertex& vertex, Label label, Presence presence) 
 
 void add_field(Context& cx, Vertex& vertex, Label label, Presence presence, Conjunct value) {
   value.declares = presence == Presence::Regular;
+  value.required = presence == Presence::Required;
   value.from_field = true;
   value.from_schema = value.embedded = false;
   add_conjunct(cx, ensure_arc(cx, vertex, label, presence), value);

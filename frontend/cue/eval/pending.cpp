@@ -66,6 +66,14 @@ bool lacks_intended_value(const Vertex& vertex) {
          });
 }
 
+// Defaults that conflict leave a disjunction without one, which looks like a constraint.
+bool had_default(const Vertex& probe) {
+  const auto has_default = [](const Choice& choice) { return choice.disjunction->has_default; };
+  return llvm::any_of(probe.rare().disjuncts, [&](const Detail::Disjunct& one) {
+    return llvm::any_of(one.vertex->rare().choices, has_default);
+  });
+}
+
 // Whether the author's conjuncts give a value, as opposed to constraints.
 bool is_set_by_author(Context& cx, Vertex& vertex) {
   Vertex* probe = nullptr;
@@ -82,6 +90,7 @@ bool is_set_by_author(Context& cx, Vertex& vertex) {
   expand(cx, *probe);
   if (fault_of(*probe) != nullptr) return true;
   if (probe->solved) {
+    if (vertex.computed == Computed::UnlessSet && had_default(*probe)) return true;
     const Vec<Detail::Disjunct>& disjuncts = probe->rare().disjuncts;
     if (disjuncts.size() > 1)
       return lacks_intended_value(vertex) ||

@@ -115,6 +115,7 @@ struct Conjunct {
   int8_t delay = 0;       // in rounds: 1 for a pattern or a computed label, -1 for a constant one in a comprehension
   bool cyclic = false;    // it comes from a recursive reference
   bool declares = false;  // it makes its field a regular one
+  bool required = false;  // its field has `!`
   bool from_schema = false;
   bool from_field = false;  // as opposed to a pattern
   bool embedded = false;

@@ -7,6 +7,7 @@
 #include "frontend/cue/spec/arguments.h"
 #include "frontend/cue/spec/cycles.h"
 #include "frontend/cue/spec/emitter.h"
+#include "frontend/cue/spec/lost_values.h"
 #include "frontend/cue/spec/settings.h"
 #include "frontend/cue/spec/sites.h"
 #include "ir/diagnostics/cue_eval.h"
@@ -185,6 +186,7 @@ class SpecLowering {
     if (is_pending(*object.vertex))
       diags_.emit(object.range, diag::CuePendingValue,
                   fmt::format("the names of the arguments of `{}` must be known before the run", object.address));
+    check_unset_arguments(cx_, object, diags_);
     return object_of(object, arguments_of(cx_, object));
   }
 
@@ -357,6 +359,7 @@ std::vector<EnvironmentVariable> lower_specification(Packages& packages, const f
     if (!evaluator.validate(evaluator.root(), Completeness::Any, diags)) return;
     const bool lenient = definitions.lacks_schemas() && !options.runs_next;
     if (!lenient && !evaluator.validate(evaluator.root(), Completeness::Concrete, diags)) return;
+    if (!check_self_references(packages, diags)) return;
     Objects objects(evaluator, diags);
     const auto is_valid = [&](Vertex* member) {
       return evaluator.validate(*member, Completeness::Any, diags) &&

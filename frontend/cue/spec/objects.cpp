@@ -91,6 +91,10 @@ void Objects::collect(Vertex& place, bool regular, bool in_object, const Site* s
   } else if (vertex->is_object || is_pending(*vertex)) {
     return;
   }
+  const auto is_setting = [&](const Vertex* arc) {
+    return arc->is_field() && cx_.syntax.name(arc->label).starts_with('$');
+  };
+  if (regular && !in_object && llvm::any_of(vertex->arcs, is_setting)) with_settings_.push_back(vertex);
   for (uint32_t i = 0; i < vertex->arcs.size(); ++i) {
     Vertex& arc = *vertex->arcs[i];
     if (arc.presence != Presence::Regular || arc.label.is_definition() || is_group_setting(cx_, arc)) continue;

@@ -53,6 +53,9 @@ class Objects {
   // The members of tables, which the validation of the root does not reach.
   const std::vector<Vertex*>& table_members() const { return members_; }
 
+  // The regular structs outside objects that have `$` fields.
+  const std::vector<Vertex*>& structs_with_settings() const { return with_settings_; }
+
   // The object that a vertex with is_object declares or is a second name of. Null for a template.
   Object* find(Vertex& vertex);
   // For an object in a table, or a second name of one: the member whose key tells which instance it is.
@@ -74,6 +77,7 @@ class Objects {
   std::deque<Site> sites_;
   std::vector<Loose> loose_;
   std::vector<Vertex*> members_;
+  std::vector<Vertex*> with_settings_;
   llvm::DenseMap<const Vertex*, Object*> declared_;
   llvm::DenseMap<const Vertex*, Object*> found_;
 };

@@ -94,6 +94,30 @@ Vertex& referent(Context& cx, Vertex& element, const Vertex& owner) {
   return *at;
 }
 
+void note_values(const Vertex& setting, llvm::DenseSet<const Node*>& values) {
+  for (const Conjunct& conjunct : setting.conjuncts) values.insert(conjunct.expression);
+  for (const Detail::Source& source : setting.details().sources)
+    for (const Conjunct& conjunct : source.vertex->conjuncts) values.insert(conjunct.expression);
+}
+
+// Whether other tags or inputs could give it objects.
+bool may_get_objects(Context& cx, Vertex& place) {
+  const Vertex* vertex = settled(cx, place);
+  if (vertex == nullptr || vertex->is_list) return vertex == nullptr || vertex->arcs.empty();
+  const auto is_open = [](const Node* declaration) {
+    const auto* field = declaration->get_if<syntax::Field>();
+    return field != nullptr ? field->form == syntax::Field::Form::Pattern
+                            : declaration->kind == NodeKind::Comprehension;
+  };
+  for (const InsertedLiteral* literal = vertex->literals; literal != nullptr; literal = literal->previous)
+    if (const auto* fields = literal->node->get_if<syntax::Struct>();
+        fields != nullptr && llvm::any_of(fields->declarations, is_open))
+      return true;
+  return llvm::any_of(vertex->arcs, [&](Vertex* arc) {
+    return arc->is_field() && !cx.syntax.name(arc->label).starts_with('$') && may_get_objects(cx, *arc);
+  });
+}
+
 }  // namespace
 
 Settings::Settings(Evaluator& evaluator, Objects& objects, Emitter& emitter, Builder& builder,
@@ -266,6 +290,8 @@ void Settings::apply(const Object& resource, ResourceInfo& info) {
   for (Vertex* group = resource.vertex->parent; group != nullptr; group = group->parent)
     if (groups_.count(group) == 0) groups_[group] = read(*group);
   Own own = read(*resource.vertex);
+  for (const std::string_view name : kGroupSettings)
+    if (const Vertex* setting = setting_of(cx_, *resource.vertex, name)) note_values(*setting, used_);
   llvm::SmallVector<Own*, 4> holders{&own};
   for (Vertex* group = resource.vertex->parent; group != nullptr; group = group->parent)
     holders.push_back(&groups_[group]);
@@ -284,9 +310,27 @@ void Settings::apply(const Object& resource, ResourceInfo& info) {
     info.lifecycle_range.reset();
 }
 
+// It may be a group whose name is misspelt, or whose objects are under a false condition. It may also be data.
+void Settings::check_without_objects(Vertex& holder) {
+  const auto is_data = [&](const Vertex* arc) { return arc->is_field() && !is_group_setting(cx_, *arc); };
+  const auto is_unused = [&](const Conjunct& one) { return one.declares && !used_.contains(one.expression); };
+  for (const Vertex* field : holder.arcs) {
+    const std::string_view name = field->is_field() ? cx_.syntax.name(field->label) : "";
+    const bool is_setting = name == "$from"
+                                ? llvm::none_of(holder.arcs, is_data)
+                                : name.starts_with('$') && !closest_name(name, {"$depends_on", "$lifecycle"}).empty();
+    if (!is_setting) continue;
+    // A field beside a comprehension over a pending value is not unified with the element of its label.
+    if (holder.parent != nullptr && !holder.is_row && table_of(cx_, *holder.parent) != nullptr)
+      refuse(holder, position_of(*field), fmt::format("declares no resource to which `{}` could apply", name),
+             R"(to give one element a setting, write it in the comprehension under `if key == "..."`)");
+    else if (llvm::any_of(field->conjuncts, is_unused) && !may_get_objects(cx_, holder))
+      diags_.emit(position_of(*field), diag::SpecNoEffect, cx_.path(*field), "its struct declares no resource")
+          .help("check the name of the struct, and the tags that decide whether it has objects");
+  }
+}
+
 void Settings::check_groups() {
-  // The copy of a group has the settings of the original, which have had their effect there.
-  llvm::DenseSet<const Node*> used;
   const auto had_effect = [&](Vertex* group, const Vertex& field) {
     const auto* own = groups_.find(group) != groups_.end() ? &groups_[group] : nullptr;
     return own != nullptr && (own->has_managed || cx_.syntax.name(field.label) != "$lifecycle");
@@ -303,14 +347,15 @@ void Settings::check_groups() {
   for (auto& [group, own] : groups_) {
     if (own.has_managed) check_ignored(*group, own);
     for (const Vertex* field : group->arcs)
-      if (is_group_setting(cx_, *field) && had_effect(group, *field))
-        for (const Conjunct& conjunct : field->conjuncts) used.insert(conjunct.expression);
+      if (is_group_setting(cx_, *field) && had_effect(group, *field)) note_values(*field, used_);
   }
+  for (Vertex* holder : objects_.structs_with_settings())
+    if (!groups.contains(holder)) check_without_objects(*holder);
   for (Vertex* group : groups)
     for (Vertex* field : group->arcs) {
       const std::string_view name = field->is_field() ? cx_.syntax.name(field->label) : "";
       if (!name.starts_with('$') || name == "$kind") continue;
-      const auto is_unused = [&](const Conjunct& one) { return one.declares && !used.contains(one.expression); };
+      const auto is_unused = [&](const Conjunct& one) { return one.declares && !used_.contains(one.expression); };
       const Vertex* value = settled(cx_, *field);
       if (!is_group_setting(cx_, *field) && !declaring.contains(field) && value != nullptr && !value->is_object)
         refuse(*group, position_of(*field), fmt::format("has no setting `{}`", name), suggestion(name, kGroupSettings));

@@ -7,6 +7,7 @@
 #include "frontend/cue/spec/emitter.h"
 #include "ir/program/refactoring.h"
 
+#include <llvm/ADT/DenseSet.h>
 #include <llvm/ADT/MapVector.h>
 
 namespace pravo::cue {
@@ -46,6 +47,7 @@ class Settings {
   bool merge_switch(const Object& resource, std::string_view name, std::span<Own* const> holders,
                     std::optional<Switch> Own::*member);
   bool add_triggers(Vertex& element, const Object& resource, ResourceInfo& info);
+  void check_without_objects(Vertex& holder);
   void check_ignored(const Vertex& holder, const Own& own);
   void refuse(const Vertex& holder, SourceRange range, std::string_view fact, std::string help = {});
 
@@ -57,6 +59,8 @@ class Settings {
   ModuleRefactorings& refactorings_;
   Diagnostics& diags_;
   llvm::MapVector<Vertex*, Own> groups_;
+  // The values of the settings that had an effect. A copy shares them with its original.
+  llvm::DenseSet<const Node*> used_;
 };
 
 }  // namespace pravo::cue

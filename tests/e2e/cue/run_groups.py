@@ -126,8 +126,20 @@ def refused(root):
                           'a: _id & {keepers: {for k, v in doc {(k): v}}}').says("plan", '$from:', "$schema:")
 
 
+def without_objects(root):
+    protected = "$lifecycle: prevent_destroy: true"
+    for source, warns in ((f"app: #App\napb: {protected}", True), (f"app: #App\napb: {{size: 3, {protected}}}", True),
+                          ('app: #App\napb: $from: "old"', True), ("app: #App\napb: $lifecyle: {}", True),
+                          (f"app: {{{protected}, if false {{a: _id}}}}", False),
+                          (f"app: {{{protected}, all: {{for k in [] {{(k): _id}}}}}}", False),
+                          (f"safe: {protected}\na: _id & safe", False), (f"safe: {protected}\napp: #App & safe", False),
+                          (f"safe: {protected}\na: _id & {{$lifecycle: safe.$lifecycle}}", False)):
+        text = written(root, "stray", source).says("plan")
+        expect(f"{source} warns: {warns}", ("[spec-no-effect]" in text) == warns, text)
+
+
 def body(directory):
-    for part in (lifecycle, depends_on, moves, triggers, refused):
+    for part in (lifecycle, depends_on, moves, triggers, refused, without_objects):
         part(pathlib.Path(directory))
 
 
