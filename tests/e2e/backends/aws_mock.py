@@ -64,6 +64,13 @@ def utc(seconds_from_now):
 class Handler(http.server.BaseHTTPRequestHandler):
     protocol_version = "HTTP/1.1"
     disable_nagle_algorithm = True
+    # One packet for a reply: on a busy machine, Terraform's SDK may close the connection once it has the headers.
+    wbufsize = -1
+
+    def handle_expect_100(self):
+        super().handle_expect_100()
+        self.wfile.flush()
+        return True
 
     def answer(self):
         url = urllib.parse.urlsplit(self.path)
