@@ -93,6 +93,8 @@ def shape(line):
         diagnostic = line["diagnostic"]
         return [kind, line["@level"], diagnostic["severity"], diagnostic.get("range", {}).get("start", {}).get("line")]
     body = json.loads(json.dumps({k: v for k, v in line.items() if not k.startswith("@")}))
+    # Terraform does not say what causes a replacement.
+    body.get("change", {}).pop("cause", None)
     hook = body.get("hook", {})
     for field in ("id_value", "elapsed_seconds"):
         if field in hook:

@@ -41,6 +41,9 @@ def plan_document(place, options):
     document = without_ids(place.json("show", "-json", "saved"))
     del document["timestamp"]
     document.get("relevant_attributes", []).sort(key=json.dumps)
+    # Terraform does not say what causes a replacement.
+    for change in document.get("resource_changes", []):
+        change.pop("cause", None)
     # In Terraform's, the order changes between runs.
     document.get("action_invocations", []).sort(key=lambda row: json.dumps(row, sort_keys=True))
     # Terraform adds what `before_` actions refer to (docs/reference/deviations.md).
