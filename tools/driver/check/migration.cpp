@@ -56,7 +56,7 @@ std::vector<SecretGroup> group_secrets(const passes::StoredSecrets& secrets) {
   std::map<uint32_t, SecretGroup> by_leader;
   for (uint32_t row = 0; row < parent.size(); ++row) by_leader[leader(row)].origins.push_back(&secrets.origins[row]);
   for (const passes::StoredSecret& finding : secrets.findings)
-    by_leader[leader(finding.origins.front())].findings.push_back(&finding);
+    if (!finding.origins.empty()) by_leader[leader(finding.origins.front())].findings.push_back(&finding);
   std::vector<SecretGroup> groups;
   for (auto& entry : by_leader)
     if (!entry.second.findings.empty()) groups.push_back(std::move(entry.second));
