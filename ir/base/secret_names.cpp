@@ -80,8 +80,8 @@ NameMeaning credential_at_end(std::span<const std::string> words) {
     return before(1) == "proxy" && last == "pass" ? NameMeaning::Unknown : NameMeaning::Password;
   bool is_token = known.tokens.contains(last) || last.ends_with("apikey");
   is_token |= last.ends_with("token") && !known.other_tokens.contains(before(1));
-  is_token |=
-      last.ends_with("secret") && (last != "secret" || words.size() > 1) && !known.named_secrets.contains(before(1));
+  is_token |= last == "clientsecret" || (last == "secret" && words.size() > 1 && words.front() != "k8s" &&
+                                         !known.named_secrets.contains(before(1)));
   is_token |= last == "key" && (known.secret_keys.contains(before(1)) || before(1) == "secondary" ||
                                 (before(1) == "access" && known.key_owners.contains(before(2))));
   is_token |= (last == "string" && (before(1) == "connection" || before(1) == "secret")) ||

@@ -130,27 +130,30 @@ ProgramInsts find_named_secrets(const Program& program, SchemaSource* schemas) {
   return found;
 }
 
-bool issues_secret(const Program& program, const ModuleBody& body, const ResourceInfo& info, SchemaSource* schemas) {
+std::optional<std::string_view> issued_secret(const Program& program, const ModuleBody& body, const ResourceInfo& info,
+                                              SchemaSource* schemas) {
   const bool is_read = info.mode == ResourceMode::Data;
-  if ((!is_read && info.mode != ResourceMode::Managed) || info.in_check) return false;
+  if ((!is_read && info.mode != ResourceMode::Managed) || info.in_check) return std::nullopt;
   const std::string_view type = program.text(info.type);
-  if (type == "random_string" || type == "random_id") return names_credential(program.text(info.name));
-  if (type == "random_password" || type == "random_bytes") return true;
-  bool issues = false;
-  if (const SchemaBlock* schema = find_schema(program, info, schemas)) {
-    issues = schema->any_sensitive && std::ranges::any_of(schema->attributes, [&](const SchemaAttribute& attribute) {
-               return is_issued(attribute, type, is_read) &&
-                      !find_block_argument(program, body, info, attribute.name).valid();
-             });
-  } else {
-    // A resource whose type ends with `secret` is given one.
-    const bool is_store = type.ends_with("_secret") || type.ends_with("_secrets") || type.ends_with("_secret_version");
-    issues = is_store ? is_read
-                      : llvm::is_contained(kOtherSecretTypes, type) ||
-                            (names_credential(type) && type.find("credential") == std::string_view::npos);
+  std::optional<std::string_view> found;
+  if (type.starts_with("random_")) {
+    const bool is_named = (type == "random_string" || type == "random_id") && names_credential(program.text(info.name));
+    if (is_named || type == "random_password" || type == "random_bytes") found = "";
+  } else if (const SchemaBlock* schema = find_schema(program, info, schemas)) {
+    for (const SchemaAttribute& attribute : schema->attributes)
+      if (!found && is_issued(attribute, type, is_read) &&
+          !find_block_argument(program, body, info, attribute.name).valid())
+        found = attribute.name;
+  } else if (type.ends_with("_secret") || type.ends_with("_secrets") || type.ends_with("_secret_version")) {
+    // A resource of such a type is given its secret.
+    if (is_read || llvm::is_contained(kOtherSecretTypes, type)) found = "";
+  } else if (llvm::is_contained(kOtherSecretTypes, type) ||
+             (names_credential(type) && type.find("credential") == std::string_view::npos)) {
+    found = "";
   }
+  if (!found || is_turned_off(program, body, info)) return std::nullopt;
   const bool is_lookup = is_read && (type.find("secret") != std::string_view::npos || type.starts_with("aws_ssm_"));
-  return issues && !is_turned_off(program, body, info) && !(is_lookup && reads_setting(program, body, info));
+  return is_lookup && reads_setting(program, body, info) ? std::nullopt : found;
 }
 
 bool may_be_secret(const Program& program, const ModuleBody& body, InstId value) {

@@ -57,6 +57,11 @@ class SinkFinder {
     for (const ResourceInfo& info : body_.resources)
       if (info.mode == ResourceMode::Managed)
         block(info, body_.operand(info.inst, 0), find_schema(program_, info, &schemas_), "");
+    for (const ModuleCallInfo& call : body_.calls)
+      for (const auto& [name, argument] : call.args)
+        if (!call.target.valid() && names_credential(program_.text(name)) && !is_write_only_name(program_.text(name)) &&
+            may_be_secret(program_, body_, body_.operand(argument, 0)))
+          module_argument(argument);
     return std::move(sinks_);
   }
 

@@ -28,7 +28,8 @@ struct SecretSink {
 std::vector<SecretSink> find_secret_sinks(const Program& program, const ModuleIndex& modules, ModuleId module,
                                           IndexedSchemas& schemas, const std::function<bool(InstId)>& wanted);
 
-// The stored arguments in the user's own code that are meant for a secret, and whose value may be one.
+// The arguments of the user's resources and uninstalled modules that are meant for a secret, and whose value may be
+// one.
 std::vector<SecretSink> find_credential_arguments(const Program& program, IndexedSchemas& schemas);
 
 }  // namespace pravo::passes

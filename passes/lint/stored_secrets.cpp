@@ -213,16 +213,14 @@ class StoredSecretSearch {
     const std::string_view label = std::string_view(source.name).substr(source.name.find('.') + 1);
     const bool is_wanted = names_credential(sink.argument_name);
     if (origin == nullptr || origin->kind == SecretOriginKind::Variable) {
-      if (sink.argument && (is_wanted || (origin != nullptr && !origin->is_assumed)))
-        return type != "aws_ssm_parameter" || is_wanted;
-      if (!type.empty() &&
-          (source.attribute.empty() || type == "aws_ssm_parameter" || type == "azurerm_application_insights"))
-        return false;
+      if (type == "aws_ssm_parameter") return is_wanted && !source.name.starts_with("data.");
+      if (sink.argument && (is_wanted || (origin != nullptr && !origin->is_assumed))) return true;
+      if (!type.empty() && (source.attribute.empty() || type == "azurerm_application_insights")) return false;
       return !names_setting(source.member.empty() ? label : source.member) && !names_identifier(sink.argument_name);
     }
     if (!origins_.is_secret(origins_.row(source.module, source.inst), source.attribute)) return false;
     const ModuleBody& body = program_.body(source.module);
-    const bool is_issued = issues_secret(program_, body, *resource_of(body, source.inst), &schemas_);
+    const bool is_issued = issued_secret(program_, body, *resource_of(body, source.inst), &schemas_).has_value();
     if (type == "random_string" || type == "random_id")
       return is_wanted || (is_issued && !names_identifier(sink.argument_name)) || names_password(sink.argument_name) ||
              std::ranges::any_of(source.trace, [](const TraceStep& step) { return names_password(step.message); });
@@ -302,6 +300,10 @@ class StoredSecretSearch {
                                 std::move(tracked.trace)});
   }
 
+  static std::string keeper(const SecretSink& sink) {
+    return sink.uninstalled ? fmt::format("{}, if that module passes it to a resource", sink.use.name) : sink.use.name;
+  }
+
   void add_staying(StayingSecret secret) {
     if (secret.range.valid() && finding_rows_.try_emplace(source_order(secret.range), SIZE_MAX).second)
       result_.staying.push_back(std::move(secret));
@@ -314,10 +316,7 @@ class StoredSecretSearch {
       if (sink.use.kind == SecretUseKind::Exported &&
           selected_from(program_.body(source.module), source.inst) != nullptr)
         continue;
-      std::string keeper = sink.uninstalled
-                               ? fmt::format("{}, unless that module only uses it in passing", sink.use.name)
-                               : sink.use.name;
-      add_staying({last_own_place(source.trace), address(context, sink), phrase(source), std::move(keeper),
+      add_staying({last_own_place(source.trace), address(context, sink), phrase(source), keeper(sink),
                    std::move(source.trace)});
     }
   }
@@ -329,7 +328,7 @@ class StoredSecretSearch {
       if (is_marked(context, sink) || has_no_instance(context, sink) ||
           explainer_.constant(context, sink.use.module, sink.value) != nullptr)
         continue;
-      if (!sink.argument) return add_staying({sink.use.range, address(context, sink), "a secret", sink.use.name, {}});
+      if (!sink.argument) return add_staying({sink.use.range, address(context, sink), "a secret", keeper(sink), {}});
       Flow flow{kNoRow, "a secret", *sink.argument, address(context, sink), {}};
       return add_argument(flow);
     }
@@ -346,15 +345,17 @@ class StoredSecretSearch {
   void add_staying_block(ModuleId module, const ResourceInfo& info) {
     const uint32_t row = origins_.row(module, info.inst);
     if (row != kNoRow && tracked_[row].is_reported) return;
-    if ((row == kNoRow || !tracked_[row].is_secret) && !issues_secret(program_, program_.body(module), info, &schemas_))
-      return;
+    const std::optional<std::string_view> attribute = issued_secret(program_, program_.body(module), info, &schemas_);
+    if (!attribute && (row == kNoRow || !tracked_[row].is_secret)) return;
     const bool is_read = info.mode == ResourceMode::Data;
     if (std::optional<std::string> live = live_address(module, info))
       add_staying(
           {info.range,
            std::move(*live),
            fmt::format("the secret {} by `{}`", is_read ? "read" : "generated", resource_address(program_, info)),
-           is_read ? "that data source" : "that resource",
+           !attribute.value_or("").empty() ? fmt::format("its attribute `{}`", *attribute)
+           : is_read                       ? "that data source"
+                                           : "that resource",
            {}});
   }
 

@@ -25,17 +25,14 @@ bool is_token_character(char c) { return llvm::isAlnum(c) || c == '_' || c == '-
 
 // A text that stands for a secret, or says where it is.
 bool is_placeholder(StringRef text) {
-  constexpr auto kParts =
-      std::to_array<std::string_view>({"***",         "...",      "://",     "change",  "default",
-                                       "disabled",    "dummy",    "example", "fake",    "initial",
-                                       "manual",      "mock",     "not-set", "not_set", "notset",
-                                       "placeholder", "redacted", "replace", "sample",  "secretsmanager",
-                                       "tbd",         "todo",     "unused",  "xxx",     "your",
-                                       "{{",          "${",       "$("});
+  constexpr auto kParts = std::to_array<std::string_view>(
+      {"***",     "...",    "://",    "change", "default",     "disabled", "dummy",   "example", "fake",
+       "initial", "manual", "mock",   "notset", "placeholder", "redacted", "replace", "sample",  "secretsmanager",
+       "tbd",     "todo",   "unused", "xxx",    "your",        "{{",       "${",      "$("});
   constexpr auto kWholes = std::to_array<std::string_view>(
       {"auto", "empty", "enabled", "false", "none", "null", "optional", "required", "string", "test", "true", "unset"});
   constexpr auto kStarts = std::to_array<std::string_view>(
-      {"$", "%", "./", "../", "/", "<", "@", "[", "arn:", "projects/", "ssm:", "vault:", "{", "~"});
+      {"$", "%", "./", "../", "/", "<", "@", "[", "arn:", "not-", "not_", "projects/", "ssm:", "vault:", "{", "~"});
   constexpr auto kEnds = std::to_array<std::string_view>({".json", ".key", ".pem", ".txt", ".yaml", ".yml"});
   constexpr size_t kShortest = 4;
   const std::string lower = text.lower();

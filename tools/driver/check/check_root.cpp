@@ -1,6 +1,7 @@
 #include "tools/driver/check/check_root.h"
 
 #include "ir/schema/builtin_schemas.h"
+#include "tools/driver/check/committed_values.h"
 #include "tools/driver/check/library.h"
 #include "tools/driver/check/schemas.h"
 #include "tools/driver/check/suppress.h"
@@ -50,6 +51,9 @@ void check_loaded_root(CheckedRoot& root, const RootOptions& options) {
   compile_loaded(compilation, compile_options);
   if (root.library) relax_root_errors(compilation, options.as_module);
   check_preflight(compilation, options.directory);
+  // An editor checks slices, which have no place for a finding in a file that is not loaded.
+  if (!options.keep_syntax && compilation.configuration->readable() && compilation.is_terraform())
+    report_committed_values(compilation, options.directory);
   root.suppressed = apply_suppressions(compilation, options.directory);
   attach_fixes(compilation, options.fixes);
 }
