@@ -29,14 +29,10 @@ MigrationsByFinding reported_migrations(const Compilation& compilation, edit::Pa
     if (diagnostic.kind == diag::SecretInState.kind) reported.insert(start_of(diagnostic.range));
   MigrationsByFinding out;
   if (reported.empty()) return out;
-  for (SecretMigration& planned : plan_secret_migrations(compilation, files)) {
+  auto is_reported = [&](SourceRange range) { return reported.contains(start_of(range)); };
+  for (SecretMigration& planned : plan_secret_migrations(compilation, files, is_reported)) {
     const auto migration = std::make_shared<SecretMigration>(std::move(planned));
-    for (const SourceRange range : migration->findings) {
-      out[start_of(range)] = migration;
-      if (reported.contains(start_of(range))) continue;
-      migration->edits.clear();
-      migration->obstacle = "another finding about the same secret is suppressed";
-    }
+    for (const SourceRange range : migration->findings) out[start_of(range)] = migration;
   }
   return out;
 }

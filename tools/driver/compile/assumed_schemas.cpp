@@ -17,18 +17,6 @@ namespace pravo::driver {
 
 namespace {
 
-std::optional<Version> locked_version(const Compilation& compilation, const std::string& directory,
-                                      const std::string& text) {
-  SourceManager sources;
-  Diagnostics ignored;  // `init` and runs report a damaged lock file
-  const install::LockFile lock = install::read_lock_file(compilation.environment.resolve(directory), sources, ignored);
-  const std::optional<install::ProviderAddress> address = install::parse_provider_address(text);
-  if (!address) return std::nullopt;
-  for (const install::ProviderAddress& key : {*address, install::twin_address(*address)})
-    if (const auto found = lock.providers.find(key); found != lock.providers.end()) return found->second.version;
-  return std::nullopt;
-}
-
 std::vector<VersionConstraint> constraints_on(const Compilation& compilation, const std::string& address) {
   std::vector<VersionConstraint> constraints;
   for (const frontend::ProviderRequirement& required : compilation.configuration->providers(false))
@@ -90,10 +78,16 @@ std::unique_ptr<SchemaSource> with_builtin_schemas(SchemaSource& exact, const Co
   return std::make_unique<AssumedSchemas>(exact, compilation, std::move(directory));
 }
 
-bool may_use_release(const Compilation& compilation, const std::string& address, const Version& release) {
-  const std::optional<Version> locked = locked_version(compilation, compilation.prefix + ".", address);
-  return locked ? compare_versions(*locked, release) >= 0
-                : is_acceptable(release, constraints_on(compilation, address));
+std::optional<Version> locked_version(const Compilation& compilation, const std::string& directory,
+                                      const std::string& address) {
+  SourceManager sources;
+  Diagnostics ignored;  // `init` and runs report a damaged lock file
+  const install::LockFile lock = install::read_lock_file(compilation.environment.resolve(directory), sources, ignored);
+  const std::optional<install::ProviderAddress> parsed = install::parse_provider_address(address);
+  if (!parsed) return std::nullopt;
+  for (const install::ProviderAddress& key : {*parsed, install::twin_address(*parsed)})
+    if (const auto found = lock.providers.find(key); found != lock.providers.end()) return found->second.version;
+  return std::nullopt;
 }
 
 }  // namespace pravo::driver
