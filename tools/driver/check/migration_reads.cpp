@@ -8,6 +8,7 @@
 
 #include "frontend/terraform/edit/parsed_files.h"
 #include "ir/base/secret_literals.h"
+#include "ir/base/secret_names.h"
 
 namespace pravo::driver {
 
@@ -214,8 +215,7 @@ ExpressionReads find_reads(const tfindex::Item& argument, NodeId expression, con
 }
 
 bool may_name_secret(std::string_view name) {
-  const std::string_view last = name.substr(name.find_last_of("._-") + 1);
-  return looks_secret(name, "") || (!last.empty() && edit::has_word("pass passwords pw pwd secrets tokens", last));
+  return looks_secret(name, "") || names_credential(name) || name.ends_with("secrets") || name.ends_with("tokens");
 }
 
 }  // namespace pravo::driver
