@@ -158,7 +158,7 @@ def sources_that_stay(root):
         ("also depends on `path.root`", {
             "main.tf": PASSWORD + block('module "m"', 'source = "./m"') + database(f'"${{{RESULT}}}${{module.m.o}}"'),
             "m/main.tf": block('output "o"', "value = path.root")}),
-        ("`db_name` of `aws_db_instance.a` refers to `var.pw`", {
+        ("still holds the secret|`aws_db_instance.a.db_name`", {
             "main.tf": PASSWORD + call("a", f'{{ name = "n", secret = {RESULT} }}'),
             "m/main.tf": 'variable "pw" {\n  type = any\n}\n' +
                          database("var.pw.secret", "  db_name = var.pw.name\n")}),
