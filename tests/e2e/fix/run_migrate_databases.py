@@ -65,7 +65,8 @@ def updates_send_the_password(mirror):
         changes = planned(project, "-refresh=false")
         recorder.bodies = []
         threading.Thread(target=recorder.serve_forever, daemon=True).start()
-        project.run("apply", "plan", code=1, **{f"AWS_ENDPOINT_URL_{service}": f"http://127.0.0.1:{recorder.server_port}"
+        url = f"http://127.0.0.1:{recorder.server_port}"
+        project.run("apply", "plan", code=1, **{f"AWS_ENDPOINT_URL_{service}": url
                                                 for service in ("RDS", "DOCDB", "REDSHIFT", "REDSHIFT_SERVERLESS")})
         recorder.shutdown()
         for kind, (argument, *_) in (PLANNED | RDS).items():
