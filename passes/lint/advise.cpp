@@ -2,6 +2,7 @@
 
 #include "ir/program/cue_addresses.h"
 #include "passes/lint/advise_parts.h"
+#include "passes/unknowns/unknown_values.h"
 
 namespace pravo::passes {
 
@@ -11,6 +12,7 @@ void advise(const Program& program, MarkFacts& facts, SchemaSource* schemas, con
   if (!is_cue(*program.addresses)) advise_ephemeral(program, facts, schemas, sources, diags);
   advise_data(program, facts, schemas, diags);
   advise_providers(program, facts, diags);
+  if (!is_cue(*program.addresses)) report_unknown_values(program, facts.modules, schemas, diags);
 }
 
 }  // namespace pravo::passes

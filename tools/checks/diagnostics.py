@@ -32,6 +32,7 @@ SECTIONS = {
     "Blocks and arguments": ["load"],
     "References and types": ["lower"],
     "Secrets, values and unused code": ["passes"],
+    "Unknown values and other states": ["flow"],
     "Dialects and static evaluation": ["dialect"],
     "CUE and specifications": ["cue_load", "cue_eval"],
     "Plan, apply and state": ["runtime"],
