@@ -85,6 +85,7 @@ void run_check(const CheckFlags& flags, Session& session) {
   const auto report_fixes = llvm::make_scope_exit([&] { fixes.write(); });
   CheckReport report(session, flags.json);
   request->visit = [&](const driver::CheckedRoot& root) { report.add_proof(root); };
+  request->link_states = true;
 
   driver::CheckResult result = driver::check_roots(*request);
   output.suppress(result);
