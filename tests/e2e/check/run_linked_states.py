@@ -141,7 +141,8 @@ d: pravo.#Output & {value: *net.outputs.optional | "x"}
             "modules/net/main.tf": PLAIN + PASSWORD,
             "live/common.hcl": "inputs = { a = dependency.net.outputs.included }\n",
             "live/net/terragrunt.hcl": 'terraform { source = "../../modules//net" }\n'
-                                       'remote_state {\n  backend = "s3"\n  config = { bucket = "b", key = "net" }\n}\n',
+                                       'remote_state {\n  backend = "s3"\n'
+                                       '  config = { bucket = "b", key = "net" }\n}\n',
             "live/far/terragrunt.hcl": 'terraform { source = "git::https://example.test/far.git" }\n',
             "plain/main.tf": reader(f"{OUTPUTS}.by_state", f"{OUTPUTS}.login"),
             "live/app/terragrunt.hcl": f'''include {{ path = find_in_parent_folders("common.hcl") }}

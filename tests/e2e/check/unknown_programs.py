@@ -42,7 +42,8 @@ BLOCKS = {
     "null_resource.one": 'resource "null_resource" "one" {}',
     "local_file.now": f'data "local_file" "now" {{ filename = {FILE} }}',
     "local_file.named": 'data "local_file" "named" { filename = terraform_data.one.input }',
-    "local_file.waiting": f'data "local_file" "waiting" {{\n  filename = {FILE}\n  depends_on = [terraform_data.one]\n}}',
+    "local_file.waiting": f'data "local_file" "waiting" {{\n  filename = {FILE}\n'
+                          f'  depends_on = [terraform_data.one]\n}}',
 }
 PASSED = "".join(f"  {name} = var.{name}\n" for name in INPUTS)
 VARIABLES = "".join(f'variable "{name}" {{}}\n' for name in INPUTS)
