@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "ir/base/version.h"
+#include "ir/schema/index_names.h"
 #include "runtime/builtin/own_providers.h"
 #include "runtime/install/lock_file.h"
 #include "runtime/install/opentofu.h"
@@ -26,7 +27,29 @@ std::vector<VersionConstraint> constraints_on(const Compilation& compilation, co
   return constraints;
 }
 
-class AssumedSchemas : public SchemaSource {
+IndexFit fit_of_release(const Version& release, const Version& indexed) {
+  if (compare_versions(release, indexed) > 0) return IndexFit::Later;
+  return release.segments.front() == indexed.segments.front() ? IndexFit::Close : IndexFit::EarlierMajor;
+}
+
+IndexFit fit_of_constraints(const std::vector<VersionConstraint>& constraints, const Version& indexed) {
+  using Op = VersionConstraint::Op;
+  if (is_acceptable(indexed, constraints)) return IndexFit::Close;
+  // Those that exclude the indexed release tell on which side the chosen one is.
+  IndexFit fit = IndexFit::Close;
+  for (const VersionConstraint& constraint : constraints) {
+    if (satisfies(indexed, constraint)) continue;
+    if (constraint.op == Op::Less)
+      fit = IndexFit::EarlierMajor;
+    else if (compare_versions(constraint.version, indexed) >= 0)
+      return IndexFit::Later;
+    else if (fit == IndexFit::Close)
+      fit = fit_of_release(constraint.version, indexed);
+  }
+  return fit;
+}
+
+class AssumedSchemas : public UninstalledSchemas {
  public:
   AssumedSchemas(SchemaSource& exact, const Compilation& compilation, std::string directory)
       : exact_(exact), compilation_(compilation), directory_(std::move(directory)) {}
@@ -38,6 +61,16 @@ class AssumedSchemas : public SchemaSource {
     const auto [at, fresh] = assumed_.try_emplace(own, nullptr);
     if (fresh && may_use_major_version(*own)) at->second = own_provider_schema(address);
     return at->second;
+  }
+
+  IndexFit index_fit(std::string_view address, const IndexedNames& index) override {
+    const auto [at, fresh] = fits_.try_emplace(std::string(address), IndexFit::Later);
+    // google-beta has the names of google, and those of its later releases.
+    if (!fresh || !address.ends_with(index.provider_name())) return at->second;
+    const Version indexed = parse_version(index.version()).value_or(Version());
+    const std::optional<Version> locked = locked_version(compilation_, directory_, at->first);
+    return at->second = locked ? fit_of_release(*locked, indexed)
+                               : fit_of_constraints(constraints_on(compilation_, at->first), indexed);
   }
 
  private:
@@ -58,6 +91,7 @@ class AssumedSchemas : public SchemaSource {
   const Compilation& compilation_;
   std::string directory_;
   std::map<const builtin::OwnProvider*, const ProviderSchema*> assumed_;
+  std::map<std::string, IndexFit> fits_;
 };
 
 }  // namespace
