@@ -64,7 +64,7 @@ CheckFacts check(const Program& program, const SourceManager& sources, Diagnosti
     for (const Diagnostic& d : diags.all())
       if (d.severity == Severity::Error && d.range.valid()) refused.insert({d.range.file.index, d.range.begin});
     if (!sound) return;
-    advise(program, facts->marks, options.schemas, sources, diags);
+    advise(program, facts->marks, options.schemas, sources, diags, options.runs_next);
     report_unused(program, diags);
   };
   side_by_side(inst_count(program) >= kWorthAThread && !is_isolated(), marks,

@@ -7,12 +7,13 @@
 namespace pravo::passes {
 
 void advise(const Program& program, MarkFacts& facts, SchemaSource* schemas, const SourceManager& sources,
-            Diagnostics& diags) {
+            Diagnostics& diags, bool runs_next) {
   // A specification has no sensitive variables that could be ephemeral.
   if (!is_cue(*program.addresses)) advise_ephemeral(program, facts, schemas, sources, diags);
   advise_data(program, facts, schemas, diags);
   advise_providers(program, facts, diags);
-  if (!is_cue(*program.addresses)) report_unknown_values(program, facts.modules, schemas, diags);
+  // A run finds out for itself.
+  if (!runs_next && !is_cue(*program.addresses)) report_unknown_values(program, facts.modules, schemas, diags);
 }
 
 }  // namespace pravo::passes

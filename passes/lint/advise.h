@@ -10,6 +10,6 @@
 namespace pravo::passes {
 
 void advise(const Program& program, MarkFacts& facts, SchemaSource* schemas, const SourceManager& sources,
-            Diagnostics& diags);
+            Diagnostics& diags, bool runs_next = false);
 
 }  // namespace pravo::passes

@@ -40,6 +40,11 @@ bool hints_at_credential(std::string_view name) {
   return names_credential(name) || names_password(name) || ends_with_word(name, {"auth", "key", "pem", "secret"});
 }
 
+// A version is a number or a digest, and a module's variable with such a name leads to a write-only argument.
+bool is_write_only_part(std::string_view name) {
+  return name.ends_with("_wo") || name.ends_with("_wo_version") || name.ends_with("_wo_revision");
+}
+
 bool names_identifier(std::string_view name) { return ends_with_word(name, {"arn", "id", "name", "region"}); }
 
 class StoredSecretSearch {
@@ -310,7 +315,7 @@ class StoredSecretSearch {
   }
 
   void trace_staying(ContextId context, const SecretSink& sink) {
-    if (finding_rows_.contains(source_order(sink.use.range)) || sink.argument_name.ends_with("_wo")) return;
+    if (finding_rows_.contains(source_order(sink.use.range)) || is_write_only_part(sink.argument_name)) return;
     for (SecretSource& source : secrets_at(context, sink)) {
       // The block that has the secret is reported, and a library's output stores nothing.
       if (sink.use.kind == SecretUseKind::Exported &&

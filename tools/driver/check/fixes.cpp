@@ -95,10 +95,11 @@ void attach_fixes(Compilation& compilation, FixDetail detail) {
   edit::ParsedFiles files(compilation.sources, compilation.prefix);
   edit::UnusedLocals locals(files);
   const MigrationsByFinding migrations = reported_migrations(compilation, files);
+  if (detail == FixDetail::Migrations && migrations.empty()) return;
   Diagnostics fixed;
   for (Diagnostic diagnostic : compilation.diags.all()) {
     std::string obstacle;
-    if (diagnostic.kind == diag::UnusedLocal.kind) {
+    if (diagnostic.kind == diag::UnusedLocal.kind && detail != FixDetail::Migrations) {
       if (auto fix = locals.removal(diagnostic.range, obstacle)) diagnostic.fixes = {std::move(*fix)};
     } else if (diagnostic.kind == diag::SecretInState.kind) {
       if (const auto found = migrations.find(start_of(diagnostic.range)); found != migrations.end()) {

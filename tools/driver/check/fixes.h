@@ -31,7 +31,8 @@ std::vector<std::string_view> fix_caveats(const Finding& finding);
 bool fix_deletes_comment(const SourceManager& sources, const Diagnostic& diagnostic);
 
 enum class FixDetail : uint8_t {
-  None,  // only the fixes that cost nothing, which the diagnostics have anyway
+  None,        // only the fixes that cost nothing, which the diagnostics have anyway
+  Migrations,  // also those of `secret-in-state`, which a report ranks by them
   Edits,
   Explained,  // a finding that gets no fix, or only a partial one, has the reason in `fix_obstacle`
 };
