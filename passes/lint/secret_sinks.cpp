@@ -118,8 +118,9 @@ class SinkFinder {
   void output(InstId id) {
     const NameId name(body_.inst(id).payload);
     const SecretUseKind kind = module_.index == 0 ? SecretUseKind::Exported : passing(SecretUseKind::Output, body_, id);
-    add(kind, id, 0, fmt::format("output `{}`", program_.text(name))).use.declaration =
-        body_.outputs[modules_[module_].output(name)].range;
+    SecretSink& sink = add(kind, id, 0, fmt::format("output `{}`", program_.text(name)));
+    sink.is_sensitive_output = contains(body_.inst(id).marks, MarkSet::Sensitive);
+    sink.use.declaration = body_.outputs[modules_[module_].output(name)].range;
   }
 
   void module_argument(InstId id) {

@@ -18,7 +18,8 @@ struct SecretSink {
   InstId value;
   std::string_view argument_name;  // of a resource, a provider or a module, without the blocks around it
   Demand demand = Demand::anywhere();
-  const ResourceInfo* resource = nullptr;       // whose argument it is
+  const ResourceInfo* resource = nullptr;  // whose argument it is
+  bool is_sensitive_output = false;
   bool uninstalled = false;                     // an argument of a module that is not installed
   bool needs_stable_value = false;              // a login: it fails with a value that is generated anew in every run
   std::optional<ReplaceableArgument> argument;  // of a Replaceable use

@@ -317,12 +317,13 @@ class StoredSecretSearch {
   void trace_staying(ContextId context, const SecretSink& sink) {
     if (finding_rows_.contains(source_order(sink.use.range)) || is_write_only_part(sink.argument_name)) return;
     for (SecretSource& source : secrets_at(context, sink)) {
-      // The block that has the secret is reported, and a library's output stores nothing.
+      // The block that has the secret is reported, and so is a sensitive value in an output that is not.
       if (sink.use.kind == SecretUseKind::Exported &&
-          selected_from(program_.body(source.module), source.inst) != nullptr)
+          (selected_from(program_.body(source.module), source.inst) != nullptr ||
+           (!sink.is_sensitive_output && !facts_.is_assumed(source.module, source.inst))))
         continue;
       add_staying({last_own_place(source.trace), address(context, sink), phrase(source), keeper(sink),
-                   std::move(source.trace)});
+                   std::move(source.trace), sink.use.kind == SecretUseKind::Exported});
     }
   }
 
@@ -330,9 +331,9 @@ class StoredSecretSearch {
   void add_credential_argument(const SecretSink& sink) {
     if (finding_rows_.contains(source_order(sink.use.range))) return;
     for (const ContextId context : explainer_.contexts(sink.use.module, kMaxTraced)) {
-      if (is_marked(context, sink) || has_no_instance(context, sink) ||
-          explainer_.constant(context, sink.use.module, sink.value) != nullptr)
-        continue;
+      if (is_marked(context, sink) || has_no_instance(context, sink)) continue;
+      const Value* constant = explainer_.constant(context, sink.use.module, sink.value);
+      if (constant != nullptr && constant->is_wholly_known()) continue;
       if (!sink.argument) return add_staying({sink.use.range, address(context, sink), "a secret", keeper(sink), {}});
       Flow flow{kNoRow, "a secret", *sink.argument, address(context, sink), {}};
       return add_argument(flow);

@@ -118,7 +118,7 @@ void report_stored_secrets(const Program& program, SchemaSource* schemas, Diagno
   for (const StoredSecret& finding : all.findings) report_stored_secret(program, all, finding, diags);
   for (const StayingSecret& secret : all.staying) {
     auto note = diags.emit(secret.range, diag::SecretStaysInState, secret.secret, secret.keeper);
-    note.address(secret.address);
+    note.address(secret.address).subject(secret.is_output ? "output" : "");
     for (const TraceStep& step : secret.trace) note.step(step.range, step.message);
   }
   if (all.limit) diags.emit(all.limit->range, diag::SecretSearchIncomplete, all.limit->message);

@@ -166,7 +166,8 @@ Planned PlanEvaluator::apply(uint32_t scope, InstId id, std::vector<Planned> ope
   if (kind == OpKind::Index) return values_.select(operands[0], operands[1]);
   if (kind == OpKind::Attr) return values_.select(operands[0], program_.text(NameId(inst.payload)));
   if (kind == OpKind::Convert)
-    return operands.size() > 1 ? Planned() : values_.converted(operands[0], program_.type(inst.type));
+    return operands.size() > 1 || !inst.type.valid() ? Planned()
+                                                     : values_.converted(operands[0], program_.type(inst.type));
   if (kind == OpKind::Template) return planned_template(values_, operands);
   if (kind == OpKind::Tuple) return values_.sequence(std::move(operands));
   if (kind == OpKind::Blocks) return values_.sequence(std::move(operands), Coverage::Some);

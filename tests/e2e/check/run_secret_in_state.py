@@ -104,6 +104,9 @@ CASES = {
                          [("aws_db_instance.db", "the secret `var.given`")]),
     "any value of a password": ('variable "all" {}\n' + database("each.value", for_each="var.all"),
                                 [("aws_db_instance.db", "a secret is stored", "`password_wo`")]),
+    "a map with an unknown entry": (
+        'variable "x" {}\n' + block('resource "kubernetes_secret" "s"', data='{ a = "b", c = var.x }'),
+        [("kubernetes_secret.s", "`data_wo`")]),
 
     "a plain setting": ('variable "level" {}\n' + block('resource "aws_ssm_parameter" "p"', type='"String"',
                                                         value="var.level"), []),

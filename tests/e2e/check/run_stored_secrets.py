@@ -43,6 +43,8 @@ STAYING = {
     "a module that is not installed": ('variable "x" {}\n' + block('module "m"', source='"a/b/c"', password="var.x"),
                                        ["if that module passes it to a resource"]),
     "an output": (TOKEN + block('output "o"', value="var.api_token"), ["output `o`"]),
+    "any entry of a secret": ('variable "x" {}\n' + block('resource "github_actions_secret" "s"',
+                                                          plaintext_value="jsonencode({ a = var.x })"), ["a secret"]),
     "a generated password": (PASSWORD + instance(RESULT), ["that resource", "`aws_instance.i.user_data`"]),
 
     "an encrypted key": (block('resource "aws_iam_access_key" "k"', user='"u"', pgp_key='"k"'), []),

@@ -108,7 +108,8 @@ for mirror in {None, peers.aws_5_mirror()}:
         store("first")
         project.apply()
         project.run("check", "-fix=secret-in-state")
-        require("both are updated", [change["actions"] for change in planned(project).values()] == [["update"]] * 2)
+        actions = {address: change["actions"] for address, change in planned(project).items()}
+        require("both are updated", list(actions.values()) == [["update"]] * 2, f"{actions}\n{project.read('main.tf')}")
         project.run("apply", "plan")
         require("the copies have left the state", url() == "first@one" and url() not in project.state_text() and
                 GIVEN not in project.state_text() and not planned(project))

@@ -79,7 +79,7 @@ std::optional<QuickFix> missing_arguments_fix(Project& project, const Module& mo
                {}};
   const Document& document = *call.document;
   for (const FixEdit& part :
-       edit::insert_argument(document.sources, document.tree, call.node, last->node, llvm::join(lines, "\n  ")))
+       edit::insert_argument(document.sources, document.tree, call.node, last->node, llvm::join(lines, "\n")))
     fix.edits.push_back(edit_in(document, part.range, part.replacement));
   return fix;
 }
