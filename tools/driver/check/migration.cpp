@@ -209,7 +209,8 @@ class GroupMigrator {
     const EphemeralEquivalent* row = find_ephemeral_equivalent(origin.ephemeral_type);
     const bool is_installed = origin.known_for.empty();
     if (row == nullptr) {
-      if (!is_installed)
+      // The data source of a parameter takes its name, and the ephemeral resource requires its ARN too.
+      if (!is_installed || origin.ephemeral_type == "aws_ssm_parameter")
         draft_.refuse("the ephemeral `{}` may need other arguments than `{}`", origin.ephemeral_type, origin.name);
       return;
     }
