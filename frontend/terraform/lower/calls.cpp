@@ -68,11 +68,11 @@ Ref BodyLowering::core_call(NodeId n, std::string_view called, SourceRange name_
     // `try` and `can` take it for any other failure, so the configuration works, if not as its author thought. The
     // call stays one, and fails when it is evaluated.
     if (fails_late()) {
-      if (lenient_ > 0) suggest(report(name_range, diag::CaughtUnknownFunction, called), name_range, called, names);
+      if (lenient_ > 0) report(name_range, diag::CaughtUnknownFunction, called).help(suggestion(called, names, ""));
       Refs values = arguments(n);
       return {add(OpKind::Call, types_.any, values, range, name(called).index), range};
     }
-    suggest(report(name_range, diag::UnknownFunction, called), name_range, called, names);
+    report(name_range, diag::UnknownFunction, called).help(suggestion(called, names, ""));
     arguments(n);
     return unknown(range);
   }
@@ -191,12 +191,13 @@ Ref BodyLowering::provider_call(NodeId n, std::string_view called, SourceRange n
     if (found == schema->functions.end()) {
       std::vector<std::string_view> names;
       for (const auto& [offered, unused] : schema->functions) names.push_back(offered);
-      const std::string before = fmt::format("provider::{}::", local_name);
       if (lenient_ > 0) {
-        suggest(report(name_range, diag::CaughtUnknownFunction, called), name_range, function, names, before);
+        report(name_range, diag::CaughtUnknownFunction, called)
+            .help(suggestion(function, names, fmt::format("provider::{}::", local_name)));
         return {add(OpKind::ProviderCall, types_.any, values, range, payload.index), range};
       }
-      suggest(report_if_evaluated(name_range, diag::UnknownFunction, called), name_range, function, names, before);
+      report_if_evaluated(name_range, diag::UnknownFunction, called)
+          .help(suggestion(function, names, fmt::format("provider::{}::", local_name)));
       return failed_expression(range, values);
     }
     const SchemaFunction& offered = found->second;

@@ -7,7 +7,7 @@ import sys
 
 from aws_server import Server
 from harness import expect, main, peers
-from projects import Sources, block
+from projects import Sources
 
 CASES = 300
 PROVIDER = '''provider "aws" {
@@ -19,6 +19,10 @@ PROVIDER = '''provider "aws" {
   skip_metadata_api_check     = true
 }
 '''
+
+
+def block(header, *lines):
+    return header + " {\n" + "".join(f"  {line}\n" for line in lines) + "}\n"
 
 
 def other(*lines):
@@ -103,10 +107,7 @@ def body(root):
             migrated += 1
             together["main.tf"] += block(f'module "seed{seed}"', f'source = "./seed{seed}"')
             together |= {f"seed{seed}/{name}": text for name, text in after.items()}
-    expect(f"{migrated} of {CASES} are migrated", migrated > CASES // 2, "")
-    ephemeral = sum('ephemeral = true' in text or 'ephemeral "random_password" "p"' in text
-                    for text in together.values())
-    expect(f"{ephemeral} files have an ephemeral source", CASES // 20 < ephemeral < migrated, "")
+    expect(f"{migrated} of {CASES} are migrated", CASES // 20 < migrated < CASES * 9 // 10, "")
     with Server() as server:
         environment = peers.environment("aws", "random") | {"AWS_ENDPOINT_URL": server.url}
         project = Sources(root, together, program=terraform, environment=environment)

@@ -6,7 +6,6 @@
 #include "frontend/terraform/load/file_system.h"
 #include "frontend/terraform/load/files.h"
 #include "tools/driver/check/check_root.h"
-#include "tools/driver/editor/analysis/analysis_cache.h"
 
 namespace pravo::driver {
 
@@ -35,7 +34,7 @@ std::shared_ptr<const Snapshot> SnapshotCache::find(const std::string& root) {
 
 std::shared_ptr<const Snapshot> SnapshotCache::compile(const std::string& root, const DocumentTexts& documents,
                                                        EditorPath editor_path) {
-  CachingFileSystem files(documents);
+  DocumentFileSystem files(documents);
   const load::ScopedFileSystem scope(&files);
   RootOptions options;
   options.directory = root;
