@@ -129,6 +129,8 @@ bool parse_record(std::string_view line, JournalRecord& record) {
       record.digest = read_text(reader);
     } else if (key == "serial") {
       record.serial = read_count(reader);
+    } else if (key == "stored") {
+      record.stored = read_count(reader) != 0;
     } else if (key == "deposed") {
       record.deposed = read_text(reader);
     } else if (key == "action") {
@@ -180,7 +182,9 @@ std::string format_journal_record(const JournalRecord& record) {
       if (!record.resource.empty()) fields.json("resource", record.resource);
       return fields.line();
     case JournalRecord::Kind::Checkpoint:
-      return fields.text("state", record.digest).number("serial", record.serial).line();
+      fields.text("state", record.digest).number("serial", record.serial);
+      if (record.stored) fields.number("stored", 1);
+      return fields.line();
   }
   PRAVOC_UNREACHABLE();
 }

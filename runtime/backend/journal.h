@@ -49,6 +49,7 @@ struct JournalRecord {
   // Checkpoint
   uint64_t serial = 0;
   std::string digest;
+  bool stored = false;  // a repetition of the record, once the state has been replaced
 };
 
 // The text of a record, and of the header, as lines of the file.

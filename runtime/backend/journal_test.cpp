@@ -270,6 +270,19 @@ TEST_CASE("what a checkpoint wrote is not replayed") {
   CHECK(left.diags.all()[0].notes.size() == 1);
 }
 
+TEST_CASE("another writer has seen only the checkpoints that were stored") {
+  std::vector<JournalRecord> records = {intent("t.a"), result("a", R"({"id":"1"})"), checkpoint("new")};
+  Left killed_while_writing(state_text("", 9), header("old"), records);
+  CHECK(killed_while_writing.read(Recovery::Written).has_value());
+  CHECK(ids(killed_while_writing.diags) == "possibly-created ");
+
+  records.push_back(checkpoint("new"));
+  records.back().stored = true;
+  Left removed_since(state_text("", 9), header("old"), records);
+  CHECK(find(removed_since.read(Recovery::Written), "t.a") == nullptr);
+  CHECK(ids(removed_since.diags).empty());
+}
+
 TEST_CASE("a journal is not replayed over a state of another lineage, unless that has everything") {
   std::string old = state_text("");
   std::vector<JournalRecord> records = {intent("t.a"), result("a", R"({"id":"1"})"), intent("t.d")};

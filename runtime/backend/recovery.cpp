@@ -39,11 +39,12 @@ size_t first_missing(const JournalContents& journal, const std::string& digest) 
 }
 
 // Where the records begin that nobody can have seen who went on with the state: those after the last state that the run
-// wrote before. Who saw an object may have taken it out on purpose, and it must not come back.
+// wrote before. Who saw an object may have taken it out on purpose, and it must not come back. A run that is
+// killed while it writes leaves a checkpoint of a state that nobody has seen, so only confirmed ones count.
 size_t first_unseen(const JournalContents& journal, uint64_t serial) {
   size_t start = 0;
   for (size_t i = 0; i < journal.records.size(); ++i)
-    if (journal.records[i].kind == RecordKind::Checkpoint && journal.records[i].serial < serial) start = i + 1;
+    if (journal.records[i].stored && journal.records[i].serial < serial) start = i + 1;
   return start;
 }
 

@@ -226,28 +226,29 @@ bool StateManager::write(State& state, StateSchemas& schemas, bool changed, Diag
   if (!only_logs) ++state.serial;
   if (codec().has_transactions()) state.transactions = log_with_transaction(state.serial);
   state.terraform_version = kTerraformVersion;
+  JournalRecord record;
+  record.kind = JournalRecord::Kind::Checkpoint;
+  record.serial = state.serial;
+  // Without these records a recovery finds out all the same that the state has everything; it only takes longer.
+  FileError ignored;
   auto text = [&](TextSink file) {
     Sha256 hash;
     codec().encode(state, schemas, [&](std::string_view part) {
       hash.add(part);
       file(part);
     });
-    std::string digest = hash.finish_hex();
-    if (journal == nullptr) return digest;
-    JournalRecord record;
-    record.kind = JournalRecord::Kind::Checkpoint;
-    record.serial = state.serial;
-    record.digest = digest;
-    // Without this record a recovery finds out all the same that the state has everything; it only takes longer.
-    FileError ignored;
+    record.digest = hash.finish_hex();
+    if (journal == nullptr) return record.digest;
     journal->append(record, ignored);
     journal->complete_mirror();
-    return digest;
+    return record.digest;
   };
   if (!store(text, backup_written_ || only_logs ? nullptr : original_.get(), diags)) {
     state.serial = serial_before;
     return false;
   }
+  record.stored = true;
+  if (journal != nullptr) journal->append(record, ignored);
   backup_written_ |= !only_logs;
   outdated_ = false;
   log_ = state.transactions;

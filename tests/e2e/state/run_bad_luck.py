@@ -242,7 +242,8 @@ def what_was_taken_out(directory):
                 "begun": "2025-01-31T12:00:00Z"}]
     for key in (0, 1, 2):
         if key == 2:
-            records.append({"state": "1", "serial": document["serial"]})
+            checkpoint = {"state": "1", "serial": document["serial"]}
+            records += [checkpoint, checkpoint | {"stored": 1}]
         records += [{"intent": f"fake_object.a[{key}]", "action": "create", "time": "2025-01-31T12:00:01Z"}, result(key)]
     lines = [json.dumps(record, separators=(",", ":")) for record in records]
     (path / "terraform.tfstate.journal").write_text(
