@@ -11,6 +11,7 @@
 #include "passes/fold/echoed_types.h"
 #include "passes/fold/fold.h"
 #include "passes/fold/misread_files.h"
+#include "passes/leaks/indexed_outputs.h"
 #include "passes/leaks/mark_check.h"
 #include "passes/lint/advise.h"
 #include "passes/lint/deprecations.h"
@@ -63,7 +64,7 @@ CheckFacts check(const Program& program, const SourceManager& sources, Diagnosti
     for (const Diagnostic& d : diags.all())
       if (d.severity == Severity::Error && d.range.valid()) refused.insert({d.range.file.index, d.range.begin});
     if (!sound) return;
-    advise(program, facts->marks, options.schemas, sources, diags);
+    advise(program, facts->marks, options.schemas, sources, diags, options.runs_next);
     report_unused(program, diags);
   };
   side_by_side(inst_count(program) >= kWorthAThread && !is_isolated(), marks,
@@ -74,6 +75,7 @@ CheckFacts check(const Program& program, const SourceManager& sources, Diagnosti
   }
   if (options.deprecations) report_deprecations(program, options.schemas, *options.deprecations, diags);
   if (options.stored_secrets) report_stored_secrets(program, options.exact_schemas, diags);
+  if (options.stored_secrets) report_indexed_outputs(program, facts->marks, options.schemas, sources, diags);
   if (options.decoded_files != nullptr) report_misread_files(program, *options.decoded_files, diags);
   if (options.proof != nullptr) *options.proof = prove(program, facts->marks, options.schemas, diags, options.outside);
   return std::move(*facts);

@@ -19,7 +19,7 @@ namespace pravo::settings {
 
 namespace {
 
-constexpr load::ArgumentRow kCheckSettingsArguments[] = {{"exclude"}, {"severity"}};
+constexpr load::ArgumentRow kCheckSettingsArguments[] = {{"conventions"}, {"exclude"}, {"severity"}};
 constexpr load::BodySchema kCheckSettingsBody{"the `check` block", kCheckSettingsArguments};
 
 constexpr std::pair<std::string_view, std::optional<Severity>> kSeverityNames[] = {
@@ -124,6 +124,8 @@ CheckSettings read_check_settings(const SourceManager& sources, FileId file, Nam
     }
     first = raw.header;
     const load::Content content = load::read_body(context, raw.body, kCheckSettingsBody);
+    if (const load::Expr flag = content.value("conventions"))
+      out.conventions = load::constant_bool(sources, flag, diags);
     if (const load::Expr list = content.value("exclude")) read_exclude_patterns(context, list, out);
     if (const load::Expr map = content.value("severity")) read_severity_map(context, map, out);
   }

@@ -1,4 +1,4 @@
-// The `check` block of `pravoc.hcl`: severities and excluded paths.
+// The `check` block of `pravoc.hcl`: severities, excluded paths and optional rules.
 #pragma once
 
 #include <map>
@@ -16,6 +16,7 @@ namespace pravo::settings {
 struct CheckSettings {
   std::map<std::string, std::optional<Severity>, std::less<>> severities;  // by id; nothing: "off"
   std::vector<std::string> exclude;
+  std::optional<bool> conventions;
   // The other settings of the file, which apply only to a root in the same directory.
   std::vector<std::pair<std::string_view, SourceRange>> for_root;
 

@@ -10,6 +10,7 @@
 #include "frontend/terraform/lower/encryption_uses.h"
 #include "frontend/terraform/lower/lower.h"
 #include "frontend/terraform/query/find_secrets.h"
+#include "frontend/terraform/query/hard_coded_secrets.h"
 #include "ir/base/large_pages.h"
 #include "ir/base/trim.h"
 
@@ -155,6 +156,7 @@ class TerraformConfiguration : public Configuration {
   Program lower(const LowerOptions& options, Diagnostics& diags) override {
     Program program = lower::lower(blocks_, sources_, names_, diags, options);
     lower::add_encryption_uses(blocks_.root(), options_.environment, sources_, names_, program, diags);
+    if (!options.runs_next) report_own_secrets(diags);
     return program;
   }
 
@@ -218,6 +220,15 @@ class TerraformConfiguration : public Configuration {
   }
 
  private:
+  void report_own_secrets(Diagnostics& diags) const {
+    std::unordered_set<uint32_t> own;
+    for (const load::Module& module : blocks_.modules)
+      if (&module == &blocks_.root() || module.directory.find(".terraform/modules/") == std::string::npos)
+        for (const FileId file : module.files) own.insert(file.index);
+    for (const hcl::SyntaxTree& tree : blocks_.trees)
+      if (own.contains(tree.file.index)) query::report_hard_coded_secrets(sources_, tree, diags);
+  }
+
   // A released tree is parsed again: few files have a diagnostic.
   const hcl::SyntaxTree& syntax_of(const hcl::SyntaxTree& tree) const {
     if (tree.root.valid()) return tree;

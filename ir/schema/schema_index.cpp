@@ -11,17 +11,11 @@
 
 #include <fmt/format.h>
 
-#include "ir/base/check.h"
+#include "ir/schema/index_text.h"
 
 namespace pravo {
 
 namespace {
-
-struct IndexedProvider {
-  std::string_view name;
-  std::string_view version;
-  std::string_view text;  // in the format of tools/scripts/schema_index.py
-};
 
 #define PRAVO_INDEXED_PROVIDER(name, version, text) {name, version, {text, sizeof(text) - 1}},
 constexpr IndexedProvider kIndexedProviders[] = {
@@ -34,34 +28,6 @@ constexpr IndexedProvider kIndexedProviders[] = {
 #include "ir/schema/index/vault.def"
 };
 #undef PRAVO_INDEXED_PROVIDER
-
-const IndexedProvider* index_row(std::string_view address) {
-  for (std::string_view publisher : {"registry.terraform.io/hashicorp/", "registry.opentofu.org/hashicorp/"}) {
-    if (!address.starts_with(publisher)) continue;
-    std::string_view name = address.substr(publisher.size());
-    // It has all types of google, and is released with it.
-    if (name == "google-beta") name = "google";
-    for (const IndexedProvider& provider : kIndexedProviders)
-      if (provider.name == name) return &provider;
-  }
-  return nullptr;
-}
-
-// Removes and returns the text before the first separator.
-std::string_view take_index_field(std::string_view& text, char separator) {
-  const std::string_view field = text.substr(0, text.find(separator));
-  text.remove_prefix(std::min(field.size() + 1, text.size()));
-  return field;
-}
-
-NestingMode indexed_nesting(char letter) {
-  constexpr std::string_view kLetters = "oglsm";
-  constexpr std::array kModes{NestingMode::Single, NestingMode::Group, NestingMode::List, NestingMode::Set,
-                              NestingMode::Map};
-  const size_t at = kLetters.find(letter);
-  PRAVOC_CHECK(at < kModes.size());
-  return kModes[at];
-}
 
 SchemaAttribute indexed_attribute(std::string_view entry) {
   SchemaAttribute attribute;
@@ -126,7 +92,7 @@ SchemaTable indexed_table(const IndexedProvider& provider, char kind) {
 }  // namespace
 
 const ProviderSchema* find_indexed_provider(std::string_view address) {
-  const IndexedProvider* provider = index_row(address);
+  const IndexedProvider* provider = find_index_row(kIndexedProviders, address);
   if (provider == nullptr) return nullptr;
   struct Parsed {
     std::once_flag once;
@@ -145,7 +111,7 @@ const ProviderSchema* find_indexed_provider(std::string_view address) {
 }
 
 std::string indexed_release(std::string_view address) {
-  const IndexedProvider* provider = index_row(address);
+  const IndexedProvider* provider = find_index_row(kIndexedProviders, address);
   return provider == nullptr ? "" : fmt::format("hashicorp/{} {}", provider->name, provider->version);
 }
 

@@ -6,6 +6,7 @@
 #include "ir/diagnostics/actions.h"
 #include "ir/diagnostics/passes.h"
 #include "passes/analysis/config_walk.h"
+#include "passes/leaks/indexed_arguments.h"
 #include "passes/leaks/mark_sinks.h"
 
 namespace pravo::passes {
@@ -84,6 +85,18 @@ std::optional<DynamicBlock> find_dynamic(const Program& program, const ModuleBod
 
 }  // namespace
 
+MarkChecker::WriteOnly MarkChecker::judge_write_only(const ResourceInfo& info, const SchemaBlock* schema,
+                                                     const std::string& path, std::string_view name) const {
+  const bool assumed = is_assumed_write_only(schema, name);
+  if (schema != nullptr && !assumed) return is_write_only(schema, name) ? WriteOnly::Yes : WriteOnly::No;
+  // A run has the provider's own word.
+  const IndexedArgument indexed =
+      runs_next_ ? IndexedArgument::Other : find_indexed_argument(program_, info, path + std::string(name), schemas_);
+  if (indexed == IndexedArgument::WriteOnly) return WriteOnly::Yes;
+  if (!assumed) return WriteOnly::No;
+  return indexed == IndexedArgument::Missing ? WriteOnly::Doubted : WriteOnly::Assumed;
+}
+
 // Whether the blocks that a for_each makes have nothing but write-only arguments, so that no more is recorded of the
 // collection than how many there were.
 bool MarkChecker::makes_only_write_only(ModuleId module, InstId use) {
@@ -98,8 +111,9 @@ bool MarkChecker::makes_only_write_only(ModuleId module, InstId use) {
   std::vector<std::string> assumed;
   auto look = [&](InstId object, uint32_t field, const SchemaBlock* schema, const std::string& path) {
     std::string_view name = program_.text(body.fields(object)[field]);
-    only &= is_write_only(schema, name);
-    if (is_assumed_write_only(schema, name)) assumed.push_back(fmt::format("{}{}", path, name));
+    const WriteOnly verdict = judge_write_only(info, schema, path, name);
+    only &= verdict != WriteOnly::No;
+    if (verdict == WriteOnly::Assumed) assumed.push_back(fmt::format("{}{}", path, name));
   };
   only &= for_each_argument(
       program_, body, made->content, made->schema, [](InstId) { return true; }, look, made->path);
@@ -164,11 +178,11 @@ void MarkChecker::attribute(ModuleId module, const ResourceInfo& info, InstId co
   leak.address = address;
   std::string attribute_path = fmt::format("{}{}", path, name);
   if (schema != nullptr && accepted(tree(module, value), *schema, name)) return;
-  if (is_assumed_write_only(schema, name)) {
+  const WriteOnly verdict = judge_write_only(info, schema, path, name);
+  if (verdict == WriteOnly::Assumed)
     diags_.emit(leak.range, diag::AssumedWriteOnly, attribute_path, program_.text(info.type))
         .address(explainer_.address_prefix(kAnyCall, module) + address);
-    return;
-  }
+  if (verdict != WriteOnly::No) return;
   // Where only one part of the value is ephemeral, say which.
   std::vector<Demand> places = find_places(facts_.trees, tree(module, value), MarkSet::Ephemeral, 2);
   if (places.size() == 1) attribute_path += place_text(places[0], *program_.names);

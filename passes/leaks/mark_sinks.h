@@ -78,6 +78,10 @@ class MarkChecker {
              const std::string& path, unsigned depth);
   void attribute(ModuleId module, const ResourceInfo& info, InstId config, uint32_t field, const SchemaBlock* schema,
                  const std::string& path);
+  // Assumed: by its name alone. Doubted: the same, and there is a warning that the index lacks it.
+  enum class WriteOnly : uint8_t { No, Yes, Assumed, Doubted };
+  WriteOnly judge_write_only(const ResourceInfo& info, const SchemaBlock* schema, const std::string& path,
+                             std::string_view name) const;
   bool makes_only_write_only(ModuleId module, InstId use);
   bool refused(MarkTreeId tree, const SchemaBlock& block, NestingMode nesting) const;
   bool accepted(MarkTreeId tree, const SchemaBlock& schema, std::string_view name) const;

@@ -2,15 +2,18 @@
 
 #include "ir/program/cue_addresses.h"
 #include "passes/lint/advise_parts.h"
+#include "passes/unknowns/unknown_values.h"
 
 namespace pravo::passes {
 
 void advise(const Program& program, MarkFacts& facts, SchemaSource* schemas, const SourceManager& sources,
-            Diagnostics& diags) {
+            Diagnostics& diags, bool runs_next) {
   // A specification has no sensitive variables that could be ephemeral.
   if (!is_cue(*program.addresses)) advise_ephemeral(program, facts, schemas, sources, diags);
   advise_data(program, facts, schemas, diags);
   advise_providers(program, facts, diags);
+  // A run finds out for itself.
+  if (!runs_next && !is_cue(*program.addresses)) report_unknown_values(program, facts.modules, schemas, diags);
 }
 
 }  // namespace pravo::passes

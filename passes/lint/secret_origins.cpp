@@ -1,9 +1,12 @@
 #include "passes/lint/secret_origins.h"
 
+#include <algorithm>
 #include <span>
 
+#include "ir/base/secret_names.h"
 #include "passes/analysis/module_index.h"
 #include "passes/analysis/resource_schemas.h"
+#include "passes/lint/likely_secrets.h"
 #include "passes/trace/mark_explain.h"
 
 namespace pravo::passes {
@@ -15,15 +18,6 @@ namespace {
 std::string_view ephemeral_generator(std::string_view type) {
   if (type == "random_string" || type == "random_id") return "random_password";
   return type == "random_password" || type == "random_bytes" || type == "tls_private_key" ? type : "";
-}
-
-// The provider declares every parameter's value sensitive, also those that AWS publishes.
-bool reads_public_parameter(const Program& program, const ModuleBody& body, const ResourceInfo& info) {
-  if (program.text(info.type) != "aws_ssm_parameter") return false;
-  if (literal_prefix(program, body, info, "name").starts_with("/aws/service/")) return true;
-  const InstId decrypts = find_block_argument(program, body, info, "with_decryption");
-  return decrypts.valid() && body.inst(decrypts).kind == OpKind::Const &&
-         body.constant(decrypts).kind() == ValueKind::Bool && !body.constant(decrypts).as_bool();
 }
 
 bool has_member(const SchemaBlock& block, std::string_view name) {
@@ -51,14 +45,35 @@ std::string_view literal_prefix(const Program& program, const ModuleBody& body, 
   return body.constant(value).as_string();
 }
 
-SecretOrigins::SecretOrigins(const Program& program, IndexedSchemas& schemas) : program_(program), schemas_(schemas) {
+bool reads_public_parameter(const Program& program, const ModuleBody& body, const ResourceInfo& info) {
+  if (program.text(info.type) != "aws_ssm_parameter") return false;
+  if (literal_prefix(program, body, info, "name").starts_with("/aws/service/")) return true;
+  const InstId decrypts = find_block_argument(program, body, info, "with_decryption");
+  return decrypts.valid() && body.inst(decrypts).kind == OpKind::Const &&
+         body.constant(decrypts).kind() == ValueKind::Bool && !body.constant(decrypts).as_bool();
+}
+
+SecretOrigins::SecretOrigins(const Program& program, IndexedSchemas& schemas)
+    : program_(program),
+      schemas_(schemas),
+      assumed_(find_named_secrets(program, &schemas)),
+      credential_arguments_(find_credential_arguments(program, schemas)) {
+  for (const SecretSink& sink : credential_arguments_) {
+    const ModuleBody& body = program.body(sink.use.module);
+    const Inst& value = body.inst(sink.value);
+    if (value.kind == OpKind::Variable && !any(value.marks) && sink.argument &&
+        meaning_of_name(sink.argument_name) == NameMeaning::Password)
+      assumed_.emplace_back(sink.use.module, sink.value);
+  }
+  std::ranges::sort(assumed_);
   for (uint32_t m = 0; m < program.bodies.size(); ++m) {
     const ModuleId module(m);
     const ModuleBody& body = program.body(module);
     for (const ResourceInfo& info : body.resources) add_block(module, info);
     for (const VariableInfo& variable : body.variables) {
-      if (body.inst(variable.inst).marks != MarkSet::Sensitive) continue;
       SecretOrigin origin;
+      origin.is_assumed = std::ranges::binary_search(assumed_, std::pair(module, variable.inst));
+      if (body.inst(variable.inst).marks != MarkSet::Sensitive && !origin.is_assumed) continue;
       origin.module = module;
       origin.inst = variable.inst;
       origin.range = variable.range;

@@ -9,7 +9,9 @@
 #include <vector>
 
 #include "ir/schema/schema_index.h"
+#include "passes/lint/secret_sinks.h"
 #include "passes/lint/stored_secrets.h"
+#include "passes/marks/mark_reach.h"
 
 namespace pravo::passes {
 
@@ -23,6 +25,10 @@ class SecretOrigins : public SchemaSource {
 
   // Without their uses.
   const std::vector<SecretOrigin>& all() const { return origins_; }
+  // The values that are taken for secrets: by their names, or because a variable is the whole of a password argument.
+  const ProgramInsts& assumed() const { return assumed_; }
+  // Of the user's own resources.
+  const std::vector<SecretSink>& credential_arguments() const { return credential_arguments_; }
   // The row of all(), or kNoRow.
   uint32_t row(ModuleId module, InstId inst) const;
   // `attribute` is empty for the whole block.
@@ -43,6 +49,8 @@ class SecretOrigins : public SchemaSource {
   const Program& program_;
   IndexedSchemas& schemas_;
   std::vector<SecretOrigin> origins_;
+  ProgramInsts assumed_;
+  std::vector<SecretSink> credential_arguments_;
   std::vector<Attributes> attributes_;  // by row
   std::map<std::pair<ModuleId, InstId>, uint32_t> rows_;
   std::map<std::string, ProviderSchema, std::less<>> marked_;  // by address
@@ -52,6 +60,9 @@ class SecretOrigins : public SchemaSource {
 // The expression of a top-level argument, or an invalid id.
 InstId find_block_argument(const Program& program, const ModuleBody& body, const ResourceInfo& info,
                            std::string_view name);
+
+// The provider declares every parameter's value sensitive, also those that AWS publishes.
+bool reads_public_parameter(const Program& program, const ModuleBody& body, const ResourceInfo& info);
 
 // The start of a top-level argument that is a string, as far as it is a literal.
 std::string_view literal_prefix(const Program& program, const ModuleBody& body, const ResourceInfo& info,

@@ -5,12 +5,16 @@
 #include <utility>
 
 #include <fmt/format.h>
+#include <llvm/ADT/DenseMap.h>
 
+#include "ir/base/secret_names.h"
 #include "ir/functions/functions.h"
 #include "ir/program/walk.h"
 #include "passes/analysis/config_walk.h"
 #include "passes/analysis/resource_schemas.h"
 #include "passes/analysis/slice.h"
+#include "passes/lint/likely_secrets.h"
+#include "passes/lint/secret_origins.h"
 
 namespace pravo::passes {
 
@@ -26,6 +30,8 @@ const SchemaAttribute* version_argument(const SchemaBlock& schema, const std::st
       return &attribute;
   return nullptr;
 }
+
+using CredentialNames = llvm::DenseMap<uint32_t, bool>;  // by NameId
 
 class SinkFinder {
  public:
@@ -43,6 +49,19 @@ class SinkFinder {
       const InstId id(i);
       if (body_.inst(id).operand_count > 0 && wanted_(body_.operand(id, 0))) instruction(id);
     }
+    return std::move(sinks_);
+  }
+
+  std::vector<SecretSink> credential_arguments(CredentialNames& names) {
+    credentials_ = &names;
+    for (const ResourceInfo& info : body_.resources)
+      if (info.mode == ResourceMode::Managed)
+        block(info, body_.operand(info.inst, 0), find_schema(program_, info, &schemas_), "");
+    for (const ModuleCallInfo& call : body_.calls)
+      for (const auto& [name, argument] : call.args)
+        if (!call.target.valid() && names_credential(program_.text(name)) && !is_write_only_name(program_.text(name)) &&
+            may_be_secret(program_, body_, body_.operand(argument, 0)))
+          module_argument(argument);
     return std::move(sinks_);
   }
 
@@ -99,16 +118,19 @@ class SinkFinder {
   void output(InstId id) {
     const NameId name(body_.inst(id).payload);
     const SecretUseKind kind = module_.index == 0 ? SecretUseKind::Exported : passing(SecretUseKind::Output, body_, id);
-    add(kind, id, 0, fmt::format("output `{}`", program_.text(name))).use.declaration =
-        body_.outputs[modules_[module_].output(name)].range;
+    SecretSink& sink = add(kind, id, 0, fmt::format("output `{}`", program_.text(name)));
+    sink.is_sensitive_output = contains(body_.inst(id).marks, MarkSet::Sensitive);
+    sink.use.declaration = body_.outputs[modules_[module_].output(name)].range;
   }
 
   void module_argument(InstId id) {
     const ModuleCallInfo& call = body_.calls[body_.inst(body_.operand(id, 1)).payload];
     const NameId name(body_.inst(id).payload);
-    SecretUse& use = add(SecretUseKind::Other, id, 0,
-                         fmt::format("variable `{}` of {}", program_.text(name), call_text(program_, call)))
-                         .use;
+    SecretSink& sink = add(SecretUseKind::Other, id, 0,
+                           fmt::format("variable `{}` of {}", program_.text(name), call_text(program_, call)));
+    sink.argument_name = program_.text(name);
+    sink.uninstalled = !call.target.valid();
+    SecretUse& use = sink.use;
     const uint32_t row = call.target.valid() ? modules_[call.target].variable(name) : kNoRow;
     if (row == kNoRow) return;
     const ModuleBody& target = program_.body(call.target);
@@ -163,7 +185,7 @@ class SinkFinder {
     auto visit = [&](InstId object, uint32_t field, const SchemaBlock* inner, const std::string& inner_path) {
       if (!nested_objects(info, object, field, inner, inner_path)) argument(info, object, field, inner, inner_path);
     };
-    if (!for_each_argument(program_, body_, config, schema, wanted_, visit, path))
+    if (!for_each_argument(program_, body_, config, schema, wanted_, visit, path) && credentials_ == nullptr)
       add(SecretUseKind::Stored, info.inst, 0, fmt::format("`{}`", resource_address(program_, info))).resource = &info;
   }
 
@@ -191,8 +213,29 @@ class SinkFinder {
     return true;
   }
 
+  // The index leaves out what is not sensitive, so only a schema that has the argument can say that it is not.
+  bool takes_credential(const ResourceInfo& info, InstId object, uint32_t field, const SchemaBlock* schema,
+                        std::string_view path) const {
+    const NameId id = body_.fields(object)[field];
+    const std::string_view name = program_.text(id);
+    const auto [named, is_new] = credentials_->try_emplace(id.index, false);
+    if (is_new) named->second = names_credential(name);
+    const std::string_view type = program_.text(info.type);
+    const SchemaAttribute* known = schema == nullptr ? nullptr : schema->attribute(name);
+    const bool is_sensitive = known != nullptr && known->sensitive;
+    bool takes = named->second ? is_sensitive || meaning_of_name(name) == NameMeaning::Password ||
+                                     find_schema(program_, info, &schemas_) == nullptr
+                               : is_sensitive && (name == "secret" || name.ends_with("_key")) && !names_setting(name);
+    if (!takes &&
+        (path.empty() ? is_secret_content(type, name) : name == "value" && (is_sensitive || path == "set_sensitive.")))
+      takes = !names_setting(program_.text(info.name)) &&
+              (type != "aws_ssm_parameter" || literal_prefix(program_, body_, info, "type") == "SecureString");
+    return takes && !is_write_only(schema, name) && may_be_secret(program_, body_, body_.operand(object, field));
+  }
+
   void argument(const ResourceInfo& info, InstId object, uint32_t field, const SchemaBlock* schema,
                 const std::string& path) {
+    if (credentials_ != nullptr && !takes_credential(info, object, field, schema, path)) return;
     const std::string_view name = program_.text(body_.fields(object)[field]);
     const bool managed = info.mode == ResourceMode::Managed;
     SecretSink& sink = add(managed && is_write_only(schema, name) ? SecretUseKind::WriteOnly : SecretUseKind::Stored,
@@ -201,7 +244,6 @@ class SinkFinder {
     sink.argument_name = name;
     const SchemaAttribute* stored = schema == nullptr ? nullptr : schema->attribute(name);
     if (stored == nullptr || !managed || stored->write_only) return;
-    sink.sensitive = stored->sensitive;
     const SchemaAttribute* write_only = schema->attribute(fmt::format("{}_wo", name));
     if (write_only == nullptr || !write_only->write_only) return;
 
@@ -230,6 +272,7 @@ class SinkFinder {
   const ModuleBody& body_;
   IndexedSchemas& schemas_;
   const std::function<bool(InstId)>& wanted_;
+  CredentialNames* credentials_ = nullptr;  // if set, only their arguments are sinks
   std::vector<SecretSink> sinks_;
 };
 
@@ -238,6 +281,20 @@ class SinkFinder {
 std::vector<SecretSink> find_secret_sinks(const Program& program, const ModuleIndex& modules, ModuleId module,
                                           IndexedSchemas& schemas, const std::function<bool(InstId)>& wanted) {
   return SinkFinder(program, modules, module, schemas, wanted).run();
+}
+
+std::vector<SecretSink> find_credential_arguments(const Program& program, IndexedSchemas& schemas) {
+  std::vector<SecretSink> found;
+  CredentialNames names;
+  const ModuleIndex unused;
+  for (uint32_t m = 0; m < program.bodies.size(); ++m) {
+    const ModuleBody& body = program.body(ModuleId(m));
+    const std::function<bool(InstId)> is_computed = [&](InstId id) { return body.inst(id).kind != OpKind::Const; };
+    if (!is_own_code(body)) continue;
+    for (SecretSink& sink : SinkFinder(program, unused, ModuleId(m), schemas, is_computed).credential_arguments(names))
+      found.push_back(std::move(sink));
+  }
+  return found;
 }
 
 }  // namespace pravo::passes

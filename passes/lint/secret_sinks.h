@@ -16,10 +16,11 @@ namespace pravo::passes {
 struct SecretSink {
   SecretUse use;  // without `attribute`
   InstId value;
-  std::string_view argument_name;  // of a resource or a provider, without the blocks around it
+  std::string_view argument_name;  // of a resource, a provider or a module, without the blocks around it
   Demand demand = Demand::anywhere();
-  const ResourceInfo* resource = nullptr;       // whose argument it is
-  bool sensitive = false;                       // that argument is, by the schema
+  const ResourceInfo* resource = nullptr;  // whose argument it is
+  bool is_sensitive_output = false;
+  bool uninstalled = false;                     // an argument of a module that is not installed
   bool needs_stable_value = false;              // a login: it fails with a value that is generated anew in every run
   std::optional<ReplaceableArgument> argument;  // of a Replaceable use
 };
@@ -27,5 +28,9 @@ struct SecretSink {
 // Those for whose value `wanted` holds.
 std::vector<SecretSink> find_secret_sinks(const Program& program, const ModuleIndex& modules, ModuleId module,
                                           IndexedSchemas& schemas, const std::function<bool(InstId)>& wanted);
+
+// The arguments of the user's resources and uninstalled modules that are meant for a secret, and whose value may be
+// one.
+std::vector<SecretSink> find_credential_arguments(const Program& program, IndexedSchemas& schemas);
 
 }  // namespace pravo::passes

@@ -74,6 +74,7 @@ void BodyMarks::compute(InstId root) {
     stack_.pop_back();
     if (state == State::Done) continue;
     table_[id.index] = transfer(id);
+    if (facts_.is_assumed(module_, id)) table_[id.index] = trees_.with_whole(table_[id.index], MarkSet::Sensitive);
     states_[id.index] = State::Done;
   }
 }
@@ -200,8 +201,11 @@ void include_loop_sources(const ModuleBody& body, std::vector<bool>& included) {
 }
 
 MarkFacts propagate_included(const Program& program, SchemaSource* schemas, bool made_blocks, ModuleIndex modules,
-                             const InstSets& included) {
+                             const InstSets& included, const ProgramInsts& assumed = {}) {
   MarkFacts facts(*program.names);
+  if (!assumed.empty())
+    for (const auto& body : program.bodies) facts.assumed.emplace_back(body->insts.size());
+  for (const auto& [module, inst] : assumed) facts.assumed[module.index][inst.index] = true;
   facts.made_blocks = made_blocks;
   facts.modules = std::move(modules);
   facts.tables.resize(program.bodies.size());
@@ -219,12 +223,15 @@ MarkFacts propagate_included(const Program& program, SchemaSource* schemas, bool
 
 // Every rule but those of sources gives a clean tree for clean operands. So a value that no source reaches is clean in
 // every call, and is treated as an unmarked variable of a root module is. Its symbols would be most of the work.
-MarkFacts propagate_marks(const Program& program, SchemaSource* schemas, bool made_blocks) {
+MarkFacts propagate_marks(const Program& program, SchemaSource* schemas, bool made_blocks,
+                          const ProgramInsts& assumed) {
   ModuleIndex modules = index_modules(program);
-  InstSets included = find_mark_reach(program, modules, schemas, find_mark_sources(program, schemas));
+  ProgramInsts sources = find_mark_sources(program, schemas);
+  sources.insert(sources.end(), assumed.begin(), assumed.end());
+  InstSets included = find_mark_reach(program, modules, schemas, sources);
   for (uint32_t m = 0; m < program.bodies.size(); ++m)
     if (!program.bodies[m]->root) include_loop_sources(*program.bodies[m], included[m]);
-  return propagate_included(program, schemas, made_blocks, std::move(modules), included);
+  return propagate_included(program, schemas, made_blocks, std::move(modules), included, assumed);
 }
 
 MarkFacts propagate_all_marks(const Program& program, SchemaSource* schemas) {

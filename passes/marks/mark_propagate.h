@@ -11,6 +11,7 @@
 #include "ir/program/program.h"
 #include "passes/analysis/module_index.h"
 #include "passes/analysis/resource_schemas.h"
+#include "passes/marks/mark_reach.h"
 #include "passes/marks/mark_tree.h"
 
 namespace pravo::passes {
@@ -35,11 +36,15 @@ struct MarkFacts {
   // error. A run treats them as declared.
   std::vector<NameId> hidden_outputs;
 
+  InstSets assumed;  // the values that count as sensitive although nothing declares it; may be empty
+
+  bool is_assumed(ModuleId module, InstId inst) const { return !assumed.empty() && assumed[module.index][inst.index]; }
   MarkTreeId at(ModuleId module, InstId inst) const { return tables[module.index][inst.index]; }
 };
 
 // `schemas` may be null: then only those of built-in providers are known. `made_blocks` as in the facts.
-MarkFacts propagate_marks(const Program& program, SchemaSource* schemas = nullptr, bool made_blocks = true);
+MarkFacts propagate_marks(const Program& program, SchemaSource* schemas = nullptr, bool made_blocks = true,
+                          const ProgramInsts& assumed = {});
 // The same, with the symbols of values that no call of this program marks; propagate_marks() leaves those clean.
 MarkFacts propagate_all_marks(const Program& program, SchemaSource* schemas = nullptr);
 

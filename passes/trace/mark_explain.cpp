@@ -1,5 +1,6 @@
 #include "passes/trace/mark_explain.h"
 
+#include <algorithm>
 #include <tuple>
 
 #include <fmt/format.h>
@@ -117,6 +118,23 @@ MarkTreeId Explainer::concrete(ContextId context, MarkTreeId tree) {
 std::vector<SecretSource> Explainer::sources(ContextId context, ModuleId module, InstId inst, const Demand& demand,
                                              MarkSet mark, size_t limit, Tracing tracing) {
   return MarkWalk(*this, mark, tracing).run(context, module, inst, demand, limit);
+}
+
+bool is_one_way_function(std::string_view name) {
+  constexpr std::string_view kOneWay[] = {"base64sha256", "base64sha512", "bcrypt", "keys",   "length",
+                                          "md5",          "sha1",         "sha256", "sha512", "uuidv5"};
+  return std::find(std::begin(kOneWay), std::end(kOneWay), name) != std::end(kOneWay);
+}
+
+std::string_view selected_name(const Program& program, const ModuleBody& body, InstId id) {
+  const Inst& inst = body.inst(id);
+  if (inst.kind == OpKind::Attr) return program.text(NameId(inst.payload));
+  if (inst.kind != OpKind::Index &&
+      (inst.kind != OpKind::Call || inst.operand_count < 2 || program.text(NameId(inst.payload)) != "lookup"))
+    return {};
+  const InstId key = body.operand(id, 1);
+  const bool is_text = body.inst(key).kind == OpKind::Const && body.constant(key).kind() == ValueKind::String;
+  return is_text ? body.constant(key).as_string() : std::string_view();
 }
 
 std::string node_name(const Program& program, ModuleId module, InstId id) {

@@ -31,7 +31,8 @@ struct SecretSource {
   bool possible = false;         // a whole object, of which only a `dynamic` block may make something secret
   std::vector<TraceStep> trace;  // from the source; the sink is not in it
   std::string attribute;         // of a resource; empty: the whole of it
-  bool read_back = false;        // not the source, but a resource that was given the secret and returns it
+  std::string member;      // with Tracing::Values, the last part that is selected from it: `host` of `var.db.host`
+  bool read_back = false;  // not the source, but a resource that was given the secret and returns it
 };
 
 enum class Tracing : uint8_t {
@@ -91,5 +92,9 @@ class Explainer {
 
 // `var.token`, `local.x`, `aws_db.main`, ...: a node as the configuration names it; empty for other values.
 std::string node_name(const Program& program, ModuleId module, InstId inst);
+// Whether the result, such as a hash, does not contain the argument.
+bool is_one_way_function(std::string_view name);
+// `b` of `a.b`, `a["b"]` and `lookup(a, "b")`; empty for other values.
+std::string_view selected_name(const Program& program, const ModuleBody& body, InstId inst);
 
 }  // namespace pravo::passes

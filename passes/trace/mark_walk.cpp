@@ -33,6 +33,7 @@ std::vector<SecretSource> MarkWalk::run(ContextId context, ModuleId module, Inst
 bool MarkWalk::follow_in(ContextId context, ModuleId module, InstId inst, Demand demand, Via via, uint32_t bound) {
   MarkTreeId tree = explainer_.concrete(context, facts_.at(module, inst));
   if (!carries(facts_.trees, tree, demand, mark_)) return false;
+  explained_ = true;
   auto add = [&](uint32_t row) {
     if (seen_.insert({context, module, inst, demand, row}).second)
       steps_.push_back({context, module, inst, demand, row, index_, via});
@@ -58,17 +59,17 @@ void MarkWalk::follow_choice(InstId operand, Via via) {
 bool MarkWalk::loses_value() {
   const Inst& inst = body().inst(current_.inst);
   if (inst.kind == OpKind::Binary || inst.kind == OpKind::Unary) return true;
-  if (inst.kind == OpKind::Variable) {
+  if (inst.kind == OpKind::Variable || facts_.is_assumed(current_.module, current_.inst)) {
     const Value* value = explainer_.constant(current_.context, current_.module, current_.inst);
-    return value != nullptr && (value->is_null() || (value->kind() == ValueKind::String && value->as_string().empty()));
+    if (value != nullptr && (value->is_null() || value->kind() == ValueKind::Bool ||
+                             (value->kind() == ValueKind::String && value->as_string().empty())))
+      return true;
   }
   if (inst.kind == OpKind::Resource || inst.kind == OpKind::Data)
     return explainer_.has_no_instance(current_.context, current_.module, body().resources[inst.payload].expand);
   if (inst.kind != OpKind::Call && inst.kind != OpKind::Cue) return false;
   if (inst.type.valid() && program_.type(inst.type).kind() == TypeKind::Bool) return true;
-  constexpr std::string_view kOneWay[] = {"base64sha256", "base64sha512", "bcrypt", "keys",   "length",
-                                          "md5",          "sha1",         "sha256", "sha512", "uuidv5"};
-  return std::find(std::begin(kOneWay), std::end(kOneWay), program_.text(NameId(inst.payload))) != std::end(kOneWay);
+  return is_one_way_function(program_.text(NameId(inst.payload)));
 }
 
 bool MarkWalk::follow_converted(InstId operand, const Demand& demand, const Via& via) {
@@ -83,11 +84,15 @@ bool MarkWalk::follow_converted(InstId operand, const Demand& demand, const Via&
 
 void MarkWalk::source(std::string name, SourceRange range, std::string what, bool possible, std::string attribute,
                       bool read_back) {
+  explained_ = true;
+  std::string member = tracing_ == Tracing::Values ? selected_member() : "";
   for (const SecretSource& known : found_)
     if (known.module == current_.module && known.inst == current_.inst &&
-        (tracing_ == Tracing::Marks || (known.attribute == attribute && known.read_back == read_back)))
+        (tracing_ == Tracing::Marks ||
+         (known.attribute == attribute && known.read_back == read_back && known.member == member)))
       return;
   SecretSource found;
+  found.member = std::move(member);
   found.attribute = std::move(attribute);
   found.read_back = read_back;
   found.module = current_.module;
@@ -98,6 +103,18 @@ void MarkWalk::source(std::string name, SourceRange range, std::string what, boo
   found.possible = possible;
   found.trace = trace(index_, range, std::move(what));
   found_.push_back(std::move(found));
+}
+
+// Once the value has become a part of another one, a selection no longer says anything about it.
+std::string MarkWalk::selected_member() const {
+  std::string_view member;
+  for (uint32_t i = steps_[index_].next; i != kNoRow; i = steps_[i].next) {
+    const ModuleBody& user = program_.body(steps_[i].module);
+    const OpKind kind = user.inst(steps_[i].inst).kind;
+    if (op_info(kind).group == OpGroup::Structure || kind == OpKind::ForObject || kind == OpKind::Template) break;
+    if (const std::string_view name = selected_name(program_, user, steps_[i].inst); !name.empty()) member = name;
+  }
+  return std::string(member);
 }
 
 std::vector<TraceStep> MarkWalk::trace(uint32_t index, SourceRange range, std::string what) const {
@@ -159,11 +176,20 @@ std::string operand_role(const Inst& inst) {
 void MarkWalk::expand(uint32_t index) {
   index_ = index;
   current_ = steps_[index];
-  InstId id = current_.inst;
+  const InstId id = current_.inst;
   const Demand demand = current_.demand;
+  if (tracing_ == Tracing::Values && loses_value()) return;
+  explained_ = false;
+  follow_operands(id, demand);
+  if (explained_ || !demand.wants_own() || !facts_.is_assumed(current_.module, id)) return;
+  std::string name = node_name(program_, current_.module, id);
+  if (name.empty()) name = selected_name(program_, body(), id);
+  source(name, body().range(id), fmt::format("`{}` is taken for a secret", name));
+}
+
+void MarkWalk::follow_operands(InstId id, const Demand& demand) {
   const ModuleBody& body = this->body();
   const Inst& inst = body.inst(id);
-  if (tracing_ == Tracing::Values && loses_value()) return;
   switch (inst.kind) {
     case OpKind::Const:
     case OpKind::Unknown:

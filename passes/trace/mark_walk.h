@@ -60,6 +60,8 @@ class MarkWalk {
 
   // --- mark_walk.cpp
   void expand(uint32_t index);
+  void follow_operands(InstId id, const Demand& demand);
+  std::string selected_member() const;
   // Follows the demand into an operand, if the mark is there. Returns whether it is.
   bool follow(InstId operand, Demand demand, Via via);
   bool follow_in(ContextId context, ModuleId module, InstId inst, Demand demand, Via via, uint32_t bound = kNoRow);
@@ -94,10 +96,15 @@ class MarkWalk {
     for (const Bound* bound : chain) elements.release(bound->part);
     return result;
   }
-  // The child that a key chooses, where that is the same in every run.
+  // The child that a key chooses, where that is the same in every run of this call.
   std::optional<FieldKey> chosen(InstId key) {
     if (body().inst(key).kind == OpKind::Const) return constant_key(*program_.names, body().constant(key));
-    return with_elements([&](ElementConstants& elements) { return elements.key(key); });
+    if (std::optional<FieldKey> known = with_elements([&](ElementConstants& elements) { return elements.key(key); }))
+      return known;
+    // Marks join all elements for a key that differs by call, so only a search for values may narrow them.
+    const Value* in_call =
+        tracing_ == Tracing::Marks ? nullptr : explainer_.constant(current_.context, current_.module, key);
+    return in_call != nullptr ? constant_key(*program_.names, *in_call) : std::nullopt;
   }
   void conditional(InstId id, const Demand& demand);
   void object(InstId id, const Demand& demand);
@@ -139,6 +146,7 @@ class MarkWalk {
   std::unordered_set<Seen, SeenHash> seen_;
   uint32_t index_ = 0;  // of the step that is being expanded
   Step current_;
+  bool explained_ = false;  // that step has an operand with the mark, or is a source
   std::vector<SecretSource> found_;
 };
 

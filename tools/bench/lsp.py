@@ -8,12 +8,18 @@
 The typist goes to a random file, types an argument or a new resource character by character, and sometimes deletes it
 again. No bracket is closed for them, so most texts have errors. Each keystroke waits for its diagnostics. `shared` is
 the median for a keystroke in a local value that every resource uses.
+
+With directories, it types into the files of these repositories instead, and writes nothing to them: it opens a random
+file, types an argument into one of its blocks, or a new resource, and closes it. `CPU` is the time of the server alone,
+which other load on the machine changes less. `rest` is the longest wait, after the last keystroke in a file, for the
+findings of its other roots.
 """
 import argparse
 import json
 import os
 import pathlib
 import random
+import re
 import statistics
 import subprocess
 import sys
@@ -39,6 +45,7 @@ locals {
   tags   = { team = "platform", environment = var.v0 }
 }
 """
+BLOCK = re.compile(r"^(resource|data|module|locals)\b[^\n]*\{\n.*?\n\}", re.M | re.S)
 Figures = dict[str, float]
 
 
@@ -112,6 +119,10 @@ def resident_megabytes(pid: int) -> float:
     return int(pathlib.Path(f"/proc/{pid}/statm").read_text().split()[1]) * os.sysconf("SC_PAGE_SIZE") / 1e6
 
 
+def percentiles(times: list[float]) -> Figures:
+    return {"median": statistics.median(times), "p95": sorted(times)[len(times) * 95 // 100], "worst": max(times)}
+
+
 def check_milliseconds(directory: str, options: argparse.Namespace) -> float:
     times = []
     for _ in range(options.repeats):
@@ -148,26 +159,62 @@ def measure(shape: str, options: argparse.Namespace) -> Figures:
             client.settle()
             at = files[shared].index("platform")
             figures["shared"] = statistics.median(press(shared, at, at, "x") for _ in range(options.repeats))
-    times.sort()
     tenth = max(1, len(memory) // 10)
-    return {**figures, "median": statistics.median(times), "p95": times[len(times) * 95 // 100], "worst": times[-1],
+    return {**figures, **percentiles(times),
             "first_megabytes": max(memory[:tenth]), "last_megabytes": max(memory[-tenth:])}
 
 
-def main() -> None:
-    parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
-    parser.add_argument("--pravoc", required=True, help="the program")
-    parser.add_argument("--shapes", nargs="+", choices=["module", "modules", "layered"],
-                        default=["module", "modules", "layered"])
-    parser.add_argument("--files", type=int, default=500, help=f"of {PER_FILE} resources each (default 500)")
-    parser.add_argument("--edits", type=int, default=1000, help="keystrokes (default 1,000)")
-    parser.add_argument("--repeats", type=int, default=9, help="runs of `check` (default 9)")
-    parser.add_argument("--json", metavar="FILE", help="also write the figures there")
-    options = parser.parse_args()
-    if min(options.files, options.edits, options.repeats) < 1:
-        parser.error("--files, --edits and --repeats must be positive")
-    os.environ["PRAVOC"] = options.pravoc = os.path.abspath(options.pravoc)
-    results = {shape: measure(shape, options) for shape in options.shapes}
+def cpu_milliseconds(pid: int) -> float:
+    """Of all threads of a process. The clock's id is what clock_getcpuclockid() returns on Linux."""
+    return time.clock_gettime((~pid << 3) | 2) * 1000
+
+
+def repository_edit(text: str, rng: random.Random) -> tuple[int, str]:
+    """Where to type, and what."""
+    value = rng.choice([*re.findall(r"\b(?:var|local)\.\w+", text), '"a text"'])
+    kind, at = rng.choice([(block[1], block.end() - 2) for block in BLOCK.finditer(text)])
+    if rng.random() < 0.25:
+        return len(text), f'\nresource "terraform_data" "typed" {{\n  input = {value}\n}}\n'
+    return at, f"\n  {'typed' if kind == 'locals' else 'description'} = {value}"
+
+
+def measure_repository(directory: pathlib.Path, options: argparse.Namespace) -> Figures:
+    rng = random.Random(4)
+    names = [str(path.relative_to(directory)) for path in sorted(directory.glob(options.glob))
+             if ".terraform" not in path.parts and path.is_file() and BLOCK.search(path.read_text(errors="replace"))]
+    if not names:
+        sys.exit(f"error: {directory} has no file to type into")
+    times: list[float] = []
+    cpu: list[float] = []
+    rest = 0.0
+    with Client(directory) as client:
+        while len(times) < options.edits:
+            name = rng.choice(names)
+            client.open(name)
+            client.settle()
+            at, typed = repository_edit(client.texts[name], rng)
+            for offset, character in enumerate(typed, at):
+                start, used = time.perf_counter(), cpu_milliseconds(client.process.pid)
+                client.edit(name, offset, offset, character)
+                client.wait_for_version(name)
+                times.append((time.perf_counter() - start) * 1000)
+                cpu.append(cpu_milliseconds(client.process.pid) - used)
+            start = time.perf_counter()
+            client.settle()
+            rest = max(rest, (time.perf_counter() - start) * 1000)
+            if options.verbose:
+                print(f"{name}: {typed.split()[0]}, median {statistics.median(cpu[-len(typed):]):.1f} ms of CPU")
+            client.close(name)
+    return percentiles(times) | {f"cpu_{key}": value for key, value in percentiles(cpu).items()} | {"rest": rest}
+
+
+def print_repositories(results: dict[str, Figures]) -> None:
+    print("\ntimes of a keystroke in ms (aim: p95 <= 30)\n")
+    report.print_table(["repository", "median", "p95", "worst", "CPU: median", "p95", "worst", "rest"],
+                       [[name, *(f"{value:.1f}" for value in one.values())] for name, one in results.items()])
+
+
+def print_shapes(results: dict[str, Figures], options: argparse.Namespace) -> None:
     print(f"\n{options.files * PER_FILE} resources, {options.edits} keystrokes, times in ms (aim: check / p95 >= 10)\n")
     report.print_table(
         ["shape", "check", "median", "p95", "worst", "check / p95", "shared", "peak MB, first / last tenth"],
@@ -175,6 +222,30 @@ def main() -> None:
           f"{one['check'] / one['p95']:.1f}", f"{one['shared']:.1f}",
           f"{one['first_megabytes']:.0f} / {one['last_megabytes']:.0f}"]
          for shape, one in results.items()])
+
+
+def main() -> None:
+    parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
+    parser.add_argument("repositories", nargs="*", type=pathlib.Path, metavar="DIR")
+    parser.add_argument("--pravoc", required=True, help="the program")
+    parser.add_argument("--shapes", nargs="+", choices=["module", "modules", "layered"],
+                        default=["module", "modules", "layered"])
+    parser.add_argument("--files", type=int, default=500, help=f"of {PER_FILE} resources each (default 500)")
+    parser.add_argument("--edits", type=int, default=1000, help="keystrokes (default 1,000)")
+    parser.add_argument("--repeats", type=int, default=9, help="runs of `check` (default 9)")
+    parser.add_argument("--json", metavar="FILE", help="also write the figures there")
+    parser.add_argument("--glob", default="**/*.tf", help="the files of a repository to type into (default **/*.tf)")
+    parser.add_argument("-v", "--verbose", action="store_true", help="print a line for each file of a repository")
+    options = parser.parse_args()
+    if min(options.files, options.edits, options.repeats) < 1:
+        parser.error("--files, --edits and --repeats must be positive")
+    os.environ["PRAVOC"] = options.pravoc = os.path.abspath(options.pravoc)
+    if options.repositories:
+        results = {path.resolve().name: measure_repository(path.resolve(), options) for path in options.repositories}
+        print_repositories(results)
+    else:
+        results = {shape: measure(shape, options) for shape in options.shapes}
+        print_shapes(results, options)
     if options.json:
         pathlib.Path(options.json).write_text(json.dumps(results, indent=2) + "\n")
 

@@ -31,7 +31,7 @@ FOLDERS = """
     frontend/terraform/index frontend/terraform/edit frontend/terraform
     frontend/cue/syntax frontend/cue/load frontend/cue/eval frontend/cue/spec frontend/cue/gen frontend/cue/policy
     frontend/cue frontend/settings
-    passes/analysis passes/fold passes/order passes/marks passes/trace passes/leaks passes/lint passes
+    passes/analysis passes/fold passes/unknowns passes/order passes/marks passes/trace passes/leaks passes/lint passes
     runtime/support runtime/redact runtime/provider runtime/provider/grpc runtime/provider/protocol
     runtime/state runtime/state/cue runtime/plan runtime/backend runtime/backend/local runtime/backend/memory
     runtime/cloud/oauth runtime/cloud/* runtime/encryption runtime/backend/remote runtime/backend/* runtime/backend/kinds

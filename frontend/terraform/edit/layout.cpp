@@ -37,6 +37,16 @@ std::optional<std::string_view> indentation_of(const SourceManager& sources, Sou
   return text.substr(begin, range.begin - begin);
 }
 
+// Each line of `code` after a line break.
+std::string indented_lines(std::string_view code, std::string_view indentation) {
+  std::string out;
+  for (const char c : fmt::format("\n{}", code)) {
+    out += c;
+    if (c == '\n') out += indentation;
+  }
+  return out;
+}
+
 }  // namespace
 
 bool has_comment(std::string_view code) {
@@ -87,12 +97,20 @@ std::vector<FixEdit> insert_argument(const SourceManager& sources, const hcl::Sy
   const SourceRange previous = tree.range(after);
   const SourceRange end = end_of_item(sources, previous);
   const uint32_t brace = tree.range(block).end - 1;
-  if (end.end < brace)
-    return {{end, fmt::format("\n{}{}", indentation_of(sources, previous).value_or("  "), code), ""}};
+  if (end.end < brace) return {{end, indented_lines(code, indentation_of(sources, previous).value_or("  ")), ""}};
   auto spaces_before = [&](uint32_t at) {
     return SourceRange{tree.file, static_cast<uint32_t>(text.find_last_not_of(" \t", at - 1) + 1), at};
   };
-  return {{spaces_before(previous.begin), "\n  ", ""}, {spaces_before(brace), fmt::format("\n  {}\n", code), ""}};
+  return {{spaces_before(previous.begin), "\n  ", ""}, {spaces_before(brace), indented_lines(code, "  ") + "\n", ""}};
+}
+
+FixEdit insert_object_item(const SourceManager& sources, const hcl::SyntaxTree& tree, hcl::NodeId object,
+                           std::string_view code) {
+  const SourceRange last = tree.range(tree.child(object, tree.child_count(object) - 1));
+  const SourceRange end = end_of_item(sources, last);
+  if (const auto indentation = indentation_of(sources, last); indentation && end.end < tree.range(object).end)
+    return {end, indented_lines(code, *indentation), ""};
+  return {{tree.file, last.end, last.end}, fmt::format(", {}", code), ""};
 }
 
 std::string_view line_ending(std::string_view text) {

@@ -2,8 +2,11 @@
 
 #include <algorithm>
 
+#include "frontend/hcl/parse.h"
+#include "frontend/terraform/load/added_files.h"
 #include "frontend/terraform/load/decode.h"
 #include "frontend/terraform/load/encryption.h"
+#include "frontend/terraform/load/file_names.h"
 #include "frontend/terraform/load/files.h"
 #include "frontend/terraform/load/merge.h"
 #include "frontend/terraform/load/parse_files.h"
@@ -57,10 +60,28 @@ class ModuleReader {
     for (const ParsedFile& file : parsed)
       if (file.tree != nullptr) module_.files.push_back(file.file);
     if (!module_.files.empty()) module_.anywhere = {module_.files.front(), 0, 0};
+    if (AddedFiles* added = ScopedAddedFiles::current(); added != nullptr && added->directory == module_.canonical)
+      add_files(*added, parsed, primaries);
     decode(parsed, primaries);
   }
 
  private:
+  // Each follows the module's own files of its kind, so of two equal declarations the module's own one stays.
+  void add_files(AddedFiles& added, std::vector<ParsedFile>& parsed, size_t& primaries) {
+    for (AddedFiles::File& file : added.files) {
+      file.id = sources_.add(join_path(module_.directory, "(generated) " + file.name), file.text);
+      hcl::SyntaxTree& tree = configuration_.trees.emplace_back(file.name.ends_with(".json")
+                                                                    ? hcl::parse_json(sources_, file.id, diags_)
+                                                                    : hcl::parse_native(sources_, file.id, diags_));
+      if (is_override_name(file.name)) {
+        parsed.push_back({file.id, &tree});
+        continue;
+      }
+      parsed.insert(parsed.begin() + static_cast<std::ptrdiff_t>(first_query_++), {file.id, &tree});
+      ++primaries;
+    }
+  }
+
   // Whether `NAME.tf` or `NAME.tf.json` stands beside `NAME.tofu`: what OpenTofu reads in its place is of no concern.
   static bool has_twin(const DirectoryFiles& files, std::string_view tofu) {
     std::string stem(tofu.substr(0, tofu.rfind(".tofu")));

@@ -25,7 +25,8 @@ std::optional<FileId> add_file(FileText read, std::string name, bool secret, Sou
     diags.emit(place, diag::FileUnreadable, sources.name(file), read.error);
   } else {
     auto report = diags.emit(place, diag::FileNotText, sources.name(file));
-    if (git_crypt) report.help("it is encrypted with git-crypt; run `git-crypt unlock` to decrypt it");
+    if (git_crypt)
+      report.subject("git-crypt").help("it is encrypted with git-crypt; run `git-crypt unlock` to decrypt it");
   }
   return std::nullopt;
 }

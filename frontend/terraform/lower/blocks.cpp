@@ -91,8 +91,7 @@ void BodyLowering::add_attribute(BodyBuild& build, const load::Attribute& attrib
         if (build.subject.resource && is_one_of(kMetaBlocks, name)) {
           built.help(help_for_meta_block(name));
         } else {
-          built.help(suggestion(name, names, ""));
-          build.misspelt.push_back(shared_.closest(name, names));
+          build.misspelt.push_back(suggest(built, attribute.name.range, name, names));
         }
       }
       lower(attribute.value, build.context);
@@ -135,8 +134,8 @@ const SchemaNestedBlock* BodyLowering::nested_schema(BodyBuild& build, const loa
   std::vector<std::string_view> names;
   for (const SchemaNestedBlock& b : build.schema->blocks) names.push_back(b.name);
   if (build.subject.resource) names.insert(names.end(), std::begin(kMetaBlocks), std::end(kMetaBlocks));
-  report_certain(type.range, diag::UnknownBlock, name, shown(build.subject)).help(suggestion(name, names, ""));
-  build.misspelt.push_back(shared_.closest(name, names));
+  auto built = report_certain(type.range, diag::UnknownBlock, name, shown(build.subject));
+  build.misspelt.push_back(suggest(built, type.range, name, names));
   return nullptr;
 }
 
@@ -204,11 +203,11 @@ void BodyLowering::add_dynamic(BodyBuild& build, const load::Block& block) {
         report_certain(attribute.value.range(), diag::DynamicBlock, "`iterator` must be a single identifier");
       }
     } else {
-      std::string meant = suggestion(text(attribute.name.id), {"for_each", "iterator", "labels"}, "");
-      misnamed_source |= meant.find("for_each") != std::string::npos;
-      report_certain(attribute.name.range, diag::UnknownArgument, text(attribute.name.id), "a `dynamic` block")
-          .help(!meant.empty() ? meant
-                               : "a `dynamic` block has `for_each`, `iterator`, `labels` and a `content` block");
+      const std::string_view written = text(attribute.name.id);
+      auto built = report_certain(attribute.name.range, diag::UnknownArgument, written, "a `dynamic` block");
+      built.help("a `dynamic` block has `for_each`, `iterator`, `labels` and a `content` block");
+      misnamed_source |=
+          suggest(built, attribute.name.range, written, {"for_each", "iterator", "labels"}) == "for_each";
     }
   }
   const load::Block* content = nullptr;

@@ -235,8 +235,9 @@ class BodyLowering {
   }
   std::string address(const Context& context) const;
   std::string resource_name(uint32_t resource) const;
-  std::string suggestion(std::string_view name, const std::vector<std::string_view>& candidates,
-                         std::string_view before);
+  // Adds the candidate that `name` in `range` was probably meant to be, and returns it; or nothing.
+  std::string_view suggest(Diagnostics::Builder builder, SourceRange range, std::string_view name,
+                           const std::vector<std::string_view>& candidates, std::string_view before = "");
 
   // --- dormant.cpp
   // Whether a run follows and may never evaluate this place.

@@ -68,11 +68,11 @@ Ref BodyLowering::core_call(NodeId n, std::string_view called, SourceRange name_
     // `try` and `can` take it for any other failure, so the configuration works, if not as its author thought. The
     // call stays one, and fails when it is evaluated.
     if (fails_late()) {
-      if (lenient_ > 0) report(name_range, diag::CaughtUnknownFunction, called).help(suggestion(called, names, ""));
+      if (lenient_ > 0) suggest(report(name_range, diag::CaughtUnknownFunction, called), name_range, called, names);
       Refs values = arguments(n);
       return {add(OpKind::Call, types_.any, values, range, name(called).index), range};
     }
-    report(name_range, diag::UnknownFunction, called).help(suggestion(called, names, ""));
+    suggest(report(name_range, diag::UnknownFunction, called), name_range, called, names);
     arguments(n);
     return unknown(range);
   }
@@ -191,13 +191,12 @@ Ref BodyLowering::provider_call(NodeId n, std::string_view called, SourceRange n
     if (found == schema->functions.end()) {
       std::vector<std::string_view> names;
       for (const auto& [offered, unused] : schema->functions) names.push_back(offered);
+      const std::string before = fmt::format("provider::{}::", local_name);
       if (lenient_ > 0) {
-        report(name_range, diag::CaughtUnknownFunction, called)
-            .help(suggestion(function, names, fmt::format("provider::{}::", local_name)));
+        suggest(report(name_range, diag::CaughtUnknownFunction, called), name_range, function, names, before);
         return {add(OpKind::ProviderCall, types_.any, values, range, payload.index), range};
       }
-      report_if_evaluated(name_range, diag::UnknownFunction, called)
-          .help(suggestion(function, names, fmt::format("provider::{}::", local_name)));
+      suggest(report_if_evaluated(name_range, diag::UnknownFunction, called), name_range, function, names, before);
       return failed_expression(range, values);
     }
     const SchemaFunction& offered = found->second;

@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <initializer_list>
 
+#include "frontend/terraform/lower/suggestions.h"
 #include "ir/diagnostics/lower.h"
 
 namespace pravo::lower {
@@ -53,10 +54,11 @@ BodyLowering::Resolved BodyLowering::incomplete(NodeId root, const Steps& steps,
   return fail(root, steps, named);
 }
 
-std::string BodyLowering::suggestion(std::string_view name, const std::vector<std::string_view>& candidates,
-                                     std::string_view before) {
-  std::string_view meant = shared_.closest(name, candidates);
-  return meant.empty() ? std::string() : fmt::format("did you mean `{}{}`?", before, meant);
+std::string_view BodyLowering::suggest(Diagnostics::Builder builder, SourceRange range, std::string_view name,
+                                       const std::vector<std::string_view>& candidates, std::string_view before) {
+  const std::string_view meant = shared_.closest(name, candidates);
+  suggest_name(builder, shared_.sources, range, name, meant, before);
+  return meant;
 }
 
 // What a bare name is the name of.
@@ -139,7 +141,7 @@ void BodyLowering::undeclared_resource(load::ResourceMode mode, std::string_view
   if (declarations_.has_type(mode, type_id)) {
     for (const load::Resource& resource : module_.resources)
       if (resource.mode == mode && resource.type.id == type_id) names.push_back(text(resource.name.id));
-    builder.help(suggestion(wanted, names, fmt::format("{}{}.", mode_prefix(mode), type)));
+    suggest(builder, range, wanted, names, fmt::format("{}{}.", mode_prefix(mode), type));
     return;
   }
   // Another type that has a resource of this name.
@@ -147,7 +149,9 @@ void BodyLowering::undeclared_resource(load::ResourceMode mode, std::string_view
     if (resource.mode == mode && resource.name.id == name_id) names.push_back(text(resource.type.id));
   std::string_view meant = shared_.closest(type, names);
   if (meant.empty() && names.size() == 1) meant = names.front();
-  if (!meant.empty()) builder.help(fmt::format("did you mean `{}{}.{}`?", mode_prefix(mode), meant, wanted));
+  if (meant.empty()) return;
+  const std::string address = fmt::format("{}{}.{}", mode_prefix(mode), meant, wanted);
+  builder.help(fmt::format("did you mean `{}`?", address)).fix(range, address, fmt::format("write `{}`", address));
 }
 
 }  // namespace pravo::lower

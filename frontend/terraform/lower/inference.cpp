@@ -123,9 +123,10 @@ TypeId BodyLowering::attribute_type(Ref base, std::string_view name, SourceRange
   std::vector<std::string_view> names;
   if (shared_.may_look(type.keys().size()))
     for (const Str& key : type.keys().all()) names.push_back(key.view());
-  std::string help = suggestion(name, names, "");
-  if (help.empty()) help = attributes_of(base, name, names);
-  report(step, diag::NoSuchAttribute, name).help(help);
+  auto builder = report(step, diag::NoSuchAttribute, name);
+  // The text of a fix is not masked, so it takes no key from a literal, which may be secret.
+  const SourceRange fixable = declared(base.id) || is_resource_path(base.id) ? step : SourceRange();
+  if (suggest(builder, fixable, name, names).empty()) builder.help(attributes_of(base, name, names));
   return types_.any;
 }
 

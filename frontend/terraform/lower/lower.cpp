@@ -6,6 +6,7 @@
 
 #include "frontend/terraform/lower/body.h"
 #include "frontend/terraform/lower/cycles.h"
+#include "frontend/terraform/lower/index_check.h"
 #include "frontend/terraform/lower/static_uses.h"
 
 namespace pravo::lower {
@@ -108,6 +109,8 @@ Program lower(const load::Configuration& configuration, const SourceManager& sou
               const LowerOptions& options) {
   Shared shared(configuration, sources, names, diags, options);
   lower_modules(shared);
+  if (auto* releases = dynamic_cast<UninstalledSchemas*>(options.assumed); releases != nullptr && !options.runs_next)
+    check_against_index(shared, *releases);
   add_static_uses(configuration, sources, shared.program);
   if (options.refactorings != nullptr) *options.refactorings = std::move(shared.refactorings);
   return std::move(shared.program);

@@ -133,9 +133,9 @@ void BodyLowering::lower_resource(uint32_t index) {
   if (type.unknown_type) {
     const ProviderSchema* provider = shared_.provider_schema(type.address);
     const std::vector<std::string_view> names = schemas_of(*provider, resource.mode).names();
-    report(resource.type.range, diag::UnknownResourceType, type.address, mode_text(resource.mode),
-           text(resource.type.id))
-        .help(suggestion(text(resource.type.id), names, ""));
+    const std::string_view written = text(resource.type.id);
+    suggest(report(resource.type.range, diag::UnknownResourceType, type.address, mode_text(resource.mode), written),
+            resource.type.range, written, names);
   }
 
   Ref operands[2];
@@ -239,8 +239,8 @@ std::vector<Path> BodyLowering::lower_ignore_changes(const load::Resource& resou
         std::vector<std::string_view> names;
         for (const SchemaAttribute& attribute : schema.attributes) names.push_back(attribute.name);
         for (const SchemaNestedBlock& nested : schema.blocks) names.push_back(nested.name);
-        report(reference->root_range, diag::NoSuchAttribute, reference->root)
-            .help(suggestion(reference->root, names, ""));
+        suggest(report(reference->root_range, diag::NoSuchAttribute, reference->root), reference->root_range,
+                reference->root, names);
         continue;
       }
     }

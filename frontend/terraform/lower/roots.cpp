@@ -109,8 +109,7 @@ BodyLowering::Resolved BodyLowering::resolve_variable(NodeId root, const Steps& 
   std::vector<std::string_view> names;
   if (shared_.may_look(module_.variables.size()))
     for (const load::Variable& variable : module_.variables) names.push_back(text(variable.name.id));
-  auto builder = report(range, diag::UndeclaredVariable, wanted);
-  if (std::string help = suggestion(wanted, names, "var."); !help.empty()) builder.help(help);
+  suggest(report(range, diag::UndeclaredVariable, wanted), range, wanted, names, "var.");
   return fail(root, steps, 1);
 }
 
@@ -130,7 +129,7 @@ BodyLowering::Resolved BodyLowering::resolve_local(NodeId root, const Steps& ste
   std::vector<std::string_view> names;
   if (shared_.may_look(module_.locals.size()))
     for (const load::Local& local : module_.locals) names.push_back(text(local.name.id));
-  report(range, diag::UndeclaredLocal, wanted).help(suggestion(wanted, names, "local."));
+  suggest(report(range, diag::UndeclaredLocal, wanted), range, wanted, names, "local.");
   return fail(root, steps, 1);
 }
 
@@ -158,8 +157,8 @@ BodyLowering::Resolved BodyLowering::resolve_module(NodeId root, const Steps& st
     if (shared_.may_look(module_.calls.size()))
       for (const load::ModuleCall& call : module_.calls) names.push_back(text(call.name.id));
     size_t named = steps.size() > 1 && steps[1].attribute ? 2 : 1;
-    report(reference_range(root, steps, named), diag::UndeclaredModule, wanted)
-        .help(suggestion(wanted, names, "module."));
+    suggest(report(reference_range(root, steps, named), diag::UndeclaredModule, wanted),
+            reference_range(root, steps, 1), wanted, names, "module.");
     return fail(root, steps, named);
   }
   const ModuleCallInfo& call = body_.calls[*index];
@@ -230,7 +229,8 @@ BodyLowering::Resolved BodyLowering::resolve_module(NodeId root, const Steps& st
       std::vector<std::string_view> names;
       if (shared_.may_look(call.outs.size()))
         for (const auto& [name, inst] : call.outs) names.push_back(text(name));
-      report(step_range(steps[used]), diag::UndeclaredOutput, wanted, output).help(suggestion(output, names, ""));
+      const SourceRange step = step_range(steps[used]);
+      suggest(report(step, diag::UndeclaredOutput, wanted, output), step, output, names);
       return fail(root, steps, used + 1);
     }
     if (!value_seen.is_dynamic()) value_seen = Type(value_seen.elements()[value_seen.find(output)]);

@@ -170,6 +170,7 @@ bool names_backend_place(std::string_view argument, std::string_view text) {
                                           "endpoint",
                                           "iam",
                                           "key",
+                                          "namespace",
                                           "path",
                                           "prefix",
                                           "profile",
@@ -177,6 +178,7 @@ bool names_backend_place(std::string_view argument, std::string_view text) {
                                           "role_arn",
                                           "s3",
                                           "scheme",
+                                          "secret_suffix",
                                           "sts",
                                           "workspace_dir",
                                           "workspace_key_prefix"};

@@ -5,6 +5,7 @@
 #include <string_view>
 
 #include "frontend/hcl/parse.h"
+#include "frontend/terraform/query/hard_coded_secrets.h"
 #include "ir/base/secret_literals.h"
 
 namespace pravo::query {
@@ -130,6 +131,7 @@ void add_credentials_of_url(std::string_view url, SourceRange start, std::vector
 void add_likely_secrets(const SourceManager& sources, const hcl::SyntaxTree& tree, SourceRange within,
                         std::vector<SourceRange>& out) {
   if (tree.root) LikelySecretFinder(sources, tree, within, out).walk(tree.root, false);
+  for (const HardCodedSecret& secret : find_hard_coded_secrets(sources, tree, within)) out.push_back(secret.range);
 }
 
 void add_url_credentials(const SourceManager& sources, SourceRange within, std::vector<SourceRange>& out) {

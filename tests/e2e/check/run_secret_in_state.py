@@ -77,23 +77,41 @@ CASES = {
     "an argument that is read back": (
         PASSWORD + database(RESULT) + block('provider "postgresql"', password="aws_db_instance.db.password"),
         [("aws_db_instance.db", "cannot be read", "a new value in every run")]),
-
-    "no write-only argument": (PASSWORD + block('resource "aws_mq_broker" "b"', description=RESULT), []),
     "a second argument has no alternative": (
         PASSWORD + secret_version(RESULT) +
-        block('resource "aws_elasticache_replication_group" "g"', auth_token=RESULT), []),
+        block('resource "aws_elasticache_replication_group" "g"', auth_token=RESULT),
+        [("aws_secretsmanager_secret_version.v", "also reaches `aws_elasticache_replication_group.g.auth_token`")]),
     "no ephemeral source": (block('resource "aws_iam_access_key" "k"', user='"u"') +
-                            secret_version("aws_iam_access_key.k.secret"), []),
+                            secret_version("aws_iam_access_key.k.secret"),
+                            [("aws_secretsmanager_secret_version.v", "`aws_iam_access_key.k.secret`")]),
     "a key whose public half is stored": (
         KEY + secret_version("tls_private_key.k.private_key_pem") +
-        block('resource "aws_key_pair" "p"', public_key="tls_private_key.k.public_key_openssh"), []),
-    "a public attribute": (KEY + secret_version("tls_private_key.k.public_key_pem"), []),
+        block('resource "aws_key_pair" "p"', public_key="tls_private_key.k.public_key_openssh"),
+        [("aws_secretsmanager_secret_version.v", "also reaches `aws_key_pair.p.public_key`")]),
     "a data source whose attribute is stored": (
         'data "google_client_config" "c" {}\n' +
         block('provider "kubernetes"', token="data.google_client_config.c.access_token") +
-        block('resource "google_compute_network" "n"', project="data.google_client_config.c.project"), []),
+        block('resource "google_compute_network" "n"', project="data.google_client_config.c.project"),
+        [("data.google_client_config.c", "also reaches `google_compute_network.n.project`")]),
     "a generated login": (PASSWORD + database(RESULT, argument="password_wo") +
-                          block('provider "postgresql"', password=RESULT), []),
+                          block('provider "postgresql"', password=RESULT),
+                          [("random_password.p", "a new value in every run")]),
+    "every obstacle": (
+        PASSWORD + database(RESULT) + "".join(block(f'resource "aws_instance" "i{i}"', user_data=RESULT)
+                                              for i in range(9)),
+        [("aws_db_instance.db", *(f"`aws_instance.i{i}.user_data`" for i in range(9)))]),
+    "a plain variable": ('variable "given" {}\n' + database("var.given"),
+                         [("aws_db_instance.db", "the secret `var.given`")]),
+    "any value of a password": ('variable "all" {}\n' + database("each.value", for_each="var.all"),
+                                [("aws_db_instance.db", "a secret is stored", "`password_wo`")]),
+    "a map with an unknown entry": (
+        'variable "x" {}\n' + block('resource "kubernetes_secret" "s"', data='{ a = "b", c = var.x }'),
+        [("kubernetes_secret.s", "`data_wo`")]),
+
+    "a plain setting": ('variable "level" {}\n' + block('resource "aws_ssm_parameter" "p"', type='"String"',
+                                                        value="var.level"), []),
+    "no write-only argument": (PASSWORD + block('resource "aws_mq_broker" "b"', description=RESULT), []),
+    "a public attribute": (KEY + secret_version("tls_private_key.k.public_key_pem"), []),
     "only a choice": (SECRET_VARIABLE + database('var.secret == "" ? "a" : "b"'), []),
     "only a hash": (PASSWORD + secret_version(f"sha256({RESULT})"), []),
     "another attribute of an object": (
@@ -104,7 +122,8 @@ CASES = {
         {"main.tf": call(managed="true"),
          "m/main.tf": 'variable "managed" {}\n' + PASSWORD + database(f"var.managed ? null : {RESULT}")}, []),
     "a random string that is a name": (
-        block('resource "random_string" "s"', length=9) + secret_version("random_string.s.result"), []),
+        block('resource "random_string" "s"', length=9) +
+        block('resource "aws_ssm_parameter" "p"', type='"String"', value="random_string.s.result"), []),
     "a parameter that is a setting": (
         PARAMETER % ("p", "/account") + block('provider "auth0"', domain="data.aws_ssm_parameter.p.value"), []),
     "a public parameter": (
@@ -207,7 +226,8 @@ def generated_flows(parent):
         text += database(value, f"d{chain}")
         wanted += [f"aws_db_instance.d{chain}"] if kept else []
     child = 'variable "given" {}\n' + block('output "same"', value="var.given")
-    found = [d["address"] for d in Repository(parent, {"main.tf": text, "m/main.tf": child}).diagnostics(CODE)]
+    found = [d["address"] for d in Repository(parent, {"main.tf": text, "m/main.tf": child}).diagnostics(CODE)
+             if "random_password" in d["summary"]]
     expect("generated flows", found == wanted and 20 < len(wanted) < 130, str(sorted(set(found) ^ set(wanted))))
 
 

@@ -17,12 +17,12 @@ PROVIDER = '''provider "aws" {
 
 
 @contextlib.contextmanager
-def aws_project(text):
+def aws_project(text, mirror=None):
     peers.program("moto_server")
     with tempfile.TemporaryDirectory() as source, RealProject(source, "aws", "random") as project, Server() as server:
         project.write(PROVIDER + text)
         project.environment["AWS_ENDPOINT_URL"] = server.url
-        project.run("init")
+        project.run("init", *([f"-plugin-dir={mirror}"] if mirror else []))
         yield project, server
 
 

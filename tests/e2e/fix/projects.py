@@ -4,6 +4,10 @@ import tempfile
 from harness import Project
 
 
+def block(header, *lines):
+    return header + " {\n" + "".join(f"  {line}\n" for line in lines) + "}\n"
+
+
 class Sources(Project):
     def __init__(self, root, files, **options):
         super().__init__(tempfile.mkdtemp(dir=root), files, **options)

@@ -1,10 +1,11 @@
 #!/usr/bin/env python3
 """`check -fix=secret-in-state` without providers: the text it writes, and each reason to leave a secret alone."""
 import json
+import resource
 import sys
 
 from harness import expect, main
-from projects import Sources
+from projects import Sources, block
 
 PASSWORD = '# The password\nresource "random_password" "db" {\n  length = 20\n}\n'
 RESULT = "random_password.db.result"
@@ -81,6 +82,13 @@ def migrations(root):
     loop = 'join("", [for part in [{ a = var.pw }] : part.a])'
     migrates(root, "an iterator is no other input", {"a.tf": VARIABLE, "b.tf": database(loop)},
              {"a.tf": ephemeral(VARIABLE), "b.tf": migrated(loop)})
+    calls = VARIABLE + call("a", "var.pw") + call("b", "var.pw")
+    migrates(root, "a module with several calls", {"main.tf": calls, "m/main.tf": MODULE},
+             {"main.tf": ephemeral(calls), "m/main.tf": ephemeral(VARIABLE) + migrated("var.pw")})
+    migrates(root, "a variable without arguments",
+             {"main.tf": PASSWORD + call("a"), "m/main.tf": 'variable "pw" {}\n' + database("var.pw")},
+             {"main.tf": ephemeral(PASSWORD) + call("a", "ephemeral." + RESULT),
+              "m/main.tf": 'variable "pw" {\n  ephemeral = true\n}\n' + migrated("var.pw")})
     project = Sources(root, {"a.tf": PASSWORD, "b.tf": database() + database(name="b")})
     answer = project.check("-fix=secret-in-state")
     expect("two consumers share a version", "  db_wo_version = 1\n" in project.contents()["a.tf"] and
@@ -88,91 +96,124 @@ def migrations(root):
            and "Fixed 2 secret-in-state" in answer.stderr, answer)
 
 
-def obstacles(root):
-    def block(header, *lines):
-        return header + " {\n" + "".join(f"  {line}\n" for line in lines) + "}\n"
+def other(*lines):
+    return block('resource "terraform_data" "t"', *lines)
 
-    def other(*lines):
-        return block('resource "terraform_data" "t"', *lines)
 
-    both = PASSWORD + database()
-    module = VARIABLE + database("var.pw")
-    parameter = block('resource "aws_ssm_parameter" "p"', 'type = "SecureString"', f"value = {RESULT}")
-    version = block('resource "aws_secretsmanager_secret_version" "v"', "secret_string = %s")
-    lock = block('provider "registry.terraform.io/hashicorp/aws"', 'version = "5.40.0"')
-    for phrase, files in [
-        ("does not accept an ephemeral value", both + other(f"input = {RESULT}")),
-        ("does not accept an ephemeral value", both + block('output "o"', f"value = {RESULT}", "sensitive = true")),
-        ("new value in every run", both + block('provider "postgresql"', f"password = {RESULT}")),
-        ("has no `keepers`", both.replace("length = 20", "length = 20\n  keepers = { a = 1 }")),
-        ("`lifecycle` block", both.replace("length = 20", "length = 20\n  lifecycle { prevent_destroy = true }")),
-        ("block of type `moved`", both + block("moved", "from = random_password.old", "to = random_password.db")),
-        ("replace_triggered_by", both + other("lifecycle { replace_triggered_by = [random_password.db] }")),
-        ("replace_triggered_by", both + other("lifecycle { replace_triggered_by = [aws_db_instance.a] }")),
-        ("replaces the resource", both + version % RESULT),
-        ("may replace the resource", PASSWORD + block('resource "aws_kms_ciphertext" "c"', f"plaintext = {RESULT}")),
-        ("before version 6.46.0", {"main.tf": VARIABLE + version % "var.pw", ".terraform.lock.hcl": lock}),
-        ("`aws_ssm_parameter.p.version`",
-         PASSWORD + parameter + other("triggers_replace = aws_ssm_parameter.p.version")),
-        ("a data source or a module depends", both + block('data "aws_db_instance" "d"', "id = aws_db_instance.a.id")),
-        ("a data source or a module depends", {"m/main.tf": both, "main.tf": block('module "m"', 'source = "./m"') +
-                                               block('data "aws_vpc" "d"', "depends_on = [module.m]")}),
-        ("would keep the old value", both + migrated(RESULT, name="b")),
-        ("are ignored", PASSWORD + database(more="  lifecycle { ignore_changes = [password] }\n")),
-        ("`terraform_data.t.input`", both + other("input = aws_db_instance.a.password")),
-        ("may be null", PASSWORD + database(f'terraform.workspace == "a" ? {RESULT} : null')),
-        ("may be null", module.replace("string", "string\n  default = null")),
-        ("run `pravoc init` first", {"main.tf": both, ".terraform.lock.hcl": lock}),
-        ("run `pravoc init` first", both + block("terraform", 'required_providers { aws = { version = "~> 4.0" } }')),
+BOTH = PASSWORD + database()
+MODULE = VARIABLE + database("var.pw")
+VERSION = block('resource "aws_secretsmanager_secret_version" "v"', "secret_string = %s")
+
+
+def reports(root, outcome, phrases, files):
+    """Returns the files before and after."""
+    files = files if isinstance(files, dict) else {"main.tf": files}
+    project = Sources(root, files)
+    answer = project.check("-fix=secret-in-state", "./...")
+    expect(f"{outcome}: {phrases}", answer.returncode == 0 and any(
+        outcome in line and all(phrase in line for phrase in phrases.split("|"))
+        for line in answer.stderr.splitlines()), answer.stderr[-900:])
+    return files, project.contents()
+
+
+def sources_that_stay(root):
+    """The argument becomes write-only, and its source does not become ephemeral."""
+    vault = block('data "vault_kv_secret_v2" "s"', 'mount = "m"', 'name = "n"')
+    for phrases, files in [
+        ("still holds the secret in `random_password.db`|does not accept an ephemeral value",
+         BOTH + other(f"input = {RESULT}")),
+        ("does not accept an ephemeral value", BOTH + block('output "o"', f"value = {RESULT}", "sensitive = true")),
+        ("`var.pw` is not made ephemeral|`terraform_data.t.input`", MODULE + other("input = var.pw")),
+        ("new value in every run", BOTH + block('provider "postgresql"', f"password = {RESULT}")),
+        ("has no `keepers`|`lifecycle` block|block of type `moved`",
+         BOTH.replace("length = 20", "length = 20\n  keepers = { a = 1 }\n  lifecycle { prevent_destroy = true }") +
+         block("moved", "from = random_password.old", "to = random_password.db")),
+        ("replace_triggered_by", BOTH + other("lifecycle { replace_triggered_by = [random_password.db] }")),
+        ("replaces the resource", BOTH + VERSION % RESULT),
+        ("would keep the old value", BOTH + migrated(RESULT, name="b")),
+        ("may be null", MODULE.replace("string", "string\n  default = null")),
         ("other arguments", block('data "aws_ssm_parameter" "p"', 'name = "p"') +
          database("data.aws_ssm_parameter.p.value")),
-        ("override", {"main.tf": both, "override.tf": block('resource "aws_db_instance" "a"', "port = 1")}),
+        ("`data.vault_kv_secret_v2.s.data_json` would have another value",
+         vault + database("jsondecode(data.vault_kv_secret_v2.s.data_json).pw")),
         ("is suppressed",
-         both + database(name="b").replace("  password", "  # pravoc:ignore secret-in-state x\n  password")),
-        ("several calls", {"main.tf": PASSWORD + call("a") + call("b", "null"), "m/main.tf": module}),
-        ("cannot share a version", {"main.tf": both + call("a"), "m/main.tf": module}),
-        ("several root modules", {"main.tf": PASSWORD + call("a"), "m/main.tf": module,
-                                  "b/main.tf": call("a", "null").replace("./m", "../m")}),
+         BOTH + database(name="b").replace("  password", "  # pravoc:ignore secret-in-state x\n  password")),
+        ("several calls", {"main.tf": PASSWORD + call("a") + call("b"), "m/main.tf": MODULE}),
+        ("cannot share a version", {"main.tf": BOTH + call("a"), "m/main.tf": MODULE}),
         ("`count` of `terraform_data.t`",
          PASSWORD.replace("length", "count = 1\n  length") + database("random_password.db[0].result") +
          other("count = length(random_password.db)")),
         ("`for_each` of `aws_db_instance.a`", PASSWORD.replace("length", 'for_each = toset(["a"])\n  length') +
          database("each.value.result", "  for_each = random_password.db\n")),
-        ("refers to `local.n`", both + block("locals", f"n = length([{RESULT}])") + other("input = local.n")),
+        ("refers to `local.n`", BOTH + block("locals", f"n = length([{RESULT}])") + other("input = local.n")),
         ("may not always be ephemeral", {
             "main.tf": block('module "m"', 'source = "./m"') + database("module.m.pw"),
-            "m/main.tf": PASSWORD + block('output "pw"', f'value = try({RESULT}, "none")')}),
+            "m/main.tf": PASSWORD + block('output "pw"', f'value = try({RESULT}, "")')}),
         ("`local.pw` is named in a JSON", {
-            "main.tf": both + block("locals", f"pw = [{RESULT}]"),
+            "main.tf": BOTH + block("locals", f"pw = [{RESULT}]"),
             "o.tf.json": '{"output": {"o": {"value": "${length(local.pw)}"}}}'}),
-        ("also depends on `var.host`",
-         VARIABLE + 'variable "host" {}\n' + version % "jsonencode({ host = var.host, password = var.pw })"),
         ("also depends on `terraform_data.t`",
          PASSWORD + other() + block("locals", f'url = "${{{RESULT}}}@${{terraform_data.t.id}}"') +
          database("local.url")),
-        ("also depends on `var.host`", {
-            "main.tf": PASSWORD + 'variable "host" {}\n' + call("a", f'"${{{RESULT}}}@${{var.host}}"'),
-            "m/main.tf": module}),
         ("also depends on `path.root`", {
             "main.tf": PASSWORD + block('module "m"', 'source = "./m"') + database(f'"${{{RESULT}}}${{module.m.o}}"'),
             "m/main.tf": block('output "o"', "value = path.root")}),
-        ("also depends on the result of `file`", PASSWORD + database(f'"${{{RESULT}}}${{file("main.tf")}}"')),
-        ("`db_name` of `aws_db_instance.a` refers to `var.pw`", {
+        ("still holds the secret|`aws_db_instance.a.db_name`", {
             "main.tf": PASSWORD + call("a", f'{{ name = "n", secret = {RESULT} }}'),
             "m/main.tf": 'variable "pw" {\n  type = any\n}\n' +
                          database("var.pw.secret", "  db_name = var.pw.name\n")}),
     ]:
-        files = files if isinstance(files, dict) else {"main.tf": files}
-        project = Sources(root, files)
-        answer = project.check("-fix=secret-in-state", "./...")
-        expect(f"left alone: {phrase}", project.contents() == files and answer.returncode == 0 and
-               any("not fixed" in line and phrase in line for line in answer.stderr.splitlines()), answer.stderr[-700:])
+        before, after = ("".join(texts.values()) for texts in reports(root, "partly fixed", phrases, files))
+        expect(f"only arguments change: {phrases}",
+               after.count("password_wo ") > before.count("password_wo ") and "ephemeral" not in after, after)
 
-    project = Sources(root, {"main.tf": both})
+
+def obstacles(root):
+    parameter = block('resource "aws_ssm_parameter" "p"', 'type = "SecureString"', f"value = {RESULT}")
+    ignored = database(more="  lifecycle { ignore_changes = [password] }\n")
+    cluster = block('resource "kubernetes_secret" "s"', "data = { password = var.pw }", "%s")
+    for phrases, files in [
+        ("replace_triggered_by", BOTH + other("lifecycle { replace_triggered_by = [aws_db_instance.a] }")),
+        ("may replace the resource", PASSWORD + block('resource "aws_kms_ciphertext" "c"', f"plaintext = {RESULT}")),
+        ("`aws_ssm_parameter.p.version`",
+         PASSWORD + parameter + other("triggers_replace = aws_ssm_parameter.p.version")),
+        ("a data source or a module depends", BOTH + block('data "aws_db_instance" "d"', "id = aws_db_instance.a.id")),
+        ("a data source or a module depends", {"m/main.tf": BOTH, "main.tf": block('module "m"', 'source = "./m"') +
+                                               block('data "aws_vpc" "d"', "depends_on = [module.m]")}),
+        ("a data source or a module depends", {
+            "main.tf": BOTH + block('module "m"', 'source = "./m"', "depends_on = [aws_db_instance.a]"),
+            "m/main.tf": block('data "aws_vpc" "d"')}),
+        ("are ignored", PASSWORD + ignored),
+        ("would get null|`terraform_data.t.input`", BOTH + other("input = aws_db_instance.a.password")),
+        ("are ignored|would get null|has no `keepers`",
+         PASSWORD.replace("length", "keepers = {}\n  length") + ignored + other("input = aws_db_instance.a")),
+        ("override", {"main.tf": BOTH, "override.tf": block('resource "aws_db_instance" "a"', "port = 1")}),
+        ("may be null", VARIABLE + database('lookup({ password = var.pw }, "password", null)')),
+        ("elements may be null", VARIABLE.replace("string", "string\n  default = null") + cluster % ""),
+        ("sets `immutable`", VARIABLE + cluster % "immutable = true"),
+        ("sets `binary_data`", VARIABLE + cluster % "binary_data = {}"),
+        ("`kubernetes_secret.s.resource_version`",
+         VARIABLE + cluster % "" + other("triggers_replace = kubernetes_secret.s.metadata[0].resource_version")),
+        ("also depends on `var.host`", {
+            "main.tf": VARIABLE + 'variable "host" {}\n' + call("a", '"${var.pw}@${var.host}"'), "m/main.tf": MODULE}),
+        ("also depends on `terraform_data.t`", {
+            "main.tf": VARIABLE + other() + call("a", "var.pw") + call("b", "terraform_data.t.id"),
+            "m/main.tf": MODULE}),
+        ("also depends on the result of `file`", PASSWORD + database(f'"${{{RESULT}}}${{file("main.tf")}}"')),
+        ("several root modules|not reported", {"main.tf": PASSWORD + call("a"), "m/main.tf": MODULE,
+                                               "b/main.tf": call("a", "null").replace("./m", "../m")}),
+        ("several root modules|other edits", {
+            "main.tf": VARIABLE + call("a", "var.pw"), "m/main.tf": MODULE,
+            "b/main.tf": PASSWORD + other(f"input = {RESULT}") + call("a").replace("./m", "../m")}),
+    ]:
+        before, after = reports(root, "not fixed", phrases, files)
+        expect(f"left alone: {phrases}", before == after, after)
+
+    project = Sources(root, {"main.tf": BOTH})
     project.check("-baseline", "known.json", "-update-baseline")
     project.write("b.tf", database(name="b"))
     answer = project.check("-baseline", "known.json", "-fix=secret-in-state")
-    expect("left alone: the baseline", project.contents()["main.tf"] == both and "in the baseline" in answer.stderr,
+    expect("left alone: the baseline", project.contents()["main.tf"] == BOTH and "in the baseline" in answer.stderr,
            answer)
 
 
@@ -187,12 +228,39 @@ def shared_module(root):
              for roots in (["one", "two"], ["two", "one"])]
     expect("one finding in any order, without the edits for one root",
            len(found[0]) == 1 and found[0] == found[1] and not found[0][0].get("fixes"), str(found))
+    answer = project.check("-fix=secret-in-state", "./...")
+    expect("roots that agree are migrated together", "Fixed 1 secret-in-state in 3 files" in answer.stderr and
+           all("ephemeral = true" in text for name, text in project.contents().items() if name.endswith(".tf")), answer)
+
+
+def many_secrets(root):
+    def seconds(count):
+        project = Sources(root, {"main.tf": "".join(
+            PASSWORD.replace('"db"', f'"p{i}"') + database(f"random_password.p{i}.result", name=f"d{i}")
+            for i in range(count))})
+        before = resource.getrusage(resource.RUSAGE_CHILDREN)
+        project.check("-fix=secret-in-state")
+        after = resource.getrusage(resource.RUSAGE_CHILDREN)
+        expect(f"{count} passwords are migrated", project.read("main.tf").count("password_wo ") == count, "")
+        return after.ru_utime + after.ru_stime - before.ru_utime - before.ru_stime
+
+    few, many = seconds(100), seconds(800)
+    expect("the time grows linearly", many < 16 * few + 0.3, f"{few:.2f} s, and {many:.2f} s for eight times as many")
+
+    # Each alone is right, but both would declare `ephemeral.random_password.db`.
+    twin = BOTH.replace("random_password", "random_string").replace('"a"', '"b"')
+    project = Sources(root, {"main.tf": BOTH + twin + VARIABLE + database("var.pw", name="c")})
+    answer = project.check("-fix=secret-in-state")
+    expect("fixes that clash do not stop the others", "Fixed 3 secret-in-state" in answer.stderr and
+           project.read("main.tf").count('ephemeral "random_password"') == 1, answer)
 
 
 def body(root):
     shared_module(root)
     migrations(root)
+    sources_that_stay(root)
     obstacles(root)
+    many_secrets(root)
 
 
 sys.exit(main(body))

@@ -4,8 +4,8 @@
 import json
 import urllib.request
 
-from harness import require
-from on_moto import aws_project, generated_password, migrate
+from harness import peers, require
+from on_moto import aws_project, generated_password, migrate, planned
 
 GIVEN, STORED = "given-canary-4817", "stored-canary-9253"
 CONFIGURATION = '''
@@ -65,3 +65,54 @@ with aws_project(CONFIGURATION) as (project, server):
     require("a secret that is read stays the same", copy == STORED)
     require("the secrets have left the state", not any(text in project.state_text() for text in (old, GIVEN, STORED)))
     require("the new password was never stored", not project.places_of(first), project.places_of(first))
+
+# A secret that another resource stores, in a value that has another input.
+DERIVED = '''
+variable "host" {
+  default = "one"
+}
+
+variable "token" {
+  type      = string
+  sensitive = true
+  default   = null
+}
+
+resource "aws_ssm_parameter" "url" {
+  name  = "url"
+  type  = "SecureString"
+  value = "${data.aws_ssm_parameter.source.value}@${var.host}"
+}
+
+resource "aws_ssm_parameter" "token" {
+  name  = "token"
+  type  = "SecureString"
+  value = var.token
+}
+
+data "aws_ssm_parameter" "source" {
+  name = "source"
+}
+'''
+
+for mirror in {None, peers.aws_5_mirror()}:
+    with aws_project(DERIVED, mirror) as (project, server):
+        def store(value):
+            call(server, "ssm", "AmazonSSM.PutParameter", Name="source", Value=value, Type="SecureString",
+                 Overwrite=True)
+
+        def url():
+            return call(server, "ssm", "AmazonSSM.GetParameter", Name="url", WithDecryption=True)["Parameter"]["Value"]
+
+        project.environment["TF_VAR_token"] = GIVEN
+        store("first")
+        project.apply()
+        project.run("check", "-fix=secret-in-state")
+        actions = {address: change["actions"] for address, change in planned(project).items()}
+        require("both are updated", list(actions.values()) == [["update"]] * 2, f"{actions}\n{project.read('main.tf')}")
+        project.run("apply", "plan")
+        require("the copies have left the state", url() == "first@one" and url() not in project.state_text() and
+                GIVEN not in project.state_text() and not planned(project))
+        store("second")
+        project.apply("-var=host=two")
+        require("changes of both inputs are applied", url() == "second@two", url())

@@ -7,7 +7,7 @@ import sys
 
 from aws_server import Server
 from harness import expect, main, peers
-from projects import Sources
+from projects import Sources, block
 
 CASES = 300
 PROVIDER = '''provider "aws" {
@@ -19,10 +19,6 @@ PROVIDER = '''provider "aws" {
   skip_metadata_api_check     = true
 }
 '''
-
-
-def block(header, *lines):
-    return header + " {\n" + "".join(f"  {line}\n" for line in lines) + "}\n"
 
 
 def other(*lines):
@@ -107,7 +103,10 @@ def body(root):
             migrated += 1
             together["main.tf"] += block(f'module "seed{seed}"', f'source = "./seed{seed}"')
             together |= {f"seed{seed}/{name}": text for name, text in after.items()}
-    expect(f"{migrated} of {CASES} are migrated", CASES // 20 < migrated < CASES * 9 // 10, "")
+    expect(f"{migrated} of {CASES} are migrated", migrated > CASES // 2, "")
+    ephemeral = sum('ephemeral = true' in text or 'ephemeral "random_password" "p"' in text
+                    for text in together.values())
+    expect(f"{ephemeral} files have an ephemeral source", CASES // 20 < ephemeral < migrated, "")
     with Server() as server:
         environment = peers.environment("aws", "random") | {"AWS_ENDPOINT_URL": server.url}
         project = Sources(root, together, program=terraform, environment=environment)

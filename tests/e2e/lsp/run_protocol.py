@@ -256,7 +256,8 @@ def ignore_comments(directory):
             assert code not in client.codes().get("main.tf", [])
     with Client(directory) as client:
         client.open("main.tf", UNDECLARED)
-        same(client.actions("main.tf", "var.absent"), [])
+        same([one["title"] for one in client.actions("main.tf", "var.absent")],
+             ["Declare variable `absent` in main.tf"])
 
 
 def formatting(directory):

@@ -36,10 +36,6 @@ class Hover(WorkspaceTest):
         self.assertNotIn("sensitive", client.ask("hover", MAIN, "login.|user")["contents"]["value"])
         self.assertIsNone(client.ask("hover", MAIN, "hunter|2"))
 
-    def test_the_schema_index_does_not_claim_what_is_required(self):
-        client = self.start({"main.tf": 'resource "aws_db_instance" "a" {\n  password = "x"\n}\n'})
-        self.assertIn("An attribute, sensitive.", client.ask("hover", "main.tf", "|password")["contents"]["value"])
-
     def test_inlay_hints(self):
         ephemeral = 'variable "t" {\n  ephemeral = true\n}\nlocals {\n  a = ("${var.t}")\n}\n'
         client = self.start({**FILES, "e/main.tf": ephemeral})

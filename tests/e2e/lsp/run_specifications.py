@@ -62,7 +62,7 @@ def opened(directory):
 
 def hover(directory):
     with opened(directory) as client:
-        same(client.settle(), {})
+        same([d["code"] for d in client.settle()["live/main.cue"]], ["secret-stays-in-state"])
         for where, parts, absent in [
             ("|_header:", ["_header: string", "**ephemeral**: `token` is a `#SecretEnv` (`main.cue:14`)"], "sensitive"),
             ("|_both:", ["**ephemeral**: `token`", "**sensitive**: `key.result`"], "once"),

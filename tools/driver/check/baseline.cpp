@@ -14,6 +14,7 @@
 #include "runtime/support/file_io.h"
 #include "runtime/support/visible.h"
 #include "tools/driver/check/fingerprint.h"
+#include "tools/driver/check/linked_states.h"
 #include "tools/driver/compile/compile.h"
 
 namespace pravo::driver {
@@ -90,10 +91,13 @@ BaselineCounts Baseline::count(const std::vector<Finding>& findings) const {
   return counts;
 }
 
-bool Baseline::is_checked(const std::string& directory) const {
-  const std::string path = load::join_path(base_, directory);
+bool Baseline::is_checked(const BaselineKey& key) const {
+  const std::string path = load::join_path(base_, key.directory);
+  // Only `DIR/...` finds these, and only with the root that writes the state.
+  const bool is_link = is_about_other_state(key.id);
+  if (is_link && unlinked_.contains(path)) return false;
   std::error_code error;
-  return checked_.contains(path) ||
+  return (!is_link && checked_.contains(path)) ||
          std::ranges::any_of(trees_, [&](const auto& top) { return is_in_tree(path, top); }) ||
          (!std::filesystem::exists(path, error) && !error);
 }
@@ -108,7 +112,7 @@ BaselineCounts Baseline::without_fixed(const std::vector<Finding>& findings) con
   BaselineCounts kept;
   for (const auto& [key, recorded] : counts_) {
     const size_t present = found[key];
-    const size_t left = present < recorded && is_checked(key.directory) ? present : recorded;
+    const size_t left = present < recorded && is_checked(key) ? present : recorded;
     if (left > 0) kept.emplace(key, left);
   }
   return kept;

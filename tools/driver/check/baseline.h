@@ -5,6 +5,7 @@
 #include <mutex>
 #include <set>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "tools/driver/check/baseline_file.h"
@@ -24,6 +25,8 @@ class Baseline {
 
   // Records the directories that were checked completely with this root. Thread safe.
   void add_checked(const Compilation& compilation);
+  // Takes CheckResult::unlinked: findings about other states may be missing there, although they are not fixed.
+  void set_unlinked(std::set<std::string> directories) { unlinked_ = std::move(directories); }
 
   // Adds the suppressible findings, and removes the entries that stale() counts.
   void update(const std::vector<Finding>& findings);
@@ -38,14 +41,15 @@ class Baseline {
   BaselineKey key_of(const Finding& finding) const;
   BaselineCounts count(const std::vector<Finding>& findings) const;
   BaselineCounts without_fixed(const std::vector<Finding>& findings) const;
-  bool is_checked(const std::string& directory) const;
+  bool is_checked(const BaselineKey& key) const;
 
   std::string path_;
   std::string base_;                // the real path of the file's directory
   std::vector<std::string> trees_;  // the real paths of `DIR/...` arguments
   BaselineCounts counts_;
   std::mutex mutex_;
-  std::set<std::string> checked_;  // real paths
+  std::set<std::string> checked_;   // real paths
+  std::set<std::string> unlinked_;  // the same
 };
 
 }  // namespace pravo::driver

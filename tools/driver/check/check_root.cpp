@@ -1,9 +1,14 @@
 #include "tools/driver/check/check_root.h"
 
+#include "ir/diagnostics/load.h"
 #include "ir/schema/builtin_schemas.h"
+#include "tools/driver/check/committed_values.h"
+#include "tools/driver/check/conventions.h"
 #include "tools/driver/check/library.h"
+#include "tools/driver/check/partial_checkout.h"
 #include "tools/driver/check/schemas.h"
 #include "tools/driver/check/suppress.h"
+#include "tools/driver/check/test_names.h"
 #include "tools/driver/check/uninstalled_modules.h"
 #include "tools/driver/compile/preflight.h"
 
@@ -25,20 +30,35 @@ CompileOptions root_compile_options(const RootOptions& options, CheckedRoot& roo
   return out;
 }
 
+bool is_readable_terraform(const Compilation& compilation) {
+  return compilation.configuration->readable() && compilation.is_terraform();
+}
+
+// A team that runs another release can still use the findings.
+void relax_version_pins(Diagnostics& diags) {
+  diags.set_severity(Severity::Warning, [](const Diagnostic& d) { return d.kind == diag::UnsupportedVersion.kind; });
+}
+
 }  // namespace
 
 std::unique_ptr<CheckedRoot> load_root(const RootOptions& options) {
   auto root = std::make_unique<CheckedRoot>();
   root->directory = options.directory;
-  root->compilation = load_sources(root_compile_options(options, *root));
+  const auto load = [&] { return load_sources(root_compile_options(options, *root)); };
+  root->compilation = load();
   root->schemas.add(
       root_schemas(options.directory, options.environment, options.schemas, root->compilation->dialect.dialect));
-  if (root->compilation->configuration->readable() && root->compilation->is_terraform()) {
-    root->library = options.as_module || (options.variables.empty() && looks_like_library(*root->compilation));
-    // Now, since the passes give no advice after an error.
-    if (root->library) relax_root_errors(*root->compilation, options.as_module);
-    merge_uninstalled_modules(*root->compilation);
-  }
+  if (!is_readable_terraform(*root->compilation)) return root;
+  // By the module's own files: a backend or a provider that Terragrunt generates must not turn warnings into errors.
+  root->library = options.as_module || (options.variables.empty() && looks_like_library(*root->compilation));
+  root->terragrunt.add_to(root->compilation, load);
+  Compilation& compilation = *root->compilation;
+  if (!is_readable_terraform(compilation)) return root;
+  // Now, since the passes give no advice after an error.
+  relax_version_pins(compilation.diags);
+  relax_missing_submodules(compilation);
+  if (root->library) relax_root_errors(compilation, options.as_module);
+  merge_uninstalled_modules(compilation);
   return root;
 }
 
@@ -47,11 +67,22 @@ void check_loaded_root(CheckedRoot& root, const RootOptions& options) {
   CompileOptions compile_options = root_compile_options(options, root);
   // The inputs of a specification are in the environment of a run, which a check need not have.
   compile_options.read_variables = !compilation.is_specification();
-  compile_loaded(compilation, compile_options);
+  // These two read syntax, which the compilation releases.
+  if (is_readable_terraform(compilation)) {
+    check_conventions(compilation);
+    check_test_names(compilation, &root.schemas);
+  }
+  compile_loaded(compilation, compile_options, [&] { root.terragrunt.excuse_errors(compilation); });
   if (root.library) relax_root_errors(compilation, options.as_module);
+  relax_encrypted_files(compilation.diags);
   check_preflight(compilation, options.directory);
+  // An editor checks slices, which have no place for a finding in a file that is not loaded.
+  if (!options.keep_syntax && is_readable_terraform(compilation))
+    report_committed_values(compilation, options.directory);
+  root.terragrunt.settle_findings(compilation);
   root.suppressed = apply_suppressions(compilation, options.directory);
   attach_fixes(compilation, options.fixes);
+  root.terragrunt.drop_fixes(compilation);
 }
 
 std::unique_ptr<CheckedRoot> check_root(const RootOptions& options) {

@@ -8,6 +8,7 @@
 
 #include "runtime/provider/schema_file.h"
 #include "tools/driver/check/fixes.h"
+#include "tools/driver/check/terragrunt_files.h"
 #include "tools/driver/compile/compile.h"
 
 namespace pravo::driver {
@@ -30,6 +31,7 @@ struct CheckedRoot {
   std::unique_ptr<Compilation> compilation;  // its diagnostics are the result
   bool library = false;                      // checked as a module, not as a root
   std::vector<std::string> suppressed;       // see apply_suppressions()
+  TerragruntFiles terragrunt;
 };
 
 std::unique_ptr<CheckedRoot> check_root(const RootOptions& options);

@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <atomic>
 #include <cstdint>
+#include <iterator>
+#include <string_view>
 #include <thread>
 #include <unordered_map>
 #include <utility>
@@ -12,7 +14,9 @@
 #include "frontend/terraform/load/syntax_cache.h"
 #include "tools/driver/check/finding_builder.h"
 #include "tools/driver/check/finding_classes.h"
+#include "tools/driver/check/linked_states.h"
 #include "tools/driver/check/real_paths.h"
+#include "tools/driver/check/state_summary.h"
 #include "tools/driver/check/unique_findings.h"
 #include "tools/driver/check/used_directories.h"
 
@@ -36,6 +40,7 @@ struct RootCandidate {
   RootSummary summary;
   std::vector<Finding> findings;
   std::set<std::string> unknown_providers;
+  StateSummary links;
 };
 
 // Unlike load::parallel_for(), for tasks that are each worth a thread.
@@ -48,6 +53,14 @@ void for_each_concurrently(size_t count, const std::function<void(size_t)>& task
   for (size_t i = 1; i < std::min<size_t>(count, std::thread::hardware_concurrency()); ++i) threads.emplace_back(work);
   work();
   for (std::thread& thread : threads) thread.join();
+}
+
+bool has_reads(const std::vector<RootCandidate*>& roots) {
+  return std::ranges::any_of(roots, [](const RootCandidate* root) { return !root->links.reads.empty(); });
+}
+
+std::pair<std::string_view, uint32_t> place_of_finding(const Finding& finding) {
+  return {finding.location.path, finding.location.begin.byte};
 }
 
 class CheckRun {
@@ -122,8 +135,11 @@ class CheckRun {
     if (!alone) options.threads = 1;
     const load::ScopedDiskCache disk(&disk_);
     const load::ScopedSyntaxCache cache(candidates_.size() > 1 ? &syntax_ : nullptr);
-    const std::unique_ptr<CheckedRoot> root = check_root(options);
+    const std::unique_ptr<CheckedRoot> root = load_root(options);
+    if (links_states()) candidate.links = summarise_loaded_root(*root);
+    check_loaded_root(*root, options);
     const Compilation& compilation = *root->compilation;
+    if (links_states()) add_state_reads(compilation, candidate.links);
     const frontend::Configuration& configuration = *compilation.configuration;
     if (request_.roots.from_pattern)
       for (const std::string& directory : used_directories(compilation))
@@ -163,21 +179,62 @@ class CheckRun {
     return out;
   }
 
+  bool links_states() const { return request_.link_states && request_.roots.from_pattern; }
+
+  // Adds the findings about other states to the roots, and returns those of Terragrunt's units.
+  std::vector<Finding> link(const std::vector<RootCandidate*>& roots, CheckResult& result) {
+    const std::vector<std::string> units = find_linked_units(request_.roots.hcl_files, has_reads(roots));
+    std::vector<StateSummary> summaries(roots.size() + units.size());
+    for (size_t i = 0; i < roots.size(); ++i) summaries[i] = std::move(roots[i]->links);
+    for_each_concurrently(units.size(), [&](size_t i) {
+      const load::ScopedDiskCache disk(&disk_);
+      summaries[roots.size() + i] = summarise_unit(units[i]);
+    });
+    LinkedStates states(std::move(summaries));
+    result.unlinked = states.unlinked_directories();
+    for_each_concurrently(states.writers().size(), [&](size_t i) {
+      const load::ScopedDiskCache disk(&disk_);
+      const load::ScopedSyntaxCache cache(&syntax_);
+      states.read_outputs(states.writers()[i], request_.root);
+    });
+    states.follow_exports();
+
+    std::vector<Finding> of_units;
+    std::set<std::string> suppressed;
+    for (size_t i = 0; i < roots.size() + units.size(); ++i) {
+      std::unique_ptr<CheckedRoot> reader = states.check_reader(i, request_.root.environment);
+      if (reader == nullptr) continue;
+      for (std::string& key : std::exchange(reader->suppressed, {})) suppressed.insert(std::move(key));
+      std::vector<Finding> found = findings_of(*reader->compilation);
+      if (request_.filter) request_.filter(*reader, found);
+      std::vector<Finding>& all = i < roots.size() ? roots[i]->findings : of_units;
+      std::ranges::move(found, std::back_inserter(all));
+      if (i < roots.size()) std::ranges::stable_sort(all, {}, place_of_finding);
+    }
+    result.suppressed = suppressed.size();
+    return of_units;
+  }
+
   CheckResult collect() {
-    CheckResult result;
-    UniqueFindings findings;
+    std::vector<RootCandidate*> roots;
     for (RootCandidate& candidate : candidates_) {
       if (candidate.state != RootCandidate::State::Checked) continue;
       // The guess missed a call or an import. Of directories that use each other, the last one remains.
-      if (candidate.users > 0) {
+      if (candidate.users == 0)
+        roots.push_back(&candidate);
+      else
         for (const size_t used : candidate.used) --candidates_[used].users;
-        continue;
-      }
-      for (Finding& finding : std::exchange(candidate.findings, {}))
-        findings.add(std::move(finding), candidate.summary.directory);
-      result.unknown_providers.merge(candidate.unknown_providers);
-      result.roots.push_back(std::move(candidate.summary));
     }
+    CheckResult result;
+    std::vector<Finding> of_units = links_states() ? link(roots, result) : std::vector<Finding>();
+    UniqueFindings findings;
+    for (RootCandidate* root : roots) {
+      for (Finding& finding : std::exchange(root->findings, {}))
+        findings.add(std::move(finding), root->summary.directory);
+      result.unknown_providers.merge(root->unknown_providers);
+      result.roots.push_back(std::move(root->summary));
+    }
+    for (Finding& finding : of_units) findings.add(std::move(finding), "");
     result.findings = findings.take();
     return result;
   }

@@ -19,6 +19,9 @@ struct CheckRequest {
   RootCandidates roots;  // remove a directory from them to skip its work
   RootOptions root;      // for every root; `directory` is replaced
   Excerpts excerpts = Excerpts::None;
+  // With `DIR/...`, also checks what roots read of each other's states. `filter` then sees a reader a second time, as a
+  // compilation that has nothing but those diagnostics and their sources.
+  bool link_states = false;
   // May change and remove findings. On entry, findings[i] is made of `root.compilation->diags.all()[i]`.
   std::function<void(const CheckedRoot& root, std::vector<Finding>& findings)> filter;
   // May also see a directory that turns out to be no root; CheckResult::roots decides.
@@ -37,7 +40,8 @@ struct CheckResult {
   std::vector<RootSummary> roots;
   std::vector<Finding> findings;            // each once; by root, then by location
   std::set<std::string> unknown_providers;  // addresses of those without a schema
-  size_t suppressed = 0;                    // by comments, settings and a baseline; set by the caller
+  size_t suppressed = 0;                    // by comments, settings and a baseline; the caller adds those of the roots
+  std::set<std::string> unlinked;           // real directories with reads of a state that no checked root writes
 
   size_t count(Severity severity) const;
 };

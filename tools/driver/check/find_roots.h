@@ -12,6 +12,7 @@ struct RootCandidates {
   // An argument was `DIR/...`. A directory that another one calls or imports is then no root.
   bool from_pattern = false;
   std::string error;
+  std::vector<std::string> hcl_files{};  // below `DIR/...`: those that may be Terragrunt's
 };
 
 // `DIR/...` stands for every directory with source files in or below DIR. No argument stands for `.`.

@@ -1,6 +1,7 @@
 #include "tools/driver/check/finding_classes.h"
 
 #include "ir/diagnostics/load.h"
+#include "ir/diagnostics/passes.h"
 
 namespace pravo::driver {
 
@@ -13,7 +14,10 @@ bool is_bulk_warning(DiagnosticKind kind) {
 Importance importance(const Finding& finding) {
   if (finding.severity == Severity::Error) return Importance::Error;
   if (is_bulk_warning(finding.kind)) return Importance::Bulk;
-  return finding.kind.has(diag::kSecrets) ? Importance::Secret : Importance::Other;
+  if (finding.kind == diag::SecretStaysInState.kind && finding.severity == Severity::Note)
+    return Importance::SecretWithoutRemedy;
+  if (!finding.kind.has(diag::kSecrets)) return Importance::Other;
+  return finding.fixes.empty() ? Importance::Secret : Importance::SecretWithFix;
 }
 
 }  // namespace pravo::driver

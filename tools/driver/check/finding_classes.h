@@ -8,7 +8,7 @@
 namespace pravo::driver {
 
 // Most important first.
-enum class Importance : uint8_t { Error, Secret, Other, Bulk };
+enum class Importance : uint8_t { Error, SecretWithFix, Secret, Other, SecretWithoutRemedy, Bulk };
 
 Importance importance(const Finding& finding);
 

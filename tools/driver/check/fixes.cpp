@@ -29,14 +29,10 @@ MigrationsByFinding reported_migrations(const Compilation& compilation, edit::Pa
     if (diagnostic.kind == diag::SecretInState.kind) reported.insert(start_of(diagnostic.range));
   MigrationsByFinding out;
   if (reported.empty()) return out;
-  for (SecretMigration& planned : plan_secret_migrations(compilation, files)) {
+  auto is_reported = [&](SourceRange range) { return reported.contains(start_of(range)); };
+  for (SecretMigration& planned : plan_secret_migrations(compilation, files, is_reported)) {
     const auto migration = std::make_shared<SecretMigration>(std::move(planned));
-    for (const SourceRange range : migration->findings) {
-      out[start_of(range)] = migration;
-      if (reported.contains(start_of(range))) continue;
-      migration->edits.clear();
-      migration->obstacle = "another finding about the same secret is suppressed";
-    }
+    for (const SourceRange range : migration->findings) out[start_of(range)] = migration;
   }
   return out;
 }
@@ -99,10 +95,11 @@ void attach_fixes(Compilation& compilation, FixDetail detail) {
   edit::ParsedFiles files(compilation.sources, compilation.prefix);
   edit::UnusedLocals locals(files);
   const MigrationsByFinding migrations = reported_migrations(compilation, files);
+  if (detail == FixDetail::Migrations && migrations.empty()) return;
   Diagnostics fixed;
   for (Diagnostic diagnostic : compilation.diags.all()) {
     std::string obstacle;
-    if (diagnostic.kind == diag::UnusedLocal.kind) {
+    if (diagnostic.kind == diag::UnusedLocal.kind && detail != FixDetail::Migrations) {
       if (auto fix = locals.removal(diagnostic.range, obstacle)) diagnostic.fixes = {std::move(*fix)};
     } else if (diagnostic.kind == diag::SecretInState.kind) {
       if (const auto found = migrations.find(start_of(diagnostic.range)); found != migrations.end()) {

@@ -31,9 +31,10 @@ std::vector<std::string_view> fix_caveats(const Finding& finding);
 bool fix_deletes_comment(const SourceManager& sources, const Diagnostic& diagnostic);
 
 enum class FixDetail : uint8_t {
-  None,  // only the fixes that cost nothing, which the diagnostics have anyway
+  None,        // only the fixes that cost nothing, which the diagnostics have anyway
+  Migrations,  // also those of `secret-in-state`, which a report ranks by them
   Edits,
-  Explained,  // a finding that is left without its fix gets the reason in `fix_obstacle`
+  Explained,  // a finding that gets no fix, or only a partial one, has the reason in `fix_obstacle`
 };
 
 // Adds the fixes that need both the syntax and the analysis to the diagnostics of a finished compilation. Call it

@@ -8,6 +8,7 @@
 
 #include "frontend/terraform/load/file_system.h"
 #include "frontend/terraform/load/files.h"
+#include "ir/diagnostics/index.h"
 #include "ir/diagnostics/load.h"
 #include "ir/diagnostics/passes.h"
 
@@ -80,10 +81,12 @@ bool looks_like_library(const Compilation& compilation) {
 }
 
 void relax_root_errors(Compilation& compilation, bool certain) {
-  if (!compilation.diags.has_errors()) return;
   const load::Module& root = compilation.terraform().root();
   Diagnostics relaxed;
   for (Diagnostic diagnostic : compilation.diags.all()) {
+    // Only the outputs of a root are stored.
+    if (diagnostic.kind == diag::SecretStaysInState.kind && diagnostic.subject == "output") continue;
+    if (certain && diagnostic.kind == diag::LikelySensitiveOutput.kind) continue;
     // This is an error in any module, but a called one has another remedy.
     if (diagnostic.kind == diag::EphemeralInRootOutput.kind &&
         std::ranges::count(root.files, diagnostic.range.file) > 0)

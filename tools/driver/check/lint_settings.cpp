@@ -27,6 +27,18 @@ std::optional<Severity> LintSettings::severity(const std::string& directory, std
   return otherwise;
 }
 
+bool LintSettings::is_enabled(const std::string& directory, std::string_view id, std::string_view tflint_rule) {
+  std::optional<bool> conventions;
+  std::optional<bool> in_tflint;
+  for (const Level* level = &level_of(directory); level != nullptr; level = level->parent) {
+    if (const auto found = level->settings.severities.find(id); found != level->settings.severities.end())
+      return found->second.has_value();
+    if (!conventions) conventions = level->settings.conventions;
+    if (!in_tflint && level->tflint) in_tflint = level->tflint->enables(tflint_rule);
+  }
+  return conventions.value_or(in_tflint.value_or(false));
+}
+
 const LintSettings::Level& LintSettings::level_of(const std::string& directory) {
   const auto [entry, added] = levels_.try_emplace(directory);
   Level& level = entry->second;
@@ -34,6 +46,7 @@ const LintSettings::Level& LintSettings::level_of(const std::string& directory) 
   level.directory_length = directory.size();
   const std::string path = load::join_path(directory, settings::kSettingsFileName);
   if (load::file_kind(path) != load::FileKind::Missing) level.settings = read_file(path);
+  level.tflint = read_tflint_settings(directory);
   if (!level.settings.for_root.empty() && directory != root_ && !has_sources(directory))
     for (const auto& [name, range] : level.settings.for_root) diags_.emit(range, diag::SettingNotInherited, name);
   if (directory != "/" && load::file_kind(directory + "/.git") == load::FileKind::Missing)

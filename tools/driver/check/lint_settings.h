@@ -8,6 +8,7 @@
 #include <utility>
 
 #include "frontend/settings/check_settings.h"
+#include "tools/driver/check/tflint_settings.h"
 
 namespace pravo::driver {
 
@@ -24,11 +25,15 @@ class LintSettings {
   bool is_excluded(const std::string& directory, const std::string& name);
   // By the nearest setting for the id; `otherwise` if there is none. Nothing: "off".
   std::optional<Severity> severity(const std::string& directory, std::string_view id, Severity otherwise);
+  // Whether a rule that is off by default applies: by the nearest severity for its id, else by the nearest
+  // `conventions`, else by the nearest `.tflint.hcl`.
+  bool is_enabled(const std::string& directory, std::string_view id, std::string_view tflint_rule);
 
  private:
   struct Level {
     size_t directory_length = 0;
     settings::CheckSettings settings;
+    std::optional<TflintSettings> tflint;
     const Level* parent = nullptr;
   };
 

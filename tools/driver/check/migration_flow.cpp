@@ -22,11 +22,6 @@ using tfindex::Reference;
 // Of a chain of locals, which may be a cycle.
 constexpr int kMaxLocalDepth = 16;
 
-// Their results are not given by their arguments. That of `ephemeralasnull` changes with the migration itself.
-constexpr std::string_view kFunctionsWithInput =
-    "bcrypt ephemeralasnull file filebase64 filebase64sha256 filebase64sha512 fileexists filemd5 fileset filesha1 "
-    "filesha256 filesha512 plantimestamp templatefile templatestring timestamp uuid";
-
 bool encloses(SourceRange outer, SourceRange inner) {
   return outer.file == inner.file && outer.begin <= inner.begin && inner.begin < outer.end;
 }
@@ -63,44 +58,90 @@ NodeId traversal_root(const hcl::SyntaxTree& tree, NodeId node) {
   return node;
 }
 
-bool may_yield_null(const tfindex::Module& module, const tfindex::Item& argument, NodeId expression, int depth) {
-  const tfindex::Document& file = *argument.document;
-  const NodeId node = traversal_root(file.tree, expression);
-  const NodeKind kind = file.tree.kind(node);
-  if (kind == NodeKind::Null || depth > kMaxLocalDepth) return true;
-  if (kind == NodeKind::Template && file.tree.child_count(node) != 1) return false;
-  if (kind == NodeKind::Variable) {
-    const Reference reference = tfindex::references_in(argument, expression).front();
-    const tfindex::Item* declared = module.declaration(reference.kind, reference.name);
-    if (reference.kind == Declared::Variable) {
-      const tfindex::Item* type = find_item(declared, "type");
-      if (type != nullptr && edit::has_word(type->document->text(type->span), "optional")) return true;
-      declared = find_item(declared, "default");
+class NullSearch {
+ public:
+  explicit NullSearch(ProgramSyntax& modules) : modules_(modules) {}
+
+  bool run(ModuleId start, const tfindex::Item& first, NodeId expression) {
+    if (visit(start, first, expression)) return true;
+    while (!waiting_.empty()) {
+      const auto [module, argument] = waiting_.back();
+      waiting_.pop_back();
+      if (visit(module, *argument, argument->value)) return true;
     }
-    return declared != nullptr && !declared->is_block() &&
-           may_yield_null(module, *declared, declared->value, depth + 1);
+    return false;
   }
-  if (kind == NodeKind::Call) {
-    const std::string_view function = file.text(file.tree.child(node, 0));
-    if (function == "one") return true;
-    if (edit::has_word("base64encode coalesce format join jsonencode templatefile yamlencode", function)) return false;
+
+ private:
+  void add(ModuleId module, const tfindex::Item* argument) {
+    if (argument != nullptr && !argument->is_block() && seen_.emplace(module, argument).second)
+      waiting_.emplace_back(module, argument);
   }
-  for (uint32_t i = kind == NodeKind::Conditional ? 1 : 0; i < file.tree.child_count(node); ++i) {
-    const NodeId operand = file.tree.child(node, i);
-    const bool is_guarded =
-        kind == NodeKind::Conditional &&
-        file.text(file.tree.child(node, 0)) == fmt::format("{} {}= null", file.text(operand), i == 1 ? '!' : '=');
-    if (!is_guarded && may_yield_null(module, argument, operand, depth)) return true;
+
+  bool visit(ModuleId module, const tfindex::Item& argument, NodeId expression) {
+    const tfindex::Document& file = *argument.document;
+    const NodeId node = traversal_root(file.tree, expression);
+    const NodeKind kind = file.tree.kind(node);
+    if (kind == NodeKind::Null) return true;
+    if (kind == NodeKind::Binary || (kind == NodeKind::Template && file.tree.child_count(node) != 1)) return false;
+    if (kind == NodeKind::Variable) return follow(module, tfindex::references_in(argument, expression).front());
+    if (kind == NodeKind::Call) {
+      const std::string_view function = file.text(file.tree.child(node, 0));
+      if (function == "one") return true;
+      if (edit::has_word("base64encode coalesce format join jsonencode templatefile yamlencode", function))
+        return false;
+    }
+    for (uint32_t i = kind == NodeKind::Conditional ? 1 : 0; i < file.tree.child_count(node); ++i) {
+      const NodeId operand = file.tree.child(node, i);
+      const bool is_guarded =
+          kind == NodeKind::Conditional &&
+          file.text(file.tree.child(node, 0)) == fmt::format("{} {}= null", file.text(operand), i == 1 ? '!' : '=');
+      if (!is_guarded && visit(module, argument, operand)) return true;
+    }
+    return false;
   }
-  return false;
-}
+
+  bool follow(ModuleId module, const Reference& reference) {
+    if (reference.name == "each.value") add(module, reference.argument->top().argument("for_each"));
+    const ModuleSyntax& syntax = modules_.at(reference.root);
+    const tfindex::Item* declared = syntax.declaration(reference.kind, reference.name);
+    if (declared == nullptr) return false;
+    if (reference.kind == Declared::Variable) return follow_variable(module, *declared);
+    if (reference.kind == Declared::Local) add(module, declared);
+    const ModuleId target = reference.kind == Declared::Call ? modules_.target_of(module, reference.name) : ModuleId();
+    if (!target.valid()) return false;
+    const std::string_view selected = selected_member(syntax, reference);
+    for (const OutputInfo& output : modules_.program().body(target).outputs)
+      if (selected.empty() || modules_.program().text(output.name) == selected)
+        add(target, find_item(modules_.block_at(output.range), "value"));
+    return false;
+  }
+
+  bool follow_variable(ModuleId module, const tfindex::Item& variable) {
+    const tfindex::Item* type = variable.argument("type");
+    if (type != nullptr && edit::has_word(type->document->text(type->span), "optional")) return true;
+    add(module, variable.argument("default"));
+    for (const ModuleCaller& caller : modules_.callers(module))
+      add(caller.module, find_item(modules_.block_at(caller.call->range), variable.label(0)));
+    return false;
+  }
+
+  ProgramSyntax& modules_;
+  std::set<std::pair<ModuleId, const tfindex::Item*>> seen_;
+  std::vector<std::pair<ModuleId, const tfindex::Item*>> waiting_;
+};
+
+bool starts_before(SourceRange a, SourceRange b) { return std::tie(a.file, a.begin) < std::tie(b.file, b.begin); }
 
 class EphemeralUseSearch {
  public:
-  EphemeralUseSearch(ProgramSyntax& modules, const std::vector<SourceRange>& accepted)
-      : modules_(modules), accepted_(accepted) {}
+  EphemeralUseSearch(ProgramSyntax& modules, std::vector<SourceRange> accepted)
+      : modules_(modules), accepted_(std::move(accepted)) {
+    std::ranges::sort(accepted_, starts_before);
+  }
 
-  std::string run(const std::vector<EphemeralBlock>& blocks) {
+  std::vector<std::string> run(const std::vector<EphemeralBlock>& blocks) {
+    std::vector<std::string> out;
     for (const EphemeralBlock& block : blocks) add_block(block);
     while (!waiting_.empty()) {
       const auto [syntax, address, member] = waiting_.back();
@@ -108,7 +149,7 @@ class EphemeralUseSearch {
       const size_t dot = address.rfind('.');
       const std::string root = address.substr(0, address.find('.'));
       if (syntax->is_named_elsewhere(root, address.substr(dot + 1)))
-        return fmt::format("`{}` is named in a JSON, override, `.tofu` or test file", address);
+        out.push_back(fmt::format("`{}` is named in a JSON, override, `.tofu` or test file", address));
       for (const Reference& reference : syntax->references(address)) {
         const std::string_view selected = selected_member(*syntax, reference);
         if (!member.empty() && !selected.empty() && selected != member) continue;
@@ -116,8 +157,8 @@ class EphemeralUseSearch {
         if (argument.top().is_block("locals"))
           add_local(*syntax, reference);
         else if (!is_accepted(argument))
-          return fmt::format("`{}` of `{}` refers to `{}`, which would be ephemeral, and Terraform rejects that",
-                             argument.name.text, address_of_block(argument.top()), address);
+          out.push_back(fmt::format("`{}` of `{}` refers to `{}`, which would be ephemeral, and Terraform rejects that",
+                                    argument.name.text, address_of_block(argument.top()), address));
       }
     }
     for (const EphemeralBlock& ephemeral : blocks) {
@@ -125,11 +166,11 @@ class EphemeralUseSearch {
       if (!block.is_block("output") || find_item(&block, "ephemeral") != nullptr) continue;
       const tfindex::Item& value = *block.argument("value");
       if (!keeps_mark(modules_.at(ephemeral.header), value, value.value, 0))
-        return fmt::format(
-            "output `{}` may not always be ephemeral, which Terraform 1.11 requires of an ephemeral output",
-            block.label(0));
+        out.push_back(
+            fmt::format("output `{}` may not always be ephemeral, which Terraform 1.11 requires of an ephemeral output",
+                        block.label(0)));
     }
-    return {};
+    return out;
   }
 
  private:
@@ -185,126 +226,66 @@ class EphemeralUseSearch {
     if (outer.is_block("provisioner") || outer.is_block("connection")) return true;
     if (name == "condition" && outer.is_block())
       return edit::has_word("assert lifecycle precondition validation", outer.name.text);
-    return std::ranges::any_of(accepted_, [&](SourceRange use) { return encloses(argument.range(), use); });
+    const auto use = std::ranges::lower_bound(accepted_, argument.range(), starts_before);
+    return use != accepted_.end() && encloses(argument.range(), *use);
   }
 
   ProgramSyntax& modules_;
-  const std::vector<SourceRange>& accepted_;
+  std::vector<SourceRange> accepted_;
   std::set<Marked> seen_;
   std::vector<Marked> waiting_;
-};
-
-// A step returns false if it ends at an input.
-class OtherInputSearch {
- public:
-  OtherInputSearch(ProgramSyntax& modules, const std::vector<EphemeralBlock>& blocks)
-      : modules_(modules), program_(modules.program()), blocks_(blocks) {}
-
-  std::string run(ModuleId start, const tfindex::Item& first) {
-    add_argument(start, &first);
-    while (!waiting_.empty()) {
-      const auto [module, argument, node] = waiting_.back();
-      waiting_.pop_back();
-      if (const std::string_view function = function_with_input(*argument->document, node); !function.empty())
-        return fmt::format("the result of `{}`", function);
-      for (const Reference& reference : tfindex::references_in(*argument, node))
-        if (!follow(module, modules_.at(reference.root), reference)) return fmt::format("`{}`", reference.address());
-    }
-    return {};
-  }
-
- private:
-  static std::string_view function_with_input(const tfindex::Document& file, NodeId node) {
-    if (file.tree.kind(node) == NodeKind::Call) {
-      const std::string_view name = file.text(file.tree.child(node, 0));
-      if (edit::has_word(kFunctionsWithInput, name.substr(name.rfind(':') + 1))) return name;
-    }
-    for (uint32_t i = 0; i < file.tree.child_count(node); ++i)
-      if (const std::string_view name = function_with_input(file, file.tree.child(node, i)); !name.empty()) return name;
-    return {};
-  }
-
-  void add(ModuleId module, const tfindex::Item* argument, NodeId node) {
-    if (seen_.emplace(module, argument, node.index).second) waiting_.emplace_back(module, argument, node);
-  }
-
-  bool add_argument(ModuleId module, const tfindex::Item* argument) {
-    if (argument == nullptr || argument->is_block()) return false;
-    add(module, argument, argument->value);
-    return true;
-  }
-
-  bool follow(ModuleId module, const ModuleSyntax& syntax, const Reference& reference) {
-    const std::string address = reference.address();
-    // These never change for an instance.
-    if (address == "each.key" || address == "count.index") return true;
-    if (address == "each.value") return add_argument(module, reference.argument->top().argument("for_each"));
-    const tfindex::Item* declared = syntax.declaration(reference.kind, reference.name);
-    if (declared == nullptr) return false;
-    const std::string_view member = selected_member(syntax, reference);
-    if (reference.kind == Declared::Local) {
-      const auto items = named_items(*declared);
-      if (items.empty()) return add_argument(module, declared);
-      for (const auto& [key, value] : items)
-        if (member.empty() || key == member) add(module, declared, value);
-      return true;
-    }
-    if (reference.kind == Declared::Call) return follow_outputs(module, reference.name, member);
-    if (reference.kind == Declared::Variable && !modules_.callers(module).empty())
-      return follow_callers(module, reference.name);
-    return std::ranges::any_of(blocks_, [&](const auto& block) { return encloses(declared->range(), block.header); });
-  }
-
-  bool follow_outputs(ModuleId module, std::string_view name, std::string_view selected) {
-    for (const ModuleCallInfo& call : program_.body(module).calls) {
-      if (program_.text(call.name) != name || !call.target.valid()) continue;
-      return std::ranges::all_of(program_.body(call.target).outputs, [&](const OutputInfo& output) {
-        if (!selected.empty() && program_.text(output.name) != selected) return true;
-        return add_argument(call.target, find_item(modules_.block_at(output.range), "value"));
-      });
-    }
-    return false;
-  }
-
-  // Without an argument the variable has its default, which is a literal.
-  bool follow_callers(ModuleId module, std::string_view variable) {
-    for (const ModuleCaller& caller : modules_.callers(module)) {
-      const tfindex::Item* block = modules_.block_at(caller.call->range);
-      if (block == nullptr || modules_.at(caller.call->range).is_named_elsewhere(block->label(0), variable))
-        return false;
-      add_argument(caller.module, block->argument(variable));
-    }
-    return true;
-  }
-
-  ProgramSyntax& modules_;
-  const Program& program_;
-  const std::vector<EphemeralBlock>& blocks_;
-  std::set<std::tuple<ModuleId, const tfindex::Item*, uint32_t>> seen_;
-  std::vector<std::tuple<ModuleId, const tfindex::Item*, NodeId>> waiting_;
 };
 
 }  // namespace
 
 ProgramSyntax::ProgramSyntax(const Program& program, edit::ParsedFiles& files)
     : program_(program), files_(files), callers_(program.bodies.size()) {
-  for (uint32_t i = 0; i < program.bodies.size(); ++i)
-    for (const ModuleCallInfo& call : program.bodies[i]->calls)
-      if (call.target.valid()) callers_[call.target.index].push_back({ModuleId(i), &call});
+  for (uint32_t i = 0; i < program.bodies.size(); ++i) {
+    const ModuleId module(i);
+    const ModuleBody& body = program.body(module);
+    for (const ModuleCallInfo& call : body.calls) {
+      if (!call.target.valid()) continue;
+      callers_[call.target.index].push_back({module, &call});
+      targets_[{module, program.text(call.name)}] = call.target;
+    }
+    for (const VariableInfo& variable : body.variables)
+      declaring_[{variable.range.file, variable.range.begin}] = module;
+    for (const OutputInfo& output : body.outputs) declaring_[{output.range.file, output.range.begin}] = module;
+  }
 }
 
-std::string rejected_ephemeral_use(ProgramSyntax& modules, const std::vector<EphemeralBlock>& blocks,
-                                   const std::vector<SourceRange>& accepted) {
-  return EphemeralUseSearch(modules, accepted).run(blocks);
+ModuleId ProgramSyntax::target_of(ModuleId module, std::string_view call) const {
+  const auto found = targets_.find({module, call});
+  return found == targets_.end() ? ModuleId() : found->second;
 }
 
-std::string other_input(ProgramSyntax& modules, const std::vector<EphemeralBlock>& blocks, ModuleId module,
-                        const tfindex::Item& argument) {
-  return OtherInputSearch(modules, blocks).run(module, argument);
+ModuleId ProgramSyntax::declaring_module(SourceRange header) const {
+  const auto found = declaring_.find({header.file, header.begin});
+  PRAVOC_CHECK(found != declaring_.end());
+  return found->second;
 }
 
-bool may_be_null(const tfindex::Module& module, const tfindex::Item& argument) {
-  return may_yield_null(module, argument, argument.value, 0);
+bool ProgramSyntax::may_read_data(ModuleId module) const {
+  std::set<ModuleId> seen;
+  for (std::vector<ModuleId> waiting = {module}; !waiting.empty();) {
+    const ModuleId next = waiting.back();
+    waiting.pop_back();
+    if (!next.valid()) return true;
+    const ModuleBody& body = program_.body(next);
+    if (std::ranges::count(body.resources, ResourceMode::Data, &ResourceInfo::mode) > 0) return true;
+    for (const ModuleCallInfo& call : body.calls)
+      if (seen.insert(call.target).second) waiting.push_back(call.target);
+  }
+  return false;
+}
+
+std::vector<std::string> rejected_ephemeral_uses(ProgramSyntax& modules, const std::vector<EphemeralBlock>& blocks,
+                                                 std::vector<SourceRange> accepted) {
+  return EphemeralUseSearch(modules, std::move(accepted)).run(blocks);
+}
+
+bool may_be_null(ProgramSyntax& modules, ModuleId module, const tfindex::Item& argument, NodeId expression) {
+  return NullSearch(modules).run(module, argument, expression);
 }
 
 }  // namespace pravo::driver

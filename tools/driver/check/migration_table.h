@@ -5,20 +5,37 @@
 
 namespace pravo::driver {
 
-// An argument that the provider updates in place when it gives way to its write-only form.
+// The releases of a provider in which a feature is known to work.
+struct WorkingReleases {
+  std::string_view since;
+  std::string_view broken_from = {};  // empty: all later ones
+  std::string_view repaired_in = {};
+};
+
+// An argument that the provider updates in place when it gives way to its write-only form. Lists are separated by
+// spaces.
 struct InPlaceArgument {
   std::string_view type;
   std::string_view argument;
-  std::string_view recomputed;  // the attributes that the update changes, separated by spaces
-  // If set, the update is in place only if the value stays the same, and only known to be from this release on.
-  std::string_view same_value_since = {};
+  WorkingReleases releases;
+  std::string_view recomputed = {};   // the attributes that the update changes
+  std::string_view excluded_by = {};  // with one of these arguments the update fails, or writes a wrong value
+  bool needs_same_value = false;      // a new value replaces the resource
+  bool is_map = false;                // and the provider crashes on a null element
+  std::string_view caveat = {};
 };
 
 // Null if the resource is replaced instead, or if that is not known.
 const InPlaceArgument* find_in_place_argument(std::string_view type, std::string_view argument);
 
-// Whether the ephemeral resource of this type takes the arguments of the data source. The schema index cannot tell,
-// since it does not say which attributes are arguments.
-bool takes_same_arguments(std::string_view type);
+// An ephemeral resource that takes the arguments of the block it replaces. The schema index cannot tell, since it does
+// not say which attributes are arguments.
+struct EphemeralEquivalent {
+  std::string_view type;
+  WorkingReleases releases;
+  std::string_view differs = {};  // attributes that have another value in the ephemeral resource
+};
+
+const EphemeralEquivalent* find_ephemeral_equivalent(std::string_view type);
 
 }  // namespace pravo::driver

@@ -34,6 +34,11 @@ constexpr std::pair<std::string_view, DiagnosticKind> kTflintEquivalents[] = {
     {"terraform_unused_declarations", diag::UnusedData.kind},
     {"terraform_required_providers", diag::ProviderVersionArgument.kind},
     {"terraform_required_providers", diag::AssumedProvider.kind},
+    {"terraform_required_providers", diag::IncompleteProviderRequirement.kind},
+    {"terraform_required_version", diag::MissingRequiredVersion.kind},
+    {"terraform_module_version", diag::MissingModuleVersion.kind},
+    {"terraform_module_pinned_source", diag::UnpinnedModuleSource.kind},
+    {"terraform_typed_variables", diag::UntypedVariable.kind},
 };
 
 // `rules` follows the annotation's keyword. As in tflint, the list ends at the next comment character.

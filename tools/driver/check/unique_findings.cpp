@@ -18,11 +18,15 @@ bool quotes_relative_path(DiagnosticKind kind) {
          kind == diag::FileUnreadable.kind || kind == diag::FileNotText.kind;
 }
 
+bool is_stored_secret(DiagnosticKind kind) {
+  return kind == diag::SecretInState.kind || kind == diag::SecretStaysInState.kind;
+}
+
 std::string finding_identity(const Finding& finding, const std::string& root) {
   const FindingLocation& at = finding.location;
   if (at.path.empty()) return fmt::format("{}\n{}\n{}", diagnostic_id(finding.kind), root, finding.message);
   std::string out = fmt::format("{}\n{}\n{}-{}\n", diagnostic_id(finding.kind), at.path, at.begin.byte, at.end.byte);
-  if (finding.kind == diag::SecretInState.kind) return out;
+  if (is_stored_secret(finding.kind)) return out;
   if (!quotes_relative_path(finding.kind)) out += finding.message;
   // Two secrets of one name that reach the same argument are two leaks.
   if (!finding.trace.empty())
@@ -48,7 +52,7 @@ void UniqueFindings::add(Finding finding, const std::string& root) {
   const auto [at, added] = index_.try_emplace(finding_identity(finding, root), findings_.size());
   if (added)
     findings_.push_back(std::move(finding));
-  else if (finding.kind == diag::SecretInState.kind)
+  else if (is_stored_secret(finding.kind))
     merge_stored_secrets(findings_[at->second], std::move(finding));
   else if (finding.severity < findings_[at->second].severity)
     findings_[at->second] = std::move(finding);

@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "ir/base/version.h"
+#include "ir/schema/index_names.h"
 #include "runtime/builtin/own_providers.h"
 #include "runtime/install/lock_file.h"
 #include "runtime/install/opentofu.h"
@@ -16,18 +17,6 @@
 namespace pravo::driver {
 
 namespace {
-
-std::optional<Version> locked_version(const Compilation& compilation, const std::string& directory,
-                                      const std::string& text) {
-  SourceManager sources;
-  Diagnostics ignored;  // `init` and runs report a damaged lock file
-  const install::LockFile lock = install::read_lock_file(compilation.environment.resolve(directory), sources, ignored);
-  const std::optional<install::ProviderAddress> address = install::parse_provider_address(text);
-  if (!address) return std::nullopt;
-  for (const install::ProviderAddress& key : {*address, install::twin_address(*address)})
-    if (const auto found = lock.providers.find(key); found != lock.providers.end()) return found->second.version;
-  return std::nullopt;
-}
 
 std::vector<VersionConstraint> constraints_on(const Compilation& compilation, const std::string& address) {
   std::vector<VersionConstraint> constraints;
@@ -38,7 +27,29 @@ std::vector<VersionConstraint> constraints_on(const Compilation& compilation, co
   return constraints;
 }
 
-class AssumedSchemas : public SchemaSource {
+IndexFit fit_of_release(const Version& release, const Version& indexed) {
+  if (compare_versions(release, indexed) > 0) return IndexFit::Later;
+  return release.segments.front() == indexed.segments.front() ? IndexFit::Close : IndexFit::EarlierMajor;
+}
+
+IndexFit fit_of_constraints(const std::vector<VersionConstraint>& constraints, const Version& indexed) {
+  using Op = VersionConstraint::Op;
+  if (is_acceptable(indexed, constraints)) return IndexFit::Close;
+  // Those that exclude the indexed release tell on which side the chosen one is.
+  IndexFit fit = IndexFit::Close;
+  for (const VersionConstraint& constraint : constraints) {
+    if (satisfies(indexed, constraint)) continue;
+    if (constraint.op == Op::Less)
+      fit = IndexFit::EarlierMajor;
+    else if (compare_versions(constraint.version, indexed) >= 0)
+      return IndexFit::Later;
+    else if (fit == IndexFit::Close)
+      fit = fit_of_release(constraint.version, indexed);
+  }
+  return fit;
+}
+
+class AssumedSchemas : public UninstalledSchemas {
  public:
   AssumedSchemas(SchemaSource& exact, const Compilation& compilation, std::string directory)
       : exact_(exact), compilation_(compilation), directory_(std::move(directory)) {}
@@ -50,6 +61,16 @@ class AssumedSchemas : public SchemaSource {
     const auto [at, fresh] = assumed_.try_emplace(own, nullptr);
     if (fresh && may_use_major_version(*own)) at->second = own_provider_schema(address);
     return at->second;
+  }
+
+  IndexFit index_fit(std::string_view address, const IndexedNames& index) override {
+    const auto [at, fresh] = fits_.try_emplace(std::string(address), IndexFit::Later);
+    // google-beta has the names of google, and those of its later releases.
+    if (!fresh || !address.ends_with(index.provider_name())) return at->second;
+    const Version indexed = parse_version(index.version()).value_or(Version());
+    const std::optional<Version> locked = locked_version(compilation_, directory_, at->first);
+    return at->second = locked ? fit_of_release(*locked, indexed)
+                               : fit_of_constraints(constraints_on(compilation_, at->first), indexed);
   }
 
  private:
@@ -70,6 +91,7 @@ class AssumedSchemas : public SchemaSource {
   const Compilation& compilation_;
   std::string directory_;
   std::map<const builtin::OwnProvider*, const ProviderSchema*> assumed_;
+  std::map<std::string, IndexFit> fits_;
 };
 
 }  // namespace
@@ -90,10 +112,16 @@ std::unique_ptr<SchemaSource> with_builtin_schemas(SchemaSource& exact, const Co
   return std::make_unique<AssumedSchemas>(exact, compilation, std::move(directory));
 }
 
-bool may_use_release(const Compilation& compilation, const std::string& address, const Version& release) {
-  const std::optional<Version> locked = locked_version(compilation, compilation.prefix + ".", address);
-  return locked ? compare_versions(*locked, release) >= 0
-                : is_acceptable(release, constraints_on(compilation, address));
+std::optional<Version> locked_version(const Compilation& compilation, const std::string& directory,
+                                      const std::string& address) {
+  SourceManager sources;
+  Diagnostics ignored;  // `init` and runs report a damaged lock file
+  const install::LockFile lock = install::read_lock_file(compilation.environment.resolve(directory), sources, ignored);
+  const std::optional<install::ProviderAddress> parsed = install::parse_provider_address(address);
+  if (!parsed) return std::nullopt;
+  for (const install::ProviderAddress& key : {*parsed, install::twin_address(*parsed)})
+    if (const auto found = lock.providers.find(key); found != lock.providers.end()) return found->second.version;
+  return std::nullopt;
 }
 
 }  // namespace pravo::driver

@@ -3,6 +3,7 @@
 #pragma once
 
 #include <memory>
+#include <optional>
 #include <string>
 #include <string_view>
 
@@ -21,7 +22,8 @@ const ProviderSchema* own_provider_schema(std::string_view address);
 std::unique_ptr<SchemaSource> with_builtin_schemas(SchemaSource& exact, const Compilation& compilation,
                                                    std::string directory);
 
-// Whether the root has this release of a provider or a later one in its lock file or, if it has none there, allows it.
-bool may_use_release(const Compilation& compilation, const std::string& address, const Version& release);
+// The release of a provider in the lock file of the root in `directory`.
+std::optional<Version> locked_version(const Compilation& compilation, const std::string& directory,
+                                      const std::string& address);
 
 }  // namespace pravo::driver

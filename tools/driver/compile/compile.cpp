@@ -95,6 +95,7 @@ void check_inputs(Compilation& c, const CompileOptions& options) {
 
 void run_passes(Compilation& c, const CompileOptions& options, bool runs_next) {
   SourceFiles files(options.directory, options.environment, c.program->dialect);
+  if (options.files_may_come) files.skip_encrypted_files();
   passes::CheckOptions checks;
   const std::unique_ptr<SchemaSource> schemas =
       options.schemas == nullptr ? nullptr : with_builtin_schemas(*options.schemas, c, options.directory);
@@ -141,7 +142,9 @@ std::unique_ptr<Compilation> load_sources(const CompileOptions& given) {
   return result;
 }
 
-void compile_loaded(Compilation& c, const CompileOptions& options) {
+void compile_loaded(Compilation& c, const CompileOptions& options) { compile_loaded(c, options, {}); }
+
+void compile_loaded(Compilation& c, const CompileOptions& options, const std::function<void()>& after_lowering) {
   c.schemas = options.schemas;
   if (!c.configuration->readable()) return;
   auto read_variables = [&] {
@@ -163,6 +166,7 @@ void compile_loaded(Compilation& c, const CompileOptions& options) {
       options.schemas == nullptr ? nullptr : with_builtin_schemas(*options.schemas, c, options.directory);
   c.program.emplace(
       c.configuration->lower({options.schemas, &c.refactorings, runs_next, false, assumed.get()}, c.diags));
+  if (after_lowering) after_lowering();
   for (const Diagnostic& d : c.diags.all())
     if (d.severity == Severity::Error) c.early_errors.push_back(d);
   c.refactorings.modules.resize(c.program->bodies.size());  // a language may have none

@@ -95,6 +95,9 @@ std::unique_ptr<Compilation> compile(const CompileOptions& options);
 // The two halves of compile(), for a caller that must know the configuration before it can start providers.
 std::unique_ptr<Compilation> load_sources(const CompileOptions& options);
 void compile_loaded(Compilation& compilation, const CompileOptions& options);
+// `after_lowering` may withdraw errors, which would keep the passes from giving advice.
+void compile_loaded(Compilation& compilation, const CompileOptions& options,
+                    const std::function<void()>& after_lowering);
 
 // What a saved plan keeps of the configuration that it was made of, to know it again.
 std::string source_digest(const Compilation& compilation);

@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include <llvm/ADT/StringExtras.h>
+
 #include "frontend/hcl/parse.h"
 #include "frontend/terraform/load/file_names.h"
 #include "frontend/terraform/query/find_secrets.h"
@@ -62,8 +64,33 @@ std::string SecretText::shown(FileId file, uint32_t begin, uint32_t end) {
   return out;
 }
 
+// Whether some file has this word outside of its secrets, so that showing it reveals nothing.
+bool SecretText::is_public_word(std::string_view word) {
+  for (uint32_t i = 0; i < sources_.size(); ++i) {
+    const std::string_view text = sources_.secret(FileId(i)) ? std::string_view() : sources_.text(FileId(i));
+    const size_t at = text.find(word);
+    if (at != std::string_view::npos &&
+        masked_ranges({FileId(i), static_cast<uint32_t>(at), static_cast<uint32_t>(at + word.size())}).empty())
+      return true;
+  }
+  return false;
+}
+
+// A secret may also be a part of a name, as `billing` is of `var.billing_host`.
 void SecretText::hide(FileId file, std::string& message) {
-  for (const SourceRange& secret : secrets(file)) hide_text(sources_.text(secret), message);
+  const auto is_name = [](char c) { return llvm::isAlnum(c) || c == '_' || c == '-'; };
+  for (const SourceRange& secret : secrets(file)) {
+    const std::string_view text = sources_.text(secret);
+    if (text.size() < kShortestQuoted) continue;
+    for (size_t at = message.find(text); at != std::string::npos; at = message.find(text, at + 3)) {
+      size_t begin = at;
+      size_t end = at + text.size();
+      while (begin > 0 && is_name(message[begin - 1])) --begin;
+      while (end < message.size() && is_name(message[end])) ++end;
+      if (end - begin == text.size() || !is_public_word(std::string_view(message).substr(begin, end - begin)))
+        message.replace(at, text.size(), "...");
+    }
+  }
 }
 
 std::string SecretText::shown(std::string text) {

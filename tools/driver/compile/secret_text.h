@@ -29,6 +29,7 @@ class SecretText {
 
  private:
   const std::vector<SourceRange>& secrets(FileId file);
+  bool is_public_word(std::string_view word);
   void hide(FileId file, std::string& message);
 
   const SourceManager& sources_;

@@ -1,6 +1,9 @@
 #include "tools/driver/compile/source_files.h"
 
 #include <filesystem>
+#include <fstream>
+
+#include "frontend/hcl/foreign_text.h"
 
 namespace pravo::driver {
 
@@ -19,6 +22,13 @@ runtime::WorldHost::Options host_options(const std::string& directory, const Env
   return options;
 }
 
+bool has_git_crypt_header(const std::filesystem::path& file) {
+  char start[32];
+  std::ifstream stream(file, std::ios::binary);
+  stream.read(start, sizeof start);
+  return hcl::is_git_crypt({start, static_cast<size_t>(stream.gcount())});
+}
+
 }  // namespace
 
 SourceFiles::SourceFiles(const std::string& directory, const Environment& environment, Dialect dialect)
@@ -28,7 +38,8 @@ Result<bool> SourceFiles::read_file(std::string_view path, TakePart take) {
   std::error_code error;
   std::filesystem::path file = std::filesystem::path(directory_) / path;
   if (std::filesystem::exists(file, error) && !std::filesystem::is_directory(file, error)) {
-    if (!std::filesystem::is_regular_file(file, error) || std::filesystem::file_size(file, error) > kLargest || error)
+    if (!std::filesystem::is_regular_file(file, error) || std::filesystem::file_size(file, error) > kLargest || error ||
+        (skips_encrypted_ && has_git_crypt_header(file)))
       return fail(EvalErrorKind::Refused, "the file is not read during static analysis");
   }
   return WorldHost::read_file(path, take);

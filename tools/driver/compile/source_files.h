@@ -13,12 +13,16 @@ class SourceFiles : public runtime::WorldHost {
   // `directory`: of the root module.
   SourceFiles(const std::string& directory, const Environment& environment, Dialect dialect);
 
+  // A file that git-crypt has encrypted is then unknown, since a run has it decrypted.
+  void skip_encrypted_files() { skips_encrypted_ = true; }
+
   Result<bool> read_file(std::string_view path, TakePart take) override;
   Result<Moment> plan_timestamp() override;
 
  private:
   std::string directory_;
   TemplateCompiler compiler_;
+  bool skips_encrypted_ = false;
 };
 
 }  // namespace pravo::driver

@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "frontend/span.h"
+#include "ir/diagnostics/diagnostics.h"
 
 namespace pravo::driver::editor {
 
@@ -88,6 +89,11 @@ struct TextEdit {
   std::string replacement;
 };
 
+struct QuickFix {
+  std::string title;
+  std::vector<TextEdit> edits;
+};
+
 // `refusal` is not empty if the name at `span` cannot be renamed.
 struct RenameTarget {
   Span span;
@@ -122,6 +128,8 @@ class Queries {
   // Nothing: there is no name at the offset.
   virtual std::optional<RenameTarget> prepare_rename(const std::string& path, uint32_t offset) = 0;
   virtual RenameResult rename(const std::string& path, uint32_t offset, std::string_view new_name) = 0;
+  // For a finding of this kind at the location, in addition to the fix that the finding has itself.
+  virtual std::optional<QuickFix> quick_fix(DiagnosticKind /*kind*/, const Location& /*location*/) { return {}; }
 };
 
 }  // namespace pravo::driver::editor

@@ -132,6 +132,40 @@ bool is_surely_written(const StateAddress& read, const StateAddress& written) {
          });
 }
 
+// Whether both name the same, apart from the workspace.
+bool is_spelt_out(const Shape::Texts& read, const Shape::Texts& written) {
+  if (read.size() != 1 || read.begin()->find(kAnyText) != std::string::npos) return false;
+  const std::string& name = *read.begin();
+  return written.contains(name) || (is_exact(name) && std::ranges::any_of(written, [&](const std::string& text) {
+                                      return text.find(kAnyText) == std::string::npos && overlap(name, text);
+                                    }));
+}
+
+// The place that holds the state, such as a bucket, often comes from a variable or from `-backend-config`. The name of
+// the state is then enough, unless it is one that everybody uses.
+bool is_evidently_written(const StateAddress& read, const StateAddress& written) {
+  constexpr std::string_view kPlaces[] = {"bucket", "container_name", "organization", "storage_account_name"};
+  constexpr std::string_view kCommonNames[] = {"state", "terraform", "terraform.tfstate", "terraform/state", "tfstate"};
+  if (read.backend != written.backend || read.settings.empty() || !may_be_same(read, written)) return false;
+  bool same_place = true;
+  bool common_name = false;
+  for (const auto& [name, texts] : read.settings) {
+    const auto other = written.settings.find(name);
+    const bool same = other != written.settings.end() && is_spelt_out(texts, other->second);
+    if (std::ranges::count(kPlaces, name) > 0)
+      same_place &= same;
+    else if (!same)
+      return false;
+    else
+      common_name |= std::ranges::count(kCommonNames, *texts.begin()) > 0;
+  }
+  return same_place || !common_name;
+}
+
+bool is_state_reader(std::string_view type) {
+  return type == "terraform_remote_state" || type == "remote_outputs" || type == "tfe_outputs";
+}
+
 }  // namespace
 
 StateAddress written_state(const Shape& backend, const Shape& arguments, const std::string& directory) {
@@ -180,7 +214,7 @@ std::vector<StateRead> read_states(ProgramShapes& shapes) {
     const ModuleBody& body = shapes.modules().body(module);
     for (const ResourceInfo& resource : body.resources) {
       const std::string_view type = program.text(resource.type);
-      if (type != "terraform_remote_state" && type != "remote_outputs" && type != "tfe_outputs") continue;
+      if (!is_state_reader(type)) continue;
       const Shape data = body.inst(resource.inst).operand_count > 0 ? shapes.of(module, body.operand(resource.inst, 0))
                                                                     : Shape::unknown();
       const Shape workspaces = Shape::object({{"workspaces", Shape::object({{"name", data.at("workspace")}})}});
@@ -188,7 +222,7 @@ std::vector<StateRead> read_states(ProgramShapes& shapes) {
       const std::string block = type == "remote_outputs" ? std::string(name) : fmt::format("data.{}.{}", type, name);
       out.push_back({type == "tfe_outputs" ? remote_address("remote", data | workspaces)
                                            : state_of_reader(data, shapes.directory()),
-                     in_scope(shapes.modules()[module].address, block)});
+                     in_scope(shapes.modules()[module].address, block), module, resource.inst});
     }
   }
   return out;
@@ -205,6 +239,20 @@ StateWriters find_writers(const StateAddress& read, const std::vector<StateAddre
   }
   // Two roots do not share a state, so one whose backend is partial has another.
   return sure.indexes.empty() ? possible : sure;
+}
+
+std::optional<size_t> find_evident_writer(const StateAddress& read, const std::vector<StateAddress>& written) {
+  StateWriters writers = find_writers(read, written);
+  if (!writers.certain)
+    std::erase_if(writers.indexes, [&](size_t i) { return !is_evidently_written(read, written[i]); });
+  return writers.indexes.size() == 1 ? std::optional(writers.indexes[0]) : std::nullopt;
+}
+
+bool reads_states(const Program& program) {
+  return std::ranges::any_of(program.bodies, [&](const auto& body) {
+    return std::ranges::any_of(body->resources,
+                               [&](const ResourceInfo& info) { return is_state_reader(program.text(info.type)); });
+  });
 }
 
 }  // namespace pravo::estate

@@ -2,7 +2,9 @@
 #pragma once
 
 #include <cstddef>
+#include <cstdint>
 #include <map>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -22,7 +24,9 @@ struct StateAddress {
 
 struct StateRead {
   StateAddress address;
-  std::string block;  // its address in the root
+  std::string block;    // its address in the root
+  uint32_t module = 0;  // an index of ProgramShapes::modules()
+  InstId inst{};        // of the block; invalid if it is only suspected
 };
 
 // Of a backend's type and arguments. Those that it lacks may come from `-backend-config` or the environment.
@@ -37,5 +41,10 @@ struct StateWriters {
   bool certain = false;  // false: each of them may be the writer, and so may a root that is not among them
 };
 StateWriters find_writers(const StateAddress& read, const std::vector<StateAddress>& written);
+// For findings, which must be right: the only one whose backend spells out the name of the state that is read.
+std::optional<size_t> find_evident_writer(const StateAddress& read, const std::vector<StateAddress>& written);
+
+// Whether read_states() finds any. It is much faster.
+bool reads_states(const Program& program);
 
 }  // namespace pravo::estate

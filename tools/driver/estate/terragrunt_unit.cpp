@@ -107,6 +107,10 @@ class UnitReader {
           tree.child_count(block) > 2 && hcl::literal_text(sources, tree, tree.child(block, 1), &label))
         includes[label] = included;
     }
+    // After the includes, whose blocks of the same label these replace.
+    if (context.is_merged)
+      read_generate_blocks({sources, tree, shapes, locals, {context.directory, parent_of(context.file)}},
+                           unit_.generated);
     return shapes.of(tree.root);
   }
 
@@ -206,6 +210,9 @@ class UnitReader {
     source = source.substr(0, source.find('?'));
     const std::string path = absolute_pattern(context.directory, source);
     const bool local = source.starts_with('.') || source.starts_with('/') || source.starts_with(kAnyText);
+    if (const size_t split = source.rfind("//");
+        split != std::string::npos && split > 0 && source[split - 1] != ':' && !(local && is_exact(path)))
+      unit_.packaged.insert(source.substr(split + 2));
     if (!is_exact(path))
       unit_.opaque |= local;
     else if (local || load::file_kind(path) == load::FileKind::Directory)

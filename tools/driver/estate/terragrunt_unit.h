@@ -1,12 +1,14 @@
 // What a `terragrunt.hcl` refers to, without running Terragrunt or any command that the file names.
 #pragma once
 
+#include <map>
 #include <optional>
 #include <set>
 #include <string>
 #include <string_view>
 #include <vector>
 
+#include "tools/driver/estate/generate_blocks.h"
 #include "tools/driver/estate/shape.h"
 #include "tools/driver/estate/state_links.h"
 
@@ -20,11 +22,14 @@ struct TerragruntUnit {
   bool generates_backend = false;
   bool generates_state_read = false;
   std::set<std::string> modules;       // what a local `source` may be
+  std::set<std::string> packaged;      // the paths after `//` in a `source` that is not known to be local
   std::set<std::string> includes;      // exact
   std::set<std::string> files;         // included, read, or looked for
   std::set<std::string> dependencies;  // directories of other units
   std::vector<Shape> values;           // of inputs, hooks and commands, which may name more files
   std::optional<StateAddress> state;   // of `remote_state`
+  // By label. The file of `remote_state` is not among them: it has only a backend.
+  std::map<std::string, GeneratedFile> generated;
 };
 
 bool is_terragrunt_name(std::string_view name);

@@ -1,6 +1,7 @@
 #include "tools/driver/fix/fix_plan.h"
 
 #include <algorithm>
+#include <cstdint>
 #include <memory>
 #include <mutex>
 #include <optional>
@@ -24,20 +25,35 @@ namespace pravo::driver {
 
 namespace {
 
+// A real path and an offset in that file.
+using FilePlace = std::pair<std::string, uint32_t>;
+
 // What remains of checking a root. Files are named by their real paths.
 struct RootToFix {
   std::vector<Finding> selected;
+  std::map<FilePlace, size_t> secrets;  // the rows of `selected` that are about stored secrets
   std::vector<Finding> errors;
   std::set<std::string> files;
   DocumentTexts texts;  // of the files that the selected findings edit, as they were read
 };
 using RootsToFix = std::map<std::string, RootToFix>;  // by directory
 
+// Of one file, which two roots may reach by different paths.
+bool is_same_edit(const FindingEdit& a, const FindingEdit& b) {
+  return a.location.begin == b.location.begin && a.location.end == b.location.end && a.replacement == b.replacement;
+}
+
 // The edits of one round in one file, by their start.
 struct FileEdits {
   std::string path;
   SharedText text;
   std::map<uint32_t, const FindingEdit*> edits;
+
+  // Migrations that need the same release raise the same constraint.
+  bool has(const FindingEdit& edit) const {
+    const auto found = edits.find(edit.location.begin.byte);
+    return found != edits.end() && is_same_edit(*found->second, edit);
+  }
 
   // Deletions also conflict across white space, since each one decides which blank lines go with it.
   bool conflicts(const FindingEdit& edit) const {
@@ -73,6 +89,20 @@ struct FixRound {
   std::map<DiagnosticKind, size_t> fixed;
 };
 
+struct RootFinding {
+  const RootToFix* root;
+  const Finding* finding;
+};
+
+// One fix, with the finding that carries it in each root that reads the edited files.
+using SharedFix = std::vector<RootFinding>;
+
+// Findings that carry the same edits have the same key, and no other fix starts at that place.
+std::tuple<std::string, uint32_t, DiagnosticKind> edits_key(const Finding& finding) {
+  const FindingLocation& first = finding.fixes.front().location;
+  return {first.path, first.begin.byte, finding.kind};
+}
+
 // Survives edits elsewhere in the file.
 std::string fix_key(const Finding& finding) {
   return fmt::format("{}\n{}\n{}\n{}", diagnostic_id(finding.kind), finding.location.path, finding.address,
@@ -93,12 +123,11 @@ class FixPlanner {
 
   FixPlan run() {
     roots_ = check(request_.check.roots, {});
-    while (true) {
-      if (const FixRound round = safe_round(); !round.files.empty()) {
+    for (bool changed = true; changed;) {
+      for (FixRound round = safe_round(); !round.files.empty(); round = safe_round())
         if (std::vector<Finding> errors = attempt(round); !errors.empty()) return {{}, {}, {}, {}, std::move(errors)};
-      } else if (!attempt_next_by_id()) {
-        break;
-      }
+      changed = false;
+      for (const auto& entry : roots_) changed |= apply_by_id(entry.second);
     }
     for (auto& [real, file] : originals_) {
       file.after = *texts_.at(real);
@@ -110,6 +139,7 @@ class FixPlanner {
 
  private:
   std::string real(const FindingEdit& edit) { return links_.resolve(edit.location.path).real; }
+  FilePlace place(const FindingLocation& at) { return {links_.resolve(at.path).real, at.begin.byte}; }
 
   bool is_selected(DiagnosticKind kind) const {
     return (request_.safe && fix_safety(kind) == FixSafety::Safe) ||
@@ -121,17 +151,19 @@ class FixPlanner {
     RootToFix out;
     std::vector<Finding> reported = findings;
     if (request_.suppress) request_.suppress(reported);
-    auto sharing = [](const std::vector<Finding>& list, const Finding& finding) {
-      return std::count_if(list.begin(), list.end(),
-                           [&](const Finding& other) { return other.fixes == finding.fixes; });
-    };
+    std::map<std::tuple<std::string, uint32_t, DiagnosticKind>, int> in_baseline;
+    for (const Finding& finding : findings)
+      if (finding.fixes.size() > 1) ++in_baseline[edits_key(finding)];
+    for (const Finding& finding : reported)
+      if (finding.fixes.size() > 1) --in_baseline[edits_key(finding)];
     std::set<std::string> edited;
     for (const Finding& finding : findings)
       if (finding.severity == Severity::Error) out.errors.push_back(finding);
     for (const Finding& finding : reported) {
       if (!is_selected(finding.kind)) continue;
+      if (finding.kind == diag::SecretInState.kind) out.secrets.emplace(place(finding.location), out.selected.size());
       Finding& kept = out.selected.emplace_back(finding);
-      if (finding.fixes.size() > 1 && sharing(reported, finding) < sharing(findings, finding)) {
+      if (finding.fixes.size() > 1 && in_baseline[edits_key(finding)] > 0) {
         kept.fixes.clear();
         kept.fix_obstacle = "another finding about the same secret is in the baseline";
       }
@@ -203,7 +235,7 @@ class FixPlanner {
     return {};
   }
 
-  // Empty if the finding has a fix that may be tried.
+  // Empty if the finding has a fix that may be tried, as far as its own root can tell.
   std::string obstacle(const Finding& finding) {
     if (finding.fixes.empty())
       return finding.fix_obstacle.empty() ? "no edit is known that is certain to be right" : finding.fix_obstacle;
@@ -219,25 +251,76 @@ class FixPlanner {
       if (depends_on_module && scope_.is_linked(file))
         return fmt::format("a symbolic link makes `{}` a part of another module", edit.location.path);
     }
-    if (modules.size() > 1 && readers_of(files).size() > 1)
+    if (finding.kind != diag::SecretInState.kind && modules.size() > 1 && readers_of(files).size() > 1)
       return "it would change the interface of a module that several root modules call";
     return {};
   }
 
-  // A fix that conflicts with another one is left for a later round, which has its new position.
-  bool add(FixRound& round, const RootToFix& root, const Finding& finding) {
-    for (const FindingEdit& edit : finding.fixes) {
-      const auto text = root.texts.find(real(edit));
-      const auto file = round.files.find(real(edit));
-      if (text == root.texts.end()) return false;
-      if (file != round.files.end() && (*file->second.text != *text->second || file->second.conflicts(edit)))
-        return false;
+  std::vector<const FindingEdit*> edits_in(const std::string& file, const Finding& finding) {
+    std::vector<const FindingEdit*> edits;
+    for (const FindingEdit& edit : finding.fixes)
+      if (real(edit) == file) edits.push_back(&edit);
+    std::ranges::sort(edits, {}, [](const FindingEdit* edit) { return edit->location.begin.byte; });
+    return edits;
+  }
+
+  // A migration depends on the values and the lock file of a root. So every root that reads an edited file must have
+  // planned the same edits for it. `fix` starts with one root, and gets the others.
+  std::string obstacle_in_any_root(SharedFix& fix) {
+    const Finding& first = *fix.front().finding;
+    if (std::string reason = obstacle(first); !reason.empty() || first.kind != diag::SecretInState.kind) return reason;
+    std::set<std::string> files;
+    for (size_t i = 0; i < fix.size(); ++i) {
+      const Finding& planned = *fix[i].finding;
+      for (const FindingEdit& edit : planned.fixes) {
+        const std::string file = real(edit);
+        if (!files.insert(file).second) continue;
+        for (const std::string& directory : readers_of({file})) {
+          const RootToFix& reader = roots_.at(directory);
+          if (&reader == fix[i].root) continue;
+          const std::string reason = disagreement(reader, planned, file);
+          if (!reason.empty())
+            return fmt::format("several root modules read `{}`, and in `{}` {}", edit.location.path, directory, reason);
+          if (std::ranges::count(fix, &reader, &RootFinding::root) == 0)
+            fix.push_back({&reader, &reader.selected[reader.secrets.at(place(planned.location))]});
+        }
+      }
     }
-    for (const FindingEdit& edit : finding.fixes) {
-      FileEdits& file = round.files[real(edit)];
-      file.path = edit.location.path;
-      file.text = root.texts.at(real(edit));
-      file.edits.emplace(edit.location.begin.byte, &edit);
+    return {};
+  }
+
+  std::string disagreement(const RootToFix& root, const Finding& planned, const std::string& file) {
+    const auto row = root.secrets.find(place(planned.location));
+    if (row == root.secrets.end()) return "this finding is not reported";
+    const Finding& own = root.selected[row->second];
+    if (std::string reason = obstacle(own); !reason.empty()) return reason;
+    auto same = [](const FindingEdit* a, const FindingEdit* b) { return is_same_edit(*a, *b); };
+    return std::ranges::equal(edits_in(file, own), edits_in(file, planned), same) ? "" : "it needs other edits";
+  }
+
+  // A fix that conflicts with another one is left for a later round, which has its new position.
+  bool add(FixRound& round, const SharedFix& fix) {
+    bool is_new = false;
+    for (const auto& [root, finding] : fix) {
+      for (const FindingEdit& edit : finding->fixes) {
+        const auto text = root->texts.find(real(edit));
+        const auto file = round.files.find(real(edit));
+        if (text == root->texts.end()) return false;
+        const bool is_first = file == round.files.end();
+        if (!is_first && file->second.text != text->second && *file->second.text != *text->second) return false;
+        if (!is_first && file->second.has(edit)) continue;
+        if (!is_first && file->second.conflicts(edit)) return false;
+        is_new = true;
+      }
+    }
+    if (!is_new) return false;
+    for (const auto& [root, finding] : fix) {
+      for (const FindingEdit& edit : finding->fixes) {
+        FileEdits& file = round.files[real(edit)];
+        file.path = edit.location.path;
+        file.text = root->texts.at(real(edit));
+        file.edits.emplace(edit.location.begin.byte, &edit);
+      }
     }
     return true;
   }
@@ -246,37 +329,65 @@ class FixPlanner {
     FixRound round;
     for (const auto& [directory, root] : roots_)
       for (const Finding& finding : root.selected)
-        if (fix_safety(finding.kind) == FixSafety::Safe && obstacle(finding).empty() && add(round, root, finding))
+        if (fix_safety(finding.kind) == FixSafety::Safe && obstacle(finding).empty() && add(round, {{&root, &finding}}))
           ++round.fixed[finding.kind];
     return round;
   }
 
-  // These are tried one by one, so that an error can be attributed. False if none is left.
-  bool attempt_next_by_id() {
-    for (const auto& entry : roots_) {
-      const RootToFix& root = entry.second;
-      for (const Finding& finding : root.selected) {
-        FixRound round;
-        if (fix_safety(finding.kind) != FixSafety::ById || !obstacle(finding).empty() || !add(round, root, finding))
-          continue;
-        std::vector<std::string> keys;
-        for (const Finding& other : root.selected)
-          if (other.fixes == finding.fixes) keys.push_back(fix_key(other));
-        round.fixed[finding.kind] = keys.size();
-        // On success, `root` is replaced.
-        const Finding tried = finding;
-        const std::vector<Finding> errors = attempt(round);
-        if (errors.empty()) add_caveats(tried);
-        for (size_t i = 0; !errors.empty() && i < keys.size(); ++i)
-          refused_[keys[i]] = fmt::format("the edit would cause an error in `{}`: {} [{}]", errors[0].location.path,
-                                          errors[0].message, diagnostic_id(errors[0].kind));
-        return true;
+  // At most `limit` fixes of a root. `fixed` gets each finding that they remove.
+  FixRound by_id_round(const RootToFix& root, size_t limit, size_t& count, std::vector<Finding>& fixed) {
+    FixRound round;
+    std::map<std::tuple<std::string, uint32_t, DiagnosticKind>, bool> added;
+    std::set<const RootToFix*> roots = {&root};
+    for (const Finding& finding : root.selected) {
+      if (fix_safety(finding.kind) != FixSafety::ById || finding.fixes.empty() || count == limit) continue;
+      const auto [at, fresh] = added.try_emplace(edits_key(finding), false);
+      SharedFix fix = {{&root, &finding}};
+      if (!fresh || !obstacle_in_any_root(fix).empty() || !add(round, fix)) continue;
+      ++count;
+      for (const RootFinding& part : fix) {
+        added[edits_key(*part.finding)] = true;
+        roots.insert(part.root);
       }
     }
-    return false;
+    std::set<FilePlace> places;
+    for (const auto& entry : roots_) {
+      if (!roots.contains(&entry.second)) continue;
+      for (const Finding& finding : entry.second.selected) {
+        if (finding.fixes.empty() || !added[edits_key(finding)] || !places.insert(place(finding.location)).second)
+          continue;
+        ++round.fixed[finding.kind];
+        fixed.push_back(finding);
+      }
+    }
+    return round;
   }
 
-  void add_caveats(const Finding& fixed) {
+  // Applies all fixes of a root at once. If that causes an error, it tries half as many, until it has the one to blame.
+  // `root` is replaced by each success. Returns whether there was one.
+  bool apply_by_id(const RootToFix& root) {
+    bool changed = false;
+    for (size_t limit = SIZE_MAX;;) {
+      size_t count = 0;
+      std::vector<Finding> fixed;
+      const FixRound round = by_id_round(root, limit, count, fixed);
+      if (count == 0) return changed;
+      const std::vector<Finding> errors = attempt(round);
+      limit = errors.empty() ? 2 * count : (count + 1) / 2;
+      changed |= errors.empty();
+      for (const Finding& finding : fixed) {
+        if (errors.empty())
+          note_consequences(finding);
+        else if (count == 1)
+          refused_[fix_key(finding)] =
+              fmt::format("the edit would cause an error in `{}`: {} [{}]", errors[0].location.path, errors[0].message,
+                          diagnostic_id(errors[0].kind));
+      }
+    }
+  }
+
+  void note_consequences(const Finding& fixed) {
+    if (!fixed.fix_obstacle.empty()) plan_.unfixed.push_back({fixed.kind, fixed.location, fixed.fix_obstacle, true});
     std::vector<std::string>& known = plan_.caveats[fixed.kind];
     for (const std::string_view caveat : fix_caveats(fixed))
       if (std::ranges::count(known, caveat) == 0) known.emplace_back(caveat);
@@ -288,8 +399,9 @@ class FixPlanner {
       for (const Finding& finding : root.selected) {
         // Most errors of a kind have no fix, and `check` reports them anyway.
         if (finding.severity == Severity::Error && finding.fixes.empty() && finding.fix_obstacle.empty()) continue;
+        SharedFix fix = {{&root, &finding}};
         if (listed.emplace(finding.location.path, finding.location.begin.byte, finding.kind).second)
-          plan_.unfixed.push_back({finding.kind, finding.location, obstacle(finding)});
+          plan_.unfixed.push_back({finding.kind, finding.location, obstacle_in_any_root(fix)});
       }
   }
 

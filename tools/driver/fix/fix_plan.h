@@ -30,6 +30,7 @@ struct UnfixedFinding {
   DiagnosticKind kind;
   FindingLocation location;
   std::string reason;
+  bool partly_fixed = false;  // then `location` is in the text before the fix
 };
 
 struct FixPlan {

@@ -48,6 +48,7 @@ std::string FixScope::obstacle(const std::string& file) const {
   if (file.find("/.terraform/") != std::string::npos ||
       (data_directory_.size() > 1 && file.find(data_directory_ + "modules/") != std::string::npos))
     return "it is in an installed module";
+  if (std::error_code ignored; !std::filesystem::exists(file, ignored)) return "it would change a generated file";
   const bool inside = std::any_of(directories_.begin(), directories_.end(),
                                   [&](const std::string& directory) { return is_at_or_below(file, directory); });
   return inside ? "" : "it would change a file outside of the directories that were named";

@@ -55,7 +55,7 @@ std::optional<driver::CheckRequest> make_check_request(const CheckFlags& flags, 
   driver::CheckRequest request;
   request.root = flags.root;
   request.root.tests = !flags.no_tests;
-  if (flags.output.format == "text" && !flags.json) request.root.fixes = driver::FixDetail::None;
+  if (flags.output.format == "text" && !flags.json) request.root.fixes = driver::FixDetail::Migrations;
   if (!read_schema_files(flags, request.root.schemas, session)) return std::nullopt;
   request.roots = driver::find_roots(flags.directories);
   if (!request.roots.error.empty()) {
@@ -85,6 +85,7 @@ void run_check(const CheckFlags& flags, Session& session) {
   const auto report_fixes = llvm::make_scope_exit([&] { fixes.write(); });
   CheckReport report(session, flags.json);
   request->visit = [&](const driver::CheckedRoot& root) { report.add_proof(root); };
+  request->link_states = true;
 
   driver::CheckResult result = driver::check_roots(*request);
   output.suppress(result);

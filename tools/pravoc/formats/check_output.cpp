@@ -48,8 +48,9 @@ void CheckOutput::suppress(driver::CheckResult& result) {
   for (const driver::RootSummary& root : result.roots)
     if (const auto keys = suppressed_.find(root.directory); keys != suppressed_.end())
       unique.insert(keys->second.begin(), keys->second.end());
-  result.suppressed = unique.size();
+  result.suppressed += unique.size();
   if (!baseline_) return;
+  baseline_->set_unlinked(result.unlinked);
 
   const size_t stale = baseline_->stale(result.findings);
   if (flags_.update_baseline) {

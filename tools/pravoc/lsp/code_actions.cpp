@@ -109,10 +109,21 @@ void add_action(Json& actions, Json action) {
   actions.push_back(std::move(action));
 }
 
-Json quick_fixes(Locator& locator, const std::string& path, editor::Span span,
+std::optional<editor::QuickFix> language_fix(Languages& languages, const std::string& path,
+                                             const driver::Finding& finding) {
+  if (finding.location.path != path) return std::nullopt;
+  for (const std::unique_ptr<editor::Queries>& language : languages)
+    if (language->handles(path)) return language->quick_fix(finding.kind, {path, span_of(finding.location)});
+  return std::nullopt;
+}
+
+Json quick_fixes(Locator& locator, Languages& languages, const std::string& path, editor::Span span,
                  const std::vector<driver::Finding>& findings) {
   // Each takes a pass over the file, and nobody reads a longer menu.
   constexpr size_t kMaxIgnores = 20;
+  // Each may take a pass over the workspace.
+  constexpr size_t kMaxLanguageFixes = 5;
+  size_t language_fixes = 0;
   Json fixes = Json::array();
   Json ignores = Json::array();
   std::map<std::pair<DiagnosticKind, uint32_t>, std::optional<editor::TextEdit>> comments;
@@ -129,6 +140,10 @@ Json quick_fixes(Locator& locator, const std::string& path, editor::Span span,
     if (!finding.fixes.empty())
       add_action(fixes, action(fix_title(finding), edits_of_fix(finding),
                                driver::fix_safety(finding.kind) == driver::FixSafety::Safe));
+    if (const auto fix = language_fixes < kMaxLanguageFixes ? language_fix(languages, path, finding) : std::nullopt) {
+      ++language_fixes;
+      add_action(fixes, action(fix->title, fix->edits, false));
+    }
     if (ignores.size() == kMaxIgnores) continue;
     const auto [known, is_new] = comments.try_emplace({finding.kind, finding.location.begin.byte});
     if (is_new) known->second = ignore_comment(locator.text(path), finding);
@@ -141,7 +156,7 @@ Json quick_fixes(Locator& locator, const std::string& path, editor::Span span,
 
 }  // namespace
 
-Json code_actions(const Json& params, const Documents& documents) {
+Json code_actions(const Json& params, const Documents& documents, Languages& languages) {
   const std::string path = document_name(string_member(params, "textDocument.uri"));
   Locator locator(documents);
   const editor::Span span = locator.span(path, member(params, "range"));
@@ -150,7 +165,7 @@ Json code_actions(const Json& params, const Documents& documents) {
   driver::Workspace& workspace = documents.workspace();
   const Json& only = member(params, "context.only");
   if (only.empty() || asks_for_kind(only, kQuickFix))
-    actions = quick_fixes(locator, path, span, workspace.findings_with_fixes(path, span.begin, span.end));
+    actions = quick_fixes(locator, languages, path, span, workspace.findings_with_fixes(path, span.begin, span.end));
   if (!asks_for_kind(only, kFixAll)) return actions;
   const std::vector<driver::Finding> findings = workspace.findings_with_fixes(path, 0, UINT32_MAX);
   if (const std::vector<editor::TextEdit> edits = safe_edits(findings); !edits.empty())

@@ -103,7 +103,7 @@ class LanguageServer {
       phase_ = Phase::ShutDown;
       return {};
     }
-    if (method == "textDocument/codeAction") return code_actions(params, documents_);
+    if (method == "textDocument/codeAction") return code_actions(params, documents_, languages_);
     if (method == "textDocument/formatting") return format_document(params, documents_);
     shows_hints_ |= method == "textDocument/inlayHint";
     std::string warning;
@@ -170,20 +170,27 @@ class LanguageServer {
     hints_stale_ = true;
   }
 
+  // A module may have hundreds of roots. The typist gets the findings of a few at once, and the rest in a pause.
   void analyze(const CancelFlag& cancel) {
+    constexpr size_t kRootsAtOnce = 4;
+    if (!touched_.empty()) analyze_roots(cancel, kRootsAtOnce);
+    if (!cancel) analyze_roots(cancel, SIZE_MAX);
+  }
+
+  void analyze_roots(const CancelFlag& cancel, size_t most_edited) {
     if (!stale_ || phase_ != Phase::Running) return;
     stale_ = false;
     guarded([&] {
-      const driver::WorkspaceAnalysis analysis = workspace_.analyze(&cancel);
+      const driver::WorkspaceAnalysis analysis = workspace_.analyze(&cancel, most_edited);
       for (const std::string& failure : analysis.failures) log(LogLevel::Error, failure);
       for (const auto& entry : analysis.changed) unpublished_.insert(entry.first);
-      stale_ = analysis.cancelled;
-      if (!stale_) publish_changes();
+      stale_ = analysis.cancelled || analysis.partial;
+      if (!analysis.cancelled) publish_changes();
     });
   }
 
-  // An edited document is published even if its findings are the same, and last: that tells the client that the
-  // analysis of this version is complete.
+  // An edited document is published even if its findings are the same, and last: that tells the client that this
+  // version has been analysed.
   void publish_changes() {
     Locator locator(documents_);
     for (const std::string& name : std::exchange(unpublished_, {}))

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <set>
+#include <span>
 #include <string_view>
 #include <utility>
 #include <vector>
@@ -31,13 +32,16 @@ std::string dump_check_json(const nlohmann::ordered_json& json) {
 
 using FindingsByKind = std::map<DiagnosticKind, std::vector<const driver::Finding*>>;
 
-// The kinds of minor findings that are too many to list.
+// The kinds of minor findings that are too many to list, or about which nothing can be done in the source.
 FindingsByKind frequent_findings(const std::vector<driver::Finding>& findings) {
   constexpr size_t kMostListed = 10;
   FindingsByKind out;
   for (const driver::Finding& finding : findings)
     if (driver::importance(finding) >= driver::Importance::Other) out[finding.kind].push_back(&finding);
-  std::erase_if(out, [](const FindingsByKind::value_type& kind) { return kind.second.size() <= kMostListed; });
+  std::erase_if(out, [](const FindingsByKind::value_type& kind) {
+    return kind.second.size() <= kMostListed &&
+           driver::importance(*kind.second.front()) != driver::Importance::SecretWithoutRemedy;
+  });
   return out;
 }
 
@@ -50,7 +54,7 @@ std::string frequent_findings_text(const FindingsByKind& frequent, const Termina
     id_width = std::max(id_width, diagnostic_id(kind).size());
   }
   std::stable_sort(kinds.begin(), kinds.end(), [](const auto* a, const auto* b) { return a->size() > b->size(); });
-  std::string out = terminal.paint(Style::Bold, "Frequent findings, not listed above (`-all` lists them):") + "\n";
+  std::string out = terminal.paint(Style::Bold, "Counted, not listed above (`-all` lists them):") + "\n";
   for (const auto* findings : kinds) {
     std::set<std::string_view> files;
     for (const driver::Finding* finding : *findings) files.insert(finding->location.path);
@@ -63,12 +67,39 @@ std::string frequent_findings_text(const FindingsByKind& frequent, const Termina
   return out + "\n";
 }
 
+// One missing declaration is an error at each of its uses. Each leak has a path of its own.
+void merge_repeated_errors(std::vector<driver::Finding>& findings) {
+  constexpr size_t kMostRepeated = 3;
+  std::map<std::pair<DiagnosticKind, std::string>, std::vector<size_t>> groups;
+  for (size_t i = 0; i < findings.size(); ++i)
+    if (findings[i].severity == Severity::Error && findings[i].trace.empty() && !findings[i].location.path.empty())
+      groups[{findings[i].kind, findings[i].message}].push_back(i);
+  std::vector<bool> dropped(findings.size());
+  for (const auto& [key, group] : groups) {
+    if (group.size() <= kMostRepeated) continue;
+    std::set<std::string_view> files;
+    for (const size_t i : std::span(group).subspan(1)) {
+      files.insert(findings[i].location.path);
+      dropped[i] = true;
+    }
+    findings[group.front()].notes.push_back(
+        {{},
+         fmt::format("the same error occurs {} more times in {} (`-all` lists them)", group.size() - 1,
+                     plural(files.size(), "file"))});
+  }
+  std::vector<driver::Finding> kept;
+  for (size_t i = 0; i < findings.size(); ++i)
+    if (!dropped[i]) kept.push_back(std::move(findings[i]));
+  findings = std::move(kept);
+}
+
 std::string findings_text(const std::vector<driver::Finding>& findings, Listing listing, const Terminal& terminal) {
   const FindingsByKind frequent = listing == Listing::Summarised ? frequent_findings(findings) : FindingsByKind();
   std::vector<driver::Finding> listed;
   for (const driver::Finding& finding : findings)
     if (driver::importance(finding) < driver::Importance::Other || !frequent.contains(finding.kind))
       listed.push_back(finding);
+  if (listing == Listing::Summarised) merge_repeated_errors(listed);
   std::vector<driver::Finding*> order;
   order.reserve(listed.size());
   for (driver::Finding& finding : listed) order.push_back(&finding);

@@ -65,8 +65,8 @@ void FixReport::write() const {
       out.write_verbatim(driver::masked_diff(file));
   }
   for (const driver::UnfixedFinding& left : plan_.unfixed)
-    err.write(fmt::format("{}: not fixed: {} [{}]\n", place_text(left.location), printable(left.reason),
-                          diagnostic_id(left.kind)));
+    err.write(fmt::format("{}: {} fixed: {} [{}]\n", place_text(left.location), left.partly_fixed ? "partly" : "not",
+                          printable(left.reason), diagnostic_id(left.kind)));
   std::string counts;
   for (const auto& [kind, count] : plan_.fixed)
     counts += fmt::format("{}{} {}", counts.empty() ? "" : ", ", count, diagnostic_id(kind));

@@ -4,6 +4,7 @@
 #include <vector>
 
 #include <fmt/format.h>
+#include "ir/diagnostics/passes.h"
 #include "tools/pravoc/terminal/program_name.h"
 #include "tools/pravoc/ui/terraform_titles.h"
 
@@ -152,6 +153,10 @@ std::string render_text(const Terminal& t, const driver::Finding& d) {
   if (!d.help.empty())
     out += fmt::format("{} {} {}: {}\n", gutter, mark, t.paint(Style::Note, "help"),
                        wrap_text(printable(d.help), margin + 9, t.width()));
+  // A migration has many edits, and caveats that its preview prints.
+  if (d.kind == diag::SecretInState.kind && !d.fixes.empty())
+    return out + fmt::format("{} {} {}: preview it with `pravoc check -diff -fix=secret-in-state`\n", gutter, mark,
+                             t.paint(Style::Add, "fix"));
   for (const driver::FindingEdit& fix : d.fixes)
     out += fmt::format(
         "{} {} {}: {}\n", gutter, mark, t.paint(Style::Add, "fix"),

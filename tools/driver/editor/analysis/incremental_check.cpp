@@ -10,6 +10,7 @@
 #include "ir/base/isolation.h"
 #include "ir/diagnostics/lower.h"
 #include "tools/driver/check/finding_classes.h"
+#include "tools/driver/editor/analysis/analysis_cache.h"
 #include "tools/driver/editor/analysis/file_edit.h"
 #include "tools/driver/editor/analysis/slice_file_system.h"
 
@@ -216,7 +217,7 @@ bool IncrementalCheck::is_trusted(const CheckedSlice& slice, Owner owner) {
 }
 
 void IncrementalCheck::check_slice(const DocumentTexts& documents, CheckedSlice& out) {
-  const auto below = llvm::makeIntrusiveRefCnt<DocumentFileSystem>(documents);
+  const auto below = llvm::makeIntrusiveRefCnt<CachingFileSystem>(documents);
   SliceFileSystem files(below, graph_, out.slice, listed_variable_files_);
   const load::ScopedFileSystem scope(&files);
   out.check = observe_check(options_, [&](Compilation& loaded) { prepare_slice(loaded, files, out.slice); });

@@ -32,6 +32,11 @@ void note_marks(const Compilation& compilation, ObservedCheck& out) {
   IndexedSchemas schemas(compilation.schemas);
   const passes::SecretOrigins origins(program, schemas);
   for (const passes::SecretOrigin& origin : origins.all()) out.origins.push_back(origin.range);
+  // What is only taken for a secret can be read back from a resource too.
+  const passes::InstSets reached = passes::find_mark_reach(program, facts.modules, &schemas, origins.assumed());
+  for (uint32_t m = 0; m < program.bodies.size(); ++m)
+    for (const ResourceInfo& info : program.bodies[m]->resources)
+      if (reached[m][info.inst.index]) out.marked.push_back(info.range);
 }
 
 void note_claims(Compilation& compilation, const std::string& directory, ObservedCheck& out) {

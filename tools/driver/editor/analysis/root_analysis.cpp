@@ -5,6 +5,7 @@
 #include <llvm/Support/BuryPointer.h>
 
 #include "frontend/terraform/load/file_system.h"
+#include "tools/driver/editor/analysis/analysis_cache.h"
 #include "tools/driver/editor/analysis/incremental_check.h"
 
 namespace pravo::driver {
@@ -48,10 +49,12 @@ bool RootAnalysis::check_incrementally(const DocumentTexts& documents, std::set<
 void RootAnalysis::check_in_full(const DocumentTexts& documents, std::set<std::string>& touched) {
   // In case it is cancelled.
   stale_ = true;
-  DocumentFileSystem files(documents);
+  CachingFileSystem files(documents);
   const load::ScopedFileSystem scope(&files);
   RootOptions options;
   options.directory = target_.root;
+  // Isolated work has one thread anyway, and counting the processors reads a file for each module.
+  options.threads = 1;
   if (!target_.var_file.empty()) options.variables.push_back({true, target_.var_file});
   incremental::ObservedCheck check = incremental::observe_check(options);
 
@@ -70,7 +73,8 @@ void RootAnalysis::check_in_full(const DocumentTexts& documents, std::set<std::s
 
 std::vector<Finding> RootAnalysis::findings(const std::string& path) const {
   const auto found = findings_.find(path);
-  if (found == findings_.end() || (!target_.var_file.empty() && path != target_.var_file)) return {};
+  if (found == findings_.end() || edited_.contains(path) || (!target_.var_file.empty() && path != target_.var_file))
+    return {};
   std::vector<Finding> out = found->second;
   if (incremental_ != nullptr && incremental_->hides_advice())
     std::erase_if(out, [](const Finding& finding) { return incremental::is_advice(finding.kind); });

@@ -37,6 +37,7 @@ class RootAnalysis {
   // Anything may have changed.
   void invalidate() { stale_ = true; }
   bool is_current() const { return !stale_ && edited_.empty(); }
+  const std::set<std::string>& edited_files() const { return edited_; }
 
   // Adds the files whose findings may have changed, and returns whether a slice sufficed. May be cancelled and called
   // again.
@@ -44,7 +45,7 @@ class RootAnalysis {
   // After an internal error in update(): no findings, until the next change.
   void give_up(std::set<std::string>& touched);
 
-  // The empty path has those without a location.
+  // The empty path has those without a location. An edited file has none, since they are of an older text.
   std::vector<Finding> findings(const std::string& path) const;
   void add_files_with_findings(std::set<std::string>& out) const;
 

@@ -6,6 +6,7 @@
 #include "frontend/terraform/load/file_system.h"
 #include "frontend/terraform/load/files.h"
 #include "tools/driver/check/check_root.h"
+#include "tools/driver/editor/analysis/analysis_cache.h"
 
 namespace pravo::driver {
 
@@ -34,7 +35,7 @@ std::shared_ptr<const Snapshot> SnapshotCache::find(const std::string& root) {
 
 std::shared_ptr<const Snapshot> SnapshotCache::compile(const std::string& root, const DocumentTexts& documents,
                                                        EditorPath editor_path) {
-  DocumentFileSystem files(documents);
+  CachingFileSystem files(documents);
   const load::ScopedFileSystem scope(&files);
   RootOptions options;
   options.directory = root;

@@ -6,6 +6,7 @@
 #include <utility>
 
 #include <fmt/format.h>
+#include <llvm/Support/BuryPointer.h>
 
 #include "frontend/settings/preflight_settings.h"
 #include "frontend/terraform/index/document.h"
@@ -16,6 +17,7 @@
 #include "tools/driver/check/fixes.h"
 #include "tools/driver/check/unique_findings.h"
 #include "tools/driver/compile/compile.h"
+#include "tools/driver/editor/analysis/analysis_cache.h"
 #include "tools/driver/editor/analysis/root_analysis.h"
 #include "tools/driver/editor/analysis/root_index.h"
 #include "tools/driver/editor/analysis/snapshots.h"
@@ -53,6 +55,7 @@ class Workspace::State {
     std::set<std::string> homes;
     for (const auto& [path, document] : documents) homes.insert(document.homes.begin(), document.homes.end());
     index.set_extra_directories(std::move(homes));
+    cache->real_paths.clear();
     index.changed(resolved);
     snapshots.changed(resolved);
     for (auto& [target, analysis] : analyses) analysis.replaced(resolved);
@@ -86,8 +89,14 @@ class Workspace::State {
   // False if it was cancelled.
   bool isolate(const std::string& subject, const CancelFlag* cancel, llvm::function_ref<void()> work,
                llvm::function_ref<void()> after_failure) {
-    const IsolatedResult result = run_isolated(work, cancel);
+    const auto with_cache = [&] {
+      const ScopedAnalysisCache scope(*cache);
+      work();
+    };
+    const IsolatedResult result = run_isolated(with_cache, cancel);
     if (result.kind == IsolatedResult::Kind::Failed) {
+      // It may be half updated, or locked.
+      llvm::BuryPointer(std::exchange(cache, std::make_unique<AnalysisCache>()));
       failures.push_back(fmt::format("internal error in the analysis of {}: {}", subject, result.failure));
       after_failure();
     }
@@ -205,6 +214,7 @@ class Workspace::State {
   uint64_t revision = 0;
   CheckCounts counts;
 
+  std::unique_ptr<AnalysisCache> cache = std::make_unique<AnalysisCache>();
   RootIndex index;
   SnapshotCache snapshots;
   std::map<AnalysisTarget, RootAnalysis> analyses;
@@ -271,6 +281,7 @@ void Workspace::changed_on_disk(const std::string& path) {
   state_->index.changed(resolved);
   if (const auto open = state_->texts.find(resolved); open != state_->texts.end())
     state_->index.edited(resolved, open->second);
+  state_->cache->real_paths.clear();
   state_->snapshots.invalidate();
   for (auto& [target, analysis] : state_->analyses) analysis.invalidate();
   ++state_->revision;
@@ -299,14 +310,20 @@ uint64_t Workspace::revision() const { return state_->revision; }
 
 CheckCounts Workspace::check_counts() const { return state_->counts; }
 
-WorkspaceAnalysis Workspace::analyze(const CancelFlag* cancel) {
+WorkspaceAnalysis Workspace::analyze(const CancelFlag* cancel, size_t most_edited) {
   State& state = *state_;
   WorkspaceAnalysis out;
   out.cancelled = !state.update_index(cancel);
   if (!out.cancelled) state.choose_targets();
+  size_t edited = 0;
   for (auto at = state.analyses.begin(); !out.cancelled && at != state.analyses.end(); ++at) {
     RootAnalysis& analysis = at->second;
     if (analysis.is_current()) continue;
+    state.touched.insert(analysis.edited_files().begin(), analysis.edited_files().end());
+    if (!analysis.edited_files().empty() && ++edited > most_edited) {
+      out.partial = true;
+      continue;
+    }
     out.cancelled = !state.isolate(
         state.editor_path(at->first.root), cancel,
         [&] { ++(analysis.update(state.texts, state.touched) ? state.counts.sliced : state.counts.full); },

@@ -35,6 +35,7 @@ struct WorkspaceAnalysis {
   // Internal errors, one sentence each. Such a root has no findings until it is edited again.
   std::vector<std::string> failures;
   bool cancelled = false;  // the next call continues
+  bool partial = false;    // the same, but `changed` is filled
 };
 
 // How often a root was checked in each way.
@@ -71,8 +72,9 @@ class Workspace {
   // Grows with every change above.
   uint64_t revision() const;
 
-  // Checks the roots of the open documents that have changed since the last call.
-  WorkspaceAnalysis analyze(const CancelFlag* cancel = nullptr);
+  // Checks the roots of the open documents that have changed since the last call. Of those with an edited file it
+  // checks at most `most_edited`; until a later call, the others have no findings in the edited files.
+  WorkspaceAnalysis analyze(const CancelFlag* cancel = nullptr, size_t most_edited = SIZE_MAX);
   CheckCounts check_counts() const;
   // What analyze() last returned for the file.
   const std::vector<Finding>& findings(const std::string& path) const;

@@ -11,6 +11,7 @@
 #include "tools/driver/compile/assumed_schemas.h"
 #include "tools/driver/compile/follow_ups.h"
 #include "tools/driver/editor/cue/cue_repair.h"
+#include "tools/driver/editor/known_schemas.h"
 
 namespace pravo::driver::editor {
 
@@ -108,7 +109,7 @@ bool CueModel::evaluate(llvm::function_ref<void()> work) {
 }
 
 const ProviderSchema* CueModel::provider_schema(std::string_view address) const {
-  return best_known_schema(schemas_->installed.get(), address);
+  return provider_schema_for_queries(schemas_->installed.get(), address);
 }
 
 std::optional<FileId> CueModel::find(const std::string& path) const {

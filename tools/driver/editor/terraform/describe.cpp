@@ -22,10 +22,9 @@ std::string schema_text(const std::string& description, bool is_markdown) {
   return is_markdown ? description : plain_text(description);
 }
 
-std::string attribute_flags(const SchemaAttribute& attribute, bool indexed) {
+std::string attribute_flags(const SchemaAttribute& attribute) {
   std::string flags = attribute.required ? "Required" : attribute.optional ? "Optional" : "Read-only";
   if (attribute.optional && attribute.computed) flags += ", computed";
-  if (indexed) flags = "An attribute";
   if (attribute.sensitive) flags += ", sensitive";
   if (attribute.write_only) flags += ", write-only";
   if (attribute.deprecated) flags += ", deprecated";
@@ -210,10 +209,10 @@ bool is_deprecated(const Member& member) {
 std::string documentation(Resolver& resolver, const Shape& owner, const Member& member) {
   std::string text;
   if (member.attribute != nullptr) {
-    text = attribute_flags(*member.attribute, owner.indexed);
+    text = attribute_flags(*member.attribute);
     add_paragraph(text, schema_text(member.attribute->description, member.attribute->markdown));
   } else if (member.nested != nullptr) {
-    text = owner.indexed ? "A block." : block_flags(*member.nested);
+    text = block_flags(*member.nested);
     add_paragraph(text, schema_text(member.nested->block.description, member.nested->block.markdown));
   } else if (member.symbol.declarations() != nullptr) {
     text = declaration_text(resolver, member);

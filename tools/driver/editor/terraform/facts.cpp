@@ -13,6 +13,7 @@
 #include "tools/driver/compile/assumed_schemas.h"
 #include "tools/driver/compile/compile.h"
 #include "tools/driver/editor/analysis/workspace.h"
+#include "tools/driver/editor/known_schemas.h"
 
 namespace pravo::driver::editor::terraform {
 
@@ -190,8 +191,8 @@ const ProviderSchema* Facts::provider(const std::string& address) {
     schemas_.push_back(root_schemas(project_.owner(project_.document(path_)).directory, Environment()));
   }
   for (const auto& source : schemas_)
-    if (source->find(address) != nullptr) return best_known_schema(source.get(), address);
-  return best_known_schema(nullptr, address);
+    if (source->find(address) != nullptr) return provider_schema_for_queries(source.get(), address);
+  return provider_schema_for_queries(nullptr, address);
 }
 
 Type Facts::type(const Document& document, Span span) {

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "ir/schema/builtin_schemas.h"
+#include "tools/driver/editor/known_schemas.h"
 #include "tools/driver/editor/terraform/expression_walk.h"
 
 namespace pravo::driver::editor::terraform {
@@ -187,7 +188,6 @@ class BlockWalk {
 
     Shape inner(Kind::Body);
     if (const load::BlockRow* row = find_block_row(owner.language, type)) inner.language = row->body;
-    inner.indexed = owner.indexed && member.block_row == nullptr;
     if (member.block_row == nullptr) {
       const SchemaNestedBlock* nested = owner.block ? owner.block->block_or_form(type) : nullptr;
       inner.block = nested ? &nested->block : nullptr;
@@ -242,6 +242,8 @@ class BlockWalk {
     } else if (type == "provisioner" && !item.labels.empty()) {
       walk_.name(Role::Label, Shape(Kind::Provisioners), item.labels[0]);
       inner.block = find_provisioner_schema(item.labels[0].text);
+    } else if (type == "backend") {
+      inner.block = backend_schema(item.label(0));
     } else if (type == "connection") {
       inner.block = &connection_schema();
     } else if (owner.language == &schema::kAction) {
@@ -285,7 +287,6 @@ class BlockWalk {
     const Item* provider = item.argument("provider");
     self_ = resolver_.resource(&module_, mode, types.prefix, provider ? provider_local_name(document_, *provider) : "");
     inner.block = self_.block;
-    inner.indexed = self_.indexed;
   }
 
   static Shape iterator(Shape value, Type key) {
@@ -312,7 +313,6 @@ class BlockWalk {
   void dynamic_block(const Item& item, const Shape& owner) {
     Shape content(Kind::Body);
     content.expandable = true;
-    content.indexed = owner.indexed;
     std::optional<Word> name;
     if (!item.labels.empty()) {
       name = item.labels[0];

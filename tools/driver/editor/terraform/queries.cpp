@@ -6,6 +6,7 @@
 #include "tools/driver/editor/terraform/describe.h"
 #include "tools/driver/editor/terraform/functions.h"
 #include "tools/driver/editor/terraform/navigation.h"
+#include "tools/driver/editor/terraform/quick_fixes.h"
 #include "tools/driver/editor/terraform/rename.h"
 
 namespace pravo::driver::editor {
@@ -87,6 +88,11 @@ class TerraformQueries final : public Queries {
   RenameResult rename(const std::string& path, uint32_t offset, std::string_view new_name) override {
     const TerraformRequest request(project_, path, offset);
     return terraform::rename(project_, request.document, request.offset, new_name);
+  }
+
+  std::optional<QuickFix> quick_fix(DiagnosticKind kind, const Location& location) override {
+    if (!terraform::may_have_quick_fix(kind)) return std::nullopt;
+    return terraform::quick_fix(project_, TerraformRequest::begin(project_, location.path), kind, location.span);
   }
 
  private:

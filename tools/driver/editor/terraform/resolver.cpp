@@ -8,7 +8,6 @@
 #include "frontend/terraform/load/address.h"
 #include "frontend/terraform/load/typeexpr.h"
 #include "ir/schema/builtin_schemas.h"
-#include "ir/schema/schema_index.h"
 #include "tools/driver/editor/terraform/occurrences.h"
 
 namespace pravo::driver::editor::terraform {
@@ -42,9 +41,8 @@ std::set<std::string> used_types(const Module* module, Declared mode) {
   return types;
 }
 
-Shape nested_shape(const SchemaBlock& block, NestingMode nesting, const Type& type, bool indexed) {
+Shape nested_shape(const SchemaBlock& block, NestingMode nesting, const Type& type) {
   Shape one = Shape::value(block.type, &block);
-  one.indexed = indexed;
   if (nesting == NestingMode::Single || nesting == NestingMode::Group) return one;
   Shape all = Shape::holding(nesting == NestingMode::Map ? Kind::Map : Kind::List, std::move(one));
   all.type = type;
@@ -179,7 +177,6 @@ Shape Resolver::resource(const Module* module, Declared mode, const std::string&
   const ProviderSchema* schemas = provider(module, local_name);
   const Schema* schema = schemas ? schema_table(*schemas, mode).find(type) : nullptr;
   Shape shape = schema ? Shape::value(schema->block.type, &schema->block) : Shape();
-  shape.indexed = schema != nullptr && schemas == find_indexed_provider(provider_address(module, local_name));
   if (mode == Declared::Data && type == "terraform_remote_state") shape.kind = Kind::RemoteState;
   return shape;
 }
@@ -310,11 +307,11 @@ Member Resolver::value_member(const Shape& value, const std::string& name) {
     result.nested = value.block->block(name);
   }
   if (const SchemaAttribute* attribute = result.attribute) {
-    result.shape = attribute->nested ? nested_shape(attribute->nested->block, attribute->nested->nesting,
-                                                    attribute->type, value.indexed)
-                                     : Shape::value(attribute->type);
+    result.shape = attribute->nested
+                       ? nested_shape(attribute->nested->block, attribute->nested->nesting, attribute->type)
+                       : Shape::value(attribute->type);
   } else if (result.nested != nullptr) {
-    result.shape = nested_shape(result.nested->block, result.nested->nesting, result.nested->type, value.indexed);
+    result.shape = nested_shape(result.nested->block, result.nested->nesting, result.nested->type);
   } else if (value.type.kind() == TypeKind::Map) {
     result.shape = Shape::value(value.type.element());
   } else if (value.type.kind() == TypeKind::Object && value.type.find(name) != Type::npos) {

@@ -49,7 +49,6 @@ struct Shape {
   Kind kind = Kind::Value;
   Declared declared = Declared::None;
   bool expandable = false;  // a Body that may have `dynamic` blocks
-  bool indexed = false;     // `block` is from the schema index, which does not know what is required
   bool in_address = false;  // Declarations that an Address leads to
   bool inferred = false;    // `type` is the compiler's, not that of a declaration or a schema
   bool secret = false;  // a declaration or a schema marks it, so it hides what is inferred for the value it is given

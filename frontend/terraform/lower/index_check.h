@@ -1,0 +1,13 @@
+// Compares the blocks of providers that are not installed with the schema index. The user's release may have other
+// names, so only those are reported that no release is likely to have (docs/decisions/schema-index.md).
+#pragma once
+
+#include "frontend/terraform/lower/shared.h"
+#include "ir/schema/index_names.h"
+
+namespace pravo::lower {
+
+// All modules must be lowered. It reports warnings, and changes nothing in the program.
+void check_against_index(Shared& shared, UninstalledSchemas& releases);
+
+}  // namespace pravo::lower

@@ -1,0 +1,202 @@
+#include "ir/schema/index_names.h"
+
+#include <array>
+#include <iterator>
+#include <mutex>
+#include <string>
+#include <utility>
+
+#include <fmt/format.h>
+
+#include "ir/schema/index_text.h"
+
+namespace pravo {
+
+namespace {
+
+#define PRAVO_INDEXED_PROVIDER(name, version, text) {name, version, {text, sizeof(text) - 1}},
+constexpr IndexedProvider kIndexedNames[] = {
+#include "ir/schema/index/aws_names.def"
+#include "ir/schema/index/azurerm_names.def"
+#include "ir/schema/index/google_names.def"
+#include "ir/schema/index/kubernetes_names.def"
+#include "ir/schema/index/random_names.def"
+#include "ir/schema/index/tls_names.def"
+#include "ir/schema/index/vault_names.def"
+};
+#undef PRAVO_INDEXED_PROVIDER
+
+std::string_view first_key(std::string_view lines) {
+  size_t size = 0;
+  while (size < lines.size() && lines[size] > ' ') ++size;
+  return lines.substr(0, size);
+}
+
+// The text from the first line whose key is not less than `key`. Each line follows a line break, and ends with one.
+std::string_view lines_from(std::string_view text, std::string_view key) {
+  size_t low = 0;
+  size_t high = text.size() - 1;
+  while (low < high) {
+    const size_t middle = low + (high - low) / 2;
+    const size_t line = text.find('\n', middle) + 1;
+    // A blank and a line break sort before all letters, so the line can stand for its key.
+    if (line < text.size() && text.compare(line, key.size(), key) < 0)
+      low = line;
+    else
+      high = middle;
+  }
+  return text.substr(text.find('\n', low) + 1);
+}
+
+std::optional<IndexedBody> body_with_key(const IndexedProvider& provider, std::string_view key) {
+  std::string_view lines = lines_from(provider.text, key);
+  if (first_key(lines) != key) return std::nullopt;
+  return IndexedBody(provider, take_index_field(lines, '\n').substr(key.size()));
+}
+
+IndexedBody listed_body(const IndexedProvider& provider, std::string_view key) {
+  const std::optional<IndexedBody> body = body_with_key(provider, key);
+  PRAVOC_CHECK(body.has_value());
+  return *body;
+}
+
+IndexedMember take_member(std::string_view& line) {
+  std::string_view entry = take_index_field(line, ' ');
+  IndexedMember member;
+  member.name = take_index_field(entry, ':');
+  member.flags = take_index_field(entry, '=');
+  member.body = entry;
+  return member;
+}
+
+std::optional<NestingMode> member_nesting(const IndexedMember& member) {
+  const size_t at = member.flags.find_first_of("OGLSM");
+  return at == std::string_view::npos ? std::nullopt : std::optional(indexed_nesting(member.flags[at]));
+}
+
+Type member_type(const IndexedMember& member, Type element) {
+  const std::optional<NestingMode> nesting = member_nesting(member);
+  if (nesting == NestingMode::List) return Type::list(std::move(element));
+  if (nesting == NestingMode::Set) return Type::set(std::move(element));
+  return nesting == NestingMode::Map ? Type::map(std::move(element)) : element;
+}
+
+SchemaBlock finished_block(const IndexedBody& body);
+
+SchemaAttribute member_attribute(const IndexedBody& body, const IndexedMember& member) {
+  SchemaAttribute attribute;
+  attribute.name = member.name;
+  attribute.required = member.has('r');
+  attribute.optional = !attribute.required && !member.is_read_only();
+  attribute.computed = member.has('c') || member.is_read_only();
+  attribute.sensitive = member.has('s');
+  attribute.write_only = member.is_write_only();
+  attribute.deprecated = member.has('d');
+  if (member.has('a'))
+    set_nested(attribute, {finished_block(body.inside(member)), member_nesting(member).value_or(NestingMode::Single)});
+  else if (member.has('f'))
+    attribute.type = member_type(member, finished_block(body.inside(member)).type);
+  else if (member.has('x'))
+    attribute.type = Type::dynamic();
+  else
+    attribute.type = member_type(member, member.has('n')   ? Type::number()
+                                         : member.has('b') ? Type::boolean()
+                                                           : Type::string());
+  return attribute;
+}
+
+// finish() descends into nested blocks, so only the outermost calls it.
+SchemaBlock unfinished_block(const IndexedBody& body) {
+  SchemaBlock block;
+  for (const IndexedMember& member : body.members()) {
+    if (!member.is_block()) {
+      block.attributes.push_back(member_attribute(body, member));
+      continue;
+    }
+    SchemaNestedBlock& nested = block.blocks.emplace_back();
+    nested.name = member.name;
+    nested.block = unfinished_block(body.inside(member));
+    nested.block.deprecated = member.has('d');
+    nested.nesting = member_nesting(member).value_or(NestingMode::List);
+    nested.min_items = member.has('r') ? 1 : 0;
+    nested.max_items = member.has('1') ? 1 : 0;
+  }
+  return block;
+}
+
+SchemaBlock finished_block(const IndexedBody& body) {
+  SchemaBlock block = unfinished_block(body);
+  block.finish();
+  return block;
+}
+
+SchemaTable table_of_names(const IndexedNames& index, IndexedKind kind) {
+  std::vector<std::string> names;
+  for (const std::string_view type : index.short_types(kind))
+    names.push_back(fmt::format("{}_{}", index.provider_name(), type));
+  return {std::move(names), [index, kind](std::string_view name) -> std::optional<Schema> {
+            const std::optional<IndexedBody> body = index.type(kind, name);
+            return body ? std::optional(Schema{0, finished_block(*body)}) : std::nullopt;
+          }};
+}
+
+}  // namespace
+
+std::optional<IndexedMember> IndexedBody::find(std::string_view name) const {
+  for (size_t at = line_.find(' '); at != std::string_view::npos; at = line_.find(' ', at + 1)) {
+    std::string_view rest = line_.substr(at + 1);
+    if (rest.empty() || !name.starts_with(rest.front()) || !rest.starts_with(name)) continue;
+    if (const IndexedMember member = take_member(rest); member.name == name) return member;
+  }
+  return std::nullopt;
+}
+
+std::vector<IndexedMember> IndexedBody::members() const {
+  std::vector<IndexedMember> all;
+  for (std::string_view rest = line_.substr(line_.empty() ? 0 : 1); !rest.empty();) all.push_back(take_member(rest));
+  return all;
+}
+
+IndexedBody IndexedBody::inside(const IndexedMember& member) const { return listed_body(*provider_, member.body); }
+
+std::optional<IndexedNames> IndexedNames::of(std::string_view address) {
+  const IndexedProvider* provider = find_index_row(kIndexedNames, address);
+  return provider == nullptr ? std::nullopt : std::optional(IndexedNames(*provider));
+}
+
+std::string_view IndexedNames::provider_name() const { return provider_->name; }
+
+std::string_view IndexedNames::version() const { return provider_->version; }
+
+IndexedBody IndexedNames::configuration() const { return listed_body(*provider_, "p:"); }
+
+std::optional<IndexedBody> IndexedNames::type(IndexedKind kind, std::string_view name) const {
+  if (take_index_field(name, '_') != provider_->name) return std::nullopt;
+  return body_with_key(*provider_, std::string{static_cast<char>(kind), ':'}.append(name));
+}
+
+std::vector<std::string_view> IndexedNames::short_types(IndexedKind kind) const {
+  const std::string prefix{static_cast<char>(kind), ':'};
+  std::vector<std::string_view> types;
+  for (std::string_view rest = lines_from(provider_->text, prefix); rest.starts_with(prefix);)
+    types.push_back(first_key(take_index_field(rest, '\n')).substr(prefix.size()));
+  return types;
+}
+
+const ProviderSchema& IndexedNames::schema() const {
+  struct Built {
+    std::once_flag once;
+    ProviderSchema schema;
+  };
+  static std::array<Built, std::size(kIndexedNames)> all;
+  Built& built = all[static_cast<size_t>(provider_ - kIndexedNames)];
+  std::call_once(built.once, [&] {
+    built.schema.provider = finished_block(configuration());
+    built.schema.resources = table_of_names(*this, IndexedKind::Resource);
+    built.schema.data_sources = table_of_names(*this, IndexedKind::Data);
+    built.schema.ephemeral_resources = table_of_names(*this, IndexedKind::Ephemeral);
+  });
+  return built.schema;
+}
+
+}  // namespace pravo

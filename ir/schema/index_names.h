@@ -1,0 +1,81 @@
+// The second table of the schema index: all names of the indexed providers. It is searched where it lies, so a check
+// reads only the lines of the types that it uses. Like the first (schema_index.h), it must never decide an error.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string_view>
+#include <vector>
+
+#include "ir/schema/schema.h"
+
+namespace pravo {
+
+struct IndexedProvider;
+
+// An attribute or a nested block.
+struct IndexedMember {
+  std::string_view name;
+  std::string_view flags;
+  std::string_view body;  // the key of what is nested in it; may be empty
+
+  bool has(char flag) const { return flags.find(flag) != std::string_view::npos; }
+  bool is_read_only() const { return has('v'); }
+  bool is_write_only() const { return has('w'); }
+  bool holds_secret() const { return has('s') || has('h'); }
+  bool is_block() const { return !body.empty() && !has('a') && !has('f'); }
+  bool may_be_block() const { return !body.empty() && !has('a'); }
+};
+
+// The body of a type, of a provider's configuration or of a nested block.
+class IndexedBody {
+ public:
+  IndexedBody(const IndexedProvider& provider, std::string_view line) : provider_(&provider), line_(line) {}
+
+  std::optional<IndexedMember> find(std::string_view name) const;
+  std::vector<IndexedMember> members() const;
+  // `member` must have a body.
+  IndexedBody inside(const IndexedMember& member) const;
+
+ private:
+  const IndexedProvider* provider_;
+  std::string_view line_;  // after the key
+};
+
+enum class IndexedKind : char { Data = 'd', Ephemeral = 'e', Resource = 'r' };
+
+class IndexedNames {
+ public:
+  // Nothing if the provider with this address (host/namespace/type) is not in the index.
+  static std::optional<IndexedNames> of(std::string_view address);
+
+  std::string_view provider_name() const;
+  std::string_view version() const;
+  IndexedBody configuration() const;
+  std::optional<IndexedBody> type(IndexedKind kind, std::string_view name) const;
+  // Without the provider's name and the `_` after it.
+  std::vector<std::string_view> short_types(IndexedKind kind) const;
+  // For the editor: the same as a schema, without descriptions and without the types of structured attributes. It is
+  // built on first use, on any thread, and stays valid.
+  const ProviderSchema& schema() const;
+
+ private:
+  explicit IndexedNames(const IndexedProvider& provider) : provider_(&provider) {}
+
+  const IndexedProvider* provider_;
+};
+
+// The release of a provider that a configuration will get, compared with the indexed one.
+enum class IndexFit : uint8_t {
+  EarlierMajor,  // it may have names that were removed since
+  Close,         // the indexed one is allowed, or an earlier one of its major version is chosen
+  Later,         // it may have any new name
+};
+
+// A schema source for a root whose providers may not be installed yet.
+class UninstalledSchemas : public SchemaSource {
+ public:
+  virtual IndexFit index_fit(std::string_view address, const IndexedNames& index) = 0;
+};
+
+}  // namespace pravo

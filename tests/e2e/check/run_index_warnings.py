@@ -1,0 +1,146 @@
+#!/usr/bin/env python3
+# ctest-labels: golden
+"""The warnings that the schema index gives before `init`, and the names of other releases that it leaves alone."""
+import re
+import sys
+
+from harness import expect, expect_equal, main, peers
+from lint_repository import Repository, call
+from secret_fixtures import block, schema_file
+
+AWS = "registry.terraform.io/hashicorp/aws"
+INDEXED = re.search(r'"aws", "([\d.]+)"', (peers.SOURCE / "ir/schema/index/aws_names.def").read_text())[1]
+MAJOR = int(INDEXED.split(".")[0])
+BOOT = block('variable "boot"', type="string", ephemeral="true")
+KEY = block('resource "aws_iam_access_key" "ci"', user='"ci"')
+SECRET = "aws_iam_access_key.ci.secret"
+IDS = {"misspelt-type", "misspelt-argument", "unknown-write-only", "likely-sensitive-output", "assumed-write-only"}
+
+
+def instance(body):
+    return f'resource "aws_instance" "web" {{\n{body}\n}}\n'
+
+
+def requires(version, name="aws"):
+    return f'terraform {{\n  required_providers {{\n    {name} = {{ version = "{version}" }}\n  }}\n}}\n'
+
+
+def found(parent, files, *arguments):
+    """The id of each error and of each finding of the index, with the text of its fix if it has one."""
+    return [" ".join([d["code"], *(fix["replacement"].strip() for fix in d.get("fixes", []))])
+            for d in Repository(parent, files).report(*arguments)["diagnostics"]
+            if d["code"] in IDS or d["severity"] == "error"]
+
+
+def names(parent):
+    for text, wanted in [
+        ('resource "aws_sqs_qeueu" "a" {}\n', "misspelt-type aws_sqs_queue"),
+        ('data "aws_caler_identity" "a" {}\n', "misspelt-type aws_caller_identity"),
+        ('resource "google_storage_buckett" "a" {}\n', "misspelt-type google_storage_bucket"),
+        (instance('instance_tpye = "a"'), "misspelt-argument instance_type"),
+        (instance('instance-type = "a"'), "misspelt-argument instance_type"),
+        (instance("for_eahc = {}"), "misspelt-argument for_each"),
+        (instance("lifecyle {}"), "misspelt-argument lifecycle"),
+        (instance("root_block_devise {}"), "misspelt-argument root_block_device"),
+        (instance("root_block_device { volume_siez = 1 }"), "misspelt-argument volume_size"),
+        (instance('dynamic "ebs_block_device" {\nfor_each = []\ncontent { encryptd = true }\n}'),
+         "misspelt-argument encrypted"),
+        ('resource "aws_security_group" "a" {\ningress { from_prot = 1 }\n}\n', "misspelt-argument from_port"),
+        ('provider "aws" { regoin = "a" }\n', "misspelt-argument region"),
+        ({"main.tf.json": '{"resource": {"aws_instance": {"a": {"instance_typ": "a"}}}}'},
+         "misspelt-argument instance_type"),
+        # Another release may have these.
+        ('resource "aws_novelty" "a" {}\n', None),
+        ('data "aws_sqs_queue_policy" "a" {}\n', None),
+        ('resource "aws_ecs_addon" "a" {}\n', None),
+        ('resource "kubernetes_secret_v2" "a" {}\n', None),
+        (instance("cpu_core_count = 1\nipv4_address_count = 1"), None),
+        (instance('subnet_id = "a"\nsubnet_ids = []'), None),
+        (instance("novelty { instance_tpye = 1 }"), None),
+        ('terraform {\nrequired_providers {\naws = { source = "other/aws" }\n}\n}\n' + instance("amii = 1"), None),
+    ]:
+        expect_equal(str(text), found(parent, text), [wanted] if wanted else [])
+
+
+def releases(parent):
+    """A plural, and a write-only argument, count as mistakes only where the release cannot explain them."""
+    text = BOOT + instance("tag = {}\nuser_data_wo = var.boot")
+    close, earlier, later = ["misspelt-argument tags", "unknown-write-only"], ["unknown-write-only"], [
+        "assumed-write-only"]
+    for constraint, wanted in [(">= 1", close), (f"~> {MAJOR}.0.0", close), (f"~> {MAJOR - 1}.0", earlier),
+                               (f"< {MAJOR}", earlier), (f"> {INDEXED}", later), (f"~> {MAJOR + 1}.0", later)]:
+        expect_equal(constraint, found(parent, requires(constraint) + text), wanted)
+    for version, wanted in [(INDEXED, close), (f"{MAJOR - 1}.1.0", earlier), (f"{MAJOR}.999.0", later)]:
+        files = {"main.tf": text, ".terraform.lock.hcl": block(f'provider "{AWS}"', version=f'"{version}"')}
+        expect_equal(f"locked at {version}", found(parent, files), wanted)
+    beta = BOOT + block('resource "google_storage_bucket" "a"', provider="google-beta", key_wo="var.boot")
+    expect_equal("google-beta has more than google", found(parent, beta), later)
+    attributes = {"amii": {"type": "string", "optional": True}}
+    schemas = schema_file(AWS, resource={"aws_instance": {"attributes": attributes}})
+    expect_equal("the provider's own schema decides",
+                 found(parent, {"main.tf": instance('amii = "a"'), "s.json": schemas}, "-schemas", "s.json"), [])
+
+
+def write_only(parent):
+    for text, wanted in [
+        (block('resource "aws_ssm_parameter" "a"', value_wo="var.boot"), []),
+        ('resource "google_monitoring_uptime_check_config" "a" {\nhttp_check {\nauth_info { password_wo = var.boot }\n}'
+         "\n}\n", []),
+        (block('resource "vault_pki_external_ca_secret_backend_acme_account" "a"', eab_key="var.boot"), []),
+        (block('resource "aws_novelty" "a"', value_wo="var.boot"), ["assumed-write-only"]),
+        (block('resource "aws_ssm_parameter" "a"', value="var.boot"), ["ephemeral-in-resource"]),
+    ]:
+        expect_equal(text, found(parent, BOOT + text), wanted)
+    work = Repository(parent, block('variable "token"', type="string", sensitive="true") + block(
+        'resource "aws_ssm_parameter" "token"', name='"/jobs/token"', type='"SecureString"', value="var.token"))
+    work.check("-fix=secret-in-state")
+    expect("the migration", "value_wo" in (work.path / "main.tf").read_text(), "")
+    expect_equal("its remedy is not doubted", [row for row in work.findings() if row[0] in IDS], [])
+
+
+def outputs(parent):
+    reported = ["likely-sensitive-output sensitive = true"]
+    for files, wanted in [
+        (KEY + block('output "o"', value=SECRET), reported),
+        (KEY + block("locals", a=f'"x${{{SECRET}}}"') + block('output "o"', value="[local.a]"), reported),
+        ({"main.tf": call("./m") + block('output "o"', value="module.m.key"),
+          "m/main.tf": KEY + block('output "key"', value=SECRET)}, reported),
+        ({"main.tf": KEY + block('module "m"', source='"./m"', a=SECRET) + block('output "o"', value="module.m.a"),
+          "m/main.tf": 'variable "a" {}\n' + block('output "a"', value="var.a")}, reported),
+        (KEY + block('output "o"', value="aws_iam_access_key.ci"), reported),
+        (KEY.replace("{", "{\n  count = 1") + block('output "o"', value="aws_iam_access_key.ci[0].secret"), reported),
+        (KEY + instance(f"ami = {SECRET}") + block('output "o"', value="aws_instance.web.ami"), reported),
+        (KEY + instance(f"ami = {SECRET}") + block('output "o"', value="aws_instance.web.id"), []),
+        ('data "aws_ecr_authorization_token" "t" {}\n' +
+         block('output "o"', value="data.aws_ecr_authorization_token.t.password"), reported),
+        ('resource "aws_mq_broker" "b" {\n  user { password = "a" }\n}\n' +
+         block('output "o"', value="aws_mq_broker.b.user"), reported),
+        ({"main.tf": call("./m"), "m/main.tf": KEY + block('output "key"', value=SECRET)}, []),
+        (KEY + block('output "o"', value="aws_iam_access_key.ci.id"), []),
+        (KEY + block('output "o"', value=f"nonsensitive({SECRET})"), []),
+        (KEY + block('output "o"', value=SECRET, sensitive="true"), []),
+        (KEY + block('output "o"', value=f"sensitive({SECRET})"), ["sensitive-in-output"]),
+    ]:
+        expect_equal(str(files), found(parent, files), wanted)
+
+
+def exit_codes_and_fixes(parent):
+    text = (BOOT + KEY + 'resource "aws_sqs_qeueu" "jobs" {}\n' + block('output "key"', value=SECRET) +
+            instance('amii = "a"\nuser_data_wo = var.boot'))
+    work = Repository(parent, text)
+    expect_equal("all four", {row[0] for row in work.findings()} & IDS, IDS - {"assumed-write-only"})
+    expect("they fail only under -strict", work.check().returncode == 0 and work.check("-strict").returncode != 0, "")
+    work.check("-fix")
+    expect_equal("-fix applies no guess", (work.path / "main.tf").read_text(), text)
+    work.check("-fix=likely-sensitive-output")
+    expect("a fix by id", "likely-sensitive-output" not in [row[0] for row in work.findings()], "")
+    expect_equal("suppression", found(parent, instance("# pravoc:ignore misspelt-argument\namii = 1")), [])
+
+
+def body(parent):
+    for test in names, releases, write_only, outputs, exit_codes_and_fixes:
+        test(parent)
+
+
+if __name__ == "__main__":
+    sys.exit(main(body))

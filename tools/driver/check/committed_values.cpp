@@ -1,0 +1,98 @@
+#include "tools/driver/check/committed_values.h"
+
+#include <algorithm>
+#include <filesystem>
+#include <optional>
+#include <system_error>
+#include <vector>
+
+#include <fnmatch.h>
+#include <llvm/ADT/StringExtras.h>
+
+#include "frontend/hcl/parse.h"
+#include "frontend/terraform/load/file_names.h"
+#include "frontend/terraform/load/file_system.h"
+#include "frontend/terraform/load/files.h"
+#include "frontend/terraform/query/hard_coded_secrets.h"
+#include "tools/driver/compile/compile.h"
+
+namespace pravo::driver {
+
+namespace {
+
+// `path` starts at the directory of the `.gitignore`. A pattern may also name a directory above the file.
+bool matches_ignore_pattern(llvm::StringRef pattern, std::filesystem::path path) {
+  pattern.consume_front("**/");
+  pattern.consume_back("/");
+  const bool is_anchored = pattern.contains('/');
+  pattern.consume_front("/");
+  for (; !path.empty(); path = path.parent_path())
+    if (fnmatch(pattern.str().c_str(), (is_anchored ? path : path.filename()).c_str(), 0) == 0) return true;
+  return false;
+}
+
+// The nearest `.gitignore` and its last line that matches decide, as in Git. Running Git would run the repository's
+// own configuration.
+bool is_ignored_by_git(const std::filesystem::path& file) {
+  for (std::filesystem::path directory = file.parent_path(); directory.has_relative_path();
+       directory = directory.parent_path()) {
+    const std::string rules = directory / ".gitignore";
+    const std::string text = load::file_kind(rules) == load::FileKind::Regular ? load::read_file(rules).text : "";
+    std::optional<bool> ignored;
+    for (llvm::StringRef line : llvm::split(text, '\n')) {
+      line = line.trim();
+      const bool is_exception = line.consume_front("!");
+      if (!line.empty() && !line.startswith("#") && matches_ignore_pattern(line, file.lexically_relative(directory)))
+        ignored = !is_exception;
+    }
+    if (ignored) return *ignored;
+    if (load::file_kind(directory / ".git") != load::FileKind::Missing) break;
+  }
+  return false;
+}
+
+void add_variable_files(const std::string& root, const std::string& inner, std::vector<std::string>& names) {
+  std::error_code ignored;
+  const std::vector<load::DirectoryEntry> entries = load::directory_entries(load::join_path(root, inner), ignored);
+  const auto is_module_file = [](const load::DirectoryEntry& entry) { return load::is_configuration_name(entry.name); };
+  if (inner != "." && std::ranges::any_of(entries, is_module_file)) return;
+  for (const load::DirectoryEntry& entry : entries) {
+    if (entry.kind == load::FileKind::Directory && inner == "." && !entry.name.starts_with('.'))
+      add_variable_files(root, entry.name, names);
+    else if (entry.kind == load::FileKind::Regular &&
+             (entry.name.ends_with(".tfvars") || entry.name.ends_with(".tfvars.json")))
+      names.push_back(load::join_path(inner, entry.name));
+  }
+}
+
+void report_in_file(SourceManager& sources, FileId file, Diagnostics& diags) {
+  Diagnostics syntax_errors;
+  const bool is_json = sources.name(file).ends_with(".json");
+  const hcl::SyntaxTree tree = is_json ? hcl::parse_json(sources, file, syntax_errors, hcl::JsonStrings::Literal)
+                                       : hcl::parse_native(sources, file, syntax_errors);
+  query::report_hard_coded_secrets(sources, tree, diags);
+}
+
+}  // namespace
+
+void report_committed_values(Compilation& compilation, const std::string& directory) {
+  std::vector<std::string> names;
+  add_variable_files(directory, ".", names);
+  std::ranges::sort(names);
+  for (const std::string& name : names) {
+    const std::string path = load::join_path(directory, name);
+    // Most have none, and stay out of the compilation.
+    SourceManager apart;
+    Diagnostics found;
+    const FileId file = apart.add(name, load::read_file(path).text);
+    report_in_file(apart, file, found);
+    if (found.empty() || is_ignored_by_git(load::real_path(path).value_or(path))) continue;
+    const FileId kept = compilation.sources.add(name, std::string(apart.text(file)), /*secret=*/true);
+    for (Diagnostic diagnostic : found.all()) {
+      diagnostic.range.file = kept;
+      compilation.diags.add(std::move(diagnostic));
+    }
+  }
+}
+
+}  // namespace pravo::driver

@@ -1,0 +1,18 @@
+// Turns one stored argument into its write-only form, for the migration of `secret-in-state`.
+#pragma once
+
+#include <string>
+
+#include "passes/lint/stored_secrets.h"
+#include "tools/driver/check/migration_version.h"
+
+namespace pravo::driver {
+
+// "`aws_db_instance.main.password`"
+std::string stored_argument_name(const Program& program, const passes::ReplaceableArgument& argument);
+
+// Of `version`, only `counter` and `is_generated` are read. Returns VersionPlan::stored.
+Sentences migrate_argument(ProgramSyntax& modules, const SecretBlocks& blocks,
+                           const passes::ReplaceableArgument& argument, VersionRequest version, MigrationDraft& draft);
+
+}  // namespace pravo::driver

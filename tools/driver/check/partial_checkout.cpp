@@ -1,0 +1,82 @@
+#include "tools/driver/check/partial_checkout.h"
+
+#include <algorithm>
+#include <string>
+#include <utility>
+
+#include <fmt/format.h>
+#include <llvm/ADT/StringRef.h>
+
+#include "frontend/terraform/load/address.h"
+#include "frontend/terraform/load/file_system.h"
+#include "frontend/terraform/load/files.h"
+#include "ir/diagnostics/load.h"
+#include "tools/driver/estate/module_units.h"
+#include "tools/driver/estate/pattern.h"
+
+namespace pravo::driver {
+
+namespace {
+
+// The submodule that holds `path` and has no files, as `.gitmodules` names it; else empty.
+std::string absent_submodule(const std::string& path, const std::string& top) {
+  const std::string list = load::join_path(top, ".gitmodules");
+  if (top.empty() || load::file_kind(list) != load::FileKind::Regular) return {};
+  const std::string text = load::read_file(list).text;
+  for (llvm::StringRef rest = text; !rest.empty(); rest = rest.split('\n').second) {
+    const auto [key, value] = rest.split('\n').first.split('=');
+    if (key.trim() != "path") continue;
+    std::string name = value.trim().trim('"').str();
+    const std::string directory = load::join_path(top, name);
+    if (std::error_code ignored;
+        estate::is_within(path, directory) && load::directory_entries(directory, ignored).empty())
+      return name;
+  }
+  return {};
+}
+
+// What loading has said because the called directory is missing or empty.
+bool is_about_absent_module(const Diagnostic& d, const load::ModuleCall& call) {
+  if (d.kind == diag::ModuleDirectoryMissing.kind) return d.range == call.source_range;
+  const auto is_in = [&](SourceRange range) {
+    return range.valid() && range.file == d.range.file && range.begin <= d.range.begin && d.range.begin < range.end;
+  };
+  if (d.kind == diag::UnknownModuleArgument.kind)
+    return std::ranges::any_of(call.arguments.attributes, is_in, &load::Attribute::range);
+  return (d.kind == diag::ProviderNotExpected.kind || d.kind == diag::ProviderMismatch.kind) &&
+         is_in(call.providers_range);
+}
+
+}  // namespace
+
+void relax_missing_submodules(Compilation& compilation) {
+  auto& modules = compilation.terraform().modules;
+  for (load::Module& module : modules) {
+    for (load::ModuleCall& call : module.calls) {
+      const bool is_empty = call.status == load::ModuleStatus::Loaded && modules[call.target].files.empty();
+      if (call.status != load::ModuleStatus::Broken && !is_empty) continue;
+      const load::ModuleSource source = load::parse_module_source(call.source, false);
+      if (source.kind != load::ModuleSource::Kind::Local) continue;
+      const std::string submodule =
+          absent_submodule(load::join_path(module.canonical, source.path), estate::repository_top(module.canonical));
+      if (submodule.empty()) continue;
+      call.status = load::ModuleStatus::NotInstalled;
+      call.target = UINT32_MAX;
+      Diagnostics kept;
+      kept.emit(call.source_range, diag::ModuleDirectoryMissing, load::join_path(module.directory, source.path),
+                fmt::format("the Git submodule `{}` is not checked out", submodule))
+          .help("run `git submodule update --init`; until then the module is not checked and its outputs are unknown");
+      kept.set_severity(Severity::Warning);
+      for (const Diagnostic& d : compilation.diags.all())
+        if (!is_about_absent_module(d, call)) kept.add(d);
+      compilation.diags = std::move(kept);
+    }
+  }
+}
+
+void relax_encrypted_files(Diagnostics& diags) {
+  diags.set_severity(Severity::Warning,
+                     [](const Diagnostic& d) { return d.kind == diag::FileNotText.kind && d.subject == "git-crypt"; });
+}
+
+}  // namespace pravo::driver

@@ -1,0 +1,111 @@
+#include "tools/driver/check/state_outputs.h"
+
+#include <algorithm>
+#include <string_view>
+
+#include <fmt/format.h>
+
+#include "ir/diagnostics/load.h"
+#include "ir/schema/schema_index.h"
+#include "passes/marks/mark_propagate.h"
+#include "passes/trace/mark_explain.h"
+#include "tools/driver/compile/assumed_schemas.h"
+
+namespace pravo::driver {
+
+namespace {
+
+// Many outputs are declared sensitive out of caution, so without a known origin the name has to say that it is one.
+bool is_named_like_secret(std::string_view name) {
+  constexpr std::string_view kEndings[] = {"connection_string", "credentials", "kube_config", "kubeconfig", "secret",
+                                           "passphrase",        "password",    "private_key", "secret_key", "token",
+                                           "secret_access_key", "api_key"};
+  return std::ranges::any_of(kEndings, [&](std::string_view ending) { return name.ends_with(ending); });
+}
+
+bool may_hide_outputs(const Diagnostic& diagnostic) {
+  return diagnostic.severity == Severity::Error && diagnostic.kind != diag::UnsupportedVersion.kind &&
+         diagnostic.kind != diag::ProviderNotConfigured.kind;
+}
+
+class ExportedSecrets {
+ public:
+  explicit ExportedSecrets(CheckedRoot& root)
+      : compilation_(*root.compilation),
+        program_(*compilation_.program),
+        known_(with_builtin_schemas(root.schemas, compilation_, root.directory)),
+        schemas_(known_.get()),
+        facts_(passes::propagate_marks(program_, &schemas_)),
+        explainer_(program_, facts_, &schemas_) {}
+
+  std::optional<ExportedSecret> of(const OutputInfo& output) {
+    constexpr size_t kMostSources = 8;
+    const ModuleBody& body = program_.body(ModuleId(0));
+    const std::string_view name = program_.text(output.name);
+    const std::vector<passes::SecretSource> sources =
+        explainer_.sources(passes::kAnyCall, ModuleId(0), body.operand(output.inst, 0), passes::Demand::anywhere(),
+                           MarkSet::Sensitive, kMostSources, passes::Tracing::Values);
+    const auto source = std::ranges::find_if(sources, [](const auto& one) { return !one.read_back && !one.possible; });
+    if (source == sources.end()) {
+      if (!any(body.inst(output.inst).marks & MarkSet::Sensitive) || !is_named_like_secret(name)) return std::nullopt;
+      return ExportedSecret{"a sensitive value",
+                            {{place(output.range), fmt::format("output `{}` is declared sensitive", name)}}};
+    }
+    ExportedSecret out{source->name.empty() ? "a sensitive value" : fmt::format("the secret `{}`", source->name), {}};
+    for (const TraceStep& step : source->trace) out.trace.emplace_back(place(step.range), step.message);
+    out.trace.emplace_back(place(body.use_range(output.inst, 0)), fmt::format("into output `{}`", name));
+    return out;
+  }
+
+ private:
+  FilePlace place(SourceRange range) const { return file_place(compilation_.sources, compilation_.prefix, range); }
+
+  const Compilation& compilation_;
+  const Program& program_;
+  std::unique_ptr<SchemaSource> known_;
+  IndexedSchemas schemas_;
+  passes::MarkFacts facts_;
+  passes::Explainer explainer_;
+};
+
+// Returns whether these are all the outputs of the directory.
+bool add_declared_outputs(const RootOptions& options, StateOutputs& out) {
+  const std::unique_ptr<CheckedRoot> root = load_root(options);
+  Compilation& compilation = *root->compilation;
+  if (!compilation.configuration->readable() || !compilation.configuration->has_files()) return false;
+  bool complete = std::ranges::none_of(compilation.diags.all(), may_hide_outputs);
+  CompileOptions lowering;
+  static_cast<frontend::LoadOptions&>(lowering) = static_cast<const frontend::LoadOptions&>(options);
+  lowering.sources = CompileOptions::Sources::Optional;
+  lowering.read_variables = false;
+  lowering.run_passes = false;
+  lowering.schemas = &root->schemas;
+  compile_loaded(compilation, lowering);
+  if (!compilation.program || compilation.program->bodies.empty()) return false;
+  // Its outputs are the result of an evaluation.
+  if (compilation.is_specification()) complete = !compilation.diags.has_errors();
+
+  const ModuleBody& body = compilation.program->body(ModuleId(0));
+  ExportedSecrets secrets(*root);
+  for (const OutputInfo& output : body.outputs)
+    out.by_name[std::string(compilation.program->text(output.name))] = {
+        any(body.inst(output.inst).marks & MarkSet::Sensitive), secrets.of(output)};
+  return complete;
+}
+
+}  // namespace
+
+StateOutputs read_state_outputs(const StateSummary& writer, const RootOptions& options) {
+  StateOutputs out;
+  out.complete = !writer.has_other_outputs && !writer.configurations.empty();
+  RootOptions own = options;
+  own.tests = false;
+  own.threads = 1;
+  for (const std::string& directory : writer.configurations) {
+    own.directory = directory;
+    out.complete &= add_declared_outputs(own, out);
+  }
+  return out;
+}
+
+}  // namespace pravo::driver

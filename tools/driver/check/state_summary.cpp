@@ -1,0 +1,117 @@
+#include "tools/driver/check/state_summary.h"
+
+#include <algorithm>
+#include <set>
+#include <string_view>
+
+#include "frontend/terraform/load/file_system.h"
+#include "frontend/terraform/load/files.h"
+#include "ir/program/walk.h"
+#include "runtime/support/file_io.h"
+#include "tools/driver/check/real_paths.h"
+#include "tools/driver/estate/output_references.h"
+#include "tools/driver/estate/pattern.h"
+#include "tools/driver/estate/terragrunt_dependencies.h"
+
+namespace pravo::driver {
+
+namespace {
+
+StateSummary summary_for(const std::string& directory) {
+  StateSummary out;
+  out.directory = load::join_path(".", directory);
+  out.real = load::real_path(directory).value_or("");
+  return out;
+}
+
+std::vector<OutputUse> output_uses(const SourceManager& sources, const std::string& prefix,
+                                   const std::vector<estate::OutputReference>& references) {
+  std::vector<OutputUse> out;
+  for (const estate::OutputReference& reference : references) {
+    out.push_back({reference.output, file_place(sources, prefix, reference.range), reference.optional, {}});
+    for (const auto& [name, range] : reference.exports)
+      out.back().exports.emplace_back(name, file_place(sources, prefix, range));
+  }
+  return out;
+}
+
+std::string repository_top_of(std::string directory) {
+  while (directory != "/" && load::file_kind(load::join_path(directory, ".git")) == load::FileKind::Missing)
+    directory = estate::parent_of(directory);
+  return directory;
+}
+
+}  // namespace
+
+FilePlace file_place(const SourceManager& sources, const std::string& prefix, SourceRange range) {
+  if (!range.valid()) return {};
+  const std::string path = load::join_path(prefix.empty() ? "." : prefix, sources.name(range.file));
+  return {load::real_path(path).value_or(""), range.begin, range.end};
+}
+
+StateSummary summarise_loaded_root(CheckedRoot& root) {
+  Compilation& compilation = *root.compilation;
+  StateSummary out = summary_for(root.directory);
+  if (out.real.empty() || root.library || !compilation.configuration->readable()) return out;
+  out.written = estate::written_state(compilation, out.real);
+  out.configurations = {root.directory};
+  out.is_specification = compilation.is_specification();
+  return out;
+}
+
+void add_state_reads(const Compilation& compilation, StateSummary& summary) {
+  if (summary.real.empty() || !compilation.program || !estate::reads_states(*compilation.program)) return;
+  const Program& program = *compilation.program;
+  estate::ProgramShapes shapes(program, summary.real, {});
+  std::vector<estate::StateRead> reads = estate::read_states(shapes);
+  const auto block_of = [&](const estate::StateRead& read) {
+    return resource_of(shapes.modules().body(read.module), read.inst);
+  };
+  std::erase_if(reads, [&](const estate::StateRead& read) {
+    return block_of(read)->mode != ResourceMode::Data || program.text(block_of(read)->type) == "tfe_outputs";
+  });
+  const std::vector<std::vector<estate::OutputReference>> references = estate::find_output_references(shapes, reads);
+  for (size_t i = 0; i < reads.size(); ++i)
+    summary.reads.push_back(
+        {compilation.is_specification() ? StateUse::Kind::RemoteOutputs : StateUse::Kind::RemoteState,
+         std::move(reads[i].address), "", reads[i].block,
+         file_place(compilation.sources, compilation.prefix, block_of(reads[i])->range),
+         output_uses(compilation.sources, compilation.prefix, references[i])});
+}
+
+std::vector<std::string> find_linked_units(const std::vector<std::string>& hcl_files, bool has_readers) {
+  std::set<std::string> units;
+  for (const std::string& file : hcl_files)
+    if (estate::last_name(file) == "terragrunt.hcl") units.insert(runtime::directory_of(file));
+  const auto names_outputs = [](const std::string& file) {
+    return load::file_kind(file) == load::FileKind::Regular &&
+           load::read_file(file).text.find(".outputs") != std::string::npos;
+  };
+  if (units.empty() || (!has_readers && std::ranges::none_of(hcl_files, names_outputs))) return {};
+  return {units.begin(), units.end()};
+}
+
+StateSummary summarise_unit(const std::string& directory) {
+  StateSummary out = summary_for(directory);
+  if (out.real.empty()) return out;
+  out.is_unit = true;
+  const estate::TerragruntUnit unit = estate::read_terragrunt_unit(out.real, repository_top_of(out.real));
+  if (unit.unreadable || unit.opaque) return out;
+  SourceManager sources;
+  const estate::UnitOutputs outputs = estate::read_unit_outputs(out.real, unit, sources);
+  out.written = unit.state;
+  // Terragrunt copies the files of the unit over those of its source.
+  if (unit.modules.size() == 1) out.configurations.push_back(*unit.modules.begin());
+  if (has_sources(out.real) && !unit.modules.contains(out.real)) out.configurations.push_back(out.real);
+  out.has_other_outputs = outputs.generates_outputs || (unit.has_source && unit.modules.size() != 1);
+  for (const estate::UnitDependency& dependency : outputs.dependencies)
+    out.reads.push_back({StateUse::Kind::Dependency,
+                         {},
+                         dependency.directory,
+                         "dependency." + dependency.name,
+                         file_place(sources, "/", dependency.range),
+                         output_uses(sources, "/", dependency.references)});
+  return out;
+}
+
+}  // namespace pravo::driver

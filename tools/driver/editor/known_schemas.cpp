@@ -1,0 +1,54 @@
+#include "tools/driver/editor/known_schemas.h"
+
+#include <map>
+#include <mutex>
+#include <optional>
+#include <span>
+#include <vector>
+
+#include "ir/schema/index_names.h"
+#include "ir/schema/schema_index.h"
+#include "runtime/backend/kinds/kinds.h"
+#include "tools/driver/check/schemas.h"
+
+namespace pravo::driver::editor {
+
+namespace {
+
+SchemaBlock block_of_settings(std::span<const remote::Setting> settings) {
+  SchemaBlock block;
+  for (const remote::Setting& setting : settings) {
+    SchemaAttribute& attribute = block.attributes.emplace_back();
+    attribute.name = setting.name;
+    attribute.type = setting.type;
+    // `init -backend-config` or the environment may give any of them.
+    attribute.optional = true;
+    attribute.sensitive = setting.secret;
+    if (setting.only_opentofu) attribute.description = "Only in OpenTofu.";
+  }
+  block.finish();
+  return block;
+}
+
+}  // namespace
+
+const ProviderSchema* provider_schema_for_queries(SchemaSource* exact, std::string_view address) {
+  const ProviderSchema* schema = best_known_schema(exact, address);
+  const std::optional<IndexedNames> names = IndexedNames::of(address);
+  return names && schema == find_indexed_provider(address) ? &names->schema() : schema;
+}
+
+const SchemaBlock* backend_schema(std::string_view type) {
+  static const SchemaBlock kLocal = block_of_settings(std::vector<remote::Setting>{{"path"}, {"workspace_dir"}});
+  if (type == "local") return &kLocal;
+  const remote::BackendKind* kind = remote::find_backend_kind(type);
+  if (kind == nullptr) return nullptr;
+  static std::mutex mutex;
+  static std::map<const remote::BackendKind*, SchemaBlock> blocks;
+  const std::lock_guard lock(mutex);
+  const auto [at, fresh] = blocks.try_emplace(kind);
+  if (fresh) at->second = block_of_settings(kind->settings);
+  return &at->second;
+}
+
+}  // namespace pravo::driver::editor

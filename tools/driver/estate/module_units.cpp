@@ -1,0 +1,92 @@
+#include "tools/driver/estate/module_units.h"
+
+#include <algorithm>
+#include <chrono>
+#include <map>
+#include <memory>
+#include <mutex>
+#include <set>
+
+#include "frontend/terraform/load/file_system.h"
+#include "frontend/terraform/load/files.h"
+#include "ir/base/isolation.h"
+#include "tools/driver/estate/pattern.h"
+#include "tools/driver/estate/terragrunt_unit.h"
+
+namespace pravo::estate {
+
+namespace {
+
+struct UnitIndex {
+  std::string top;
+  std::map<std::string, std::set<std::string>> units;  // by module
+  std::chrono::steady_clock::time_point made;
+};
+
+// Breadth first and bounded, since a repository may be a home directory.
+std::vector<std::string> unit_directories(const std::string& top) {
+  constexpr size_t kMostDirectories = 50'000;
+  std::vector<std::string> units;
+  std::vector<std::string> queue{top};
+  for (size_t i = 0; i < std::min(queue.size(), kMostDirectories); ++i) {
+    cancellation_point();
+    const std::string directory = std::move(queue[i]);
+    std::error_code ignored;
+    for (const auto& [name, kind] : load::directory_entries(directory, ignored)) {
+      if (name == "terragrunt.hcl") units.push_back(directory);
+      if (kind == load::FileKind::Directory && !name.starts_with('.') && name != "node_modules")
+        queue.push_back(load::join_path(directory, name));
+    }
+  }
+  return units;
+}
+
+std::shared_ptr<const UnitIndex> index_units(const std::string& top) {
+  // The editor would take every directory that is listed here for an input of the root.
+  const load::ScopedFileSystem disk(nullptr);
+  auto index = std::make_shared<UnitIndex>();
+  index->top = top;
+  for (const std::string& directory : unit_directories(top)) {
+    cancellation_point();
+    TerragruntUnit unit = read_terragrunt_unit(directory, top);
+    for (const std::string& path : unit.packaged) unit.modules.insert(load::join_path(top, path));
+    for (const std::string& module : unit.modules)
+      if (const std::optional<std::string> real = load::real_path(module)) index->units[*real].insert(directory);
+  }
+  index->made = std::chrono::steady_clock::now();
+  return index;
+}
+
+// The roots of one run, and the keystrokes of one word, share an index. The lock is not held while it is made, since
+// the editor may cancel that.
+std::shared_ptr<const UnitIndex> recent_index(const std::string& top) {
+  constexpr std::chrono::seconds kLifetime{10};
+  static std::mutex mutex;
+  static std::shared_ptr<const UnitIndex> last;
+  {
+    const std::lock_guard lock(mutex);
+    if (last != nullptr && last->top == top && std::chrono::steady_clock::now() - last->made < kLifetime) return last;
+  }
+  std::shared_ptr<const UnitIndex> index = index_units(top);
+  const std::lock_guard lock(mutex);
+  return last = std::move(index);
+}
+
+}  // namespace
+
+std::string repository_top(std::string directory) {
+  if (!directory.starts_with('/')) return {};
+  for (; load::file_kind(load::join_path(directory, ".git")) == load::FileKind::Missing;
+       directory = parent_of(directory))
+    if (directory == "/") return {};
+  return directory;
+}
+
+std::vector<std::string> units_of_module(const std::string& module, const std::string& top) {
+  const std::shared_ptr<const UnitIndex> index = recent_index(top);
+  const auto found = index->units.find(module);
+  if (found == index->units.end()) return {};
+  return {found->second.begin(), found->second.end()};
+}
+
+}  // namespace pravo::estate

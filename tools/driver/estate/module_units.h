@@ -1,0 +1,16 @@
+// Finds the Terragrunt units that run a module.
+#pragma once
+
+#include <string>
+#include <vector>
+
+namespace pravo::estate {
+
+// The top of the Git repository that holds the real directory; empty if there is none.
+std::string repository_top(std::string directory);
+
+// The directories of the units below `top` whose `source` is the real directory `module`, by a local path or by the
+// path within a package. This reads the whole repository, and reuses what it has read for a few seconds.
+std::vector<std::string> units_of_module(const std::string& module, const std::string& top);
+
+}  // namespace pravo::estate
