@@ -60,7 +60,10 @@ TraceStep told_step(const PlanEvaluator& plan, const PlannedStep& step) {
     return {body.range(step.inst),
             fmt::format("`{}` has no result before the apply", plan.program().text(NameId(inst.payload)))};
   const ResourceInfo* resource = resource_of(body, step.inst);
-  const SourceRange range = resource != nullptr ? resource->range : call_of(body, step.inst)->range;
+  const auto* call = call_of(body, step.inst);
+  const SourceRange range = resource != nullptr ? resource->range
+                            : call != nullptr   ? call->range
+                                                : body.range(step.inst);
   const std::string address = plan.address(step.scope, step.inst);
   switch (step.role) {
     case StepRole::Computed:

@@ -132,7 +132,8 @@ def ranking(parent):
     expect("a fix, a manual remedy, and with -all none",
            listed == [["secret-in-state", LITERAL], ["secret-in-state", LITERAL, STAYS]], str(listed))
     expect("the last kind is counted", re.search(rf"1  {STAYS}", work.run("check").stderr), "")
-    expect("and passes -strict", Repository(parent, TOKEN + instance("var.api_token")).run("check", "-strict").returncode == 0, "")
+    strict = Repository(parent, TOKEN + instance("var.api_token")).run("check", "-strict")
+    expect("and passes -strict", strict.returncode == 0, strict)
 
 
 def one_mistake(parent):
@@ -160,7 +161,8 @@ def a_map_for_many_calls(parent):
         work = Repository(parent, {"main.tf": text, "m/main.tf": child})
         before = os.times().children_user
         said = work.run("check").stderr
-        expect(f"{count} secrets are traced", f"so do {count - 4} more" in said and "incomplete" not in said, said[:999])
+        expect(f"{count} secrets are traced",
+               f"so do {count - 4} more" in said and "incomplete" not in said, said[:999])
         return os.times().children_user - before
 
     few, many = seconds(90), seconds(900)

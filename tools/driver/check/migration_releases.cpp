@@ -137,7 +137,7 @@ void ReleasePlanner::meet_provider(MigrationDraft& draft, const std::string& add
 
 void ReleasePlanner::meet_language(MigrationDraft& draft) {
   if (!language_) {
-    language_.emplace();
+    language_ = Selection{};
     const auto& modules = compilation_.terraform().modules;
     for (uint32_t m = 0; m < modules.size(); ++m)
       for (const auto& [text, range] : modules[m].required_versions)
