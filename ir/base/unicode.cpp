@@ -1,7 +1,9 @@
 #include "ir/base/unicode.h"
 
+#include <algorithm>
 #include <cstdlib>
 #include <cstring>
+#include <utility>
 
 #include <utf8proc.h>
 
@@ -14,6 +16,18 @@ constexpr int32_t kReplacement = 0xFFFD;
 const utf8proc_uint8_t* bytes(std::string_view text) { return reinterpret_cast<const utf8proc_uint8_t*>(text.data()); }
 
 utf8proc_category_t category(int32_t c) { return utf8proc_category(c); }
+
+// False if the text is not UTF-8.
+bool append_composed(StrBuilder& out, std::string_view text) {
+  utf8proc_uint8_t* mapped = nullptr;
+  const utf8proc_ssize_t length = utf8proc_map(bytes(text), static_cast<utf8proc_ssize_t>(text.size()), &mapped,
+                                               static_cast<utf8proc_option_t>(UTF8PROC_STABLE | UTF8PROC_COMPOSE));
+  if (length < 0) return false;
+  out.append(std::string_view(reinterpret_cast<char*>(mapped), static_cast<size_t>(length)));
+  explicit_bzero(mapped, static_cast<size_t>(length));
+  std::free(mapped);
+  return true;
+}
 
 }  // namespace
 
@@ -58,14 +72,18 @@ bool is_valid_utf8(std::string_view text) {
 
 Str normalized(std::string_view text) {
   if (is_surely_normal(text)) return Str(text);
-  utf8proc_uint8_t* mapped = nullptr;
-  utf8proc_ssize_t length = utf8proc_map(bytes(text), static_cast<utf8proc_ssize_t>(text.size()), &mapped,
-                                         static_cast<utf8proc_option_t>(UTF8PROC_STABLE | UTF8PROC_COMPOSE));
-  if (length < 0) return Str(text);
-  Str result(std::string_view(reinterpret_cast<char*>(mapped), static_cast<size_t>(length)));
-  explicit_bzero(mapped, static_cast<size_t>(length));
-  std::free(mapped);
-  return result;
+  // Nothing combines across the start of an ASCII character, so a long script with one arrow is mostly copied.
+  const auto is_plain = [](char byte) { return static_cast<unsigned char>(byte) < 0x80; };
+  StrBuilder out;
+  for (auto done = text.begin(); done != text.end();) {
+    const auto other = std::find_if_not(done, text.end(), is_plain);
+    const auto begin = other == done || other == text.end() ? other : other - 1;
+    const auto end = std::find_if(other, text.end(), is_plain);
+    out.append(std::string_view(done, begin));
+    if (begin != end && !append_composed(out, std::string_view(begin, end))) return Str(text);
+    done = end;
+  }
+  return std::move(out).finish();
 }
 
 Str normalized(Str text) {
