@@ -74,8 +74,12 @@ CheckFacts check(const Program& program, const SourceManager& sources, Diagnosti
     if (d.severity != Severity::Error || !refused.contains({d.range.file.index, d.range.begin})) diags.add(d);
   }
   if (options.deprecations) report_deprecations(program, options.schemas, *options.deprecations, diags);
-  if (options.stored_secrets) report_stored_secrets(program, options.exact_schemas, diags);
-  if (options.stored_secrets) report_indexed_outputs(program, facts->marks, options.schemas, sources, diags);
+  if (options.stored_secrets) {
+    StoredSecrets secrets = find_stored_secrets(program, options.exact_schemas);
+    report_stored_secrets(program, secrets, diags);
+    if (!secrets.findings.empty()) facts->stored_secrets = std::make_shared<const StoredSecrets>(std::move(secrets));
+    report_indexed_outputs(program, facts->marks, options.schemas, sources, diags);
+  }
   if (options.decoded_files != nullptr) report_misread_files(program, *options.decoded_files, diags);
   if (options.proof != nullptr) *options.proof = prove(program, facts->marks, options.schemas, diags, options.outside);
   return std::move(*facts);

@@ -2,6 +2,7 @@
 // that certainly cannot be computed, what is not used, and advice.
 #pragma once
 
+#include <memory>
 #include <optional>
 #include <span>
 #include <string>
@@ -18,6 +19,8 @@
 #include "passes/marks/mark_propagate.h"
 
 namespace pravo::passes {
+
+struct StoredSecrets;
 
 struct CheckOptions {
   SchemaSource* schemas = nullptr;  // of providers that are not built in; null: nothing is known of them
@@ -36,6 +39,7 @@ struct CheckOptions {
 
 struct CheckFacts {
   MarkFacts marks;
+  std::shared_ptr<const StoredSecrets> stored_secrets{};  // if they were searched, and there is one with a remedy
 };
 
 // Reports to `diags`. Errors that are there already mean that parts of the program are missing or wrong: marks are

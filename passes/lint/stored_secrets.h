@@ -107,6 +107,6 @@ struct StoredSecrets {
 StoredSecrets find_stored_secrets(const Program& program, SchemaSource* schemas);
 
 // A warning for each finding, a note for each secret that stays, and one warning if some may be missing.
-void report_stored_secrets(const Program& program, SchemaSource* schemas, Diagnostics& diags);
+void report_stored_secrets(const Program& program, const StoredSecrets& all, Diagnostics& diags);
 
 }  // namespace pravo::passes

@@ -113,8 +113,7 @@ std::string origin_phrase(const SecretOrigin& origin) {
   PRAVOC_UNREACHABLE();
 }
 
-void report_stored_secrets(const Program& program, SchemaSource* schemas, Diagnostics& diags) {
-  const StoredSecrets all = find_stored_secrets(program, schemas);
+void report_stored_secrets(const Program& program, const StoredSecrets& all, Diagnostics& diags) {
   for (const StoredSecret& finding : all.findings) report_stored_secret(program, all, finding, diags);
   for (const StayingSecret& secret : all.staying) {
     auto note = diags.emit(secret.range, diag::SecretStaysInState, secret.secret, secret.keeper);

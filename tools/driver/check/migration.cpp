@@ -336,8 +336,8 @@ class MigrationPlanner {
 
 std::vector<SecretMigration> plan_secret_migrations(const Compilation& compilation, edit::ParsedFiles& files,
                                                     llvm::function_ref<bool(SourceRange)> is_reported) {
-  const passes::StoredSecrets secrets = passes::find_stored_secrets(*compilation.program, compilation.schemas);
-  return MigrationPlanner(compilation, files, secrets).run(is_reported);
+  if (!compilation.facts || compilation.facts->stored_secrets == nullptr) return {};
+  return MigrationPlanner(compilation, files, *compilation.facts->stored_secrets).run(is_reported);
 }
 
 }  // namespace pravo::driver
