@@ -149,6 +149,11 @@ LinkedStates::LinkedStates(std::vector<StateSummary> summaries)
     }
   }
   writers_.assign(writers.begin(), writers.end());
+  std::set<std::string> directories;
+  for (const size_t i : writers_)
+    directories.insert(summaries_[i].configurations.begin(), summaries_[i].configurations.end());
+  configurations_.assign(directories.begin(), directories.end());
+  declared_.resize(configurations_.size());
 }
 
 std::set<std::string> LinkedStates::unlinked_directories() const {
@@ -163,8 +168,20 @@ std::set<std::string> LinkedStates::unlinked_directories() const {
   return out;
 }
 
-void LinkedStates::read_outputs(size_t writer, const RootOptions& options) {
-  outputs_[writer] = read_state_outputs(summaries_[writer], options);
+void LinkedStates::read_outputs(size_t configuration, const RootOptions& options) {
+  declared_[configuration] = read_declared_outputs(configurations_[configuration], options);
+}
+
+StateOutputs LinkedStates::outputs_of(const StateSummary& writer) const {
+  StateOutputs out;
+  out.complete = !writer.has_other_outputs && !writer.configurations.empty();
+  for (const std::string& directory : writer.configurations) {
+    const auto row = std::ranges::lower_bound(configurations_, directory) - configurations_.begin();
+    const StateOutputs& declared = declared_[static_cast<size_t>(row)];
+    out.complete &= declared.complete;
+    for (const auto& [name, output] : declared.by_name) out.by_name[name] = output;
+  }
+  return out;
 }
 
 void LinkedStates::follow_exports() {
@@ -177,6 +194,7 @@ void LinkedStates::follow_exports() {
   std::multimap<OutputKey, Reexport> reexports;
   std::deque<OutputKey> pending;
   for (const size_t i : writers_) {
+    outputs_[i] = outputs_of(summaries_[i]);
     for (const auto& [name, output] : outputs_[i].by_name)
       if (output.secret) pending.emplace_back(i, name);
     for (size_t n = 0; n < links_[i].size(); ++n) {

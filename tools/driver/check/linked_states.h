@@ -23,20 +23,24 @@ class LinkedStates {
 
   // The real directories of the files with reads whose writer is not known.
   std::set<std::string> unlinked_directories() const;
-  // Those that another one reads.
-  const std::vector<size_t>& writers() const { return writers_; }
-  // May run for several writers at once.
-  void read_outputs(size_t writer, const RootOptions& options);
+  // The directories that declare the outputs of the states that are read. Units of one module share one.
+  const std::vector<std::string>& configurations() const { return configurations_; }
+  // May run for several of those at once.
+  void read_outputs(size_t configuration, const RootOptions& options);
   // A secret that a root reads and exports again is in its own outputs, too.
   void follow_exports();
   // A compilation that has only the diagnostics, after suppressions, and their sources. Null if there are none.
   std::unique_ptr<CheckedRoot> check_reader(size_t reader, const Environment& environment) const;
 
  private:
+  StateOutputs outputs_of(const StateSummary& writer) const;
+
   std::vector<StateSummary> summaries_;
   std::vector<std::vector<std::optional<size_t>>> links_;  // the writer, by reader and by read
-  std::vector<size_t> writers_;
-  std::vector<StateOutputs> outputs_;  // empty for those that nobody reads
+  std::vector<size_t> writers_;                            // that another one reads
+  std::vector<std::string> configurations_;                // sorted
+  std::vector<StateOutputs> declared_;                     // by each of those
+  std::vector<StateOutputs> outputs_;                      // empty for those that nobody reads
 };
 
 }  // namespace pravo::driver

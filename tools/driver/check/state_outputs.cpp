@@ -95,16 +95,13 @@ bool add_declared_outputs(const RootOptions& options, StateOutputs& out) {
 
 }  // namespace
 
-StateOutputs read_state_outputs(const StateSummary& writer, const RootOptions& options) {
-  StateOutputs out;
-  out.complete = !writer.has_other_outputs && !writer.configurations.empty();
+StateOutputs read_declared_outputs(const std::string& directory, const RootOptions& options) {
   RootOptions own = options;
   own.tests = false;
   own.threads = 1;
-  for (const std::string& directory : writer.configurations) {
-    own.directory = directory;
-    out.complete &= add_declared_outputs(own, out);
-  }
+  own.directory = directory;
+  StateOutputs out;
+  out.complete = add_declared_outputs(own, out);
   return out;
 }
 

@@ -26,7 +26,7 @@ struct StateOutputs {
   bool complete = false;  // the state has no others
 };
 
-// Compiles its configurations again, without the checks: few roots are read by others, and only those pay for this.
-StateOutputs read_state_outputs(const StateSummary& writer, const RootOptions& options);
+// Compiles the directory again, without the checks: few roots are read by others, and only those pay for this.
+StateOutputs read_declared_outputs(const std::string& directory, const RootOptions& options);
 
 }  // namespace pravo::driver

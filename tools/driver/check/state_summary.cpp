@@ -12,6 +12,7 @@
 #include "tools/driver/estate/output_references.h"
 #include "tools/driver/estate/pattern.h"
 #include "tools/driver/estate/terragrunt_dependencies.h"
+#include "tools/driver/estate/unit_cache.h"
 
 namespace pravo::driver {
 
@@ -95,7 +96,8 @@ StateSummary summarise_unit(const std::string& directory) {
   StateSummary out = summary_for(directory);
   if (out.real.empty()) return out;
   out.is_unit = true;
-  const estate::TerragruntUnit unit = estate::read_terragrunt_unit(out.real, repository_top_of(out.real));
+  const auto kept = estate::UnitCache::read(out.real, repository_top_of(out.real));
+  const estate::TerragruntUnit& unit = *kept;
   if (unit.unreadable || unit.opaque) return out;
   SourceManager sources;
   const estate::UnitOutputs outputs = estate::read_unit_outputs(out.real, unit, sources);

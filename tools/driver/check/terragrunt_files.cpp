@@ -18,7 +18,7 @@
 #include "tools/driver/check/self_contained.h"
 #include "tools/driver/estate/module_units.h"
 #include "tools/driver/estate/pattern.h"
-#include "tools/driver/estate/terragrunt_unit.h"
+#include "tools/driver/estate/unit_cache.h"
 
 namespace pravo::driver {
 
@@ -80,7 +80,8 @@ void TerragruntFiles::add_to(std::unique_ptr<Compilation>& compilation,
 }
 
 void TerragruntFiles::add_unit(const std::string& directory, const std::string& top) {
-  const estate::TerragruntUnit unit = estate::read_terragrunt_unit(directory, top);
+  const auto kept = estate::UnitCache::read(directory, top);
+  const estate::TerragruntUnit& unit = *kept;
   incomplete_ |= unit.unreadable || unit.opaque;
   for (const auto& [label, file] : unit.generated) add_file(file);
   // The unit's own files are copied over its source, so each of the two may use what the other declares.
@@ -103,6 +104,8 @@ void TerragruntFiles::add_file(const estate::GeneratedFile& file) {
   const std::string name = load::join_path(".", file.path);
   if (!load::is_configuration_name(name) || name.find('/') != std::string::npos) return;
   if (file.yields && load::file_kind(load::join_path(added_.directory, name)) != load::FileKind::Missing) return;
+  // Most units of a module generate the same files.
+  if (!seen_texts_.insert(file.text).second) return;
   std::string text;
   for (std::string_view rest = file.text; !rest.empty();) {
     const std::string_view line = rest.substr(0, std::min(rest.find('\n'), rest.size() - 1) + 1);

@@ -3,6 +3,7 @@
 
 #include <functional>
 #include <memory>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -43,7 +44,8 @@ class TerragruntFiles {
 
   load::AddedFiles added_;
   std::vector<Origin> origins_;  // of each added file
-  bool incomplete_ = false;      // Terragrunt may add declarations that these files do not show
+  std::set<std::string> seen_texts_;
+  bool incomplete_ = false;  // Terragrunt may add declarations that these files do not show
 };
 
 }  // namespace pravo::driver

@@ -11,7 +11,7 @@
 #include "frontend/terraform/load/files.h"
 #include "ir/base/isolation.h"
 #include "tools/driver/estate/pattern.h"
-#include "tools/driver/estate/terragrunt_unit.h"
+#include "tools/driver/estate/unit_cache.h"
 
 namespace pravo::estate {
 
@@ -48,9 +48,10 @@ std::shared_ptr<const UnitIndex> index_units(const std::string& top) {
   index->top = top;
   for (const std::string& directory : unit_directories(top)) {
     cancellation_point();
-    TerragruntUnit unit = read_terragrunt_unit(directory, top);
-    for (const std::string& path : unit.packaged) unit.modules.insert(load::join_path(top, path));
-    for (const std::string& module : unit.modules)
+    const std::shared_ptr<const TerragruntUnit> unit = UnitCache::read(directory, top);
+    std::set<std::string> modules = unit->modules;
+    for (const std::string& path : unit->packaged) modules.insert(load::join_path(top, path));
+    for (const std::string& module : modules)
       if (const std::optional<std::string> real = load::real_path(module)) index->units[*real].insert(directory);
   }
   index->made = std::chrono::steady_clock::now();
