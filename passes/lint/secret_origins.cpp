@@ -119,6 +119,10 @@ void SecretOrigins::add_block(ModuleId module, const ResourceInfo& info) {
     if (const InstId config = body.operand(info.inst, 0); body.inst(config).kind == OpKind::Object)
       for (NameId name : body.fields(config))
         if (!has_member(ephemeral->block, program_.text(name))) origin.unsupported.emplace_back(program_.text(name));
+    // `random_password` takes the place of `random_id` only after a rewrite by hand.
+    for (const SchemaAttribute& attribute : ephemeral->block.attributes)
+      if (!generated && attribute.required && !find_block_argument(program_, body, info, attribute.name).valid())
+        origin.missing.push_back(attribute.name);
   }
   add(std::move(origin), std::move(attributes));
   mark_all_attributes(info, *schema);

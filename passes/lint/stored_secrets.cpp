@@ -249,7 +249,7 @@ class StoredSecretSearch {
     origin.unsupported.erase(std::unique(origin.unsupported.begin(), origin.unsupported.end()),
                              origin.unsupported.end());
     const bool has_form = origin.kind == SecretOriginKind::Variable || !origin.ephemeral_type.empty();
-    origin.can_be_ephemeral = !result_.limit && origin.unsupported.empty() && has_form &&
+    origin.can_be_ephemeral = !result_.limit && origin.unsupported.empty() && origin.missing.empty() && has_form &&
                               is_own_code(program_.body(origin.module)) &&
                               !(origin.kind == SecretOriginKind::Generated && tracked_[row].needs_stable_value) &&
                               std::none_of(origin.uses.begin(), origin.uses.end(), refuses_ephemeral);

@@ -67,7 +67,8 @@ struct SecretOrigin {
   std::string known_for;       // of `ephemeral_type`, as in ReplaceableArgument
   // Arguments that the block sets, and attributes that are read, which `ephemeral_type` lacks: "keepers", "id".
   std::vector<std::string> unsupported;
-  std::vector<SecretUse> uses;  // all of them, in source order
+  std::vector<std::string> missing;  // arguments that `ephemeral_type` requires and the block does not set: "arn"
+  std::vector<SecretUse> uses;       // all of them, in source order
   // Whether it can become ephemeral once each Replaceable use is write-only and each Variable and Output is declared
   // ephemeral. A generated value that is Transient anywhere cannot: it would differ in every run.
   bool can_be_ephemeral = false;

@@ -47,6 +47,8 @@ std::vector<DiagnosticNote> obstacles(const SecretOrigin& origin) {
   if (!origin.unsupported.empty())
     add(origin.range,
         fmt::format("the ephemeral `{}` has no `{}`", origin.ephemeral_type, fmt::join(origin.unsupported, "`, `")));
+  for (const std::string& argument : origin.missing)
+    add(origin.range, fmt::format("the ephemeral `{}` requires `{}`", origin.ephemeral_type, argument));
   for (const SecretUse& use : origin.uses) {
     if (refuses_ephemeral(use))
       add(use.range,

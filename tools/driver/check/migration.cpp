@@ -131,6 +131,8 @@ class GroupMigrator {
     }
     for (const std::string& missing : origin.unsupported)
       draft_.refuse("the ephemeral `{}` has no `{}`", origin.ephemeral_type, missing);
+    for (const std::string& argument : origin.missing)
+      draft_.refuse("the ephemeral `{}` requires `{}`", origin.ephemeral_type, argument);
     if (!origin.can_be_ephemeral && draft_.obstacles.size() == known)
       draft_.refuse("`{}` cannot be made ephemeral", origin.name);
   }
@@ -209,8 +211,7 @@ class GroupMigrator {
     const EphemeralEquivalent* row = find_ephemeral_equivalent(origin.ephemeral_type);
     const bool is_installed = origin.known_for.empty();
     if (row == nullptr) {
-      // The data source of a parameter takes its name, and the ephemeral resource requires its ARN too.
-      if (!is_installed || origin.ephemeral_type == "aws_ssm_parameter")
+      if (!is_installed)
         draft_.refuse("the ephemeral `{}` may need other arguments than `{}`", origin.ephemeral_type, origin.name);
       return;
     }
