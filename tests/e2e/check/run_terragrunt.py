@@ -122,8 +122,14 @@ def secrets(top):
     expect_equal("a secret from a generated file", repository.findings("./..."), [("secret-in-state", MODULE, 3)])
     report = repository.run("check", "-json", "./...")
     expect("no path is made up", "(generated)" not in report.stdout, report)
-    repository.run("check", "-fix=secret-in-state", "./...")
-    expect("no half of a migration is applied", "password_wo" not in repository.read(MODULE), repository.read(MODULE))
+    said = repository.run("check", "-fix=secret-in-state", "./...").stderr
+    expect("only the module's own file is edited", "partly fixed" in said and "Terragrunt generates `shared.tf`" in said
+           and "password_wo" in repository.read(MODULE) and "ephemeral" not in repository.read(MODULE), said)
+
+    pin = 'terraform {\n  required_providers {\n    aws = { version = "5.64.0" }\n  }\n}\n'
+    repository = estate(top, generate(heredoc(STAGE + pin)), {MODULE: USE + STORED_PASSWORD})
+    said = repository.run("check", "-fix=secret-in-state", "./...").stderr
+    expect("a generated constraint is named", "constraint in `shared.tf` cannot be raised" in said, said)
 
 
 def libraries(top):

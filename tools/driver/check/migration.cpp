@@ -261,7 +261,9 @@ class MigrationPlanner {
       : compilation_(compilation),
         secrets_(secrets),
         modules_(*compilation.program, files),
-        releases_(compilation, files) {}
+        releases_(compilation, files, on_disk_) {
+    for (const FileId file : compilation.configuration->files()) on_disk_.insert(file);
+  }
 
   std::vector<SecretMigration> run(llvm::function_ref<bool(SourceRange)> is_reported) {
     for (const SecretGroup& group : group_secrets(secrets_)) {
@@ -275,6 +277,7 @@ class MigrationPlanner {
         if (!std::ranges::all_of(findings, is_reported))
           whole.refuse("another finding about the same secret is suppressed");
         GroupMigrator(modules_, group, blocks, whole).run();
+        refuse_generated_files(whole);
         releases_.meet_needs(whole);
         if (whole.obstacles.empty()) {
           const std::string summary = fmt::format("keep `{}` out of the state", group.origins.front()->name);
@@ -295,12 +298,20 @@ class MigrationPlanner {
     return draft;
   }
 
+  void refuse_generated_files(MigrationDraft& draft) const {
+    for (const FixEdit& edit : draft.edits)
+      if (!on_disk_.contains(edit.range.file))
+        draft.refuse("Terragrunt generates `{}`, which would have to change",
+                     compilation_.sources.name(edit.range.file));
+  }
+
   // `of_group` keep the origins from becoming ephemeral.
   SecretMigration migrate_alone(const passes::StoredSecret& finding, const SecretBlocks& blocks,
                                 const Sentences& of_group) {
     if (!finding.argument) return {{finding.range}, {}, listed_obstacles(of_group)};
     MigrationDraft draft = start();
     Sentences stored = migrate_argument(modules_, blocks, *finding.argument, {}, draft);
+    refuse_generated_files(draft);
     releases_.meet_needs(draft);
     if (!draft.obstacles.empty()) {
       draft.obstacles.insert(of_group.begin(), of_group.end());
@@ -329,6 +340,7 @@ class MigrationPlanner {
   const bool has_errors_ = compilation_.diags.has_errors();
   const passes::StoredSecrets& secrets_;
   ProgramSyntax modules_;
+  std::set<FileId> on_disk_;
   ReleasePlanner releases_;
   std::vector<SecretMigration> out_;
 };

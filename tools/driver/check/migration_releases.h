@@ -3,6 +3,7 @@
 
 #include <map>
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -19,7 +20,8 @@ void need_release(MigrationDraft& draft, const std::string& provider, ReleaseNee
 
 class ReleasePlanner {
  public:
-  ReleasePlanner(const Compilation& compilation, edit::ParsedFiles& files) : compilation_(compilation), files_(files) {}
+  ReleasePlanner(const Compilation& compilation, edit::ParsedFiles& files, const std::set<FileId>& on_disk)
+      : compilation_(compilation), files_(files), on_disk_(on_disk) {}
 
   // Follows the lock file or, without one, the newest release that the constraints allow. If that release is too old,
   // raises the constraints within its major version, or adds an obstacle.
@@ -45,6 +47,7 @@ class ReleasePlanner {
 
   const Compilation& compilation_;
   edit::ParsedFiles& files_;
+  const std::set<FileId>& on_disk_;  // the others are generated
   std::map<std::string, Selection> providers_;
   std::optional<Selection> language_;
 };
