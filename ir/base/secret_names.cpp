@@ -25,7 +25,8 @@ struct Vocabulary {
   llvm::StringSet<> settings = word_set(
       "account accounts address addresses age algorithm alias annotations arn arns authentication bits bucket ca cert "
       "certificate characters chars cidr class cluster complexity count days description dir disabled domain duration "
-      "email enable enabled endpoint endpoints environment expiration expiry field file filename fingerprint format "
+      "email enable enabled encryption endpoint endpoints environment expiration expiry field file filename "
+      "fingerprint format "
       "fqdn group hash header history host hostname hosts id identifier ids image interval ip ips issuer label labels "
       "length lifetime location login lower max method min mode name names namespace number numeric org organization "
       "owner param parameter path paths policy port prefix project pub public ref reference region repo repository "
@@ -46,8 +47,8 @@ struct Vocabulary {
   llvm::StringSet<> key_owners = word_set("account primary secondary secret storage");
   // `tls_secret` is the name of a secret.
   llvm::StringSet<> named_secrets = word_set(
-      "cert certificate credentials existing external generic image k8s key kubernetes manager password pull "
-      "secretsmanager ssm tls token vault");
+      "ca cert certificate certs config cred credentials creds existing external generic image k8s key kubernetes "
+      "manager pass password pull pw secretsmanager ssm tls token username vault");
   llvm::StringSet<> other_tokens = word_set("creation dkim idempotency next validation verification");
   llvm::StringSet<> secret_urls = word_set("database hook sas webhook");
 };
@@ -82,8 +83,11 @@ NameMeaning credential_at_end(std::span<const std::string> words) {
   is_token |= last.ends_with("token") && !known.other_tokens.contains(before(1));
   is_token |= last == "clientsecret" || (last == "secret" && words.size() > 1 && words.front() != "k8s" &&
                                          !known.named_secrets.contains(before(1)));
-  is_token |= last == "key" && (known.secret_keys.contains(before(1)) || before(1) == "secondary" ||
-                                (before(1) == "access" && known.key_owners.contains(before(2))));
+  // `password_secret_key` says where in a Kubernetes secret the password is.
+  const bool is_entry = before(1) == "secret" && known.named_secrets.contains(before(2));
+  is_token |= last == "key" && !is_entry &&
+              (known.secret_keys.contains(before(1)) || before(1) == "secondary" ||
+               (before(1) == "access" && known.key_owners.contains(before(2))));
   is_token |= (last == "string" && (before(1) == "connection" || before(1) == "secret")) ||
               (last == "config" && (before(1) == "kube" || before(2) == "kube")) ||
               (last == "url" && known.secret_urls.contains(before(1))) || (last == "webhook" && before(1) == "slack");

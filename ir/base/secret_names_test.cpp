@@ -13,10 +13,12 @@ TEST_CASE("the meaning of a name") {
                                    "db_password_prod", "password_reader", "password2"});
   all_mean(NameMeaning::Token, {"api_key", "clientSecret", "GITHUB_TOKEN", "private_key_pem", "primary_access_key",
                                 "slack_webhook_url", "kube_config_raw", "primary_connection_string", "secret_string"});
-  all_mean(NameMeaning::Setting, {"password_length", "secret_arn", "username", "enable_token", "kms_encryption_key",
-                                  "public_key_pem", "private_key_path", "token_ttl", "client_id"});
-  all_mean(NameMeaning::Unknown, {"", "_", "key", "secret", "access_key", "primary_key", "tls_secret", "http_tokens",
-                                  "token_exchange", "password_secret", "creation_token", "proxy_pass", "value"});
+  all_mean(NameMeaning::Setting,
+           {"password_length", "secret_arn", "username", "enable_token", "kms_encryption_key", "public_key_pem",
+            "private_key_path", "token_ttl", "client_id", "password_encryption"});
+  all_mean(NameMeaning::Unknown,
+           {"", "_", "key", "secret", "access_key", "primary_key", "tls_secret", "http_tokens", "token_exchange",
+            "password_secret", "creation_token", "proxy_pass", "value", "db_creds_secret", "password_secret_key"});
 }
 
 }  // namespace

@@ -35,7 +35,9 @@ bool has_no_text(const Program& program, const Inst& inst) {
 bool is_overruled(const Program& program, const ModuleBody& body, InstId id, SchemaSource* schemas) {
   const Inst& inst = body.inst(id);
   if (inst.kind == OpKind::Variable) return any(inst.marks);
-  if (inst.kind == OpKind::Local) return false;
+  // `webhook_secret = "nginx-admission"` names one. `hard-coded-secret` judges a literal by its text.
+  if (inst.kind == OpKind::Local)
+    return own_name(program, body, id).ends_with("secret") && body.inst(body.operand(id, 0)).kind == OpKind::Const;
   if (inst.kind == OpKind::ModuleOut) return body.calls[body.inst(body.operand(id, 0)).payload].target.valid();
   InstId base = body.operand(id, 0);
   const std::string_view outer = own_name(program, body, base);
@@ -65,6 +67,12 @@ constexpr auto kOptionalSecrets = std::to_array<OptionalSecret>({
 constexpr auto kOtherSecretTypes = std::to_array<std::string_view>(
     {"bitwarden_item_login", "oci_secrets_secretbundle", "onepassword_item", "sops_external", "sops_file",
      "ssh_sensitive_resource", "tailscale_tailnet_key", "talos_machine_secrets"});
+
+// The others configure how secrets are used, or are given a secret or a public key.
+bool is_named_for_its_secret(llvm::StringRef type) {
+  return names_credential(type) && !type.contains("credential") && !type.contains("_policy_") &&
+         !type.contains("_stage_") && !type.endswith("_deploy_key");
+}
 
 bool is_turned_off(const Program& program, const ModuleBody& body, const ResourceInfo& info) {
   if (find_block_argument(program, body, info, "pgp_key").valid()) return true;
@@ -137,7 +145,9 @@ std::optional<std::string_view> issued_secret(const Program& program, const Modu
   const std::string_view type = program.text(info.type);
   std::optional<std::string_view> found;
   if (type.starts_with("random_")) {
-    const bool is_named = (type == "random_string" || type == "random_id") && names_credential(program.text(info.name));
+    const bool is_named = (type == "random_string" || type == "random_id") &&
+                          names_credential(program.text(info.name)) &&
+                          !find_block_argument(program, body, info, "prefix").valid();
     if (is_named || type == "random_password" || type == "random_bytes") found = "";
   } else if (const SchemaBlock* schema = find_schema(program, info, schemas)) {
     for (const SchemaAttribute& attribute : schema->attributes)
@@ -147,8 +157,7 @@ std::optional<std::string_view> issued_secret(const Program& program, const Modu
   } else if (type.ends_with("_secret") || type.ends_with("_secrets") || type.ends_with("_secret_version")) {
     // A resource of such a type is given its secret.
     if (is_read || llvm::is_contained(kOtherSecretTypes, type)) found = "";
-  } else if (llvm::is_contained(kOtherSecretTypes, type) ||
-             (names_credential(type) && type.find("credential") == std::string_view::npos)) {
+  } else if (llvm::is_contained(kOtherSecretTypes, type) || is_named_for_its_secret(type)) {
     found = "";
   }
   if (!found || is_turned_off(program, body, info)) return std::nullopt;

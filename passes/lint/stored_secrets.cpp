@@ -45,7 +45,9 @@ bool is_write_only_part(std::string_view name) {
   return name.ends_with("_wo") || name.ends_with("_wo_version") || name.ends_with("_wo_revision");
 }
 
-bool names_identifier(std::string_view name) { return ends_with_word(name, {"arn", "id", "name", "region"}); }
+bool names_identifier(std::string_view name) {
+  return ends_with_word(name, {"arn", "arns", "id", "ids", "name", "names", "region"});
+}
 
 class StoredSecretSearch {
  public:
