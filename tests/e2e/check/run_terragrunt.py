@@ -66,6 +66,8 @@ def units(top):
     for name, unit, wanted in (
             ("a package", INCLUDE + source("git::https://example.com/infra.git//stacks/cache?ref=v1"), []),
             ("another module", INCLUDE + source("../../../stacks//other"), error),
+            ("a source in a missing file", INCLUDE.replace("root.hcl", "absent.hcl")
+             + "terraform {\n  source = include.root.locals.source\n}\n", ["warning possibly-generated"]),
             ("no include", source() + REMOTE_STATE, error),
             ("replaced", INCLUDE + source() + generate('""'), error),
             ("disabled", source() + generate(heredoc(STAGE), "  disable = true\n"), error),

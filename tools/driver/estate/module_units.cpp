@@ -19,7 +19,8 @@ namespace {
 
 struct UnitIndex {
   std::string top;
-  std::map<std::string, std::set<std::string>> units;  // by module
+  std::map<std::string, std::set<std::string>> units;                    // by module
+  std::map<std::string, std::set<std::string>, std::less<>> unresolved;  // whose source is not known, by their names
   std::chrono::steady_clock::time_point made;
 };
 
@@ -51,6 +52,8 @@ std::shared_ptr<const UnitIndex> index_units(const std::string& top) {
     const std::shared_ptr<const TerragruntUnit> unit = UnitCache::read(directory, top);
     std::set<std::string> modules = unit->modules;
     for (const std::string& path : unit->packaged) modules.insert(load::join_path(top, path));
+    if (modules.empty() && (unit->opaque || unit->unreadable))
+      index->unresolved[std::string(last_name(directory))].insert(directory);
     for (const std::string& module : modules)
       if (const std::optional<std::string> real = load::real_path(module)) index->units[*real].insert(directory);
   }
@@ -86,8 +89,10 @@ std::string repository_top(std::string directory) {
 std::vector<std::string> units_of_module(const std::string& module, const std::string& top) {
   const std::shared_ptr<const UnitIndex> index = recent_index(top);
   const auto found = index->units.find(module);
-  if (found == index->units.end()) return {};
-  return {found->second.begin(), found->second.end()};
+  if (found != index->units.end()) return {found->second.begin(), found->second.end()};
+  const auto namesakes = index->unresolved.find(last_name(module));
+  if (namesakes == index->unresolved.end()) return {};
+  return {namesakes->second.begin(), namesakes->second.end()};
 }
 
 }  // namespace pravo::estate

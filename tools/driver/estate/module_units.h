@@ -10,7 +10,8 @@ namespace pravo::estate {
 std::string repository_top(std::string directory);
 
 // The directories of the units below `top` whose `source` is the real directory `module`, by a local path or by the
-// path within a package. This reads the whole repository, and reuses what it has read for a few seconds.
+// path within a package; if there are none, those of its name whose source is not known. This reads the whole
+// repository, and reuses what it has read for a few seconds.
 std::vector<std::string> units_of_module(const std::string& module, const std::string& top);
 
 }  // namespace pravo::estate
