@@ -62,8 +62,7 @@ def bug_problems(pravoc, case):
         if missing not in got:
             yield f"missing: {missing}"
     for extra in got:
-        # These cases are about marks, and say nothing of what a state holds.
-        if extra not in wanted and extra[1] != "secret-stays-in-state":
+        if extra not in wanted:
             yield f"not expected: {extra}"
 
 
