@@ -58,11 +58,17 @@ std::vector<DiagnosticNote> obstacles(const SecretOrigin& origin) {
       add(use.range,
           fmt::format("`{}` also reaches {}, which would get a new value in every run", origin.name, use.name));
   }
+  // Each finding of the origin repeats them.
+  constexpr size_t kMostListed = 50;
+  if (const size_t count = notes.size(); count > kMostListed) {
+    notes.resize(kMostListed);
+    notes.back().message += fmt::format("; there are {} more such uses", count - kMostListed);
+  }
   return notes;
 }
 
 void report_stored_secret(const Program& program, const StoredSecrets& all, const StoredSecret& finding,
-                          Diagnostics& diags) {
+                          const std::vector<std::vector<DiagnosticNote>>& obstacles_by_origin, Diagnostics& diags) {
   const SecretOrigin* first = finding.origins.empty() ? nullptr : &all.origins[finding.origins.front()];
   const bool is_generated = first != nullptr && first->kind == SecretOriginKind::Generated;
   const std::string keeper = finding.argument
@@ -82,7 +88,7 @@ void report_stored_secret(const Program& program, const StoredSecrets& all, cons
              "an expression reads this resource's `{}`, or the whole resource; a write-only argument cannot be read",
              finding.argument->name)});
   for (uint32_t row : finding.origins)
-    for (DiagnosticNote& note : obstacles(all.origins[row])) notes.push_back(std::move(note));
+    notes.insert(notes.end(), obstacles_by_origin[row].begin(), obstacles_by_origin[row].end());
 
   std::string help = finding.argument ? argument_remedy(program, *finding.argument) : "";
   if (first != nullptr) help += (help.empty() ? "" : ", and ") + origin_remedy(program, *first);
@@ -116,7 +122,11 @@ std::string origin_phrase(const SecretOrigin& origin) {
 }
 
 void report_stored_secrets(const Program& program, const StoredSecrets& all, Diagnostics& diags) {
-  for (const StoredSecret& finding : all.findings) report_stored_secret(program, all, finding, diags);
+  std::vector<std::vector<DiagnosticNote>> obstacles_by_origin;
+  obstacles_by_origin.reserve(all.origins.size());
+  for (const SecretOrigin& origin : all.origins) obstacles_by_origin.push_back(obstacles(origin));
+  for (const StoredSecret& finding : all.findings)
+    report_stored_secret(program, all, finding, obstacles_by_origin, diags);
   for (const StayingSecret& secret : all.staying) {
     auto note = diags.emit(secret.range, diag::SecretStaysInState, secret.secret, secret.keeper);
     note.address(secret.address).subject(secret.is_output ? "output" : "");

@@ -169,9 +169,21 @@ def a_map_for_many_calls(parent):
     expect("ten times the calls", many < 30 * few + 1, f"{few} s, then {many} s")
 
 
+def one_secret_for_many_arguments(parent):
+    def size(count):
+        text = TOKEN + "".join(database("var.api_token", f"d{i}") + instance("var.api_token").replace('" {', f'{i}" {{', 1)
+                               for i in range(count))
+        said = Repository(parent, text).run("check", "-json").stdout
+        expect(f"{count} arguments have a fix", said.count("password_wo_version = ") >= count, said[:999])
+        return len(said)
+
+    few, many = size(100), size(400)
+    expect("the report grows linearly", many < 5 * few, f"{few}, then {many} bytes")
+
+
 def body(parent):
     for test in (staying, literals, variable_files, a_further_use_removes_no_warning, ranking, one_mistake,
-                 names_in_messages, a_map_for_many_calls):
+                 names_in_messages, a_map_for_many_calls, one_secret_for_many_arguments):
         test(parent)
 
 

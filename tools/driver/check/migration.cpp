@@ -27,6 +27,8 @@ using tfindex::find_item;
 
 // Every finding of a group repeats the obstacles of the group.
 constexpr size_t kMaxListedObstacles = 20;
+// It also carries all edits of the group.
+constexpr size_t kMaxJointFindings = 50;
 
 // Sources that reach a common argument, or of which one is passed to the other.
 struct SecretGroup {
@@ -273,7 +275,9 @@ class MigrationPlanner {
       MigrationDraft whole = start();
       std::vector<SourceRange> findings;
       for (const passes::StoredSecret* finding : group.findings) findings.push_back(finding->range);
-      if (!group.origins.empty()) {
+      if (findings.size() > kMaxJointFindings) {
+        whole.refuse("the secret reaches more than {} arguments", kMaxJointFindings);
+      } else if (!group.origins.empty()) {
         if (!std::ranges::all_of(findings, is_reported))
           whole.refuse("another finding about the same secret is suppressed");
         GroupMigrator(modules_, group, blocks, whole).run();
