@@ -149,6 +149,10 @@ def names_in_messages(parent):
     [found] = work.diagnostics("undeclared-variable")
     expect("a name that contains a secret", "billing_hots" in found["summary"] and "billing_host" in found["detail"],
            str(found))
+    work = Repository(parent, block('data "terraform_remote_state" "network"', backend='"remote"',
+                                    config='{ workspaces = { name = "network" } }') +
+                      block('output "o"', value="data.terraform_remote_state.netwrk.outputs"))
+    expect("a workspace's name is no secret", "state.network`" in work.run("check", code=1).stderr, "")
 
 
 def a_map_for_many_calls(parent):
