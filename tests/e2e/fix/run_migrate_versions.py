@@ -117,7 +117,19 @@ def releases(root):
            'ephemeral "random_password"' in project.read("main.tf"), answer)
 
 
+def language(root):
+    for pin, wanted in (("~> 1.5.0", "~> 1.11"), ("1.9.8", "~> 1.11"), (">= 1.3", ">= 1.3"), ("~> 0.15", None)):
+        files = {"main.tf": SECRET + parameter("var.pw"),
+                 "versions.tf": block("terraform", f'required_version = "{pin}"')}
+        project = Sources(root, files)
+        answer = project.check("-fix=secret-in-state")
+        good = (f'"{wanted}"' in project.read("versions.tf") and "_wo" in project.read("main.tf") if wanted else
+                project.contents() == files and "cannot be raised" in answer.stderr)
+        expect(f"required_version {pin}", good, answer)
+
+
 def body(root):
+    language(root)
     versions(root)
     releases(root)
 
