@@ -32,7 +32,7 @@ bool is_placeholder(StringRef text) {
   constexpr auto kWholes = std::to_array<std::string_view>(
       {"auto", "empty", "enabled", "false", "none", "null", "optional", "required", "string", "test", "true", "unset"});
   constexpr auto kStarts = std::to_array<std::string_view>(
-      {"$", "%", "./", "../", "/", "<", "@", "[", "arn:", "not-", "not_", "projects/", "ssm:", "vault:", "{", "~"});
+      {"%", "./", "../", "<", "@", "[", "arn:", "not-", "not_", "projects/", "ssm:", "vault:", "{", "~"});
   constexpr auto kEnds = std::to_array<std::string_view>({".json", ".key", ".pem", ".txt", ".yaml", ".yml"});
   constexpr size_t kShortest = 4;
   const std::string lower = text.lower();
@@ -40,7 +40,11 @@ bool is_placeholder(StringRef text) {
   const bool is_name =
       llvm::all_of(text, [](char c) { return !llvm::isDigit(c) && is_token_character(c); }) &&
       (lower.find("pass") != std::string::npos || lower.find("secret") != std::string::npos || names_credential(text));
-  return text.size() < kShortest || is_name || text.find_first_of(" \t\n") != StringRef::npos ||
+  // Variables of a shell and paths seldom mix cases and digits.
+  const bool is_mixed = llvm::any_of(text, llvm::isDigit) && lower != text && text.upper() != text;
+  const bool is_reference = (text.startswith("$") && (!is_mixed || text.count('$') > 1)) ||
+                            (text.startswith("/") && (!is_mixed || text.count('/') > 1));
+  return text.size() < kShortest || is_name || is_reference || text.find_first_of(" \t\n") != StringRef::npos ||
          llvm::is_contained(kWholes, lower) ||
          llvm::any_of(kParts, [&](std::string_view part) { return lower.find(part) != std::string::npos; }) ||
          llvm::any_of(kStarts, [&](std::string_view start) { return lower.starts_with(start); }) ||
@@ -91,6 +95,7 @@ class HardCodedFinder {
     std::string_view variable;  // the label of the block around it
     std::string_view type;      // of the resource
     std::string_view label;
+    bool is_secret = false;  // within the content of a secret store's entry, or a sensitive variable
   };
 
   std::string_view word(NodeId node) const {
@@ -111,10 +116,19 @@ class HardCodedFinder {
     return {};
   }
 
+  bool is_declared_sensitive(NodeId body) const {
+    for (uint32_t i = 0; i < tree_.child_count(body); ++i)
+      if (const NodeId item = tree_.child(body, i);
+          tree_.kind(item) == NodeKind::Attribute && word(tree_.child(item, 0)) == "sensitive")
+        return sources_.text(tree_.range(tree_.child(item, 1))) == "true";
+    return false;
+  }
+
   void walk_item(NodeId parent, NodeId item, Place place) {
     const uint32_t count = tree_.child_count(item);
     const std::string_view key = word(tree_.child(item, 0));
-    if (key == "description" || key == "error_message" || key == "validation" || key == "//") return;
+    if (key == "description" || key == "error_message" || key == "validation" || key == "mock_outputs" || key == "//")
+      return;
     if (tree_.kind(item) == NodeKind::Block) {
       Place inner;
       if (key == "variable" && count == 3) inner.variable = word(tree_.child(item, 1));
@@ -125,12 +139,17 @@ class HardCodedFinder {
     if (key == "default") name = place.variable.empty() ? place.name : place.variable;
     if (key == "value") name = name_beside_value(parent);
     if (is_secret_content(place.type, key) && !names_credential(name)) name = place.label;
-    walk(tree_.child(item, 1), {name, {}, {}, {}});
+    const bool is_secret = place.is_secret ||
+                           (is_secret_content(place.type, key) &&
+                            (place.type != "aws_ssm_parameter" ||
+                             sources_.text(tree_.range(parent)).find("SecureString") != std::string_view::npos)) ||
+                           (key == "default" && !place.variable.empty() && is_declared_sensitive(parent));
+    walk(tree_.child(item, 1), {name, {}, {}, {}, is_secret});
   }
 
   void walk(NodeId node, const Place& place) {
     const NodeKind kind = tree_.kind(node);
-    if (kind == NodeKind::Template) return check_template(node, place.name);
+    if (kind == NodeKind::Template) return check_template(node, place);
     // The other operands of a condition or a function are compared with, or select, a value.
     const bool passes = kind == NodeKind::Paren || kind == NodeKind::Body || kind == NodeKind::Object ||
                         (kind == NodeKind::Call &&
@@ -149,7 +168,8 @@ class HardCodedFinder {
     }
   }
 
-  void check_template(NodeId node, std::string_view name) {
+  void check_template(NodeId node, const Place& place) {
+    const std::string_view name = place.name;
     for (uint32_t i = 0; i < tree_.child_count(node); ++i) {
       const NodeId part = tree_.child(node, i);
       if (tree_.kind(part) != NodeKind::StringPart) {
@@ -160,6 +180,8 @@ class HardCodedFinder {
       const bool is_last = i + 1 == tree_.child_count(node);
       if (i == 0 && is_last && may_name_credential(name) && is_credential(meaning_of_name(name), text))
         add(text, fmt::format("the secret in `{}`", name));
+      else if (i == 0 && is_last && place.is_secret && !names_setting(name) && is_credential(NameMeaning::Token, text))
+        add(text, "a secret");
       else if (constexpr size_t kShortestText = 12; text.size() >= kShortestText)
         check_text(text, is_last);
     }

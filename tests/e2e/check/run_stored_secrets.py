@@ -73,9 +73,13 @@ WRITTEN = [
     block('resource "aws_ssm_parameter" "api_token"', value='"SECRET"'), instance('"postgres://app:SECRET@db/app"'),
     instance("<<-END\n    export DB_PASS=SECRET\n  END"), instance('"ghp_SECRETSECRETSECRET"'),
     instance('"-----BEGIN PRIVATE KEY-----\\nSECRETSECRETSECRETSECRET\\n-----END PRIVATE KEY-----"'),
+    database('"$SECRET"'), database('"/SECRET"'), block('variable "datadog"', sensitive="true", default='"SECRET"'),
+    block('resource "azurerm_key_vault_secret" "sql"', value='"SECRET"'),
+    block('resource "kubernetes_secret" "s"', data='{ redis = "SECRET", client_id = "a1b2c3d4e5f6a7b8" }'),
 ]
 HARMLESS = [
-    *(database(f'"{text}"') for text in ("", "CHANGEME", "db-password", "<password>", "/run/secrets/db", "${1}a1b2c3")),
+    *(database(f'"{text}"') for text in ("", "CHANGEME", "db-password", "<password>", "/run/secrets/db", "$DB_PW1",
+                                         "${1}a1b2c3")),
     block("locals", secret_key='"credentials"', password_policy='"strong1"', ami='"ami-0c55b159cbfafe1f0"'),
     block("locals", chosen='terraform.workspace == "live1" ? null : null', token='"ci-runner-token"'),
     instance('"postgres://app:${terraform.workspace}@db/app"'), instance('"PASSWORD=$(cat /run/p1)"'),
