@@ -7,6 +7,7 @@
 #include "frontend/hcl/parse.h"
 #include "frontend/terraform/query/hard_coded_secrets.h"
 #include "ir/base/secret_literals.h"
+#include "ir/base/secret_names.h"
 
 namespace pravo::query {
 
@@ -39,13 +40,21 @@ class LikelySecretFinder {
       std::string name;
       hcl::literal_text(sources_, tree_, tree_.child(node, 0), &name);
       if (name == "variable" && count == 3) hcl::literal_text(sources_, tree_, tree_.child(node, 1), &name);
-      return walk(tree_.child(node, count - 1), secret || names_secret_value(name));
+      if (kind == hcl::NodeKind::Block && count > 2 && name != "dynamic") type_.clear();
+      if (kind == hcl::NodeKind::Block && count == 4) hcl::literal_text(sources_, tree_, tree_.child(node, 1), &type_);
+      return walk(tree_.child(node, count - 1), secret || names_secret_value(name) || holds_secrets(name));
     }
     for (uint32_t i = first_child_within(node); i < count && tree_.range(tree_.child(node, i)).begin < within_.end; ++i)
       walk(tree_.child(node, i), secret);
   }
 
  private:
+  // A finding about one secret there shows the line, which may have others.
+  bool holds_secrets(std::string_view argument) const {
+    return is_secret_content(type_, argument) || argument.starts_with("user_data") || argument == "custom_data" ||
+           argument.ends_with("startup_script");
+  }
+
   uint32_t first_child_within(hcl::NodeId node) const {
     uint32_t low = 0;
     for (uint32_t high = tree_.child_count(node); low < high;) {
@@ -62,6 +71,7 @@ class LikelySecretFinder {
   const hcl::SyntaxTree& tree_;
   SourceRange within_;
   std::vector<SourceRange>& out_;
+  std::string type_;  // of the resource that is walked
 };
 
 // The rest of a URL at the start of the text.

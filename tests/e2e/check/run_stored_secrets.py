@@ -98,6 +98,20 @@ def literals(parent):
         expect(f"no warning for\n{text}", not Repository(parent, text).diagnostics(LITERAL), "")
 
 
+def quoted_and_neighbouring_literals(parent):
+    key = f"-----BEGIN PRIVATE KEY-----\\n{CANARY * 6}\\n-----END PRIVATE KEY-----"
+    uses = ("tonumber(local.password)", "file(local.password)", "{ a = 1 }[local.password]", "file(local.key)",
+            'tonumber("x${local.password}")')
+    work = Repository(parent, {
+        "main.tf": block("locals", password=f'"{CANARY}"', key=f'"{key}"') + TOKEN +
+        block('resource "kubernetes_secret" "s"', data='{ redis = "yellowsubmarine", a = var.api_token }') +
+        instance('"echo admin:yellowsubmarine | chpasswd; ${var.api_token}"'),
+        "uses.tf": "".join(block(f'output "o{i}"', value=use) for i, use in enumerate(uses))})
+    for options in (["-all"], ["-json"]):
+        done = work.run("check", *options, code=1)
+        expect(f"{options} prints no literal", not re.search(f"{CANARY[:6]}|yellow", done.stdout + done.stderr), done)
+
+
 def variable_files(parent):
     values = f'api_token = "{CANARY}"\n'
     work = Repository(parent, {
@@ -190,7 +204,8 @@ def one_secret_for_many_arguments(parent):
 
 
 def body(parent):
-    for test in (staying, literals, variable_files, a_further_use_removes_no_warning, ranking, one_mistake,
+    for test in (staying, literals, quoted_and_neighbouring_literals, variable_files, terragrunt_files,
+                 a_further_use_removes_no_warning, ranking, one_mistake,
                  names_in_messages, a_map_for_many_calls, one_secret_for_many_arguments):
         test(parent)
 

@@ -7,7 +7,10 @@
 #include "frontend/hcl/parse.h"
 #include "frontend/terraform/load/file_names.h"
 #include "frontend/terraform/query/find_secrets.h"
+#include "frontend/terraform/query/hard_coded_secrets.h"
 #include "frontend/terraform/query/likely_secrets.h"
+#include "ir/diagnostics/lower.h"
+#include "ir/diagnostics/passes.h"
 #include "tools/driver/compile/compile.h"
 
 namespace pravo::driver {
@@ -21,6 +24,11 @@ void hide_text(std::string_view text, std::string& message) {
   if (text.size() < kShortestQuoted) return;
   for (size_t at = message.find(text); at != std::string::npos; at = message.find(text, at + 3))
     message.replace(at, text.size(), "...");
+}
+
+// The others quote names, and are not worth parsing every file again.
+bool quotes_values(DiagnosticKind kind) {
+  return kind == diag::CertainFailure.kind || kind == diag::LatentFault.kind || kind == diag::MissingFile.kind;
 }
 
 }  // namespace
@@ -93,6 +101,39 @@ void SecretText::hide(FileId file, std::string& message) {
   }
 }
 
+const std::vector<std::string_view>& SecretText::hard_coded() {
+  if (hard_coded_) return *hard_coded_;
+  hard_coded_.emplace();
+  for (uint32_t i = 0; i < sources_.size(); ++i) {
+    const FileId file(i);
+    const std::string_view name = sources_.name(file);
+    if (!load::is_configuration_name(name) && name.find(".tfvars") == std::string_view::npos) continue;
+    Diagnostics ignored;
+    const hcl::SyntaxTree tree =
+        name.ends_with(".json") ? hcl::parse_json(sources_, file, ignored) : hcl::parse_native(sources_, file, ignored);
+    for (const query::HardCodedSecret& secret : query::find_hard_coded_secrets(sources_, tree, {file, 0, UINT32_MAX}))
+      hard_coded_->push_back(sources_.text(secret.range));
+  }
+  return *hard_coded_;
+}
+
+// A message may quote only the start of a value, and a value may come from any file.
+void SecretText::hide_quoted_values(std::string& message) {
+  for (size_t open = message.find('`'); open != std::string::npos;) {
+    const size_t close = message.find('`', open + 1);
+    if (close == std::string::npos) break;
+    llvm::StringRef quoted = llvm::StringRef(message).slice(open + 1, close);
+    const bool is_cut = quoted.consume_back("...");
+    const llvm::StringRef end = quoted.take_back(kShortestQuoted);
+    const bool reveals = std::ranges::any_of(hard_coded(), [&](llvm::StringRef secret) {
+      return quoted == secret || (secret.size() >= kShortestQuoted && quoted.contains(secret)) ||
+             (is_cut && secret.contains(end));
+    });
+    if (reveals) message.replace(open + 1, close - open - 1, "...");
+    open = message.find('`', message.find('`', open + 1) + 1);
+  }
+}
+
 std::string SecretText::shown(std::string text) {
   for (uint32_t file = 0; file < sources_.size(); ++file) hide(FileId(file), text);
   return text;
@@ -107,6 +148,11 @@ Diagnostic SecretText::shown(Diagnostic d) {
   };
   if (std::ranges::any_of(secrets(file), holds_range)) hide_text(sources_.text(d.range), d.message);
   hide(file, d.message);
+  if (quotes_values(d.kind)) {
+    hide_quoted_values(d.message);
+    hide_quoted_values(d.help);
+    for (DiagnosticNote& note : d.notes) hide_quoted_values(note.message);
+  }
   hide(file, d.help);
   hide(file, d.fix_obstacle);
   for (DiagnosticNote& note : d.notes) hide(file, note.message);
