@@ -124,6 +124,17 @@ def variable_files(parent):
     expect("their values are not printed", CANARY not in done.stdout + done.stderr + json.dumps(work.report()), done)
 
 
+def terragrunt_files(parent):
+    inputs = f'inputs = {{ db_password = "{CANARY}" }}\n'
+    mocks = block('dependency "db"', config_path='"../db"', mock_outputs=f'{{ password = "{CANARY}" }}')
+    work = Repository(parent, {"m/main.tf": "", "live/root.hcl": inputs, "live/a/terragrunt.hcl": inputs + mocks,
+                               "live/b/terragrunt.hcl": f"# pravoc:ignore {LITERAL}\n{inputs}"})
+    wanted = [(LITERAL, "live/a/terragrunt.hcl", 1), (LITERAL, "live/root.hcl", 1)]
+    expect("inputs of units", sorted(work.findings("./...")) == wanted, str(work.findings("./...")))
+    done = work.run("check", "./...")
+    expect("are not printed", CANARY not in done.stdout + done.stderr + json.dumps(work.report("./...")), done)
+
+
 USES = [lambda n: database(RESULT, n), lambda n: database(RESULT, n, "password_wo"), lambda n: instance(RESULT, n),
         lambda n: block(f'resource "aws_elasticache_replication_group" "{n}"', auth_token=RESULT),
         lambda n: block(f'output "{n}"', value=RESULT, sensitive="true"),
@@ -193,7 +204,8 @@ def a_map_for_many_calls(parent):
 
 def one_secret_for_many_arguments(parent):
     def size(count):
-        text = TOKEN + "".join(database("var.api_token", f"d{i}") + instance("var.api_token").replace('" {', f'{i}" {{', 1)
+        text = TOKEN + "".join(database("var.api_token", f"d{i}")
+                               + instance("var.api_token").replace('" {', f'{i}" {{', 1)
                                for i in range(count))
         said = Repository(parent, text).run("check", "-json").stdout
         expect(f"{count} arguments have a fix", said.count("password_wo_version = ") >= count, said[:999])

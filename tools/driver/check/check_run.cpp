@@ -12,6 +12,7 @@
 #include "frontend/terraform/load/disk_cache.h"
 #include "frontend/terraform/load/files.h"
 #include "frontend/terraform/load/syntax_cache.h"
+#include "tools/driver/check/committed_values.h"
 #include "tools/driver/check/finding_builder.h"
 #include "tools/driver/check/finding_classes.h"
 #include "tools/driver/check/linked_states.h"
@@ -219,6 +220,16 @@ class CheckRun {
     return of_units;
   }
 
+  void check_terragrunt_files(std::vector<Finding>& out) {
+    for (const std::string& file : find_terragrunt_files(request_.roots.hcl_files)) {
+      const std::unique_ptr<CheckedRoot> checked = check_terragrunt_file(file, request_.root.environment);
+      if (checked == nullptr) continue;
+      std::vector<Finding> found = findings_of(*checked->compilation);
+      if (request_.filter) request_.filter(*checked, found);
+      std::ranges::move(found, std::back_inserter(out));
+    }
+  }
+
   CheckResult collect() {
     std::vector<RootCandidate*> roots;
     for (RootCandidate& candidate : candidates_) {
@@ -231,6 +242,7 @@ class CheckRun {
     }
     CheckResult result;
     std::vector<Finding> of_units = links_states() ? link(roots, result) : std::vector<Finding>();
+    if (links_states()) check_terragrunt_files(of_units);
     UniqueFindings findings;
     for (RootCandidate* root : roots) {
       for (Finding& finding : std::exchange(root->findings, {}))

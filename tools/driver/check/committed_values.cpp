@@ -14,6 +14,8 @@
 #include "frontend/terraform/load/file_system.h"
 #include "frontend/terraform/load/files.h"
 #include "frontend/terraform/query/hard_coded_secrets.h"
+#include "ir/diagnostics/passes.h"
+#include "tools/driver/check/suppress.h"
 #include "tools/driver/compile/compile.h"
 
 namespace pravo::driver {
@@ -73,26 +75,60 @@ void report_in_file(SourceManager& sources, FileId file, Diagnostics& diags) {
   query::report_hard_coded_secrets(sources, tree, diags);
 }
 
+void report_unless_ignored(Compilation& compilation, const std::string& directory, const std::string& name) {
+  const std::string path = load::join_path(directory, name);
+  // Most have none, and stay out of the compilation.
+  SourceManager apart;
+  Diagnostics found;
+  const FileId file = apart.add(name, load::read_file(path).text);
+  report_in_file(apart, file, found);
+  if (found.empty() || is_ignored_by_git(load::real_path(path).value_or(path))) return;
+  const FileId kept = compilation.sources.add(name, std::string(apart.text(file)), /*secret=*/true);
+  for (Diagnostic diagnostic : found.all()) {
+    diagnostic.range.file = kept;
+    compilation.diags.add(std::move(diagnostic));
+  }
+}
+
 }  // namespace
 
 void report_committed_values(Compilation& compilation, const std::string& directory) {
   std::vector<std::string> names;
   add_variable_files(directory, ".", names);
   std::ranges::sort(names);
-  for (const std::string& name : names) {
-    const std::string path = load::join_path(directory, name);
-    // Most have none, and stay out of the compilation.
-    SourceManager apart;
-    Diagnostics found;
-    const FileId file = apart.add(name, load::read_file(path).text);
-    report_in_file(apart, file, found);
-    if (found.empty() || is_ignored_by_git(load::real_path(path).value_or(path))) continue;
-    const FileId kept = compilation.sources.add(name, std::string(apart.text(file)), /*secret=*/true);
-    for (Diagnostic diagnostic : found.all()) {
-      diagnostic.range.file = kept;
-      compilation.diags.add(std::move(diagnostic));
-    }
+  for (const std::string& name : names) report_unless_ignored(compilation, directory, name);
+}
+
+std::vector<std::string> find_terragrunt_files(const std::vector<std::string>& hcl_files) {
+  std::vector<std::string> out;
+  bool has_unit = false;
+  for (const std::string& file : hcl_files) {
+    const std::string name = std::filesystem::path(file).filename();
+    has_unit |= name == "terragrunt.hcl";
+    // Other kinds have two extensions, as tests and lock files do.
+    if (std::ranges::count(name, '.') == 1 && load::file_kind(file) == load::FileKind::Regular) out.push_back(file);
   }
+  if (!has_unit) out.clear();
+  return out;
+}
+
+std::unique_ptr<CheckedRoot> check_terragrunt_file(const std::string& file, const Environment& environment) {
+  const std::filesystem::path path = load::real_path(file).value_or(file);
+  auto root = std::make_unique<CheckedRoot>();
+  root->directory = path.parent_path();
+  root->compilation = std::make_unique<Compilation>();
+  Compilation& compilation = *root->compilation;
+  compilation.prefix = root->directory + "/";
+  compilation.environment = environment;
+  report_unless_ignored(compilation, root->directory, path.filename());
+  if (compilation.diags.empty()) return nullptr;
+  root->suppressed = apply_suppressions(compilation, root->directory);
+  // The checks of the roots report invalid settings.
+  Diagnostics own;
+  for (const Diagnostic& diagnostic : compilation.diags.all())
+    if (diagnostic.kind == diag::HardCodedSecret.kind) own.add(diagnostic);
+  compilation.diags = std::move(own);
+  return root;
 }
 
 }  // namespace pravo::driver
