@@ -133,6 +133,16 @@ def secrets(top):
     said = repository.run("check", "-fix=secret-in-state", "./...").stderr
     expect("a generated constraint is named", "constraint in `shared.tf` cannot be raised" in said, said)
 
+    use = 'output "p" {\n  sensitive = true\n  value = random_password.%s.result\n}\n' % password.split('"')[3]
+    lock = {"live/prod/cache/.terraform.lock.hcl": 'provider "registry.terraform.io/hashicorp/aws" {\n'
+                                                   '  version = "4.67.0"\n}\n'}
+    for root, files, obstacle in ((use, {}, "also reaches output `p`"), (pin, {}, "cannot be raised"),
+                                  ("", lock, "the lock file has major version 4")):
+        repository = estate(top, generate(heredoc(root)), {MODULE: STORED_PASSWORD} | files)
+        said = repository.run("check", "-fix=secret-in-state", "./...").stderr
+        expect(f"a module that needs no generated file: {obstacle}",
+               obstacle in said and "ephemeral" not in repository.read(MODULE), said)
+
 
 def libraries(top):
     text = USE + 'variable "key" {\n  sensitive = true\n}\noutput "key" {\n  value = var.key\n}\n'

@@ -51,7 +51,7 @@ std::unique_ptr<CheckedRoot> load_root(const RootOptions& options) {
   if (!is_readable_terraform(*root->compilation)) return root;
   // By the module's own files: a backend or a provider that Terragrunt generates must not turn warnings into errors.
   root->library = options.as_module || (options.variables.empty() && looks_like_library(*root->compilation));
-  root->terragrunt.add_to(root->compilation, load);
+  root->terragrunt.add_to(root->compilation, load, options.fixes == FixDetail::Explained);
   Compilation& compilation = *root->compilation;
   if (!is_readable_terraform(compilation)) return root;
   // Now, since the passes give no advice after an error.

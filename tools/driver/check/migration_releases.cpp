@@ -98,7 +98,10 @@ const ReleasePlanner::Selection& ReleasePlanner::provider_selection(const std::s
     }
   }
   // A lock that the constraints reject has to be renewed before the next run.
-  const std::optional<Version> locked = locked_version(compilation_, compilation_.prefix + ".", address);
+  std::optional<Version> locked = locked_version(compilation_, compilation_.prefix + ".", address);
+  for (const std::string& unit : compilation_.unit_directories)
+    if (auto own = locked_version(compilation_, unit, address); own && (!locked || precedes(*own, *locked)))
+      locked = std::move(own);
   out.locked = locked && is_acceptable(*locked, all);
   out.release = out.locked ? *locked : newest_allowed(all);
   return out;

@@ -55,7 +55,7 @@ bool is_undeclared_name(DiagnosticKind kind) {
 }  // namespace
 
 void TerragruntFiles::add_to(std::unique_ptr<Compilation>& compilation,
-                             const std::function<std::unique_ptr<Compilation>()>& load) {
+                             const std::function<std::unique_ptr<Compilation>()>& load, bool for_fixes) {
   added_.directory = compilation->terraform().root().canonical;
   const std::string& directory = added_.directory;
   const std::string top = estate::repository_top(directory);
@@ -63,17 +63,18 @@ void TerragruntFiles::add_to(std::unique_ptr<Compilation>& compilation,
   if (!is_unit && top.empty()) return;
   if (is_unit) add_unit(directory, top.empty() ? directory : top);
   // Such a module gets no new error from an approximate text, and costs no search of the repository.
-  if (is_self_contained(*compilation)) {
+  if (!for_fixes && is_self_contained(*compilation)) {
     incomplete_ = false;
     return;
   }
   if (!is_unit)
     for (const std::string& unit : estate::units_of_module(directory, top)) add_unit(unit, top);
-  if (added_.files.empty() && !incomplete_) return;
   if (!added_.files.empty()) {
     const load::ScopedAddedFiles scope(&added_);
     compilation = load();
   }
+  compilation->unit_directories = units_;
+  if (added_.files.empty() && !incomplete_) return;
   if (!compilation->configuration->readable()) return;
   // As with a computed source, the editor cannot check a part of this module on its own.
   compilation->terraform().has_static_evaluation = true;
@@ -82,6 +83,7 @@ void TerragruntFiles::add_to(std::unique_ptr<Compilation>& compilation,
 void TerragruntFiles::add_unit(const std::string& directory, const std::string& top) {
   const auto kept = estate::UnitCache::read(directory, top);
   const estate::TerragruntUnit& unit = *kept;
+  units_.push_back(directory);
   incomplete_ |= unit.unreadable || unit.opaque;
   for (const auto& [label, file] : unit.generated) add_file(file);
   // The unit's own files are copied over its source, so each of the two may use what the other declares.

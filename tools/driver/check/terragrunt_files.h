@@ -20,7 +20,9 @@ namespace pravo::driver {
 class TerragruntFiles {
  public:
   // If the loaded module needs generated files, it is replaced by the result of `load`, which then has them.
-  void add_to(std::unique_ptr<Compilation>& compilation, const std::function<std::unique_ptr<Compilation>()>& load);
+  // A fix always needs them, since they may use what it changes, or pin a release.
+  void add_to(std::unique_ptr<Compilation>& compilation, const std::function<std::unique_ptr<Compilation>()>& load,
+              bool for_fixes);
   // Before the passes, which give no advice after an error. A generated text is only approximate, so its errors are
   // dropped; and a name that a text of unknown contents may declare becomes a warning.
   void excuse_errors(Compilation& compilation) const;
@@ -45,6 +47,7 @@ class TerragruntFiles {
   load::AddedFiles added_;
   std::vector<Origin> origins_;  // of each added file
   std::set<std::string> seen_texts_;
+  std::vector<std::string> units_;
   bool incomplete_ = false;  // Terragrunt may add declarations that these files do not show
 };
 

@@ -75,6 +75,7 @@ struct Compilation {
   DialectChoice dialect;
   std::vector<frontend::VarArgument> variable_arguments;  // as in CompileOptions
   std::vector<std::string> tags;                          // the same
+  std::vector<std::string> unit_directories;  // of the Terragrunt units that run it, which hold its lock files
 
   // Also of a compilation that only carries diagnostics and has no configuration.
   std::string enclosing_block(SourceRange range) const {
