@@ -128,7 +128,19 @@ def language(root):
         expect(f"required_version {pin}", good, answer)
 
 
+def sources_that_stay(root):
+    store = "aws_secretsmanager_secret_version"
+    reader = block(f'data "{store}" "s"', 'secret_id = "s"') + parameter(f"data.{store}.s.secret_string")
+    for files, reason in (({"store.tf": block(f'resource "{store}" "w"', 'secret_id = "s"')}, "miss a rotation"),
+                          ({"a.tftest.hcl": block('mock_provider "aws"')}, "a test mocks")):
+        project = Sources(root, {"main.tf": reader} | files)
+        answer = project.check("-fix=secret-in-state")
+        text = project.read("main.tf")
+        expect(reason, reason in answer.stderr and "ephemeral" not in text and "sha256" in text, answer)
+
+
 def body(root):
+    sources_that_stay(root)
     language(root)
     versions(root)
     releases(root)

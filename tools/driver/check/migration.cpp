@@ -184,6 +184,13 @@ class GroupMigrator {
     if (block == nullptr || info.in_check || syntax.is_named_elsewhere(type, label)) return draft_.refuse_file(name);
     if (origin.ephemeral_type.empty()) return draft_.refuse("no ephemeral resource is known to replace {}", name);
     check_equivalent(origin, info);
+    const auto writes_it = [&](const ResourceInfo& other) {
+      return other.mode == ResourceMode::Managed && other.type == info.type;
+    };
+    if (origin.kind == SecretOriginKind::DataSource && std::ranges::any_of(body.resources, writes_it))
+      draft_.refuse("{} may read what this module writes, and its users would miss a rotation", name);
+    if (syntax.is_named_elsewhere("mock_provider", type.substr(0, type.find('_'))))
+      draft_.refuse("a test mocks the provider of {}, and Terraform's mocks have no ephemeral resources", name);
     for (const std::string_view nested : {"lifecycle", "provisioner", "connection"})
       if (find_item(block, nested)) draft_.refuse("{} has a `{}` block", name, nested);
     if (syntax.find(tfindex::Declared::Ephemeral, fmt::format("{}.{}", origin.ephemeral_type, label)))

@@ -36,7 +36,7 @@ struct MigrationDraft {
     obstacles.insert(fmt::format(format, std::forward<Args>(args)...));
   }
   void refuse_file(std::string_view name) {
-    refuse("{} is in an installed module, or is named in a JSON, override, `.tofu` or test file", name);
+    refuse("{} is in an installed module, or may be named in a JSON, override, `.tofu` or test file", name);
   }
 
   void replace(SourceRange range, std::string text) { edits.push_back({range, std::move(text), ""}); }
