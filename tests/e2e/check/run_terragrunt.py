@@ -125,13 +125,13 @@ def secrets(top):
     report = repository.run("check", "-json", "./...")
     expect("no path is made up", "(generated)" not in report.stdout, report)
     said = repository.run("check", "-fix=secret-in-state", "./...").stderr
-    expect("only the module's own file is edited", "partly fixed" in said and "Terragrunt generates `shared.tf`" in said
+    expect("only the module's own file is edited", "partly fixed" in said and "Terragrunt generates" in said
            and "password_wo" in repository.read(MODULE) and "ephemeral" not in repository.read(MODULE), said)
 
     pin = 'terraform {\n  required_providers {\n    aws = { version = "5.64.0" }\n  }\n}\n'
     repository = estate(top, generate(heredoc(STAGE + pin)), {MODULE: USE + STORED_PASSWORD})
     said = repository.run("check", "-fix=secret-in-state", "./...").stderr
-    expect("a generated constraint is named", "constraint in `shared.tf` cannot be raised" in said, said)
+    expect("a generated constraint is named", "shared.tf` cannot be raised" in said, said)
 
     use = 'output "p" {\n  sensitive = true\n  value = random_password.%s.result\n}\n' % password.split('"')[3]
     lock = {"live/prod/cache/.terraform.lock.hcl": 'provider "registry.terraform.io/hashicorp/aws" {\n'

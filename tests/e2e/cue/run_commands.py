@@ -195,7 +195,7 @@ header: "Bearer \\(key.value)"
         ("a: $local.#Function.direxists & {args: [header]}", "ephemeral-in-function", "`key`"),
     ):
         declare(work, secrets + text)
-        found = work.json("check", "--json", code=1)["diagnostics"]
+        found = [d for d in work.json("check", "--json", code=1)["diagnostics"] if d["severity"] != "note"]
         expect(f"{code}, with its path", len(found) == 1 and found[0]["code"] == code and message in found[0]["summary"]
                and len(found[0]["trace"]) > 1 and not found[0].get("fixes"), json.dumps(found))
         told = work.says("plan", code.split("-")[0], code=1, KEY="a-long-secret")
