@@ -156,8 +156,8 @@ Result<Value> run_Cidrsubnets(const Call& call, const Type&) {
     auto argument = static_cast<int>(i);
     PRAVO_TRY(new_bits, call.integer(i));
     if (new_bits < 1) return call.fault(argument, "a subnet must be at least one bit longer than the prefix");
-    // A limit of Terraform's, which `cidrsubnet` does not have.
-    if (new_bits > 32) return call.fault(argument, "a subnet must be at most 32 bits longer than the prefix");
+    if (new_bits > 32 && prefix.bits == 32)
+      return call.fault(argument, "a subnet must be at most 32 bits longer than the prefix");
     if (new_bits > prefix.bits - prefix.length)
       return call.fault(argument, "the prefix cannot be extended by that many bits",
                         fmt::format("`/{}` by {} bits", prefix.length, new_bits));

@@ -163,9 +163,14 @@ class YamlReader {
       PRAVO_TRY(event, next());
       if (merge) {
         PRAVO_TRY(merged, parse(*event, depth + 1));
-        if (merged.value.kind() != ValueKind::Object) return failed(key->line(), "`<<` requires a mapping");
-        for (size_t i = 0; i < merged.value.length(); ++i)
-          entries.emplace_back(merged.value.key(i), merged.value.element(i));
+        const std::span<const Value> mappings = merged.value.kind() == ValueKind::Tuple
+                                                    ? merged.value.elements()
+                                                    : std::span<const Value>(&merged.value, 1);
+        // The first of a sequence takes precedence, and the last entry with a key wins.
+        for (auto mapping = mappings.rbegin(); mapping != mappings.rend(); ++mapping) {
+          if (mapping->kind() != ValueKind::Object) return failed(key->line(), "`<<` requires a mapping");
+          for (size_t i = 0; i < mapping->length(); ++i) entries.emplace_back(mapping->key(i), mapping->element(i));
+        }
         weight += merged.weight;
         continue;
       }

@@ -123,7 +123,10 @@ ProviderSource parse_provider_source(std::string_view text, Dialect dialect) {
   }
   // `-` is the namespace of providers from before there were any.
   if (space != "-") {
-    if (auto fault = provider_part_fault(space)) {
+    // The organizations of private registries may have underscores.
+    std::string plain(space);
+    std::ranges::replace(plain, '_', 'x');
+    if (auto fault = provider_part_fault(plain)) {
       result.fault = fmt::format("its namespace `{}` {}", space, *fault);
       return result;
     }
