@@ -139,6 +139,9 @@ class SinkCheck {
         refuse_ephemeral(id, value, "an `action_trigger`");
         return require_type(id, 0, value, Type::string(), "a key or a condition of an `action_trigger`");
       }
+      case UseKind::PreventDestroy:
+        refuse_ephemeral(id, operand(id), "`prevent_destroy`");
+        return require_type(id, 0, operand(id), Type::boolean(), "`prevent_destroy`");
       case UseKind::ListArgument:
         return require_type(id, 0, operand(id), Type::string(), "`limit` or `include_resource`");
       case UseKind::ReplaceTrigger:

@@ -113,7 +113,14 @@ enum class DiagnosticCause : uint8_t {
   Unspecified,
   Postcondition,           // of condition-failed
   ModuleNotInstalled,      // of not-supported-yet
-  InconsistentAfterApply,  // of provider-error
+  InconsistentAfterApply,  // of provider-error, as are the next five
+  InvalidPlan,
+  InvalidObject,
+  InvalidUpgrade,
+  InvalidMove,
+  WriteOnlyImported,
+  FunctionArgument,  // of an error in an evaluation, as is the next
+  FunctionCall,
 };
 
 // Code never parses `message` or `help`: what it needs has a field.

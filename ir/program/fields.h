@@ -66,6 +66,10 @@ void visit_fields(Info& info, Visitor& v) {
   v.flag("after_create", info.after_create);
   v.flag("before_update", info.before_update);
   v.flag("after_update", info.after_update);
+  v.flag("before_destroy", info.before_destroy);
+  v.flag("after_destroy", info.after_destroy);
+  v.flag("continue_on_failure", info.continue_on_failure);
+  v.flag("taint_on_failure", info.taint_on_failure);
   v.inst("condition", info.condition);
   v.records("actions", info.actions);
 }
@@ -85,6 +89,8 @@ void visit_fields(Info& info, Visitor& v) {
   v.seen("lifecycle", info.lifecycle_range);
   v.flag("create_before_destroy", info.create_before_destroy);
   v.flag("prevent_destroy", info.prevent_destroy);
+  v.inst("prevent_destroy_if", info.prevent_destroy_if);
+  v.flag("skip_destroy", info.skip_destroy);
   v.flag("ignore_all_changes", info.ignore_all_changes);
   v.paths("ignore_changes", info.ignore_changes);
   v.insts("replace_triggered_by", info.replace_triggered_by);

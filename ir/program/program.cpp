@@ -62,6 +62,8 @@ std::string_view use_kind_text(UseKind kind) {
       return "list_argument";
     case UseKind::ProviderKey:
       return "provider_key";
+    case UseKind::PreventDestroy:
+      return "prevent_destroy";
     case UseKind::BlockExpand:
       return "block_expand";
   }

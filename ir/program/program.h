@@ -105,6 +105,7 @@ enum class UseKind : uint8_t {
   DependsOn,       // order only
   ListArgument,    // `include_resource` or `limit` of a list
   ProviderKey,     // selects an instance of a provider with for_each, and is recorded: refuses both marks
+  PreventDestroy,  // decides whether a plan is refused; a marked value is refused when it is evaluated
   BlockExpand,     // for_each of a dynamic block: refuses sensitive and ephemeral shallow marks
 };
 std::string_view use_kind_text(UseKind kind);
@@ -176,6 +177,10 @@ struct ActionTriggerInfo {
   bool after_create = false;
   bool before_update = false;
   bool after_update = false;
+  bool before_destroy = false;
+  bool after_destroy = false;
+  bool continue_on_failure = false;
+  bool taint_on_failure = false;
   InstId condition;  // use action_trigger; may be invalid
   std::vector<TriggeredActionInfo> actions;
   SourceRange range;  // the block's header
@@ -198,6 +203,8 @@ struct ResourceInfo {
   std::vector<InstId> after;  // depends_on, as the nodes named
   bool create_before_destroy = false;
   bool prevent_destroy = false;
+  InstId prevent_destroy_if;  // use prevent_destroy; invalid: it is a constant
+  bool skip_destroy = false;  // `destroy = false`: its objects are forgotten instead
   bool ignore_all_changes = false;
   std::vector<Path> ignore_changes;
   std::vector<InstId> replace_triggered_by;

@@ -27,11 +27,6 @@ struct RemovedBlock {
   ModuleId provisioners;
 };
 
-struct ModuleRefactorings {
-  std::vector<MovedBlock> moved;
-  std::vector<RemovedBlock> removed;
-};
-
 // Where an import leads to; its id is in the program (ImportInfo).
 struct ImportTarget {
   std::string to;            // instance keys that are computed are `*`
@@ -44,9 +39,14 @@ struct ImportTarget {
   SourceRange range;     // of the address
 };
 
+struct ModuleRefactorings {
+  std::vector<MovedBlock> moved;
+  std::vector<RemovedBlock> removed;
+  std::vector<ImportTarget> imports;  // as its ModuleBody::imports
+};
+
 struct Refactorings {
   std::vector<ModuleRefactorings> modules;  // by ModuleId
-  std::vector<ImportTarget> imports;        // of the root module, as its ModuleBody::imports
 };
 
 }  // namespace pravo

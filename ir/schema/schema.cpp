@@ -138,6 +138,7 @@ void SchemaBlock::finish() {
   any_sensitive = false;
   any_write_only = false;
   any_echo = false;
+  any_computed_block = false;
   block_forms.clear();
   std::vector<std::pair<std::string_view, int32_t>> names;
   for (size_t i = 0; i < attributes.size(); ++i) {
@@ -154,6 +155,7 @@ void SchemaBlock::finish() {
     nested.type = collection_type(nested.nesting, nested.block.type);
     names.emplace_back(nested.name, -1 - static_cast<int32_t>(i));
     any_sensitive |= nested.block.any_sensitive;
+    any_computed_block |= nested.block.computed || nested.block.any_computed_block;
     any_write_only |= nested.block.any_write_only;
   }
   if (has_nested_attributes(*this)) drop_block_forms(*this);

@@ -75,6 +75,7 @@ struct SchemaBlock {
   // Whether some attribute in it, at any depth, is sensitive (or write-only).
   bool any_sensitive = false;
   bool any_write_only = false;
+  bool any_computed_block = false;
   bool any_echo = false;  // among its own attributes
 };
 

@@ -249,6 +249,7 @@ void MarkChecker::use(ModuleId module, InstId id) {
     case UseKind::Connection:
     case UseKind::DependsOn:
     case UseKind::ListArgument:
+    case UseKind::PreventDestroy:
       return;
     case UseKind::ProviderKey:
       leak.arrives = "as the key of a provider instance";

@@ -128,6 +128,7 @@ class ReachWalk {
         return;
       case UseKind::ReplaceTrigger:
       case UseKind::ActionTrigger:
+      case UseKind::PreventDestroy:
       case UseKind::ListArgument:
       case UseKind::ProviderKey:
       case UseKind::ImportId:

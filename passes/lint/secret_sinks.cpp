@@ -159,6 +159,7 @@ class SinkFinder {
         add(SecretUseKind::Other, id, 0, "`replace_triggered_by`");
         return;
       case UseKind::ActionTrigger:
+      case UseKind::PreventDestroy:
         add(SecretUseKind::Other, id, 0, "an `action_trigger`");
         return;
       case UseKind::ListArgument:

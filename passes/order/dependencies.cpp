@@ -47,6 +47,7 @@ bool varies_by_itself(const Program& program, const ModuleBody& body, InstId id)
 
 std::vector<InstId> trigger_uses(const ResourceInfo& info) {
   std::vector<InstId> uses;
+  if (info.prevent_destroy_if.valid()) uses.push_back(info.prevent_destroy_if);
   for (const ActionTriggerInfo& trigger : info.action_triggers) {
     if (trigger.condition.valid()) uses.push_back(trigger.condition);
     for (const TriggeredActionInfo& named : trigger.actions)

@@ -76,6 +76,8 @@ std::vector<NodeIndex> EphemeralUses::read_beside_resources() {
   std::vector<NodeIndex> out = of_checks_and_outputs();
   auto add = [&](const std::vector<NodeIndex>& more) { out.insert(out.end(), more.begin(), more.end()); };
   for (ConfigIndex c = 0; c < configs_.size(); ++c) add(of_config(c));
+  const bool has_imports =
+      std::ranges::any_of(modules_.program().bodies, [](const auto& body) { return !body->imports.empty(); });
   for (uint32_t m = 0; m < modules_.size(); ++m) {
     const ModuleBody& body = modules_.body(m);
     for (const ModuleCallInfo& call : body.calls) add(of_value(m, call.expand));
@@ -84,8 +86,7 @@ std::vector<NodeIndex> EphemeralUses::read_beside_resources() {
     for (uint32_t r = 0; r < body.resources.size(); ++r) {
       const ResourceInfo& info = body.resources[r];
       // What imports are made of is evaluated apart from all resources.
-      if (info.mode == ResourceMode::Ephemeral && !modules_.body(0).imports.empty())
-        out.push_back(graph_.resource(m, r));
+      if (info.mode == ResourceMode::Ephemeral && has_imports) out.push_back(graph_.resource(m, r));
       if (info.mode == ResourceMode::Ephemeral && !info.conditions.empty()) add(of_resource(graph_.resource(m, r)));
       add(of_value(m, info.expand));
     }

@@ -48,8 +48,12 @@ PlanEvaluator::PlanEvaluator(const Program& program, const ModuleIndex& modules,
 
 uint32_t PlanEvaluator::child(uint32_t scope, const ModuleCallInfo& call) {
   const auto [entry, is_new] = scopes_[scope].children.try_emplace(call.inst.index, scopes_.size());
-  if (is_new) scopes_.emplace_back().place = {&program_.body(call.target), scope, &call};
-  return entry->second;
+  if (!is_new) return entry->second;
+  const uint32_t added = entry->second;
+  scopes_.emplace_back().place = {&program_.body(call.target), scope, &call};
+  for (const ImportInfo& import : body_of(added).imports)
+    imported_.insert(in_scope(address(scope, call.inst), without_instance_keys(import.to)));
+  return added;
 }
 
 std::string PlanEvaluator::address(uint32_t scope, InstId block) const {

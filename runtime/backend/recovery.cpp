@@ -75,6 +75,7 @@ std::string_view past(Action action) {
     case Action::Create:
     case Action::DeleteThenCreate:
     case Action::CreateThenDelete:
+    case Action::ForgetThenCreate:
       return "created";
     case Action::Delete:
       return "destroyed";

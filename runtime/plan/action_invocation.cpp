@@ -8,8 +8,8 @@ namespace pravo::runtime {
 
 namespace {
 
-constexpr std::array<std::string_view, 4> kTriggerEventTexts{"BeforeCreate", "AfterCreate", "BeforeUpdate",
-                                                             "AfterUpdate"};
+constexpr std::array<std::string_view, 6> kTriggerEventTexts{"BeforeCreate", "AfterCreate",   "BeforeUpdate",
+                                                             "AfterUpdate",  "BeforeDestroy", "AfterDestroy"};
 
 }  // namespace
 
@@ -21,10 +21,11 @@ std::optional<TriggerEvent> find_trigger_event(std::string_view text) {
   return static_cast<TriggerEvent>(found - kTriggerEventTexts.begin());
 }
 
-InvocationsByResource group_by_resource(std::span<const ActionInvocation> invocations) {
+InvocationsByResource group_by_resource(std::span<const ActionInvocation> invocations, TriggeredBy operation) {
   InvocationsByResource groups;
   for (const ActionInvocation& invocation : invocations)
-    if (invocation.trigger) groups[invocation.trigger->resource.to_string()].push_back(&invocation);
+    if (invocation.trigger && is_of_destroy(invocation.trigger->event) == (operation == TriggeredBy::Destroy))
+      groups[invocation.trigger->resource.to_string()].push_back(&invocation);
   for (auto& group : groups)
     std::ranges::sort(group.second, {}, [](const ActionInvocation* invocation) {
       const LifecycleTrigger& trigger = *invocation->trigger;

@@ -14,10 +14,14 @@
 
 namespace pravo::runtime {
 
-enum class TriggerEvent : uint8_t { BeforeCreate, AfterCreate, BeforeUpdate, AfterUpdate };
+enum class TriggerEvent : uint8_t { BeforeCreate, AfterCreate, BeforeUpdate, AfterUpdate, BeforeDestroy, AfterDestroy };
 
 constexpr bool is_before(TriggerEvent event) {
-  return event == TriggerEvent::BeforeCreate || event == TriggerEvent::BeforeUpdate;
+  return event == TriggerEvent::BeforeCreate || event == TriggerEvent::BeforeUpdate ||
+         event == TriggerEvent::BeforeDestroy;
+}
+constexpr bool is_of_destroy(TriggerEvent event) {
+  return event == TriggerEvent::BeforeDestroy || event == TriggerEvent::AfterDestroy;
 }
 
 // As Terraform's JSON has it: "BeforeCreate".
@@ -42,6 +46,9 @@ struct ActionInvocation {
 
 // The invocations of each resource instance in the order in which they run, by the instance's address.
 using InvocationsByResource = std::map<std::string, std::vector<const ActionInvocation*>>;
-InvocationsByResource group_by_resource(std::span<const ActionInvocation> invocations);
+// A replacement has both kinds of events, around two operations.
+enum class TriggeredBy : uint8_t { CreateOrUpdate, Destroy };
+InvocationsByResource group_by_resource(std::span<const ActionInvocation> invocations,
+                                        TriggeredBy operation = TriggeredBy::CreateOrUpdate);
 
 }  // namespace pravo::runtime

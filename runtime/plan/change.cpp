@@ -36,6 +36,8 @@ std::vector<std::string_view> action_words(Action action) {
       return {"delete"};
     case Action::Forget:
       return {"forget"};
+    case Action::ForgetThenCreate:
+      return {"forget", "create"};
   }
   PRAVOC_UNREACHABLE();
 }
@@ -58,13 +60,15 @@ std::string_view action_text(Action action) {
       return "delete";
     case Action::Forget:
       return "forget";
+    case Action::ForgetThenCreate:
+      return "forget-then-create";
   }
   PRAVOC_UNREACHABLE();
 }
 
 std::optional<Action> find_action(std::string_view text) {
   for (Action action : {Action::NoOp, Action::Create, Action::Read, Action::Update, Action::DeleteThenCreate,
-                        Action::CreateThenDelete, Action::Delete, Action::Forget})
+                        Action::CreateThenDelete, Action::Delete, Action::Forget, Action::ForgetThenCreate})
     if (action_text(action) == text) return action;
   return std::nullopt;
 }

@@ -12,7 +12,17 @@
 
 namespace pravo::runtime {
 
-enum class Action : uint8_t { NoOp, Create, Read, Update, DeleteThenCreate, CreateThenDelete, Delete, Forget };
+enum class Action : uint8_t {
+  NoOp,
+  Create,
+  Read,
+  Update,
+  DeleteThenCreate,
+  CreateThenDelete,
+  Delete,
+  Forget,
+  ForgetThenCreate
+};
 
 // Why the action is what it is, where that is not plain from the values.
 enum class ActionReason : uint8_t {
@@ -34,7 +44,11 @@ enum class ActionReason : uint8_t {
 };
 
 constexpr bool is_replace(Action action) {
-  return action == Action::DeleteThenCreate || action == Action::CreateThenDelete;
+  return action == Action::DeleteThenCreate || action == Action::CreateThenDelete || action == Action::ForgetThenCreate;
+}
+constexpr bool is_forget(Action action) { return action == Action::Forget || action == Action::ForgetThenCreate; }
+constexpr bool is_destroy(Action action) {
+  return action == Action::Delete || (is_replace(action) && !is_forget(action));
 }
 
 // The words of Terraform's JSON: {"no-op"}, {"delete", "create"}, ...

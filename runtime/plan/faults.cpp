@@ -96,6 +96,14 @@ class PlanFaults : public FaultList {
       nested(*schema.nested, prior, config, planned);
       return;
     }
+    // Long numbers usually differ by their precision. Short ones could not be redacted.
+    constexpr size_t kShortestShown = 6;
+    const auto is_long = [](const Value& value) {
+      return value.kind() == ValueKind::Number && value.as_number().to_string().size() >= kShortestShown;
+    };
+    if (!schema.sensitive && is_long(planned) && is_long(config))
+      return add(fmt::format("planned value {} does not match config value {}", planned.as_number().to_string(),
+                             config.as_number().to_string()));
     add("the planned value differs from the configured value");
   }
 

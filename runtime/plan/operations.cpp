@@ -29,6 +29,7 @@ const Schema* identity_schema(provider::Provider& provider, std::string_view typ
 struct PriorNotes {
   std::string_view private_data;
   Value identity;
+  std::string_view planned_private{};
 };
 
 // One PlanResourceChange with its checks. False: it failed.
@@ -38,10 +39,11 @@ bool plan_once(provider::Provider& provider, std::string_view type, const Schema
   provider::PlanRequest request;
   request.type = type;
   request.prior = prior;
-  request.config = config;
-  request.proposed = proposed_new(schema, prior, config);
+  request.config = without_empty_computed_blocks(schema, config);
+  request.proposed = proposed_new(schema, prior, request.config);
   request.prior_private = notes.private_data;
   request.prior_identity = notes.identity;
+  request.planned_private = notes.planned_private;
   request.provider_meta = provider_meta;
   response = provider.plan_resource_change(request);
   bool failed = provider::has_errors(response.messages);
@@ -53,7 +55,7 @@ bool plan_once(provider::Provider& provider, std::string_view type, const Schema
   if (faults.empty() && response.legacy_type_system && response.planned.is_null() != config.is_null())
     faults.push_back("`the object`: planned as absent, but it is configured");
   if (faults.empty() && !response.legacy_type_system) faults = plan_faults(schema, prior, config, response.planned);
-  provider_fault(messages, "during plan", faults);
+  provider_fault(messages, "during plan", faults, DiagnosticCause::InvalidPlan);
   if (!faults.empty() || response.planned_identity.is_null()) return faults.empty();
   return checked_identity(identity_schema(provider, type), response.planned_identity, "during plan", messages)
       .has_value();
@@ -71,7 +73,8 @@ bool plan_destroy(provider::Provider& provider, std::string_view type, const Val
   append(messages, std::move(response.messages));
   if (refuse_deferral(messages, response.deferred) || failed) return false;
   if (!response.planned.is_null()) {
-    provider_fault(messages, "during plan", {"the planned state is not null for an object that is to be destroyed"});
+    provider_fault(messages, "during plan", {"the planned state is not null for an object that is to be destroyed"},
+                   DiagnosticCause::InvalidPlan);
     return false;
   }
   planned_private = std::move(response.planned_private);
@@ -106,7 +109,7 @@ Planned plan_change(provider::Provider& provider, std::string_view type, const S
   options.guard.withhold_from(response.planned, prior);
   std::vector<std::string> faults;
   out.replace_paths = effective_replace_paths(schema, response.requires_replace, prior, response.planned, faults);
-  provider_fault(messages, "during plan", faults);
+  provider_fault(messages, "during plan", faults, DiagnosticCause::InvalidPlan);
   if (!faults.empty()) return out;
   bool replace = !prior.is_null() && (!out.replace_paths.empty() || options.replace != ActionReason::None);
   if (prior.is_null()) {
@@ -137,14 +140,14 @@ RefreshOutput refresh_object(provider::Provider& provider, const RefreshInput& i
   out.current = out.recorded;
   if (input.recorded == nullptr) return out;
   out.private_data = input.recorded->private_data;
-  auto take = [&](provider::StateResponse response, std::string_view what) {
+  auto take = [&](provider::StateResponse response, std::string_view what, DiagnosticCause cause) {
     out.failed = provider::has_errors(response.messages);
     append(out.messages, std::move(response.messages));
     if (out.failed) return false;
     std::vector<std::string> faults = shape_faults(schema, response.state);
     if (faults.empty() && !response.state.is_wholly_known()) faults.push_back("it contains unknown values");
     if (faults.empty() && response.state.is_null()) faults.push_back("the object is missing");
-    provider_fault(out.messages, what, faults);
+    provider_fault(out.messages, what, faults, cause);
     out.failed = !faults.empty();
     if (!out.failed) out.recorded = std::move(response.state);
     return !out.failed;
@@ -162,7 +165,7 @@ RefreshOutput refresh_object(provider::Provider& provider, const RefreshInput& i
          input.recorded->identity_schema_version.value_or(0)});
     const Value identity = response.identity;
     out.private_data = response.private_data;
-    if (!take(std::move(response), "when moving the object")) return out;
+    if (!take(std::move(response), "when moving the object", DiagnosticCause::InvalidMove)) return out;
     if (!take_identity(checked_identity(identities, identity, "when moving the object", out.messages))) return out;
     out.new_identity = true;
   } else if (input.recorded->value) {
@@ -179,7 +182,8 @@ RefreshOutput refresh_object(provider::Provider& provider, const RefreshInput& i
       return out;
     }
     provider::UpgradeRequest request{input.type, input.recorded->schema_version, input.recorded->attributes_json};
-    if (!take(provider.upgrade_resource_state(request), "when upgrading the state")) return out;
+    if (!take(provider.upgrade_resource_state(request), "when upgrading the state", DiagnosticCause::InvalidUpgrade))
+      return out;
   }
   // A provider without identities leaves the record as a later release wrote it.
   if (input.source_type.empty() && identities != nullptr) {
@@ -199,7 +203,7 @@ RefreshOutput refresh_object(provider::Provider& provider, const RefreshInput& i
   if (!response.state.is_null()) {
     std::vector<std::string> faults = shape_faults(schema, response.state);
     if (faults.empty() && !response.state.is_wholly_known()) faults.push_back("it contains unknown values");
-    provider_fault(out.messages, "when reading the object", faults);
+    provider_fault(out.messages, "when reading the object", faults, DiagnosticCause::InvalidObject);
     out.failed = !faults.empty();
     if (out.failed) return out;
   }
@@ -247,9 +251,12 @@ ImportOutput import_object(provider::Provider& provider, std::string_view type, 
   }
   provider::ImportResponse::Object& found = response.objects[0];
   std::vector<std::string> faults = shape_faults(schema.block, found.state);
+  const bool has_write_only = !faults.empty() && conforms(found.state.type(), schema.block.type) &&
+                              !without_write_only(schema.block, found.state).equals_raw(found.state);
   // A provider that ignored the identity may have found another object.
   if (faults.empty() && !key.identity.is_null() && found.identity.is_null()) faults.push_back("it has no identity");
-  provider_fault(out.messages, "when importing the object", faults);
+  provider_fault(out.messages, "when importing the object", faults,
+                 has_write_only ? DiagnosticCause::WriteOnlyImported : DiagnosticCause::InvalidObject);
   if (!faults.empty()) return out;
   out.object.schema_version = schema.version;
   // What the provider leaves open at first, reading it tells.
@@ -314,6 +321,7 @@ PlanOutput plan_object(provider::Provider& provider, const PlanInput& input) {
   report_echoes(input.options.guard.withhold_from(out.refreshed.current, stored), true, out.messages);
   const Value& current = out.refreshed.current;
 
+  if (input.only_imports) return out;
   if (input.config.is_null()) {
     out.planned = Value::null(schema.type);
     out.action = current.is_null() ? Action::NoOp : Action::Delete;
@@ -416,8 +424,9 @@ bool plan_again(provider::Provider& provider, const ApplyInput& input, ApplyOutp
   if (provider::has_errors(out.messages)) return false;
   ChangeOptions options = input.options;
   options.replace = ActionReason::None;
-  planned = plan_change(provider, input.type, schema, input.before, input.config, {input.prior_private, input.identity},
-                        input.provider_meta, options, out.messages);
+  planned = plan_change(provider, input.type, schema, input.before, input.config,
+                        {input.prior_private, input.identity, input.planned_private}, input.provider_meta, options,
+                        out.messages);
   if (!planned.good) return false;
   bool create = input.before.is_null();
   bool as_planned =
@@ -462,7 +471,7 @@ ApplyOutput apply_object(provider::Provider& provider, const ApplyInput& input) 
   provider::ApplyRequest request{input.type,
                                  input.before,
                                  planned.planned,
-                                 input.config,
+                                 without_empty_computed_blocks(schema, input.config),
                                  planned.planned_private,
                                  input.provider_meta,
                                  planned.planned_identity};
@@ -484,7 +493,7 @@ ApplyOutput apply_object(provider::Provider& provider, const ApplyInput& input) 
   if (out.failed && state.is_null()) return out;
   std::vector<std::string> faults = shape_faults(schema, state);
   if (!faults.empty()) {
-    report_inconsistent_result(out.messages, faults);
+    provider_fault(out.messages, "after apply", faults, DiagnosticCause::InvalidObject);
     out.failed = true;
     // Of an object of another type nothing can be recorded; one that keeps what is write-only is there.
     if (!conforms(state.type(), schema.type)) {

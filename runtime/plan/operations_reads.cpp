@@ -25,7 +25,7 @@ DataOutput read_data(provider::Provider& provider, const DataInput& input) {
   else
     faults = shape_faults(schema, response.state);
   if (faults.empty() && !response.state.is_wholly_known()) faults.push_back("the result contains unknown values");
-  provider_fault(out.messages, "when reading the data source", faults);
+  provider_fault(out.messages, "when reading the data source", faults, DiagnosticCause::InvalidObject);
   out.failed = !faults.empty();
   out.state = response.state;
   if (!out.failed) report_echoes(input.guard.withhold_from(response.state, Value()), false, out.messages);

@@ -47,6 +47,10 @@ PlanCounts count_changes(const Plan& plan) {
         ++counts.add;
         ++counts.destroy;
         break;
+      case Action::ForgetThenCreate:
+        ++counts.add;
+        ++counts.forget;
+        break;
       case Action::Forget:
         ++counts.forget;
         break;

@@ -136,6 +136,28 @@ Value proposed_attribute(const SchemaAttribute& attribute, const Value& prior, c
 
 }  // namespace
 
+Value without_empty_computed_blocks(const SchemaBlock& schema, const Value& config) {
+  if (!schema.any_computed_block || !config.is_compound()) return config;
+  std::vector<Value> values(config.elements().begin(), config.elements().end());
+  for (const SchemaNestedBlock& nested : schema.blocks) {
+    Value& blocks = values[schema.keys.find(nested.name)];
+    if (!blocks.is_compound()) continue;
+    if (nested.nesting == NestingMode::Single || nested.nesting == NestingMode::Group) {
+      blocks = without_empty_computed_blocks(nested.block, blocks);
+    } else if (blocks.length() == 0) {
+      if (nested.block.computed) blocks = Value::null(nested.type);
+    } else {
+      std::vector<Value> parts;
+      for (const Value& one : blocks.elements()) parts.push_back(without_empty_computed_blocks(nested.block, one));
+      blocks = blocks.kind() == ValueKind::Map      ? Value::map(nested.block.type, blocks.keys(), std::move(parts))
+               : blocks.kind() == ValueKind::Object ? Value::object(blocks.keys(), std::move(parts))
+               : blocks.kind() == ValueKind::Set    ? Value::set(nested.block.type, std::move(parts))
+                                                    : sequence(blocks, nested.block.type, std::move(parts));
+    }
+  }
+  return Value::object(schema.keys, std::move(values));
+}
+
 Value proposed_new(const SchemaBlock& schema, const Value& prior_object, const Value& config) {
   if (prior_object.is_null() && config.is_null()) return prior_object;
   if (config.is_null() || config.is_unknown()) return prior_object;
@@ -150,8 +172,11 @@ Value proposed_new(const SchemaBlock& schema, const Value& prior_object, const V
       values.push_back(proposed_attribute(attribute, unknown ? Value::unknown(attribute.type) : prior.element(i), c));
     } else {
       const SchemaNestedBlock& nested = schema.blocks[static_cast<size_t>(-1 - schema.members[i])];
-      values.push_back(
-          proposed_nested(nested.nesting, nested.block, unknown ? Value::unknown(nested.type) : prior.element(i), c));
+      const Value before = unknown ? Value::unknown(nested.type) : prior.element(i);
+      if (nested.block.computed && c.is_null())
+        values.push_back(prior_object.is_null() ? c : before);
+      else
+        values.push_back(proposed_nested(nested.nesting, nested.block, before, c));
     }
   }
   return Value::object(schema.keys, std::move(values));

@@ -20,6 +20,9 @@ namespace pravo::runtime {
 // block of unknown length); marks stay. Faults are messages with paths; the result is then of no use.
 Value coerce_config(const SchemaBlock& schema, const Value& config, provider::Messages& messages);
 
+// A provider tells by null that it may compute blocks which the configuration leaves out (protocol 6.11).
+Value without_empty_computed_blocks(const SchemaBlock& schema, const Value& config);
+
 // What the provider is asked to plan: the configuration, and the prior object where that leaves the value to the
 // provider. An unknown prior (data sources, ephemerals) leaves it unknown.
 Value proposed_new(const SchemaBlock& schema, const Value& prior, const Value& config);

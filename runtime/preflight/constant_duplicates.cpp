@@ -182,8 +182,9 @@ class DuplicateSearch {
 
   bool may_be_imported(const InstanceAddress& address) const {
     const std::string local = address.resource.local_text();
-    return std::ranges::any_of(refactorings_.imports,
-                               [&](const ImportTarget& import) { return import.to.find(local) != std::string::npos; });
+    const auto names_it = [&](const ImportTarget& import) { return import.to.find(local) != std::string::npos; };
+    return std::ranges::any_of(refactorings_.modules,
+                               [&](const auto& module) { return std::ranges::any_of(module.imports, names_it); });
   }
 
   const PreflightSettings& settings_;

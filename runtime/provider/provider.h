@@ -90,6 +90,7 @@ struct PlanRequest {
   std::string_view prior_private;
   Value provider_meta{};
   Value prior_identity{};
+  std::string_view planned_private{};  // of the saved plan, when it is made again during the apply
 };
 
 struct ApplyRequest {

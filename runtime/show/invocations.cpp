@@ -51,7 +51,9 @@ std::string invocation_reason(const ActionInvocation& invocation) {
   if (!invocation.trigger) return "as requested with -invoke";
   const TriggerEvent event = invocation.trigger->event;
   return fmt::format("{} {} is {}", is_before(event) ? "before" : "after", invocation.trigger->resource.to_string(),
-                     event == TriggerEvent::BeforeCreate || event == TriggerEvent::AfterCreate ? "created" : "updated");
+                     is_of_destroy(event)                                                        ? "destroyed"
+                     : event == TriggerEvent::BeforeCreate || event == TriggerEvent::AfterCreate ? "created"
+                                                                                                 : "updated");
 }
 
 std::string render_triggered(std::span<const ActionInvocation* const> sequence, const RenderOptions& options) {
@@ -60,8 +62,9 @@ std::string render_triggered(std::span<const ActionInvocation* const> sequence, 
   for (const ActionInvocation* invocation : sequence) {
     const bool now = is_before(invocation->trigger->event);
     if (std::exchange(before, now) != now)
-      out += fmt::format("{}    # Actions to be invoked {} this change in order:\n", out.empty() ? "" : "\n",
-                         now ? "before" : "after");
+      out += fmt::format("{}    # Actions to be invoked {} {} in order:\n", out.empty() ? "" : "\n",
+                         now ? "before" : "after",
+                         is_of_destroy(invocation->trigger->event) ? "the destroy" : "this change");
     if (!invocation->address.key.is_none())
       out += fmt::format("    # {}\n", visible_line(invocation->address.to_string()));
     out += invocation_block(*invocation, options);

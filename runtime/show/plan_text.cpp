@@ -5,6 +5,7 @@
 #include <fmt/format.h>
 
 #include "ir/base/unicode.h"
+#include "runtime/plan/destroy_sequence.h"
 #include "runtime/plan/rules.h"
 #include "runtime/show/change_text.h"
 #include "runtime/show/cue_text.h"
@@ -44,6 +45,9 @@ ActionLook look(Action action) {
       return {"  -", "\033[31m", "destroy", "will be destroyed"};
     case Action::Forget:
       return {"  .", "\033[90m", "forget", "will be removed from the state but not destroyed"};
+    case Action::ForgetThenCreate:
+      return {"./+", "\033[32m", "forget and then create replacement",
+              "must be replaced, but the old object will not be destroyed"};
   }
   PRAVOC_UNREACHABLE();
 }
@@ -102,7 +106,7 @@ bool only_marks_change(const InstanceChange& change) {
                                                 .equals_raw(change.after.without_deep_marks(MarkSet::Sensitive));
 }
 
-bool destroys_imported(const InstanceChange& change) { return change.is_import() && is_replace(change.action); }
+bool destroys_imported(const InstanceChange& change) { return change.is_import() && is_destroy(change.action); }
 
 namespace {
 
@@ -343,7 +347,7 @@ void render_plan(const Plan& plan, const RenderOptions& options, TextSink sink) 
   if (acts) {
     std::string legend;
     for (Action action : {Action::Create, Action::Update, Action::Delete, Action::DeleteThenCreate,
-                          Action::CreateThenDelete, Action::Read, Action::Forget}) {
+                          Action::CreateThenDelete, Action::Read, Action::Forget, Action::ForgetThenCreate}) {
       bool used = std::any_of(plan.changes.begin(), plan.changes.end(),
                               [&](const InstanceChange& c) { return c.action == action; });
       if (!used) continue;
@@ -355,6 +359,7 @@ void render_plan(const Plan& plan, const RenderOptions& options, TextSink sink) 
     out += wording.actions;
     out += render_invoked(plan, options);
     const InvocationsByResource triggered = group_by_resource(plan.invocations);
+    InvocationsByResource of_destroys = group_by_resource(plan.invocations, TriggeredBy::Destroy);
     std::unordered_set<std::string> gone;
     for (const InstanceChange& change : plan.drift)
       if (change.action == Action::Delete) gone.insert(change.address.to_string());
@@ -362,6 +367,8 @@ void render_plan(const Plan& plan, const RenderOptions& options, TextSink sink) 
       if (!change.is_news()) continue;
       const bool again = change.action == Action::Create && gone.contains(change.address.to_string());
       out += render_change(change, options, again ? "the object in the state no longer exists" : "") + "\n";
+      if (const auto sequence = take_destroy_sequence(of_destroys, change); !sequence.empty())
+        out += render_triggered(sequence, options);
       if (!triggered.empty() && change.deposed.empty())
         if (const auto found = triggered.find(change.address.to_string()); found != triggered.end())
           out += render_triggered(found->second, options);

@@ -156,6 +156,7 @@ void write_object(Writer& w, const InstanceKey& key, std::string_view deposed, c
     w.close(']');
   }
   if (object.create_before_destroy) w.flag("create_before_destroy");
+  if (object.skip_destroy) w.flag("skip_destroy");
   w.close('}');
 }
 

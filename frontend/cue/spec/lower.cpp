@@ -302,7 +302,8 @@ class SpecLowering {
     if (value != nullptr && value->is_struct) body_.inst(use).type = builder_.type(identity_use_type());
     body_.inst(use).flags = static_cast<uint16_t>(UseKind::ImportId);
     body_.imports.push_back({use, {}, object.address, position_of(*id)});
-    refactorings_.imports.push_back({object.address, {}, {}, {}, {}, {}, position_of(*id)});
+    if (refactorings_.modules.empty()) refactorings_.modules.emplace_back();
+    refactorings_.modules[0].imports.push_back({object.address, {}, {}, {}, {}, {}, position_of(*id)});
   }
 
   void lower_loose_value(Vertex& vertex, const Site* site) {
@@ -371,7 +372,7 @@ std::vector<EnvironmentVariable> lower_specification(Packages& packages, const f
   if (finished) return variables;
   // Instructions may lack their operands.
   program.bodies[0] = make_root_body();
-  refactorings = {{ModuleRefactorings()}, {}};
+  refactorings = {{ModuleRefactorings()}};
   return {};
 }
 

@@ -153,7 +153,6 @@ void check_places(const Configuration& configuration, const Names& names, Diagno
   }
   for (size_t i = 1; i < configuration.modules.size(); ++i) {
     const Module& module = configuration.modules[i];
-    for (const Import& import : module.imports) diags.emit(import.header, diag::ImportOutsideRoot);
     if (module.backend) diags.emit(module.backend->header, diag::BackendIgnored);
   }
 }

@@ -17,8 +17,8 @@ class RefactoringCheck {
       : configuration_(configuration), sources_(sources), names_(names), diags_(diags) {}
 
   void check() {
-    check_imports();
     for (uint32_t i = 0; i < configuration_.modules.size(); ++i) {
+      check_imports(i);
       for (const Moved& moved : configuration_.modules[i].moved) check_moved(i, moved);
       for (const Removed& removed : configuration_.modules[i].removed) check_removed(i, removed);
     }
@@ -110,9 +110,9 @@ class RefactoringCheck {
            of_resource->alias.id == of_import.alias.id;
   }
 
-  void check_imports() {
+  void check_imports(uint32_t module) {
     std::unordered_map<std::string, SourceRange> seen;
-    for (const Import& import : configuration_.root().imports) {
+    for (const Import& import : configuration_.modules[module].imports) {
       auto to = target(import.to);
       if (!to) continue;
       if (!import.for_each) {
@@ -120,9 +120,11 @@ class RefactoringCheck {
         if (!fresh)
           diags_.emit(import.to.range(), diag::DuplicateImport, to->text()).note(first->second, "first imported here");
       }
-      Found found = find(0, *to);
+      Found found = find(module, *to);
       // The configuration of a resource in the root module can be generated; no other one's.
-      if (found.state == Found::State::Missing && !found.in_root)
+      if (found.state == Found::State::Missing && module != 0)
+        diags_.emit(import.to.range(), diag::ImportOutsideRoot, to->text());
+      else if (found.state == Found::State::Missing && !found.in_root)
         diags_.emit(import.to.range(), diag::ImportTargetMissing, to->text());
       if (found.state == Found::State::Declared && import.provider &&
           !is_same_provider(found.provider, *import.provider))

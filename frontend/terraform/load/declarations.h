@@ -177,6 +177,10 @@ struct ActionTrigger {
   bool after_create = false;
   bool before_update = false;
   bool after_update = false;
+  bool before_destroy = false;
+  bool after_destroy = false;
+  bool continue_on_failure = false;
+  bool taint_on_failure = false;
   Expr condition;
   std::vector<ActionReference> actions;
 };
@@ -205,6 +209,8 @@ struct Resource {
   bool create_before_destroy_set = false;
   bool prevent_destroy = false;
   bool prevent_destroy_set = false;
+  Expr prevent_destroy_if;  // where it has references
+  std::optional<bool> destroy;
   bool ignore_all_changes = false;
   std::vector<Expr> ignore_changes;
   SourceRange ignore_changes_range;  // the argument, where given

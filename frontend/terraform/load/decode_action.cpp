@@ -14,10 +14,9 @@ namespace pravo::load {
 namespace {
 
 constexpr std::pair<std::string_view, bool ActionTrigger::*> kTriggerEvents[] = {
-    {"before_create", &ActionTrigger::before_create},
-    {"after_create", &ActionTrigger::after_create},
-    {"before_update", &ActionTrigger::before_update},
-    {"after_update", &ActionTrigger::after_update},
+    {"before_create", &ActionTrigger::before_create},   {"after_create", &ActionTrigger::after_create},
+    {"before_update", &ActionTrigger::before_update},   {"after_update", &ActionTrigger::after_update},
+    {"before_destroy", &ActionTrigger::before_destroy}, {"after_destroy", &ActionTrigger::after_destroy},
 };
 
 // The elements of a list argument that must not be empty. In JSON each is a string that holds an expression.
@@ -39,9 +38,20 @@ void decode_trigger_event(FileContext& context, Expr expr, ActionTrigger& trigge
       std::find_if(std::begin(kTriggerEvents), std::end(kTriggerEvents), [&](auto row) { return row.first == word; });
   if (event == std::end(kTriggerEvents))
     context.diags.emit(expr.range(), diag::InvalidActionTrigger, "this is not an event")
-        .help("the events are `before_create`, `after_create`, `before_update` and `after_update`, without quotes");
+        .help("an event is `before_` or `after_`, and `create`, `update` or `destroy`, without quotes");
   else if (std::exchange(trigger.*event->second, true))
     context.diags.emit(expr.range(), diag::InvalidActionTrigger, fmt::format("`{}` is listed twice", word));
+}
+
+void decode_on_failure(FileContext& context, Expr expr, ActionTrigger& trigger) {
+  const Expr view = context.tree.json ? static_view(context, expr) : expr;
+  if (!view) return;
+  const std::string_view word = as_keyword(context.sources, view).value_or("");
+  trigger.continue_on_failure = word == "continue";
+  trigger.taint_on_failure = word == "taint";
+  if (word != "halt" && word != "continue" && word != "taint")
+    context.diags.emit(expr.range(), diag::InvalidActionTrigger, "`on_failure` is not `halt`, `continue` or `taint`")
+        .help("write one of these, without quotes");
 }
 
 void decode_action_reference(FileContext& context, Expr expr, ActionTrigger& trigger) {
@@ -79,6 +89,7 @@ void decode_action_trigger(FileContext& context, const RawBlock& block, Resource
   ActionTrigger& trigger = resource.action_triggers.emplace_back();
   trigger.header = block.header;
   trigger.condition = content.value("condition");
+  if (const Expr mode = content.value("on_failure")) decode_on_failure(context, mode, trigger);
   for (const Expr event : trigger_elements(context, content, "events")) decode_trigger_event(context, event, trigger);
   for (const Expr action : trigger_elements(context, content, "actions"))
     decode_action_reference(context, action, trigger);

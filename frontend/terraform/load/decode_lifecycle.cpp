@@ -1,6 +1,7 @@
 // `lifecycle` blocks.
 #include "frontend/terraform/load/decode.h"
 #include "frontend/terraform/load/static_expr.h"
+#include "frontend/terraform/load/static_scope.h"
 #include "ir/diagnostics/load.h"
 
 namespace pravo::load {
@@ -40,10 +41,14 @@ class LifecycleDecoder {
       resource_.create_before_destroy = *flag;
       resource_.create_before_destroy_set = true;
     }
-    if (auto flag = decode_bool(context_, content, "prevent_destroy")) {
+    if (const Expr guard = content.value("prevent_destroy"); guard && is_computed(context_.sources, guard)) {
+      resource_.prevent_destroy_if = guard;
+      resource_.prevent_destroy_set = true;
+    } else if (auto flag = decode_bool(context_, content, "prevent_destroy")) {
       resource_.prevent_destroy = *flag;
       resource_.prevent_destroy_set = true;
     }
+    resource_.destroy = decode_bool(context_, content, "destroy");
     if (const Attribute* ignore = content.find("ignore_changes")) decode_ignore_changes(*ignore);
     if (const Attribute* triggers = content.find("replace_triggered_by")) decode_triggers(*triggers);
   }
@@ -52,8 +57,7 @@ class LifecycleDecoder {
   void refuse_arguments(const Content& content) {
     for (size_t i = 0; i < content.schema->arguments.size(); ++i) {
       const Attribute& attribute = content.arguments[i];
-      if (!attribute.value.valid() || content.schema->arguments[i].presence == Presence::Newer) continue;
-      if (content.schema->arguments[i].name == "enabled") continue;
+      if (!attribute.value.valid() || content.schema->arguments[i].name == "enabled") continue;
       context_.diags.emit(attribute.name.range, diag::LifecycleArgument, content.schema->arguments[i].name,
                           resource_.mode == ResourceMode::Data ? "a data source" : "an ephemeral resource");
     }

@@ -232,8 +232,10 @@ class Merge {
     }
     if (from.prevent_destroy_set) {
       base.prevent_destroy = from.prevent_destroy;
+      base.prevent_destroy_if = from.prevent_destroy_if;
       base.prevent_destroy_set = true;
     }
+    if (from.destroy) base.destroy = from.destroy;
     if (from.ignore_changes_range.valid()) {
       base.ignore_all_changes = from.ignore_all_changes;
       base.ignore_changes = std::move(from.ignore_changes);

@@ -61,7 +61,7 @@ constexpr BlockRow kDataBlocks[] = {{"locals", {}, nullptr, Reserved}, {"lifecyc
 
 constexpr ArgumentRow kLifecycleArguments[] = {
     {"create_before_destroy"}, {"prevent_destroy"}, {"ignore_changes"},
-    {"replace_triggered_by"},  {"destroy", Newer},  {"enabled"},
+    {"replace_triggered_by"},  {"destroy"},         {"enabled"},
 };
 constexpr BlockRow kLifecycleBlocks[] = {
     {"precondition", {}, &kCheckRule}, {"postcondition", {}, &kCheckRule}, {"action_trigger", {}, &kActionTrigger}};
@@ -69,7 +69,7 @@ constexpr BlockRow kLifecycleBlocks[] = {
 constexpr ArgumentRow kActionArguments[] = {{"count"}, {"for_each"}, {"provider"}};
 constexpr BlockRow kActionBlocks[] = {{"config"}};
 constexpr ArgumentRow kActionTriggerArguments[] = {
-    {"events", Required}, {"condition"}, {"actions", Required}, {"on_failure", Newer}};
+    {"events", Required}, {"condition"}, {"actions", Required}, {"on_failure"}};
 
 constexpr ArgumentRow kProvisionerArguments[] = {{"when"}, {"on_failure"}};
 constexpr BlockRow kProvisionerBlocks[] = {{"connection"}, {"lifecycle", {}, nullptr, Reserved}, {"_"}};
@@ -121,7 +121,7 @@ constexpr BlockRow kTestFileBlocks[] = {
     {"variable", kName, &kVariable},
 };
 constexpr ArgumentRow kTestRunArguments[] = {
-    {"command"}, {"providers"}, {"expect_failures"}, {"state_key"}, {"parallel"},
+    {"command"}, {"providers"}, {"expect_failures"}, {"state_key"}, {"parallel"}, {"skip_cleanup", Newer},
 };
 constexpr BlockRow kTestRunBlocks[] = {
     {"plan_options", {}, &kTestPlanOptions},
@@ -137,10 +137,8 @@ constexpr ArgumentRow kTestSettingsArguments[] = {{"parallel"}};
 constexpr ArgumentRow kTestModuleArguments[] = {{"source"}, {"version"}};
 constexpr ArgumentRow kMockProviderArguments[] = {{"alias"}, {"source"}, {"override_during"}, {"for_each"}};
 constexpr BlockRow kMockDataBlocks[] = {
-    {"mock_resource", kType, &kMock},
-    {"mock_data", kType, &kMock},
-    {"override_resource", {}, &kOverride},
-    {"override_data", {}, &kOverride},
+    {"mock_resource", kType, &kMock},      {"mock_data", kType, &kMock},      {"mock_ephemeral", kType, &kMock},
+    {"override_resource", {}, &kOverride}, {"override_data", {}, &kOverride},
 };
 constexpr ArgumentRow kMockArguments[] = {{"defaults"}, {"override_during"}};
 constexpr ArgumentRow kOverrideArguments[] = {{"target"}, {"values"}, {"override_during"}};

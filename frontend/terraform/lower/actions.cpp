@@ -19,6 +19,10 @@ void BodyLowering::lower_action_triggers(uint32_t index) {
     info.after_create = trigger.after_create;
     info.before_update = trigger.before_update;
     info.after_update = trigger.after_update;
+    info.before_destroy = trigger.before_destroy;
+    info.after_destroy = trigger.after_destroy;
+    info.continue_on_failure = trigger.continue_on_failure;
+    info.taint_on_failure = trigger.taint_on_failure;
     info.range = trigger.header;
     if (trigger.condition) {
       const Ref condition = lower(trigger.condition, context);

@@ -208,7 +208,8 @@ Ref BodyLowering::provider_call(NodeId n, std::string_view called, SourceRange n
     for (size_t i = 0; i < values.size(); ++i) {
       if (tree_->has(n, hcl::kExpand) && i + 1 == values.size()) break;
       const SchemaParameter& parameter = i < offered.parameters.size() ? offered.parameters[i] : *offered.variadic;
-      want(values[i], types_.intern(parameter.type), "the argument");
+      if (std::optional<std::string> fault = misfit(values[i], {parameter.type, {}}))
+        report(values[i].range, diag::ArgumentType, called, *fault);
     }
   }
   InstId inst = add(OpKind::ProviderCall, type, values, range, payload.index);

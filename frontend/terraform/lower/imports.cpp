@@ -76,7 +76,7 @@ void BodyLowering::lower_imports() {
           target.keys.push_back(lower({import.to.tree, steps[i].operand}, context).id);
     }
     body_.imports.push_back(std::move(info));
-    if (body_.root) shared_.refactorings.imports.push_back(std::move(target));
+    shared_.refactorings.modules[module_index_].imports.push_back(std::move(target));
   }
 }
 

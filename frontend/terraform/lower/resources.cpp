@@ -214,6 +214,17 @@ void BodyLowering::lower_lifecycle(uint32_t index) {
     triggers.push_back(use);
   }
   std::vector<Path> ignored = lower_ignore_changes(resource);
+  if (resource.prevent_destroy_if) {
+    // An instance that is to be destroyed may have no `count` or `each` any more.
+    const Context of_module;
+    const Context* outer = std::exchange(context_, &of_module);
+    const Ref value = lower(resource.prevent_destroy_if, of_module);
+    want(value, types_.boolean, "`prevent_destroy`");
+    context_ = outer;
+    const InstId use = add(OpKind::Use, types_.any, {value}, value.range, inst.index);
+    body_.inst(use).flags = static_cast<uint16_t>(UseKind::PreventDestroy);
+    body_.resources[index].prevent_destroy_if = use;
+  }
 
   ResourceInfo& info = body_.resources[index];
   info.conditions = std::move(conditions);
@@ -221,6 +232,7 @@ void BodyLowering::lower_lifecycle(uint32_t index) {
   info.ignore_changes = std::move(ignored);
   info.create_before_destroy = resource.create_before_destroy;
   info.prevent_destroy = resource.prevent_destroy;
+  info.skip_destroy = !resource.destroy.value_or(true);
   info.ignore_all_changes = resource.ignore_all_changes;
   if (info.create_before_destroy || info.prevent_destroy || info.ignore_all_changes || !info.ignore_changes.empty() ||
       !info.replace_triggered_by.empty())

@@ -18,6 +18,11 @@ ActionInvoker::ActionInvoker(const ActionWalk& walk, const Plan& plan, ApplyResu
     : walk_(walk), result_(result), invocations_(plan.invocations.size()) {
   for (size_t i = 0; i < invocations_.size(); ++i) {
     invocations_[i].planned = &plan.invocations[i];
+    // The destroy invokes its own.
+    if (plan.invocations[i].trigger && is_of_destroy(plan.invocations[i].trigger->event)) {
+      invocations_[i].outcome.good = true;
+      continue;
+    }
     invocations_[i].outcome.event = walk.scheduler.new_event();
     instances_[plan.invocations[i].address].invocations.push_back(&invocations_[i]);
   }
@@ -30,6 +35,8 @@ ActionInvoker::ActionInvoker(const ActionWalk& walk, const Plan& plan, ApplyResu
     for (const ActionInvocation* planned : sequence) {
       Invocation& invocation = invocations_[static_cast<size_t>(planned - plan.invocations.data())];
       invocation.previous = std::exchange(is_before(planned->trigger->event) ? before : after, &invocation.outcome);
+      if (planned->trigger->event == TriggerEvent::AfterCreate && walk.trigger_of(*planned->trigger).taint_on_failure)
+        change.last_tainting = after;
     }
     if (before != &change.ready) change.last_before = before;
   }
@@ -55,6 +62,15 @@ bool ActionInvoker::await_before(TaskId id, const InstanceAddress& resource, boo
   decide(found->second.ready, true);
   if (!await(id, *found->second.last_before)) return false;
   failed = found->second.last_before->good != true;
+  return !failed;
+}
+
+bool ActionInvoker::await_tainting(TaskId id, const InstanceAddress& resource, bool& failed) {
+  failed = false;
+  const auto found = changes_.find(resource.to_string());
+  if (found == changes_.end() || found->second.last_tainting == nullptr) return true;
+  if (!await(id, *found->second.last_tainting)) return false;
+  failed = found->second.last_tainting->good != true;
   return !failed;
 }
 
@@ -137,19 +153,31 @@ void ActionInvoker::invoked(TaskId id, const ActionWalk::Call& call, const provi
   if (planned.trigger)
     what += fmt::format(" {} the change of `{}`", is_before(planned.trigger->event) ? "before" : "after",
                         planned.trigger->resource.to_string());
+  const ActionTriggerInfo* trigger = planned.trigger ? &walk_.trigger_of(*planned.trigger) : nullptr;
+  const bool goes_on = trigger != nullptr && trigger->continue_on_failure;
   const size_t reported = walk_.diags.all().size();
-  const bool good = !walk_.report(walk_.tasks[id], call, messages, what);
+  walk_.report(walk_.tasks[id], call, messages, what, goes_on);
+  const bool good = !provider::has_errors(messages);
   if (good) ++result_.invoked;
+  // An object that was in use before this run is not replaced because of an action.
+  if (!good && trigger != nullptr && trigger->taint_on_failure && planned.trigger->event == TriggerEvent::AfterCreate)
+    taint(planned.trigger->resource);
   if (Observer* observer = walk_.context.observer; observer != nullptr && good) {
     observer->action_completed(planned);
   } else if (observer != nullptr) {
     std::string error;
     for (size_t i = reported; i < walk_.diags.all().size() && error.empty(); ++i)
-      if (walk_.diags.all()[i].severity == Severity::Error) error = walk_.diags.all()[i].message;
+      if (goes_on || walk_.diags.all()[i].severity == Severity::Error) error = walk_.diags.all()[i].message;
     observer->action_errored(planned, error);
   }
   invocation.secrets = Value();
-  conclude(id, good);
+  conclude(id, good || goes_on);
+}
+
+void ActionInvoker::taint(const InstanceAddress& resource) {
+  StateResource* recorded = result_.state.find(resource.resource);
+  StateInstance* instance = recorded == nullptr ? nullptr : recorded->find(resource.key);
+  if (instance != nullptr && instance->current) instance->current->tainted = true;
 }
 
 void ActionInvoker::conclude(TaskId id, bool good) {
@@ -187,7 +215,10 @@ void ActionInvoker::finish() {
     const std::optional<LifecycleTrigger>& trigger = invocation.planned->trigger;
     if (!trigger || is_before(trigger->event)) continue;
     const std::string resource = trigger->resource.to_string();
-    if (changes_.at(resource).done.good != true) continue;
+    const StateInstance* created = result_.state.find(trigger->resource);
+    if (changes_.at(resource).done.good != true ||
+        (created != nullptr && created->current && created->current->tainted))
+      continue;
     walk_.diags.emit({}, diag::ActionMissed, resource, name, shell_word(name)).address(name);
   }
 }

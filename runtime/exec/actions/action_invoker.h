@@ -24,6 +24,8 @@ class ActionInvoker {
 
   // Starts the `before_` actions of a change. False: the task waits for them, or one has `failed`.
   bool await_before(TaskId id, const InstanceAddress& resource, bool& failed);
+  // The same for the actions that would taint its new object.
+  bool await_tainting(TaskId id, const InstanceAddress& resource, bool& failed);
   // The change is done, or will not happen.
   void concluded(const InstanceAddress& resource, bool good);
 
@@ -48,6 +50,7 @@ class ActionInvoker {
     Outcome ready;
     Outcome done;
     const Outcome* last_before = nullptr;
+    const Outcome* last_tainting = nullptr;
   };
   struct Instance {
     std::vector<Invocation*> invocations;
@@ -66,6 +69,7 @@ class ActionInvoker {
   void invoke(TaskId id, const ActionWalk::Call& call);
   void invoked(TaskId id, const ActionWalk::Call& call, const provider::Messages& messages);
   void conclude(TaskId id, bool good);
+  void taint(const InstanceAddress& resource);
 
   const ActionWalk walk_;
   ApplyResult& result_;

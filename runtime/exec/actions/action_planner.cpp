@@ -61,13 +61,36 @@ void ActionPlanner::planned(const Task& resource, Action action) {
       walk_.tasks.add(TaskKind::Action, resource.module, resource.item, resource.row, walk_.graph().rank(n)), action);
 }
 
+void ActionPlanner::destroyed(ModuleInstance& module, uint32_t resource, const InstanceAddress& address) {
+  const TaskId id = walk_.tasks.add(TaskKind::Action, &module, resource, 0, UINT32_MAX);
+  changes_.emplace(id, Action::Delete);
+  destroyed_.emplace(id, address);
+}
+
+InstanceAddress ActionPlanner::resource_of_task(TaskId id) const {
+  const auto found = destroyed_.find(id);
+  return found != destroyed_.end() ? found->second : walk_.address(walk_.tasks[id]);
+}
+
 void ActionPlanner::run_task(TaskId id) {
+  if (destroy_invocations_.contains(id)) return plan_destroy_invocation(id);
   const Task task = walk_.tasks[id];
   std::vector<Request> requests;
   bool failed = false;
   const size_t blocks = walk_.graph().info(walk_.node(task)).action_triggers.size();
   for (uint32_t block = 0; block < blocks && !failed; ++block)
     if (!evaluate_trigger(id, block, requests, failed) && !failed) return;
+  if (destroyed_.contains(id)) {
+    for (Request& request : requests) {
+      Evaluated expanded;
+      const uint32_t row =
+          walk_.interpreter.expand(*task.module, task.module->body().resources[request.item].expand, expanded)
+              ->find(request.action.key);
+      destroy_invocations_.emplace(walk_.tasks.add(TaskKind::Action, task.module, request.item, row, UINT32_MAX),
+                                   std::move(request.trigger));
+    }
+    return;
+  }
   for (Request& request : requests) due_[request.action].push_back(std::move(request.trigger));
   for_each_demand(task, [&](Demand& demand) {
     if (--demand.open_triggers == 0 && demand.settled != kNoEvent) walk_.scheduler.signal(demand.settled);
@@ -86,19 +109,25 @@ bool ActionPlanner::evaluate_trigger(TaskId id, uint32_t block, std::vector<Requ
     if (!action) return false;
     for (const bool before : {true, false})
       if (const std::optional<TriggerEvent> event = triggered_event(trigger, change, before))
-        out.push_back({*action, {walk_.address(task), *event, block, position}});
+        out.push_back({*action,
+                       {resource_of_task(id), *event, block, position},
+                       task.module->body().inst(trigger.actions[position].action).payload});
   }
   return true;
 }
 
 void ActionPlanner::refuse(TaskId id, SourceRange range, const std::string& fact, bool& failed) {
-  walk_.diags.emit(range, diag::InvalidActionTrigger, fact).address(walk_.address(walk_.tasks[id]).to_string());
+  walk_.diags.emit(range, diag::InvalidActionTrigger, fact).address(resource_of_task(id).to_string());
   failed = true;
 }
 
 std::optional<Value> ActionPlanner::evaluate_known(TaskId id, InstId use, std::string_view what, bool& failed) {
   const Task task = walk_.tasks[id];
   const ModuleBody& body = task.module->body();
+  if (destroyed_.contains(id) && body.inst(use).domain.valid()) {
+    refuse(id, body.range(use), fmt::format("the {} of a destroy event cannot use `count` or `each`", what), failed);
+    return std::nullopt;
+  }
   Evaluated result = walk_.interpreter.evaluate(*task.module, body.operand(use, 0), task.row);
   if (!walk_.steps.settle(id, result, failed)) return std::nullopt;
   if (any(result.value.deep_marks() & MarkSet::Ephemeral))
@@ -151,7 +180,7 @@ std::optional<InstanceAddress> ActionPlanner::find_action(TaskId id, const Trigg
       {module.path, info.mode, std::string(program.text(info.type)), std::string(program.text(info.name))}, *key};
   if (domain->find(*key) != kNoIndex) return address;
   auto report = walk_.diags.emit(named.range, diag::NoSuchAction, address.to_string());
-  report.address(walk_.address(walk_.tasks[id]).to_string());
+  report.address(resource_of_task(id).to_string());
   if (key->is_none()) report.help("the action has `count` or `for_each`; add the key of one instance");
   failed = true;
   return std::nullopt;
@@ -200,26 +229,55 @@ void ActionPlanner::run_instance(TaskId id) {
         .address(address.to_string());
     return conclude(false);
   }
+  ask_provider(task, *call, alone || due_.contains(address), [this, task, stored, conclude](bool good) {
+    if (good) add_invocations(task, stored);
+    conclude(good);
+  });
+}
+
+// What the configuration refers to may be gone when the destroy is due, so the apply takes it from the plan.
+void ActionPlanner::plan_destroy_invocation(TaskId id) {
+  const Task task = walk_.tasks[id];
+  bool failed = false;
+  const std::optional<ActionWalk::Call> call = walk_.prepare(id, failed);
+  if (!call) return;
+  const SchemaBlock& block = call->schema->block;
+  const SourceRange range = walk_.graph().info(walk_.node(task)).range;
+  if (!call->config.is_wholly_known())
+    return refuse(id, range, "the configuration of an action for a destroy event must be known at plan time", failed);
+  const Value plain = call->config.without_deep_marks();
+  if (any(call->config.deep_marks() & MarkSet::Ephemeral) || !without_write_only(block, plain).equals_raw(plain))
+    return refuse(id, range, "an action for a destroy event cannot have ephemeral values or write-only arguments",
+                  failed);
+  ActionInvocation invocation = invocation_of(task, with_schema_marks(block, call->config));
+  invocation.trigger = destroy_invocations_.at(id);
+  ask_provider(task, *call, true, [this, invocation](bool good) {
+    if (good) plan_.invocations.push_back(invocation);
+  });
+}
+
+void ActionPlanner::ask_provider(const Task& task, const ActionWalk::Call& call, bool invoked,
+                                 std::function<void(bool)> then) {
   auto messages = std::make_shared<provider::Messages>();
-  const auto ask = [provider = call->provider, type = address.resource.type, config = call->config.without_deep_marks(),
-                    invoked = alone || due_.contains(address), messages] {
+  const auto ask = [provider = call.provider, type = walk_.address(task).resource.type,
+                    config = call.config.without_deep_marks(), invoked, messages] {
     *messages = provider->validate_action({type, config});
     if (!invoked || provider::has_errors(*messages)) return;
     const provider::PlanActionResponse response = provider->plan_action({type, config});
     messages->insert(messages->end(), response.messages.begin(), response.messages.end());
     if (response.deferred) messages->emplace_back().summary = "the provider deferred the action, which is not allowed";
   };
-  walk_.run(*call, ask, [this, task, call, stored, messages, conclude] {
-    const bool good = !walk_.report(task, *call, *messages);
-    if (good) add_invocations(task, stored);
-    conclude(good);
-  });
+  walk_.run(call, ask,
+            [this, task, call, messages, then = std::move(then)] { then(!walk_.report(task, call, *messages)); });
+}
+
+ActionInvocation ActionPlanner::invocation_of(const Task& task, const Value& config) const {
+  const Order& order = *walk_.context.order;
+  return {walk_.address(task), order.configs[order.config_of(walk_.node(task))].recorded, config, std::nullopt};
 }
 
 void ActionPlanner::add_invocations(const Task& task, const Value& config) {
-  const Order& order = *walk_.context.order;
-  ActionInvocation invocation{walk_.address(task), order.configs[order.config_of(walk_.node(task))].recorded, config,
-                              std::nullopt};
+  const ActionInvocation invocation = invocation_of(task, config);
   if (plan_.is_invoke()) plan_.invocations.push_back(invocation);
   const auto due = due_.find(invocation.address);
   if (due == due_.end()) return;

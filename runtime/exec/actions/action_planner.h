@@ -2,6 +2,7 @@
 // instance waits for all triggers that may name it, so its provider is asked once however often it is invoked.
 #pragma once
 
+#include <functional>
 #include <map>
 #include <memory>
 #include <optional>
@@ -21,7 +22,9 @@ class ActionPlanner : public TaskRunner {
 
   // A resource instance was planned, and is not finished yet.
   void planned(const Task& resource, Action action);
-  // The task of a resource's triggers.
+  // The current object of an instance is to be destroyed. The instance may be gone from the configuration.
+  void destroyed(ModuleInstance& module, uint32_t resource, const InstanceAddress& address);
+  // The task of a resource's triggers, or of the invocation for a destroy.
   void run_task(TaskId id) override;
   // The task of an action instance.
   void run_instance(TaskId id);
@@ -37,6 +40,7 @@ class ActionPlanner : public TaskRunner {
   struct Request {
     InstanceAddress action;
     LifecycleTrigger trigger;
+    uint32_t item = 0;  // the action's row in its module's resources
   };
 
   template <class Visit>
@@ -48,14 +52,21 @@ class ActionPlanner : public TaskRunner {
   std::optional<InstanceAddress> find_action(TaskId id, const TriggeredActionInfo& named, bool& failed);
   void refuse(TaskId id, SourceRange range, const std::string& fact, bool& failed);
   bool await_triggers(TaskId id);
+  InstanceAddress resource_of_task(TaskId id) const;
+  void plan_destroy_invocation(TaskId id);
+  // Validates the configuration, plans it if it is `invoked`, and tells `then` whether the provider accepts it.
+  void ask_provider(const Task& task, const ActionWalk::Call& call, bool invoked, std::function<void(bool)> then);
+  ActionInvocation invocation_of(const Task& task, const Value& config) const;
   void add_invocations(const Task& task, const Value& config);
 
   const ActionWalk walk_;
   Plan& plan_;
-  std::unordered_map<NodeIndex, Demand> demands_;                 // by action
-  std::unordered_map<TaskId, Action> changes_;                    // by the task of their triggers
-  std::map<InstanceAddress, std::vector<LifecycleTrigger>> due_;  // by action instance, until it is planned
-  std::vector<std::string> other_instances_;                      // that -invoke names but for the keys of modules
+  std::unordered_map<NodeIndex, Demand> demands_;                     // by action
+  std::unordered_map<TaskId, Action> changes_;                        // by the task of their triggers
+  std::map<InstanceAddress, std::vector<LifecycleTrigger>> due_;      // by action instance, until it is planned
+  std::unordered_map<TaskId, InstanceAddress> destroyed_;             // by the task of their triggers
+  std::unordered_map<TaskId, LifecycleTrigger> destroy_invocations_;  // by their task
+  std::vector<std::string> other_instances_;                          // that -invoke names but for the keys of modules
 };
 
 }  // namespace pravo::runtime

@@ -35,18 +35,20 @@ void ActionWalk::run(const Call& call, std::function<void()> work, std::function
   finish();
 }
 
-bool ActionWalk::report(const Task& task, const Call& call, const provider::Messages& messages,
-                        std::string_view what) const {
+bool ActionWalk::report(const Task& task, const Call& call, const provider::Messages& messages, std::string_view what,
+                        bool as_warnings) const {
   const ModuleBody& body = task.module->body();
   const ResourceInfo& info = body.resources[task.item];
   const Value secrets = with_private_marks(call.schema->block, call.config);
   return reporter.report(messages, body, body.operand(info.inst, 0), info.range, address(task).to_string(),
-                         {&secrets, 1}, false, what);
+                         {&secrets, 1}, as_warnings, what);
 }
 
 std::optional<TriggerEvent> triggered_event(const ActionTriggerInfo& trigger, Action action, bool before) {
   if ((action == Action::Create || is_replace(action)) && (before ? trigger.before_create : trigger.after_create))
     return before ? TriggerEvent::BeforeCreate : TriggerEvent::AfterCreate;
+  if (action == Action::Delete && (before ? trigger.before_destroy : trigger.after_destroy))
+    return before ? TriggerEvent::BeforeDestroy : TriggerEvent::AfterDestroy;
   if (action == Action::Update && (before ? trigger.before_update : trigger.after_update))
     return before ? TriggerEvent::BeforeUpdate : TriggerEvent::AfterUpdate;
   return std::nullopt;

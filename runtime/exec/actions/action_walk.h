@@ -36,7 +36,12 @@ struct ActionWalk {
   // Runs `work` on another thread unless the provider is immediate, then `finish` on this one.
   void run(const Call& call, std::function<void()> work, std::function<void()> finish) const;
   // Reports the provider's messages. Returns whether there were errors.
-  bool report(const Task& task, const Call& call, const provider::Messages& messages, std::string_view what = {}) const;
+  bool report(const Task& task, const Call& call, const provider::Messages& messages, std::string_view what = {},
+              bool as_warnings = false) const;
+  // The block that has asked for an invocation.
+  const ActionTriggerInfo& trigger_of(const LifecycleTrigger& trigger) const {
+    return graph().info(graph().find(trigger.resource.resource.static_text())).action_triggers[trigger.block];
+  }
 };
 
 // The event of a trigger that a change causes before or after itself, if the trigger lists it.

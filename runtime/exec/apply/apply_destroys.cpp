@@ -22,6 +22,7 @@ void ApplyWalk::add_destroy_tasks() {
     destroy.deposed = node.change->deposed;
     stage_gates_->release_when_open(node.stage, task);
   }
+  add_destroy_actions();
 }
 
 void ApplyWalk::begin() { stage_gates_->start(); }
@@ -70,6 +71,17 @@ void ApplyWalk::run_destroy(TaskId id) {
     if (failed) skip();
     return;
   }
+  // The old object stays if its successor gets tainted, as after a failed provisioner.
+  if ((actions_ && destroy.node->follows && !actions_->await_tainting(id, change.address, failed)) ||
+      !prepare_destroy_actions(id, failed)) {
+    if (failed) skip();
+    return;
+  }
+  if (has_next_action(id, TriggerEvent::BeforeDestroy))
+    return invoke_destroy_actions(id, TriggerEvent::BeforeDestroy, [this, id](bool good) {
+      destroys_[tasks_[id].item].cancelled |= !good;
+      run_destroy(id);
+    });
   if (!destroy.since) {
     destroy.since = std::chrono::steady_clock::now();
     reporter_.started(change.address, destroy.deposed, Observer::Operation::Delete, id_of(change.before));
@@ -145,7 +157,15 @@ void ApplyWalk::destroyed(TaskId id, ApplyOutput output, std::chrono::steady_clo
       output.failed = true;
     after_operation(change.address, destroy.deposed, Action::Delete);
   }
-  if (output.failed) {
+  if (!output.called || output.failed) return finish_destroy(id, !output.failed);
+  invoke_destroy_actions(id, TriggerEvent::AfterDestroy, [this, id](bool good) { finish_destroy(id, good); });
+}
+
+void ApplyWalk::finish_destroy(TaskId id, bool good) {
+  Destroy& destroy = destroys_[tasks_[id].item];
+  const InstanceChange& change = *destroy.change;
+  for (const DestroyAction& action : destroy.actions) providers_.release(action.use);
+  if (!good) {
     destroy.cancelled = true;
     NodeIndex n = graph_.find(change.address.resource.static_text());
     if (n != kNoNode && !destroy.node->last) completion_.fail(n);
@@ -162,7 +182,7 @@ void ApplyWalk::destroyed(TaskId id, ApplyOutput output, std::chrono::steady_clo
     }
   }
   providers_.release(destroy.node->provider);
-  stage_gates_->finish_operation(destroy.node->stage, !output.failed);
+  stage_gates_->finish_operation(destroy.node->stage, good);
 }
 
 }  // namespace pravo::runtime

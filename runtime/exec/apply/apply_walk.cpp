@@ -221,6 +221,7 @@ void ApplyWalk::refresh_metadata(ModuleInstance& module, uint32_t resource, uint
   NodeIndex n = node(module, resource);
   instance->current->dependencies = dependencies_.of(n, where.resource);
   instance->current->create_before_destroy = graph_.create_before_destroy(n);
+  instance->current->skip_destroy = graph_.info(n).skip_destroy;
 }
 
 // The instance is not created or updated. What was to be destroyed after it stays, too.
@@ -396,6 +397,7 @@ InstanceObject ApplyWalk::new_object(ModuleInstance& module, uint32_t resource, 
   object.value = std::move(value);
   object.dependencies = dependencies_.of(n, where.resource);
   object.create_before_destroy = created_first_.has(n, where.key);
+  object.skip_destroy = graph_.info(n).skip_destroy;
   return object;
 }
 
@@ -427,6 +429,8 @@ void ApplyWalk::applied(TaskId id, Planned& planned, const Value& config, ApplyO
     object.private_data = std::move(output.private_data);
     output.identity.record_in(object);
     StateResource& resource = state_resource(change.address.resource, node(module, task.item));
+    // The state keeps an object that is to be forgotten until there is a new one.
+    if (change.action == Action::ForgetThenCreate) ++result_.forgotten;
     resource.get(change.address.key).current = std::move(object);
     changed_ = true;
   } else if (output.state && !create) {

@@ -39,6 +39,11 @@ class ApplyWalk : public Walk {
     std::function<void(bool good)> done;
   };
   // An object that goes.
+  struct DestroyAction {
+    const ActionInvocation* planned = nullptr;
+    ProviderUse use;
+    provider::Provider* provider = nullptr;
+  };
   struct Destroy {
     const InstanceChange* change = nullptr;
     const ExecutionGraph::Destroy* node = nullptr;
@@ -48,7 +53,9 @@ class ApplyWalk : public Walk {
     bool cancelled = false;                                      // the object stays
     std::optional<std::chrono::steady_clock::time_point> since;  // it is under way
     std::unique_ptr<Provisioning> provisioning;
-    bool provisioned = false;  // nothing but the provider is left to ask
+    bool provisioned = false;            // nothing but the provider is left to ask
+    std::vector<DestroyAction> actions;  // in their order
+    size_t next_action = 0;
   };
   struct Planned {
     const InstanceChange* change = nullptr;
@@ -132,7 +139,16 @@ class ApplyWalk : public Walk {
   };
   class OutputQueue;
   std::mutex output_mutex_;
-  std::vector<OutputLine> output_;          // of provisioners, not yet told to the observer
+  std::vector<OutputLine> output_;  // of provisioners, not yet told to the observer
+  // --- apply_destroy_actions.cpp
+  void add_destroy_actions();
+  // Gets their providers. False: the task waits, or has `failed`.
+  bool prepare_destroy_actions(TaskId task, bool& failed);
+  bool has_next_action(TaskId task, TriggerEvent event);
+  // Invokes those of one event in turn, and tells `then` whether the apply may go on.
+  void invoke_destroy_actions(TaskId task, TriggerEvent event, const std::function<void(bool)>& then);
+  void finish_destroy(TaskId task, bool good);
+
   std::shared_ptr<ActionInvoker> actions_;  // null: there are none
   size_t concluded_changes_ = 0;            // creations and updates, also failed ones
   bool changed_ = false;

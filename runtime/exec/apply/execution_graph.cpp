@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <deque>
 #include <map>
+#include <set>
 
 #include <fmt/format.h>
 #include <llvm/ADT/StringMap.h>
@@ -27,11 +28,8 @@ enum class OrderRule : uint8_t {
   ChangeAfterDependentsGone,
   ChangeAfterDependencyGone,
   DependenciesChangedFirst,  // before an object that is destroyed last
+  ActionInputsExist,         // what the action of a destroy event refers to
 };
-
-bool destroys_object(const InstanceChange& change) {
-  return change.action == Action::Delete || is_replace(change.action);
-}
 
 bool same_dependencies(const DependencyList& a, const DependencyList& b) { return a == b || (a && b && *a == *b); }
 
@@ -70,6 +68,7 @@ class OrderBuilder {
       for (NodeIndex need : graph_[n].needs) assume(need, n);
     for (Batch& batch : batches_) batch.destroys ? connect_destroys(batch) : connect_changes(batch);
     connect_indirectly();
+    connect_destroy_actions();
 
     do kept_ = break_cycles(vertex(order_.stages.size()), edges_);
     while (give_up_prior_values(kept_));
@@ -215,7 +214,7 @@ class OrderBuilder {
                          : n != kNoNode ? dependencies_.of(n, change.address.resource)
                                         : nullptr;
     if (change.action != Action::Delete) placements_[index].change = join(batch, index);
-    if (!destroys_object(change)) return;
+    if (!is_destroy(change.action)) return;
     size_t first = index;
     while (first > 0 && plan_.changes[first - 1].address == change.address) --first;
     batch.successor = placements_[first].change;
@@ -291,6 +290,30 @@ class OrderBuilder {
       assume(inputs, vertex(batch.stage));
   }
 
+  // A destroy invokes its actions itself. Their arguments describe the planned objects, and the prior ones that only
+  // go.
+  void connect_destroy_actions() {
+    const InvocationsByResource groups = group_by_resource(plan_.invocations, TriggeredBy::Destroy);
+    if (groups.empty()) return;
+    for (const Batch& batch : batches_) {
+      if (!batch.destroys) continue;
+      std::set<NodeIndex> actions;
+      for (const size_t i : batch.members)
+        if (const auto found = groups.find(plan_.changes[i].address.to_string()); found != groups.end())
+          for (const ActionInvocation* invocation : found->second)
+            actions.insert(graph_.find(invocation->address.resource.static_text()));
+      for (const NodeIndex action : actions)
+        for_each_resource(dependencies_.of(action), *batch.resource, [&](const Resource& input) {
+          for (const Batch* other : input.batches) {
+            if (!other->destroys)
+              require(other->stage, batch.stage, OrderRule::ActionInputsExist);
+            else if (other->action == Action::Delete)
+              require(batch.stage, other->stage, OrderRule::ActionInputsExist);
+          }
+        });
+    }
+  }
+
   // The stage before every operation that may invalidate the prior values of a provider configuration.
   StageId provider_stage(ConfigIndex config) {
     auto [at, added] = provider_stages_.try_emplace(config);
@@ -364,7 +387,8 @@ class OrderBuilder {
 }  // namespace
 
 ExecutionGraph build_execution_graph(const Plan& plan, Order& order, RecordedDependencies& dependencies) {
-  if (std::ranges::any_of(plan.changes, destroys_object)) return OrderBuilder(plan, order, dependencies).build();
+  if (std::ranges::any_of(plan.changes, is_destroy, &InstanceChange::action))
+    return OrderBuilder(plan, order, dependencies).build();
   ExecutionGraph out;
   add_operations(plan, {}, out);
   return out;

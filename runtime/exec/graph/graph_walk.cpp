@@ -85,6 +85,7 @@ class GraphWalk : public Walk {
       case Action::Create:
       case Action::DeleteThenCreate:
       case Action::CreateThenDelete:
+      case Action::ForgetThenCreate:
         return Kind::Create;
       case Action::Update:
         return Kind::Update;

@@ -231,11 +231,14 @@ void Incremental::read_remaining_inputs() {
     for (size_t i = 0; change.action != Action::NoOp && i < body.outputs.size(); ++i)
       if (with_.context.program.text(body.outputs[i].name) == change.name)
         read_inputs({&root, body.outputs[i].inst}, change.after.is_wholly_known());
-  for (size_t i = 0; imports && i < body.imports.size(); ++i) {
-    const InstId expand = body.imports[i].id.valid() ? body.inst(body.imports[i].id).domain : InstId();
-    const size_t rows = expand.valid() ? root.domains[root.layout->domain_of_expand(expand)].rows.size() : 1;
-    read_inputs({&root, body.imports[i].for_each}, false);
-    for (uint32_t row = 0; row < rows; ++row) read_inputs({&root, body.imports[i].id, row}, false);
+  for (uint32_t m = 0; imports && m < with_.interpreter.module_count(); ++m) {
+    ModuleInstance& module = with_.interpreter.module(m);
+    for (const ImportInfo& import : module.body().imports) {
+      const InstId expand = import.id.valid() ? module.body().inst(import.id).domain : InstId();
+      const size_t rows = expand.valid() ? module.domains[module.layout->domain_of_expand(expand)].rows.size() : 1;
+      read_inputs({&module, import.for_each}, false);
+      for (uint32_t row = 0; row < rows; ++row) read_inputs({&module, import.id, row}, false);
+    }
   }
   // An expansion fails if it needs a stale attribute.
   for (uint32_t m = 0; with_.diags.has_errors() && m < with_.interpreter.module_count(); ++m) {

@@ -34,6 +34,10 @@ std::string without_keys(std::string_view address) {
   return out;
 }
 
+std::string address_prefix_of(const ModuleInstance& module) {
+  return module.path->is_root() ? "" : fmt::format("{}.", module.path->text());
+}
+
 // The provider that a resource type belongs to where nothing says another one.
 std::string implied_provider(std::string_view type, Dialect dialect) {
   std::string name(type.substr(0, type.find('_')));
@@ -60,12 +64,20 @@ bool PlanWalk::is_there(TaskId task, const Evaluated& value, bool& failed) {
 }
 
 void PlanWalk::find_imports() {
-  if (options_.mode != PlanMode::Normal || context_.refactorings == nullptr) return;
-  const ModuleBody& root = context_.program.body(ModuleId(0));
-  for (size_t i = 0; i < root.imports.size(); ++i) {
-    const ImportTarget& target = context_.refactorings->imports[i];
-    imports_of_[paths_ ? target.to : without_keys(target.to)].blocks.push_back(static_cast<uint32_t>(i));
-    imports_.push_back({&target, root.imports[i].id, root.imports[i].range, {}, false});
+  if (options_.mode != PlanMode::Normal || context_.refactorings == nullptr || options_.import ||
+      options_.query != nullptr)
+    return;
+  for (uint32_t& next = modules_searched_for_imports_; next < interpreter_.module_count(); ++next) {
+    ModuleInstance& module = interpreter_.module(next);
+    const std::vector<ImportInfo>& blocks = module.body().imports;
+    if (blocks.empty() || is_overridden(module)) continue;
+    const ModuleId source = modules_[module.static_module].body;
+    for (size_t i = 0; i < blocks.size(); ++i) {
+      const ImportTarget& target = context_.refactorings->modules[source.index].imports[i];
+      const std::string resource = paths_ ? target.to : without_keys(address_prefix_of(module) + target.to);
+      imports_of_[resource].blocks.push_back(static_cast<uint32_t>(imports_.size()));
+      imports_.push_back({&module, &target, blocks[i].id, blocks[i].range, {}, false});
+    }
   }
 }
 
@@ -73,7 +85,7 @@ void PlanWalk::find_imports() {
 bool PlanWalk::find_import_targets(TaskId task, Import& import, bool& failed) {
   failed = false;
   if (import.known) return true;
-  ModuleInstance& root = interpreter_.root();
+  ModuleInstance& module = *import.module;
   const ImportTarget& info = *import.target;
   auto refuse = [&](std::string_view why) {
     failed = true;
@@ -82,18 +94,18 @@ bool PlanWalk::find_import_targets(TaskId task, Import& import, bool& failed) {
     return false;
   };
   Evaluated expanded;
-  const Domain* domain = interpreter_.expand(root, info.expand, expanded);
+  const Domain* domain = interpreter_.expand(module, info.expand, expanded);
   if (info.expand.valid() && !is_there(task, expanded, failed)) return false;
   const uint32_t rows = domain == nullptr ? 1 : domain->rows;
   std::unordered_map<std::string, uint32_t> targets;
   for (uint32_t row = 0; row < rows; ++row) {
-    std::string address;
+    std::string address = address_prefix_of(module);
     size_t key = 0;
     for (size_t at = 0; at < info.to.size();) {
       size_t next = key < info.keys.size() ? info.to.find("[*]", at) : std::string::npos;
       address.append(info.to, at, next == std::string::npos ? std::string::npos : next - at);
       if (next == std::string::npos) break;
-      Evaluated value = interpreter_.evaluate(root, info.keys[key++], row);
+      Evaluated value = interpreter_.evaluate(module, info.keys[key++], row);
       if (!is_there(task, value, failed)) return false;
       const Value plain = value.value.without_marks();
       if (any(value.value.marks()))
@@ -134,6 +146,7 @@ bool PlanWalk::import_key(TaskId task, const InstanceAddress& where, const std::
     imported_ = true;
     return true;
   }
+  find_imports();
   if (imports_.empty()) return true;
   auto found = imports_of_.find(where.resource.static_text());
   if (found == imports_of_.end()) return true;
@@ -164,15 +177,15 @@ bool PlanWalk::import_key(TaskId task, const InstanceAddress& where, const std::
 
 bool PlanWalk::read_import_key(TaskId task, const Import& import, uint32_t row, const std::string& address,
                                ImportKey& key, bool& failed) {
-  ModuleInstance& root = interpreter_.root();
-  const InstId inst = root.body().operand(import.use, 0);
-  Evaluated value = interpreter_.evaluate(root, inst, row);
+  ModuleInstance& module = *import.module;
+  const InstId inst = module.body().operand(import.use, 0);
+  Evaluated value = interpreter_.evaluate(module, inst, row);
   if (!is_there(task, value, failed)) return false;
-  if (imports_by_identity(context_.program, root.body().inst(import.use))) {
+  if (imports_by_identity(context_.program, module.body().inst(import.use))) {
     const std::string_view fault = identity_fault(value.value);
     failed = !fault.empty();
     if (failed)
-      diags_.emit(root.body().use_range(import.use, 0), diag::ImportIdentityInvalid, address, fault).address(address);
+      diags_.emit(module.body().use_range(import.use, 0), diag::ImportIdentityInvalid, address, fault).address(address);
     else
       key.identity = value.value;
     return !failed;
@@ -190,7 +203,7 @@ bool PlanWalk::read_import_key(TaskId task, const Import& import, uint32_t row, 
   }
   failed = true;
   auto builder =
-      diags_.emit(root.body().use_range(import.use, 0), diag::ImportIdInvalid, address, fault).address(address);
+      diags_.emit(module.body().use_range(import.use, 0), diag::ImportIdInvalid, address, fault).address(address);
   if (value.value.is_unknown()) builder.help("apply the resources that the id depends on first, then add the import");
   return false;
 }
@@ -200,7 +213,7 @@ bool PlanWalk::fit_identity(const Import& import, const InstanceAddress& target,
                             ImportKey& key) {
   if (key.identity.is_null()) return true;
   const std::string address = target.to_string();
-  const SourceRange range = interpreter_.root().body().use_range(import.use, 0);
+  const SourceRange range = import.module->body().use_range(import.use, 0);
   const ProviderSchema* known = providers_.registry().schema(provider);
   const Schema* schema = known == nullptr ? nullptr : known->identities.find(target.resource.type);
   if (schema == nullptr) {
@@ -222,6 +235,7 @@ bool PlanWalk::fit_identity(const Import& import, const InstanceAddress& target,
 // After all instances are known: what is imported into one that is not there.
 void PlanWalk::check_imports() {
   if (options_.import && !imported_) report_undeclared({}, options_.import->address);
+  find_imports();
   if (imports_.empty() || selection_.active()) return;
   std::unordered_set<std::string> there;
   for (const InstanceChange& change : plan_.changes) there.insert(change.address.to_string());

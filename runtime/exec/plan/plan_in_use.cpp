@@ -58,7 +58,7 @@ void PlanWalk::remove_orphans_in_use() {
   }
   std::vector<const InstanceChange*> replacements;
   for (const InstanceChange& change : plan_.changes)
-    if (is_replace(change.action) && !is_targeted(change.address)) replacements.push_back(&change);
+    if (is_destroy(change.action) && !is_targeted(change.address)) replacements.push_back(&change);
   if (optional.empty() && replacements.empty()) return;
 
   Dependents dependents;

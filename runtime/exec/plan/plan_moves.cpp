@@ -187,7 +187,7 @@ bool PlanWalk::is_kept(const ResourceAddress& address) {
 void PlanWalk::report_forgotten() {
   std::vector<std::string> names;
   for (const InstanceChange& change : plan_.changes)
-    if (change.action == Action::Forget) names.push_back(change.address.to_string());
+    if (is_forget(change.action)) names.push_back(change.address.to_string());
   if (names.empty() || diags_.has_errors()) return;
   const size_t count = names.size();
   diags_.emit({}, diag::ObjectsForgotten, count == 1 ? "an object" : fmt::format("{} objects", count),

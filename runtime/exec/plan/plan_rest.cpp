@@ -14,53 +14,6 @@
 
 namespace pravo::runtime {
 
-namespace {
-
-std::string why_it_goes(const InstanceChange& change, bool destroy) {
-  switch (change.reason) {
-    case ActionReason::ReplaceBecauseTainted:
-      return "it is tainted, so it would be replaced; run `pravoc untaint` to keep it";
-    case ActionReason::ReplaceByRequest:
-      return "`-replace` requests its replacement";
-    case ActionReason::ReplaceByTriggers:
-      return "`replace_triggered_by` triggers its replacement";
-    case ActionReason::DeleteBecauseCountIndex:
-      return fmt::format("index {} is out of range for `count`", change.address.key.to_string());
-    case ActionReason::DeleteBecauseEnabledFalse:
-      return "`enabled` is false";
-    case ActionReason::DeleteBecauseEachKey:
-      return fmt::format("key {} is not in `for_each`", change.address.key.to_string());
-    case ActionReason::DeleteBecauseWrongRepetition:
-      return "`count` or `for_each` was added or removed";
-    case ActionReason::None:
-    case ActionReason::ReplaceBecauseCannotUpdate:
-    case ActionReason::DeleteBecauseNoResourceConfig:
-    case ActionReason::DeleteBecauseNoModule:
-    case ActionReason::DeleteBecauseNoMoveTarget:
-    case ActionReason::ReadBecauseConfigUnknown:
-    case ActionReason::ReadBecauseDependencyPending:
-    case ActionReason::ReadBecauseCheckNested:
-      break;
-  }
-  if (destroy) return "a destroy plan includes every object; use `-exclude` to keep this one";
-  std::string paths;
-  for (const Path& path : change.replace_paths) {
-    std::string text = path_to_string(path);
-    paths += fmt::format("{}`{}`", paths.empty() ? "" : ", ", text.starts_with('.') ? text.substr(1) : text);
-  }
-  return paths.empty() ? "" : fmt::format("it would be replaced because {} cannot be updated in-place", paths);
-}
-
-}  // namespace
-
-void PlanWalk::report_protected(const ResourceInfo& info, const InstanceChange& change) {
-  const std::string address = change.address.to_string();
-  auto message = diags_.emit(info.range, diag::PreventDestroy, address);
-  message.address(address);
-  std::string why = why_it_goes(change, options_.mode == PlanMode::Destroy);
-  if (!why.empty()) message.note({}, std::move(why));
-}
-
 // --- objects that no configuration stands for
 
 void PlanWalk::find_orphans() {
@@ -122,6 +75,7 @@ void PlanWalk::add_orphans(const StateResource& resource, const StateInstance& i
 }
 
 void PlanWalk::add_orphan(Orphan orphan) {
+  orphan.forget |= options_.mode != PlanMode::RefreshOnly && skips_destroy(orphan);
   if (leaves_dependents())
     proposed_orphans_.push_back(std::move(orphan));
   else
@@ -162,6 +116,8 @@ void PlanWalk::run_other(TaskId id) {
     case kAwaitsProvider:
     case kReadsEarly:
       return early_reads_->run(id);
+    case kChecksDestroy:
+      return run_destroy_check(id);
     case kReadsInput:
       return incremental_->run(id);
   }
@@ -266,10 +222,7 @@ void PlanWalk::plan_deletion(TaskId id) {
         change.before_identity = output->refreshed.identity.value;
         change.planned_private = std::move(output->planned_private);
         change.schema_version = type->version;
-        const NodeIndex declared = declared_for(o.address.resource);
-        const bool cleans_up = context_.test != nullptr && options_.mode == PlanMode::Destroy;
-        if (!cleans_up && declared != kNoNode && graph_.info(declared).prevent_destroy && o.deposed.empty())
-          report_protected(graph_.info(declared), change);
+        if (!o.forget) check_destroy(change, declared_for(o.address.resource));
         plan_.changes.push_back(std::move(change));
       });
 }
@@ -362,6 +315,7 @@ void PlanWalk::refresh_metadata(const InstanceAddress& where, const std::string&
   const bool stays = (options_.mode == PlanMode::Destroy || !deposed.empty()) && paths_ &&
                      paths_->earlier_instance(where.resource) != kNoConfig;
   if (n != kNoNode && !stays && !involves_provider_keys(object, n)) resource.provider = config_name(n);
+  if (only_looks_ && n != kNoNode) object.skip_destroy |= graph_.info(n).skip_destroy;
   if (only_looks_) object.create_before_destroy = graph_.create_before_destroy(n);
   const auto update = [this, &resource, &object, n, unchanged] {
     DependencyList configured = n == kNoNode ? nullptr : dependencies_.of(n, resource.address);

@@ -60,7 +60,6 @@ bool PlanWalk::make() {
     if (!move_objects()) return true;
     if (on_demand_) find_named_instances();
     if (diags_.has_errors()) return true;
-    find_imports();
   }
   conditions_.declare_all();
   if (options_.unconfirmed != nullptr) adoptions_.emplace(parts_, reporter_, *options_.unconfirmed);
@@ -231,8 +230,9 @@ void PlanWalk::plan_managed(TaskId id, const ResourceInfo& info, const Schema& t
   // The provider starts only if the record cannot stand in.
   const bool looks_up = incremental_ && incremental_->reuses() && used != kNoConfig;
   if (!looks_up && !has_provider()) return;
-  Value config;
-  if (!evaluate_config(id, info, type, config, failed)) {
+  // The usual way to adopt an object starts with an empty block.
+  Value config = options_.import ? empty_block(type.block) : Value();
+  if (!options_.import && !evaluate_config(id, info, type, config, failed)) {
     if (failed) give_up();
     return;
   }
@@ -268,6 +268,7 @@ void PlanWalk::plan_managed(TaskId id, const ResourceInfo& info, const Schema& t
   auto input = std::make_shared<PlanInput>();
   if (early_reads_ && !early_reads_->take(id, record, input->refreshed)) return;
   input->import = import;
+  input->only_imports = options_.import.has_value();
   input->type = context_.program.text(info.type);
   input->schema = &type;
   input->refresh.type = input->type;
@@ -369,6 +370,7 @@ void PlanWalk::planned(TaskId id, const InstanceAddress& where, const StateInsta
     if (!before.is_null())
       now = refreshed_record(imported ? InstanceObject() : *object, before, type, output.refreshed);
     if (now) now->provider_key = provider_of(id).key;
+    if (now && only_looks_) now->skip_destroy |= info.skip_destroy;
     corrections_.push_back({where, {}, std::move(now)});
   }
 
@@ -386,7 +388,8 @@ void PlanWalk::planned(TaskId id, const InstanceAddress& where, const StateInsta
   change.import = std::move(output.import);
   change.provider = config_name(node(module, task.item));
   change.provider_key = provider_of(id).key;
-  change.action = output.action;
+  const bool skips = info.skip_destroy || (object != nullptr && object->skip_destroy);
+  change.action = skips && is_replace(output.action) ? Action::ForgetThenCreate : output.action;
   change.reason = output.reason;
   change.before = before;
   change.after = with_sensitive_of(output.planned, config);
@@ -406,7 +409,7 @@ void PlanWalk::planned(TaskId id, const InstanceAddress& where, const StateInsta
   if (incremental_ && change.action != Action::NoOp) incremental_->changes(id, config);
   if (change.action != Action::NoOp && graph_.is_invariant(module.static_module, module.body().operand(info.inst, 0)))
     change.computed = computed_attributes(block, config, change.after);
-  if (info.prevent_destroy && is_replace(change.action)) {
+  if (info.prevent_destroy && is_destroy(change.action)) {
     report_protected(info, change);
     // The plan has failed and cannot be applied, but it shows what forces the replacement.
     plan_.changes.push_back(std::move(change));
@@ -423,6 +426,7 @@ void PlanWalk::planned(TaskId id, const InstanceAddress& where, const StateInsta
   rows[task.row] = static_cast<uint32_t>(plan_.changes.size());
   preflight_.add(change, node(module, task.item), config);
   if (actions_) actions_->planned(task, change.action);
+  if (is_destroy(change.action)) check_destroy(change, node(module, task.item));
   plan_.changes.push_back(std::move(change));
   if (recorded != nullptr && !recorded->deposed.empty() && selects_deposed(where))
     for (const auto& [deposed, old] : recorded->deposed)

@@ -114,13 +114,22 @@ class PlanWalk : public Walk {
   bool set_source_type(const InstanceAddress& address, RefreshInput& input) const;
   bool is_kept(const ResourceAddress& address);
   void report_forgotten();
+  void report_module_keys();
+
+  // --- plan_destroys.cpp: what `lifecycle` says about destroying an object
+  bool skips_destroy(const Orphan& orphan);
+  // For the destroy of a current object, before the change joins the plan. `declared` may be kNoNode.
+  void check_destroy(const InstanceChange& change, NodeIndex declared);
+  void run_destroy_check(TaskId task);
+  // Null if the task waits or has `failed`, or if the configuration no longer has that instance.
+  ModuleInstance* find_module(TaskId task, const ModulePath& path, bool& waits, bool& failed);
   // An object with prevent_destroy would go, and why.
   void report_protected(const ResourceInfo& info, const InstanceChange& change);
-  void report_module_keys();
 
   // --- plan_imports.cpp
   static constexpr TaskId kNoTask = UINT32_MAX;
-  struct Import {  // an `import` block
+  struct Import {  // an `import` block in one instance of its module
+    ModuleInstance* module = nullptr;
     const ImportTarget* target = nullptr;
     InstId use;                                         // of its id or identity
     SourceRange range;                                  // the block's header
@@ -132,6 +141,7 @@ class PlanWalk : public Walk {
     size_t indexed = 0;            // how many of them are in by_target
     std::unordered_map<std::string, std::vector<uint32_t>> by_target;
   };
+  // Adds those of the module instances that were made since the last call.
   void find_imports();
   bool is_there(TaskId task, const Evaluated& value, bool& failed);
   bool find_import_targets(TaskId task, Import& import, bool& failed);
@@ -194,10 +204,12 @@ class PlanWalk : public Walk {
   std::vector<passes::MoveStatement> moves_;
   MoveRecord moved_;
   std::optional<PathChanges> paths_;  // of a specification
-  std::vector<Import> imports_;
+  std::deque<Import> imports_;
+  uint32_t modules_searched_for_imports_ = 0;
   std::unordered_map<std::string, ImportsOfResource> imports_of_;  // by address without keys
   bool imported_ = false;                                          // what the options say
   std::vector<Generation> generations_;
+  std::vector<size_t> checked_destroys_;  // by the item of a task: the index in plan_.changes
   std::vector<Orphan> proposed_orphans_;  // of a partial plan, until their dependents are known
   std::set<InstanceAddress> postponed_;   // those whose current object stays
   std::deque<Orphan> orphans_;            // calls on other threads refer to its elements while it grows

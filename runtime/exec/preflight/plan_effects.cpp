@@ -17,8 +17,6 @@ using runtime::Action;
 // Attributes that are equal for one object, however its name was spelled.
 constexpr std::array<std::string_view, 3> kIdAttributes = {"id", "arn", "self_link"};
 
-bool removes_object(Action action) { return action == Action::Delete || is_replace(action); }
-
 std::vector<std::string> id_keys(const BoundRule& rule, const Value& object) {
   std::vector<std::string> keys;
   for (const std::string_view name : kIdAttributes) {
@@ -42,7 +40,7 @@ void PlanEffects::index_claims() {
     const TypeRules& rules = rules_of_(change);
     if (rules.unique() == nullptr) continue;
     const std::optional<Claim> before = claim_of_existing(rules, change.before);
-    bool releases = removes_object(change.action);
+    bool releases = is_destroy(change.action);
     if (change.action == Action::Update) {
       const std::optional<Claim> after = claim_of_existing(rules, change.after);
       releases = before && (!after || after->key != before->key || after->location != before->location);
@@ -115,7 +113,7 @@ const PlanEffects::Upstream& PlanEffects::upstream(passes::NodeIndex node) {
       const passes::NodeIndex source = order_.graph.find(change.address.resource.static_text());
       if (source == passes::kNoNode) continue;
       changing.push_back(source);
-      if (removes_object(change.action) ||
+      if (is_destroy(change.action) ||
           (change.action == Action::Create && !order_.graph.info(source).provisioners.empty()))
         removing.push_back(source);
     }

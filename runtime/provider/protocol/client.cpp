@@ -16,8 +16,10 @@ namespace {
 using tfplugin6::DynamicValue;
 
 template <class Request>
-void allow_write_only(Request& request) {
+void add_capabilities(Request& request) {
   request.mutable_client_capabilities()->set_write_only_attributes_allowed(true);
+  request.mutable_client_capabilities()->set_store_planned_private(true);
+  request.mutable_client_capabilities()->set_computed_blocks_allowed(true);
 }
 
 // Modules tell some providers who they are, in `provider_meta` blocks. Those providers need at least a null there.
@@ -60,7 +62,7 @@ class Client : public Provider {
     tfplugin6::ConfigureProvider::Request request;
     request.set_terraform_version(std::string(runtime::kTerraformVersion));
     write_value(config, schema().provider.type, request.mutable_config());
-    allow_write_only(request);
+    add_capabilities(request);
     return ask<tfplugin6::ConfigureProvider>(Method::ConfigureProvider, request);
   }
 
@@ -79,7 +81,7 @@ class Client : public Provider {
 
   Messages validate_resource(const ConfigRequest& in) override {
     tfplugin6::ValidateResourceConfig::Request request;
-    allow_write_only(request);
+    add_capabilities(request);
     return validate<tfplugin6::ValidateResourceConfig>(Method::ValidateResourceConfig, schema().resources, in, request);
   }
   Messages validate_data(const ConfigRequest& in) override {
@@ -155,7 +157,7 @@ class Client : public Provider {
     request.set_type_name(std::string(in.type));
     write_value(in.state, schema->block.type, request.mutable_current_state());
     request.set_private_(std::string(in.private_data));
-    allow_write_only(request);
+    add_capabilities(request);
     add_identity(in.type, in.identity, request, &decltype(request)::mutable_current_identity);
     tfplugin6::ReadResource::Response response;
     if (!call(Method::ReadResource, request, response, out.messages, in.timeout)) return out;
@@ -178,7 +180,8 @@ class Client : public Provider {
     write_value(in.proposed, type, request.mutable_proposed_new_state());
     write_value(in.config, type, request.mutable_config());
     request.set_prior_private(std::string(in.prior_private));
-    allow_write_only(request);
+    request.set_planned_private(std::string(in.planned_private));
+    add_capabilities(request);
     add_identity(in.type, in.prior_identity, request, &decltype(request)::mutable_prior_identity);
     tfplugin6::PlanResourceChange::Response response;
     if (!call(Method::PlanResourceChange, request, response, out.messages)) return out;
@@ -230,7 +233,7 @@ class Client : public Provider {
     tfplugin6::ImportResourceState::Request request;
     request.set_type_name(std::string(in.type));
     request.set_id(std::string(in.id));
-    allow_write_only(request);
+    add_capabilities(request);
     add_identity(in.type, in.identity, request, &decltype(request)::mutable_identity);
     tfplugin6::ImportResourceState::Response response;
     if (!call(Method::ImportResourceState, request, response, out.messages, in.timeout)) return out;
@@ -255,7 +258,7 @@ class Client : public Provider {
     add_meta(*plugin_, in.provider_meta, request);
     request.set_type_name(std::string(in.type));
     write_value(in.config, schema->block.type, request.mutable_config());
-    allow_write_only(request);
+    add_capabilities(request);
     tfplugin6::ReadDataSource::Response response;
     if (!call(Method::ReadDataSource, request, response, out.messages, in.timeout)) return out;
     out.state = value(Method::ReadDataSource, response.state(), schema->block.type, out.messages);
@@ -307,7 +310,7 @@ class Client : public Provider {
     PlanActionResponse out;
     tfplugin6::PlanAction::Request request;
     if (!set_config(schema().actions, in.type, in.config, request, out.messages)) return out;
-    allow_write_only(request);
+    add_capabilities(request);
     tfplugin6::PlanAction::Response response;
     if (call(Method::PlanAction, request, response, out.messages))
       out.deferred = read_deferred(response.has_deferred(), response.deferred());
@@ -319,7 +322,7 @@ class Client : public Provider {
     Messages out;
     tfplugin6::InvokeAction::Request request;
     if (!set_config(schema().actions, in.type, in.config, request, out)) return out;
-    allow_write_only(request);
+    add_capabilities(request);
     bool completed = false;
     stream<Event>(Method::InvokeAction, request, out, [&](const Event& event) {
       if (event.has_progress()) progress(event.progress().message());

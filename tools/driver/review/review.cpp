@@ -26,6 +26,7 @@ ReviewKind review_kind(const runtime::InstanceChange& change) {
     case runtime::Action::NoOp:
       return change.is_import() ? ReviewKind::Import : ReviewKind::Move;
     case runtime::Action::Create:
+    case runtime::Action::ForgetThenCreate:
       return ReviewKind::Create;
     case runtime::Action::Read:
       return ReviewKind::Read;
@@ -108,6 +109,8 @@ std::vector<std::string> change_reasons(const runtime::Plan& plan, const runtime
   if (forced) reasons.push_back(replacement_reason(change));
   if (!change.cause.empty()) reasons.push_back("cause: " + change.cause);
   if (change.action == runtime::Action::CreateThenDelete) reasons.emplace_back("the replacement is created first");
+  if (change.action == runtime::Action::ForgetThenCreate)
+    reasons.emplace_back("the old object is removed from the state, but not destroyed");
   if (change.is_import())
     reasons.push_back(
         fmt::format("imported {} {}", change.import.id.empty() ? "by identity" : "from", change.import.text()));

@@ -5,6 +5,8 @@
 
 #include "ir/diagnostics/commands.h"
 #include "ir/diagnostics/encryption.h"
+#include "ir/diagnostics/load.h"
+#include "ir/diagnostics/lower.h"
 #include "ir/diagnostics/runtime.h"
 #include "runtime/exec/apply/account_check.h"
 #include "runtime/exec/plan/shared_secrets.h"
@@ -23,6 +25,19 @@
 #include "tools/driver/state/backend_record.h"
 
 namespace pravo::driver {
+
+namespace {
+
+void drop_missing_resource_arguments(Compilation& c) {
+  Diagnostics kept;
+  for (const Diagnostic& d : c.diags.all())
+    if ((d.kind != diag::MissingArgument.kind && d.kind != diag::BlockCount.kind) ||
+        !c.enclosing_block(d.range).starts_with("resource"))
+      kept.add(d);
+  c.diags = std::move(kept);
+}
+
+}  // namespace
 
 runtime::RunContext make_context(const Compilation& compilation, const std::string& workspace,
                                  const RunSettings& settings) {
@@ -106,7 +121,9 @@ bool Run::compile(bool for_saved_plan, std::optional<InputsByName> inputs) {
   options.examine = [this](Compilation& loaded) { check_chosen_providers(loaded, *providers_, host_.notice); };
   options.run_passes = !for_saved_plan || any(host_.judged_marks);
   Compilation& c = *compilation_;
-  compile_loaded(c, options);
+  compile_loaded(c, options, [&] {
+    if (settings_.imports) drop_missing_resource_arguments(c);
+  });
   drop_missing_configuration(c.diags);
   if (c.is_terraform() && c.configuration->readable()) tofu_.check_configuration(c);
   if (c.diags.has_errors() || !c.program) return false;

@@ -32,6 +32,7 @@ struct RunSettings : StateOptions {
   unsigned parallelism = 10;
   bool eager_ephemeral = false;
   bool lazy_ephemeral = false;
+  bool imports = false;  // `pravoc import`, which reads no argument of a resource
   bool queries = false;  // the query files are a part of the configuration
   DeprecationScope deprecations = DeprecationScope::All;
   // These take precedence over `pravoc.hcl`, and over the mode of a saved plan. With Off the file is not read.

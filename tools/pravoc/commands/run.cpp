@@ -179,8 +179,9 @@ bool write_missing_config(const RunOptions& options, Session& session, std::vect
   if (std::filesystem::exists(path))
     return refuse(session, run,
                   fmt::format("`{}` already exists and will not be overwritten; specify a new file", printable(path)));
-  if (!(path.ends_with(".tf") || (path.ends_with(".tofu") && run.work->compilation().dialect.is_opentofu())) ||
-      path.find('/') != std::string::npos)
+  if (std::error_code ignored;
+      !(path.ends_with(".tf") || (path.ends_with(".tofu") && run.work->compilation().dialect.is_opentofu())) ||
+      !std::filesystem::equivalent(std::filesystem::absolute(path).parent_path(), ".", ignored))
     return refuse(
         session, run,
         fmt::format("`{}` would not be part of the configuration; specify a .tf file in the working directory",
@@ -301,9 +302,14 @@ bool approve(Session& session, const RunOptions& options, bool destroy) {
   return false;
 }
 
-void apply_plan(Session& session, Run& run, const Plan& plan, bool destroy) {
+void apply_plan(Session& session, Run& run, const Plan& plan, bool destroy, const RunOptions& options) {
   const std::string earlier = run.work->state().last_transaction();
   runtime::ApplyResult result = run.work->apply(plan);
+  // Automation takes a successful destroy to mean that nothing is left.
+  if (result.ok && plan.mode == runtime::PlanMode::Destroy && result.forgotten > 0 &&
+      run.work->compilation().dialect.is_opentofu() && !options.suppress_forget_errors)
+    run.work->diags.emit({}, diag::DestroyLeftObjects,
+                         result.forgotten == 1 ? "an object was" : fmt::format("{} objects were", result.forgotten));
   flush(session, run);
   log_stage(fmt::format("applied: {} added, {} changed, {} destroyed", result.added, result.changed, result.destroyed));
   if (!result.ok || result.interrupted) session.exit_code = kError;
@@ -367,7 +373,7 @@ void apply_saved_plan(const RunOptions& options, Session& session) {
   if (run.work->has_other_tags()) flush(session, run);
   tell_policies(run);
   run.ui->applying(*plan);
-  apply_plan(session, run, *plan, /*destroy=*/false);
+  apply_plan(session, run, *plan, /*destroy=*/false, options);
 }
 
 void run_apply(const RunOptions& options, Session& session) {
@@ -379,11 +385,13 @@ void run_apply(const RunOptions& options, Session& session) {
   if (plan->applyable() && !approve(session, options, options.destroy)) return;
   run.ui->approved(*plan);
   // The plan read the file; between then and now the user thought, and the lock kept others out.
-  apply_plan(session, run, *plan, options.is_destroy_command);
+  apply_plan(session, run, *plan, options.is_destroy_command, options);
 }
 
 // Takes what exists into the state, under an address that the configuration has.
-void run_import(const RunOptions& options, Session& session) {
+void run_import(const RunOptions& given, Session& session) {
+  RunOptions options = given;
+  options.imports = true;
   Run run(session);
   if (!prepare(session, run, options, driver::kImportOperation)) return;
   std::optional<InstanceAddress> address = addresses(run).parse_instance(options.import_address);
@@ -431,7 +439,7 @@ void run_refresh(const RunOptions& options, Session& session) {
   std::unique_ptr<Plan> plan = find_plan(session, run, options, runtime::Recovery::Written);
   if (!plan || !show_and_save(session, run, options, *plan)) return;
   if (!run.work->state().found()) run.ui->warning("no state found; there is nothing to refresh");
-  apply_plan(session, run, *plan, /*destroy=*/false);
+  apply_plan(session, run, *plan, /*destroy=*/false, options);
 }
 
 }  // namespace

@@ -154,6 +154,8 @@ void add_run_flags(CLI::App& command, RunCommand kind, RunOptions& options) {
   if (!destroy)
     command.add_option("PLAN", options.plan_file, "Plan file saved by `pravoc plan -out` (default: create a new plan)");
   command.add_flag("--auto-approve", options.auto_approve, "Skip the confirmation prompt");
+  command.add_flag("--suppress-forget-errors", options.suppress_forget_errors,
+                   "In OpenTofu's dialect, let a destroy succeed although it only forgets some objects");
   add_output_flags();
 }
 

@@ -22,6 +22,7 @@ struct RunOptions : driver::RunSettings {
   bool destroy = false;
   bool is_destroy_command = false;  // `apply -destroy` counts as an apply
   bool auto_approve = false;
+  bool suppress_forget_errors = false;
   bool detailed_exitcode = false;
   bool json = false;
   bool ignore_remote_version = false;  // taken for Terraform's sake: it is about backends that are not local

@@ -88,6 +88,7 @@ std::string_view action_word(Action action) {
       return "update";
     case Action::DeleteThenCreate:
     case Action::CreateThenDelete:
+    case Action::ForgetThenCreate:
       return "replace";
     case Action::Delete:
       return "delete";

@@ -142,7 +142,7 @@ void TextUi::approved(const runtime::Plan& plan) {
   size_t operations = plan.invocations.size();
   for (const runtime::InstanceChange& change : plan.changes)
     if (change.action != runtime::Action::NoOp && change.action != runtime::Action::Forget)
-      operations += runtime::is_replace(change.action) ? 2 : 1;
+      operations += runtime::is_replace(change.action) && runtime::is_destroy(change.action) ? 2 : 1;
   begin("Applying", operations);
 }
 

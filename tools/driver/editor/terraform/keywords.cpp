@@ -42,6 +42,7 @@ constexpr KeywordRow kBodyKeywords[] = {
     {"parallel", "Lets runs that share neither a state nor outputs execute at the same time."},
     {"postcondition", "A condition that is checked after the object is planned, read or changed."},
     {"precondition", "A condition that is checked before the block is evaluated."},
+    {"destroy", "With `false`, the object is removed from the state instead of being destroyed."},
     {"prevent_destroy", "Refuses any plan that destroys the object."},
     {"provider", "A provider configuration."},
     {"providers", "Maps the provider configurations of the called module to those of the caller."},

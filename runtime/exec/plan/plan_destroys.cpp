@@ -1,0 +1,158 @@
+// What the `lifecycle` block of a resource says about destroying one of its objects.
+#include <algorithm>
+#include <string>
+#include <vector>
+
+#include <fmt/format.h>
+
+#include "ir/diagnostics/actions.h"
+#include "ir/diagnostics/runtime.h"
+#include "ir/value/convert.h"
+#include "runtime/exec/actions/action_planner.h"
+#include "runtime/exec/plan/plan_walk.h"
+
+namespace pravo::runtime {
+
+namespace {
+
+std::string why_it_goes(const InstanceChange& change, bool destroy) {
+  switch (change.reason) {
+    case ActionReason::ReplaceBecauseTainted:
+      return "it is tainted, so it would be replaced; run `pravoc untaint` to keep it";
+    case ActionReason::ReplaceByRequest:
+      return "`-replace` requests its replacement";
+    case ActionReason::ReplaceByTriggers:
+      return "`replace_triggered_by` triggers its replacement";
+    case ActionReason::DeleteBecauseCountIndex:
+      return fmt::format("index {} is out of range for `count`", change.address.key.to_string());
+    case ActionReason::DeleteBecauseEnabledFalse:
+      return "`enabled` is false";
+    case ActionReason::DeleteBecauseEachKey:
+      return fmt::format("key {} is not in `for_each`", change.address.key.to_string());
+    case ActionReason::DeleteBecauseWrongRepetition:
+      return "`count` or `for_each` was added or removed";
+    case ActionReason::None:
+    case ActionReason::ReplaceBecauseCannotUpdate:
+    case ActionReason::DeleteBecauseNoResourceConfig:
+    case ActionReason::DeleteBecauseNoModule:
+    case ActionReason::DeleteBecauseNoMoveTarget:
+    case ActionReason::ReadBecauseConfigUnknown:
+    case ActionReason::ReadBecauseDependencyPending:
+    case ActionReason::ReadBecauseCheckNested:
+      break;
+  }
+  if (destroy) return "a destroy plan includes every object; use `-exclude` to keep this one";
+  std::string paths;
+  for (const Path& path : change.replace_paths) {
+    std::string text = path_to_string(path);
+    paths += fmt::format("{}`{}`", paths.empty() ? "" : ", ", text.starts_with('.') ? text.substr(1) : text);
+  }
+  return paths.empty() ? "" : fmt::format("it would be replaced because {} cannot be updated in-place", paths);
+}
+
+bool has_destroy_events(const ResourceInfo& info) {
+  return std::ranges::any_of(info.action_triggers,
+                             [](const ActionTriggerInfo& one) { return one.before_destroy || one.after_destroy; });
+}
+
+// A deposed object has been replaced already.
+bool can_be_protected(const InstanceChange& change, bool is_test_cleanup) {
+  return change.deposed.empty() && !is_test_cleanup;
+}
+
+// Why the value cannot decide; empty if it can.
+std::string_view protection_fault(const Value& value) {
+  if (any(value.deep_marks())) return "is sensitive or ephemeral";
+  if (value.is_unknown()) return "is known only after apply";
+  if (value.is_null()) return "is null";
+  return convert(value, Type::boolean()).ok() ? "" : "is not a bool";
+}
+
+}  // namespace
+
+void PlanWalk::report_protected(const ResourceInfo& info, const InstanceChange& change) {
+  const std::string address = change.address.to_string();
+  auto message = diags_.emit(info.range, diag::PreventDestroy, address);
+  message.address(address);
+  std::string why = why_it_goes(change, options_.mode == PlanMode::Destroy);
+  if (!why.empty()) message.note({}, std::move(why));
+}
+
+// The record outlives the block, so only a `removed` block or an apply without `destroy = false` lifts it.
+bool PlanWalk::skips_destroy(const Orphan& orphan) {
+  const ResourceAddress& address = orphan.address.resource;
+  if (const NodeIndex n = declared_for(address); n != kNoNode && graph_.info(n).skip_destroy) return true;
+  if (!orphan.object->skip_destroy) return false;
+  const RemovedBlock* removed = removed_block(address.static_text());
+  for (ModulePath path = *address.module; removed == nullptr && !path.is_root(); path = path.parent())
+    removed = removed_block(path.static_text());
+  return removed == nullptr || removed->keep;
+}
+
+void PlanWalk::check_destroy(const InstanceChange& change, NodeIndex declared) {
+  if (declared == kNoNode) return;
+  const ResourceInfo& info = graph_.info(declared);
+  const bool protectable = can_be_protected(change, context_.test != nullptr && options_.mode == PlanMode::Destroy);
+  if (info.prevent_destroy && protectable) return report_protected(info, change);
+  if (!(info.prevent_destroy_if.valid() && protectable) && !has_destroy_events(info)) return;
+  // These providers stay until the walk ends: the blocks of the actions may be done before their invocations are
+  // planned.
+  if (has_destroy_events(info))
+    for (const NodeIndex action : graph_.triggered_actions(declared)) providers_.hold({config_of(action), false});
+  // Nothing waits for this task, so the expression may refer to anything without a dependency cycle.
+  checked_destroys_.push_back(plan_.changes.size());
+  tasks_.add(TaskKind::Other, nullptr, static_cast<uint32_t>(checked_destroys_.size() - 1), kChecksDestroy, UINT32_MAX);
+}
+
+ModuleInstance* PlanWalk::find_module(TaskId task, const ModulePath& path, bool& waits, bool& failed) {
+  ModuleInstance* module = &interpreter_.root();
+  for (const ModulePath::Step& step : path.steps()) {
+    const std::vector<ModuleCallInfo>& calls = module->body().calls;
+    const auto call = std::ranges::find_if(
+        calls, [&](const ModuleCallInfo& one) { return context_.program.text(one.name) == step.name; });
+    if (call == calls.end()) return nullptr;
+    const auto index = static_cast<uint32_t>(call - calls.begin());
+    Evaluated expanded = interpreter_.expand_call(*module, index);
+    if (!settle(task, expanded, failed)) {
+      waits = !failed;
+      return nullptr;
+    }
+    const Domain* domain = call->expand.valid() ? interpreter_.expand(*module, call->expand, expanded) : nullptr;
+    const uint32_t row = domain != nullptr ? domain->find(step.key) : step.key.is_none() ? 0 : kNoIndex;
+    if (row >= module->children[index].size()) return nullptr;
+    module = module->children[index][row];
+  }
+  return module;
+}
+
+void PlanWalk::run_destroy_check(TaskId task) {
+  const InstanceChange change = plan_.changes[checked_destroys_[tasks_[task].item]];
+  const std::string address = change.address.to_string();
+  const NodeIndex declared = declared_for(change.address.resource);
+  const ResourceInfo& info = graph_.info(declared);
+  bool waits = false;
+  bool failed = false;
+  ModuleInstance* module = find_module(task, *change.address.resource.module, waits, failed);
+  if (waits || failed) return;
+  const auto refuse = [&](std::string_view argument, std::string_view fault) {
+    auto report = diags_.emit(info.range, diag::DestroyUndecided, address, argument, fault);
+    report.address(address);
+    if (module == nullptr)
+      report.help("run `pravoc destroy -target` for that module instance while it is still configured");
+  };
+  const bool is_guarded = info.prevent_destroy_if.valid() &&
+                          can_be_protected(change, context_.test != nullptr && options_.mode == PlanMode::Destroy);
+  if (module == nullptr)
+    return refuse(is_guarded ? "prevent_destroy" : "action_trigger",
+                  "cannot be evaluated, because its module instance is gone");
+  if (is_guarded) {
+    const Evaluated result = interpreter_.evaluate(*module, module->body().operand(info.prevent_destroy_if, 0));
+    if (!settle(task, result, failed)) return;
+    if (const std::string_view fault = protection_fault(result.value); !fault.empty())
+      return refuse("prevent_destroy", fault);
+    if (convert(result.value, Type::boolean())->as_bool()) return report_protected(info, change);
+  }
+  if (has_destroy_events(info)) actions_->destroyed(*module, graph_[declared].resource, change.address);
+}
+
+}  // namespace pravo::runtime
