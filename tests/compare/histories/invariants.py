@@ -121,7 +121,7 @@ def replacements_keep_their_order(run):
     updated = run.planned("update") & run.logged("begin", "update")
     for (address, _), change in run.changes.items():
         actions = change["change"]["actions"]
-        if len(actions) != 2:
+        if len(actions) != 2 or "forget" in actions:
             continue
         names = {"delete": change["change"]["before"]["id"], "create": created.get(address)}
         hold(run.precedes(*((action, names[action]) for action in actions)), "replacements keep their order", address)

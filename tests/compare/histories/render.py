@@ -54,6 +54,9 @@ class Renderer:
         names = [target.local() if target.parent is module else f"local.{target.uid}" for target in targets]
         return [f"depends_on = [{', '.join(names)}]"] if names else []
 
+    def lifecycle(self, resource):
+        return ["create_before_destroy = true"] * resource.create_before_destroy
+
     def resource(self, resource):
         lines, tags = self.repetition(resource)
         lines += [f'label = "{resource.uid}:{tags}"', f"generation = {resource.generation}",
@@ -64,8 +67,8 @@ class Renderer:
                 lines.append(f'{argument} = join(" ", sort(concat({", ".join(lists)})))')
         lines += self.nested_values(resource)
         lines += self.depends_on(resource.parent, [r.target for r in resource.references if r.argument == "depends_on"])
-        if resource.create_before_destroy:
-            lines.append("lifecycle { create_before_destroy = true }")
+        if arguments := self.lifecycle(resource):
+            lines += ["lifecycle {", *arguments, "}"]
         if resource.provisioner:
             lines.append(r'''provisioner "local-exec" { command = "[ \"$LEDGER_FAIL\" != 'run ${self.label}' ]" }''')
         self.add(resource.parent, 'resource "{}" "{}"'.format(*resource.local().split(".")), *lines)
