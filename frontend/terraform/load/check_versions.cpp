@@ -28,9 +28,17 @@ bool is_met(const Requirement& requirement, Dialect dialect, Diagnostics& diags)
     return true;
   }
   auto accepts = [&](std::string_view version) { return is_acceptable(*parse_version(version), *constraints); };
+  // What these releases add either works or is an error, so their pin need not stop a run.
+  auto accepts_series = [&](std::string_view series, int first_patch) {
+    constexpr int kLastPatch = 30;
+    for (int patch = first_patch; patch <= kLastPatch; ++patch)
+      if (accepts(fmt::format("{}.{}", series, patch))) return true;
+    return false;
+  };
   // Modules are shared between both dialects, so Terraform's versions count in OpenTofu's too.
   return accepts(kLanguageVersion) || accepts(kFormerLanguageVersion) ||
-         (dialect == Dialect::OpenTofu && accepts(kOpenTofuVersion));
+         (dialect == Dialect::OpenTofu && (accepts_series("1.11", 5) || accepts_series("1.12", 0))) ||
+         accepts_series("1.15", 6) || accepts_series("1.16", 0);
 }
 
 }  // namespace

@@ -12,8 +12,9 @@ class Versions(ProjectCase):
     def test_required_version(self):
         for constraint, terraform, opentofu in (
                 (">= 1.12", True, True), ("~> 1.15", True, True), ("1.15.5", True, True), ("~> 1.11.0", True, True),
-                ("= 1.11.4", True, True), ("= 1.11.5", False, True), (">= 1.16", False, False),
-                ("< 1.11", False, False), ("> 1.12, < 1.15", False, False)):
+                ("= 1.11.4", True, True), ("= 1.11.5", False, True), (">= 1.16", True, True),
+                ("~> 1.15.9", True, True), ("~> 1.12.0", False, True), (">= 1.17", False, False),
+                ("< 1.11", False, False), ("> 1.12, < 1.15", False, True), ("> 1.13, < 1.15", False, False)):
             self.write(f'terraform {{ required_version = "{constraint}" }}\n')
             for accepted, variables in ((terraform, {}), (opentofu, OPENTOFU)):
                 with self.subTest(constraint=constraint, dialect=variables):
@@ -30,11 +31,11 @@ class Versions(ProjectCase):
         self.assertEqual(self.state()["terraform_version"], "1.15.5")
 
     def test_features_of_later_versions_stop_a_run(self):
-        for diagnostic, body in (("newer-argument", "lifecycle { destroy = false }"),
-                                 ("unknown-block", "store { input = 1 }"),
-                                 ("not-constant", "lifecycle { prevent_destroy = var.keep }")):
-            self.write(f'variable "keep" {{ default = true }}\nresource "terraform_data" "a" {{\n  {body}\n}}\n')
-            self.refused(diagnostic, "apply", "-auto-approve")
+        self.write('resource "terraform_data" "a" {\n  store { input = 1 }\n}\n')
+        self.refused("unknown-block", "apply", "-auto-approve")
+        self.write('output "o" { value = 1 }\n')
+        self.project.write("a.tftest.hcl", 'run "a" {\n  skip_cleanup = true\n}\n')
+        self.refused("newer-argument", "test")
 
     def test_the_type_of_a_backend(self):
         self.write('terraform {\n  backend "oci" {}\n}\n')
