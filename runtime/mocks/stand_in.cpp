@@ -20,11 +20,6 @@ provider::Messages mock_refusal(std::string summary, std::string detail) {
   return {std::move(message)};
 }
 
-provider::Messages no_mocked_ephemerals() {
-  return mock_refusal("a mock provider has no ephemeral resources",
-                      "give the ephemeral resource a provider configuration that is not mocked");
-}
-
 class Simulator : public provider::Provider {
  public:
   explicit Simulator(StandInOptions options) : options_(std::move(options)) {}
@@ -130,19 +125,21 @@ class Simulator : public provider::Provider {
     return response;
   }
 
-  provider::Messages validate_ephemeral(const provider::ConfigRequest& /*request*/) override {
-    return no_mocked_ephemerals();
+  provider::Messages validate_ephemeral(const provider::ConfigRequest& request) override {
+    return options_.validator->validate(ResourceMode::Ephemeral, request, options_.secret);
   }
-  provider::OpenResponse open_ephemeral(const provider::ConfigRequest& /*request*/) override {
+  provider::OpenResponse open_ephemeral(const provider::ConfigRequest& request) override {
     provider::OpenResponse response;
-    response.messages = no_mocked_ephemerals();
+    const Schema* type = schema().ephemeral_resources.find(request.type);
+    PRAVOC_CHECK(type != nullptr);
+    response.result = fill(type->block, request.config, Vacant::Null, response.messages);
     return response;
   }
   provider::RenewResponse renew_ephemeral(std::string_view /*type*/, std::string_view /*private_data*/) override {
-    return {{}, {}, no_mocked_ephemerals()};
+    return {};
   }
   provider::Messages close_ephemeral(std::string_view /*type*/, std::string_view /*private_data*/) override {
-    return no_mocked_ephemerals();
+    return {};
   }
 
   provider::PlanActionResponse plan_action(const provider::ConfigRequest& /*request*/) override { return {}; }

@@ -53,7 +53,9 @@ std::optional<Target> decode_target(FileContext& context, const Attribute& attri
 void decode_mock(FileContext& context, const RawBlock& block, std::vector<TestMock>& out) {
   Content content = read_body(context, block.body, schema::kMock);
   TestMock mock;
-  mock.mode = block.row->name == "mock_data" ? ResourceMode::Data : ResourceMode::Managed;
+  mock.mode = block.row->name == "mock_data"        ? ResourceMode::Data
+              : block.row->name == "mock_ephemeral" ? ResourceMode::Ephemeral
+                                                    : ResourceMode::Managed;
   mock.type = block.labels[0];
   mock.header = block.header;
   mock.defaults = content.value("defaults");
@@ -95,7 +97,9 @@ void decode_doubles(FileContext& context, const std::vector<RawBlock>& blocks, T
   drop_repeated(
       context, out.mocks, [](const TestMock& mock) { return std::pair(mock.mode, mock.type.id.index); },
       [&](const TestMock& mock) {
-        return std::pair(mock.mode == ResourceMode::Data ? "mock_data" : "mock_resource",
+        return std::pair(mock.mode == ResourceMode::Data        ? "mock_data"
+                         : mock.mode == ResourceMode::Ephemeral ? "mock_ephemeral"
+                                                                : "mock_resource",
                          context.names.text(mock.type.id));
       });
   drop_repeated_overrides(context, out.overrides);

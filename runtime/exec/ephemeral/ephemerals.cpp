@@ -9,6 +9,7 @@
 #include "ir/diagnostics/runtime.h"
 #include "runtime/exec/conditions/conditions.h"
 #include "runtime/exec/core/object_parts.h"
+#include "runtime/mocks/test_doubles.h"
 
 namespace pravo::runtime {
 
@@ -270,6 +271,7 @@ void Ephemerals::run(TaskId id) {
   }
   const std::optional<bool> deferred = e.left || recorded ? false : with_.steps.opens_at_apply(id);
   if (!deferred) return;
+  if (e.left && !applying_ && !recorded && !is_valid(e, config)) return give_up(e);
   if (e.left || *deferred || !config.is_wholly_known()) {
     if (!e.left && applying_ && !recorded) {
       with_.diags.emit(r.range, diag::ConfigUnknown, where.to_string()).address(where.to_string());
@@ -284,6 +286,11 @@ void Ephemerals::run(TaskId id) {
     if (failed) give_up(e);
     return;
   }
+  // A mock is not among the configured providers, and has nothing to renew or close.
+  const passes::ProviderConfig& used = order_.configs[order_.config_of(n)];
+  const bool mocked = with_.context.doubles != nullptr && with_.context.doubles->mock(used) != nullptr;
+  if (mocked)
+    provider = &with_.context.doubles->provider_for({where, used}, *provider, with_private_marks(type->block, config));
   lifetimes_.opening(index);
   auto input = std::make_shared<DataInput>();
   input->type = with_.context.program.text(r.type);
@@ -292,11 +299,27 @@ void Ephemerals::run(TaskId id) {
   auto output = std::make_shared<OpenOutput>();
   auto since = std::chrono::steady_clock::now();
   with_.reporter.started(where, {}, Observer::Operation::Open, {});
-  auto work = [provider, input, output] { *output = open_ephemeral(*provider, *input); };
+  auto work = [provider, input, output, mocked] {
+    *output = open_ephemeral(*provider, *input);
+    output->open &= !mocked;
+  };
   auto finish = [this, index, config, output, since] { opened(index, config, std::move(*output), since); };
   if (!provider->opens_at_once()) return with_.scheduler.offload(work, finish);
   work();
   finish();
+}
+
+// Of one that this plan does not open. Its provider need not be configured for that.
+bool Ephemerals::is_valid(const Instance& e, const Value& config) {
+  const ResourceInfo& r = info(e);
+  provider::Provider* provider = with_.providers.registry().unconfigured(r.provider_address);
+  if (provider == nullptr || with_.context.doubles != nullptr) return true;
+  const provider::Messages messages =
+      provider->validate_ephemeral({with_.context.program.text(r.type), config.without_deep_marks()});
+  const ModuleBody& body = e.module->body();
+  const Value secrets = with_private_marks(schema(r)->block, config);
+  return !with_.reporter.report(messages, body, body.operand(r.inst, 0), r.range, address(e).to_string(),
+                                {&secrets, 1});
 }
 
 void Ephemerals::opened(uint32_t index, const Value& config, OpenOutput output,

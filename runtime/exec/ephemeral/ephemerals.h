@@ -154,6 +154,7 @@ class Ephemerals : private EphemeralLifetimes::Actions {
   void want_for(TaskId task, uint32_t index);
   bool find_instances(TaskId task, NodeIndex ephemeral, std::vector<uint32_t>& out, bool& failed);
   bool find_modules(TaskId task, NodeIndex ephemeral, std::vector<ModuleInstance*>& out, bool& failed);
+  bool is_valid(const Instance& e, const Value& config);
   void opened(uint32_t index, const Value& config, OpenOutput output, std::chrono::steady_clock::time_point since);
   void finish(Instance& e, Value value);
   void give_up(Instance& e);

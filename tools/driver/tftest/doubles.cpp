@@ -30,7 +30,9 @@ class DoubleReader {
     out.fallback.during_plan = opentofu_;
     for (const load::TestMockData* data : {&provider.shared, &provider.data})
       for (const load::TestMock& mock : data->mocks) {
-        const ResourceMode mode = mock.mode == load::ResourceMode::Data ? ResourceMode::Data : ResourceMode::Managed;
+        const ResourceMode mode = mock.mode == load::ResourceMode::Data        ? ResourceMode::Data
+                                  : mock.mode == load::ResourceMode::Ephemeral ? ResourceMode::Ephemeral
+                                                                               : ResourceMode::Managed;
         out.defaults[{mode, std::string(compilation_.names.text(mock.type.id))}] =
             values(mock.defaults, mock.header, mock.during_plan ? mock.during_plan : provider.during_plan);
       }
