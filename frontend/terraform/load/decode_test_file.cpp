@@ -211,7 +211,7 @@ class TestFileDecoder {
 
   void add_run(TestRun run) {
     auto [first, fresh] = runs_.try_emplace(run.name.id.index, run.header);
-    if (fresh) {
+    if (fresh || context_.dialect == Dialect::OpenTofu) {
       out_.runs.push_back(std::move(run));
       return;
     }

@@ -130,7 +130,7 @@ class TestFileRunner {
       report.elapsed = std::chrono::steady_clock::now() - since;
       report.diags.append(std::move(outcome->diags));
       report.failed = std::move(outcome->failed);
-      if (outcome->status != TestStatus::Error) scope_.outputs().emplace(report.name, outcome->outputs);
+      if (outcome->status != TestStatus::Error) scope_.outputs().insert_or_assign(report.name, outcome->outputs);
       if (outcome->applied) applied_.push_back(i);
       finish_run(i, outcome->status,
                  {outcome->plan.get(), outcome->applied ? &state.state() : nullptr, &worker.providers()});
@@ -183,24 +183,46 @@ class TestFileRunner {
     std::set<size_t> waits;
   };
 
-  // In the reverse order of the last applies. The states of parallel runs wait only for those that use their outputs.
-  std::vector<Cleanup> order_cleanups() {
-    std::vector<Cleanup> out;
-    std::vector<std::set<std::string>> used;  // by cleanup: the keys of the states whose outputs it has read
+  // The last apply of each state, latest first, but behind those of the states that have read its outputs.
+  std::vector<size_t> last_applies(const std::map<std::string, std::set<std::string>>& used) const {
+    std::list<size_t> left;
     std::set<std::string> seen;
-    for (auto run = applied_.rbegin(); run != applied_.rend(); ++run) {
-      const RunNeeds& needs = needs_[*run];
+    for (auto run = applied_.rbegin(); run != applied_.rend(); ++run)
+      if (seen.insert(needs_[*run].state_key).second) left.push_back(*run);
+    const auto is_in_use = [&](size_t run) {
+      return std::ranges::any_of(left, [&](size_t other) {
+        return other != run && used.at(needs_[other].state_key).contains(needs_[run].state_key);
+      });
+    };
+    std::vector<size_t> out;
+    while (!left.empty()) {
+      auto next = std::ranges::find_if_not(left, is_in_use);
+      // States may have read each other.
+      if (next == left.end()) next = left.begin();
+      out.push_back(*next);
+      left.erase(next);
+    }
+    return out;
+  }
+
+  // The states of parallel runs wait only for those that use their outputs.
+  std::vector<Cleanup> order_cleanups() {
+    std::map<std::string, std::set<std::string>> used;  // by state: those whose outputs it has read
+    for (const size_t run : applied_) {
+      std::set<std::string>& keys = used[needs_[run].state_key];
+      for (const size_t source : sources_of(run)) keys.insert(needs_[source].state_key);
+    }
+    std::vector<Cleanup> out;
+    for (const size_t run : last_applies(used)) {
+      const RunNeeds& needs = needs_[run];
       TestState& state = states_.at(needs.state_key);
-      if (!seen.insert(needs.state_key).second || !state.needs_cleanup()) continue;
+      if (!state.needs_cleanup()) continue;
       std::set<size_t> waits;
-      for (size_t later = 0; later < out.size(); ++later)
-        if (!needs.parallel || !needs_[out[later].run].parallel || used[later].contains(needs.state_key))
-          waits.insert(later);
-      out.push_back({&state, *run, std::move(waits)});
-      used.emplace_back();
-      for (const size_t other : applied_)
-        if (needs.parallel && needs_[other].state_key == needs.state_key)
-          for (const size_t source : sources_of(other)) used.back().insert(needs_[source].state_key);
+      for (size_t earlier = 0; earlier < out.size(); ++earlier)
+        if (const RunNeeds& other = needs_[out[earlier].run];
+            !needs.parallel || !other.parallel || used[other.state_key].contains(needs.state_key))
+          waits.insert(earlier);
+      out.push_back({&state, run, std::move(waits)});
     }
     return out;
   }

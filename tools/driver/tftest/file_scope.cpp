@@ -14,6 +14,19 @@
 
 namespace pravo::driver {
 
+namespace {
+
+// OpenTofu lets a test file use it. Empty if there is none.
+load::Expr default_in_module(const Compilation& compilation, std::string_view name) {
+  if (!compilation.dialect.is_opentofu()) return {};
+  for (const load::Variable& variable : compilation.terraform().root().variables)
+    if (compilation.names.text(variable.name.id) == name && !variable.sensitive && !variable.ephemeral)
+      return variable.default_value;
+  return {};
+}
+
+}  // namespace
+
 Value default_value(const SourceManager& sources, const load::Variable& variable) {
   Diagnostics reported;
   Value value = load::evaluate_constant(sources, variable.default_value, reported).value_or(Value());
@@ -133,6 +146,8 @@ bool FileScope::resolve(const TestReferences& references, std::vector<runtime::R
       value = variable(name);
     else if (suite_.inputs->has(file_, name))
       value = suite_.inputs->untyped_value(file_, name, diags);
+    else if (const load::Expr fallback = default_in_module(*suite_.compilation, name))
+      value = evaluate(fallback, diags);
     else
       diags.emit(range, diag::InvalidTestReference, "var." + name, "the test file has no such variable")
           .help("set it in the `variables` block of the file, or declare it there with a `variable` block");
