@@ -5,6 +5,7 @@
 
 #include "ir/diagnostics/runtime.h"
 #include "ir/eval/withheld.h"
+#include "ir/program/failure_cause.h"
 #include "runtime/interp/machine.h"
 
 namespace pravo::runtime {
@@ -259,7 +260,9 @@ FaultIndex Interpreter::Machine::add_fault(const ModuleInstance& module, InstId 
     }
   }
   const std::string text = frame_.in_marked_loop() ? withheld(body.inst(inst).kind, error).text() : error.text();
-  return add_fault(make_diagnostic(range, module.path->text(), diag::EvaluationFailed, text));
+  Diagnostic fault = make_diagnostic(range, module.path->text(), diag::EvaluationFailed, text);
+  fault.cause = failure_cause(body.inst(inst), error);
+  return add_fault(std::move(fault));
 }
 
 FaultIndex Interpreter::Machine::add_fault(Diagnostic diagnostic) {

@@ -43,14 +43,21 @@ SourceRange range_of(const Program& program, const ModuleBody& body, InstId conf
 bool report_messages(const Asked& asked, const provider::Messages& messages,
                      llvm::function_ref<void(std::string&)> hide, bool as_warnings, Diagnostics& diags) {
   bool errors = false;
-  for (const provider::Message& message : messages) {
+  // The plugin framework validates attributes in the order of a Go map.
+  const auto place_of = [&](const provider::Message& one) {
+    return asked.config.valid() ? range_of(asked.program, asked.body, asked.config, one.attribute, asked.fallback)
+                                : asked.fallback;
+  };
+  provider::Messages sorted = messages;
+  std::ranges::stable_sort(sorted, {}, [&](const provider::Message& one) {
+    return std::pair(place_of(one).begin, path_to_string(one.attribute));
+  });
+  for (const provider::Message& message : sorted) {
     std::string summary = message.summary;
     std::string detail = message.detail;
     if (!message.own_summary) hide(summary);
     hide(detail);
-    SourceRange range = asked.config.valid()
-                            ? range_of(asked.program, asked.body, asked.config, message.attribute, asked.fallback)
-                            : asked.fallback;
+    const SourceRange range = place_of(message);
     std::string text = summary;
     std::string place = path_to_string(message.attribute);
     if (!place.empty()) {
@@ -58,11 +65,12 @@ bool report_messages(const Asked& asked, const provider::Messages& messages,
       text = fmt::format("`{}`: {}", place.substr(place.front() == '.' ? 1 : 0), summary);
     }
     if (!asked.what.empty() && message.severity == Severity::Error) text = fmt::format("{}: {}", asked.what, text);
+    const std::string prefix = text.substr(0, text.size() - summary.size());
     if (message.severity == Severity::Error && !as_warnings) {
       errors = true;
-      diags.emit(range, diag::ProviderError, text, detail).address(asked.address).cause(message.cause);
+      diags.emit(range, diag::ProviderError, text, detail).address(asked.address).cause(message.cause).subject(prefix);
     } else {
-      diags.emit(range, diag::ProviderWarning, text, detail).address(asked.address);
+      diags.emit(range, diag::ProviderWarning, text, detail).address(asked.address).subject(prefix);
       errors |= message.severity == Severity::Error;
     }
   }

@@ -1,6 +1,10 @@
 #include "tools/pravoc/ui/render_json.h"
 #include "tools/pravoc/ui/render_text.h"
 
+#include "ir/diagnostics/testing.h"
+#include "tools/pravoc/terminal/program_name.h"
+#include "tools/pravoc/ui/terraform_layout.h"
+
 namespace pravo::cli {
 
 namespace {
@@ -35,7 +39,11 @@ Json range_to_json(const JsonContext& context, SourceRange range) {
 }
 
 Json diagnostic_to_json(const JsonContext& context, const Diagnostic& diagnostic) {
-  return finding_to_json(context.findings.make(diagnostic, driver::Excerpts::Lines));
+  driver::Finding finding = context.findings.make(diagnostic, driver::Excerpts::Lines);
+  // The stream of a test run gives its assertions their summary under any name.
+  if (stands_in_for() != Dialect::NotChosen && diagnostic.kind != diag::AssertionFailed.kind)
+    finding = with_terraform_summary(std::move(finding), diagnostic);
+  return finding_to_json(finding);
 }
 
 Json finding_to_json(const driver::Finding& d) {

@@ -6,7 +6,7 @@
 #include <fmt/format.h>
 #include "ir/diagnostics/passes.h"
 #include "tools/pravoc/terminal/program_name.h"
-#include "tools/pravoc/ui/terraform_titles.h"
+#include "tools/pravoc/ui/terraform_layout.h"
 
 namespace pravo::cli {
 
@@ -74,11 +74,8 @@ std::string_view heading_word(Severity severity) {
   return severity == Severity::Error ? "Error" : "Warning";
 }
 
-driver::Finding titled_finding(const RenderContext& context, const Diagnostic& diagnostic, driver::Excerpts excerpts) {
-  driver::Finding finding = context.findings.make(diagnostic, excerpts);
-  const std::string_view title = stands_in_for() == Dialect::NotChosen ? "" : terraform_title(diagnostic);
-  if (!title.empty()) finding.message = fmt::format("{}: {}", title, finding.message);
-  return finding;
+bool has_terraform_layout(const Diagnostic& diagnostic) {
+  return stands_in_for() != Dialect::NotChosen && diagnostic.severity != Severity::Note;
 }
 
 }  // namespace
@@ -119,7 +116,9 @@ std::string render_trace(const Terminal& t, const std::vector<driver::FindingRem
 }
 
 std::string render_text(const RenderContext& context, const Diagnostic& diagnostic) {
-  return render_text(context.terminal, titled_finding(context, diagnostic, driver::Excerpts::FirstLine));
+  const driver::Finding finding = context.findings.make(diagnostic, driver::Excerpts::FirstLine);
+  if (!has_terraform_layout(diagnostic)) return render_text(context.terminal, finding);
+  return render_terraform_layout(context.terminal, with_terraform_summary(finding, diagnostic));
 }
 
 std::string render_text(const Terminal& t, const driver::Finding& d) {
@@ -165,7 +164,8 @@ std::string render_text(const Terminal& t, const driver::Finding& d) {
 }
 
 std::string render_compact(const RenderContext& context, const Diagnostic& diagnostic) {
-  const driver::Finding d = titled_finding(context, diagnostic, driver::Excerpts::None);
+  if (has_terraform_layout(diagnostic)) return render_text(context, diagnostic) + '\n';
+  const driver::Finding d = context.findings.make(diagnostic, driver::Excerpts::None);
   std::string where = place_text(d.location);
   if (where.empty()) where = printable(d.address);
   return fmt::format("{}{} {}{}\n", context.terminal.paint(severity_style(d.severity), heading_word(d.severity)),

@@ -35,6 +35,7 @@ constexpr Title kTitles[] = {
     {diag::UndeclaredModule.kind, "Reference to undeclared module"},
     {diag::NoSuchAttribute.kind, "Unsupported attribute"},
     {diag::UnknownFunction.kind, "Call to unknown function"},
+    {diag::ArgumentType.kind, "Invalid function argument"},
     {diag::InconsistentArms.kind, "Inconsistent conditional result types"},
     // Where secrets go.
     {diag::SensitiveInOutput.kind, "Output refers to sensitive values"},
@@ -84,6 +85,20 @@ std::string_view terraform_title(const Diagnostic& diagnostic) {
       return "Module not installed";
     case DiagnosticCause::InconsistentAfterApply:
       return "Provider produced inconsistent result after apply";
+    case DiagnosticCause::InvalidPlan:
+      return "Provider produced invalid plan";
+    case DiagnosticCause::InvalidObject:
+      return "Provider produced invalid object";
+    case DiagnosticCause::InvalidUpgrade:
+      return "Invalid resource state upgrade";
+    case DiagnosticCause::InvalidMove:
+      return "Provider returned invalid value";
+    case DiagnosticCause::WriteOnlyImported:
+      return "Import returned a non-null value for a write-only attribute";
+    case DiagnosticCause::FunctionArgument:
+      return "Invalid function argument";
+    case DiagnosticCause::FunctionCall:
+      return "Error in function call";
     case DiagnosticCause::Unspecified:
       break;
   }
