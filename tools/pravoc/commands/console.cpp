@@ -157,6 +157,9 @@ void add_console_command(CLI::App& app, Session& session) {
   auto variables = std::make_shared<VariableOptions>(*command);
   auto plan = std::make_shared<bool>(false);
   command->add_flag("--plan", *plan, "Create a plan, and evaluate against its result instead of the current state");
+  command->add_flag("--lock")->description(
+      "Accepted for compatibility: the console only reads the state, without a lock");
+  command->add_option("--lock-timeout")->description("Accepted for compatibility")->type_name("DURATION");
   command->callback([options, variables, plan, &session] {
     options->variables = variables->values();
     if (*plan) options->planner = console_planner(*options, session);

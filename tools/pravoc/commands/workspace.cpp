@@ -3,6 +3,7 @@
 
 #include <fmt/format.h>
 #include <CLI/CLI.hpp>
+#include <nlohmann/json.hpp>
 
 #include "ir/diagnostics/commands.h"
 #include "runtime/state/edit.h"
@@ -73,7 +74,7 @@ void run_show(Session& session) {
   if (std::optional<std::string> name = valid_current(session)) session.out().write(*name + "\n");
 }
 
-void run_list(Session& session) {
+void run_list(Session& session, bool json) {
   const std::optional<std::string> tag = find_workspace_tag(session);
   if (!tag) return;
   const std::string current = tag->empty() ? driver::current_workspace() : "";
@@ -81,6 +82,14 @@ void run_list(Session& session) {
   if (tag->empty() && driver::workspace_is_overridden() && !valid_current(session)) return;
   const std::optional<Workspaces> found = find_workspaces(session, /*keys=*/false);
   if (!found) return;
+  if (json) {
+    nlohmann::ordered_json workspaces = nlohmann::ordered_json::array();
+    for (const std::string& name : found->names)
+      workspaces.push_back({{"name", name}, {"is_current", name == current}});
+    const nlohmann::ordered_json document{
+        {"format_version", "1.0"}, {"workspaces", workspaces}, {"diagnostics", nlohmann::ordered_json::array()}};
+    return session.out().write(document.dump(2, ' ', true, nlohmann::ordered_json::error_handler_t::replace) + "\n");
+  }
   std::string out;
   for (const std::string& name : found->names)
     out += fmt::format("{} {}\n", name == current ? '*' : ' ', printable(name));
@@ -243,9 +252,9 @@ void run_delete(const WorkspaceOptions& options, Session& session) {
 void add_workspace_commands(CLI::App& app, Session& session) {
   auto* group = app.add_subcommand("workspace", "Manage workspaces, the separate states of one configuration");
   group->require_subcommand(1);
-  group->add_subcommand("list", "List the workspaces; `*` marks the current one")->callback([&session] {
-    run_list(session);
-  });
+  auto* list = group->add_subcommand("list", "List the workspaces; `*` marks the current one");
+  const CLI::Option* json = list->add_flag("--json")->description("Print JSON");
+  list->callback([json, &session] { run_list(session, json->count() > 0); });
   auto* show = group->add_subcommand("show", "Show the name of the current workspace");
   add_workspace_tag_option(*show, session.tags);
   show->callback([&session] { run_show(session); });
