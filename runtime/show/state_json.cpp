@@ -283,7 +283,7 @@ std::string state_json(const State& state, RegistrySchemas& schemas) {
   JsonWriter w(out);
   w.open('{');
   w.member("format_version", "1.0");
-  if (!state.lineage.empty() || !state.empty()) {
+  if (!state.empty()) {
     w.member("terraform_version", state.terraform_version);
     w.key("values");
     write_state_values(w, state, state.outputs, schemas);

@@ -14,6 +14,7 @@ namespace {
 std::atomic<int> interrupts{0};
 std::atomic<bool> sent{false};
 std::atomic<bool> terminating{false};
+std::atomic<bool> has_terminal{false};
 std::atomic<int64_t> last_sent_ms{0};
 runtime::LeftBehind left;
 
@@ -34,7 +35,8 @@ bool is_duplicate_signal(int signal, bool from_process) {
 // The third ends the program as if nobody watched: output may be stuck in a pipe that nobody reads.
 extern "C" void count_interrupt(int signal, siginfo_t* info, void*) {
   const bool from_process = info != nullptr && info->si_code != SI_KERNEL;
-  if (signal == SIGTERM) terminating = true;
+  // A program interrupts once, and then kills.
+  if (signal == SIGTERM || (signal == SIGINT && !has_terminal)) terminating = true;
   if (is_duplicate_signal(signal, from_process)) return;
   sent.store(from_process, std::memory_order_relaxed);
   if (interrupts.fetch_add(1, std::memory_order_relaxed) < 2) return;
@@ -58,6 +60,7 @@ const std::atomic<bool>& termination_requested() { return terminating; }
 InterruptWatch::InterruptWatch() {
   interrupts = 0;
   terminating = false;
+  has_terminal = isatty(STDIN_FILENO) != 0 || isatty(STDOUT_FILENO) != 0 || isatty(STDERR_FILENO) != 0;
   struct sigaction action {};
   action.sa_sigaction = count_interrupt;
   action.sa_flags = SA_SIGINFO;
