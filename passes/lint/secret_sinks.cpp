@@ -159,8 +159,10 @@ class SinkFinder {
         add(SecretUseKind::Other, id, 0, "`replace_triggered_by`");
         return;
       case UseKind::ActionTrigger:
-      case UseKind::PreventDestroy:
         add(SecretUseKind::Other, id, 0, "an `action_trigger`");
+        return;
+      case UseKind::PreventDestroy:
+        add(SecretUseKind::Other, id, 0, "`prevent_destroy`");
         return;
       case UseKind::ListArgument:
         add(SecretUseKind::Other, id, 0, "a `list` block");

@@ -111,8 +111,8 @@ class GroupMigrator {
     for (const ReplaceableArgument* argument : arguments_)
       migrate_argument(modules_, blocks_, *argument, version, draft_);
     if (arguments_.empty()) draft_.caveats.insert("An ephemeral resource is opened again in every plan and apply.");
-    for (std::string& rejected : rejected_ephemeral_uses(modules_, ephemeral_, accepted))
-      draft_.obstacles.insert(std::move(rejected));
+    for (const std::string& rejected : rejected_ephemeral_uses(modules_, ephemeral_, accepted))
+      draft_.obstacles.insert(rejected);
   }
 
  private:
