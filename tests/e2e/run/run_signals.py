@@ -26,8 +26,12 @@ class Signals(ProjectCase):
     def start(self, configuration):
         self.write(configuration)
         self.pravoc("init")
+        # Without a terminal, the first SIGINT already stops the providers.
+        terminal = os.openpty()
+        for end in terminal:
+            self.addCleanup(os.close, end)
         run = subprocess.Popen([PRAVOC, "apply", "-auto-approve"], cwd=self.path, env=self.environment, text=True,
-                               stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, stderr=subprocess.STDOUT,
+                               stdin=terminal[1], stdout=subprocess.PIPE, stderr=subprocess.STDOUT,
                                start_new_session=True, preexec_fn=lambda: signal.signal(signal.SIGHUP, signal.SIG_DFL))
         self.addCleanup(run.kill)
         return run

@@ -51,9 +51,9 @@ def run(path, *arguments, delay=0, **more):
                           **more)
 
 
-def start(path, *arguments, delay=0):
+def start(path, *arguments, delay=0, stdin=None):
     return subprocess.Popen([PROGRAM, *arguments], cwd=path, env=environment(delay), stdout=subprocess.PIPE,
-                            stderr=subprocess.PIPE, text=True)
+                            stderr=subprocess.PIPE, text=True, stdin=stdin)
 
 
 def end(process):
@@ -318,7 +318,8 @@ def interrupts(directory):
            and not (path / "terraform.tfstate.journal").exists(), answer)
 
     path = fresh(directory, "stuck", STUCK)
-    process = start(path, *APPLY)
+    # Without a terminal, the first SIGINT already stops the providers.
+    process = start(path, *APPLY, stdin=os.openpty()[1])
     wait_until(lambda: len(existing(path)) == 40)
     process.send_signal(signal.SIGINT)
     time.sleep(0.3)
