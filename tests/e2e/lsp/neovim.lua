@@ -130,7 +130,7 @@ local windows = edit('live/windows.tf')
 wait('the local value is unused', function() return diagnostic('unused-local', windows) ~= nil end)
 go_to('spare')
 vim.lsp.buf.code_action({ apply = true, filter = function(action) return action.title:find('^Ignore') ~= nil end })
-wait('the warning is ignored', function() return diagnostic('unused-local', windows) == nil end)
+wait('the warning is ignored', function() return has('pravoc:ignore', windows) and diagnostic('unused-local', windows) == nil end)
 vim.cmd('silent write')
 same(vim.fn.readblob('live/windows.tf'), '\u{feff}locals {\r\n  # pravoc:ignore unused-local\r\n  spare = "é"\r\n}\r\n')
 
