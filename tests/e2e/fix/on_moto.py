@@ -17,10 +17,10 @@ PROVIDER = '''provider "aws" {
 
 
 @contextlib.contextmanager
-def aws_project(text, mirror=None):
+def aws_project(text, mirror=None, files=None):
     peers.program("moto_server")
     with tempfile.TemporaryDirectory() as source, RealProject(source, "aws", "random") as project, Server() as server:
-        project.write(PROVIDER + text)
+        project.write({"main.tf": PROVIDER + text} | (files or {}))
         project.environment["AWS_ENDPOINT_URL"] = server.url
         project.run("init", *([f"-plugin-dir={mirror}"] if mirror else []))
         yield project, server

@@ -19,8 +19,8 @@ variable "token" {
   sensitive = true
 }
 
-data "aws_secretsmanager_secret_version" "existing" {
-  secret_id = "existing"
+module "reader" {
+  source = "./reader"
 }
 
 resource "aws_secretsmanager_secret" "token" {}
@@ -39,8 +39,18 @@ resource "aws_ssm_parameter" "{name}" {{
   type  = "SecureString"
   value = {value}
 }}
-''' for name, value in [("first", "random_password.db.result"), ("second", "random_password.db.result"),
-                        ("copy", "data.aws_secretsmanager_secret_version.existing.secret_string")])
+''' for name, value in [("first", "random_password.db.result"), ("second", "random_password.db.result")])
+# Beside a resource of its type, the data source would stay, because it may read what that resource rotates.
+READER = '''data "aws_secretsmanager_secret_version" "existing" {
+  secret_id = "existing"
+}
+
+resource "aws_ssm_parameter" "copy" {
+  name  = "copy"
+  type  = "SecureString"
+  value = data.aws_secretsmanager_secret_version.existing.secret_string
+}
+'''
 
 
 def call(server, service, target, **request):
@@ -50,15 +60,15 @@ def call(server, service, target, **request):
         return json.load(answer)
 
 
-with aws_project(CONFIGURATION) as (project, server):
+with aws_project(CONFIGURATION, files={"reader/main.tf": READER}) as (project, server):
     project.environment["TF_VAR_token"] = GIVEN
     call(server, "secretsmanager", "secretsmanager.CreateSecret", Name="existing", SecretString=STORED)
     project.apply()
     old = generated_password(project)
     require("the state has the secrets at first", GIVEN in project.state_text() and STORED in project.state_text())
     project.record.clear()
-    migrate(project, ["aws_secretsmanager_secret_version.token"] +
-            [f"aws_ssm_parameter.{name}" for name in ("first", "second", "copy")])
+    migrate(project, ["aws_secretsmanager_secret_version.token", "module.reader.aws_ssm_parameter.copy"] +
+            [f"aws_ssm_parameter.{name}" for name in ("first", "second")])
     first, second, copy = (call(server, "ssm", "AmazonSSM.GetParameter", Name=name, WithDecryption=True)
                            ["Parameter"]["Value"] for name in ("first", "second", "copy"))
     require("both consumers have the same new password", first == second != old and len(first) == 24)
