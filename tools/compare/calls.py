@@ -57,6 +57,9 @@ def decode_call(provider: str, schemas: protocol.Schemas, method: str, payload: 
             fields[field.name] = {"write_only_attributes_allowed": given.write_only_attributes_allowed}
         else:
             fields[field.name] = given
+    # Protocol 6.11 adds it to this request, and the Terraform that is compared is older.
+    if method == "PlanResourceChange":
+        del fields["planned_private"]
     # What a later version of the protocol adds, and pravoc's copy of it lacks.
     for field in request.DESCRIPTOR.fields:
         request.ClearField(field.name)

@@ -4,7 +4,7 @@
 
 Each row is `expression TAB result`: ERROR where Terraform refuses, else the text with `\\\\`, `\\n`, `\\t` and `\\r`
 escaped. functions.tsv runs in fixtures/, functions-marks.tsv and random.tsv in marks/, state.tsv in state/, whose
-configuration is ahead of its state; later.tsv, in marks/, has `convert`, and the functions that only OpenTofu has with what
+configuration is ahead of its state; later.tsv, in marks/, has `convert`, and what only OpenTofu or a later Terraform accepts, with what
 their documentation says. Every row runs twice: evaluated at once, and
 lowered to IR, folded, printed, parsed and interpreted. argued.tsv holds what pravoc says where docs/guide/expressions.md
 argues that Terraform is wrong.

@@ -107,7 +107,7 @@ class Headings(ProjectCase):
         self.write(CONFIGURATION)
         for link in map(self.link, LINKS):
             errors = self.pravoc("plan", "-var=label=", program=link, code=1).stderr
-            self.assertRegex(errors, r"(?m)^Error: Invalid value for variable: .*It is empty.* \[validation-failed\]$")
+            self.assertRegex(errors, r"(?ms)^Error: Invalid value for variable$.*It is empty.*^\[validation-failed\]$")
             self.assertRegex(self.pravoc("plan", "-target=terraform_data.a", program=link).stderr,
                              r"(?m)^Warning: Resource targeting is in effect")
             self.assertRegex(self.pravoc("output", "none", program=link, code=1).stderr, r"\AError: ")

@@ -51,7 +51,9 @@ def is_meant(expression, wanted, given):
 
 def is_meant_when_smallest(expression, wanted, given):
     """Whether Terraform alone rejects a type: of a failed operand beside one that decides the result, or of a set with
-    unknown elements that becomes a list of another element type."""
+    unknown elements that becomes a list of another element type. Or the null that `contains` looks for."""
+    if wanted == "ERROR" and re.fullmatch(r"contains\(.*, (null|to\w+\(null\)|var\.\w+_n)\)", expression, re.DOTALL):
+        return "ERROR" not in given
     if wanted == "ERROR" and "local.p_set_u" in expression and "tolist(" in expression:
         return all(UNKNOWN in answer for answer in given)
     decided = re.fullmatch(r"\((true \|\| .*|.* \|\| true|(false|null) && .*|.* && (false|null))\)", expression, re.DOTALL)
