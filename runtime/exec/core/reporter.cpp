@@ -54,8 +54,15 @@ bool Reporter::report(const provider::Messages& messages, const ModuleBody& body
   const SecretFilter filter(hidden);
   const Asked asked{context_.program, body, config, fallback, address, what};
   provider::Messages shown = messages;
-  for (provider::Message& message : shown)
+  const bool has_marks = std::ranges::any_of(secrets, [](const Value& one) { return any(one.deep_marks()); });
+  for (provider::Message& message : shown) {
     if (message.last_words) hide_all_secrets(message.detail);
+    // A rounded copy of a secret number has most of its digits, and no filter finds it.
+    const size_t values = message.detail.rfind("planned value ");
+    if (has_marks && message.cause == DiagnosticCause::InvalidPlan && values != std::string::npos)
+      message.detail.replace(values, message.detail.find(';', values) - values,
+                             "planned value differs from the configured value");
+  }
   auto hide = [&](std::string& text) { filter.hide_with(secrets_.coarse(), text); };
   return report_messages(asked, shown, hide, as_warnings, diags_);
 }

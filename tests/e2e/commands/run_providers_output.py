@@ -69,6 +69,12 @@ class Plugin(ProjectCase):
             self.assertEqual(log.stat().st_mode & 0o777, 0o600)
             log.unlink()
 
+    def test_a_rounded_number(self):
+        for size, shown in ((PIN, True), ("var.pin", False)):
+            self.write(CONFIGURATION.replace('{ name = "a" }', f'{{\nname = "a"\nsize = {size}\n}}'))
+            errors = self.fails_with("invalid result during plan", "plan", *VALUES, FAKE_FAULT="rounds")
+            self.assertEqual(str(PIN // 10000 * 10000) in errors, shown, errors)
+
     def test_inconsistent_result(self):
         for program in filter(None, (peers.optional("terraform-1.15"), self.link("terraform"))):
             self.fails_with("Error: Provider produced inconsistent result after apply", "apply", "-auto-approve",

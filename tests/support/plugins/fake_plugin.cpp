@@ -10,6 +10,7 @@
 //   garbage:METHOD       answers with bytes that are no message
 //   wrong-type:METHOD    answers with a state that is a string
 //   other-plan           plans another name than the configuration has
+//   rounds               plans the configured size without its last four digits
 //   other-result         makes an object of another name than was planned
 //   unknown-result       leaves a part of the new state unknown
 //   identity:HOW-CALL    gives objects an identity, and logs those that it is sent. That of CALL (read, plan, create,
@@ -128,6 +129,13 @@ void change_behaviour(testing::FakeBehaviour& b, const std::string& fault) {
   if (fault == "other-plan")
     b.on_plan = [](const provider::PlanRequest&, provider::PlanResponse& out) {
       if (!out.planned.is_null()) out.planned = with_name(out.planned, Value::string("another"));
+    };
+  if (fault == "rounds")
+    b.on_plan = [](const provider::PlanRequest&, provider::PlanResponse& out) {
+      std::vector<Value> parts(out.planned.elements().begin(), out.planned.elements().end());
+      Value& size = parts[out.planned.keys().find("size")];
+      size = Value::number(size.as_number().to_int64().value_or(0) / 10000 * 10000);
+      out.planned = Value::object(out.planned.keys(), std::move(parts));
     };
   if (fault == "other-result" || fault == "unknown-result")
     b.on_apply = [apply = b.on_apply, fault](const provider::ApplyRequest& request, provider::ApplyResponse& out) {
