@@ -13,7 +13,7 @@
 #include "ir/diagnostics/lower.h"
 #include "ir/diagnostics/passes.h"
 #include "ir/diagnostics/runtime.h"
-#include "ir/program/failure_cause.h"
+#include "ir/functions/failure_cause.h"
 #include "ir/value/convert.h"
 #include "passes/fold/constants.h"
 
@@ -189,7 +189,7 @@ class ConditionCheck {
     SourceRange range = body.range(outcome.at);
     if (!reported_.insert({range.file.index, range.begin}).second) return;
     auto built = diags_.emit(range, diag::CertainFailure, error.text());
-    built.cause(failure_cause(body.inst(outcome.at), error));
+    built.cause(failure_cause(program_, body.inst(outcome.at), error));
     if (note.valid()) built.note(note, std::string(note_text));
   }
 

@@ -8,10 +8,10 @@
 
 #include "ir/diagnostics/passes.h"
 #include "ir/eval/operators.h"
+#include "ir/functions/failure_cause.h"
 #include "ir/functions/functions.h"
 #include "ir/ops/convert_op.h"
 #include "ir/ops/plain_ops.h"
-#include "ir/program/failure_cause.h"
 #include "ir/program/walk.h"
 #include "ir/value/convert.h"
 #include "ir/value/quoted.h"
@@ -482,7 +482,7 @@ class Folder {
     if (names_missing_file(id, error))
       diags_.emit(range, diag::MissingFile, error.text());
     else
-      diags_.emit(range, diag::CertainFailure, error.text()).cause(failure_cause(body_.inst(id), error));
+      diags_.emit(range, diag::CertainFailure, error.text()).cause(failure_cause(program_, body_.inst(id), error));
   }
 
   // Nothing else that a function looks for by its first argument is missing once that argument is known.

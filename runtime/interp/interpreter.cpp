@@ -5,7 +5,7 @@
 
 #include "ir/diagnostics/runtime.h"
 #include "ir/eval/withheld.h"
-#include "ir/program/failure_cause.h"
+#include "ir/functions/failure_cause.h"
 #include "runtime/interp/machine.h"
 
 namespace pravo::runtime {
@@ -261,7 +261,7 @@ FaultIndex Interpreter::Machine::add_fault(const ModuleInstance& module, InstId 
   }
   const std::string text = frame_.in_marked_loop() ? withheld(body.inst(inst).kind, error).text() : error.text();
   Diagnostic fault = make_diagnostic(range, module.path->text(), diag::EvaluationFailed, text);
-  fault.cause = failure_cause(body.inst(inst), error);
+  fault.cause = failure_cause(in_.program_, body.inst(inst), error);
   return add_fault(std::move(fault));
 }
 

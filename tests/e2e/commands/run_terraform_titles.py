@@ -43,8 +43,6 @@ ELSEWHERE = {"Provider produced inconsistent result after apply"}
 # So do these, which only the acceptance tests of terraform-provider-corner match (docs/reference/conformance.md).
 ELSEWHERE |= {"Import returned a non-null value for a write-only attribute", "Invalid resource state upgrade",
               "Provider produced invalid object", "Provider produced invalid plan", "Provider returned invalid value"}
-# run_clients.py has the first. The second differs from it only in whether an argument is to blame.
-ELSEWHERE |= {"Invalid function argument", "Error in function call"}
 
 # The configuration, then what is run: the last command is compared. `locked`: while another program has the state.
 ROWS = [
@@ -87,6 +85,8 @@ ROWS = [
     (REQUIRED % "y", ("init", "-plugin-dir=m")),
     (REQUIRED % "x" + '=== .terraform.lock.hcl\n' + OTHER_CHECKSUM, ("init", "-plugin-dir=packages")),
     (DATA % "", APPLY, ("plan", "-destroy", "-out=saved"), ("apply", "saved"), ("apply", "saved")),
+    (DATA % 'input = parseint("x", 10)', VALIDATE),
+    (DATA % 'input = jsondecode("{")', VALIDATE),
 ]
 
 
