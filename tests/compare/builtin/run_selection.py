@@ -36,7 +36,7 @@ def check_notice(root):
                     "plan -detailed-exitcode", "refresh", "apply -auto-approve -json"):
         answer = side.attempt(*command.split())
         expect(f"{command} names the provider once",
-               answer.returncode == 0 and answer.stderr.count(NOTICE) == 1, answer)
+               answer.returncode == 0 and answer.stderr.count("note:") == 1 and NOTICE in answer.stderr, answer)
         if "-json" in command:
             documents = [answer.stdout] if "validate" in command else answer.stdout.splitlines()
             expect(f"{command} has no warning", all(not json.loads(d).get("diagnostic") and

@@ -1,10 +1,12 @@
 // `pravoc validate`: Terraform's command, answered as Terraform does: is the configuration of this directory valid? It
 // is `check` of one directory with the providers' own opinion, and warns of the errors that Terraform lets pass.
 #include <algorithm>
+#include <utility>
 
 #include <fmt/format.h>
 #include <CLI/CLI.hpp>
 
+#include "ir/diagnostics/passes.h"
 #include "ir/schema/builtin_schemas.h"
 #include "runtime/plugins.h"
 #include "tools/driver/compile/choose_dialect.h"
@@ -79,6 +81,10 @@ void run_validate(const ValidateOptions& options, Session& session) {
     session.err().write("error: interrupted before the validation was complete\n");
     return;
   }
+  // These are an inventory, not advice: `check` counts them, and lists them with `-all`.
+  const Diagnostics found = std::exchange(diags, {});
+  for (const Diagnostic& diagnostic : found.all())
+    if (diagnostic.kind != diag::SecretStaysInState.kind) diags.add(diagnostic);
   if (options.json) {
     session.out().write(report_json(*compilation));
     return;
