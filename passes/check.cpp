@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <optional>
 #include <set>
+#include "ir/diagnostics/passes.h"
 
 #include "ir/base/isolation.h"
 #include "ir/base/side_by_side.h"
@@ -76,7 +77,11 @@ CheckFacts check(const Program& program, const SourceManager& sources, Diagnosti
   if (options.deprecations) report_deprecations(program, options.schemas, *options.deprecations, diags);
   if (options.stored_secrets) {
     StoredSecrets secrets = find_stored_secrets(program, options.exact_schemas);
-    report_stored_secrets(program, secrets, diags);
+    Diagnostics stored;
+    report_stored_secrets(program, secrets, stored);
+    // What an argument refuses is not stored.
+    for (const Diagnostic& d : stored.all())
+      if (d.kind != diag::SecretInState.kind || !refused.contains({d.range.file.index, d.range.begin})) diags.add(d);
     if (!secrets.findings.empty()) facts->stored_secrets = std::make_shared<const StoredSecrets>(std::move(secrets));
     report_indexed_outputs(program, facts->marks, options.schemas, sources, diags);
   }
