@@ -22,7 +22,7 @@ class ActionPlanner : public TaskRunner {
 
   // A resource instance was planned, and is not finished yet.
   void planned(const Task& resource, Action action);
-  // The current object of an instance is to be destroyed. The instance may be gone from the configuration.
+  // An object of an instance is to be destroyed. The instance may be gone from the configuration.
   void destroyed(ModuleInstance& module, uint32_t resource, const InstanceAddress& address);
   // The task of a resource's triggers, or of the invocation for a destroy.
   void run_task(TaskId id) override;

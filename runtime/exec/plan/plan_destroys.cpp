@@ -55,9 +55,9 @@ bool has_destroy_events(const ResourceInfo& info) {
                              [](const ActionTriggerInfo& one) { return one.before_destroy || one.after_destroy; });
 }
 
-// A deposed object has been replaced already.
-bool can_be_protected(const InstanceChange& change, bool is_test_cleanup) {
-  return change.deposed.empty() && !is_test_cleanup;
+// A deposed object has been replaced already, and a test destroys all that it has created.
+bool can_be_protected(const InstanceChange& change, const RunContext& context, PlanMode mode) {
+  return change.deposed.empty() && (context.test == nullptr || mode != PlanMode::Destroy);
 }
 
 // Why the value cannot decide; empty if it can.
@@ -92,7 +92,7 @@ bool PlanWalk::skips_destroy(const Orphan& orphan) {
 void PlanWalk::check_destroy(const InstanceChange& change, NodeIndex declared) {
   if (declared == kNoNode) return;
   const ResourceInfo& info = graph_.info(declared);
-  const bool protectable = can_be_protected(change, context_.test != nullptr && options_.mode == PlanMode::Destroy);
+  const bool protectable = can_be_protected(change, context_, options_.mode);
   if (info.prevent_destroy && protectable) return report_protected(info, change);
   if (!(info.prevent_destroy_if.valid() && protectable) && !has_destroy_events(info)) return;
   // These providers stay until the walk ends: the blocks of the actions may be done before their invocations are
@@ -140,8 +140,7 @@ void PlanWalk::run_destroy_check(TaskId task) {
     if (module == nullptr)
       report.help("run `pravoc destroy -target` for that module instance while it is still configured");
   };
-  const bool is_guarded = info.prevent_destroy_if.valid() &&
-                          can_be_protected(change, context_.test != nullptr && options_.mode == PlanMode::Destroy);
+  const bool is_guarded = info.prevent_destroy_if.valid() && can_be_protected(change, context_, options_.mode);
   if (module == nullptr)
     return refuse(is_guarded ? "prevent_destroy" : "action_trigger",
                   "cannot be evaluated, because its module instance is gone");
