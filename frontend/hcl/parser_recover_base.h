@@ -1,5 +1,6 @@
 // What ANTLR's parser class needs around it in the tolerant parser: a token stream over our arrays, an error strategy
-// that asks the parser, and the base class of the generated code. Its functions are in parser_recover.cpp.
+// that asks the parser, and the base class of the generated code. Its functions are in parser_recover.cpp
+// and parser_resync.cpp.
 #pragma once
 
 #include <antlr4-runtime.h>
@@ -26,6 +27,20 @@ class KindSet {
   static uint64_t bit(TokenKind kind) { return uint64_t{1} << (static_cast<int>(kind) + 1); }
   uint64_t bits_ = 0;
 };
+
+inline bool opens(TokenKind kind) {
+  static const KindSet kSet = {TokenKind::LeftParen,  TokenKind::LeftBracket,  TokenKind::LeftBrace,
+                               TokenKind::QuoteOpen,  TokenKind::HeredocOpen,  TokenKind::Interpolation,
+                               TokenKind::ControlIf,  TokenKind::ControlElse,  TokenKind::ControlEndif,
+                               TokenKind::ControlFor, TokenKind::ControlEndfor};
+  return kSet.contains(kind);
+}
+
+inline bool closes(TokenKind kind) {
+  static const KindSet kSet = {TokenKind::RightParen, TokenKind::RightBracket, TokenKind::RightBrace,
+                               TokenKind::QuoteClose, TokenKind::HeredocClose, TokenKind::SequenceEnd};
+  return kSet.contains(kind);
+}
 
 // NOLINTBEGIN(readability-identifier-naming): ANTLR's interfaces, and names that generated code uses.
 
