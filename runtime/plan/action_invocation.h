@@ -34,6 +34,7 @@ struct LifecycleTrigger {
   TriggerEvent event = TriggerEvent::BeforeCreate;
   uint32_t block = 0;     // among the resource's `action_trigger` blocks
   uint32_t position = 0;  // in the block's `actions`
+  std::string deposed{};  // of a destroy event: the key of the object; empty: the current one
 };
 
 struct ActionInvocation {

@@ -8,8 +8,8 @@
 
 namespace pravo::runtime {
 
-// The invocations for the object that `change` destroys, in their order. An instance has one copy of them for each of
-// its objects, current or deposed; this removes one from `left`, a result of group_by_resource().
-std::vector<const ActionInvocation*> take_destroy_sequence(InvocationsByResource& left, const InstanceChange& change);
+// The invocations for the object that `change` destroys, in their order. `groups` is a result of group_by_resource().
+std::vector<const ActionInvocation*> destroy_sequence(const InvocationsByResource& groups,
+                                                      const InstanceChange& change);
 
 }  // namespace pravo::runtime

@@ -123,6 +123,7 @@ void append_invocation(std::string& out, const ActionInvocation& invocation) {
   record.text("event", trigger_event_text(invocation.trigger->event));
   record.count("block", invocation.trigger->block);
   record.count("position", invocation.trigger->position);
+  if (!invocation.trigger->deposed.empty()) record.text("deposed", invocation.trigger->deposed);
 }
 
 std::vector<std::string> texts(const std::vector<TargetAddress>& targets) {

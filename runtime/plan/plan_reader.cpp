@@ -362,6 +362,8 @@ class PlanParser {
         trigger().block = static_cast<uint32_t>(read_count(reader_));
       else if (key == "position")
         trigger().position = static_cast<uint32_t>(read_count(reader_));
+      else if (key == "deposed")
+        trigger().deposed = read_text(reader_);
       else
         reader_.skip_value();
     });

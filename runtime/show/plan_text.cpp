@@ -359,7 +359,7 @@ void render_plan(const Plan& plan, const RenderOptions& options, TextSink sink) 
     out += wording.actions;
     out += render_invoked(plan, options);
     const InvocationsByResource triggered = group_by_resource(plan.invocations);
-    InvocationsByResource of_destroys = group_by_resource(plan.invocations, TriggeredBy::Destroy);
+    const InvocationsByResource of_destroys = group_by_resource(plan.invocations, TriggeredBy::Destroy);
     std::unordered_set<std::string> gone;
     for (const InstanceChange& change : plan.drift)
       if (change.action == Action::Delete) gone.insert(change.address.to_string());
@@ -367,7 +367,7 @@ void render_plan(const Plan& plan, const RenderOptions& options, TextSink sink) 
       if (!change.is_news()) continue;
       const bool again = change.action == Action::Create && gone.contains(change.address.to_string());
       out += render_change(change, options, again ? "the object in the state no longer exists" : "") + "\n";
-      if (const auto sequence = take_destroy_sequence(of_destroys, change); !sequence.empty())
+      if (const auto sequence = destroy_sequence(of_destroys, change); !sequence.empty())
         out += render_triggered(sequence, options);
       if (!triggered.empty() && change.deposed.empty())
         if (const auto found = triggered.find(change.address.to_string()); found != triggered.end())

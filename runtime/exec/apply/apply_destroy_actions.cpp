@@ -25,10 +25,10 @@ struct ActionReply {
 }  // namespace
 
 void ApplyWalk::add_destroy_actions() {
-  InvocationsByResource groups = group_by_resource(plan_.invocations, TriggeredBy::Destroy);
+  const InvocationsByResource groups = group_by_resource(plan_.invocations, TriggeredBy::Destroy);
   if (groups.empty()) return;
   for (Destroy& destroy : destroys_) {
-    for (const ActionInvocation* planned : take_destroy_sequence(groups, *destroy.change)) {
+    for (const ActionInvocation* planned : destroy_sequence(groups, *destroy.change)) {
       const ProviderUse use{config_of(graph_.find(planned->address.resource.static_text())),
                             plan_.mode == PlanMode::Destroy};
       providers_.hold(use);
