@@ -97,6 +97,8 @@ void visit_fields(Info& info, Visitor& v) {
   v.insts("conditions", info.conditions);
   v.records("provisioners", info.provisioners);
   v.records("action_triggers", info.action_triggers);
+  v.inst("caller", info.caller);
+  v.flag("stores", info.stores);
   v.flag("in_check", info.in_check);
 }
 

@@ -211,6 +211,8 @@ struct ResourceInfo {
   std::vector<InstId> conditions;
   std::vector<ProvisionerInfo> provisioners;
   std::vector<ActionTriggerInfo> action_triggers;
+  InstId caller;                               // of an action: the meta that its configuration uses; may be invalid
+  bool stores = false;                         // a terraform_data with a `store` block
   bool in_check = false;                       // nested in a check block
   std::optional<SourceRange> lifecycle_range;  // a lifecycle argument that a runtime may not support yet
   SourceRange range;                           // the block's header

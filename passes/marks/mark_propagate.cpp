@@ -127,6 +127,8 @@ void BodyMarks::dependencies(InstId id, std::vector<InstId>& out) const {
       out.push_back(body_.operand(id, 0));
       break;
     case PRAVO_OPS_IN(Data):
+      if (inst.kind == OpKind::Meta) operands();
+      break;
     case OpKind::ModuleInstance:
       break;
     case OpKind::Local:

@@ -113,8 +113,11 @@ MarkTreeId BodyMarks::transfer(InstId id) {
       return variable(id);
     case OpKind::Env:
       return trees_.leaf(inst.marks);
-    case OpKind::Meta:
-      return trees_.leaf(is_applying(program_, inst) ? MarkSet::Ephemeral : MarkSet::None);
+    case OpKind::Meta: {
+      MarkTreeId any_of = trees_.leaf(is_applying(program_, inst) ? MarkSet::Ephemeral : MarkSet::None);
+      for (uint32_t i = 0; i < inst.operand_count; ++i) any_of = trees_.join(any_of, operand_tree(id, i));
+      return any_of;
+    }
     case OpKind::Local:
     case OpKind::ModuleArg:
       return operand_tree(id, 0);

@@ -187,6 +187,8 @@ class DependencyGraph::Builder {
       work.found.push_back(g_.resource(m, inst.payload));
       return;
     }
+    // An action gets its `caller` from the trigger, which orders the two.
+    if (inst.kind == OpKind::Meta) return;
     if (inst.kind == OpKind::Variable) {
       if (module.parent == UINT32_MAX) return;
       const ModuleCallInfo& call = g_.modules_.body(module.parent).calls[module.call];

@@ -211,7 +211,9 @@ void MarkWalk::follow_operands(InstId id, const Demand& demand) {
       return;
     case OpKind::Meta: {
       std::string name = node_name(program_, current_.module, id);
-      source(name, body.range(id), fmt::format("`{}` is ephemeral", name));
+      for (uint32_t object : body.operand_indexes(id))
+        follow(InstId(object), demand, here(fmt::format("as `{}`", name)));
+      if (inst.operand_count == 0) source(name, body.range(id), fmt::format("`{}` is ephemeral", name));
       return;
     }
     case OpKind::Local:

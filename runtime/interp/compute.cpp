@@ -153,6 +153,7 @@ std::optional<Value> Interpreter::Machine::despite_fault(const Inst& inst, const
 Result<Value> Interpreter::Machine::meta(ModuleInstance& module, std::string_view name) {
   if (name == "path.module") return Value::string(module.body().directory);
   if (name == "path.root") return Value::string(in_.options_.root_directory);
+  if (name == "caller") return in_.caller_ != nullptr ? *in_.caller_ : Value::unknown();
   if (name == "path.cwd") return Value::string(in_.options_.working_directory);
   if (name == "terraform.workspace") return Value::string(in_.options_.workspace);
   if (name == "terraform.applying") return Value::boolean(in_.options_.applying).with_marks(MarkSet::Ephemeral);

@@ -173,6 +173,17 @@ const Value* Interpreter::computed(ModuleInstance& module, InstId inst, uint32_t
   return slot.state == Slot::State::Ready ? &slot.value : nullptr;
 }
 
+Evaluated Interpreter::evaluate_for_caller(ModuleInstance& module, const ResourceInfo& action, uint32_t row,
+                                           const Value& caller) {
+  const InstId config = module.body().operand(action.inst, 0);
+  forget_uses(module, config, row);
+  caller_ = &caller;
+  Evaluated result = evaluate(module, config, row);
+  caller_ = nullptr;
+  forget_uses(module, config, row);
+  return result;
+}
+
 void Interpreter::forget_uses(ModuleInstance& module, InstId root, uint32_t row) {
   const ModuleBody& body = module.body();
   const BodyLayout& layout = *module.layout;
@@ -191,7 +202,7 @@ void Interpreter::forget_uses(ModuleInstance& module, InstId root, uint32_t row)
         inst.kind == OpKind::ExpandCount || inst.kind == OpKind::ExpandForEach || (domain != kNoIndex && domain != own))
       continue;
     machine_->slot(module, id, domain == kNoIndex ? 0 : row) = Slot();
-    if (is_effect(inst.kind)) continue;
+    if (is_effect(inst.kind) || inst.kind == OpKind::Meta) continue;
     for (uint32_t operand : body.operand_indexes(id)) todo.emplace_back(operand);
     if (op_info(inst.kind).regions > 0)
       for (InstId external : layout.externals(id)) todo.push_back(external);

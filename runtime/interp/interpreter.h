@@ -151,6 +151,8 @@ class Interpreter {
 
   // The value of an instruction outside regions; `row` is that of its domain, 0 where it has none.
   Evaluated evaluate(ModuleInstance& module, InstId inst, uint32_t row = 0);
+  // The configuration of an action instance, for the object that triggers it. Any other evaluation has it unknown.
+  Evaluated evaluate_for_caller(ModuleInstance& module, const ResourceInfo& action, uint32_t row, const Value& caller);
   // Whether there is a value, for who only wants to hear of faults: one that was given up is not computed again for it.
   Evaluated attempt(ModuleInstance& module, InstId inst);
   // The rows of an expansion (invalid: a single one). Null when pending or failed, as `result` says.
@@ -235,6 +237,7 @@ class Interpreter {
   InstanceBudget instance_budget_;
   std::deque<Fault> faults_;
   std::vector<uint32_t> waiting_;
+  const Value* caller_ = nullptr;  // during evaluate_for_caller()
   uint32_t attempt_ = 0;
   std::unordered_map<NameId, const Value*> inputs_;
   llvm::DenseMap<uint32_t, std::optional<FunctionId>> functions_;  // by NameId

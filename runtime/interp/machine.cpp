@@ -281,9 +281,10 @@ void Interpreter::Machine::dispatch() {
     case OpKind::Key:
     case OpKind::Each:
     case OpKind::Env:
-    case OpKind::Meta:
     case OpKind::Unknown:
       return step_operands();
+    case OpKind::Meta:
+      return finish(meta(*a.module, in_.program_.text(NameId(inst.payload))));
     case OpKind::Call:
       return in_.is_lazy(inst) ? step_lazy() : step_operands();
     case OpKind::Variable:

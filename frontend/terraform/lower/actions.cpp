@@ -1,9 +1,55 @@
 // The `action_trigger` blocks of a resource. Actions themselves are lowered like resources.
+#include <algorithm>
 #include <utility>
+#include <vector>
 
 #include "frontend/terraform/lower/body.h"
 
 namespace pravo::lower {
+
+namespace {
+
+bool mentions_caller(const load::Body& body, const SourceManager& sources) {
+  const auto mentions = [&](const load::Attribute& attribute) {
+    return sources.text(attribute.value.range()).find("caller") != std::string_view::npos;
+  };
+  return std::ranges::any_of(body.attributes, mentions) ||
+         std::ranges::any_of(body.blocks,
+                             [&](const load::Block& block) { return mentions_caller(block.body, sources); });
+}
+
+bool triggers(const load::Resource& resource, const load::Resource& action) {
+  return std::ranges::any_of(resource.action_triggers, [&](const load::ActionTrigger& trigger) {
+    return std::ranges::any_of(trigger.actions, [&](const load::ActionReference& named) {
+      return named.type.id == action.type.id && named.name.id == action.name.id;
+    });
+  });
+}
+
+}  // namespace
+
+// It is made before the configuration, so that it lies outside every loop. Its operands tell the analyses which marks
+// it may have.
+InstId BodyLowering::lower_caller(uint32_t action) {
+  const load::Resource& declared = module_.resources[action];
+  if (!mentions_caller(declared.config, shared_.sources)) return {};
+  const SourceRange range = declared.header;
+  std::vector<Ref> callers;
+  TypeId type = types_.any;
+  for (uint32_t i = 0; i < module_.resources.size(); ++i) {
+    if (!triggers(module_.resources[i], declared)) continue;
+    const ResourceInfo& info = body_.resources[i];
+    Ref object{info.inst, range};
+    const TypeId own = type_of(object);
+    type = callers.empty() || type == own ? own : types_.any;
+    if (module_.resources[i].enabled)
+      object = enabled_instance(info.inst, range);
+    else if (info.expand.valid())
+      object.id = add(OpKind::Index, own, {{info.collect, range}, unknown(range)}, range);
+    callers.push_back(object);
+  }
+  return add(OpKind::Meta, type, callers, range, name("caller").index);
+}
 
 void BodyLowering::lower_action_triggers(uint32_t index) {
   const Context context = resource_context(index);

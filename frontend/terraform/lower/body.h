@@ -343,6 +343,8 @@ class BodyLowering {
 
   // --- actions.cpp
   void lower_action_triggers(uint32_t index);
+  // Invalid if the action's configuration does not mention `caller`.
+  InstId lower_caller(uint32_t action);
 
   // --- modules.cpp
   void lower_calls();

@@ -138,12 +138,14 @@ void BodyLowering::lower_resource(uint32_t index) {
             resource.type.range, written, names);
   }
 
+  if (resource.mode == load::ResourceMode::Action) context.caller = lower_caller(index);
   Ref operands[2];
   if (resource.removed == load::Resource::Removed::No)
     operands[0] =
         lower_body(resource.config, schema, {mode_text(resource.mode), resource.type.id, true}, context, inst);
   else
     operands[0] = unknown(resource.header);
+  context.caller = {};
   if (resource.provider) body_.resources[index].provider_key = lower_provider_key(*resource.provider, context, inst);
   if (resource.mode == load::ResourceMode::List) lower_list_arguments(index, context);
   InstId provider = provider_of(index);

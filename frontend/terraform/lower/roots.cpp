@@ -43,6 +43,12 @@ BodyLowering::Resolved BodyLowering::resolve(NodeId root, const Steps& steps) {
   if (text == "module") return resolve_module(root, steps);
   if (text == "data") return resolve_resource(load::ResourceMode::Data, root, steps, 1);
   if (text == "self") return resolve_self(root, steps);
+  if (text == "caller" && context_->caller.valid() &&
+      (steps.empty() || !steps[0].attribute ||
+       !declarations_.resource(load::ResourceMode::Managed, name(text), shared_.names.find(step_name(steps[0]))))) {
+    body_.resources[context_->resource].caller = context_->caller;
+    return {{context_->caller, tree_->range(root)}, 0};
+  }
   if (is_meta_root(text)) return resolve_meta(root, steps);
   if (text == "ephemeral") return resolve_resource(load::ResourceMode::Ephemeral, root, steps, 1);
   if (text == "list" && has_lists()) return resolve_resource(load::ResourceMode::List, root, steps, 1);

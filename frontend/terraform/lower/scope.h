@@ -64,6 +64,7 @@ struct Context {
   InstId each;                // the expand.for_each whose key and value `each` is
   InstId count;               // the expand.count whose index `count` is
   InstId self;                // the resource that `self` is
+  InstId caller;              // the meta that `caller` is
   uint32_t resource = kNone;  // the block is, or lies in, this resource ...
   uint32_t call = kNone;      // ... or this module call
   uint32_t check = kNone;     // nested data of this check block is in reach

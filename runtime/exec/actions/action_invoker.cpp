@@ -10,7 +10,6 @@
 #include "ir/diagnostics/runtime.h"
 #include "runtime/exec/core/object_parts.h"
 #include "runtime/plan/rules.h"
-#include "runtime/support/visible.h"
 
 namespace pravo::runtime {
 
@@ -40,6 +39,10 @@ ActionInvoker::ActionInvoker(const ActionWalk& walk, const Plan& plan, ApplyResu
     }
     if (before != &change.ready) change.last_before = before;
   }
+  if (changes_.empty()) return;
+  for (const InstanceChange& change : plan.changes)
+    if (const auto found = changes_.find(change.address.to_string()); found != changes_.end() && change.deposed.empty())
+      found->second.planned = &change.after;
 }
 
 void ActionInvoker::decide(Outcome& outcome, bool good) {
@@ -105,9 +108,26 @@ void ActionInvoker::run(TaskId id, bool stop) {
   if (!walk_.steps.await_explicit(id, awaited)) return;
   if (awaited != kNoNode && walk_.completion.has_failed(awaited)) return conclude(id, false);
   bool failed = false;
-  const std::optional<ActionWalk::Call> call = walk_.prepare(id, failed);
+  std::optional<Value> caller;
+  if (invocation.planned->trigger && walk_.graph().info(walk_.node(task)).caller.valid()) {
+    caller = find_caller(id, *invocation.planned->trigger, failed);
+    if (failed) conclude(id, false);
+    if (!caller) return;
+  }
+  const std::optional<ActionWalk::Call> call = walk_.prepare(id, failed, caller ? &*caller : nullptr);
   if (call && is_as_planned(task, *invocation.planned, *call)) return invoke(id, *call);
   if (call || failed) conclude(id, false);
+}
+
+std::optional<Value> ActionInvoker::find_caller(TaskId id, const LifecycleTrigger& trigger, bool& failed) {
+  if (is_before(trigger.event)) return *changes_.at(trigger.resource.to_string()).planned;
+  ModuleInstance& module = *walk_.tasks[id].module;
+  const ResourceInfo& info = walk_.graph().info(walk_.graph().find(trigger.resource.resource.static_text()));
+  Evaluated result;
+  if (const Domain* domain = walk_.interpreter.expand(module, info.expand, result))
+    result = walk_.interpreter.evaluate(module, info.inst, domain->find(trigger.resource.key));
+  if (!walk_.steps.settle(id, result, failed)) return std::nullopt;
+  return std::move(result.value);
 }
 
 bool ActionInvoker::is_as_planned(const Task& task, const ActionInvocation& planned, const ActionWalk::Call& call) {
@@ -219,7 +239,7 @@ void ActionInvoker::finish() {
     if (changes_.at(resource).done.good != true ||
         (created != nullptr && created->current && created->current->tainted))
       continue;
-    walk_.diags.emit({}, diag::ActionMissed, resource, name, shell_word(name)).address(name);
+    walk_.report_missed(*invocation.planned);
   }
 }
 

@@ -51,6 +51,7 @@ class ActionInvoker {
     Outcome done;
     const Outcome* last_before = nullptr;
     const Outcome* last_tainting = nullptr;
+    const Value* planned = nullptr;  // the new object
   };
   struct Instance {
     std::vector<Invocation*> invocations;
@@ -65,6 +66,8 @@ class ActionInvoker {
   void decide(Outcome& outcome, bool good);
   // False: the task waits.
   bool await(TaskId id, const Outcome& outcome);
+  // Nothing: the task waits, or has `failed`.
+  std::optional<Value> find_caller(TaskId id, const LifecycleTrigger& trigger, bool& failed);
   bool is_as_planned(const Task& task, const ActionInvocation& planned, const ActionWalk::Call& call);
   void invoke(TaskId id, const ActionWalk::Call& call);
   void invoked(TaskId id, const ActionWalk::Call& call, const provider::Messages& messages);

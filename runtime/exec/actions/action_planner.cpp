@@ -24,7 +24,9 @@ std::optional<InstanceKey> action_key_of(const Value& key) {
 
 bool is_planned_earlier(const ActionInvocation& a, const ActionInvocation& b) {
   if (a.address != b.address || !a.trigger || !b.trigger) return a.address < b.address;
-  const auto order = [](const LifecycleTrigger& t) { return std::tie(t.resource, t.block, t.position, t.event); };
+  const auto order = [](const LifecycleTrigger& t) {
+    return std::tie(t.resource, t.deposed, t.block, t.position, t.event);
+  };
   return order(*a.trigger) < order(*b.trigger);
 }
 
@@ -51,25 +53,20 @@ void ActionPlanner::for_each_demand(const Task& resource, Visit visit) {
 
 // --- triggers
 
-void ActionPlanner::planned(const Task& resource, Action action) {
+void ActionPlanner::planned(const Task& resource, const InstanceChange& change) {
   const NodeIndex n = walk_.node(resource);
   if (std::ranges::none_of(walk_.graph().info(n).action_triggers,
-                           [&](const ActionTriggerInfo& trigger) { return is_triggered(trigger, action); }))
+                           [&](const ActionTriggerInfo& trigger) { return is_triggered(trigger, change.action); }))
     return;
   for_each_demand(resource, [](Demand& demand) { ++demand.open_triggers; });
   changes_.emplace(
-      walk_.tasks.add(TaskKind::Action, resource.module, resource.item, resource.row, walk_.graph().rank(n)), action);
+      walk_.tasks.add(TaskKind::Action, resource.module, resource.item, resource.row, walk_.graph().rank(n)),
+      Change{change.address, {}, change.action, change.after});
 }
 
-void ActionPlanner::destroyed(ModuleInstance& module, uint32_t resource, const InstanceAddress& address) {
-  const TaskId id = walk_.tasks.add(TaskKind::Action, &module, resource, 0, UINT32_MAX);
-  changes_.emplace(id, Action::Delete);
-  destroyed_.emplace(id, address);
-}
-
-InstanceAddress ActionPlanner::resource_of_task(TaskId id) const {
-  const auto found = destroyed_.find(id);
-  return found != destroyed_.end() ? found->second : walk_.address(walk_.tasks[id]);
+void ActionPlanner::destroyed(ModuleInstance& module, uint32_t resource, const InstanceChange& change) {
+  changes_.emplace(walk_.tasks.add(TaskKind::Action, &module, resource, 0, UINT32_MAX),
+                   Change{change.address, change.deposed, Action::Delete, change.before});
 }
 
 void ActionPlanner::run_task(TaskId id) {
@@ -80,18 +77,18 @@ void ActionPlanner::run_task(TaskId id) {
   const size_t blocks = walk_.graph().info(walk_.node(task)).action_triggers.size();
   for (uint32_t block = 0; block < blocks && !failed; ++block)
     if (!evaluate_trigger(id, block, requests, failed) && !failed) return;
-  if (destroyed_.contains(id)) {
+  if (changes_.at(id).action == Action::Delete) {
     for (Request& request : requests) {
       Evaluated expanded;
       const uint32_t row =
           walk_.interpreter.expand(*task.module, task.module->body().resources[request.item].expand, expanded)
               ->find(request.action.key);
       destroy_invocations_.emplace(walk_.tasks.add(TaskKind::Action, task.module, request.item, row, UINT32_MAX),
-                                   std::move(request.trigger));
+                                   std::move(request.due));
     }
     return;
   }
-  for (Request& request : requests) due_[request.action].push_back(std::move(request.trigger));
+  for (Request& request : requests) due_[request.action].push_back(std::move(request.due));
   for_each_demand(task, [&](Demand& demand) {
     if (--demand.open_triggers == 0 && demand.settled != kNoEvent) walk_.scheduler.signal(demand.settled);
   });
@@ -100,31 +97,33 @@ void ActionPlanner::run_task(TaskId id) {
 bool ActionPlanner::evaluate_trigger(TaskId id, uint32_t block, std::vector<Request>& out, bool& failed) {
   const Task task = walk_.tasks[id];
   const ActionTriggerInfo& trigger = task.module->body().resources[task.item].action_triggers[block];
-  const Action change = changes_.at(id);
-  if (!is_triggered(trigger, change)) return true;
+  const Change& change = changes_.at(id);
+  if (!is_triggered(trigger, change.action)) return true;
   const std::optional<bool> holds = evaluate_condition(id, trigger, failed);
   if (!holds || !*holds) return holds.has_value();
   for (uint32_t position = 0; position < trigger.actions.size(); ++position) {
     const std::optional<InstanceAddress> action = find_action(id, trigger.actions[position], failed);
     if (!action) return false;
     for (const bool before : {true, false})
-      if (const std::optional<TriggerEvent> event = triggered_event(trigger, change, before))
+      if (const std::optional<TriggerEvent> event = triggered_event(trigger, change.action, before))
         out.push_back({*action,
-                       {resource_of_task(id), *event, block, position},
+                       {{change.address, *event, block, position, change.deposed}, change.object},
                        task.module->body().inst(trigger.actions[position].action).payload});
   }
   return true;
 }
 
 void ActionPlanner::refuse(TaskId id, SourceRange range, const std::string& fact, bool& failed) {
-  walk_.diags.emit(range, diag::InvalidActionTrigger, fact).address(resource_of_task(id).to_string());
+  const auto change = changes_.find(id);
+  walk_.diags.emit(range, diag::InvalidActionTrigger, fact)
+      .address((change != changes_.end() ? change->second.address : walk_.address(walk_.tasks[id])).to_string());
   failed = true;
 }
 
 std::optional<Value> ActionPlanner::evaluate_known(TaskId id, InstId use, std::string_view what, bool& failed) {
   const Task task = walk_.tasks[id];
   const ModuleBody& body = task.module->body();
-  if (destroyed_.contains(id) && body.inst(use).domain.valid()) {
+  if (changes_.at(id).action == Action::Delete && body.inst(use).domain.valid()) {
     refuse(id, body.range(use), fmt::format("the {} of a destroy event cannot use `count` or `each`", what), failed);
     return std::nullopt;
   }
@@ -180,7 +179,7 @@ std::optional<InstanceAddress> ActionPlanner::find_action(TaskId id, const Trigg
       {module.path, info.mode, std::string(program.text(info.type)), std::string(program.text(info.name))}, *key};
   if (domain->find(*key) != kNoIndex) return address;
   auto report = walk_.diags.emit(named.range, diag::NoSuchAction, address.to_string());
-  report.address(resource_of_task(id).to_string());
+  report.address(changes_.at(id).address.to_string());
   if (key->is_none()) report.help("the action has `count` or `for_each`; add the key of one instance");
   failed = true;
   return std::nullopt;
@@ -216,6 +215,9 @@ void ActionPlanner::run_instance(TaskId id) {
   }
   if (!alone && plan_.mode != PlanMode::Normal) return conclude(true);
   if (!alone && !await_triggers(id)) return;
+  const ResourceInfo& info = walk_.graph().info(walk_.node(task));
+  if (const auto due = due_.find(address); due != due_.end() && info.caller.valid())
+    return plan_for_callers(id, due->second, conclude);
   bool failed = false;
   const std::optional<ActionWalk::Call> call = walk_.prepare(id, failed);
   if (!call) {
@@ -225,8 +227,9 @@ void ActionPlanner::run_instance(TaskId id) {
   const SchemaBlock& block = call->schema->block;
   const Value stored = with_schema_marks(block, without_write_only(block, call->config));
   if (alone && !stored.is_wholly_known()) {
-    walk_.diags.emit(walk_.graph().info(walk_.node(task)).range, diag::ActionInputUnknown, address.to_string())
-        .address(address.to_string());
+    auto report = walk_.diags.emit(info.range, diag::ActionInputUnknown, address.to_string());
+    report.address(address.to_string());
+    if (info.caller.valid()) report.help("it uses `caller`, so only a trigger can invoke it");
     return conclude(false);
   }
   ask_provider(task, *call, alone || due_.contains(address), [this, task, stored, conclude](bool good) {
@@ -235,11 +238,46 @@ void ActionPlanner::run_instance(TaskId id) {
   });
 }
 
+// Each invocation has a configuration of its own.
+void ActionPlanner::plan_for_callers(TaskId id, const std::vector<Due>& due,
+                                     const std::function<void(bool)>& conclude) {
+  const Task task = walk_.tasks[id];
+  std::vector<std::pair<ActionWalk::Call, ActionInvocation>> calls;
+  bool failed = false;
+  for (const Due& one : due) {
+    const std::optional<ActionWalk::Call> call = walk_.prepare(id, failed, &one.caller);
+    // The apply has no more of the object than the plan until it is changed.
+    if (call && is_before(one.trigger.event) && !call->config.is_wholly_known())
+      refuse(id, walk_.graph().info(walk_.node(task)).range,
+             fmt::format(
+                 "with `caller`, the configuration of an action before the change of `{}` must be known at plan time",
+                 one.trigger.resource.to_string()),
+             failed);
+    if (failed) return conclude(false);
+    if (!call) return;
+    const SchemaBlock& block = call->schema->block;
+    calls.emplace_back(*call, invocation_of(task, with_schema_marks(block, without_write_only(block, call->config))));
+    calls.back().second.trigger = one.trigger;
+  }
+  due_.erase(walk_.address(task));
+  struct Progress {
+    size_t open;
+    bool good = true;
+  };
+  const auto progress = std::make_shared<Progress>(Progress{calls.size()});
+  for (const auto& call : calls)
+    ask_provider(task, call.first, true, [this, invocation = call.second, progress, conclude](bool good) {
+      if (good) plan_.invocations.push_back(invocation);
+      progress->good &= good;
+      if (--progress->open == 0) conclude(progress->good);
+    });
+}
+
 // What the configuration refers to may be gone when the destroy is due, so the apply takes it from the plan.
 void ActionPlanner::plan_destroy_invocation(TaskId id) {
   const Task task = walk_.tasks[id];
   bool failed = false;
-  const std::optional<ActionWalk::Call> call = walk_.prepare(id, failed);
+  const std::optional<ActionWalk::Call> call = walk_.prepare(id, failed, &destroy_invocations_.at(id).caller);
   if (!call) return;
   const SchemaBlock& block = call->schema->block;
   const SourceRange range = walk_.graph().info(walk_.node(task)).range;
@@ -250,7 +288,7 @@ void ActionPlanner::plan_destroy_invocation(TaskId id) {
     return refuse(id, range, "an action for a destroy event cannot have ephemeral values or write-only arguments",
                   failed);
   ActionInvocation invocation = invocation_of(task, with_schema_marks(block, call->config));
-  invocation.trigger = destroy_invocations_.at(id);
+  invocation.trigger = destroy_invocations_.at(id).trigger;
   ask_provider(task, *call, true, [this, invocation](bool good) {
     if (good) plan_.invocations.push_back(invocation);
   });
@@ -281,7 +319,7 @@ void ActionPlanner::add_invocations(const Task& task, const Value& config) {
   if (plan_.is_invoke()) plan_.invocations.push_back(invocation);
   const auto due = due_.find(invocation.address);
   if (due == due_.end()) return;
-  for (const LifecycleTrigger& trigger : due->second) plan_.invocations.emplace_back(invocation).trigger = trigger;
+  for (const Due& one : due->second) plan_.invocations.emplace_back(invocation).trigger = one.trigger;
   due_.erase(due);
 }
 

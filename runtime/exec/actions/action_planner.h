@@ -21,9 +21,9 @@ class ActionPlanner : public TaskRunner {
   ActionPlanner(const ActionWalk& walk, Plan& plan);
 
   // A resource instance was planned, and is not finished yet.
-  void planned(const Task& resource, Action action);
+  void planned(const Task& resource, const InstanceChange& change);
   // An object of an instance is to be destroyed. The instance may be gone from the configuration.
-  void destroyed(ModuleInstance& module, uint32_t resource, const InstanceAddress& address);
+  void destroyed(ModuleInstance& module, uint32_t resource, const InstanceChange& change);
   // The task of a resource's triggers, or of the invocation for a destroy.
   void run_task(TaskId id) override;
   // The task of an action instance.
@@ -37,9 +37,19 @@ class ActionPlanner : public TaskRunner {
     uint32_t open_triggers = 0;
     EventId settled = kNoEvent;
   };
+  struct Change {
+    InstanceAddress address;
+    std::string deposed;
+    Action action = Action::NoOp;  // Delete: of the object that goes, also in a replacement
+    Value object;                  // as planned, or the one that goes
+  };
+  struct Due {
+    LifecycleTrigger trigger;
+    Value caller;
+  };
   struct Request {
     InstanceAddress action;
-    LifecycleTrigger trigger;
+    Due due;
     uint32_t item = 0;  // the action's row in its module's resources
   };
 
@@ -52,7 +62,7 @@ class ActionPlanner : public TaskRunner {
   std::optional<InstanceAddress> find_action(TaskId id, const TriggeredActionInfo& named, bool& failed);
   void refuse(TaskId id, SourceRange range, const std::string& fact, bool& failed);
   bool await_triggers(TaskId id);
-  InstanceAddress resource_of_task(TaskId id) const;
+  void plan_for_callers(TaskId id, const std::vector<Due>& due, const std::function<void(bool)>& conclude);
   void plan_destroy_invocation(TaskId id);
   // Validates the configuration, plans it if it is `invoked`, and tells `then` whether the provider accepts it.
   void ask_provider(const Task& task, const ActionWalk::Call& call, bool invoked, std::function<void(bool)> then);
@@ -61,12 +71,11 @@ class ActionPlanner : public TaskRunner {
 
   const ActionWalk walk_;
   Plan& plan_;
-  std::unordered_map<NodeIndex, Demand> demands_;                     // by action
-  std::unordered_map<TaskId, Action> changes_;                        // by the task of their triggers
-  std::map<InstanceAddress, std::vector<LifecycleTrigger>> due_;      // by action instance, until it is planned
-  std::unordered_map<TaskId, InstanceAddress> destroyed_;             // by the task of their triggers
-  std::unordered_map<TaskId, LifecycleTrigger> destroy_invocations_;  // by their task
-  std::vector<std::string> other_instances_;                          // that -invoke names but for the keys of modules
+  std::unordered_map<NodeIndex, Demand> demands_;        // by action
+  std::unordered_map<TaskId, Change> changes_;           // by the task of their triggers
+  std::map<InstanceAddress, std::vector<Due>> due_;      // by action instance, until it is planned
+  std::unordered_map<TaskId, Due> destroy_invocations_;  // by their task
+  std::vector<std::string> other_instances_;             // that -invoke names but for the keys of modules
 };
 
 }  // namespace pravo::runtime

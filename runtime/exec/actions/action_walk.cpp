@@ -2,13 +2,15 @@
 
 #include <utility>
 
+#include "ir/diagnostics/actions.h"
 #include "ir/diagnostics/lower.h"
 #include "runtime/exec/core/object_parts.h"
 #include "runtime/mocks/test_doubles.h"
+#include "runtime/support/visible.h"
 
 namespace pravo::runtime {
 
-std::optional<ActionWalk::Call> ActionWalk::prepare(TaskId task, bool& failed) const {
+std::optional<ActionWalk::Call> ActionWalk::prepare(TaskId task, bool& failed, const Value* caller) const {
   const NodeIndex action = node(tasks[task]);
   const ResourceInfo& info = graph().info(action);
   Call call;
@@ -20,7 +22,7 @@ std::optional<ActionWalk::Call> ActionWalk::prepare(TaskId task, bool& failed) c
     return std::nullopt;
   }
   call.provider = steps.provider_for(task, {context.order->config_of(action), false}, failed);
-  if (call.provider == nullptr || !steps.evaluate_config(task, info, *call.schema, call.config, failed))
+  if (call.provider == nullptr || !steps.evaluate_config_for(task, info, *call.schema, caller, call.config, failed))
     return std::nullopt;
   if (context.doubles != nullptr)
     call.provider =
@@ -42,6 +44,14 @@ bool ActionWalk::report(const Task& task, const Call& call, const provider::Mess
   const Value secrets = with_private_marks(call.schema->block, call.config);
   return reporter.report(messages, body, body.operand(info.inst, 0), info.range, address(task).to_string(),
                          {&secrets, 1}, as_warnings, what);
+}
+
+void ActionWalk::report_missed(const ActionInvocation& planned) const {
+  const std::string name = planned.address.to_string();
+  auto missed = diags.emit({}, diag::ActionMissed, planned.trigger->resource.to_string(), name, shell_word(name));
+  missed.address(name);
+  if (graph().info(graph().find(planned.address.resource.static_text())).caller.valid())
+    missed.help("no later plan repeats the event, and `-invoke` has no `caller`; do what the action does by hand");
 }
 
 std::optional<TriggerEvent> triggered_event(const ActionTriggerInfo& trigger, Action action, bool before) {

@@ -32,12 +32,15 @@ struct ActionWalk {
     Value config;  // with its marks
   };
   // For the task of an action instance. Nothing: the task waits, or it has `failed`, which was reported.
-  std::optional<Call> prepare(TaskId task, bool& failed) const;
+  // `caller` is the object that triggers it; null: unknown.
+  std::optional<Call> prepare(TaskId task, bool& failed, const Value* caller = nullptr) const;
   // Runs `work` on another thread unless the provider is immediate, then `finish` on this one.
   void run(const Call& call, std::function<void()> work, std::function<void()> finish) const;
   // Reports the provider's messages. Returns whether there were errors.
   bool report(const Task& task, const Call& call, const provider::Messages& messages, std::string_view what = {},
               bool as_warnings = false) const;
+  // An `after_` action was due and did not complete.
+  void report_missed(const ActionInvocation& planned) const;
   // The block that has asked for an invocation.
   const ActionTriggerInfo& trigger_of(const LifecycleTrigger& trigger) const {
     return graph().info(graph().find(trigger.resource.resource.static_text())).action_triggers[trigger.block];

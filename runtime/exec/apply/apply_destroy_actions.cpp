@@ -5,13 +5,11 @@
 
 #include <fmt/format.h>
 
-#include "ir/diagnostics/actions.h"
 #include "runtime/exec/actions/action_walk.h"
 #include "runtime/exec/apply/apply_walk.h"
 #include "runtime/exec/core/object_parts.h"
 #include "runtime/mocks/test_doubles.h"
 #include "runtime/plan/destroy_sequence.h"
-#include "runtime/support/visible.h"
 
 namespace pravo::runtime {
 
@@ -86,10 +84,8 @@ void ApplyWalk::invoke_destroy_actions(TaskId task, TriggerEvent event, const st
     }
     if (good || trigger.continue_on_failure) return invoke_destroy_actions(task, event, then);
     const Destroy& halted = destroys_[tasks_[task].item];
-    for (size_t i = halted.next_action - 1; !is_before(event) && i < halted.actions.size(); ++i) {
-      const std::string name = halted.actions[i].planned->address.to_string();
-      diags_.emit({}, diag::ActionMissed, planned.trigger->resource.to_string(), name, shell_word(name)).address(name);
-    }
+    for (size_t i = halted.next_action - 1; !is_before(event) && i < halted.actions.size(); ++i)
+      action_walk().report_missed(*halted.actions[i].planned);
     then(false);
   });
 }

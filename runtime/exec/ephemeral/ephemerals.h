@@ -35,8 +35,12 @@ class InstanceSteps {
   virtual bool await_postconditions(TaskId task) = 0;
   virtual bool holds_preconditions(TaskId task, bool& failed) = 0;
   // The coerced configuration, with its marks.
-  virtual bool evaluate_config(TaskId task, const ResourceInfo& info, const Schema& schema, Value& config,
-                               bool& failed) = 0;
+  bool evaluate_config(TaskId task, const ResourceInfo& info, const Schema& schema, Value& config, bool& failed) {
+    return evaluate_config_for(task, info, schema, nullptr, config, failed);
+  }
+  // The same for an action that `caller` triggers, which may be null.
+  virtual bool evaluate_config_for(TaskId task, const ResourceInfo& info, const Schema& schema, const Value* caller,
+                                   Value& config, bool& failed) = 0;
   virtual provider::Provider* provider_for(TaskId task, ProviderUse use, bool& failed) = 0;
   // The instance of `config` that provider_for() has given to the task: `config` itself, unless it has `for_each`.
   virtual ConfigIndex provider_instance(TaskId /*task*/, ConfigIndex config) const { return config; }

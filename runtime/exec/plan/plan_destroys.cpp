@@ -151,7 +151,7 @@ void PlanWalk::run_destroy_check(TaskId task) {
       return refuse("prevent_destroy", fault);
     if (convert(result.value, Type::boolean())->as_bool()) return report_protected(info, change);
   }
-  if (has_destroy_events(info)) actions_->destroyed(*module, graph_[declared].resource, change.address);
+  if (has_destroy_events(info)) actions_->destroyed(*module, graph_[declared].resource, change);
 }
 
 }  // namespace pravo::runtime

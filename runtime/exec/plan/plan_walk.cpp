@@ -425,7 +425,7 @@ void PlanWalk::planned(TaskId id, const InstanceAddress& where, const StateInsta
   rows.resize(instances_.group(module, task.item).rows.size(), UINT32_MAX);
   rows[task.row] = static_cast<uint32_t>(plan_.changes.size());
   preflight_.add(change, node(module, task.item), config);
-  if (actions_) actions_->planned(task, change.action);
+  if (actions_) actions_->planned(task, change);
   if (is_destroy(change.action)) check_destroy(change, node(module, task.item));
   plan_.changes.push_back(std::move(change));
   if (recorded != nullptr && !recorded->deposed.empty() && selects_deposed(where))

@@ -88,7 +88,8 @@ class Walk : public EffectSource, public TaskRunner, protected InstanceSteps, pr
   bool await_explicit(TaskId task, NodeIndex node) final;
   bool await_postconditions(TaskId task) final;
   bool holds_preconditions(TaskId task, bool& failed) final;
-  bool evaluate_config(TaskId task, const ResourceInfo& info, const Schema& schema, Value& config, bool& failed) final;
+  bool evaluate_config_for(TaskId task, const ResourceInfo& info, const Schema& schema, const Value* caller,
+                           Value& config, bool& failed) final;
   provider::Provider* provider_for(TaskId task, ProviderUse use, bool& failed) final;
   ConfigIndex provider_instance(TaskId task, ConfigIndex config) const final {
     const auto found = provider_instances_.find(task);

@@ -35,12 +35,15 @@ bool Walk::is_recordable(const Value& value, SourceRange range, const std::strin
   return false;
 }
 
-bool Walk::evaluate_config(TaskId id, const ResourceInfo& info, const Schema& schema, Value& config, bool& failed) {
+bool Walk::evaluate_config_for(TaskId id, const ResourceInfo& info, const Schema& schema, const Value* caller,
+                               Value& config, bool& failed) {
   Task task = tasks_[id];
   ModuleInstance& module = *task.module;
   const ModuleBody& body = module.body();
   InstId object = body.operand(info.inst, 0);
-  Evaluated result = interpreter_of(id).evaluate(module, object, task.row);
+  Evaluated result = caller != nullptr && info.caller.valid()
+                         ? interpreter_of(id).evaluate_for_caller(module, info, task.row, *caller)
+                         : interpreter_of(id).evaluate(module, object, task.row);
   if (!settle(id, result, failed)) return false;
   auto where = [&] { return address(module, task.item, task.row).to_string(); };
   if (has_infinity(result.value) && !is_recordable(result.value, info.range, where())) {

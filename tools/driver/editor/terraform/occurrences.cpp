@@ -249,6 +249,7 @@ class BlockWalk {
     } else if (owner.language == &schema::kAction) {
       inner.block = self_.block;
       inner.expandable = true;
+      walk_.bind("caller", Shape());
     }
     if (type == "provisioner" || type == "connection" || type == "postcondition") walk_.bind("self", self_);
   }
