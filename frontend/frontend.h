@@ -78,6 +78,8 @@ class Configuration {
 
   // Whether a run will hold ephemeral values, so that freed memory must be overwritten.
   virtual bool has_ephemeral_values() const = 0;
+  // Whether a terraform_data has a `store` block, also in a module that only tests run.
+  virtual bool has_store_blocks() const { return false; }
   // The names of the environment variables that hold ephemeral inputs. No child process may inherit them.
   virtual std::vector<std::string> ephemeral_environment() const = 0;
 

@@ -44,6 +44,7 @@ provider::Registry make_registry(const ProviderSurroundings& around) {
   builtin::TerraformOptions options;
   options.states = std::make_shared<builtin::OtherStates>(builtin::OtherStates::Options{
       directory == "." ? "" : directory, around.environment, around.remote_cipher, around.stop});
+  options.stores = around.stores;
   if (SourceCompiler* compiler = around.compiler)
     options.decode_variables = [compiler](std::string_view text) { return compiler->parse_variables(text); };
   registry.add(std::string(kBuiltinProvider), [options] { return builtin::make_terraform_provider(options); });

@@ -28,6 +28,8 @@ struct ProviderSurroundings {
   std::function<std::shared_ptr<const Cipher>()> remote_cipher = {};
   Dialect dialect = Dialect::NotChosen;
   bool passes_inputs = false;  // `environment` has no ephemeral input, so providers may see the others
+  // Whether terraform_data has the `store` block. It is asked on each use, because the state is read later.
+  std::function<bool()> stores = {};
 };
 // The providers that this program has built in, and those that are installed.
 provider::Registry make_registry(const ProviderSurroundings& around);

@@ -6,6 +6,7 @@
 #include <fmt/format.h>
 
 #include "frontend/hcl/parse.h"
+#include "frontend/terraform/load/store_block.h"
 #include "frontend/terraform/load/variables.h"
 #include "frontend/terraform/lower/encryption_uses.h"
 #include "frontend/terraform/lower/lower.h"
@@ -133,6 +134,17 @@ class TerraformConfiguration : public Configuration {
       return std::ranges::any_of(module.variables, &load::Variable::ephemeral) ||
              std::ranges::count(module.resources, load::ResourceMode::Ephemeral, &load::Resource::mode) > 0;
     });
+  }
+
+  bool has_store_blocks() const override {
+    const auto has_one = [&](const auto& modules) {
+      return std::ranges::any_of(modules, [&](const load::Module& module) {
+        return std::ranges::any_of(module.resources,
+                                   [&](const load::Resource& r) { return load::has_store_block(r, names_); });
+      });
+    };
+    return has_one(blocks_.modules) ||
+           std::ranges::any_of(blocks_.test_modules, [&](const auto& helper) { return has_one(helper->modules); });
   }
 
   std::vector<std::string> ephemeral_environment() const override {

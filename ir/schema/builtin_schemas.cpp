@@ -87,19 +87,36 @@ SchemaFunction function(SchemaParameter parameter, Type result, std::string_view
   return f;
 }
 
-ProviderSchema terraform_provider() {
+SchemaNestedBlock store_block() {
+  SchemaNestedBlock store;
+  store.name = "store";
+  store.nesting = NestingMode::Single;
+  store.block.attributes = {
+      attribute("input", Type::dynamic(), kOptional | kWriteOnly),
+      attribute("output", Type::dynamic(), kComputed),
+      attribute("replace", Type::boolean(), kOptional),
+      attribute("sensitive", Type::boolean(), kOptional),
+      attribute("sensitive_output", Type::dynamic(), kComputed | kSensitive),
+      attribute("version", Type::dynamic(), kOptional),
+  };
+  return store;
+}
+
+ProviderSchema terraform_provider(std::vector<SchemaNestedBlock> data_blocks = {}) {
   const Type any = Type::dynamic();
   const Type string = Type::string();
   ProviderSchema p;
   p.provider.finish();
   p.configurable = false;
   Schema data;
-  data.block = block({
-      attribute("id", string, kComputed),
-      attribute("input", any, kOptional),
-      echo("output", any, "input"),
-      attribute("triggers_replace", any, kOptional),
-  });
+  data.block = block(
+      {
+          attribute("id", string, kComputed),
+          attribute("input", any, kOptional),
+          echo("output", any, "input"),
+          attribute("triggers_replace", any, kOptional),
+      },
+      std::move(data_blocks));
   p.resources.add("terraform_data", std::move(data));
   Schema remote_state;
   remote_state.block = block({
@@ -205,6 +222,13 @@ const ProviderSchema* find_builtin_provider(std::string_view address) {
   static const ProviderSchema schema = terraform_provider();
   return &schema;
 }
+
+const ProviderSchema& storing_builtin_provider() {
+  static const ProviderSchema provider = terraform_provider({store_block()});
+  return provider;
+}
+
+const Schema& storing_data_schema() { return *storing_builtin_provider().resources.find("terraform_data"); }
 
 const SchemaBlock* find_provisioner_schema(std::string_view type) {
   static const Provisioners schemas;

@@ -22,6 +22,11 @@ std::string provider_of_shorthand(std::string_view name);
 // The schema of a built-in provider by address, or null.
 const ProviderSchema* find_builtin_provider(std::string_view address);
 
+// Terraform's built-in provider with the `store` block of terraform_data. The block adds an attribute to every such
+// object, so only configurations that use it get this schema (docs/decisions/store-block.md).
+const ProviderSchema& storing_builtin_provider();
+const Schema& storing_data_schema();
+
 // The arguments of a provisioner ("local-exec", "remote-exec", "file"), or null where there is none of that name.
 const SchemaBlock* find_provisioner_schema(std::string_view type);
 std::vector<std::string_view> provisioner_names();

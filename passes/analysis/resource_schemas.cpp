@@ -6,6 +6,7 @@
 namespace pravo::passes {
 
 const SchemaBlock* find_schema(const Program& program, const ResourceInfo& info, SchemaSource* source) {
+  if (info.stores) return &storing_data_schema().block;
   std::string_view type = program.text(info.type);
   const ProviderSchema* provider = find_builtin_provider(info.provider_address);
   if (info.provider_address == kPravoProvider && !is_cue(*program.addresses)) return nullptr;

@@ -27,4 +27,10 @@ inline bool is_write_only(const SchemaBlock* schema, std::string_view name) {
   return attribute != nullptr ? attribute->write_only : is_assumed_write_only(schema, name);
 }
 
+// Whether an argument is the `input` of a `store` block: write-only, but recorded as its output. `path` is as
+// for_each_argument() gives it.
+inline bool is_store_input(const ResourceInfo& info, std::string_view path, std::string_view name) {
+  return info.stores && path == "store." && name == "input";
+}
+
 }  // namespace pravo::passes

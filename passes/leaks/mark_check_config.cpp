@@ -177,6 +177,10 @@ void MarkChecker::attribute(ModuleId module, const ResourceInfo& info, InstId co
   leak.range = body.use_range(config, field);
   leak.address = address;
   std::string attribute_path = fmt::format("{}{}", path, name);
+  if (is_store_input(info, path, name)) {
+    leak.arrives = fmt::format("into attribute `{}` of `{}`", attribute_path, address);
+    return report(std::move(leak), diag::EphemeralStored, fmt::format("{}.store", address));
+  }
   if (schema != nullptr && accepted(tree(module, value), *schema, name)) return;
   const WriteOnly verdict = judge_write_only(info, schema, path, name);
   if (verdict == WriteOnly::Assumed)

@@ -249,6 +249,10 @@ class Prover {
           InstId value = body.operand(object, field);
           SecretPlace place{PlaceKind::Recorded, address(module, fmt::format("{}.{}{}", name, path, argument)),
                             provider, body.use_range(object, field)};
+          if (is_store_input(info, path, argument)) {
+            takes(module, value, place);
+            return arrives(module, value, MarkSet::Ephemeral, {PlaceKind::Removed, "`store`", "", place.range});
+          }
           bool write_only = is_write_only(schema, argument) || (attribute != nullptr && holds_write_only(*attribute));
           if (!write_only) {
             arrives(module, value, MarkSet::Sensitive, place);

@@ -21,7 +21,7 @@ enum class PlaceKind : uint8_t {
   Connection,   // how provisioners reach a machine
   Condition,    // decides whether a condition holds, which is recorded
   Removed,      // `ephemeralasnull` or `nonsensitive`: the author says that what comes out is no secret
-  Recorded,     // stored in state and plans; sensitive values only
+  Recorded,     // stored in state and plans; sensitive values, and ephemeral ones in a `store` block
   KeyProvider,  // the settings of one that encrypts states or plans
   Unseen,       // an argument of a module that is not installed
 };

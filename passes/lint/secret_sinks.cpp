@@ -241,8 +241,9 @@ class SinkFinder {
     if (credentials_ != nullptr && !takes_credential(info, object, field, schema, path)) return;
     const std::string_view name = program_.text(body_.fields(object)[field]);
     const bool managed = info.mode == ResourceMode::Managed;
-    SecretSink& sink = add(managed && is_write_only(schema, name) ? SecretUseKind::WriteOnly : SecretUseKind::Stored,
-                           object, field, fmt::format("`{}.{}{}`", resource_address(program_, info), path, name));
+    const bool passes = managed && is_write_only(schema, name) && !is_store_input(info, path, name);
+    SecretSink& sink = add(passes ? SecretUseKind::WriteOnly : SecretUseKind::Stored, object, field,
+                           fmt::format("`{}.{}{}`", resource_address(program_, info), path, name));
     sink.resource = &info;
     sink.argument_name = name;
     const SchemaAttribute* stored = schema == nullptr ? nullptr : schema->attribute(name);

@@ -1,5 +1,7 @@
 #include "runtime/interp/machine.h"
 
+#include "ir/schema/builtin_schemas.h"
+
 #include <algorithm>
 #include <array>
 
@@ -417,9 +419,28 @@ void Interpreter::Machine::step_lazy() {
   finish(lazy_call(body.inst(id), argument));
 }
 
+EffectResult Interpreter::Machine::instance(ModuleInstance& module, uint32_t resource, uint32_t row) {
+  EffectResult result = in_.effects_.instance(module, resource, row);
+  const Value& object = result.value;
+  const ResourceInfo& info = module.body().resources[resource];
+  if (info.stores || object.kind() != ValueKind::Object || info.provider_address != kBuiltinProvider ||
+      object.find("store") == nullptr)
+    return result;
+  // A `store` block elsewhere must not change this value, which may decide a replacement.
+  std::vector<Str> keys;
+  std::vector<Value> values;
+  for (size_t i = 0; i < object.length(); ++i) {
+    if (object.key(i).view() == "store") continue;
+    keys.push_back(object.key(i));
+    values.push_back(object.element(i));
+  }
+  result.value = Value::object(KeySet(std::move(keys)), std::move(values)).with_marks(object.marks());
+  return result;
+}
+
 void Interpreter::Machine::step_effect() {
   const Activation& a = stack_.back();
-  EffectResult result = in_.effects_.instance(*a.module, a.module->body().inst(a.inst).payload, a.row);
+  EffectResult result = instance(*a.module, a.module->body().inst(a.inst).payload, a.row);
   switch (result.state) {
     case EffectResult::State::Ready:
       return finish_ready(std::move(result.value));

@@ -172,6 +172,8 @@ class Interpreter::Machine {
   Result<Value> build_object(const Operands& operands);
   Result<Value> build_blocks(const Operands& operands);
   Result<bool> arguments(const Operands& operands, Arguments& out);
+  // An instance of a resource as expressions see it.
+  EffectResult instance(ModuleInstance& module, uint32_t resource, uint32_t row);
   Result<Value> meta(ModuleInstance& module, std::string_view name);
   // The row that a key names in a domain.
   struct Row {

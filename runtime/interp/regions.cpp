@@ -233,7 +233,7 @@ Slot Interpreter::Machine::run_at(Frame& frame, InstId id) {
   if (row.state == Row::State::Disabled)
     return awaits_disabled(module, base) ? pending() : ready(disabled_value(module, base));
   if (is_effect(body.inst(base).kind)) {
-    EffectResult result = in_.effects_.instance(module, body.inst(base).payload, row.row);
+    EffectResult result = instance(module, body.inst(base).payload, row.row);
     switch (result.state) {
       case EffectResult::State::Ready:
         return ready(std::move(result.value).with_marks(key_value.marks()));

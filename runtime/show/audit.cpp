@@ -101,7 +101,7 @@ class Auditor {
     found.address = address.to_string();
     if (!deposed.empty()) found.address += fmt::format(" (deposed {})", deposed);
     found.resource = address.resource.to_string();
-    const Schema* schema = schemas_.schema(provider, address.resource.mode, address.resource.type);
+    const Schema* schema = schemas_.schema(provider, address.resource, value);
     const SchemaBlock* block = schema == nullptr ? nullptr : &schema->block;
     std::vector<PathMarks> by_schema;
     if (block != nullptr) by_schema = sensitive_paths(*block, value);
@@ -304,7 +304,7 @@ Value value_of(const InstanceObject& object, const Schema* schema) {
 void add_state(Auditor& auditor, const State& state, provider::Registry& providers) {
   RegistrySchemas schemas(providers);
   for (const StateResource* resource : state.address_order()) {
-    const Schema* schema = schemas.schema(resource->provider, resource->address.mode, resource->address.type);
+    const Schema* schema = schemas.schema(*resource);
     for (const StateInstance& instance : resource->instances) {
       InstanceAddress address{resource->address, instance.key};
       if (instance.current) auditor.object(address, "", resource->provider, value_of(*instance.current, schema));

@@ -222,10 +222,9 @@ std::string change_body(const InstanceChange& change, const RenderOptions& optio
   style.skip_null = true;
   style.hide_unchanged = true;
   style.always = kTellApart;
-  const Schema* schema =
-      options.schemas == nullptr
-          ? nullptr
-          : options.schemas->schema(change.provider, change.address.resource.mode, change.address.resource.type);
+  const Schema* schema = options.schemas == nullptr ? nullptr
+                                                    : options.schemas->schema(change.provider, change.address.resource,
+                                                                              after.is_null() ? before : after);
   diff.block(schema == nullptr ? nullptr : &schema->block, &before, &after, 1, whole, style);
   return std::move(tree).take();
 }

@@ -113,7 +113,7 @@ void write_state_values(JsonWriter& w, const State& state, const StateOutputs& o
   }
   std::vector<ModuleResource> resources;
   for (const StateResource* resource : state.address_order()) {
-    const Schema* schema = schemas.schema(resource->provider, resource->address.mode, resource->address.type);
+    const Schema* schema = schemas.schema(*resource);
     for (const StateInstance& instance : resource->instances) {
       auto add = [&](const InstanceObject& object, const std::string& deposed) {
         InstanceAddress address{resource->address, instance.key};

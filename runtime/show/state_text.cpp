@@ -65,7 +65,7 @@ std::string render_state(const State& state, RegistrySchemas& schemas, const Ren
   if (state.empty()) return "The state is empty. Nothing is managed yet.\n";
   std::string out;
   for (const StateResource* resource : state.address_order()) {
-    const Schema* schema = schemas.schema(resource->provider, resource->address.mode, resource->address.type);
+    const Schema* schema = schemas.schema(*resource);
     for (const StateInstance& instance : resource->instances) {
       InstanceAddress address{resource->address, instance.key};
       auto add = [&](const InstanceObject& object, const std::string& deposed) {

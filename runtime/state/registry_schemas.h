@@ -15,6 +15,9 @@ class RegistrySchemas : public StateSchemas {
   const SchemaBlock* find(const StateResource& resource) override;
   // Null: unknown provider or type.
   const Schema* schema(std::string_view provider_config, ResourceMode mode, std::string_view type);
+  // The same for recorded objects, which may have a `store` block that the configuration does not have.
+  const Schema* schema(const StateResource& resource);
+  const Schema* schema(std::string_view provider_config, const ResourceAddress& address, const Value& object);
   // Null also for a type without an identity.
   const Schema* identity(std::string_view provider_config, std::string_view type);
   provider::Registry& registry() { return registry_; }
@@ -24,5 +27,8 @@ class RegistrySchemas : public StateSchemas {
 
   provider::Registry& registry_;
 };
+
+// Whether a terraform_data of the state was recorded with the attribute `store`.
+bool has_store_attributes(const State& state);
 
 }  // namespace pravo::runtime

@@ -5,6 +5,8 @@
 #include <algorithm>
 
 #include "frontend/terraform/load/address.h"
+#include "frontend/terraform/load/store_block.h"
+#include "ir/schema/builtin_schemas.h"
 
 namespace pravo::lower {
 
@@ -148,8 +150,9 @@ const BodyLowering::ResourceType& BodyLowering::resource_type(const load::Resour
   if (resource.provider) provider = resource.provider->local_name.id;
   // Types of a mode are few, and a provider argument is rare: one entry for each type without, one for each
   // combination with.
+  const bool stores = load::has_store_block(resource, shared_.names);
   uint64_t key = uint64_t{resource.type.id.index} << 32 | (static_cast<uint64_t>(resource.mode) << 29) |
-                 (provider.valid() ? provider.index + 1 : 0);
+                 (static_cast<uint64_t>(stores) << 28) | (provider.valid() ? provider.index + 1 : 0);
   auto [it, inserted] = resource_type_ids_.try_emplace(key, resource_types_.size());
   if (!inserted) return resource_types_[it->second];
 
@@ -160,7 +163,8 @@ const BodyLowering::ResourceType& BodyLowering::resource_type(const load::Resour
   type.address = provider_address(type.provider);
   type.result = types_.any;
   if (const ProviderSchema* known = shared_.provider_schema(type.address)) {
-    type.schema = schemas_of(*known, resource.mode).find(type_name);
+    type.schema = stores && type.address == kBuiltinProvider ? &storing_data_schema()
+                                                             : schemas_of(*known, resource.mode).find(type_name);
     if (type.schema != nullptr) {
       if (resource.mode != load::ResourceMode::List) type.result = types_.intern(type.schema->block.type);
     } else {
@@ -184,6 +188,7 @@ void BodyLowering::reserve_resources() {
     info.provider_address = type.address;
     info.provider_local_name = type.provider;
     if (resource.provider) info.provider_alias = resource.provider->alias.id;
+    info.stores = type.address == kBuiltinProvider && load::has_store_block(resource, shared_.names);
     info.in_check = declarations_.check_of(i).has_value();
     using Removed = load::Resource::Removed;
     if (resource.count || resource.removed == Removed::Counted)

@@ -31,9 +31,46 @@ Value unknown_id() {
 // The output has the input's type, and is known only when there is no input.
 Value planned_output(const Value& input) { return input.is_null() ? input : Value::unknown(input.type()); }
 
-}  // namespace
+// The `store` block of an object; null if it has none, or the schema has none.
+const Value* store_of(const Value& object) {
+  const Value* store = object.kind() == ValueKind::Object ? object.find("store") : nullptr;
+  return store != nullptr && store->kind() == ValueKind::Object ? store : nullptr;
+}
 
-provider::PlanResponse plan_data(const provider::PlanRequest& request) {
+bool is_true(const Value& flag) { return flag.kind() == ValueKind::Bool && flag.as_bool(); }
+
+Value stored_value(const Value* store) {
+  if (store == nullptr) return Value::null(Type::dynamic());
+  const Value& hidden = part(*store, "sensitive_output");
+  return hidden.is_null() ? part(*store, "output") : hidden;
+}
+
+// Whether the apply replaces the stored value with the input. A null input does so only with a new version: it may be
+// an ephemeral variable that this run was not given, or an argument that `ignore_changes` hides.
+bool takes_input(const Value& config, const Value* old) {
+  const Value& input = part(config, "input");
+  const Value& version = part(config, "version");
+  const Value kept = stored_value(old);
+  if (input.is_null() ? kept.is_null() : input.is_wholly_known() && input.equals_raw(kept)) return false;
+  if (old == nullptr || !version.is_wholly_known()) return true;
+  const Value& before = part(*old, "version");
+  return version.is_null() ? !before.is_null() || !input.is_null() : !version.equals_raw(before);
+}
+
+// The input may be ephemeral, so a plan never holds it.
+Value planned_store(const Value& config, const Value* old) {
+  const Value none = Value::null(Type::dynamic());
+  const Value value = takes_input(config, old) ? planned_output(part(config, "input")) : stored_value(old);
+  const Value& sensitive = part(config, "sensitive");
+  const auto output = [&](bool hidden) {
+    if (value.is_null()) return none;
+    return sensitive.is_unknown() ? Value::unknown() : is_true(sensitive) == hidden ? value : none;
+  };
+  return with_parts(config, {{"input", none}, {"output", output(false)}, {"sensitive_output", output(true)}});
+}
+
+// Everything but the `store` block.
+provider::PlanResponse plan_attributes(const provider::PlanRequest& request) {
   provider::PlanResponse response;
   response.planned_private = request.prior_private;
   response.planned = request.proposed;
@@ -54,6 +91,21 @@ provider::PlanResponse plan_data(const provider::PlanRequest& request) {
   return response;
 }
 
+}  // namespace
+
+provider::PlanResponse plan_data(const provider::PlanRequest& request) {
+  provider::PlanResponse response = plan_attributes(request);
+  const Value* config = store_of(request.config);
+  if (config == nullptr || request.proposed.is_null()) return response;
+  const Value* old = store_of(request.prior);
+  response.planned = with_parts(response.planned, {{"store", planned_store(*config, old)}});
+  const Value& replace = part(*config, "replace");
+  if (!request.prior.is_null() && (replace.is_unknown() || is_true(replace)) && takes_input(*config, old))
+    for (const char* name : {"output", "sensitive_output"})
+      response.requires_replace.push_back({PathStep::attribute(Str("store")), PathStep::attribute(Str(name))});
+  return response;
+}
+
 provider::ApplyResponse apply_data(const provider::ApplyRequest& request) {
   provider::ApplyResponse response;
   response.private_data = request.planned_private;
@@ -66,6 +118,14 @@ provider::ApplyResponse apply_data(const provider::ApplyRequest& request) {
   const Value& output = part(request.planned, "output");
   response.state = with_parts(request.planned, {{"id", id.is_unknown() ? Value::string(runtime::new_uuid()) : id},
                                                 {"output", output.is_unknown() ? input : output}});
+  if (const Value* store = store_of(request.planned)) {
+    const auto applied = [&](std::string_view name) {
+      return part(*store, name).is_unknown() ? part(part(request.config, "store"), "input") : part(*store, name);
+    };
+    response.state = with_parts(*response.state,
+                                {{"store", with_parts(*store, {{"output", applied("output")},
+                                                               {"sensitive_output", applied("sensitive_output")}})}});
+  }
   return response;
 }
 

@@ -25,6 +25,7 @@ class TerraformProvider : public StateReadingProvider {
       : StateReadingProvider(options.states), options_(std::move(options)) {}
 
   const ProviderSchema& schema() override {
+    if (options_.stores && options_.stores()) return storing_builtin_provider();
     const ProviderSchema* schema = find_builtin_provider(kBuiltinProvider);
     PRAVOC_CHECK(schema != nullptr);
     return *schema;

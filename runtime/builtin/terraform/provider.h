@@ -14,6 +14,7 @@ struct TerraformOptions {
   std::shared_ptr<OtherStates> states;
   // The object that the text of a variable file holds, with the front end's parser. Empty: decode_tfvars is refused.
   std::function<Result<Value>(std::string_view text)> decode_variables;
+  std::function<bool()> stores;  // whether terraform_data has the `store` block; empty: no
 };
 
 std::unique_ptr<provider::Provider> make_terraform_provider(TerraformOptions options);

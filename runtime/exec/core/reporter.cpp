@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "ir/schema/builtin_schemas.h"
 #include "runtime/exec/core/object_parts.h"
 #include "runtime/exec/core/provider_words.h"
 #include "runtime/state/object_id.h"
@@ -65,6 +66,12 @@ bool Reporter::report(const provider::Messages& messages, const ModuleBody& body
   }
   auto hide = [&](std::string& text) { filter.hide_with(secrets_.coarse(), text); };
   return report_messages(asked, shown, hide, as_warnings, diags_);
+}
+
+EchoGuard Reporter::guard_for(const std::string& provider, const Value& config) {
+  // Its only write-only argument is the input of `store`, which is there to be recorded.
+  if (provider == kBuiltinProvider) return {};
+  return {config, credentials_[provider]};
 }
 
 void Reporter::redact(std::string& text, const Value& secrets) {

@@ -25,7 +25,7 @@ class Reporter {
   KnownSecrets& secrets() { return secrets_; }
   // The marked parts of a provider's configuration, which any of its messages may quote.
   void add_provider_secrets(const std::string& provider, const SchemaBlock& schema, const Value& config);
-  EchoGuard guard_for(const std::string& provider, const Value& config) { return {config, credentials_[provider]}; }
+  EchoGuard guard_for(const std::string& provider, const Value& config);
 
   // Reports a provider's messages, also redacting what is marked in `secrets`. `what` goes in front of errors. Returns
   // whether there were errors.

@@ -27,7 +27,9 @@ std::vector<Value> write_only_versions(const Value& object) {
   std::vector<Value> out;
   object.walk([&](std::span<const PathStep> path, const Value& part) {
     const std::string_view name = path.empty() ? std::string_view() : path.back().name.view();
-    if (name.ends_with("_wo_version") || name.ends_with("_wo_revision")) out.push_back(part.without_deep_marks());
+    const bool of_store = name == "version" && path.size() == 2 && path[0].name.view() == "store" && !part.is_null();
+    if (of_store || name.ends_with("_wo_version") || name.ends_with("_wo_revision"))
+      out.push_back(part.without_deep_marks());
     return true;
   });
   return out;

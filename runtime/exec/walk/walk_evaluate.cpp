@@ -20,6 +20,16 @@ bool has_infinity(const Value& value) {
   return value.kind() == ValueKind::Number && value.as_number().is_infinite();
 }
 
+// Marks do not pass a write-only argument, so `store.output` would show a sensitive input.
+bool would_show_input(const Value& config) {
+  const Value* store = config.find("store");
+  if (store == nullptr || store->kind() != ValueKind::Object) return false;
+  const Value& input = *store->find("input");
+  const Value& sensitive = *store->find("sensitive");
+  return !input.is_null() && any((store->marks() | input.deep_marks()) & MarkSet::Sensitive) &&
+         !sensitive.is_unknown() && (sensitive.is_null() || !sensitive.as_bool());
+}
+
 }  // namespace
 
 bool Walk::is_recordable(const Value& value, SourceRange range, const std::string& address) {
@@ -68,6 +78,11 @@ bool Walk::evaluate_config_for(TaskId id, const ResourceInfo& info, const Schema
   provider::Messages messages;
   config = with_stored_numbers(coerce_config(schema.block, result.value, messages));
   failed = !messages.empty() && reporter_.report(messages, body, object, info.range, where(), {&result.value, 1});
+  if (!failed && info.stores && would_show_input(config)) {
+    const Path store{PathStep::attribute(Str("store"))};
+    diags_.emit(range_of(context_.program, body, object, store, info.range), diag::StoreNotSensitive).address(where());
+    failed = true;
+  }
   if (!failed) reporter_.secrets().add(with_private_marks(schema.block, config));
   return !failed;
 }

@@ -12,6 +12,7 @@ provider::Registry start_providers(Compilation& compilation, runtime::ProviderSu
   compilation.environment = compilation.environment.without(compilation.ephemeral_environment);
   around.environment = compilation.environment;
   around.dialect = compilation.dialect.dialect;
+  if (readable && compilation.configuration->has_store_blocks()) around.stores = [] { return true; };
   // An error may have hidden a declaration.
   around.passes_inputs = readable && !compilation.diags.has_errors();
   return runtime::make_registry(around);

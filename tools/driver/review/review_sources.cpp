@@ -77,15 +77,17 @@ LifetimesByDeclaration ephemeral_lifetimes(const runtime::RunContext& context, p
 
 std::vector<std::string> secret_lifetime(const passes::Secret& secret, const LifetimesByDeclaration& lifetimes,
                                          const Review& review) {
+  auto reaches = [&](passes::PlaceKind kind) {
+    return std::ranges::count(secret.places, kind, &passes::SecretPlace::kind) > 0;
+  };
+  if (secret.mark == MarkSet::Ephemeral && reaches(passes::PlaceKind::Recorded))
+    return {"A `store` block keeps it in the state, and it stays in older states."};
   if (const auto found = lifetimes.find(declaration_key(secret.range)); found != lifetimes.end()) {
     std::vector<std::string> sentences = found->second;
     sentences.emplace_back("It is never stored.");
     return sentences;
   }
   if (secret.mark == MarkSet::Ephemeral) return {"It is in memory for one run, and never stored."};
-  auto reaches = [&](passes::PlaceKind kind) {
-    return std::ranges::count(secret.places, kind, &passes::SecretPlace::kind) > 0;
-  };
   std::vector<std::string> sentences;
   if (reaches(passes::PlaceKind::Recorded))
     sentences.emplace_back(

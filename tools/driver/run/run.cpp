@@ -94,7 +94,8 @@ Run::Run(RunSettings settings, RunHost host)
                                                      .compiler = &templates_,
                                                      .stop = host_.stop,
                                                      .log = host_.log,
-                                                     .remote_cipher = [this] { return encryption_.remote_states; }}));
+                                                     .remote_cipher = [this] { return encryption_.remote_states; },
+                                                     .stores = [this] { return state_has_stores_; }}));
   if (host_.add_providers) host_.add_providers(*providers_);
   provider_schemas_ = runtime::live_schemas(*providers_);
 }
@@ -257,6 +258,7 @@ std::optional<runtime::State> Run::read_state(runtime::Recovery recovery) {
   unconfirmed_.clear();
   recovery_ = recovery;
   std::optional<runtime::State> state = state_->read(diags, recovery, &unconfirmed_);
+  if (state && runtime::has_store_attributes(*state)) state_has_stores_ = true;
   if (state && compilation_->is_specification() && !check_tags(*state)) return std::nullopt;
   return state;
 }

@@ -133,6 +133,7 @@ class Run {
   const RunHost host_;
   TemplateCompiler templates_;
   Encryption encryption_;
+  bool state_has_stores_ = false;
   std::optional<provider::Registry> providers_;
   std::unique_ptr<SchemaSource> provider_schemas_;
   std::unique_ptr<Compilation> compilation_;

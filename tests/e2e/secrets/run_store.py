@@ -1,0 +1,140 @@
+#!/usr/bin/env python3
+"""The `store` block of terraform_data records its write-only input on purpose, and nothing else does."""
+import json
+import random
+import unittest
+
+from harness import Case
+
+FIRST, SECOND = "First-Secret-0123456789", "Second-Secret-0123456789"
+VARIABLES = """
+variable "token" {
+  type      = string
+  ephemeral = true
+  default   = null
+}
+variable "generation" { default = null }
+variable "hidden" { default = true }
+variable "replace" { default = false }
+variable "other" { default = 0 }
+"""
+STORE = """
+resource "terraform_data" "kept" {
+  input = var.other
+  store {
+    input     = var.token
+    version   = var.generation
+    sensitive = var.hidden
+    replace   = var.replace
+  }
+}
+"""
+WHOLE = """
+resource "terraform_data" "plain" { input = 1 }
+resource "terraform_data" "follower" { triggers_replace = [terraform_data.plain, jsonencode(terraform_data.plain)] }
+"""
+
+
+class Store(Case):
+    def attributes(self, name="kept"):
+        return self.project.instances(name)[0]["attributes"]
+
+    def stored(self):
+        """The values of `output` and `sensitive_output`."""
+        store = self.attributes()["store"]
+        self.assertIsNone(store["input"])
+        return tuple((store[name] or {}).get("value") for name in ("output", "sensitive_output"))
+
+    def test_the_value_of_the_apply_is_stored_and_never_shown(self):
+        self.project.write("main.tf", VARIABLES + STORE + """
+            resource "terraform_data" "reader" { input = terraform_data.kept.store.sensitive_output }""")
+        shown = [self.project.run("plan", "-out=plan", TF_VAR_token=FIRST)]
+        self.assertNotIn(FIRST.encode(), (self.project.path / "plan").read_bytes())
+        shown += [self.project.run("show", "plan"), self.project.run("apply", "plan", TF_VAR_token=SECOND)]
+        self.assertEqual(self.stored(), (None, SECOND))
+        self.assertEqual(self.attributes("reader")["input"]["value"], SECOND)
+        shown += [self.project.run(*command.split(), TF_VAR_token=FIRST) for command in (
+            "show", "state show terraform_data.kept", "plan", "audit", "destroy -auto-approve")]
+        self.assertIn("sensitive_output = (sensitive value)", shown[3].stdout)
+        self.assertIn("store.sensitive_output", shown[6].stdout)
+        for done in shown:
+            self.assertNotIn("-Secret-", done.stdout + done.stderr)
+
+    def test_check_and_prove_show_the_declassifier(self):
+        self.project.write("main.tf", VARIABLES + STORE)
+        self.project.says("check", "[ephemeral-stored]", "`var.token` is declared ephemeral", "1 warning")
+        self.project.says("check -prove", "`terraform_data.kept.store.input`, stored in state", "declassified")
+        self.project.run("plan", "-out=plan", TF_VAR_token=FIRST)
+        self.assertNotIn("never stored", self.project.run("show", "-markdown", "plan").stdout)
+
+    def test_a_sensitive_input_needs_the_sensitive_output(self):
+        self.project.write("main.tf", VARIABLES + STORE.replace("var.token", "{ a = sensitive(var.token) }"))
+        self.project.says("apply -auto-approve -var=hidden=false", "[store-not-sensitive]", code=1, TF_VAR_token=FIRST)
+        self.project.apply(TF_VAR_token=FIRST)
+        self.assertEqual(self.stored(), (None, {"a": FIRST}))
+
+    def test_adding_and_removing_it_changes_no_other_object(self):
+        self.project.write("main.tf", VARIABLES + WHOLE)
+        self.project.apply()
+        self.assertNotIn("store", self.attributes("plain"))
+        bare = 'resource "terraform_data" "kept" { input = 0 }'
+        for more, summary in ((STORE, "1 added, 0 changed"), (bare, "0 added, 1 changed"), (STORE, "0 added, 1 changed")):
+            self.project.write("main.tf", VARIABLES + WHOLE + more)
+            self.project.says("apply -auto-approve", f"{summary}, 0 destroyed", TF_VAR_token=FIRST)
+            self.assertEqual(FIRST in self.project.state_text(), more == STORE)
+            self.project.run("plan", "-detailed-exitcode", TF_VAR_token=FIRST)
+
+    def test_a_saved_plan_shows_its_removal_but_not_the_value(self):
+        self.project.write("main.tf", VARIABLES + STORE)
+        self.project.apply(TF_VAR_token=FIRST)
+        self.project.write("main.tf", 'resource "terraform_data" "kept" { input = 0 }')
+        for command in ("plan -out=plan", "show plan", "show -markdown plan"):
+            shown = self.project.run(*command.split()).stdout
+            self.assertIn("store", shown, command)
+            self.assertNotIn(FIRST, shown, command)
+        change = self.project.json("show", "-json", "plan")["resource_changes"][0]["change"]
+        self.assertTrue(change["before_sensitive"]["store"]["sensitive_output"])
+        self.project.run("apply", "plan")
+        self.assertNotIn(FIRST, self.project.state_text())
+
+    def test_ignored_changes_keep_the_value(self):
+        for ignored in ("all", "[store]", "[store.input]"):
+            text = STORE.replace("  input = var.other", f"lifecycle {{ ignore_changes = {ignored} }}")
+            self.project = self.new_project({"main.tf": VARIABLES + text})
+            self.project.apply(TF_VAR_token=FIRST)
+            self.project.apply(TF_VAR_token=SECOND)
+            self.assertEqual(self.stored(), (None, FIRST))
+
+    def test_other_ways_to_write_it(self):
+        block = {"resource": {"terraform_data": {"kept": {"store": {"input": [1, "a"]}}}}}
+        dynamic = 'resource "terraform_data" "kept" {\ndynamic "store" {\nfor_each = [1]\n' \
+                  'content { input = [store.value, "a"] }\n}\n}'
+        for files in ({"main.tf.json": json.dumps(block)}, {"main.tf": dynamic}):
+            self.project = self.new_project(files)
+            self.project.apply()
+            self.assertEqual(self.stored(), ([1, "a"], None))
+            self.project.run("plan", "-detailed-exitcode")
+
+    def test_histories(self):
+        for seed in range(6):
+            chance = random.Random(seed)
+            self.project = self.new_project({"main.tf": VARIABLES + STORE})
+            value = version = identifier = None
+            for step in range(12):
+                token = chance.choice([FIRST, SECOND, None])
+                given = {"generation": chance.choice([version, version, None, step]), "other": chance.randint(0, 1),
+                         "hidden": chance.random() < 0.7, "replace": chance.random() < 0.3}
+                self.project.write("terraform.tfvars.json", json.dumps(given))
+                environment = {"TF_VAR_token": token} if token else {}
+                self.project.run("plan", "-out=plan", *chance.choice([[], ["-incremental"]]), **environment)
+                self.project.run("apply", "plan", **environment)
+                takes = step == 0 or given["generation"] != version or (version is None and token is not None)
+                old, value, version = value, token if takes else value, given["generation"]
+                self.assertEqual(self.stored(), (None, value) if given["hidden"] else (value, None), (seed, step))
+                before, identifier = identifier, self.attributes()["id"]
+                self.assertEqual(before != identifier, step == 0 or (given["replace"] and old != value), (seed, step))
+                self.project.run("plan", "-detailed-exitcode", **environment)
+
+
+if __name__ == "__main__":
+    unittest.main()
