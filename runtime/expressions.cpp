@@ -6,6 +6,7 @@
 #include <unordered_set>
 #include <utility>
 
+#include "ir/diagnostics/commands.h"
 #include "ir/diagnostics/runtime.h"
 #include "runtime/mocks/test_doubles.h"
 #include "runtime/support/utc.h"
@@ -86,15 +87,38 @@ const Diagnostic* Expressions::refused_at(SourceRange range) const {
   return inside ? &*at : nullptr;
 }
 
+bool Expressions::enter(const ModulePath& path, Diagnostics& diags) {
+  module_ = &interpreter_.root();
+  for (const ModulePath::Step& step : path.steps()) {
+    const std::vector<ModuleCallInfo>& calls = module_->body().calls;
+    const auto call = std::ranges::find_if(
+        calls, [&](const ModuleCallInfo& one) { return interpreter_.program().text(one.name) == step.name; });
+    PRAVOC_CHECK(call != calls.end());
+    const auto index = static_cast<uint32_t>(call - calls.begin());
+    Evaluated expanded = interpreter_.expand_call(*module_, index);
+    if (expanded.failed()) report(expanded.fault, diags);
+    const Domain* domain = call->expand.valid() ? interpreter_.expand(*module_, call->expand, expanded) : nullptr;
+    const uint32_t row = domain != nullptr ? domain->find(step.key) : step.key.is_none() ? 0 : kNoIndex;
+    if (row >= module_->children[index].size()) {
+      auto missing = diags.emit(call->range, diag::NoSuchScope, path.text());
+      if (domain != nullptr && step.key.is_none())
+        missing.help("the call has `count` or `for_each`; add the key of one instance");
+      return false;
+    }
+    module_ = module_->children[index][row];
+  }
+  return true;
+}
+
 std::optional<Value> Expressions::evaluate(InstId inst, InstId first, Diagnostics& diags) {
-  interpreter_.extend_root();
+  interpreter_.extend(*module_);
   size_t failures = effects_.failures().size();
-  Evaluated result = interpreter_.evaluate(interpreter_.root(), inst);
+  Evaluated result = interpreter_.evaluate(*module_, inst);
   // Objects that could not be read leave the value unknown; the user should know why.
   for (; failures < effects_.failures().size(); ++failures) diags.add(effects_.failures()[failures]);
   PRAVOC_CHECK(!result.pending());
   if (result.failed()) report(result.fault, diags);
-  interpreter_.forget_root(first);
+  Interpreter::forget_from(*module_, first);
   if (!result.ready()) return std::nullopt;
   return std::move(result.value);
 }

@@ -20,9 +20,12 @@ class Expressions {
   Expressions(const RunContext& context, provider::Registry& providers, const State& state,
               const Diagnostics& refused = {}, const Plan* plan = nullptr);
 
-  // The value of an instruction of the root's body; values of the instructions from `first` on, which are the
-  // expression's own, are forgotten again. Nothing: the faults were added to `diags`. Once the context's `stop` is
-  // above 0, an evaluation ends soon, and neither its result nor this object is of any more use.
+  // Evaluates in this module instance from now on, whose calls the program has. False: it does not exist, which was
+  // reported.
+  bool enter(const ModulePath& path, Diagnostics& diags);
+  // The value of an instruction of that module's body, at first the root's; values of the instructions from `first` on,
+  // which are the expression's own, are forgotten again. Nothing: the faults were added to `diags`. Once the context's
+  // `stop` is above 0, an evaluation ends soon, and neither its result nor this object is of any more use.
   std::optional<Value> evaluate(InstId inst, InstId first, Diagnostics& diags);
   // Where the providers are not those that the configuration asks for.
   void refuse_provider_functions() { effects_.refuse_functions(); }
@@ -36,6 +39,7 @@ class Expressions {
   StateEffects effects_;
   WorldHost host_;
   Interpreter interpreter_;
+  ModuleInstance* module_ = &interpreter_.root();
 };
 
 }  // namespace pravo::runtime

@@ -137,15 +137,15 @@ Evaluated Interpreter::expand_call(ModuleInstance& module, uint32_t call) {
   return result;
 }
 
-void Interpreter::extend_root() {
-  layouts_[0]->extend();
-  root().top.resize(root().layout->top_columns());
+void Interpreter::extend(ModuleInstance& module) {
+  layouts_[module.layout->module().index]->extend();
+  module.top.resize(module.layout->top_columns());
 }
 
-void Interpreter::forget_root(InstId first) {
-  const BodyLayout& layout = *root().layout;
+void Interpreter::forget_from(ModuleInstance& module, InstId first) {
+  const BodyLayout& layout = *module.layout;
   for (uint32_t i = first.index; i < layout.size(); ++i)
-    if (layout.column(InstId(i)) != kNoIndex) root().top[layout.column(InstId(i))] = Slot();
+    if (layout.column(InstId(i)) != kNoIndex) module.top[layout.column(InstId(i))] = Slot();
 }
 
 ModuleInstance& Interpreter::detached_module(ModuleId target, ModulePathRef path) {

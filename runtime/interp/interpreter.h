@@ -165,11 +165,11 @@ class Interpreter {
   bool waiting_truncated() const { return waiting_.size() >= kMaxWaiting; }
   static constexpr size_t kMaxWaiting = 64;
 
-  // Takes note of instructions that were added to the root's body since the last call or the start, all of them without
-  // a domain.
-  void extend_root();
-  // Forgets the values of the root's instructions from `first` on.
-  void forget_root(InstId first);
+  // Takes note of instructions that were added to a module's body since the last call or the start, all of them without
+  // a domain. Only this instance can evaluate them.
+  void extend(ModuleInstance& module);
+  // Forgets the values of its instructions from `first` on.
+  static void forget_from(ModuleInstance& module, InstId first);
 
   // An instance of a module without a caller and without values. That of an earlier call is gone.
   ModuleInstance& detached_module(ModuleId target, ModulePathRef path);

@@ -447,9 +447,9 @@ class BodyLowering {
   bool deferred_ = false;        // the last report went there
 };
 
-// Lowers every module, called ones first, and gives the lowering of the root, which further expressions may be added
-// to.
-std::unique_ptr<BodyLowering> lower_modules(Shared& shared);
+// Lowers every module, called ones first, and gives the lowering of module `kept`, which further expressions may be
+// added to.
+std::unique_ptr<BodyLowering> lower_modules(Shared& shared, uint32_t kept = 0);
 
 // Adds bodies for the provisioners of `removed` blocks. All modules must be lowered.
 void lower_removed(Shared& shared);

@@ -5,9 +5,9 @@
 namespace pravo::lower {
 
 ExpressionScope::ExpressionScope(const load::Configuration& configuration, const SourceManager& sources, Names& names,
-                                 Diagnostics& diags, const LowerOptions& options)
+                                 Diagnostics& diags, const LowerOptions& options, ModuleId module)
     : shared_(std::make_unique<Shared>(configuration, sources, names, collected_, options)),
-      root_(lower_modules(*shared_)) {
+      body_(lower_modules(*shared_, module.index)) {
   if (options.refactorings != nullptr) *options.refactorings = shared_->refactorings;
   diags.append(std::exchange(collected_, {}));
 }
@@ -17,32 +17,32 @@ ExpressionScope::~ExpressionScope() = default;
 const Program& ExpressionScope::program() const { return shared_->program; }
 
 InstId ExpressionScope::add(load::Expr expr, Diagnostics& diags) {
-  InstId value = root_->add_expression(expr);
+  InstId value = body_->add_expression(expr);
   diags.append(std::exchange(collected_, {}));
   return value;
 }
 
 InstId ExpressionScope::add_local(std::string_view name, load::Expr expr, Diagnostics& diags) {
-  InstId value = root_->add_local(name, expr);
+  InstId value = body_->add_local(name, expr);
   diags.append(std::exchange(collected_, {}));
   return value;
 }
 
 InstId ExpressionScope::add_assertion(load::Expr expr, Diagnostics& diags) {
-  InstId value = root_->add_test_expression(expr, TestPlace::Assertion);
+  InstId value = body_->add_test_expression(expr, TestPlace::Assertion);
   diags.append(std::exchange(collected_, {}));
   return value;
 }
 
 InstId ExpressionScope::add_test_input(load::Expr expr, Diagnostics& diags) {
-  InstId value = root_->add_test_expression(expr, TestPlace::Input);
+  InstId value = body_->add_test_expression(expr, TestPlace::Input);
   diags.append(std::exchange(collected_, {}));
   return value;
 }
 
 InstId ExpressionScope::add_test_provider(const load::ProviderConfig& provider, const std::string& address,
                                           Diagnostics& diags) {
-  InstId value = root_->add_test_provider(provider, address);
+  InstId value = body_->add_test_provider(provider, address);
   diags.append(std::exchange(collected_, {}));
   return value;
 }

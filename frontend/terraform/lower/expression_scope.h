@@ -1,5 +1,5 @@
 // Expressions that come after the configuration: what a user types at a prompt, one at a time. They are lowered as
-// every other, into the root module's body behind what is there, with its names in scope.
+// every other, into the body of one module behind what is there, with its names in scope.
 #pragma once
 
 #include <memory>
@@ -16,7 +16,7 @@ class ExpressionScope {
  public:
   // Lowers the configuration as lower() does. All arguments must outlive the scope.
   ExpressionScope(const load::Configuration& configuration, const SourceManager& sources, Names& names,
-                  Diagnostics& diags, const LowerOptions& options);
+                  Diagnostics& diags, const LowerOptions& options, ModuleId module = ModuleId(0));
   ~ExpressionScope();
   ExpressionScope(const ExpressionScope&) = delete;
   ExpressionScope& operator=(const ExpressionScope&) = delete;
@@ -38,7 +38,7 @@ class ExpressionScope {
  private:
   Diagnostics collected_;  // where the lowering reports
   std::unique_ptr<Shared> shared_;
-  std::unique_ptr<BodyLowering> root_;
+  std::unique_ptr<BodyLowering> body_;
 };
 
 }  // namespace pravo::lower

@@ -75,7 +75,7 @@ void reserve(ModuleBody& body, size_t words) {
 
 }  // namespace
 
-std::unique_ptr<BodyLowering> lower_modules(Shared& shared) {
+std::unique_ptr<BodyLowering> lower_modules(Shared& shared, uint32_t kept) {
   const load::Configuration& configuration = shared.configuration;
   std::unordered_map<std::string_view, unsigned> copies;  // of a module whose computed calls differ
   for (const load::Module& module : configuration.modules) {
@@ -89,7 +89,7 @@ std::unique_ptr<BodyLowering> lower_modules(Shared& shared) {
   shared.bodies.resize(configuration.modules.size());
   shared.refactorings.modules.resize(configuration.modules.size());
   const std::vector<size_t> sizes = syntax_sizes(configuration, shared.sources);
-  std::unique_ptr<BodyLowering> root;
+  std::unique_ptr<BodyLowering> result;
   const std::vector<uint32_t> order = bottom_up(configuration);
   shared.has_instance = modules_with_instance(configuration, order);
   for (uint32_t module : order) {
@@ -99,10 +99,10 @@ std::unique_ptr<BodyLowering> lower_modules(Shared& shared) {
     auto lowering = std::make_unique<BodyLowering>(shared, module);
     lowering->run();
     report_cycles(shared, module);
-    if (module == 0) root = std::move(lowering);
+    if (module == kept) result = std::move(lowering);
   }
   lower_removed(shared);
-  return root;
+  return result;
 }
 
 Program lower(const load::Configuration& configuration, const SourceManager& sources, Names& names, Diagnostics& diags,

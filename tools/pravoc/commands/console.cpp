@@ -36,7 +36,7 @@ std::vector<std::string> complete_word(ExpressionSession& expressions, std::stri
   const std::string whole = fmt::format("{}{}", line, word);
   const std::string_view reference = reference_at_end(whole);
   auto outline_of = [&](std::string_view base) { return expressions.outline(base); };
-  std::vector<std::string> found = complete(expressions.program(), reference, outline_of);
+  std::vector<std::string> found = complete(expressions.program(), reference, outline_of, expressions.module());
   for (std::string& name : found) {
     if (word.size() < reference.size())
       name.erase(0, reference.size() - word.size());
@@ -157,6 +157,15 @@ void add_console_command(CLI::App& app, Session& session) {
   auto variables = std::make_shared<VariableOptions>(*command);
   auto plan = std::make_shared<bool>(false);
   command->add_flag("--plan", *plan, "Create a plan, and evaluate against its result instead of the current state");
+  const auto set_scope = [options](const std::string& text) {
+    std::optional<ModulePath> path = ModulePath::parse(text);
+    if (!path) throw CLI::ValidationError("-scope needs the address of a module instance, such as `module.network`");
+    options->scope = std::move(*path);
+  };
+  command
+      ->add_option_function<std::string>("--scope", set_scope,
+                                         "Evaluate in this module instance instead of the root module")
+      ->type_name("ADDRESS");
   command->add_flag("--lock")->description(
       "Accepted for compatibility: the console only reads the state, without a lock");
   command->add_option("--lock-timeout")->description("Accepted for compatibility")->type_name("DURATION");

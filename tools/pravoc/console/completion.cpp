@@ -16,8 +16,8 @@ namespace {
 
 class Completer {
  public:
-  Completer(const Program& program, std::string_view word, OutlineOf outline_of)
-      : program_(program), word_(word), outline_of_(outline_of) {
+  Completer(const Program& program, const ModuleBody& module, std::string_view word, OutlineOf outline_of)
+      : program_(program), module_(module), word_(word), outline_of_(outline_of) {
     size_t dot = word.rfind('.');
     if (dot == std::string_view::npos || dot < word.rfind(']') + 1) return;
     base_ = word.substr(0, dot);
@@ -27,25 +27,24 @@ class Completer {
   std::vector<std::string> run() {
     // Behind what is no reference, such as a call.
     if (word_.starts_with('.')) return {};
-    const ModuleBody& root = program_.body(ModuleId(0));
-    if (base_.empty()) roots(root);
+    if (base_.empty()) roots(module_);
     if (base_ == "var")
-      for (const VariableInfo& variable : root.variables) add(program_.text(variable.name));
+      for (const VariableInfo& variable : module_.variables) add(program_.text(variable.name));
     if (base_ == "local")
-      for (const auto& [inst, name] : root.hints)
-        if (root.inst(inst).kind == OpKind::Local) add(program_.text(name));
+      for (const auto& [inst, name] : module_.hints)
+        if (module_.inst(inst).kind == OpKind::Local) add(program_.text(name));
     if (base_ == "path")
       for (std::string_view name : {"cwd", "module", "root"}) add(name);
     if (base_ == "terraform")
       for (std::string_view name : {"applying", "workspace"}) add(name);
-    for (const ModuleCallInfo& call : root.calls) {
+    for (const ModuleCallInfo& call : module_.calls) {
       if (base_ == "module")
         add(program_.text(call.name));
-      else if (key_kind(root, call.expand) != InstanceKey::Kind::None &&
+      else if (key_kind(module_, call.expand) != InstanceKey::Kind::None &&
                base_ == fmt::format("module.{}", program_.text(call.name)))
         repeated_ = true;
     }
-    for (const ResourceInfo& resource : root.resources) this->resource(resource);
+    for (const ResourceInfo& resource : module_.resources) this->resource(resource);
     // What is no value itself was completed above.
     if (base_.find_first_of(".[") != std::string_view::npos && found_.empty())
       if (std::optional<Outline> outline = outline_of_(base_)) parts(*outline);
@@ -82,8 +81,7 @@ class Completer {
     if (base_.empty()) add(mode.empty() ? type : mode, ".");
     if (!mode.empty() && base_ == mode) add(type, ".");
     if (base_ == first) add(name);
-    if (key_kind(program_.body(ModuleId(0)), resource.expand) != InstanceKey::Kind::None &&
-        base_ == fmt::format("{}.{}", first, name))
+    if (key_kind(module_, resource.expand) != InstanceKey::Kind::None && base_ == fmt::format("{}.{}", first, name))
       repeated_ = true;
   }
 
@@ -114,6 +112,7 @@ class Completer {
   }
 
   const Program& program_;
+  const ModuleBody& module_;
   std::string_view word_;
   OutlineOf outline_of_;
   std::string_view base_;    // what stands before the last dot
@@ -149,8 +148,9 @@ std::string_view reference_at_end(std::string_view line) {
   return line.substr(begin);
 }
 
-std::vector<std::string> complete(const Program& program, std::string_view word, OutlineOf outline_of) {
-  return Completer(program, word, outline_of).run();
+std::vector<std::string> complete(const Program& program, std::string_view word, OutlineOf outline_of,
+                                  ModuleId module) {
+  return Completer(program, program.body(module), word, outline_of).run();
 }
 
 }  // namespace pravo::cli

@@ -29,6 +29,7 @@ std::string_view reference_at_end(std::string_view line);
 // values, resources, modules, and attributes, outputs and keys of what has some. One step at a time: `va` becomes
 // `var.`, `var.n` becomes `var.name`. What has numbers or other texts as its keys gets an index instead of the dot:
 // `var.list.` becomes `var.list[0]`. Keys that come from a marked value are not shown.
-std::vector<std::string> complete(const Program& program, std::string_view word, OutlineOf outline_of);
+std::vector<std::string> complete(const Program& program, std::string_view word, OutlineOf outline_of,
+                                  ModuleId module = ModuleId(0));
 
 }  // namespace pravo::cli

@@ -65,6 +65,19 @@ bool leaves_nothing(const Diagnostic& d, const load::Configuration& configuratio
                       [&](const hcl::SyntaxTree& tree) { return d.range.valid() && tree.file == d.range.file; });
 }
 
+std::optional<ModuleId> find_module(const load::Configuration& configuration, const Names& names,
+                                    const ModulePath& path) {
+  uint32_t module = 0;
+  for (const ModulePath::Step& step : path.steps()) {
+    const std::vector<load::ModuleCall>& calls = configuration.modules[module].calls;
+    const auto call =
+        std::ranges::find_if(calls, [&](const load::ModuleCall& one) { return names.text(one.name.id) == step.name; });
+    if (call == calls.end() || call->target == UINT32_MAX) return std::nullopt;
+    module = call->target;
+  }
+  return ModuleId(module);
+}
+
 }  // namespace
 
 std::string Answer::text() const {
@@ -102,11 +115,14 @@ bool ExpressionSession::prepare(const ExpressionOptions& options, Diagnostics& p
   const bool hopeless = c.terraform().modules.empty() ||
                         std::any_of(refused_.all().begin(), refused_.all().end(),
                                     [&](const Diagnostic& d) { return leaves_nothing(d, c.terraform()); });
-  if (!hopeless) scope_.emplace(c.terraform(), c.sources, c.names, refused_, lower::LowerOptions{});
+  path_ = options.scope;
+  const std::optional<ModuleId> module = hopeless ? std::nullopt : find_module(c.terraform(), c.names, path_);
+  if (module) scope_.emplace(c.terraform(), c.sources, c.names, refused_, lower::LowerOptions{}, module_ = *module);
   Diagnostics shown = refused_;
   driver::drop_follow_ups(shown, c.sources);
   problems.append(std::move(shown));
-  if (hopeless) return false;
+  if (!hopeless && !module) problems.emit({}, diag::NoSuchScope, path_.text());
+  if (!module) return false;
 
   workspace_ = driver::current_workspace();
   context_.emplace(context(scope_->program()));
@@ -115,8 +131,7 @@ bool ExpressionSession::prepare(const ExpressionOptions& options, Diagnostics& p
   const auto& bodies = scope_->program().bodies;
   if (std::any_of(bodies.begin(), bodies.end(), [](const auto& body) { return calls_provider(*body, 0); }))
     accept_providers(problems);
-  start();
-  return true;
+  return start(problems);
 }
 
 bool ExpressionSession::read_scope_state(const ExpressionOptions& options, Diagnostics& problems) {
@@ -142,9 +157,10 @@ bool ExpressionSession::read_scope_state(const ExpressionOptions& options, Diagn
   return plan_ != nullptr;
 }
 
-void ExpressionSession::start() {
+bool ExpressionSession::start(Diagnostics& diags) {
   expressions_.emplace(*context_, *providers_, state_, refused_, plan_.get());
   if (!has_accepted_providers_) expressions_->refuse_provider_functions();
+  return expressions_->enter(path_, diags);
 }
 
 bool ExpressionSession::accept_providers(Diagnostics& diags) {
@@ -153,8 +169,7 @@ bool ExpressionSession::accept_providers(Diagnostics& diags) {
   Diagnostics found = std::exchange(compilation_->diags, {});
   has_accepted_providers_ = !found.has_errors();
   diags.append(std::move(found));
-  if (has_accepted_providers_ && expressions_) start();
-  return has_accepted_providers_;
+  return has_accepted_providers_ && (!expressions_ || start(diags));
 }
 
 runtime::RunContext ExpressionSession::context(const Program& program) {
@@ -208,7 +223,7 @@ std::optional<Answer> ExpressionSession::evaluate(std::string text, Diagnostics&
   InstId inst;
   std::optional<Value> value = evaluate(*parsed, inst, diags);
   if (!value) return std::nullopt;
-  return answer(program(), inst, std::move(*value), parsed->of_type);
+  return answer(program(), inst, std::move(*value), parsed->of_type, module_);
 }
 
 std::optional<Outline> ExpressionSession::outline(std::string_view reference) {
@@ -218,24 +233,24 @@ std::optional<Outline> ExpressionSession::outline(std::string_view reference) {
   InstId inst;
   std::optional<Value> value = evaluate(*parsed, inst, ignored);
   if (!inst.valid()) return std::nullopt;
-  return Outline{program().type(program().body(ModuleId(0)).inst(inst).type), std::move(value)};
+  return Outline{program().type(program().body(module_).inst(inst).type), std::move(value)};
 }
 
 // `inst` is invalid where the expression means nothing.
 std::optional<Value> ExpressionSession::evaluate(const Parsed& parsed, InstId& inst, Diagnostics& diags) {
-  InstId first(static_cast<uint32_t>(program().body(ModuleId(0)).insts.size()));
+  InstId first(static_cast<uint32_t>(program().body(module_).insts.size()));
   Diagnostics found;
   InstId added = scope_->add(load::Expr{&parsed.tree, parsed.root}, found);
   bool failed = found.has_errors();
   diags.append(std::move(found));
   if (failed) return std::nullopt;
   inst = added;
-  if (calls_provider(program().body(ModuleId(0)), first.index) && !accept_providers(diags)) return std::nullopt;
+  if (calls_provider(program().body(module_), first.index) && !accept_providers(diags)) return std::nullopt;
   Diagnostics faults;
   std::optional<Value> value = expressions_->evaluate(inst, first, faults);
   if (is_stopped()) {
     // What it had computed by then may be wrong.
-    start();
+    start(faults);
     return std::nullopt;
   }
   auto value_of = [&](InstId part) {
@@ -243,15 +258,15 @@ std::optional<Value> ExpressionSession::evaluate(const Parsed& parsed, InstId& i
     return expressions_->evaluate(part, first, ignored);
   };
   for (Diagnostic fault : faults.all()) {
-    if (!value) explain_missing_part(program(), first, value_of, fault);
+    if (!value) explain_missing_part(program(), program().body(module_), first, value_of, fault);
     diags.add(std::move(fault));
   }
   return value;
 }
 
-Answer ExpressionSession::answer(const Program& program, InstId inst, Value value, bool of_type) {
+Answer ExpressionSession::answer(const Program& program, InstId inst, Value value, bool of_type, ModuleId module) {
   // A type that is declared is no secret, whatever the value is.
-  const Type& known = program.type(program.body(ModuleId(0)).inst(inst).type);
+  const Type& known = program.type(program.body(module).inst(inst).type);
   const bool secret = has_marked_shape(value) && known.without_optional() != value.type();
   return {std::move(value), of_type, secret};
 }

@@ -28,7 +28,8 @@ struct ExpressionOptions {
   std::string state_path;
   // Above 0, what is evaluated has no answer any more, and ends soon; may be null.
   const std::atomic<int>* stop = nullptr;
-  Planner planner;  // empty: expressions see the current state
+  ModulePath scope;  // the module instance whose names expressions see
+  Planner planner;   // empty: expressions see the current state
 };
 
 // What an expression is about: its value, or with `type(...)`, which only a prompt has, the type of its value.
@@ -62,6 +63,7 @@ class ExpressionSession {
   const SourceManager& sources() const { return compilation_->sources; }
   lower::ExpressionScope& scope() { return *scope_; }
   const Program& program() const { return scope_->program(); }
+  ModuleId module() const { return module_; }
   // The root variables' values, workspace and so on, for a program of this configuration.
   runtime::RunContext context(const Program& program);
   const runtime::State& state() const { return state_; }
@@ -73,8 +75,8 @@ class ExpressionSession {
     bool of_type = false;
   };
   std::optional<Parsed> parse(std::string text, Diagnostics& diags);
-  // What an instruction of the root module gave.
-  static Answer answer(const Program& program, InstId inst, Value value, bool of_type);
+  // What an instruction gave.
+  static Answer answer(const Program& program, InstId inst, Value value, bool of_type, ModuleId module = ModuleId(0));
 
  private:
   explicit ExpressionSession(std::unique_ptr<driver::Compilation> compilation) : compilation_(std::move(compilation)) {}
@@ -82,12 +84,15 @@ class ExpressionSession {
   std::optional<Value> evaluate(const Parsed& parsed, InstId& inst, Diagnostics& diags);
   bool is_stopped() const { return stop_ != nullptr && stop_->load() > 0; }
   bool read_scope_state(const ExpressionOptions& options, Diagnostics& problems);
-  void start();
+  // False: the scope does not exist, which was reported.
+  bool start(Diagnostics& diags);
   // Before a provider is started. False, after errors: it is not the one that the configuration asks for.
   bool accept_providers(Diagnostics& diags);
 
   std::unique_ptr<driver::Compilation> compilation_;
   std::optional<lower::ExpressionScope> scope_;
+  ModulePath path_;
+  ModuleId module_{0};
   std::string workspace_;
   runtime::State state_;
   std::unique_ptr<runtime::Plan> plan_;

@@ -19,9 +19,8 @@ bool is_in_region(const ModuleBody& body, InstId inst) {
 }
 
 // The names that a value has, as far as anyone may know; nothing where it is no object and no map.
-std::optional<KeySet> keys_of(const Program& program, InstId base,
+std::optional<KeySet> keys_of(const Program& program, const ModuleBody& body, InstId base,
                               llvm::function_ref<std::optional<Value>(InstId)> value_of) {
-  const ModuleBody& body = program.body(ModuleId(0));
   if (!is_in_region(body, base)) {
     std::optional<Value> value = value_of(base);
     if (!value || any(value->marks())) return std::nullopt;
@@ -33,8 +32,7 @@ std::optional<KeySet> keys_of(const Program& program, InstId base,
 }
 
 // The name that the instruction looks for.
-std::optional<std::string> wanted_name(const Program& program, InstId inst) {
-  const ModuleBody& body = program.body(ModuleId(0));
+std::optional<std::string> wanted_name(const Program& program, const ModuleBody& body, InstId inst) {
   if (body.inst(inst).kind == OpKind::Attr) return std::string(program.text(NameId(body.inst(inst).payload)));
   if (body.inst(inst).kind != OpKind::Index) return std::nullopt;
   const InstId key = body.operand(inst, 1);
@@ -53,16 +51,15 @@ std::string list_of(std::span<const std::string_view> names) {
 
 }  // namespace
 
-void explain_missing_part(const Program& program, InstId first,
+void explain_missing_part(const Program& program, const ModuleBody& body, InstId first,
                           llvm::function_ref<std::optional<Value>(InstId)> value_of, Diagnostic& diagnostic) {
-  const ModuleBody& body = program.body(ModuleId(0));
   for (InstId inst = first; inst.index < body.insts.size(); ++inst.index) {
-    const std::optional<std::string> wanted = wanted_name(program, inst);
+    const std::optional<std::string> wanted = wanted_name(program, body, inst);
     if (!wanted) continue;
     const bool attribute = body.inst(inst).kind == OpKind::Attr;
     const SourceRange base = body.use_range(inst, 0);
     if (diagnostic.range != (attribute ? base : body.use_range(inst, 1))) continue;
-    const std::optional<KeySet> keys = keys_of(program, body.operand(inst, 0), value_of);
+    const std::optional<KeySet> keys = keys_of(program, body, body.operand(inst, 0), value_of);
     if (!keys) return;
     std::vector<std::string_view> names;
     for (const Str& key : keys->all()) names.push_back(key.view());

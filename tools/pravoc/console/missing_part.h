@@ -11,10 +11,10 @@
 
 namespace pravo::cli {
 
-// Where the root's instructions from `first` on failed with `diagnostic` since an object or a map lacks a part: moves
+// Where the body's instructions from `first` on failed with `diagnostic` since an object or a map lacks a part: moves
 // the diagnostic to where the part is named, and adds what was probably meant, or what there is. No key of a marked
 // value is told. `value_of` evaluates an instruction that is in no region.
-void explain_missing_part(const Program& program, InstId first,
+void explain_missing_part(const Program& program, const ModuleBody& body, InstId first,
                           llvm::function_ref<std::optional<Value>(InstId)> value_of, Diagnostic& diagnostic);
 
 }  // namespace pravo::cli
