@@ -54,6 +54,9 @@ std::optional<std::string> raw_output(const StateOutput& output);
 
 // `show -json`: format_version 1.0
 std::string state_json(const State& state, RegistrySchemas& schemas);
+// `state show -json`
+std::string object_json(const InstanceAddress& address, const StateResource& resource, const InstanceObject& object,
+                        RegistrySchemas& schemas);
 // What only the sources can say of a plan; whoever has them makes it. What is empty is left out.
 struct PlanSources {
   std::string configuration;  // JSON

@@ -100,6 +100,36 @@ void write_modules(JsonWriter& w, std::vector<ModuleResource> resources, ModuleO
   write(write, "");
 }
 
+namespace {
+
+void write_state_object(JsonWriter& out, const InstanceAddress& address, std::string_view provider,
+                        const InstanceObject& object, const std::string& deposed, const Schema* schema) {
+  Value value = object_value(object, schema);
+  out.open('{');
+  write_resource_head(out, address, provider);
+  out.key("schema_version");
+  out.number(object.schema_version);
+  out.key("values");
+  write_plain(out, value);
+  out.key("sensitive_values");
+  write_sensitive_shape(out, value);
+  if (object.dependencies && !object.dependencies->empty()) {
+    out.key("depends_on");
+    out.open('[');
+    for (const Str& name : *object.dependencies) out.text(name.view());
+    out.close(']');
+  }
+  if (object.tainted) {
+    out.key("tainted");
+    out.flag(true);
+  }
+  if (!deposed.empty()) out.member("deposed_key", deposed);
+  write_recorded_identity(out, object);
+  out.close('}');
+}
+
+}  // namespace
+
 void write_state_values(JsonWriter& w, const State& state, const StateOutputs& outputs, RegistrySchemas& schemas) {
   w.open('{');
   if (!outputs.empty()) {
@@ -118,28 +148,7 @@ void write_state_values(JsonWriter& w, const State& state, const StateOutputs& o
       auto add = [&](const InstanceObject& object, const std::string& deposed) {
         InstanceAddress address{resource->address, instance.key};
         resources.push_back({address, deposed, [&object, schema, resource, address, deposed](JsonWriter& out) {
-                               Value value = object_value(object, schema);
-                               out.open('{');
-                               write_resource_head(out, address, resource->provider);
-                               out.key("schema_version");
-                               out.number(object.schema_version);
-                               out.key("values");
-                               write_plain(out, value);
-                               out.key("sensitive_values");
-                               write_sensitive_shape(out, value);
-                               if (object.dependencies && !object.dependencies->empty()) {
-                                 out.key("depends_on");
-                                 out.open('[');
-                                 for (const Str& name : *object.dependencies) out.text(name.view());
-                                 out.close(']');
-                               }
-                               if (object.tainted) {
-                                 out.key("tainted");
-                                 out.flag(true);
-                               }
-                               if (!deposed.empty()) out.member("deposed_key", deposed);
-                               write_recorded_identity(out, object);
-                               out.close('}');
+                               write_state_object(out, address, resource->provider, object, deposed, schema);
                              }});
       };
       if (instance.current) add(*instance.current, {});
@@ -292,6 +301,20 @@ std::string state_json(const State& state, RegistrySchemas& schemas) {
       write_checks(w, state.checks, *state.addresses);
     }
   }
+  w.close('}');
+  return out + "\n";
+}
+
+std::string object_json(const InstanceAddress& address, const StateResource& resource, const InstanceObject& object,
+                        RegistrySchemas& schemas) {
+  std::string out;
+  JsonWriter w(out);
+  w.open('{');
+  w.member("format_version", "1.0");
+  w.key("resource");
+  write_state_object(w, address, resource.provider, object, {}, schemas.schema(resource));
+  w.key("diagnostics");
+  w.raw("[]");
   w.close('}');
   return out + "\n";
 }

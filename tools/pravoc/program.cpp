@@ -26,6 +26,7 @@
 #include "tools/pravoc/options/dialect_options.h"
 #include "tools/pravoc/options/display_flags.h"
 #include "tools/pravoc/options/help.h"
+#include "tools/pravoc/options/json_into.h"
 #include "tools/pravoc/options/left_out.h"
 #include "tools/pravoc/options/run_flags.h"
 #include "tools/pravoc/options/usage_errors.h"
@@ -162,6 +163,7 @@ int run_program(Session& session, int argc, char** argv) {
   add_dialect_option(app, stands_in_for());
   add_static_variable_options(app, session);
   add_display_flags(app, session.display);
+  JsonInto json_into(app, session);
   let_last_value_win(app);
 
   std::vector<std::string> arguments(argv + 1, argv + argc);
@@ -226,6 +228,7 @@ int run_program(Session& session, int argc, char** argv) {
     session.err().write(fmt::format("Run `pravoc {}-help` for usage.\n", command));
     return kError;
   }
+  json_into.finish();
   log_stage(fmt::format("exiting with code {}", session.exit_code));
   return exit_code(session.exit_code);
 }

@@ -181,14 +181,15 @@ void run_init(const InitOptions& options, Session& session) {
       faults ? "The configuration has errors; run `pravoc check` to see them."
              : "Run `pravoc check` to check the configuration, or `pravoc plan` to preview changes.";
   const Dialect product = stands_in_for();
-  if (product == Dialect::NotChosen && !options.json)
+  const bool json = options.json || session.json_into;
+  if (product == Dialect::NotChosen && !json)
     return ui.step("", fmt::format("{} {}", session.out().paint(Style::Add, "Ready."), advice));
   const std::string_view name = product == Dialect::NotChosen ? "pravoc" : dialect_title(product);
   const auto is_empty = [](const Diagnostic& diagnostic) { return diagnostic.kind == diag::NoConfiguration.kind; };
   if (std::ranges::any_of(compilation->diags.all(), is_empty))
     return ui.step("output_init_empty_message", fmt::format("{} initialized in an empty directory!", name));
   ui.step("output_init_success_message",
-          session.out().paint(options.json ? Style::Plain : Style::Add,
+          session.out().paint(json ? Style::Plain : Style::Add,
                               fmt::format("{} has been successfully initialized!", name)));
   ui.step("output_init_success_cli_message", advice);
 }

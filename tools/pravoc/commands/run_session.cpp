@@ -13,6 +13,7 @@
 #include "tools/pravoc/ui/ask.h"
 #include "tools/pravoc/ui/json_ui.h"
 #include "tools/pravoc/ui/plan_document_ui.h"
+#include "tools/pravoc/ui/tee_ui.h"
 #include "tools/pravoc/ui/text_ui.h"
 #include "tools/pravoc/ui/why_ui.h"
 
@@ -28,6 +29,14 @@ void drop_told_warnings(Run& run) {
         run.told.emplace(d.range.begin, d.address, d.message + "\n" + d.help).second)
       fresh.add(d);
   run.work->diags = std::move(fresh);
+}
+
+std::unique_ptr<RunUi> make_one_ui(Session& session, const RunOptions& options, bool json, std::string_view operation) {
+  if (options.why) return std::make_unique<WhyUi>(session, json);
+  if (!json) return std::make_unique<TextUi>(session);
+  if (operation == driver::kPlanOperation && driver::is_specification_directory(options.directory))
+    return std::make_unique<PlanDocumentUi>(session);
+  return std::make_unique<JsonUi>(session);
 }
 
 }  // namespace
@@ -57,11 +66,9 @@ bool refuse(Session& session, Run& run, std::string_view why) {
 }
 
 std::unique_ptr<RunUi> make_ui(Session& session, const RunOptions& options, std::string_view operation) {
-  if (options.why) return std::make_unique<WhyUi>(session, options.json);
-  if (!options.json) return std::make_unique<TextUi>(session);
-  if (operation == driver::kPlanOperation && driver::is_specification_directory(options.directory))
-    return std::make_unique<PlanDocumentUi>(session);
-  return std::make_unique<JsonUi>(session);
+  std::unique_ptr<RunUi> ui = make_one_ui(session, options, options.json, operation);
+  if (!session.json_into) return ui;
+  return make_tee_ui(std::move(ui), make_one_ui(*session.json_into, options, true, operation));
 }
 
 bool prepare(Session& session, Run& run, const RunOptions& options, std::string_view operation,

@@ -12,6 +12,7 @@
 #include "tools/pravoc/commands/show_configuration.h"
 #include "tools/pravoc/commands/state_session.h"
 #include "tools/pravoc/options/display_flags.h"
+#include "tools/pravoc/options/json_into.h"
 #include "tools/pravoc/ui/show_plan.h"
 
 namespace pravo::cli {
@@ -93,9 +94,11 @@ void run_show(const ShowOptions& options, Session& session) {
       std::optional<runtime::Plan> plan = runtime::parse_plan(*text, options.path, diags);
       report_faults(session, diags);
       if (!plan) return;
+      print_json(session, options.json,
+                 [&] { return runtime::plan_json(*plan, schemas.registry, text_of_sources(*plan, schemas, session)); });
       if (review) return show_review(std::move(*plan), options, schemas, session);
-      if (!options.json) return show_plan_with_warnings(*plan, render, session);
-      return session.out().write(runtime::plan_json(*plan, schemas.registry, text_of_sources(*plan, schemas, session)));
+      if (!options.json) show_plan_with_warnings(*plan, render, session);
+      return;
     }
     if (review) return refuse_review();
     // Read once: a pipe gives its text but once.
@@ -107,8 +110,8 @@ void run_show(const ShowOptions& options, Session& session) {
   }
   report_faults(session, diags);
   if (!state) return;
-  session.out().write(options.json ? runtime::state_json(*state, schemas.registry)
-                                   : runtime::render_state(*state, schemas.registry, render));
+  print_json(session, options.json, [&] { return runtime::state_json(*state, schemas.registry); });
+  if (!options.json) session.out().write(runtime::render_state(*state, schemas.registry, render));
 }
 
 void check_show_options(const ShowOptions& options, const Display& display) {
@@ -147,7 +150,8 @@ void run_output(const OutputOptions& options, Session& session) {
   };
   if (options.name.empty()) {
     if (options.raw) return fail("-raw requires an output name");
-    if (options.json) return session.out().write(runtime::outputs_json(*state));
+    print_json(session, options.json, [&] { return runtime::outputs_json(*state); });
+    if (options.json) return;
     std::string text = runtime::render_outputs(*state, session.display.show_sensitive);
     if (text.empty() && specification)
       session.err().write("warning: the state has no outputs; declare a `pravo.#Output` and run `pravoc apply`\n");
@@ -165,7 +169,8 @@ void run_output(const OutputOptions& options, Session& session) {
     return fail(fmt::format("the state has no output `{}`{}", printable(options.name),
                             near.empty() ? "" : fmt::format("; did you mean `{}`?", near)));
   }
-  if (options.json) return session.out().write(runtime::output_json(found->second));
+  print_json(session, options.json, [&] { return runtime::output_json(found->second); });
+  if (options.json) return;
   if (options.raw) {
     std::optional<std::string> raw = runtime::raw_output(found->second);
     if (!raw) return fail(fmt::format("output `{}` is not a string, number or bool; use -json", options.name));

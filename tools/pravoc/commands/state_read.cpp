@@ -12,6 +12,7 @@
 #include "tools/pravoc/commands/state_commands.h"
 #include "tools/pravoc/commands/state_session.h"
 #include "tools/pravoc/options/display_flags.h"
+#include "tools/pravoc/options/json_into.h"
 
 namespace pravo::cli {
 
@@ -81,6 +82,7 @@ void run_identities(const ListOptions& options, Session& session) {
 struct StateShowOptions {
   std::string address;
   std::string state_path;
+  bool json = false;
 };
 
 void run_state_show(const StateShowOptions& options, Session& session) {
@@ -96,7 +98,10 @@ void run_state_show(const StateShowOptions& options, Session& session) {
   ProviderSchemas schemas;
   const runtime::StateResource& record = *read->state.find(address->resource);
   address->resource = record.address;  // a path tells neither type nor mode
-  const Schema* schema = schemas.registry.schema(record.provider, address->resource.mode, address->resource.type);
+  print_json(session, options.json,
+             [&] { return runtime::object_json(*address, record, *instance->current, schemas.registry); });
+  if (options.json) return;
+  const Schema* schema = schemas.registry.schema(record);
   runtime::RenderOptions render{session.out().color()};
   render.show_sensitive = session.display.show_sensitive;
   session.out().write(runtime::render_object(*address, *instance->current, "", schema, render));
@@ -146,6 +151,7 @@ void add_state_reading_commands(CLI::App& group, Session& session) {
     auto options = std::make_shared<StateShowOptions>();
     command->add_option("ADDRESS", options->address, "Address of the resource instance")->required();
     add_state_path(*command, options->state_path);
+    command->add_flag("--json", options->json, "Print the result as JSON; reveals sensitive values");
     add_show_sensitive_flag(*command, session.display);
     command->callback([options, &session] { run_state_show(*options, session); });
   }

@@ -9,6 +9,7 @@
 #include "tools/pravoc/options/arguments.h"
 #include "tools/pravoc/process/interrupts.h"
 #include "tools/pravoc/process/secrecy.h"
+#include "tools/pravoc/ui/tee_ui.h"
 #include "tools/pravoc/ui/test_ui.h"
 
 namespace pravo::cli {
@@ -70,8 +71,10 @@ bool run_tests(const TestOptions& options, Session& session) {
   const driver::TestSettings& settings = options;
   driver::TestSuite suite(settings, std::move(host));
   driver::Compilation& compilation = suite.compilation();
-  const std::unique_ptr<TestUi> ui =
+  std::unique_ptr<TestUi> ui =
       (options.json ? make_json_test_ui : make_text_test_ui)(session, compilation, options.verbose);
+  if (session.json_into)
+    ui = make_tee_ui(std::move(ui), make_json_test_ui(*session.json_into, compilation, options.verbose));
   if (!fault.empty()) {
     ui->fault(fault);
     return false;

@@ -18,6 +18,7 @@
 #include "tools/driver/install/start_providers.h"
 #include "tools/pravoc/options/arguments.h"
 #include "tools/pravoc/options/deprecation_flag.h"
+#include "tools/pravoc/options/json_into.h"
 #include "tools/pravoc/process/interrupts.h"
 #include "tools/pravoc/terminal/session.h"
 #include "tools/pravoc/ui/report.h"
@@ -85,10 +86,8 @@ void run_validate(const ValidateOptions& options, Session& session) {
   const Diagnostics found = std::exchange(diags, {});
   for (const Diagnostic& diagnostic : found.all())
     if (diagnostic.kind != diag::SecretStaysInState.kind) diags.add(diagnostic);
-  if (options.json) {
-    session.out().write(report_json(*compilation));
-    return;
-  }
+  print_json(session, options.json, [&] { return report_json(*compilation); });
+  if (options.json) return;
   std::vector<Diagnostic> told = diags.all();
   if (!compilation->is_specification()) add_terraform_titles(told);
   diags = Diagnostics();

@@ -11,6 +11,7 @@
 #include "tools/driver/compile/workspaces.h"
 #include "tools/pravoc/commands/state_session.h"
 #include "tools/pravoc/options/arguments.h"
+#include "tools/pravoc/options/json_into.h"
 #include "tools/pravoc/options/run_flags.h"
 
 namespace pravo::cli {
@@ -82,14 +83,15 @@ void run_list(Session& session, bool json) {
   if (tag->empty() && driver::workspace_is_overridden() && !valid_current(session)) return;
   const std::optional<Workspaces> found = find_workspaces(session, /*keys=*/false);
   if (!found) return;
-  if (json) {
+  print_json(session, json, [&] {
     nlohmann::ordered_json workspaces = nlohmann::ordered_json::array();
     for (const std::string& name : found->names)
       workspaces.push_back({{"name", name}, {"is_current", name == current}});
     const nlohmann::ordered_json document{
         {"format_version", "1.0"}, {"workspaces", workspaces}, {"diagnostics", nlohmann::ordered_json::array()}};
-    return session.out().write(document.dump(2, ' ', true, nlohmann::ordered_json::error_handler_t::replace) + "\n");
-  }
+    return document.dump(2, ' ', true, nlohmann::ordered_json::error_handler_t::replace) + "\n";
+  });
+  if (json) return;
   std::string out;
   for (const std::string& name : found->names)
     out += fmt::format("{} {}\n", name == current ? '*' : ' ', printable(name));

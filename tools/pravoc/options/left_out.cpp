@@ -21,6 +21,7 @@ constexpr LeftOut kLeftOut[] = {
     {"rpcapi", "it is an internal interface of HCP Terraform"},
     {"env", "use `pravoc workspace`"},
     {"push", "Terraform has removed it too"},
+    {"--lint", "`pravoc check` reports such findings without a plan"},
     {"--install-autocomplete", kCompletionAdvice},
     {"--uninstall-autocomplete", kCompletionAdvice},
     {"--enable-pluggable-state-storage-experiment", kStateStoreAdvice},

@@ -38,6 +38,13 @@ struct Display {
 };
 
 struct Session {
+  Session() = default;
+  // One that writes to files, which must outlive it.
+  Session(std::FILE* out, std::FILE* err)
+      : no_color(true), out_(std::make_unique<Terminal>(out, true)), err_(std::make_unique<Terminal>(err, true)) {}
+
+  // With -json-into: where the command prints what -json would, beside its text.
+  std::unique_ptr<Session> json_into;
   bool no_color = false;
   Display display;
   int exit_code = kOk;

@@ -26,27 +26,33 @@ std::string size_text(uint64_t bytes) {
 }  // namespace
 
 InstallUi::InstallUi(Session& session, InstallWording wording) : session_(session), wording_(wording) {
-  if (wording == InstallWording::Json) json_ = std::make_unique<JsonUi>(session);
+  if (!has_text() || session.json_into) json_ = std::make_unique<JsonUi>(has_text() ? *session.json_into : session);
 }
 
 void InstallUi::on_event(const InstallEvent& event) {
   const std::string line = printable(install_line(event, wording_, dialect_));
   const bool repeats = event.kind == InstallEvent::Kind::Fetching || event.kind == InstallEvent::Kind::ModuleFetching;
   if (!line.empty() && (!repeats || fetching_.insert(line).second)) say(line);
-  if (repeats && !json_ && session_.out().interactive()) show_status(event);
+  if (repeats && has_text() && session_.out().interactive()) show_status(event);
 }
 
 void InstallUi::say(std::string_view text) {
   show_heading();
-  if (json_) return json_->log(text);
+  if (json_) json_->log(text);
+  print(text);
+}
+
+void InstallUi::print(std::string_view text) {
+  if (!has_text()) return;
   clear_status();
   session_.out().write(fmt::format("{}\n", text));
 }
 
 void InstallUi::step(std::string_view code, std::string_view text) {
   heading_.clear();
-  if (json_ && !code.empty()) return json_->init_output(code, text);
-  say(text);
+  if (!json_ || code.empty()) return say(text);
+  json_->init_output(code, text);
+  print(text);
 }
 
 void InstallUi::heading(std::string_view code, std::string_view text) {
@@ -60,7 +66,8 @@ void InstallUi::show_heading() {
 
 void InstallUi::report(const driver::Compilation& compilation) {
   clear_status();
-  if (json_) return json_->report(compilation, compilation.diags);
+  if (json_) json_->report(compilation, compilation.diags);
+  if (!has_text()) return;
   std::vector<Diagnostic> shown(compilation.diags.all().begin(), compilation.diags.all().end());
   if (!compilation.is_specification()) add_terraform_titles(shown);
   RenderContext context{compilation.sources, compilation.prefix, session_.err()};
@@ -69,10 +76,8 @@ void InstallUi::report(const driver::Compilation& compilation) {
 
 void InstallUi::fault(std::string_view text) {
   clear_status();
-  if (json_)
-    json_->fault(text);
-  else
-    session_.err().write(fmt::format("{} {}\n", session_.err().paint(Style::Error, "error:"), text));
+  if (json_) json_->fault(text);
+  if (has_text()) session_.err().write(fmt::format("{} {}\n", session_.err().paint(Style::Error, "error:"), text));
 }
 
 void InstallUi::clear_status() {

@@ -32,13 +32,15 @@ class InstallUi : public driver::InstallReporter {
   void fault(std::string_view text) override;
 
  private:
+  bool has_text() const { return wording_ != InstallWording::Json; }
+  void print(std::string_view text);
   void clear_status();
   void show_status(const install::InstallEvent& event);
 
   Session& session_;
   InstallWording wording_;
   Dialect dialect_ = Dialect::NotChosen;
-  std::unique_ptr<JsonUi> json_;
+  std::unique_ptr<JsonUi> json_;  // in place of the text, or with -json-into beside it
   std::string heading_code_;
   std::string heading_;             // that waits for its first line
   std::set<std::string> fetching_;  // the lines of the downloads that have been announced
