@@ -287,7 +287,7 @@ void BodyPrinter::print_operands(const Inst& inst) {
       const OpInfo& info = op_info(inst.kind);
       // A resource's provider stands in its own clause.
       if (info.payload == PayloadKind::Resource) count = std::min(count, 1u);
-      if (count == 0 && info.max_operands >= 0 && info.max_operands <= 1) return;
+      if (count == 0 && (inst.kind == OpKind::Meta || (info.max_operands >= 0 && info.max_operands <= 1))) return;
       out_ += info.payload == PayloadKind::Function ? "(" : " (";
       bool spread = info.payload == PayloadKind::Spread;
       for (uint32_t i = 0; i < count; ++i) {

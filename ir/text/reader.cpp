@@ -247,7 +247,7 @@ bool BodyReader::operands(InstId id) {
       break;
     case OperandForm::Paren: {
       if (info.max_operands == 0 || in_.peek() != '(') {
-        if (info.min_operands == 0 && info.max_operands >= 0) break;
+        if (inst.kind == OpKind::Meta || (info.min_operands == 0 && info.max_operands >= 0)) break;
       }
       bool may_spread = info.payload == PayloadKind::Spread || info.payload == PayloadKind::Function;
       std::vector<bool> spread;
