@@ -64,7 +64,8 @@ const Schema* RegistrySchemas::schema(std::string_view provider_config, const Re
 }
 
 const SchemaBlock* RegistrySchemas::find(const StateResource& resource) {
-  const Schema* found = schema(resource);
+  // Only values need it, which the provider has made; schema(resource) would read every instance for each.
+  const Schema* found = schema(resource.provider, resource.address.mode, resource.address.type);
   return found == nullptr ? nullptr : &found->block;
 }
 

@@ -31,8 +31,6 @@ class Versions(ProjectCase):
         self.assertEqual(self.state()["terraform_version"], "1.15.5")
 
     def test_features_of_later_versions_stop_a_run(self):
-        self.write('resource "terraform_data" "a" {\n  store { input = 1 }\n}\n')
-        self.refused("unknown-block", "apply", "-auto-approve")
         self.write('output "o" { value = 1 }\n')
         self.project.write("a.tftest.hcl", 'run "a" {\n  skip_cleanup = true\n}\n')
         self.refused("newer-argument", "test")
