@@ -12,6 +12,7 @@
 #include "runtime/exec/plan/causes.h"
 #include "runtime/exec/providers/destroy_providers.h"
 #include "runtime/mocks/object_origin.h"
+#include "runtime/plan/rules.h"
 #include "runtime/plan/verify.h"
 
 namespace pravo::runtime {
@@ -400,6 +401,10 @@ void PlanWalk::planned(TaskId id, const InstanceAddress& where, const StateInsta
   change.replace_paths = std::move(output.replace_paths);
   change.planned_private = std::move(output.planned_private);
   change.schema_version = type.version;
+  // An ephemeral value that opens at apply has no marks yet. An update for those would fire `replace_triggered_by`.
+  if (change.action == Action::NoOp && block.any_write_only && !config.is_wholly_known() &&
+      without_write_only(block, before).equals_raw(without_write_only(block, change.after)))
+    change.after = before;
   // What is sensitive now and was not (or the other way round) is recorded, though nothing else happens.
   if (change.action == Action::NoOp && !change.before.equals_raw(change.after)) change.action = Action::Update;
   if (change.action == Action::NoOp) change.before = change.after;  // one copy is enough
