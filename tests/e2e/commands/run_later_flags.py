@@ -86,10 +86,13 @@ class Flags(Case):
 
     def test_json_into_loses_nothing(self):
         self.project.run("plan", "-out=plan")
-        for name in ("terraform.tfstate", "main.tf", "plan"):
+        self.project.write({"prod.json": self.project.state_text(), "notes": "name = 1", "values.json": "{}"})
+        (self.project.path / "link").symlink_to("main.tf")
+        for name in ("terraform.tfstate", "main.tf", "plan", "prod.json", "notes", "link", "values.json"):
             before = (self.project.path / name).read_bytes()
-            self.project.says(f"plan -json-into={name}", "would overwrite", code=1)
+            self.project.says(f"plan -var-file=./values.json -json-into={name}", "would overwrite", code=1)
             self.assertEqual((self.project.path / name).read_bytes(), before)
+        self.project.says("plan -out=new -json-into=new", "would overwrite", code=1)
         self.project.says("plan -json-into=missing/out.json", "cannot write", code=1)
         self.project.says("output -json-into=/dev/full", "could not be written", code=1)
         self.project.says("validate -json -json-into=out.json", "mutually exclusive", code=1)

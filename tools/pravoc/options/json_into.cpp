@@ -11,6 +11,7 @@
 
 #include <fmt/format.h>
 #include <CLI/CLI.hpp>
+#include <nlohmann/json.hpp>
 
 #include "runtime/plan/plan_file.h"
 #include "runtime/support/file_io.h"
@@ -23,17 +24,37 @@ constexpr auto kCommands =
     std::to_array<std::string_view>({"apply", "destroy", "get", "import", "init", "output", "plan", "refresh", "show",
                                      "state show", "test", "validate", "workspace list"});
 
-// The file is emptied before the command reads anything.
-bool is_input(const std::filesystem::path& path) {
+std::filesystem::path resolved(const std::filesystem::path& path) {
+  std::error_code ignored;
+  return std::filesystem::weakly_canonical(std::filesystem::absolute(path, ignored), ignored);
+}
+
+bool has_name_of_input(const std::filesystem::path& path) {
   constexpr auto kExtensions =
       std::to_array<std::string_view>({".cue", ".hcl", ".tf", ".tfstate", ".tfvars", ".tofu", ".state"});
-  for (const std::filesystem::path& extension : {path.extension(), path.stem().extension()})
-    if (std::ranges::count(kExtensions, extension.native()) > 0) return true;
+  return std::ranges::count(kExtensions, path.extension().native()) > 0 ||
+         std::ranges::count(kExtensions, path.stem().extension().native()) > 0;
+}
+
+// A state or a plan may have any name.
+bool holds_other_than_output(const std::filesystem::path& path) {
   std::error_code ignored;
   if (!std::filesystem::is_regular_file(path, ignored)) return false;
   runtime::FileError error;
   const std::optional<std::string> text = runtime::read_file(path.native(), error);
-  return text && runtime::looks_like_plan(*text);
+  if (!text || runtime::looks_like_plan(*text)) return true;
+  if (text->empty()) return false;
+  const nlohmann::json document = nlohmann::json::parse(*text, nullptr, false);
+  if (!document.is_discarded())
+    return (document.contains("lineage") && document.contains("serial")) || document.contains("encrypted_data");
+  return !nlohmann::json::parse(text->substr(0, text->find('\n')), nullptr, false).contains("@level");
+}
+
+bool is_other_argument(const CLI::App& command, const std::filesystem::path& path) {
+  return std::ranges::any_of(command.get_options(), [&](const CLI::Option* option) {
+    return !option->check_lname("json-into") &&
+           std::ranges::any_of(option->results(), [&](const std::string& text) { return resolved(text) == path; });
+  });
 }
 
 }  // namespace
@@ -49,9 +70,15 @@ JsonInto::JsonInto(CLI::App& app, Session& session) : session_(session) {
 
 void JsonInto::add_option(CLI::App& command) {
   const CLI::Option* json = command.get_option_no_throw("--json");
-  const auto take = [this, json](const std::string& path) {
+  const auto take = [this, json, &command](const std::string& path) {
     if (json != nullptr && json->count() > 0 && json->as<bool>())
       throw CLI::ValidationError("-json and -json-into are mutually exclusive");
+    // The file is emptied before the command reads anything.
+    const std::filesystem::path target = resolved(path);
+    if (has_name_of_input(path) || has_name_of_input(target) || holds_other_than_output(target) ||
+        is_other_argument(command, target))
+      throw CLI::ValidationError(fmt::format(
+          "-json-into would overwrite `{}`, which is not an earlier output of it; choose another file", path));
     open(path);
   };
   command.add_option_function<std::string>("--json-into", take, "Also write what -json would print to this file")
@@ -59,8 +86,6 @@ void JsonInto::add_option(CLI::App& command) {
 }
 
 void JsonInto::open(const std::string& path) {
-  if (is_input(path))
-    throw CLI::ValidationError(fmt::format("-json-into would overwrite a configuration, state or plan: `{}`", path));
   // The JSON of states and outputs has sensitive values.
   constexpr mode_t kPrivate = 0600;
   const int descriptor = ::open(path.c_str(), O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, kPrivate);
