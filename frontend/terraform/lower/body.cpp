@@ -163,8 +163,8 @@ Ref BodyLowering::object_of(std::span<const NameId> names, std::span<const Ref> 
 void BodyLowering::note_uses(InstId id, std::span<const Ref> operands) {
   uint32_t operand = body_.inst(id).operand_begin;
   for (const Ref& ref : operands) {
-    if (ref.id.index < nodes_end_ && body_.range(ref.id) != ref.range)
-      body_.operand_uses.push_back({operand, ref.range});
+    const bool is_shared = ref.id.index < nodes_end_ || (context_ != nullptr && ref.id == context_->caller);
+    if (is_shared && body_.range(ref.id) != ref.range) body_.operand_uses.push_back({operand, ref.range});
     ++operand;
   }
 }

@@ -116,6 +116,10 @@ void BodyLowering::undeclared_resource(load::ResourceMode mode, std::string_view
     builder.help(fmt::format("did you mean `{}`?", meant)).fix(range, meant, fmt::format("write `{}`", meant));
     return;
   }
+  if (mode == load::ResourceMode::Managed && type == "caller") {
+    builder.help("the calling object is available only in the `config` block of an action");
+    return;
+  }
   if (mode == load::ResourceMode::Managed) {
     // `thing.x` where `thing` is a variable or local.
     if (std::string meant = meant_by(type); !meant.empty()) {

@@ -217,8 +217,8 @@ void BodyLowering::lower_lifecycle(uint32_t index) {
   }
   std::vector<Path> ignored = lower_ignore_changes(resource);
   if (resource.prevent_destroy_if) {
-    // An instance that is to be destroyed may have no `count` or `each` any more.
-    const Context of_module;
+    Context of_module;
+    of_module.kind = Context::Kind::Protection;
     const Context* outer = std::exchange(context_, &of_module);
     const Ref value = lower(resource.prevent_destroy_if, of_module);
     want(value, types_.boolean, "`prevent_destroy`");

@@ -315,6 +315,8 @@ BodyLowering::Resolved BodyLowering::resolve_each(NodeId root, const Steps& step
     auto builder = report(range, diag::EachOutside);
     if (context_->kind == Context::Kind::Repetition)
       builder.help("`for_each` defines `each`, so it cannot refer to `each`");
+    else if (context_->kind == Context::Kind::Protection)
+      builder.help("`prevent_destroy` cannot use `each`, since it also protects instances that `for_each` has dropped");
     else if (context_->count.valid())
       builder.help("this block has `count`: use `count.index`");
     return fail(root, steps, 1);
@@ -338,6 +340,8 @@ BodyLowering::Resolved BodyLowering::resolve_count(NodeId root, const Steps& ste
     auto builder = report(range, diag::CountOutside);
     if (context_->kind == Context::Kind::Repetition)
       builder.help("`count` defines `count.index`, so it cannot refer to `count.index`");
+    else if (context_->kind == Context::Kind::Protection)
+      builder.help("`prevent_destroy` cannot use `count`, since it also protects instances that `count` has dropped");
     else if (context_->each.valid())
       builder.help("this block has `for_each`: use `each.key`");
     return fail(root, steps, 1);

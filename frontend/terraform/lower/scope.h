@@ -59,6 +59,7 @@ struct Context {
     Repetition,  // the `count` or `for_each` itself
     Block,       // the body of a resource or module call, its conditions
     Destroy,     // a provisioner that runs at destroy
+    Protection,  // `prevent_destroy`: an instance that is to be destroyed may have no `count` or `each` any more
   };
   Kind kind = Kind::Module;
   InstId each;                // the expand.for_each whose key and value `each` is

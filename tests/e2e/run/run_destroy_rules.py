@@ -87,6 +87,11 @@ class ComputedProtection(DestroyCase):
                             + resource('prevent_destroy = fileexists("keep")', "count = var.n"), "keep": ""})
         self.project.says(DESTROY, "[prevent-destroy]", code=1)
 
+    def test_it_cannot_differ_by_instance(self):
+        for rule, repeated in (("count.index == 0", "count = 1"), ("each.value", "for_each = { a = true }")):
+            self.project.write("other.tf", resource(f"prevent_destroy = {rule}", repeated))
+            self.project.says("check", "`prevent_destroy` cannot use", code=1)
+
     def test_each_way_to_destroy(self):
         for command in (DESTROY, f"{APPLY} -var=n=0", f"{APPLY} -replace=module.m[0].terraform_data.a[0]"):
             self.project.says(command, "[prevent-destroy]", code=1)

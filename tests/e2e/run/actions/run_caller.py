@@ -82,8 +82,10 @@ class Caller(Case):
         self.assertEqual(self.log(), [])
         self.start(action("say", "echo ${caller.inptu}") + resource("a", "", trigger("after_create", "say")))
         self.project.says("check", "`inptu`", code=1)
+        self.start(action("say", "echo ${upper(caller)}") + resource("a", "", trigger("after_create", "say")))
+        self.project.says("plan", "${upper(caller)}", code=1)
         self.start(resource("a", "input = caller.id", ""))
-        self.project.says("check", "caller.id", code=1)
+        self.project.says("check", "caller.id", "only in the `config` block", code=1)
 
 
 if __name__ == "__main__":
