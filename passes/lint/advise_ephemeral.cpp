@@ -76,7 +76,7 @@ class ReachWalk {
         if (info.mode == ResourceMode::List)
           ephemeral_.push_back(body.operand(id, 0));
         else
-          config(body, body.operand(id, 0), find_schema(program_, info, schemas_));
+          config(body, body.operand(id, 0), info);
         break;
       }
       case OpKind::Output:
@@ -168,12 +168,13 @@ class ReachWalk {
     passed_.push_back({value, {call.target, row}});
   }
 
-  void config(const ModuleBody& body, InstId id, const SchemaBlock* schema) {
+  void config(const ModuleBody& body, InstId id, const ResourceInfo& info) {
     bool whole = for_each_argument(
-        program_, body, id, schema, [](InstId) { return true; },
-        [&](InstId object, uint32_t field, const SchemaBlock* inner, const std::string&) {
+        program_, body, id, find_schema(program_, info, schemas_), [](InstId) { return true; },
+        [&](InstId object, uint32_t field, const SchemaBlock* inner, const std::string& path) {
           std::string_view name = program_.text(body.fields(object)[field]);
-          (is_write_only(inner, name) ? ephemeral_ : stored_).push_back(body.operand(object, field));
+          const bool passes = is_write_only(inner, name) && !is_store_input(info, path, name);
+          (passes ? ephemeral_ : stored_).push_back(body.operand(object, field));
         });
     if (!whole) stored_.push_back(id);
   }

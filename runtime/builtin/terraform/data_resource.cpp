@@ -57,10 +57,24 @@ bool takes_input(const Value& config, const Value* old) {
   return version.is_null() ? !before.is_null() || !input.is_null() : !version.equals_raw(before);
 }
 
+// The private data of a plan that keeps the stored value. Its apply may have another ephemeral input.
+constexpr std::string_view kKeepsValue = "keeps-value";
+
 // The input may be ephemeral, so a plan never holds it.
-Value planned_store(const Value& config, const Value* old) {
+Value planned_value(const Value& config, const Value* old, bool takes) {
+  const Value& input = part(config, "input");
+  const Value kept = stored_value(old);
+  if (takes && !kept.is_null() && !(input.is_wholly_known() && part(config, "version").is_wholly_known()))
+    return Value::unknown();  // the apply may yet keep the old value, which may be of another type
+  if (takes) return planned_output(input);
+  // A plan that nobody has approved must not show what was sensitive so far.
+  const bool reveals =
+      old != nullptr && !part(*old, "sensitive_output").is_null() && !is_true(part(config, "sensitive"));
+  return reveals ? Value::unknown(kept.type()) : kept;
+}
+
+Value planned_store(const Value& config, const Value& value) {
   const Value none = Value::null(Type::dynamic());
-  const Value value = takes_input(config, old) ? planned_output(part(config, "input")) : stored_value(old);
   const Value& sensitive = part(config, "sensitive");
   const auto output = [&](bool hidden) {
     if (value.is_null()) return none;
@@ -98,9 +112,17 @@ provider::PlanResponse plan_data(const provider::PlanRequest& request) {
   const Value* config = store_of(request.config);
   if (config == nullptr || request.proposed.is_null()) return response;
   const Value* old = store_of(request.prior);
-  response.planned = with_parts(response.planned, {{"store", planned_store(*config, old)}});
+  const bool takes = takes_input(*config, old) && (old == nullptr || request.planned_private != kKeepsValue);
+  response.planned =
+      with_parts(response.planned, {{"store", planned_store(*config, planned_value(*config, old, takes))}});
+  response.planned_private = takes ? "" : kKeepsValue;
+  if (old == nullptr && part(*config, "input").is_null())
+    response.messages.push_back({Severity::Warning,
+                                 "`store` gets no value, because its `input` is null",
+                                 "a new object does not inherit the value of the one that it replaces",
+                                 {PathStep::attribute(Str("store"))}});
   const Value& replace = part(*config, "replace");
-  if (!request.prior.is_null() && (replace.is_unknown() || is_true(replace)) && takes_input(*config, old))
+  if (!request.prior.is_null() && (replace.is_unknown() || is_true(replace)) && takes)
     for (const char* name : {"output", "sensitive_output"})
       response.requires_replace.push_back({PathStep::attribute(Str("store")), PathStep::attribute(Str(name))});
   return response;
@@ -119,9 +141,12 @@ provider::ApplyResponse apply_data(const provider::ApplyRequest& request) {
   response.state = with_parts(request.planned, {{"id", id.is_unknown() ? Value::string(runtime::new_uuid()) : id},
                                                 {"output", output.is_unknown() ? input : output}});
   if (const Value* store = store_of(request.planned)) {
+    const Value value = request.planned_private == kKeepsValue ? stored_value(store_of(request.prior))
+                                                               : part(part(request.config, "store"), "input");
     const auto applied = [&](std::string_view name) {
-      return part(*store, name).is_unknown() ? part(part(request.config, "store"), "input") : part(*store, name);
+      return part(*store, name).is_unknown() ? value : part(*store, name);
     };
+    response.private_data.clear();
     response.state = with_parts(*response.state,
                                 {{"store", with_parts(*store, {{"output", applied("output")},
                                                                {"sensitive_output", applied("sensitive_output")}})}});

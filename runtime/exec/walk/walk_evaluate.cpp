@@ -26,8 +26,8 @@ bool would_show_input(const Value& config) {
   if (store == nullptr || store->kind() != ValueKind::Object) return false;
   const Value& input = *store->find("input");
   const Value& sensitive = *store->find("sensitive");
-  return !input.is_null() && any((store->marks() | input.deep_marks()) & MarkSet::Sensitive) &&
-         !sensitive.is_unknown() && (sensitive.is_null() || !sensitive.as_bool());
+  return any((store->marks() | input.deep_marks()) & MarkSet::Sensitive) && !sensitive.is_unknown() &&
+         (sensitive.is_null() || !sensitive.as_bool());
 }
 
 }  // namespace

@@ -78,7 +78,8 @@ class Store(Case):
         self.project.apply()
         self.assertNotIn("store", self.attributes("plain"))
         bare = 'resource "terraform_data" "kept" { input = 0 }'
-        for more, summary in ((STORE, "1 added, 0 changed"), (bare, "0 added, 1 changed"), (STORE, "0 added, 1 changed")):
+        changed = "0 added, 1 changed"
+        for more, summary in ((STORE, "1 added, 0 changed"), (bare, changed), (STORE, changed)):
             self.project.write("main.tf", VARIABLES + WHOLE + more)
             self.project.says("apply -auto-approve", f"{summary}, 0 destroyed", TF_VAR_token=FIRST)
             self.assertEqual(FIRST in self.project.state_text(), more == STORE)
@@ -96,6 +97,54 @@ class Store(Case):
         self.assertTrue(change["before_sensitive"]["store"]["sensitive_output"])
         self.project.run("apply", "plan")
         self.assertNotIn(FIRST, self.project.state_text())
+
+    def test_no_plan_shows_a_value_that_was_sensitive(self):
+        self.project.write("main.tf", VARIABLES + STORE + 'output "kept" { value = terraform_data.kept.store.output }')
+        self.project.apply(TF_VAR_token=FIRST)
+        self.assertNotIn(FIRST, self.project.run("plan", "-out=plan", "-var=hidden=false").stdout)
+        self.project.run("apply", "plan")
+        self.assertEqual(self.stored(), (FIRST, None))
+
+    def test_a_replacement_without_an_input_warns(self):
+        self.project.write("main.tf", VARIABLES + STORE)
+        self.project.apply(TF_VAR_token=FIRST)
+        self.project.says("plan -replace=terraform_data.kept", "`store` gets no value")
+        self.assertNotIn("no value", self.project.says("plan -var=other=1"))
+
+    def test_a_version_that_is_known_after_apply(self):
+        self.project.write("main.tf", VARIABLES + STORE.replace("var.generation", "terraform_data.v.output[0]") +
+                           'resource "terraform_data" "v" { input = [var.generation, var.other] }')
+        self.project.apply("-var=generation=1", TF_VAR_token=FIRST)
+        self.project.apply("-var=generation=1", "-var=other=1")
+        self.project.apply("-var=generation=1", "-var=other=2", TF_VAR_token=SECOND)
+        self.assertEqual(self.stored(), (None, FIRST))
+        self.project.apply("-var=generation=2", TF_VAR_token=SECOND)
+        self.assertEqual(self.stored(), (None, SECOND))
+
+    def test_an_apply_keeps_the_value_if_its_plan_does(self):
+        self.project.write("main.tf", VARIABLES + STORE)
+        self.project.apply(TF_VAR_token=FIRST)
+        self.project.run("plan", "-out=plan", "-var=other=1", "-var=replace=true", TF_VAR_token=FIRST)
+        self.project.run("apply", "plan", TF_VAR_token=SECOND)
+        self.assertEqual(self.stored(), (None, FIRST))
+        self.project.apply(TF_VAR_token=SECOND)
+        self.assertEqual(self.stored(), (None, SECOND))
+
+    def test_a_stored_variable_is_not_advised_to_be_ephemeral(self):
+        self.project.write("main.tf", VARIABLES.replace("ephemeral =", "sensitive =") + STORE)
+        self.assertNotIn("could-be-ephemeral", self.project.says("check"))
+
+    def test_instances_with_and_without_the_attribute(self):
+        self.project.write("main.tf", 'resource "terraform_data" "kept" { count = 2 }')
+        self.project.apply()
+        self.project.write("main.tf", VARIABLES + STORE.replace("input = var.other", "count = 2"))
+        self.project.apply("-target=terraform_data.kept[1]", TF_VAR_token=FIRST)
+        for command in ("show", "state show terraform_data.kept[0]", "state show terraform_data.kept[1]", "audit",
+                        "state mv terraform_data.kept[1] terraform_data.moved", "show", "refresh"):
+            self.assertNotIn(FIRST, self.project.says(command))
+        self.assertEqual(self.attributes("moved")["store"]["sensitive_output"]["value"], FIRST)
+        self.assertTrue(self.project.json("state", "show", "-json", "terraform_data.moved")
+                        ["resource"]["sensitive_values"]["store"]["sensitive_output"])
 
     def test_ignored_changes_keep_the_value(self):
         for ignored in ("all", "[store]", "[store.input]"):
