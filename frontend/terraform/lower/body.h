@@ -32,6 +32,7 @@
 
 #include "frontend/hcl/parse.h"
 #include "frontend/terraform/load/config.h"
+#include "frontend/terraform/load/static_expr.h"
 #include "frontend/terraform/lower/scope.h"
 #include "frontend/terraform/lower/shared.h"
 #include "frontend/terraform/lower/text_constants.h"
@@ -337,9 +338,13 @@ class BodyLowering {
   void lower_provisioners(uint32_t index);
   void lower_lifecycle(uint32_t index);
   void check_provisioner(const load::Provisioner& provisioner, InstId config);
-  std::vector<Path> lower_ignore_changes(const load::Resource& resource);
   InstId provider_of(uint32_t index);
   std::vector<InstId> lower_depends_on(const std::vector<load::Expr>& exprs, const Context& context);
+
+  // --- ignore_changes.cpp
+  std::vector<Path> lower_ignore_changes(const load::Resource& resource);
+  // Nothing: no value of the type has the path, which was reported. It would ignore nothing.
+  std::optional<Path> ignored_path(Type type, const load::Reference& reference);
 
   // --- actions.cpp
   void lower_action_triggers(uint32_t index);

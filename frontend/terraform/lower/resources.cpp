@@ -1,9 +1,7 @@
 // Provider configurations, resources of all modes, provisioners.
 #include "frontend/terraform/lower/body.h"
 
-#include "frontend/terraform/load/static_expr.h"
 #include "ir/base/isolation.h"
-#include "ir/base/unicode.h"
 #include "ir/diagnostics/lower.h"
 #include "ir/schema/builtin_schemas.h"
 
@@ -239,49 +237,6 @@ void BodyLowering::lower_lifecycle(uint32_t index) {
   if (info.create_before_destroy || info.prevent_destroy || info.ignore_all_changes || !info.ignore_changes.empty() ||
       !info.replace_triggered_by.empty())
     info.lifecycle_range = resource.lifecycle_range;
-}
-
-std::vector<Path> BodyLowering::lower_ignore_changes(const load::Resource& resource) {
-  std::vector<Path> paths;
-  const ResourceType& type = resource_type(resource);
-  for (const load::Expr& expr : resource.ignore_changes) {
-    auto reference = load::as_reference(shared_.sources, expr);
-    if (!reference) continue;
-    if (type.schema != nullptr) {
-      const SchemaBlock& schema = type.schema->block;
-      if (schema.attribute(reference->root) == nullptr && schema.block(reference->root) == nullptr) {
-        std::vector<std::string_view> names;
-        for (const SchemaAttribute& attribute : schema.attributes) names.push_back(attribute.name);
-        for (const SchemaNestedBlock& nested : schema.blocks) names.push_back(nested.name);
-        suggest(report(reference->root_range, diag::NoSuchAttribute, reference->root), reference->root_range,
-                reference->root, names);
-        continue;
-      }
-    }
-    Path path;
-    path.push_back(PathStep::attribute(normalized(reference->root)));
-    for (const load::ReferenceStep& step : reference->steps) {
-      switch (step.kind) {
-        case load::ReferenceStep::Kind::Attribute:
-          path.push_back(PathStep::attribute(Str(step.text)));
-          break;
-        case load::ReferenceStep::Kind::StringKey:
-          path.push_back(PathStep::key(Str(step.text)));
-          break;
-        case load::ReferenceStep::Kind::NumberKey: {
-          auto number = Number::parse(step.text);
-          auto position = number ? number->to_int64() : std::nullopt;
-          path.push_back(PathStep::at(position && *position >= 0 ? static_cast<uint64_t>(*position) : 0));
-          break;
-        }
-        case load::ReferenceStep::Kind::OtherKey:
-        case load::ReferenceStep::Kind::Computed:
-          break;
-      }
-    }
-    paths.push_back(std::move(path));
-  }
-  return paths;
 }
 
 void BodyLowering::lower_provisioners(uint32_t index) {
