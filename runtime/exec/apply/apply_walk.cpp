@@ -43,6 +43,8 @@ ApplyWalk::ApplyWalk(const RunContext& context, provider::Registry& providers, D
     if (any(root.inst(variable.inst).marks & MarkSet::Ephemeral))
       hidden.push_back("TF_VAR_" + std::string(context.program.text(variable.name)));
   provisioner_world_.environment = context.environment.without(hidden);
+  // A secret that the apply replaces may still be valid, and commands may come upon it.
+  for (const InstanceChange& change : plan.changes) reporter_.secrets().add(change.before);
 }
 
 void ApplyWalk::apply() {

@@ -128,6 +128,19 @@ class TestStates(ProjectCase):
             self.assertFalse((self.path / ".pravoc-test").exists())
 
 
+class Rotation(ProjectCase):
+    def test_the_secret_that_an_apply_replaces_is_redacted(self):
+        show = block('provisioner "local-exec"', 'command = "cat old"')
+        self.write(block('variable "token"', "sensitive = true") +
+                   block('resource "terraform_data" "holder"', "input = var.token") +
+                   block('resource "terraform_data" "show"', "triggers_replace = var.token", show))
+        self.write("old", "found " + SECRET)
+        self.apply(TF_VAR_token=SECRET)
+        shown = self.apply(TF_VAR_token="Zp47mQc1YhWd").stdout
+        self.assertIn("found (sensitive value)", shown)
+        self.assertNotIn(SECRET, shown)
+
+
 class Echoes(ProjectCase):
     plugins = {"safe": "PRAVOC_PROVIDER"}
 
