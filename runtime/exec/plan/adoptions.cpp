@@ -18,6 +18,13 @@ const InstanceObject& recorded_object_of(const ImportCandidate& candidate) {
   return *candidate.recorded->instances.front().current;
 }
 
+// A generated secret may exist nowhere else, and its block may only be missing from this checkout.
+bool has_only_copy_of_secret(const ImportCandidate& candidate, const Plan& plan) {
+  if (!candidate.recorded || recorded_object_of(candidate).sensitive.empty()) return false;
+  const auto address = plan.addresses().parse_instance(plan.address_of_unconfirmed(candidate.object.address));
+  return address && plan.prior.find(*address) == nullptr;
+}
+
 bool has_steps_after_create(const ResourceInfo& info) {
   return !info.action_triggers.empty() ||
          std::ranges::any_of(info.provisioners, [](const ProvisionerInfo& one) { return !one.on_destroy; });
@@ -43,7 +50,9 @@ Adoptions::Adoptions(const preflight::WalkParts& walk, Reporter& reporter,
     const std::string& address = walk.plan.address_of_unconfirmed(candidate.object.address);
     if (!candidate.object.name.text.empty()) by_name_[candidate.object.name.text].push_back(&candidate);
     // A complete plan is the only chance of one that has no remote object.
-    if (candidate.object.state_only && walk.plan.mode != PlanMode::RefreshOnly && !walk.plan.partial())
+    if (candidate.object.state_only && has_only_copy_of_secret(candidate, walk.plan))
+      with_secrets_.push_back(&candidate);
+    else if (candidate.object.state_only && walk.plan.mode != PlanMode::RefreshOnly && !walk.plan.partial())
       settle({&candidate});
     if (candidate.object.name.kind == PlannedName::Kind::None && !candidate.recorded)
       unnamed_[address].push_back(&candidate);
@@ -221,6 +230,13 @@ const InstanceObject* Adoptions::record_at(const InstanceAddress& address) const
 }
 
 void Adoptions::finish(Plan& plan) {
+  for (const ImportCandidate* candidate : with_secrets_)
+    if (!settled_.contains(candidate->object.key()))
+      walk_.diags.emit({}, diag::PossiblyCreated, candidate->object.address, "")
+          .address(candidate->object.address)
+          .help(
+              "its record has a secret that may exist nowhere else; declare the resource again to import it, or pass "
+              "its address to `pravoc state dismiss`");
   plan.settled = std::move(settled_);
   plan.lookalikes = std::move(lookalikes_);
   if (adopted_.empty()) return;

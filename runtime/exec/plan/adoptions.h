@@ -64,6 +64,7 @@ class Adoptions {
   std::optional<preflight::RuleBook> book_;
   std::map<std::string, const ImportCandidate*> by_address_;  // those with a record
   std::map<std::string, Candidates> by_name_;
+  Candidates with_secrets_;                    // that have no remote object
   std::map<std::string, Candidates> unnamed_;  // by address
   std::map<std::string, const InstanceObject*> records_;
   std::map<std::string, bool> adopted_;  // by address: whether the steps after its create were missed

@@ -72,6 +72,27 @@ class StaleJournal(ProjectCase):
         self.assertEqual(self.read("settings.conf"), "edited")
 
 
+class GeneratedSecret(ProjectCase):
+    providers = ("random",)
+
+    def test_outlasts_an_apply_without_its_block(self):
+        secret = 'resource "random_password" "p" { length = 12 }'
+        self.write({"main.tf": 'resource "terraform_data" "first" {}', "secret.tf": secret})
+        self.pravoc("init")
+        self.apply("-target=terraform_data.first")
+        self.write({"killer.tf": KILLER.replace("local_file.settings.id", "random_password.p.id")})
+        kill_apply(self.project)
+        journal = self.read("terraform.tfstate.journal")
+        self.remove("killer.tf")
+        self.remove("secret.tf")
+        self.write({"terraform.tfstate": json.dumps(self.state() | {"serial": 100})})
+        self.assertIn("`random_password.p` may exist", self.apply().stderr)
+        self.write({"secret.tf": secret})
+        self.assertIn("1 imported, 0 added", self.apply().stdout)
+        self.assertIn(self.instances("p")[0]["attributes"]["bcrypt_hash"], journal)
+        self.assertNotIn("random_password.p", self.pravoc("plan").stderr)
+
+
 class ExistingInstances(ProjectCase):
     providers = ("local",)
 
