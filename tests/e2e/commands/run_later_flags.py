@@ -69,6 +69,8 @@ class Flags(Case):
             with self.subTest(command):
                 words = command.split()
                 text = self.project.run(*words).stdout
+                (self.project.path / "out.json").unlink(missing_ok=True)
+                self.project.run(*words, "-json-into=out.json")
                 both = self.project.run(*words, "-json-into=out.json").stdout
                 self.assertEqual(documents(self.project.read("out.json")),
                                  documents(self.project.run(*words, "-json").stdout))
@@ -86,9 +88,10 @@ class Flags(Case):
 
     def test_json_into_loses_nothing(self):
         self.project.run("plan", "-out=plan")
-        self.project.write({"prod.json": self.project.state_text(), "notes": "name = 1", "values.json": "{}"})
+        self.project.write({"prod.json": self.project.state_text(), "notes": "name = 1", "data.json": "[1]",
+                            "values.json": ""})
         (self.project.path / "link").symlink_to("main.tf")
-        for name in ("terraform.tfstate", "main.tf", "plan", "prod.json", "notes", "link", "values.json"):
+        for name in ("terraform.tfstate", "main.tf", "plan", "prod.json", "notes", "link", "data.json", "values.json"):
             before = (self.project.path / name).read_bytes()
             self.project.says(f"plan -var-file=./values.json -json-into={name}", "would overwrite", code=1)
             self.assertEqual((self.project.path / name).read_bytes(), before)

@@ -36,8 +36,8 @@ bool has_name_of_input(const std::filesystem::path& path) {
          std::ranges::count(kExtensions, path.stem().extension().native()) > 0;
 }
 
-// A state or a plan may have any name.
-bool holds_other_than_output(const std::filesystem::path& path) {
+// An input may have any name. The JSON of `output` may have any form.
+bool holds_other_than_output(const std::filesystem::path& path, bool any_form) {
   std::error_code ignored;
   if (!std::filesystem::is_regular_file(path, ignored)) return false;
   runtime::FileError error;
@@ -45,8 +45,8 @@ bool holds_other_than_output(const std::filesystem::path& path) {
   if (!text || runtime::looks_like_plan(*text)) return true;
   if (text->empty()) return false;
   const nlohmann::json document = nlohmann::json::parse(*text, nullptr, false);
-  if (!document.is_discarded())
-    return (document.contains("lineage") && document.contains("serial")) || document.contains("encrypted_data");
+  if (document.contains("lineage") || document.contains("encrypted_data")) return true;
+  if (!document.is_discarded() && (any_form || document.contains("format_version"))) return false;
   return !nlohmann::json::parse(text->substr(0, text->find('\n')), nullptr, false).contains("@level");
 }
 
@@ -75,8 +75,8 @@ void JsonInto::add_option(CLI::App& command) {
       throw CLI::ValidationError("-json and -json-into are mutually exclusive");
     // The file is emptied before the command reads anything.
     const std::filesystem::path target = resolved(path);
-    if (has_name_of_input(path) || has_name_of_input(target) || holds_other_than_output(target) ||
-        is_other_argument(command, target))
+    if (has_name_of_input(path) || has_name_of_input(target) ||
+        holds_other_than_output(target, command.get_name() == "output") || is_other_argument(command, target))
       throw CLI::ValidationError(fmt::format(
           "-json-into would overwrite `{}`, which is not an earlier output of it; choose another file", path));
     open(path);
