@@ -121,7 +121,7 @@ bool EphemeralUses::is_needed_at_plan(NodeIndex ephemeral) {
   for (ConfigIndex c = 0; c < configs_.size(); ++c) mark(of_config(c));
   for (NodeIndex n = 0; n < graph_.size(); ++n) {
     if (!graph_[n].is_resource() || graph_.is_ephemeral(n)) continue;
-    if (graph_.info(n).mode == ResourceMode::Data) mark(of_resource(n));
+    if (graph_.info(n).mode == ResourceMode::Data || graph_.info(n).stores) mark(of_resource(n));
     mark(of_depends_on(graph_.explicit_dependencies(n), graph_[n].module));
   }
   while (!todo.empty()) {

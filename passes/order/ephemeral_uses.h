@@ -37,7 +37,8 @@ class EphemeralUses {
   // Whether its value may be asked for when all resources that use it are done: by a check, a condition, an output, or
   // a provider that is started once more.
   bool is_read_late(NodeIndex ephemeral);
-  // Whether a plan needs its real value: a provider is configured from it, or a data source or depends_on waits for it.
+  // Whether a plan needs its real value: a provider is configured from it, a `store` block compares it, or a data
+  // source or depends_on waits for it.
   bool is_needed_at_plan(NodeIndex ephemeral);
 
  private:

@@ -1,3 +1,4 @@
+#include "ir/value/convert.h"
 #include "runtime/builtin/terraform/provider.h"
 #include "runtime/state/state.h"
 
@@ -45,6 +46,13 @@ Value stored_value(const Value* store) {
   return hidden.is_null() ? part(*store, "output") : hidden;
 }
 
+// `-var version=1` gives a string where the default is a number.
+bool is_same_version(const Value& a, const Value& b) {
+  const Result<Value> first = convert(a, Type::string());
+  const Result<Value> second = convert(b, Type::string());
+  return first.ok() && second.ok() ? first->equals_raw(*second) : a.equals_raw(b);
+}
+
 // Whether the apply replaces the stored value with the input. A null input does so only with a new version: it may be
 // an ephemeral variable that this run was not given, or an argument that `ignore_changes` hides.
 bool takes_input(const Value& config, const Value* old) {
@@ -54,7 +62,7 @@ bool takes_input(const Value& config, const Value* old) {
   if (input.is_null() ? kept.is_null() : input.is_wholly_known() && input.equals_raw(kept)) return false;
   if (old == nullptr || !version.is_wholly_known()) return true;
   const Value& before = part(*old, "version");
-  return version.is_null() ? !before.is_null() || !input.is_null() : !version.equals_raw(before);
+  return version.is_null() ? !before.is_null() || !input.is_null() : !is_same_version(version, before);
 }
 
 // The private data of a plan that keeps the stored value. Its apply may have another ephemeral input.
@@ -116,10 +124,10 @@ provider::PlanResponse plan_data(const provider::PlanRequest& request) {
   response.planned =
       with_parts(response.planned, {{"store", planned_store(*config, planned_value(*config, old, takes))}});
   response.planned_private = takes ? "" : kKeepsValue;
-  if (old == nullptr && part(*config, "input").is_null())
+  if (part(*config, "input").is_null() && (old == nullptr || (takes && part(*config, "version").is_wholly_known())))
     response.messages.push_back({Severity::Warning,
                                  "`store` gets no value, because its `input` is null",
-                                 "a new object does not inherit the value of the one that it replaces",
+                                 "a replacement or a new `version` discards the value that is stored now",
                                  {PathStep::attribute(Str("store"))}});
   const Value& replace = part(*config, "replace");
   if (!request.prior.is_null() && (replace.is_unknown() || is_true(replace)) && takes)

@@ -72,21 +72,12 @@ class Deferral(ProjectCase):
         self.environment["TF_VAR_key"] = self.instances("a")[0]["attributes"]["private_key_pem"]
         self.fresh_directory()
 
-    def test_a_value_that_opens_at_apply_is_no_change(self):
-        def text(step):
-            return (KEY % "depends_on = [terraform_data.first]" +
-                    block('resource "terraform_data" "first"', f"input = {step}") +
-                    block('resource "terraform_data" "kept"', block(
-                        "store", "input = ephemeral.tls_private_key.key.private_key_pem", "sensitive = true",
-                        "version = 1")) +
-                    block('resource "terraform_data" "database"',
-                          "lifecycle { replace_triggered_by = [terraform_data.kept] }"))
-
-        self.write(text(0))
+    def test_a_lazy_plan_opens_what_a_store_block_compares(self):
+        self.write(block('ephemeral "local_command" "key"', 'command = "echo"', 'arguments = ["constant"]') +
+                   block('resource "terraform_data" "kept"',
+                         block("store", "input = ephemeral.local_command.key.stdout", "replace = true")))
         self.apply()
         self.assertIn("No changes", self.out("plan", "-lazy-ephemeral"))
-        self.write(text(1))
-        self.assertIn("0 to add, 1 to change, 0 to destroy", self.out("plan"))
 
     def test_a_write_only_argument_waits_for_the_dependency(self):
         for source in (FROM_FILE % ('"key.pem"', "depends_on = [local_file.key]"),

@@ -105,10 +105,18 @@ class Store(Case):
         self.project.run("apply", "plan")
         self.assertEqual(self.stored(), (FIRST, None))
 
-    def test_a_replacement_without_an_input_warns(self):
+    def test_a_version_may_be_given_as_a_string(self):
+        self.project.write("main.tf", VARIABLES.replace('"generation" { default = null', '"generation" { default = 1') +
+                           STORE)
+        self.project.apply(TF_VAR_token=FIRST)
+        self.project.apply("-var=generation=1", TF_VAR_token=SECOND)
+        self.assertEqual(self.stored(), (None, FIRST))
+
+    def test_losing_the_value_warns(self):
         self.project.write("main.tf", VARIABLES + STORE)
         self.project.apply(TF_VAR_token=FIRST)
         self.project.says("plan -replace=terraform_data.kept", "`store` gets no value")
+        self.project.says("plan -var=generation=2", "`store` gets no value")
         self.assertNotIn("no value", self.project.says("plan -var=other=1"))
 
     def test_a_version_that_is_known_after_apply(self):
