@@ -1,6 +1,7 @@
 #!/usr/bin/python3
 """Compares the requests that providers get from pravoc and from Terraform, for root modules that Terraform initialized.
 
+With --order, checks on simulated providers that pravoc starts no operation earlier than Terraform may.
 Exits with 0 if all are equal, with 1 if any differ, and with 2 if a directory could not be compared.
 """
 import argparse
@@ -11,6 +12,7 @@ import pathlib
 import shutil
 import sys
 
+import order_directory
 import plugins
 from comparison import Comparison, NotCompared, Outcome, Settings
 
@@ -47,14 +49,33 @@ def main() -> int:
     parser.add_argument("--apply", action="store_true",
                         help="also compare the apply. Terraform really applies the plan, without asking")
     parser.add_argument("--show-values", action="store_true", help="print the values that differ, secrets included")
+    order = parser.add_argument_group("order")
+    order.add_argument("--order", action="store_true",
+                       help="compare the order of a create and a destroy, in a copy and on simulated providers")
+    order.add_argument("--values", metavar="FILE", type=order_directory.read_values,
+                       help='computed attributes, as JSON: {"TYPE" or "data.TYPE": {"NAME": VALUE}}')
+    order.add_argument("--seed", type=int, default=1, help="of the order of replies")
+    order.add_argument("--rounds", type=int, default=4, help="the most orders of replies for each plan (default 4)")
     arguments = parser.parse_args(words[:split])
+    if arguments.order and arguments.apply:
+        parser.error("--order applies nothing for real, so it excludes --apply")
+    if arguments.values is not None and not arguments.order:
+        parser.error("--values needs --order")
+    if arguments.rounds < 1:
+        parser.error("--rounds must be at least 1")
     pravoc, terraform = (os.path.abspath(shutil.which(name) or parser.error(f"{name} is not a program"))
                          for name in (arguments.pravoc, arguments.terraform))
     settings = Settings(pravoc, terraform, os.environ, arguments.show_values)
     status = 0
     for directory in arguments.directories:
         try:
-            outcome = compare(directory.absolute(), settings, words[split + 1:], arguments.apply)
+            if arguments.order:
+                report = order_directory.compare(directory.resolve(), settings, words[split + 1:],
+                                                 arguments.values or {}, arguments.seed, arguments.rounds)
+                summary, findings = report.summary(), list(map(str, report.findings))
+            else:
+                outcome = compare(directory.absolute(), settings, words[split + 1:], arguments.apply)
+                summary, findings = f"{outcome.equal} equal requests", outcome.findings
         except (NotCompared, OSError) as error:
             print(f"{directory}: not compared: {error}", flush=True)
             status = 2
@@ -62,10 +83,10 @@ def main() -> int:
         except KeyboardInterrupt:
             print(f"{directory}: not compared: interrupted")
             return 2
-        print(f"{directory}: {outcome.equal} equal requests, {len(outcome.findings)} differences", flush=True)
-        for finding in outcome.findings:
+        print(f"{directory}: {summary}, {len(findings)} differences", flush=True)
+        for finding in findings:
             print(f"  {finding}", flush=True)
-        status = max(status, 1 if outcome.findings else 0)
+        status = max(status, 1 if findings else 0)
     return status
 
 

@@ -31,7 +31,7 @@ class Proxy:
             server = grpc.server(concurrent.futures.ThreadPoolExecutor(4), options=UNLIMITED)
             for method, path in protocol.methods(provider.schemas.version).items():
                 _, service, name = path.split("/")
-                handler = grpc.unary_stream_rpc_method_handler(functools.partial(self.handle, address, method))
+                handler = self.handler(address, method)
                 server.add_generic_rpc_handlers([grpc.method_handlers_generic_handler(service, {name: handler})])
             # Over a Unix socket, connections could not be told apart.
             port = server.add_insecure_port("127.0.0.1:0")
@@ -40,6 +40,9 @@ class Proxy:
             attachments[address] = {"Protocol": "grpc", "ProtocolVersion": provider.schemas.version, "Pid": os.getpid(),
                                     "Test": True, "Addr": {"Network": "tcp", "String": f"127.0.0.1:{port}"}}
         self.variables = {"TF_REATTACH_PROVIDERS": json.dumps(attachments)}
+
+    def handler(self, address: str, method: str) -> Any:
+        return grpc.unary_stream_rpc_method_handler(functools.partial(self.handle, address, method))
 
     def handle(self, address: str, method: str, payload: bytes, context: Any) -> Iterator[bytes]:
         schemas = self.providers[address].schemas

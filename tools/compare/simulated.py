@@ -6,23 +6,27 @@ the legacy SDK: defaults that the configuration lacks, and empty values in place
 """
 import copy
 import zlib
+from collections.abc import Callable, Iterable
 
 import protocol
-from calls import decode_call
-from values import Number, Set, Typed, Unknown, encode
+from calls import SCHEMA_KINDS, decode_call
+from protocol import Block, Member, Message, Schemas, Type
+from values import Number, Set, Typed, Unknown, Value, encode
+
+Change = Callable[[str, Member, Value], Value]
 
 
-def chance(percent, *key):
+def chance(percent: int, *key: str) -> bool:
     return zlib.crc32(repr(key).encode()) % 100 < percent
 
 
-def empty_value(type):
+def empty_value(type: Type) -> Value:
     if isinstance(type, str):
         return {"string": "", "number": Number.of(0), "bool": False}.get(type)
     return {"list": [], "set": Set([]), "map": {}}.get(type[0])
 
 
-def computed_value(type):
+def computed_value(type: Type) -> Value:
     if isinstance(type, str):
         return {"string": "computed", "number": Number.of(7), "bool": True, "dynamic": Typed("string", "any")}[type]
     kind, inner = type[:2]
@@ -33,7 +37,7 @@ def computed_value(type):
     return {"key": computed_value(inner)} if kind == "map" else [computed_value(inner)]
 
 
-def without_unknowns(value, type):
+def without_unknowns(value: Value, type: Type) -> Value:
     if isinstance(value, Unknown):
         return computed_value(type)
     if isinstance(value, Typed):
@@ -47,7 +51,7 @@ def without_unknowns(value, type):
     return value
 
 
-def rewrite(block, value, change):
+def rewrite(block: Block, value: Value, change: Change) -> Value:
     """`value` with `change(name, member, part)` applied to each member at any depth, innermost first."""
     if not isinstance(value, dict):
         return value
@@ -57,7 +61,7 @@ def rewrite(block, value, change):
     return out
 
 
-def rewrite_nested(member, value, change):
+def rewrite_nested(member: Member, value: Value, change: Change) -> Value:
     if isinstance(value, Typed):
         return Typed(value.type, rewrite_nested(member, value.value, change))
     if member.nesting in ("single", "group"):
@@ -67,57 +71,58 @@ def rewrite_nested(member, value, change):
     return [rewrite(member.inside, element, change) for element in value] if isinstance(value, list) else value
 
 
-def absent(member):
+def absent(member: Member) -> Value:
     if not member.is_block or member.nesting == "single":
         return None
     if member.nesting == "group":
         return {name: absent(inner) for name, inner in member.inside.items()}
-    empty, type = ({}, ["object", {}]) if member.nesting == "map" else ([], ["tuple", []])
+    empty: Value = {} if member.nesting == "map" else []
+    type = ["object" if member.nesting == "map" else "tuple", empty]
     return Typed(type, empty) if member.type == "dynamic" else empty
 
 
-def only(schemas, types):
-    """The same schemas with these resource and data source types alone, which Terraform loads much faster."""
+def only(schemas: Schemas, types: Iterable[tuple[str, str]]) -> Schemas:
+    """The same schemas with these types alone, which Terraform loads much faster."""
     trimmed = copy.copy(schemas)
-    trimmed.response = type(schemas.response)(provider=schemas.response.provider)
+    trimmed.response = type(schemas.response)(provider=schemas.response.provider, functions=schemas.response.functions,
+                                              provider_meta=schemas.response.provider_meta)
     trimmed.response.server_capabilities.plan_destroy = True
     trimmed.response.server_capabilities.get_provider_schema_optional = True
     trimmed.identities = {}
     for kind, name in types:
-        getattr(trimmed.response, kind)[name] = getattr(schemas.response, kind)[name]
+        trimmed.response.MergeFrom(type(schemas.response)(**{kind: {name: getattr(schemas.response, kind)[name]}}))
     return trimmed
 
 
 class Simulated:
-    def __init__(self, schemas):
+    def __init__(self, schemas: Schemas) -> None:
         self.schemas = schemas
 
-    def call(self, configuration, method, payload):
+    def call(self, configuration: str, method: str, payload: bytes) -> list[bytes]:
         response = protocol.message(f"{method}.Response")()
         answer = getattr(self, method, None)
         if answer:
             call = decode_call("", self.schemas, method, payload)
-            block = self.schemas.block("data_source_schemas" if method == "ReadDataSource" else "resource_schemas",
-                                       call.subject)
+            block = self.schemas.block(SCHEMA_KINDS.get(method, "resource_schemas"), call.subject)
             answer(call.subject, block, call.fields, response)
         return [response.SerializeToString()]
 
-    def is_legacy(self, name):
+    def is_legacy(self, name: str) -> bool:
         return self.schemas.version == 5 and chance(67, name)
 
     @staticmethod
-    def UpgradeResourceState(name, block, request, response):
+    def UpgradeResourceState(name: str, block: Block, request: Value, response: Message) -> None:
         response.upgraded_state.msgpack = encode(from_json(request["raw_state"], protocol.object_type(block)))
 
     @staticmethod
-    def ImportResourceState(name, block, request, response):
+    def ImportResourceState(name: str, block: Block, request: Value, response: Message) -> None:
         state = {attribute: request["id"] if member.type == "string" and member.required else absent(member)
                  for attribute, member in block.items()}
         state = rewrite(block, state, lambda _, member, part: None if member.write_only else part)
         response.imported_resources.add(type_name=name, private=b"import").state.msgpack = encode(state)
 
-    def ReadResource(self, name, block, request, response):
-        def drift(attribute, member, part):
+    def ReadResource(self, name: str, block: Block, request: Value, response: Message) -> None:
+        def drift(attribute: str, member: Member, part: Value) -> Value:
             if member.is_block:
                 loses = self.is_legacy(name) and part == [] and chance(10, "null", name, attribute)
                 return None if loses else part
@@ -129,11 +134,11 @@ class Simulated:
         response.new_state.msgpack = encode(rewrite(block, request["current_state"], drift))
         response.private = chained(request["private"], "read")
 
-    def PlanResourceChange(self, name, block, request, response):
+    def PlanResourceChange(self, name: str, block: Block, request: Value, response: Message) -> None:
         prior, proposed = request["prior_state"], request["proposed_new_state"]
         legacy = response.legacy_type_system = self.is_legacy(name)
 
-        def plan(attribute, member, part):
+        def plan(attribute: str, member: Member, part: Value) -> Value:
             if member.write_only:
                 return None
             if part is not None or member.is_block:
@@ -148,10 +153,10 @@ class Simulated:
             if chance(8, "replace", name, attribute) and not block[attribute].write_only:
                 response.requires_replace.add().steps.add(attribute_name=attribute)
 
-    def ApplyResourceChange(self, name, block, request, response):
+    def ApplyResourceChange(self, name: str, block: Block, request: Value, response: Message) -> None:
         legacy = response.legacy_type_system = self.is_legacy(name)
 
-        def normalize(attribute, member, part):
+        def normalize(attribute: str, member: Member, part: Value) -> Value:
             sloppy = legacy and part is None and not member.write_only and chance(30, "empty", attribute)
             return empty_value(member.type) if sloppy else part
         state = without_unknowns(request["planned_state"], protocol.object_type(block))
@@ -159,19 +164,18 @@ class Simulated:
         response.new_state.msgpack = encode(rewrite(block, state, normalize))
         response.private = chained(request["planned_private"], "apply")
 
-    @staticmethod
-    def ReadDataSource(name, block, request, response):
-        def compute(attribute, member, part):
+    def ReadDataSource(self, name: str, block: Block, request: Value, response: Message) -> None:
+        def compute(attribute: str, member: Member, part: Value) -> Value:
             return computed_value(member.type) if part is None and member.computed else part
         response.state.msgpack = encode(rewrite(block, request["config"], compute))
 
 
-def chained(private, step):
+def chained(private: bytes, step: str) -> bytes:
     """The last calls that this object has been through."""
     return b",".join([*private.split(b","), step.encode()][-4:])
 
 
-def from_json(value, type):
+def from_json(value: Value, type: Type) -> Value:
     if value is None:
         return None
     if type == "dynamic":
