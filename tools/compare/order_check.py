@@ -63,8 +63,9 @@ class Check:
         theirs, ours = self.expected.actions, planned_actions(self.pravoc)
         self.differing = {address for address, _ in theirs.items() ^ ours.items()}
         for address in sorted(self.differing):
+            warnings = "".join(f"; it warns: {text}" for text in run.warnings if f"`{address}`" in text)
             self.find("action", address, f"Terraform {theirs.get(address, 'none')}, "
-                                         f"pravoc {ours.get(address, 'none')}")
+                                         f"pravoc {ours.get(address, 'none')}{warnings}")
         return True
 
     def reads(self, options: Sequence[str], prepare: Callable[[], None] = lambda: None) -> None:
@@ -103,8 +104,7 @@ class Check:
             if schedule.remaining() in (0, remaining):
                 break
         if schedule.pairs:
-            errors = attempt(self.rounds, True).errors
-            self.succeeded(f"{verb} with failures", [error for error in errors if error.startswith("exit code")])
+            self.succeeded(f"{verb} with failures", attempt(self.rounds, True).crashes)
         self.report.operations += len(order.direct)
         self.report.pairs += schedule.pairs
         self.report.probed += schedule.pairs - schedule.remaining()

@@ -5,7 +5,7 @@ from collections.abc import Iterator, Sequence
 from typing import Any
 
 from comparison import NotCompared
-from order_graph import Edges, Order, apply_node, plan_node, read_dot, without_keys
+from order_graph import Edges, Order, apply_nodes, plan_node, read_dot, without_keys
 from order_run import Run, Runner
 
 PLAN = "compared.plan"
@@ -30,7 +30,8 @@ def resources_in(module: Any) -> Iterator[Any]:
 def planned_actions(runner: Runner) -> dict[str, str]:
     """Also gives the runner the values by which it identifies requests."""
     plan = json.loads(runner.output("show", "-json", PLAN))
-    changes = {change["address"]: change["change"] for change in plan.get("resource_changes", [])}
+    changes = {change["address"] + " (deposed)" * ("deposed" in change): change["change"]
+               for change in plan.get("resource_changes", [])}
     prior = resources_in(plan.get("prior_state", {}).get("values", {}).get("root_module", {}))
     runner.changes = {resource["address"]: {"after": resource.get("values")} for resource in prior} | changes
     return {address: "+".join(change["actions"]) for address, change in changes.items()
@@ -96,5 +97,5 @@ def expect_apply(terraform: Runner, expected: Expected) -> None:
     graph = read_dot(terraform.output("graph", f"-plan={PLAN}"))
     run = succeed(terraform, "apply", PLAN)
     terraform.state = terraform.new_state()
-    expected.operations = confirmed(Order(graph, {name: apply_node(name) for name in run.started}), run)
+    expected.operations = confirmed(Order(graph, apply_nodes(graph, run.started)), run)
     expected.dependencies = recorded_dependencies(terraform.state)

@@ -21,8 +21,7 @@ def address_of(operation: str) -> str:
 
 def read_dot(text: str) -> dict[str, set[str]]:
     def node(quoted: str) -> str:
-        name = re.sub(r'\\(["\\])', r"\1", quoted[1:-1]).removeprefix("[root] ")
-        return re.sub(r" \(destroy deposed \w+\)$", " (destroy)", name)
+        return re.sub(r'\\(["\\])', r"\1", quoted[1:-1]).removeprefix("[root] ")
     edges: dict[str, set[str]] = {}
     for later, earlier in re.findall(rf"({QUOTED}) -> ({QUOTED})", text):
         edges.setdefault(node(later), set()).add(node(earlier))
@@ -30,8 +29,15 @@ def read_dot(text: str) -> dict[str, set[str]]:
     return edges
 
 
-def apply_node(operation: str) -> str:
-    return address_of(operation) + " (destroy)" * operation.startswith("delete ")
+def apply_nodes(edges: Edges, operations: Iterable[str]) -> dict[str, str]:
+    """Without the deletes of an instance that has several objects to delete: events do not tell them apart."""
+    deletes: dict[str, list[str]] = {}
+    for node in edges:
+        if found := re.fullmatch(r"(.*) \(destroy( deposed \w+)?\)", node):
+            deletes.setdefault(found[1], []).append(node)
+    nodes = {name: deletes.get(address_of(name), [name]) if name.startswith("delete ") else [address_of(name)]
+             for name in operations}
+    return {name: candidates[0] for name, candidates in nodes.items() if len(candidates) == 1}
 
 
 def plan_node(operation: str) -> str:

@@ -24,11 +24,13 @@ class Run:
 
     def __init__(self) -> None:
         self.events: list[tuple[str, str]] = []
-        self.running: dict[str, tuple[str, str]] = {}  # the `kind` of each operation's request
+        self.running: list[tuple[str, tuple[str, str]]] = []  # operations, with the `kind` of their request
         self.started: set[str] = set()
         self.succeeded: set[str] = set()
         self.unannounced: set[tuple[str, str]] = set()
         self.errors: list[str] = []
+        self.warnings: list[str] = []
+        self.crashes: list[str] = []  # the errors that are no diagnostics
         self.partial_line = b""
 
     def read(self, output: IO[bytes]) -> None:
@@ -37,6 +39,8 @@ class Run:
             event = json.loads(line) if line.startswith(b"{") else {}
             if event.get("type") == "diagnostic":
                 self.errors += errors_in(line.decode())
+                if event["diagnostic"]["severity"] == "warning":
+                    self.warnings.append(event["diagnostic"]["summary"])
             if event.get("type") not in ("apply_start", "apply_complete", "apply_errored"):
                 continue
             action, resource = event["hook"]["action"], event["hook"]["resource"]
@@ -44,18 +48,20 @@ class Run:
                 continue
             operation = f"{action} {resource['addr']}"
             self.events.append((event["type"], operation))
-            self.running.pop(operation, None)
+            entry = operation, (action, resource["resource_type"])
             if event["type"] == "apply_start":
                 self.started.add(operation)
-                self.running[operation] = action, resource["resource_type"]
-            elif event["type"] == "apply_complete":
+                self.running.append(entry)
+            elif entry in self.running:
+                self.running.remove(entry)
+            if event["type"] == "apply_complete":
                 self.succeeded.add(operation)
 
 
 def identify(calls: list[Held], run: Run, changes: Mapping[str, Any]) -> dict[str, Held]:
     """Requests have no address, so they are matched by their strings. A wrong match only makes a weaker schedule."""
     index = collections.defaultdict(list)
-    for operation, kind in run.running.items():
+    for operation, kind in run.running:
         planned = changes.get(address_of(operation), {}).get("before" if kind[0] == "delete" else "after") or {}
         for item in planned.items():
             if isinstance(item[1], str):
@@ -68,7 +74,7 @@ def identify(calls: list[Held], run: Run, changes: Mapping[str, Any]) -> dict[st
         if operation not in matched and call in rest:
             matched[operation] = call
             del rest[call]
-    for operation, kind in run.running.items():
+    for operation, kind in run.running:
         if operation not in matched and (other := next((call for call in rest if call.kind == kind), None)):
             matched[operation] = other
             del rest[other]
@@ -115,7 +121,7 @@ class Runner:
                     self.drive(process, output, run, schedule)
                 process.wait(self.settings.timeout)
             except subprocess.TimeoutExpired:
-                run.errors.append(f"it did not end within {self.settings.timeout:g} seconds")
+                run.crashes.append(f"it did not end within {self.settings.timeout:g} seconds")
             finally:
                 process.kill()
                 self.proxy.holding = False
@@ -123,7 +129,8 @@ class Runner:
             run.read(output)
             if process.wait() != 0 and not (process.returncode == 1 and run.errors):
                 errors.seek(0)
-                run.errors.append(f"exit code {process.returncode}: {errors.read(2000).decode(errors='replace')}")
+                run.crashes.append(f"exit code {process.returncode}: {errors.read(2000).decode(errors='replace')}")
+        run.errors += run.crashes
         return run
 
     def drive(self, process: "subprocess.Popen[Any]", output: IO[bytes], run: Run, schedule: Schedule) -> None:
@@ -137,13 +144,14 @@ class Runner:
             run.read(output)
             if seen != (len(run.events), len(calls)):
                 seen, changed = (len(run.events), len(calls)), time.monotonic()
-            agree = sorted(call.kind for call in calls) == sorted(run.running.values())
-            if not agree and time.monotonic() - changed < PATIENCE:
+            requested = collections.Counter(call.kind for call in calls)
+            announced = collections.Counter(kind for _, kind in run.running)
+            if requested != announced and time.monotonic() - changed < PATIENCE:
                 continue
-            matched = identify(calls, run, self.changes)
             # The verdict rests on the events, so they must cover the whole time of each request.
+            run.unannounced.update(requested - announced)
+            matched = identify(calls, run, self.changes)
             for call in set(calls) - set(matched.values()):
-                run.unannounced.add(call.kind)
                 self.proxy.release(call)
             for operation in sorted(schedule.release(set(matched), run.succeeded)):
                 self.proxy.release(matched[operation], operation in schedule.failing)
