@@ -1,23 +1,19 @@
 """Takes configurations that share a root module through their steps: first with Terraform, then with pravoc."""
 import dataclasses
 import json
-import re
 import shlex
 import shutil
 
+from answer import Answer, owners
 from comparison import NotCompared
 from configurations import Configuration
 from order_check import Check, Report
-from order_expected import PLAN, Expected, expect_apply, expect_plan, plan_graph
+from order_expected import PLAN, expect_apply, expect_plan, lacking_dependencies, plan_graph, recorded_dependencies
 from order_graph import Order, plan_node
 
 SIZE = 20
 STEPS = {"create": 0, "edit": 1, "destroy": 1}  # with the version of the configurations
 TARGETED = {2: "edit", 5: "create", 7: "edit", 9: "destroy"}  # by the last digit of the batch's number
-
-
-def owners(text):
-    return {int(index) for index in re.findall(r"\bc(\d+)[_/.]", text)}
 
 
 def restricted_state(text, indexes):
@@ -29,30 +25,21 @@ def restricted_state(text, indexes):
     return json.dumps(state)
 
 
-@dataclasses.dataclass
-class Answer(Expected):
-    builds: dict = dataclasses.field(default_factory=dict)  # by folder, the reads that precede its reader
-    stopped: dict = dataclasses.field(default_factory=dict)  # its keys: what does not start when the ids are spoiled
-    creating_first: dict = dataclasses.field(default_factory=dict)  # its keys: what would, were there no -target
-
-    def restricted(self, indexes):
-        return Answer(**{field: {key: value for key, value in table.items() if owners(key) <= indexes}
-                         for field, table in vars(self).items()})
-
-
 class Batch:
     def __init__(self, arguments, indexes, directory, provider):
         self.arguments, self.indexes, self.directory, self.provider = arguments, set(indexes), directory, provider
         self.number = indexes[0] // SIZE
         self.states = {}  # Terraform's, before each step
-        self.left_out = {}
+        self.left_out, self.unfinished = {}, []
         self.report = Report()
+        self.provider_argument = "endpoint"
 
     def configurations(self, step):
         return [Configuration(self.arguments.seed, index, STEPS[step]) for index in sorted(self.indexes)]
 
     def files(self, step):
-        return {name: text for each in self.configurations(step) for name, text in each.files().items()}
+        return {name: text.replace("endpoint =", f"{self.provider_argument} =")
+                for each in self.configurations(step) for name, text in each.files().items()}
 
     def readers(self, step):
         return {folder: reader for each in self.configurations(step) for folder, reader in each.readers.items()}
@@ -70,7 +57,7 @@ class Batch:
         self.build_after(dict.fromkeys(self.readers(step), ()))
         runner.state = restricted_state(runner.state, self.indexes)
         runner.output("get")
-        if self.arguments.keep:
+        if self.arguments.keep and self.provider_argument == "endpoint":
             kept = self.arguments.keep / f"{self.number}-{step}-{side}"
             shutil.rmtree(kept, ignore_errors=True)
             shutil.copytree(self.directory, kept, ignore=shutil.ignore_patterns(PLAN))
@@ -120,6 +107,8 @@ class Batch:
                      if (node := f"{reader} (expand)") in graph}
             order = Order(graph, nodes | {read: plan_node(read) for read in answer.reads})
             answer.builds = {folder: sorted(order.before[folder] & answer.reads.keys()) for folder in nodes}
+        if step == "edit":
+            answer.separate_leftovers(plan_graph(dataclasses.replace(terraform, state="")))
         return answer
 
     def check(self, pravoc, answers):
@@ -139,6 +128,16 @@ class Batch:
                     self.check_singly(pravoc, dict(list(answers.items())[list(answers).index(step):]))
                     return
                 self.indexes -= named
+            if step != "destroy":
+                self.leave_out_unfinished(step, answer)
+
+    def leave_out_unfinished(self, step, answer):
+        """With -target, Terraform's apply can omit a part of its plan. The later steps then start from other states."""
+        for address, actions in answer.actions.items():
+            for action in actions.split("+") if self.options(step) else ():
+                if f"{action} {address}" not in answer.operations and owners(address) <= self.indexes:
+                    self.unfinished.append(f"{step}: Terraform plans to {action} {address}, and does not")
+                    self.indexes -= owners(address)
 
     def check_singly(self, pravoc, answers):
         """Finds the configurations behind an error that names none, such as a crash."""
@@ -165,4 +164,8 @@ class Batch:
             check.succeeded("apply with failing conditions", run.crashes)
             for operation in sorted(run.started & answer.stopped.keys()):
                 check.find("guard", operation, "starts although a condition fails that stops it in Terraform")
-        return check.apply()
+        if not check.apply():
+            return False
+        for address, names in lacking_dependencies(answer.leftovers, recorded_dependencies(check.pravoc.state)):
+            check.find("leftover dependencies", address, f"lacks {', '.join(names)}")
+        return True

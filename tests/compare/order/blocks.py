@@ -73,7 +73,7 @@ class Module:
         if "provider" in places:
             alias = self.name("p")
             self.text.append(block('provider "sim"', f'alias = "{alias}"',
-                                   f"input = {self.expression(places['provider'])}"))
+                                   f"endpoint = {self.expression(places['provider'])}"))
             lines.append(f"providers = {{ sim = sim.{alias} }}" if own.kind == "module" else f"provider = sim.{alias}")
         return lines
 

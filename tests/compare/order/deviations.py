@@ -1,5 +1,8 @@
-"""Separates the differences that docs/reference/deviations.md lists as intended."""
-from batch import owners
+"""Separates the differences that docs/reference/deviations.md and docs/internals/planning.md give as intended."""
+import dataclasses
+
+from answer import owners
+from batch import Batch
 
 
 def reason(finding, answer):
@@ -13,9 +16,25 @@ def reason(finding, answer):
     return None
 
 
-def separate(findings, answers):
+def at_old_endpoint(batch, pravoc, answers):
+    """The early starts that are gone when the providers' references are in a credential, whose new value is awaited."""
+    early = [finding for finding in batch.report.findings if (finding.step, finding.kind) == ("edit", "early")]
+    suspects = {index for finding in early if finding.subject.startswith("delete ")
+                for index in owners(finding.subject)}
+    for index in sorted(suspects):
+        again = Batch(batch.arguments, [index], batch.directory, batch.provider)
+        if "endpoint =" in again.files("edit")[f"c{index}.tf"]:
+            again.states, again.provider_argument = batch.states, "token"
+            again.check(dataclasses.replace(pravoc, state=""), answers)
+            if not any(finding.kind in ("early", "error") for finding in again.report.findings):
+                yield from (finding for finding in early if index in owners(finding.subject))
+
+
+def separate(batch, pravoc, answers):
     """The faults, and the intended differences. With other actions, the order of that step is not comparable."""
+    findings = batch.report.findings
     intended = {finding: why for finding in findings if (why := reason(finding, answers.get(finding.step)))}
-    steps = {(finding.step, *owners(finding.subject)) for finding in intended}
+    steps = {(finding.step, *owners(finding.subject)) for finding in intended if finding.kind == "action"}
+    intended |= dict.fromkeys(at_old_endpoint(batch, pravoc, answers), "an object is destroyed at its old endpoint")
     return [finding for finding in findings if finding not in intended
             and not (finding.kind == "early" and (finding.step, *owners(finding.subject)) in steps)], intended

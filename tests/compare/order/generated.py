@@ -20,7 +20,8 @@ import deviations  # noqa: E402
 import peers  # noqa: E402
 import recorded  # noqa: E402
 import sim  # noqa: E402
-from batch import SIZE, Batch, owners  # noqa: E402
+from answer import owners  # noqa: E402
+from batch import SIZE, Batch  # noqa: E402
 from comparison import NotCompared, Settings  # noqa: E402
 from configurations import pattern_of  # noqa: E402
 from holding import HoldingProxy  # noqa: E402
@@ -40,10 +41,10 @@ def run_batch(arguments, indexes):
         try:
             answers = recorded.answers(batch, terraform) if arguments.recorded else batch.ask(terraform)
             batch.check(pravoc, answers)
-            batch.report.findings, intended = deviations.separate(batch.report.findings, answers)
+            batch.report.findings, intended = deviations.separate(batch, pravoc, answers)
         except NotCompared as error:
             batch.report.findings.append(Finding(f"batch from {indexes[0]}", "not compared", str(error), ""))
-    return batch.report, batch.left_out, intended
+    return batch.report, batch.left_out, batch.unfinished, intended
 
 
 def run_batches(arguments, indexes):
@@ -80,11 +81,14 @@ def main():
     # Both programs sync their state to the disk after each operation.
     if "TMPDIR" not in os.environ and os.access("/dev/shm", os.W_OK):
         tempfile.tempdir = os.environ["TMPDIR"] = "/dev/shm"
-    total, left_out, intended = Report(), 0, 0
-    for report, rejected, deviating in run_batches(arguments, indexes):
+    total, left_out, ended, intended = Report(), 0, 0, 0
+    for report, rejected, unfinished, deviating in run_batches(arguments, indexes):
         total = Report(**{name: value + getattr(report, name) for name, value in vars(total).items()})
         left_out += len(rejected)
         intended += len(deviating)
+        ended += len(unfinished)
+        for reason in unfinished:
+            print(f"ended after {reason}", flush=True)
         for finding, reason in deviating.items():
             print(f"intended {finding}: {reason}", flush=True)
         for index, reason in rejected.items():
@@ -92,9 +96,10 @@ def main():
         for finding in dict.fromkeys(report.findings):
             print(f"FAILED {finding}", flush=True)
     print_counts(total.findings, indexes)
-    print(f"{arguments.count} configurations of seed {arguments.seed}, of which Terraform fails on {left_out}: "
-          f"{total.summary()}, {len(set(total.findings))} differences and {intended} intended ones")
-    too_few = left_out > 0.05 * arguments.count or (arguments.count >= SIZE and total.probed < arguments.count)
+    print(f"{arguments.count} configurations of seed {arguments.seed}, of which Terraform fails on {left_out} "
+          f"and leaves {ended} unfinished: {total.summary()}, "
+          f"{len(set(total.findings))} differences and {intended} intended ones")
+    too_few = max(left_out, ended) > 0.05 * arguments.count or total.probed < arguments.count // SIZE * SIZE
     if too_few:
         print("FAILED too little was compared")
     return 1 if total.findings or too_few else 0

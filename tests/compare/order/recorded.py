@@ -1,7 +1,8 @@
 """Terraform's answers for a batch, recorded with each name replaced by its number in a list."""
 import pathlib
 
-from batch import STEPS, Answer
+from answer import Answer
+from batch import STEPS
 from recordings import Recording
 
 FILE = pathlib.Path(__file__).with_name("recorded.json")

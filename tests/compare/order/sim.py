@@ -21,8 +21,8 @@ def schemas():
                     *strings("input", "content", "revision", "generation", optional=True)],
         block_types=[{"type_name": "part", "nesting": "LIST", "block": small}])}
     response = protocol.message("GetProviderSchema.Response")(
-        provider=schema(**small), resource_schemas=types, data_source_schemas=types,
-        server_capabilities={"get_provider_schema_optional": True})
+        provider=schema(attributes=strings("endpoint", "token", optional=True)),
+        resource_schemas=types, data_source_schemas=types, server_capabilities={"get_provider_schema_optional": True})
     return protocol.Schemas(6, response.SerializeToString(), b"")
 
 
