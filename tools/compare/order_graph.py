@@ -45,6 +45,13 @@ def plan_node(operation: str) -> str:
     return f"{without_keys(address_of(operation))} (expand)"
 
 
+def sorted_nodes(edges: Edges) -> list[str]:
+    try:
+        return list(graphlib.TopologicalSorter(edges).static_order())
+    except graphlib.CycleError as error:
+        raise NotCompared(f"Terraform's graph has a cycle: {', '.join(error.args[1])}") from None
+
+
 class Order:
     def __init__(self, edges: Edges, nodes: Mapping[str, str]) -> None:
         """`nodes` has the node of each operation. All other nodes only pass the order on."""
@@ -55,7 +62,7 @@ class Order:
             at.setdefault(node, set()).add(operation)
         upstream: dict[str, set[str]] = {}
         implied: dict[str, set[str]] = {}
-        for node in graphlib.TopologicalSorter(edges).static_order():
+        for node in sorted_nodes(edges):
             upstream[node], implied[node] = set(), set()
             for earlier in edges[node]:
                 upstream[node].update(upstream[earlier], at.get(earlier, ()))

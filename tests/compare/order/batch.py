@@ -85,7 +85,7 @@ class Batch:
                     self.write(step, terraform, "terraform")
                     answers[step] = self.ask_step(step, terraform)
                 except NotCompared as error:
-                    if " fails: " not in str(error) or not (named := owners(str(error)) & self.indexes):
+                    if not (named := owners(str(error)) & self.indexes):
                         raise
                     self.left_out |= dict.fromkeys(named, f"{step}: {error}")
                     self.indexes -= named

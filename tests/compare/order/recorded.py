@@ -28,10 +28,13 @@ def unpacked(record, step):
 
 
 def answers(batch, terraform):
-    """Asks Terraform only in a tier that has it."""
+    """Asks Terraform only to record: whether it finds a cycle through a provider varies from run to run."""
     question = [[batch.files(step), batch.options(step)] for step in STEPS]
-    record = Recording(FILE, "terraform-1.15").answer(f"seed {batch.arguments.seed} batch {batch.number}", question,
-                                                      lambda _: packed(batch, batch.ask(terraform)))
+    recording = Recording(FILE, "terraform-1.15")
+    if not recording.updating:
+        recording.program = None
+    record = recording.answer(f"seed {batch.arguments.seed} batch {batch.number}", question,
+                              lambda _: packed(batch, batch.ask(terraform)))
     batch.left_out = dict.fromkeys(record["left out"], "as recorded")
     batch.indexes -= batch.left_out.keys()
     return {step: unpacked(record, step) for step in STEPS}
