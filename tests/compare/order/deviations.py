@@ -1,4 +1,4 @@
-"""Separates the differences that docs/reference/deviations.md and docs/internals/planning.md give as intended."""
+"""Separates the differences that docs/reference/deviations.md lists as intended."""
 import dataclasses
 
 from answer import owners
@@ -6,6 +6,8 @@ from batch import Batch
 
 
 def reason(finding, answer):
+    if finding.kind == "leftover dependencies":
+        return "the configuration no longer has the dependency"
     if finding.kind != "action":
         return None
     if finding.detail.startswith("Terraform delete, pravoc none; it warns: not destroying"):
