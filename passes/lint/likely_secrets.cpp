@@ -72,7 +72,7 @@ constexpr auto kOtherSecretTypes = std::to_array<std::string_view>(
 // The others configure how secrets are used, or are given a secret or a public key.
 bool is_named_for_its_secret(llvm::StringRef type) {
   return names_credential(type) && !type.contains("credential") && !type.contains("_policy_") &&
-         !type.contains("_stage_") && !type.endswith("_deploy_key");
+         !type.contains("_stage_") && !std::string_view(type).ends_with("_deploy_key");
 }
 
 bool is_turned_off(const Program& program, const ModuleBody& body, const ResourceInfo& info) {

@@ -25,9 +25,9 @@ bool resembles_policy(std::string_view word) { return !closest_name(word, {"poli
 
 // `text` starts at a line or at an `@`. Other tools have attributes such as `@proto(a)` and `@policy(a)`.
 bool starts_like_marker(llvm::StringRef text) {
-  const bool is_attribute = text.startswith("@");
+  const bool is_attribute = std::string_view(text).starts_with('@');
   const std::string first = take_lower_case_word(text);
-  const bool has_body = text.startswith("(");
+  const bool has_body = std::string_view(text).starts_with('(');
   const std::string second = take_lower_case_word(text);
   if (resembles_program(first) && resembles_policy(second)) return true;
   if (first.starts_with("pravo")) return is_attribute && (has_body || second.empty());

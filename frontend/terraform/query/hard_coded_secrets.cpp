@@ -42,8 +42,8 @@ bool is_placeholder(StringRef text) {
       (lower.find("pass") != std::string::npos || lower.find("secret") != std::string::npos || names_credential(text));
   // Variables of a shell and paths seldom mix cases and digits.
   const bool is_mixed = llvm::any_of(text, llvm::isDigit) && lower != text && text.upper() != text;
-  const bool is_reference = (text.startswith("$") && (!is_mixed || text.count('$') > 1)) ||
-                            (text.startswith("/") && (!is_mixed || text.count('/') > 1));
+  const bool is_reference = (std::string_view(text).starts_with('$') && (!is_mixed || text.count('$') > 1)) ||
+                            (std::string_view(text).starts_with('/') && (!is_mixed || text.count('/') > 1));
   return text.size() < kShortest || is_name || is_reference || text.find_first_of(" \t\n") != StringRef::npos ||
          llvm::is_contained(kWholes, lower) ||
          llvm::any_of(kParts, [&](std::string_view part) { return lower.find(part) != std::string::npos; }) ||
@@ -212,7 +212,7 @@ class HardCodedFinder {
         return add(rest, std::string(format.what));
     }
     for (size_t at = text.find_first_of(":="); at != StringRef::npos; at = text.find_first_of(":=", at + 1)) {
-      if (text.drop_front(at).startswith("://"))
+      if (std::string_view(text.drop_front(at)).starts_with("://"))
         check_login(text.drop_front(at + 3));
       else
         check_assignment(text.take_front(at), text.drop_front(at + 1), is_last);

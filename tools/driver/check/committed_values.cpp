@@ -44,7 +44,8 @@ bool is_ignored_by_git(const std::filesystem::path& file) {
     for (llvm::StringRef line : llvm::split(text, '\n')) {
       line = line.trim();
       const bool is_exception = line.consume_front("!");
-      if (!line.empty() && !line.startswith("#") && matches_ignore_pattern(line, file.lexically_relative(directory)))
+      if (!line.empty() && !std::string_view(line).starts_with('#') &&
+          matches_ignore_pattern(line, file.lexically_relative(directory)))
         ignored = !is_exception;
     }
     if (ignored) return *ignored;

@@ -41,7 +41,7 @@ std::string with_cty_numbers(llvm::StringRef detail) {
 std::string wrapped_detail(llvm::StringRef text, size_t width) {
   std::string out;
   for (const llvm::StringRef line : llvm::split(text, '\n')) {
-    if (line.startswith(" ")) {
+    if (std::string_view(line).starts_with(' ')) {
       out += printable(line) + '\n';
       continue;
     }
