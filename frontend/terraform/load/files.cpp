@@ -62,6 +62,11 @@ bool strip(std::string_view& name, std::string_view suffix) {
 
 // Whether it is one that is listed.
 bool sort_into(DirectoryFiles& files, std::string_view name) {
+  // Terraform reads these also when they are hidden, and `.auto.tfvars` is a common name.
+  if (name.ends_with(".auto.tfvars") || name.ends_with(".auto.tfvars.json")) {
+    files.tfvars.emplace_back(name);
+    return true;
+  }
   if (is_ignored(name)) return false;
   std::string_view stem = name;
   if (strip(stem, ".tf") || strip(stem, ".tf.json")) {
@@ -76,8 +81,6 @@ bool sort_into(DirectoryFiles& files, std::string_view name) {
     files.tofu_tests.emplace_back(name);
   } else if (strip(stem, ".tfmock.hcl") || strip(stem, ".tfmock.json")) {
     files.mocks.emplace_back(name);
-  } else if (stem.ends_with(".auto.tfvars") || stem.ends_with(".auto.tfvars.json")) {
-    files.tfvars.emplace_back(name);
   } else {
     return false;
   }

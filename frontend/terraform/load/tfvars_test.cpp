@@ -64,6 +64,20 @@ TEST_CASE("later sources win") {
   CHECK(values.at(loaded.names.find("f")).origin == VariableOrigin::VarOption);
 }
 
+TEST_CASE("hidden automatic variable files are read") {
+  Loaded loaded(Files{{"main.tf", "variable \"a\" {}\nvariable \"b\" {}\nvariable \"c\" {}\n"},
+                      {".auto.tfvars", "a = 1\nb = 1\n"},
+                      {".auto.tfvars.json", "{\"b\": 2}"},
+                      {".local.auto.tfvars", "c = 3\n"},
+                      {".local.auto.tfvars~", "c = 4\n"}});
+  loaded.load();
+  auto values = loaded.values({});
+  CHECK(loaded.report() == "");
+  CHECK(shown(values, loaded, "a") == "1");
+  CHECK(shown(values, loaded, "b") == "2");
+  CHECK(shown(values, loaded, "c") == "3");
+}
+
 TEST_CASE("text is a value or an expression, as the type says") {
   Loaded loaded(Files{{"main.tf", R"(
 variable "untyped" {}
