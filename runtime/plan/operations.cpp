@@ -85,6 +85,7 @@ struct Planned {
   bool good = false;
   Action action = Action::NoOp;
   Value planned;
+  Value unguarded;  // as the provider planned it, which is what it must be asked to apply
   std::vector<Path> replace_paths;
   std::string planned_private;
   Value planned_identity;
@@ -105,6 +106,7 @@ Planned plan_change(provider::Provider& provider, std::string_view type, const S
     else
       response.planned = ignore_changes(prior, response.planned, options.ignore);
   }
+  out.unguarded = response.planned;
   // Reported when it is applied.
   options.guard.withhold_from(response.planned, prior);
   std::vector<std::string> faults;
@@ -470,7 +472,7 @@ ApplyOutput apply_object(provider::Provider& provider, const ApplyInput& input) 
   }
   provider::ApplyRequest request{input.type,
                                  input.before,
-                                 planned.planned,
+                                 planned.unguarded,
                                  without_empty_computed_blocks(schema, input.config),
                                  planned.planned_private,
                                  input.provider_meta,

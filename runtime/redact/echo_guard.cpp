@@ -75,9 +75,23 @@ std::vector<Str> ephemeral_credentials(const SchemaBlock& schema, const Value& c
   return out;
 }
 
-EchoGuard::EchoGuard(const Value& config, std::span<const Str> credentials)
+std::vector<Str> public_texts(const Value& config) {
+  std::vector<Str> out;
+  config.walk([&](std::span<const PathStep> /*path*/, const Value& part) {
+    if (any(part.marks())) return false;
+    if (part.kind() == ValueKind::String) out.push_back(part.as_str());
+    if (part.kind() == ValueKind::Map) std::ranges::copy(part.keys().all(), std::back_inserter(out));
+    return true;
+  });
+  return out;
+}
+
+EchoGuard::EchoGuard(const Value& config, std::span<const Str> credentials, std::span<const Str> published)
     : secrets_(credentials.begin(), credentials.end()) {
   add_ephemeral_texts(config, secrets_);
+  std::erase_if(secrets_, [&](const Str& secret) {
+    return std::ranges::any_of(published, [&](const Str& text) { return holds_secret(text.view(), {&secret, 1}); });
+  });
   if (!secrets_.empty()) config_ = config;
 }
 

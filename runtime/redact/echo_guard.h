@@ -14,11 +14,15 @@ namespace pravo::runtime {
 // The ephemeral texts in those arguments of a provider configuration that are credentials by their schema or name.
 std::vector<Str> ephemeral_credentials(const SchemaBlock& schema, const Value& config);
 
+// The texts and map keys of a configuration that have no mark.
+std::vector<Str> public_texts(const Value& config);
+
 class EchoGuard {
  public:
   EchoGuard() = default;
-  // For one object: `config` has its marks.
-  EchoGuard(const Value& config, std::span<const Str> credentials);
+  // For one object: `config` has its marks. `published` are the public texts of its provider's configuration, such as
+  // default tags, which the provider may copy into the object.
+  EchoGuard(const Value& config, std::span<const Str> credentials, std::span<const Str> published = {});
 
   // Empties the strings of `object` that hold a secret, and returns the top-level attributes that did. `id` is
   // reported but kept. A text that `prior` or the stored arguments have too is no secret that withholding could keep.

@@ -19,4 +19,15 @@ TEST_CASE("a secret is withheld as a text and as a key, but stays in the id") {
   CHECK(guard.withhold_from(only_key, Value()) == std::vector<std::string>{"tags"});
 }
 
+TEST_CASE("a text that the provider's configuration has unmarked is left alone") {
+  const Value text = Value::string("Production");
+  const Value config = Value::object({{Str("value_wo"), text.with_marks(MarkSet::Ephemeral)}});
+  const Value tags = Value::map(Type::string(), {{Str("Environment"), text}});
+  Value object = Value::object({{Str("tags_all"), tags}});
+  CHECK(EchoGuard(config, {}, public_texts(tags)).withhold_from(object, Value()).empty());
+  CHECK(object.find("tags_all")->equals_raw(tags));
+  const std::vector<Str> none = public_texts(tags.with_marks(MarkSet::Sensitive));
+  CHECK(EchoGuard(config, {}, none).withhold_from(object, Value()) == std::vector<std::string>{"tags_all"});
+}
+
 }  // namespace pravo::runtime

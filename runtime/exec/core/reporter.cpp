@@ -41,6 +41,7 @@ void Reporter::add_provider_secrets(const std::string& provider, const SchemaBlo
   const Value marked = with_private_marks(schema, config);
   secrets_.add(marked);
   for (Str& secret : secret_texts({&marked, 1})) provider_secrets_.push_back(std::move(secret));
+  for (Str& text : public_texts(marked)) published_[provider].push_back(std::move(text));
   std::vector<Str>& known = credentials_[provider];
   for (Str& secret : ephemeral_credentials(schema, config))
     if (std::ranges::find(known, secret) == known.end()) known.push_back(std::move(secret));
@@ -71,7 +72,7 @@ bool Reporter::report(const provider::Messages& messages, const ModuleBody& body
 EchoGuard Reporter::guard_for(const std::string& provider, const Value& config) {
   // Its only write-only argument is the input of `store`, which is there to be recorded.
   if (provider == kBuiltinProvider) return {};
-  return {config, credentials_[provider]};
+  return {config, credentials_[provider], published_[provider]};
 }
 
 void Reporter::redact(std::string& text, const Value& secrets) {

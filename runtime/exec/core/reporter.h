@@ -53,6 +53,7 @@ class Reporter {
   KnownSecrets secrets_;
   std::vector<Str> provider_secrets_;
   std::map<std::string, std::vector<Str>> credentials_;  // by provider: what none of its results may hold
+  std::map<std::string, std::vector<Str>> published_;    // by provider: the public texts of its configurations
   bool knows_state_secrets_ = false;
 };
 
