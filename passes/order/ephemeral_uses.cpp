@@ -9,7 +9,7 @@ EphemeralUses::EphemeralUses(const StaticModules& modules, const ProviderConfigs
                              EphemeralPolicy policy)
     : modules_(modules), configs_(configs), graph_(graph), eager_(policy == EphemeralPolicy::Eager) {
   for (NodeIndex n = 0; n < graph.size() && !values_; ++n)
-    if (graph.is_ephemeral(n)) values_.emplace(modules, configs, DependencyGraph::Reach::Values);
+    if (graph.is_ephemeral(n)) values_.emplace(modules, configs, nullptr, DependencyGraph::Reach::Values);
 }
 
 std::vector<NodeIndex> EphemeralUses::below(const DependencyGraph& graph, NodeIndex needed) const {
@@ -25,8 +25,11 @@ std::vector<NodeIndex> EphemeralUses::below(const DependencyGraph& graph, NodeIn
       continue;
     }
     if (graph[n].is_resource() && !eager_) continue;
+    // What a module is given, it opens for its own use.
+    const bool only_blocks = graph[n].kind == DependencyNode::Kind::Module && !eager_;
     for (NodeIndex next : graph[n].needs)
-      if (seen.insert(next).second) todo.push_back(next);
+      if (!(only_blocks && graph[next].kind == DependencyNode::Kind::Value) && seen.insert(next).second)
+        todo.push_back(next);
   }
   std::sort(out.begin(), out.end());
   return out;
@@ -82,7 +85,7 @@ std::vector<NodeIndex> EphemeralUses::read_beside_resources() {
     const ModuleBody& body = modules_.body(m);
     for (const ModuleCallInfo& call : body.calls) add(of_value(m, call.expand));
     for (const VariableInfo& variable : body.variables)
-      for (InstId validation : variable.validations) add(of_value(m, validation));
+      if (!variable.validations.empty()) add(of_value(m, variable.inst));
     for (uint32_t r = 0; r < body.resources.size(); ++r) {
       const ResourceInfo& info = body.resources[r];
       // What imports are made of is evaluated apart from all resources.

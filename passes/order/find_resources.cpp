@@ -4,6 +4,24 @@
 
 namespace pravo::passes {
 
+std::string without_keys(std::string_view address) {
+  std::string out;
+  bool quoted = false;
+  int depth = 0;
+  for (size_t i = 0; i < address.size(); ++i) {
+    const char c = address[i];
+    if (quoted && c == '\\') {
+      ++i;
+      continue;
+    }
+    if (depth > 0 && c == '"') quoted = !quoted;
+    if (!quoted && c == '[') ++depth;
+    if (depth == 0) out += c;
+    if (!quoted && c == ']') --depth;
+  }
+  return out;
+}
+
 NodeIndex DependencyGraph::find(std::string_view address) const {
   if (addresses_.empty())
     for (NodeIndex r = 0; r < explicit_.size(); ++r) {

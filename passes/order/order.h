@@ -1,5 +1,5 @@
 // The order pass: the dependencies between resources, a topological order, and the liveness of ephemeral resources. It
-// reads only the IR. Plan, apply and `graph` all work from its result.
+// reads only what lowering gives. Plan, apply and `graph` all work from its result.
 #pragma once
 
 #include <memory>
@@ -11,11 +11,11 @@ namespace pravo::passes {
 
 // It refers to the program. Liveness is computed on demand, so one thread at a time may use it.
 struct Order {
-  Order(const Program& program, EphemeralPolicy ephemerals)
+  Order(const Program& program, const Refactorings* refactorings, EphemeralPolicy ephemerals)
       : policy(ephemerals),
         modules(program),
         configs(modules),
-        graph(modules, configs),
+        graph(modules, configs, refactorings),
         uses(modules, configs, graph, policy),
         shares(modules, graph, uses, policy == EphemeralPolicy::Eager) {}
   Order(const Order&) = delete;
@@ -33,8 +33,10 @@ struct Order {
   EphemeralShares shares;
 };
 
-inline std::unique_ptr<Order> compute_order(const Program& program, EphemeralPolicy policy = EphemeralPolicy::Needed) {
-  return std::make_unique<Order>(program, policy);
+// `refactorings` has the targets of `import` blocks; it is null for a program without any.
+inline std::unique_ptr<Order> compute_order(const Program& program, const Refactorings* refactorings,
+                                            EphemeralPolicy policy = EphemeralPolicy::Needed) {
+  return std::make_unique<Order>(program, refactorings, policy);
 }
 
 // The text of `ir -print-after=order` (docs/internals/architecture.md).

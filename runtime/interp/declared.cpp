@@ -1,6 +1,7 @@
 // Values as variables and outputs declare them: converted, marked, and let through by their validations and
 // preconditions.
 #include "ir/diagnostics/runtime.h"
+#include "ir/program/walk.h"
 #include "runtime/interp/machine.h"
 
 namespace pravo::runtime {
@@ -144,6 +145,13 @@ void Interpreter::Machine::step_output() {
   const ModuleBody& body = module.body();
   const Inst& inst = body.inst(a.inst);
   InstId operand = body.operand(a.inst, 0);
+  // Ephemeral resources are opened on demand, so `depends_on` has to ask for them.
+  for (const auto after = opens_ ? after_of(body, a.inst) : std::span<const InstId>(); a.cursor < after.size();
+       ++a.cursor) {
+    const ResourceInfo* named = resource_of(body, after[a.cursor]);
+    if (named == nullptr || named->mode != ResourceMode::Ephemeral) continue;
+    if (!note(a, demand(module, named->expand.valid() ? named->collect : named->inst, 0))) return;
+  }
   Found found = demand(module, operand, a.row);
   if (!note(stack_.back(), found)) return;
   if (finish_if_blocked()) return;

@@ -16,7 +16,7 @@ class WalkFixture : public TaskRunner, public EffectSource {
  public:
   explicit WalkFixture(std::string_view ir) : parsed(ir) {
     if (!parsed.ok) throw std::invalid_argument(parsed.messages());
-    order = passes::compute_order(parsed.program);
+    order = passes::compute_order(parsed.program, nullptr);
     interpreter = std::make_unique<Interpreter>(parsed.program, *this, host, InterpreterOptions());
     table.add_module(root());
   }

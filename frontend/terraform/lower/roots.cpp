@@ -239,6 +239,8 @@ BodyLowering::Resolved BodyLowering::resolve_module(NodeId root, const Steps& st
       suggest(report(step, diag::UndeclaredOutput, wanted, output), step, output, names);
       return fail(root, steps, used + 1);
     }
+    // Terraform takes the key for that of an instance, and so waits for the whole module.
+    if (output_as_key) return {whole(reference_range(root, steps, 1)), 1};
     if (!value_seen.is_dynamic()) value_seen = Type(value_seen.elements()[value_seen.find(output)]);
     ++used;
   }

@@ -87,7 +87,8 @@ Ref BodyLowering::apply_index(Ref base, const Step& step) {
 Ref BodyLowering::instance_key(const Step& step, InstId expand) {
   TypeId wanted = body_.inst(expand).kind == OpKind::ExpandCount ? types_.number : types_.string;
   Ref key = expression(step.operand);
-  if (type_of(key) == wanted) return key;
+  // The order pass takes a constant for a literal key, which `(0)` is not.
+  if (type_of(key) == wanted && (body_.inst(key.id).kind != OpKind::Const || literal_key(step))) return key;
   want(key, wanted,
        wanted == types_.number ? "a key of a resource or module with `count`"
                                : "a key of a resource or module with `for_each`");

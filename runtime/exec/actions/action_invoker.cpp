@@ -103,10 +103,18 @@ void ActionInvoker::run(TaskId id, bool stop) {
     if (invocation.previous->good != true) return conclude(id, false);
   }
   if (stop) return conclude(id, false);
-  // Only the instances that its arguments name have to succeed, not all of their resources': the event does not recur.
-  const NodeIndex awaited = walk_.graph().explicit_dependencies(walk_.node(task));
-  if (!walk_.steps.await_explicit(id, awaited)) return;
-  if (awaited != kNoNode && walk_.completion.has_failed(awaited)) return conclude(id, false);
+  const DependencyGraph& graph = walk_.graph();
+  const NodeIndex action = walk_.node(task);
+  if (!walk_.completion.await(id, graph.prerequisite(action))) return;
+  // Of the resource that triggers it, only the instances that its arguments name have to succeed: the event does not
+  // recur.
+  const std::optional<LifecycleTrigger>& trigger = invocation.planned->trigger;
+  const NodeIndex triggering = trigger ? graph.find(trigger->resource.resource.static_text()) : kNoNode;
+  const NodeIndex named = graph.explicit_dependencies(action);
+  if (walk_.completion.has_other_failed_dependency(action, triggering) ||
+      (named != kNoNode && walk_.completion.has_failed(named)))
+    return conclude(id, false);
+  if (!walk_.steps.await_named_ephemerals(id)) return;
   bool failed = false;
   std::optional<Value> caller;
   if (invocation.planned->trigger && walk_.graph().info(walk_.node(task)).caller.valid()) {

@@ -127,6 +127,8 @@ std::optional<Value> ActionPlanner::evaluate_known(TaskId id, InstId use, std::s
     refuse(id, body.range(use), fmt::format("the {} of a destroy event cannot use `count` or `each`", what), failed);
     return std::nullopt;
   }
+  if (!walk_.steps.await_node(id, walk_.graph().prerequisite(task.module->static_module, use), failed))
+    return std::nullopt;
   Evaluated result = walk_.interpreter.evaluate(*task.module, body.operand(use, 0), task.row);
   if (!walk_.steps.settle(id, result, failed)) return std::nullopt;
   if (any(result.value.deep_marks() & MarkSet::Ephemeral))
@@ -277,6 +279,7 @@ void ActionPlanner::plan_for_callers(TaskId id, const std::vector<Due>& due,
 void ActionPlanner::plan_destroy_invocation(TaskId id) {
   const Task task = walk_.tasks[id];
   bool failed = false;
+  if (!walk_.steps.await_node(id, walk_.graph().prerequisite(walk_.node(task)), failed)) return;
   const std::optional<ActionWalk::Call> call = walk_.prepare(id, failed, &destroy_invocations_.at(id).caller);
   if (!call) return;
   const SchemaBlock& block = call->schema->block;

@@ -59,7 +59,7 @@ class AccountWalk : public Walk {
  public:
   AccountWalk(const RunContext& context, provider::Registry& providers, Diagnostics& diags, const Plan& plan,
               std::vector<AccountUse>& uses)
-      : Walk(context, providers, diags, plan, true), uses_(uses) {}
+      : Walk(context, providers, diags, plan, WalkKind::Apply), uses_(uses) {}
 
   void ask_all() {
     for (uint32_t i = 0; i < uses_.size(); ++i) {

@@ -83,6 +83,7 @@ void ApplyWalk::run_destroy(TaskId id) {
       run_destroy(id);
     });
   if (!destroy.since) {
+    if (!is_in_order(change.address, kNoNode, destroy.node->stage)) return skip();
     destroy.since = std::chrono::steady_clock::now();
     reporter_.started(change.address, destroy.deposed, Observer::Operation::Delete, id_of(change.before));
     if (provision_destroyed(id)) return;

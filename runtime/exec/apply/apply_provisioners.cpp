@@ -14,31 +14,6 @@
 
 namespace pravo::runtime {
 
-namespace {
-
-bool is_named_value(const ModuleBody& body, InstId id) {
-  const OpKind kind = body.inst(id).kind;
-  return kind == OpKind::Local || kind == OpKind::Variable || kind == OpKind::ModuleOut || kind == OpKind::Collect ||
-         resource_of(body, id) != nullptr;
-}
-
-// The instructions of expressions, down to the named values in them; each once. Invalid ones are left out.
-std::vector<InstId> parts_of_expressions(const ModuleBody& body, std::vector<InstId> todo) {
-  std::vector<InstId> parts;
-  std::unordered_set<InstId> seen;
-  while (!todo.empty()) {
-    const InstId part = todo.back();
-    todo.pop_back();
-    if (!part.valid() || !seen.insert(part).second) continue;
-    parts.push_back(part);
-    if (!is_named_value(body, part))
-      for_each_dependency(body, part, [&](InstId inner, DependencyKind) { todo.push_back(inner); });
-  }
-  return parts;
-}
-
-}  // namespace
-
 // Collects lines on the threads of provisioners, for the one on which the observer is told.
 class ApplyWalk::OutputQueue : public ProvisionerOutput {
  public:
@@ -137,34 +112,6 @@ void ApplyWalk::provision(Provisioning& provisioning) {
                        ++provisioning.next;
                        provision(provisioning);
                      });
-}
-
-// Before an object is made: the named values that its provisioners use are there, since one that fails later would
-// leave it tainted. Ephemeral resources still open as late as can be. False: wait or failed, as for settle().
-bool ApplyWalk::await_provisioner_inputs(TaskId id, bool& failed) {
-  const Task task = tasks_[id];
-  const ModuleBody& body = task.module->body();
-  const ResourceInfo& info = body.resources[task.item];
-  std::vector<InstId> todo;
-  for (const ProvisionerInfo& provisioner : info.provisioners)
-    if (!provisioner.on_destroy) todo.insert(todo.end(), {provisioner.config, provisioner.connection});
-  auto is_self = [&](InstId part) { return part == info.inst || part == info.collect; };
-  for (InstId part : parts_of_expressions(body, std::move(todo))) {
-    const Inst& inst = body.inst(part);
-    if (inst.kind != OpKind::At && !is_named_value(body, part)) continue;
-    if (is_self(part) || (inst.domain.valid() && inst.domain != info.expand)) continue;
-    if (task.module->layout->in_region(part) || std::ranges::any_of(parts_of_expressions(body, {part}), is_self)) {
-      // Which instance it names cannot be told yet.
-      if (!completion_.await(id, graph_.needs_of(node(*task.module, task.item)))) return false;
-      continue;
-    }
-    if (ephemerals_.are_in(*task.module, part)) continue;
-    const Evaluated value = interpreter_.evaluate(*task.module, part, task.row);
-    // A key that names nothing may be a matter for `try`.
-    if (value.failed() && inst.kind == OpKind::At && !interpreter_.fault(value.fault).silent) continue;
-    if (!settle(id, value, failed)) return false;
-  }
-  return true;
 }
 
 // Starts the provisioners of a new object; false: it has none. Until they are done the object is recorded as tainted,

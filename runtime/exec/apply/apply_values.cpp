@@ -63,6 +63,7 @@ void ApplyWalk::run_data(TaskId id, Planned& planned) {
     diags_.emit(info.range, diag::ConfigUnknown, name).address(name);
     return give_up(id);
   }
+  if (!is_in_order(where, graph_.prerequisite(node(module, task.item)), planned.node->stage)) return give_up(id);
   provider = with_double(provider, config_of(node(module, task.item)), where, nullptr, type, config);
   const auto input = std::make_shared<DataInput>(data_input(where, info, type, config));
   auto output = std::make_shared<DataOutput>();
@@ -104,28 +105,23 @@ void ApplyWalk::run_output(TaskId id) {
   ModuleInstance& module = *task.module;
   const ModuleBody& body = module.body();
   const OutputInfo& info = body.outputs[task.item];
-  if (plan_.is_invoke() && module.parent == nullptr) return;  // see record_refresh()
+  if (plan_.is_invoke()) return;  // see record_refresh()
   std::string name(context_.program.text(info.name));
   std::string local = address_of(context_.program, NameKind::Output, info.name);
-  // After a failure an output is recorded if the instances that it reads were applied, and keeps its value otherwise.
-  bool after_failure = false;
-  if (module.parent == nullptr) {
-    NodeIndex needs = graph_.of_value(module.static_module, info.inst);
-    if (!selection_.active() && !await_explicit(id, needs)) return;
-    after_failure = needs != kNoNode && completion_.has_failed(needs);
-    if (after_failure && !info.after.empty()) return;
-  }
+  // After a failure, the output of a specification is recorded if the instances that it reads were applied.
+  const NodeIndex needs = graph_.of_value(module.static_module, info.inst);
+  if (!completion_.await(id, needs)) return;
+  const bool after_failure = needs != kNoNode && completion_.has_failed(needs);
+  if (after_failure && !info.after.empty()) return;
   if (!output_preconditions_hold(id)) return;
   // What the plan showed is what is recorded, whatever files say by now.
   const auto planned = std::ranges::lower_bound(plan_.outputs, name, {}, &OutputChange::name);
-  const bool promised = module.parent == nullptr && planned != plan_.outputs.end() && planned->name == name &&
-                        planned->after.is_wholly_known();
-  // In a run of a part, evaluating is what waits for the operations.
-  Evaluated result = promised && !selection_.active() && !after_failure ? Evaluated{Slot::State::Ready, {}, 0}
-                                                                        : interpreter_.evaluate(module, info.inst);
+  const bool promised = planned != plan_.outputs.end() && planned->name == name && planned->after.is_wholly_known();
+  Evaluated result =
+      promised && !after_failure ? Evaluated{Slot::State::Ready, {}, 0} : interpreter_.evaluate(module, info.inst);
   if (promised) result.value = planned->after;
   bool failed = false;
-  if (!settle(id, result, failed) || module.parent != nullptr) return;
+  if (!settle(id, result, failed)) return;
   if (any(body.inst(info.inst).marks & MarkSet::Ephemeral)) return;  // of a module under test
   if (!is_recordable(result.value, body.use_range(info.inst, 0), local)) return;
   bool sensitive = shown_as_sensitive(module, info);

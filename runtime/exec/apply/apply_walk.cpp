@@ -29,11 +29,7 @@ bool changes_objects(const Plan& plan) {
 
 ApplyWalk::ApplyWalk(const RunContext& context, provider::Registry& providers, Diagnostics& diags, const Plan& plan,
                      StateWriter& writer, ApplyResult& result)
-    : Walk(context, providers, diags, plan, true),
-      plan_(plan),
-      writer_(writer),
-      result_(result),
-      created_first_(modules_, configs_, graph_) {
+    : Walk(context, providers, diags, plan, WalkKind::Apply), plan_(plan), writer_(writer), result_(result) {
   provisioner_world_.stop = context.stop;
   provisioner_world_.stop_was_sent = context.stop_was_sent;
   provisioner_world_.left_behind = context.left_behind;
@@ -197,7 +193,14 @@ void ApplyWalk::found_instance(ModuleInstance& module, uint32_t resource, uint32
 void ApplyWalk::settled() {
   // What waits for one of these may bring more of them.
   while (!late_.empty()) {
-    for (TaskId task : std::exchange(late_, {})) scheduler_.release(task);
+    // Those that hold other blocks back come first, so that the other checks see those blocks done.
+    const auto is_due = [&](TaskId task) {
+      const NodeIndex n = node(*tasks_[task].module, tasks_[task].item);
+      return completion_.is_complete(graph_.needs_of(n)) && graph_.whole_of(graph_[n].module) != kNoNode;
+    };
+    const bool some = std::ranges::any_of(late_, is_due);
+    for (TaskId task : std::exchange(late_, {}))
+      some && !is_due(task) ? late_.push_back(task) : scheduler_.release(task);
     scheduler_.run();
   }
 }
@@ -278,9 +281,10 @@ void ApplyWalk::run_instance(TaskId id) {
   // After a failure a check would see half of what it is about.
   if (info.in_check && diags_.has_errors()) return give_up(id);
   if (!nothing_to_do && !ephemerals_.await_other_values(id)) return;
-  if (!await_explicit(id, graph_.explicit_dependencies(n)) || !await_postconditions(id)) return;
-  for (InstId trigger : info.replace_triggered_by)
-    if (!await_explicit(id, graph_.of_value(module.static_module, trigger))) return;
+  if (bool failed = false; !await_dependencies(id, failed)) {
+    if (failed) give_up(id);
+    return;
+  }
   if (found == planned_.end()) {
     if (const std::optional<Value> value = planned_data(id, where)) run_unchanged(id, *value);
     return;
@@ -290,6 +294,15 @@ void ApplyWalk::run_instance(TaskId id) {
   if (planned.change->action == Action::NoOp) return run_unchanged(id, planned.change->after);
   if (planned.change->action == Action::Read) return run_data(id, planned);
   run_managed(id, planned);
+}
+
+// Asserts, right before an operation starts, that the edges which `graph` prints for it were kept.
+bool ApplyWalk::is_in_order(const InstanceAddress& where, NodeIndex prerequisite, StageId stage) {
+  if (stage_gates_->is_open(stage) && !stage_gates_->is_blocked(stage) && completion_.is_complete(prerequisite) &&
+      (prerequisite == kNoNode || !completion_.has_failed(prerequisite)))
+    return true;
+  diags_.emit({}, diag::InternalError, fmt::format("`{}` would start before its dependencies", where.to_string()));
+  return false;
 }
 
 // Conditions are looked at also where nothing changes.
@@ -314,10 +327,6 @@ void ApplyWalk::run_managed(TaskId id, Planned& planned) {
   if (change.action == Action::DeleteThenCreate && destroys_[planned.node->replaced].cancelled) return give_up(id);
   bool failed = false;
   if (!holds_preconditions(id, failed)) {
-    if (failed) give_up(id);
-    return;
-  }
-  if (change.action != Action::Update && !await_provisioner_inputs(id, failed)) {
     if (failed) give_up(id);
     return;
   }
@@ -347,6 +356,8 @@ void ApplyWalk::run_managed(TaskId id, Planned& planned) {
     if (failed) give_up(id);
     return;
   }
+  if (!is_in_order(change.address, graph_.prerequisite(node(module, task.item)), planned.node->stage))
+    return give_up(id);
   const bool replace = is_replace(change.action);
   const Action action = replace ? Action::Create : change.action;
   provider = with_double(provider, config_of(node(module, task.item)), change.address,
@@ -398,7 +409,11 @@ InstanceObject ApplyWalk::new_object(ModuleInstance& module, uint32_t resource, 
   object.schema_version = type.version;
   object.value = std::move(value);
   object.dependencies = dependencies_.of(n, where.resource);
-  object.create_before_destroy = created_first_.has(n, where.key);
+  if (graph_.create_before_destroy(n)) {
+    const auto [keys, added] = keys_created_first_.try_emplace(n);
+    if (added) keys->second = graph_.keys_created_first(n);
+    object.create_before_destroy = !keys->second || keys->second->contains(where.key);
+  }
   object.skip_destroy = graph_.info(n).skip_destroy;
   return object;
 }

@@ -1,5 +1,4 @@
-// The walk that executes the graph of execution_graph.h.
-// What is created waits for its values instance by instance, as the evaluation of its configuration finds them.
+// The walk that executes the order graph, and the stages that execution_graph.h adds to it for destroys.
 #pragma once
 
 #include <mutex>
@@ -7,7 +6,6 @@
 #include <unordered_set>
 
 #include "runtime/backend/state_writer.h"
-#include "runtime/exec/apply/created_first.h"
 #include "runtime/exec/apply/stage_gates.h"
 #include "runtime/exec/preflight/phases.h"
 #include "runtime/exec/walk/walk.h"
@@ -85,7 +83,7 @@ class ApplyWalk : public Walk {
   void add_destroy_tasks();
   void conclude(Planned& planned, bool good);
 
-  bool await_provisioner_inputs(TaskId task, bool& failed);
+  bool is_in_order(const InstanceAddress& address, NodeIndex prerequisite, StageId stage);
   void run_managed(TaskId task, Planned& planned);
   void run_unchanged(TaskId task, const Value& value);
   void run_data(TaskId task, Planned& planned);
@@ -128,7 +126,7 @@ class ApplyWalk : public Walk {
   std::vector<Destroy> destroys_;                     // by DestroyId
   ExecutionGraph execution_;
   std::optional<StageGates> stage_gates_;
-  CreatedFirst created_first_;
+  std::unordered_map<NodeIndex, std::optional<std::set<InstanceKey>>> keys_created_first_;
   std::vector<TaskId> late_;  // reads of data sources in checks, which come last
   ProvisionerWorld provisioner_world_;
   std::unique_ptr<DestroyScope> destroy_scope_;  // made when first needed

@@ -18,7 +18,7 @@ void StageGates::start() {
 }
 
 void StageGates::release_when_open(StageId stage, TaskId task) {
-  if (stage == kNoStage || gates_[stage].waits == 0)
+  if (is_open(stage))
     scheduler_.release(task);
   else
     gates_[stage].held.push_back(task);

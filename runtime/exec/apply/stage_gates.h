@@ -17,6 +17,7 @@ class StageGates {
   void start();
   // Releases one hold of the task when the stage opens.
   void release_when_open(StageId stage, TaskId task);
+  bool is_open(StageId stage) const { return stage == kNoStage || gates_[stage].waits == 0; }
   // Whether an operation of an earlier stage failed or was skipped.
   bool is_blocked(StageId stage) const { return stage != kNoStage && gates_[stage].blocked; }
   void finish_operation(StageId stage, bool succeeded);

@@ -46,7 +46,7 @@ TEST_CASE("an apply with a stalled task reports it, does the rest and writes the
   pravo::testing::Parsed parsed(kUserAndBystander);
   REQUIRE_MESSAGE(parsed.ok, parsed.messages());
   RunContext context(parsed.program);
-  context.order = passes::compute_order(parsed.program);
+  context.order = passes::compute_order(parsed.program, nullptr);
   provider::Registry providers = make_registry(context);
   RegistrySchemas schemas(providers);
   const MemoryState memory;

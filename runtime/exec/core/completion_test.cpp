@@ -30,10 +30,9 @@ using Addresses = std::vector<std::string>;
 
 struct Tracked : testing::WalkFixture {
   // As a walk begins: one piece of work on each root resource, and the call is not expanded yet.
-  explicit Tracked(bool transitive = false)
-      : WalkFixture(kChain), completion(*order, scheduler, transitive, [this](NodeIndex n) {
-          completed.push_back(order->graph.address(n));
-        }) {
+  Tracked()
+      : WalkFixture(kChain),
+        completion(*order, scheduler, [this](NodeIndex n) { completed.push_back(order->graph.address(n)); }) {
     for (const char* address : {"t.a", "t.b", "t.c", "t.alone"}) completion.add_work(node(address), 1);
     completion.begin_call(kChild);
     completion.finish_root();
@@ -58,17 +57,13 @@ TEST_CASE("a resource is complete when all its work is finished") {
   CHECK(t.completion.is_complete(t.node("ephemeral.t.e")));
 }
 
-TEST_CASE("only transitive completion waits for dependencies") {
-  Tracked direct;
-  direct.finish("t.b");
-  CHECK(direct.completed == Addresses{"t.b"});
-
-  Tracked transitive(true);
-  transitive.finish("t.c");
-  transitive.finish("t.b");
-  CHECK(transitive.completed.empty());
-  transitive.finish("t.a");
-  CHECK(transitive.completed == Addresses{"t.a", "t.b", "t.c"});
+TEST_CASE("a resource is complete only after its dependencies") {
+  Tracked t;
+  t.finish("t.c");
+  t.finish("t.b");
+  CHECK(t.completed.empty());
+  t.finish("t.a");
+  CHECK(t.completed == Addresses{"t.a", "t.b", "t.c"});
 }
 
 TEST_CASE("a resource stays open while its module may get more instances") {
@@ -101,6 +96,8 @@ TEST_CASE("a failure blocks all dependents and nothing else") {
   CHECK_FALSE(t.completion.has_failed_dependency(t.node("t.a")));
   CHECK(t.completion.has_failed_dependency(t.node("t.c")));
   CHECK_FALSE(t.completion.has_failed(t.node("module.m.t.inner")));
+  CHECK(t.completion.has_other_failed_dependency(t.node("t.c"), kNoNode));
+  CHECK_FALSE(t.completion.has_other_failed_dependency(t.node("t.c"), t.node("t.a")));
   t.completion.fail_module(kChild);
   CHECK(t.completion.has_failed(t.node("module.m.t.inner")));
   CHECK_FALSE(t.completion.has_failed(t.node("t.alone")));

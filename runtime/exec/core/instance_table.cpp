@@ -48,6 +48,7 @@ void InstanceTable::fail_expansion(const ModuleInstance& module, uint32_t resour
 void InstanceTable::finish(const ModuleInstance& module, uint32_t resource, uint32_t row, Value value, bool changed) {
   Group& g = group(module, resource);
   g.changed |= changed;
+  g.rows[row].changed = changed;
   g.rows[row].finish(scheduler_, std::move(value));
   if (--g.unfinished == 0 && g.event != kNoEvent) scheduler_.signal(g.event);
 }

@@ -15,6 +15,7 @@ struct Row {
   EventId event = kNoEvent;
   Value value;
   bool absent = false;  // it does not exist, and this run does not create it
+  bool changed = false;
 
   // Its value, or the event to wait for.
   EffectResult result(Scheduler& scheduler);

@@ -8,6 +8,7 @@ namespace pravo::runtime {
 // NOLINTBEGIN(misc-unused-using-decls)
 using passes::ConfigIndex;
 using passes::DependencyGraph;
+using passes::DependencyNode;
 using passes::EphemeralPolicy;
 using passes::EphemeralShares;
 using passes::kNoConfig;

@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include <llvm/ADT/DenseSet.h>
+
 #include "ir/program/cue_addresses.h"
 
 namespace pravo::runtime {
@@ -31,11 +33,15 @@ bool RecordedDependencies::has_objects(NodeIndex resource) {
 
 std::vector<NodeIndex> RecordedDependencies::nearest_resources(NodeIndex node) {
   std::vector<NodeIndex> out;
-  std::vector<NodeIndex> joins{node};
-  while (!joins.empty()) {
-    const NodeIndex join = joins.back();
-    joins.pop_back();
-    for (const NodeIndex part : graph_[join].needs) (graph_[part].is_resource() ? out : joins).push_back(part);
+  llvm::DenseSet<NodeIndex> seen;
+  for (std::vector<NodeIndex> todo = graph_[node].needs; !todo.empty();) {
+    const NodeIndex n = closures_[todo.back()].shortcut;
+    todo.pop_back();
+    if (!graph_.involves_resources(n) || !seen.insert(n).second) continue;
+    if (graph_[n].is_resource())
+      out.push_back(n);
+    else
+      todo.insert(todo.end(), graph_[n].needs.begin(), graph_[n].needs.end());
   }
   const auto records = [this](NodeIndex n) { return has_objects(n); };
   for (const NodeIndex nearest : std::vector(out))
@@ -57,7 +63,9 @@ void RecordedDependencies::merge_needs(NodeIndex node) {
   }
   sort_unique_nodes(merged.nodes);
   if (merged.nodes.size() > kMaxRecorded) merged.all = false;
-  if (!merged.all) merged.nodes = nearest_resources(node);
+  const bool is_resource = graph_[node].is_resource();
+  if (!merged.all) merged.nodes = is_resource ? nearest_resources(node) : std::vector<NodeIndex>();
+  merged.shortcut = !is_resource && graph_[node].needs.size() == 1 ? closures_[graph_.needs_of(node)].shortcut : node;
   merged.state = Closure::State::Known;
 }
 

@@ -30,7 +30,8 @@ class RecordedDependencies {
   struct Closure {
     enum class State : uint8_t { New, Open, Known } state = State::New;
     bool all = true;               // false: too many
-    std::vector<NodeIndex> nodes;  // sorted; without `all`, the nearest ones
+    NodeIndex shortcut = kNoNode;  // itself, or the end of a chain of values that only pass one dependency on
+    std::vector<NodeIndex> nodes;  // sorted; without `all`, the nearest ones of a resource
   };
   const Closure& closure(NodeIndex root);
   void merge_needs(NodeIndex node);

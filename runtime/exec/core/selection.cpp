@@ -18,13 +18,29 @@ std::vector<NodeIndex> needs_with_triggers(const DependencyGraph& graph, NodeInd
   return needs;
 }
 
+enum class Toward : uint8_t { Dependencies, Dependents };
+
+// By node: whether it is in `todo` or is reached from there.
+std::vector<bool> reached_from(const DependencyGraph& graph, std::vector<NodeIndex> todo, Toward direction) {
+  std::vector<bool> reached(graph.size());
+  while (!todo.empty()) {
+    const NodeIndex n = todo.back();
+    todo.pop_back();
+    if (n == kNoNode || reached[n]) continue;
+    reached[n] = true;
+    for (NodeIndex next : direction == Toward::Dependents ? graph[n].needed_by : needs_with_triggers(graph, n))
+      todo.push_back(next);
+  }
+  return reached;
+}
+
 }  // namespace
 
-Selection::Selection(const DependencyGraph& graph, std::vector<TargetAddress> targets,
-                     std::vector<TargetAddress> excludes)
-    : graph_(graph), targets_(std::move(targets)), excludes_(std::move(excludes)) {
+Selection::Selection(const Order& order, std::vector<TargetAddress> targets, std::vector<TargetAddress> excludes)
+    : modules_(order.modules), graph_(order.graph), targets_(std::move(targets)), excludes_(std::move(excludes)) {
   if (!targets_.empty()) select_targets();
   if (!excludes_.empty()) select_excludes();
+  if (active()) select_values();
 }
 
 void Selection::select_targets() {
@@ -145,21 +161,32 @@ bool Selection::includes(NodeIndex resource, const InstanceAddress& instance) co
   PRAVOC_UNREACHABLE();
 }
 
+bool Selection::includes(const ModulePathRef& module) const {
+  if (!active() || module->is_root()) return true;
+  // No resource has this address, so only an option that names a module can match it.
+  const InstanceAddress inside{{module, ResourceMode::Managed, "*", "*"}, {}};
+  return named().touching(inside.resource.static_text()).empty() || names(inside);
+}
+
 bool Selection::includes_value(NodeIndex needs) const {
-  if (needs == kNoNode) return !has_targets();
-  std::vector<NodeIndex> todo{needs};
-  std::unordered_set<NodeIndex> seen{needs};
-  while (!todo.empty()) {
-    NodeIndex n = todo.back();
-    todo.pop_back();
-    if (graph_[n].is_resource()) {
-      if (nodes_[n] == Part::None) return false;
-      continue;
-    }
-    for (NodeIndex part : graph_[n].needs)
-      if (seen.insert(part).second) todo.push_back(part);
-  }
-  return true;
+  return graph_.involves_resources(needs) ? !incomplete_[needs] : !has_targets();
+}
+
+void Selection::select_values() {
+  std::vector<NodeIndex> included;
+  std::vector<NodeIndex> left_out;
+  for (NodeIndex n = 0; n < graph_.size() && graph_[n].is_resource(); ++n)
+    (includes(n) ? included : left_out).push_back(n);
+  incomplete_ = reached_from(graph_, std::move(left_out), Toward::Dependents);
+  for (const OutputInfo& output : modules_.body(0).outputs)
+    if (const NodeIndex needs = graph_.of_value(0, output.inst); includes_value(needs)) included.push_back(needs);
+  // An exclude leaves out no validation that has nothing to do with it.
+  for (uint32_t m = 0; !has_targets() && m < modules_.size(); ++m)
+    for (const NodeIndex value : graph_.values_in(m))
+      if (!graph_.involves_resources(value) && !graph_.involves_resources(graph_.scope_of(m)) &&
+          excludes_.touching(in_scope(modules_[m].address, "*.*")).empty())
+        included.push_back(value);
+  evaluated_ = reached_from(graph_, std::move(included), Toward::Dependencies);
 }
 
 bool Selection::includes_orphan(NodeIndex resource, const InstanceAddress& instance) const {

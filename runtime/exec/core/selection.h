@@ -17,7 +17,7 @@ namespace pravo::runtime {
 
 class Selection {
  public:
-  Selection(const DependencyGraph& graph, std::vector<TargetAddress> targets, std::vector<TargetAddress> excludes);
+  Selection(const Order& order, std::vector<TargetAddress> targets, std::vector<TargetAddress> excludes);
 
   // False: everything is selected, and nothing else needs to be asked.
   bool active() const { return !targets_.empty() || !excludes_.empty(); }
@@ -32,6 +32,10 @@ class Selection {
   }
   // A value that depends on `needs` (kNoNode: on no resource): with targets, only what they bring about is looked at.
   bool includes_value(NodeIndex needs) const;
+  // Whether a Value or Module node, which may be kNoNode, is evaluated even if no expression needs its result.
+  bool evaluates(NodeIndex node) const { return !active() || (node != kNoNode && evaluated_[node]); }
+  // False for an instance of a module that the options leave out as a whole.
+  bool includes(const ModulePathRef& module) const;
   // An object of the state that no configuration stands for; `resource` may be kNoNode.
   bool includes_orphan(NodeIndex resource, const InstanceAddress& instance) const;
 
@@ -50,11 +54,15 @@ class Selection {
   void select_targets();
   static bool beside(const TargetSet& by, std::string_view resource, std::string_view other);
   void select_excludes();
+  void select_values();
 
+  const StaticModules& modules_;
   const DependencyGraph& graph_;
   TargetSet targets_;
   TargetSet excludes_;
   std::vector<Part> nodes_;
+  std::vector<bool> incomplete_;  // by node: it is or needs a resource that is left out
+  std::vector<bool> evaluated_;   // by node
   std::unordered_set<std::string>
       followed_;  // resources (with the keys of modules) that a destroy takes, or leaves, as well
 };

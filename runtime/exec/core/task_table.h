@@ -26,6 +26,7 @@ struct Task {
   uint32_t item = 0;
   uint32_t row = 0;
   uint8_t attempts = 0;
+  bool awaited = false;   // of a variable, local or output: it counts as work on a node of the order graph
   bool recorded = false;  // the module is evaluated with the values of the prior state
 };
 

@@ -16,7 +16,7 @@ struct Lifetimes : testing::WalkFixture, EphemeralLifetimes::Actions {
             "%none = object {}\n%p = provider \"t\" (%none) {address = \"test/test/t\"}\n" + lines)) {
     for (NodeIndex n = 0; n < order->graph.size(); ++n)
       if (order->graph[n].is_resource()) expand(order->graph.address(n));
-    lifetimes.hold_for_users(Selection(order->graph, {}, {}));
+    lifetimes.hold_for_users(Selection(*order, {}, {}));
   }
   void hold_provider(ProviderUse /*use*/) override { ++provider_holds; }
   void release_provider(ProviderUse /*use*/) override { --provider_holds; }

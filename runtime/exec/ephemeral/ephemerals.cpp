@@ -127,12 +127,12 @@ std::vector<EventId> Ephemerals::open_if_last(TaskId task, std::span<const Ask> 
 }
 
 bool Ephemerals::await_other_values(TaskId id) {
-  if (!any()) return true;
+  if (!any() || !order_.graph.orders_instances()) return true;
   const Task task = with_.tasks[id];
   const NodeIndex n = node(*task.module, task.item);
   const ConfigIndex config = order_.config_of(n);
   if (order_.uses.of_resource(n).empty() && (config == kNoConfig || order_.uses.of_config(config).empty())) return true;
-  if (!with_.completion.await(id, order_.graph.explicit_dependencies(n))) return false;
+  if (!with_.completion.await(id, order_.graph.prerequisite(n))) return false;
   const InstId written = task.module->body().operand(order_.graph.info(n).inst, 0);
   const bool pending = with_.interpreter.evaluate(*task.module, written, task.row).pending();
   std::vector<EventId> others = with_.interpreter.waiting();
@@ -207,17 +207,16 @@ bool Ephemerals::find_instances(TaskId task, NodeIndex ephemeral, std::vector<ui
   return true;
 }
 
-bool Ephemerals::await(TaskId task, NodeIndex named) {
+bool Ephemerals::await(TaskId task) {
   if (!any()) return true;
   const ModuleInstance& module = *with_.tasks[task].module;
   const uint32_t item = with_.tasks[task].item;
-  std::vector<NodeIndex> wanted;
-  if (named == order_.graph.explicit_dependencies(node(module, item)))
-    wanted = order_.uses.of_depends_on(named, module.static_module);
+  std::vector<NodeIndex> wanted =
+      order_.uses.of_depends_on(order_.graph.explicit_dependencies(node(module, item)), module.static_module);
   // Postconditions cannot wait when their time has come.
   const ModuleBody& body = module.body();
   for (InstId condition : body.resources[item].conditions)
-    if (is_postcondition(body, condition))
+    if (is_postcondition(body, condition) && !with_.tasks[task].recorded)
       for (uint32_t operand : body.operand_indexes(condition))
         for (NodeIndex n : order_.uses.of_value(module.static_module, InstId(operand)))
           if (n != node(module, item)) wanted.push_back(n);
@@ -251,8 +250,11 @@ void Ephemerals::run(TaskId id) {
   if (e.left) opens_ = Opens::Never;
   const auto [n, recorded] = e.use;
   if (with_.context.stopping() || (!recorded && with_.completion.has_failed_dependency(n))) return give_up(e);
-  if (!e.left && !with_.steps.await_explicit(id, order_.graph.explicit_dependencies(n))) return;
-  if (!e.left && !recorded && !with_.steps.await_postconditions(id)) return;
+  bool failed = false;
+  if (!e.left && !with_.steps.await_dependencies(id, failed)) {
+    if (failed) give_up(e);
+    return;
+  }
   const ResourceInfo& r = info(e);
   const Schema* type = schema(r);
   const InstanceAddress where = address(e);
@@ -263,7 +265,6 @@ void Ephemerals::run(TaskId id) {
   }
   // What conditions say is about the configuration's values, not about those that the state had.
   Value config;
-  bool failed = false;
   if ((!e.left && !recorded && !with_.steps.holds_preconditions(id, failed)) ||
       !with_.steps.evaluate_config(id, r, *type, config, failed)) {
     if (failed) give_up(e);

@@ -29,10 +29,12 @@ class InstanceSteps {
   virtual Interpreter& interpreter_of(TaskId task) = 0;
   virtual bool settle(TaskId task, const Evaluated& result, bool& failed) = 0;
   virtual void open_group(ModuleInstance& module, uint32_t resource, uint32_t rows) = 0;
-  // Waits until what depends_on names is finished.
-  virtual bool await_explicit(TaskId task, NodeIndex node) = 0;
-  // Waits for what the postconditions refer to, since they cannot wait once the operation is done.
-  virtual bool await_postconditions(TaskId task) = 0;
+  // Waits until a node of the order graph, which may be kNoNode, has succeeded.
+  virtual bool await_node(TaskId task, NodeIndex node, bool& failed) = 0;
+  // The same for all that the task's instance depends on. Then it opens the ephemeral resources that only order it.
+  virtual bool await_dependencies(TaskId task, bool& failed) = 0;
+  // Only the second half of that.
+  virtual bool await_named_ephemerals(TaskId task) = 0;
   virtual bool holds_preconditions(TaskId task, bool& failed) = 0;
   // The coerced configuration, with its marks.
   bool evaluate_config(TaskId task, const ResourceInfo& info, const Schema& schema, Value& config, bool& failed) {
@@ -106,8 +108,8 @@ class Ephemerals : private EphemeralLifetimes::Actions {
   void keep_closed() { keeps_closed_ = true; }
   // The task of an instance.
   void run(TaskId task);
-  // Opens what a depends_on names. False: the task waits for that.
-  bool await(TaskId task, NodeIndex named);
+  // Opens what the depends_on and the postconditions of an instance name. False: the task waits for that.
+  bool await(TaskId task);
 
   // --- while they are open
   // Tells what happened to leases, and keeps from starting what depends on one that is lost.

@@ -21,11 +21,18 @@ uint32_t GraphBuilder::add(OperationNode node, NodeIndex resource) {
 
 void GraphBuilder::connect_all(uint32_t from, NodeIndex needed) {
   if (needed == kNoNode) return;
-  if (graph_[needed].is_resource() && operations_[needed].size() <= 1) {
-    for (uint32_t only : operations_[needed]) connect(from, only);
-    return;
+  // A few edges are easier to read than a group.
+  constexpr size_t kMostEdges = 16;
+  std::vector<NodeIndex> parts{needed};
+  for (size_t i = 0; i < parts.size(); ++i) {
+    const DependencyNode& part = graph_[parts[i]];
+    if (operations_[parts[i]].size() == 1)
+      connect(from, operations_[parts[i]].front());
+    else if (operations_[parts[i]].empty() && parts.size() + part.needs.size() <= kMostEdges)
+      parts.insert(parts.end(), part.needs.begin(), part.needs.end());
+    else
+      connect(from, group_of(parts[i]));
   }
-  connect(from, group_of(needed));
 }
 
 uint32_t GraphBuilder::group_of(NodeIndex first) {
@@ -35,7 +42,7 @@ uint32_t GraphBuilder::group_of(NodeIndex first) {
     if (added) {
       OperationNode node;
       node.kind = OperationNode::Kind::Group;
-      node.address = graph_[n].is_resource() ? graph_.address(n) : fmt::format("group {}", groups_.size());
+      node.address = !operations_[n].empty() ? graph_.address(n) : fmt::format("group {}", groups_.size());
       nodes_.push_back(std::move(node));
       todo.push_back(n);
     }
@@ -46,12 +53,13 @@ uint32_t GraphBuilder::group_of(NodeIndex first) {
     NodeIndex n = todo.back();
     todo.pop_back();
     uint32_t self = groups_.at(n);
-    if (graph_[n].is_resource()) {
+    // Order passes through a resource that has nothing to do.
+    if (!operations_[n].empty()) {
       nodes_[self].needs = operations_[n];
       continue;
     }
     for (NodeIndex part : graph_[n].needs) {
-      const bool few = graph_[part].is_resource() && operations_[part].size() <= 1;
+      const bool few = operations_[part].size() == 1;
       std::vector<uint32_t> to = few ? operations_[part] : std::vector<uint32_t>{group(part)};
       nodes_[self].needs.insert(nodes_[self].needs.end(), to.begin(), to.end());
     }

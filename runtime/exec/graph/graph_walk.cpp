@@ -1,5 +1,6 @@
-// The graphs of a plan and of an apply, for printing: the execution graph, plus the edges that values and ephemeral
-// resources add. The walk only finds the instances, whose values the plan has, so no provider is called.
+// The graphs of a plan and of an apply, for printing: the order graph and the stages of the execution graph, plus the
+// edges of ephemeral resources and of a specification's instances. The walk only finds the instances, whose values the
+// plan has, so no provider is called.
 #include <algorithm>
 #include <map>
 #include <tuple>
@@ -22,7 +23,7 @@ using Kind = OperationNode::Kind;
 class GraphWalk : public Walk {
  public:
   GraphWalk(const RunContext& context, provider::Registry& providers, Diagnostics& diags, const Plan& plan)
-      : Walk(context, providers, diags, plan, true),
+      : Walk(context, providers, diags, plan, WalkKind::Graph),
         plan_(plan),
         execution_(build_execution_graph(plan, order_, dependencies_)),
         builder_(graph_),
@@ -219,13 +220,9 @@ class GraphWalk : public Walk {
     const uint32_t m = graph_[resource].module;
     const ModuleBody& body = modules_.body(m);
     const ResourceInfo& info = graph_.info(resource);
-    out.whole.push_back(graph_.explicit_dependencies(resource));
+    out.whole.push_back(graph_.prerequisite(resource));
+    if (!graph_.orders_instances()) return out;
     if (info.expand.valid()) out.whole.push_back(graph_.of_value(m, info.expand));
-    for (uint32_t inner = m; modules_[inner].parent != UINT32_MAX; inner = modules_[inner].parent) {
-      const uint32_t outer = modules_[inner].parent;
-      const InstId expand = modules_.body(outer).calls[modules_[inner].call].expand;
-      if (expand.valid()) out.whole.push_back(graph_.of_value(outer, expand));
-    }
     auto [regions, fresh] = regions_.try_emplace(modules_[m].body.index);
     if (fresh) regions->second = regions_by_inst(body);
 
@@ -352,6 +349,8 @@ class GraphWalk : public Walk {
       operation.push_back(builder_.add(node_of(Kind::Destroy, destroy.change->address, destroy.change->deposed)));
       hold(operation.back(), stages[destroy.stage]);
       hold_provider_for(operation.back(), destroy.provider);
+      if (const ConfigIndex used = destroy.provider.config; used != kNoConfig && !destroy.provider.recorded)
+        builder_.connect_all(operation.back(), graph_.prerequisite(configs_[used].module, configs_[used].inst));
     }
     const InvocationsByResource triggered = group_by_resource(plan_.invocations);
     for (const Found& found : found_) {

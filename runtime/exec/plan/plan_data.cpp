@@ -95,11 +95,7 @@ void PlanWalk::plan_data(TaskId id, const ResourceInfo& info, const Schema& type
     if (failed) give_up();
     return;
   }
-  // One with conditions waits for every change that it could depend on, since that may be what makes them hold.
   NodeIndex n = node(module, task.item);
-  NodeIndex awaited = graph_.explicit_dependencies(n);
-  if (!info.conditions.empty() && !graph_[n].needs.empty()) awaited = graph_[n].needs[0];
-  if (!await_explicit(id, awaited)) return;
   InstanceAddress where = address(module, task.item, task.row);
   ActionReason reason = ActionReason::None;
   if (!config.is_wholly_known())

@@ -15,25 +15,6 @@ namespace pravo::runtime {
 
 namespace {
 
-// The address without its keys, also those that are computed.
-std::string without_keys(std::string_view address) {
-  std::string out;
-  bool quoted = false;
-  int depth = 0;
-  for (size_t i = 0; i < address.size(); ++i) {
-    const char c = address[i];
-    if (quoted && c == '\\') {
-      ++i;
-      continue;
-    }
-    if (depth > 0 && c == '"') quoted = !quoted;
-    if (!quoted && c == '[') ++depth;
-    if (depth == 0) out += c;
-    if (!quoted && c == ']') --depth;
-  }
-  return out;
-}
-
 std::string address_prefix_of(const ModuleInstance& module) {
   return module.path->is_root() ? "" : fmt::format("{}.", module.path->text());
 }
@@ -74,7 +55,7 @@ void PlanWalk::find_imports() {
     const ModuleId source = modules_[module.static_module].body;
     for (size_t i = 0; i < blocks.size(); ++i) {
       const ImportTarget& target = context_.refactorings->modules[source.index].imports[i];
-      const std::string resource = paths_ ? target.to : without_keys(address_prefix_of(module) + target.to);
+      const std::string resource = paths_ ? target.to : passes::without_keys(address_prefix_of(module) + target.to);
       imports_of_[resource].blocks.push_back(static_cast<uint32_t>(imports_.size()));
       imports_.push_back({&module, &target, blocks[i].id, blocks[i].range, {}, false});
     }

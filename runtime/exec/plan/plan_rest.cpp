@@ -242,6 +242,10 @@ void PlanWalk::add_drift(const InstanceAddress& where, const StateResource& reso
 
 // --- outputs
 
+void PlanWalk::found_module_output(const ModuleInstance& module, const OutputInfo& info, const Value& value) {
+  if (!value.is_null()) plan_.module_outputs[module.path->text()].emplace(context_.program.text(info.name));
+}
+
 void PlanWalk::run_output(TaskId id) {
   Task task = tasks_[id];
   ModuleInstance& module = *task.module;
@@ -253,11 +257,6 @@ void PlanWalk::run_output(TaskId id) {
   Evaluated result = interpreter_.evaluate(module, info.inst);
   bool failed = false;
   if (!settle(id, result, failed)) return;
-  if (module.parent != nullptr) {
-    if (options_.mode != PlanMode::Destroy && !result.value.is_null())
-      plan_.module_outputs[module.path->text()].insert(std::move(name));
-    return;
-  }
   if (any(body.inst(info.inst).marks & MarkSet::Ephemeral)) return;  // of a module under test
   if (!is_recordable(result.value, body.use_range(info.inst, 0), local)) return;
   bool declared = shown_as_sensitive(module, info);

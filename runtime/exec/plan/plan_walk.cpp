@@ -19,7 +19,7 @@ namespace pravo::runtime {
 
 PlanWalk::PlanWalk(const RunContext& context, provider::Registry& providers, Diagnostics& diags,
                    const PlanOptions& options, Plan& plan)
-    : Walk(context, providers, diags, plan, false), options_(options), plan_(plan) {
+    : Walk(context, providers, diags, plan, WalkKind::Plan), options_(options), plan_(plan) {
   needs_no_secrets_ = order_.policy == EphemeralPolicy::Lazy || options.mode == PlanMode::RefreshOnly;
   object_count_ = count_objects(plan.prior);
   if (is_cue(*context.program.addresses)) paths_.emplace(context.program, graph_, configs_, plan);
@@ -157,7 +157,7 @@ bool PlanWalk::configuring(ConfigIndex index, const EvaluatedProvider& evaluated
   }
   const ProviderConfig& config = configs_[index];
   preflight_.provider_configured(config.name, evaluated.value);
-  if (!config.inst.valid() || graph_.of_value(config.module, config.inst) == kNoNode) return true;
+  if (!config.inst.valid() || !graph_.involves_resources(graph_.of_value(config.module, config.inst))) return true;
   const std::optional<Value> prior = prior_provider_config(config, *evaluated.schema, plan_.prior);
   if (prior && has_same_endpoint(*evaluated.schema, *prior, evaluated.value))
     plan_.same_endpoints.push_back(config.name);
@@ -168,15 +168,16 @@ void PlanWalk::run_instance(TaskId id) {
   Task task = tasks_[id];
   ModuleInstance& module = *task.module;
   const ResourceInfo& info = module.body().resources[task.item];
-  NodeIndex n = node(module, task.item);
   if (context_.stopping()) {
     interrupted_ = true;
     return fail_row(module, task.item, task.row);
   }
-  if (completion_.has_failed_dependency(n)) return fail_row(module, task.item, task.row);
   // There will be no plan, and the instances within the limit would take minutes.
   if (interpreter_.has_too_many_instances() && diags_.has_errors()) return fail_row(module, task.item, task.row);
-  if (!await_explicit(id, graph_.explicit_dependencies(n)) || !await_postconditions(id)) return;
+  if (bool failed = false; !await_dependencies(id, failed)) {
+    if (failed) fail_row(module, task.item, task.row);
+    return;
+  }
   if (info.mode == ResourceMode::Action) return actions_->run_instance(id);
   const Schema* type = schema(info);
   if (type == nullptr) {

@@ -53,6 +53,7 @@ class PlanWalk : public Walk {
   void found_domain(const std::string& address, Domain& domain) override;
   bool configuring(ConfigIndex index, const EvaluatedProvider& evaluated) override;
   void run_output(TaskId task) override;
+  void found_module_output(const ModuleInstance& module, const OutputInfo& info, const Value& value) override;
   void run_other(TaskId task) override;
   std::optional<bool> opens_at_apply(TaskId task) override;
 

@@ -52,6 +52,7 @@ const DestroyProviders::Inputs& DestroyProviders::inputs(ConfigIndex index) {
   const ProviderConfig& config = configs_[index];
   out.use_prior_values = plan_.mode == PlanMode::Destroy;
   if (config.inst.valid()) out.node = graph_.of_value(config.module, config.inst);
+  if (!graph_.involves_resources(out.node)) out.node = kNoNode;
   if (out.node == kNoNode) return out;
   out.direct = resources_behind(out.node, false);
   out.all = resources_behind(out.node, true);
@@ -71,6 +72,8 @@ std::vector<NodeIndex> DestroyProviders::resources_behind(NodeIndex node, bool t
       out.push_back(n);
       if (!transitively) continue;
     }
+    // A module as a whole only orders. Its values come through its outputs.
+    if (!transitively && graph_[n].kind == DependencyNode::Kind::Module) continue;
     for (NodeIndex next : graph_[n].needs)
       if (seen.insert(next).second) todo.push_back(next);
   }

@@ -18,7 +18,6 @@ namespace pravo::runtime {
 namespace {
 
 constexpr uint32_t kFirstRank = 0;
-constexpr uint32_t kLastRank = UINT32_MAX;
 // A task that was asked so often waits for everything that its resource needs, instead of what it found missing.
 constexpr uint8_t kMaxAttempts = 8;
 
@@ -52,25 +51,26 @@ InterpreterOptions interpreter_options(const RunContext& context, bool applying)
 }
 
 Walk::Walk(const RunContext& context, provider::Registry& providers, Diagnostics& diags, const Plan& plan,
-           bool applying)
+           WalkKind kind)
     : context_(context),
-      applying_(applying),
-      on_demand_(!applying && plan.mode == PlanMode::Destroy),
+      applying_(kind != WalkKind::Plan),
+      on_demand_(!applying_ && plan.mode == PlanMode::Destroy),
+      ordered_(kind != WalkKind::Graph && plan.mode != PlanMode::Destroy),
       only_looks_(plan.mode == PlanMode::RefreshOnly),
       diags_(diags),
       order_(*context.order),
       modules_(order_.modules),
       configs_(order_.configs),
       graph_(order_.graph),
-      dependencies_(graph_, applying ? &plan : nullptr),
+      dependencies_(graph_, applying_ ? &plan : nullptr),
       metas_(context, modules_, providers, diags),
-      selection_(graph_, plan.targets, plan.excludes),
+      selection_(order_, plan.targets, plan.excludes),
       recorded_(context.program, providers, plan.prior),
       providers_(providers, configs_, scheduler_, *this, order_.uses.any()),
-      host_(host_options(context, plan, applying), diags),
+      host_(host_options(context, plan, applying_), diags),
       interpreter_(context.program, *this, host_,
                    [&] {
-                     InterpreterOptions options = runtime::interpreter_options(context, applying);
+                     InterpreterOptions options = runtime::interpreter_options(context, applying_);
                      options.validations = &conditions_;
                      options.call_file_function = [this](const ModuleInstance& module, InstId call, FunctionId function,
                                                          std::span<const Value> arguments, MarkSet of_loops) {
@@ -84,19 +84,19 @@ Walk::Walk(const RunContext& context, provider::Registry& providers, Diagnostics
       scheduler_(*this, context.parallelism),
       tasks_(scheduler_),
       instances_(scheduler_),
-      completion_(order_, scheduler_, applying, std::bind_front(&Walk::resource_completed, this)),
+      completion_(order_, scheduler_, std::bind_front(&Walk::resource_completed, this)),
       conditions_(order_, interpreter_, scheduler_, diags, only_looks_),
       reporter_(context, recorded_, diags),
       ephemerals_({context, diags, *this, interpreter_, recorded_, scheduler_, tasks_, instances_, completion_,
                    providers_, reporter_},
-                  applying) {
+                  applying_) {
   graph_.forget_keys();
-  if (applying && is_cue(*context.program.addresses))
+  if (applying_ && is_cue(*context.program.addresses))
     for (const auto& [name, expansion] : plan.expansions)
       if (const NodeIndex n = graph_.find(name); n != kNoNode && graph_.has_pattern(n))
         graph_.set_keys(n, expansion.keys.all());
   // What providers of the plan logged as they ended may hold secrets that this walk does not know.
-  if (applying && context.log != nullptr) context.log->discard();
+  if (applying_ && context.log != nullptr) context.log->discard();
   scheduler_.on_stall(std::bind_front(&Walk::report_stalled, this));
   scheduler_.on_idle([this] {
     idle();
@@ -116,15 +116,7 @@ void Walk::start(ModuleInstance& module) {
   instances_.add_module(module);
   const ModuleBody& body = module.body();
   const bool all = !selection_.active();
-  // Also what nothing uses is evaluated, since it may be wrong: arguments of modules, locals, outputs. A run of a part
-  // leaves that to a run of the whole. Of the root, run() looks at the variables.
-  auto may_be_wrong = [&](InstId value) { return !applying_ || !graph_.is_invariant(module.static_module, value); };
-  for (uint32_t v = 0; all && v < body.variables.size(); ++v)
-    if (module.parent != nullptr && may_be_wrong(body.variables[v].inst))
-      tasks_.add(TaskKind::Variable, &module, v, 0, kFirstRank);
-  if (all)
-    for (InstId local : locals(module.layout->module()))
-      if (may_be_wrong(local)) tasks_.add(TaskKind::Local, &module, local.index, 0, kLastRank);
+  add_value_tasks(module);
   for (uint32_t c = 0; c < body.calls.size(); ++c) {
     uint32_t child = modules_[module.static_module].children[c];
     if (child == UINT32_MAX || !(all || selects_call(child))) continue;
@@ -141,28 +133,13 @@ void Walk::start(ModuleInstance& module) {
       open_group(module, r, 1);
     }
   }
-  for (uint32_t o = 0; o < body.outputs.size(); ++o)
-    if (all || (module.parent == nullptr && selection_.includes_value(graph_.of_value(0, body.outputs[o].inst)))) {
-      // Others may wait for the conditions of a module's output.
-      bool awaited = module.parent != nullptr && !body.outputs[o].preconditions.empty();
-      tasks_.add(TaskKind::Output, &module, o, 0, awaited ? kFirstRank : kLastRank);
-    }
-  for (uint32_t c = 0; all && c < body.checks.size(); ++c) tasks_.add(TaskKind::Check, &module, c, 0, kLastRank);
 }
 
 void Walk::run() {
   ModuleInstance& root = interpreter_.root();
   instances_.add_module(root);
   hold_providers();
-  if (!selection_.active()) {
-    for (uint32_t v = 0; v < root.body().variables.size(); ++v)
-      if (!root.body().variables[v].validations.empty()) tasks_.add(TaskKind::Variable, &root, v, 0, kFirstRank);
-    // A value that is refused is so before anything is done.
-    if (applying_) {
-      scheduler_.run();
-      if (diags_.has_errors()) return;
-    }
-  }
+  if (applying_ && ordered_ && !accepts_inputs()) return;
   begin();
   if (context_.test != nullptr) observe_for_test();
   start(root);
@@ -179,12 +156,14 @@ void Walk::run() {
   SourceRange first;
   for (TaskId id : stuck) {
     const Task& task = tasks_[id];
-    if (task.kind != TaskKind::Instance) continue;
+    if (task.kind != TaskKind::Instance && task.kind != TaskKind::ExpandResource) continue;
     if (names.empty())
       first = task.module->body().resources[task.item].range;
     else
       names += ", ";
-    names += fmt::format("`{}`", address(*task.module, task.item, task.row).to_string());
+    names +=
+        fmt::format("`{}`", task.kind == TaskKind::Instance ? address(*task.module, task.item, task.row).to_string()
+                                                            : graph_.address(node(*task.module, task.item)));
     if (names.size() > 400) {
       names += ", ...";
       break;
@@ -251,19 +230,9 @@ void Walk::run_task(TaskId id) {
         run_instance(id);
       break;
     case TaskKind::Variable:
-      ephemerals_.set_opens(Ephemerals::Opens::Never);
-      run_variable(id);
-      break;
     case TaskKind::Local:
-      ephemerals_.set_opens(Ephemerals::Opens::Never);
-      run_local(id);
-      break;
     case TaskKind::Output:
-      if (task.module->parent == nullptr)
-        ephemerals_.set_opens(Ephemerals::Opens::Last);
-      else if (task.module->body().outputs[task.item].preconditions.empty())
-        ephemerals_.set_opens(Ephemerals::Opens::Never);
-      run_output(id);
+      run_value(id);
       break;
     case TaskKind::Check:
       ephemerals_.set_opens(Ephemerals::Opens::Last);
@@ -286,10 +255,14 @@ void Walk::run_expand_resource(TaskId id) {
   Task task = tasks_[id];
   const ResourceInfo& info = task.module->body().resources[task.item];
   NodeIndex n = node(*task.module, task.item);
-  Evaluated result;
-  const Domain* domain = interpreter_.expand(*task.module, info.expand, result);
+  const NodeIndex first = graph_.orders_instances() ? kNoNode : graph_.prerequisite(n);
+  // Each invocation of an action decides for itself what a failure means.
+  if (info.mode == ResourceMode::Action && ordered_ && !completion_.await(id, first)) return;
   bool failed = false;
-  if (!settle(id, result, failed)) {
+  const bool may_start = info.mode == ResourceMode::Action || await_node(id, first, failed);
+  Evaluated result;
+  const Domain* domain = may_start ? interpreter_.expand(*task.module, info.expand, result) : nullptr;
+  if (!may_start || !settle(id, result, failed)) {
     if (!failed) return;
     instances_.fail_expansion(*task.module, task.item);
     completion_.fail(n);
@@ -302,34 +275,13 @@ void Walk::run_expand_resource(TaskId id) {
 void Walk::run_expand_call(TaskId id) {
   Task task = tasks_[id];
   uint32_t child = modules_[task.module->static_module].children[task.item];
-  Evaluated result = interpreter_.expand_call(*task.module, task.item);
   bool failed = false;
-  if (!settle(id, result, failed)) {
+  if (!await_node(id, graph_.scope_of(child), failed) ||
+      !settle(id, interpreter_.expand_call(*task.module, task.item), failed)) {
     if (!failed) return;
     completion_.fail_module(child);
   }
   completion_.finish_call(child);
-}
-
-void Walk::run_variable(TaskId id) {
-  Task task = tasks_[id];
-  bool failed = false;
-  settle(id, interpreter_.evaluate(*task.module, task.module->body().variables[task.item].inst), failed);
-}
-
-void Walk::run_local(TaskId id) {
-  Task task = tasks_[id];
-  bool failed = false;
-  settle(id, interpreter_.attempt(*task.module, InstId(task.item)), failed);
-}
-
-const std::vector<InstId>& Walk::locals(ModuleId module) {
-  auto [at, fresh] = locals_.try_emplace(module);
-  if (!fresh) return at->second;
-  const ModuleBody& body = context_.program.body(module);
-  for (InstId id : top_insts(body))
-    if (body.inst(id).kind == OpKind::Local) at->second.push_back(id);
-  return at->second;
 }
 
 void Walk::evaluated_domain(ModuleInstance& module, InstId expand, Domain& domain) {
@@ -345,7 +297,7 @@ void Walk::expanded(ModuleInstance& parent, uint32_t call) {
   uint32_t child = modules_[parent.static_module].children[call];
   for (ModuleInstance* module : parent.children[call]) {
     module->static_module = child;
-    if (on_demand_ || is_overridden(*module))
+    if (on_demand_ || is_overridden(*module) || completion_.has_all_instances(child))
       instances_.add_module(*module);
     else
       start(*module);
@@ -390,6 +342,7 @@ bool Walk::selects_call(uint32_t static_module) const {
     todo.pop_back();
     for (uint32_t r = 0; r < modules_.body(m).resources.size(); ++r)
       if (selection_.includes(graph_.resource(m, r))) return true;
+    if (std::ranges::any_of(graph_.values_in(m), [&](NodeIndex n) { return selection_.evaluates(n); })) return true;
     for (uint32_t child : modules_[m].children)
       if (child != UINT32_MAX) todo.push_back(child);
   }
@@ -455,7 +408,7 @@ EffectResult Walk::all_instances(ModuleInstance& module, uint32_t resource) {
 }
 
 EffectResult Walk::no_instance(ModuleInstance& module, InstId value) {
-  const NodeIndex n = applying_ ? graph_.of_value(module.static_module, value) : kNoNode;
+  const NodeIndex n = applying_ && graph_.orders_instances() ? graph_.of_value(module.static_module, value) : kNoNode;
   if (completion_.is_complete(n)) return {EffectResult::State::Ready, {}, 0};
   return {EffectResult::State::Pending, {}, completion_.event(n)};
 }
@@ -472,13 +425,34 @@ void Walk::finish_row(ModuleInstance& module, uint32_t resource, uint32_t row, V
 void Walk::fail_row(ModuleInstance& module, uint32_t resource, uint32_t row) {
   const NodeIndex n = node(module, resource);
   // A check stops nothing, also where a depends_on names the module around it.
-  if (!module.body().resources[resource].in_check) completion_.fail(n);
+  if (!module.body().resources[resource].in_check) applying_ ? completion_.fail_instance(n) : completion_.fail(n);
   instances_.fail(module, resource, row);
   if (!graph_.is_ephemeral(n)) ephemerals_.lifetimes().user_instance_done(module, resource, row);
   completion_.finish_work(n);
 }
 
+// As in Terraform, a reference to `a[0]` gets past the failure of `a[1]` only if this apply has changed `a[0]`.
+void Walk::block_failed_instances(NodeIndex resource) {
+  std::set<InstanceKey> changed;
+  std::set<InstanceKey> failed;
+  const auto is_instance = [&](NodeIndex n) { return graph_[n].kind == DependencyNode::Kind::Instance; };
+  if (std::ranges::none_of(graph_[resource].needed_by, is_instance)) return;
+  for (uint32_t m = 0; m < interpreter_.module_count(); ++m) {
+    ModuleInstance& module = interpreter_.module(m);
+    if (module.static_module != graph_[resource].module || !instances_.has_module(m)) continue;
+    const std::vector<Row>& rows = instances_.group(module, graph_[resource].resource).rows;
+    for (uint32_t row = 0; row < rows.size(); ++row)
+      if (rows[row].changed || rows[row].state == Row::State::Failed)
+        (rows[row].changed ? changed : failed).insert(domain_of(module, graph_[resource].resource).key(row));
+  }
+  for (const NodeIndex user : graph_[resource].needed_by)
+    if (is_instance(user) && (!changed.contains(graph_.key_of(user)) || failed.contains(graph_.key_of(user))))
+      completion_.fail(user);
+}
+
 void Walk::resource_completed(NodeIndex resource) {
+  if (completion_.has_failed(resource) && !completion_.has_failed_dependency(resource))
+    block_failed_instances(resource);
   if (!selection_.includes(resource)) return;
   providers_.release({config_of(resource), false});
   ephemerals_.lifetimes().user_done(resource);
@@ -497,7 +471,7 @@ bool Walk::settle(TaskId id, const Evaluated& result, bool& failed, Interpreter&
   if (task.attempts < kMaxAttempts) ++task.attempts;
   bool often = interpreter.waiting_truncated() || task.attempts == kMaxAttempts;
   NodeIndex needs = kNoNode;
-  if (often && task.module != nullptr && !on_demand_ && &interpreter == &interpreter_) {
+  if (often && graph_.orders_instances() && task.module != nullptr && !on_demand_ && &interpreter == &interpreter_) {
     if (task.kind == TaskKind::Instance || task.kind == TaskKind::ExpandResource) {
       needs = graph_.needs_of(node(*task.module, task.item));
     } else if (task.kind == TaskKind::Output) {
@@ -509,11 +483,17 @@ bool Walk::settle(TaskId id, const Evaluated& result, bool& failed, Interpreter&
   return false;
 }
 
-bool Walk::await_explicit(TaskId id, NodeIndex n) {
-  if (n == kNoNode) return true;
-  if (completion_.is_complete(n) || on_demand_ || tasks_[id].recorded)
-    return tasks_[id].kind != TaskKind::Instance || ephemerals_.await(id, n);
-  return completion_.await(id, n);
+bool Walk::await_node(TaskId id, NodeIndex n, bool& failed) {
+  failed = false;
+  if (n == kNoNode || !ordered_ || tasks_[id].recorded) return true;
+  failed = completion_.has_failed(n);
+  return !failed && completion_.await(id, n);
+}
+
+bool Walk::await_dependencies(TaskId id, bool& failed) {
+  const NodeIndex n = node(*tasks_[id].module, tasks_[id].item);
+  failed = !tasks_[id].recorded && completion_.has_failed_dependency(n);
+  return !failed && await_node(id, graph_.prerequisite(n), failed) && ephemerals_.await(id);
 }
 
 ActionWalk Walk::action_walk() {

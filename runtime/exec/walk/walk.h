@@ -22,10 +22,16 @@ namespace pravo::runtime {
 
 InterpreterOptions interpreter_options(const RunContext& context, bool applying);
 
+enum class WalkKind : uint8_t {
+  Plan,
+  Apply,
+  Graph,  // only finds the instances of a plan, in any order
+};
+
 class Walk : public EffectSource, public TaskRunner, protected InstanceSteps, private ProviderLifetimes::Listener {
  public:
   // Of `plan` it needs what there was before, and what the run is about; it must outlive the walk.
-  Walk(const RunContext& context, provider::Registry& providers, Diagnostics& diags, const Plan& plan, bool applying);
+  Walk(const RunContext& context, provider::Registry& providers, Diagnostics& diags, const Plan& plan, WalkKind kind);
   ~Walk() override;
 
   // --- EffectSource
@@ -51,7 +57,10 @@ class Walk : public EffectSource, public TaskRunner, protected InstanceSteps, pr
 
   // --- hooks
   virtual void run_instance(TaskId task) = 0;
+  // An output of the root module, whose dependencies have succeeded.
   virtual void run_output(TaskId task) = 0;
+  virtual void found_module_output(const ModuleInstance& /*module*/, const OutputInfo& /*info*/,
+                                   const Value& /*value*/) {}
   virtual void run_other(TaskId task) = 0;
   // Now and then while others work.
   virtual void idle() {}
@@ -85,8 +94,9 @@ class Walk : public EffectSource, public TaskRunner, protected InstanceSteps, pr
     return settle(task, result, failed, interpreter_of(task));
   }
   void open_group(ModuleInstance& module, uint32_t resource, uint32_t rows) final;
-  bool await_explicit(TaskId task, NodeIndex node) final;
-  bool await_postconditions(TaskId task) final;
+  bool await_node(TaskId task, NodeIndex node, bool& failed) final;
+  bool await_dependencies(TaskId task, bool& failed) final;
+  bool await_named_ephemerals(TaskId task) final { return ephemerals_.await(task); }
   bool holds_preconditions(TaskId task, bool& failed) final;
   bool evaluate_config_for(TaskId task, const ResourceInfo& info, const Schema& schema, const Value* caller,
                            Value& config, bool& failed) final;
@@ -176,6 +186,7 @@ class Walk : public EffectSource, public TaskRunner, protected InstanceSteps, pr
   // The plan of a destroy looks at the state. Of the configuration it evaluates what providers are configured from, and
   // of that reads only data sources: resources are what the state says.
   const bool on_demand_;
+  const bool ordered_;     // it visits the whole order graph, so tasks can wait for its nodes
   const bool only_looks_;  // a refresh: conditions that do not hold are told, and stop nothing
   Diagnostics& diags_;
   Order& order_;
@@ -206,8 +217,12 @@ class Walk : public EffectSource, public TaskRunner, protected InstanceSteps, pr
   bool selects_call(uint32_t static_module) const;
   void run_expand_resource(TaskId task);
   void run_expand_call(TaskId task);
-  void run_variable(TaskId task);
-  void run_local(TaskId task);
+  void block_failed_instances(NodeIndex resource);
+  // --- walk_values.cpp: variables, locals, outputs and checks
+  bool accepts_inputs();
+  void add_value_tasks(ModuleInstance& module);
+  void run_value(TaskId task);
+  bool evaluate_named(TaskId task, InstId value, bool& failed);
   const std::vector<InstId>& locals(ModuleId module);
   void run_check(TaskId task);
   // --- walk_tests.cpp

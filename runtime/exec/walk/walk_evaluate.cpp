@@ -122,14 +122,6 @@ bool Walk::holds_postconditions(TaskId id, const ResourceInfo& info, const Value
   return outcome == Conditions::Outcome::Pass;
 }
 
-bool Walk::await_postconditions(TaskId id) {
-  Task task = tasks_[id];
-  const ModuleBody& body = task.module->body();
-  if (std::ranges::none_of(body.resources[task.item].conditions, [&](InstId c) { return is_postcondition(body, c); }))
-    return true;
-  return await_explicit(id, graph_.needs_of(node(*task.module, task.item)));
-}
-
 EffectResult Walk::output_conditions(ModuleInstance& module, uint32_t output) {
   // A destroy has no tasks for outputs, and conditions must not stand in its way.
   if (on_demand_) return {EffectResult::State::Ready, {}, 0};
@@ -143,11 +135,6 @@ EffectResult Walk::output_conditions(ModuleInstance& module, uint32_t output) {
 bool Walk::output_preconditions_hold(TaskId id) {
   bool failed = false;
   return passes_conditions(id, conditions_.check_output(*tasks_[id].module, tasks_[id].item), failed);
-}
-
-void Walk::run_check(TaskId id) {
-  bool failed = false;
-  passes_conditions(id, conditions_.check_block(*tasks_[id].module, tasks_[id].item), failed);
 }
 
 }  // namespace pravo::runtime

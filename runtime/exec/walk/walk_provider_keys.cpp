@@ -65,6 +65,8 @@ bool Walk::choose_provider_instance(TaskId id, bool& failed) {
 bool Walk::find_provider_row(TaskId task, ProviderUse use, uint32_t& row, bool& failed) {
   failed = false;
   const ProviderConfig& config = configs_[use.config];
+  // Every evaluation of a provider block starts here.
+  if (!use.recorded && !await_node(task, graph_.prerequisite(config.module, config.inst), failed)) return false;
   row = !config.expand.valid() && config.key.is_none() ? 0 : kNoIndex;
   if (!config.expand.valid()) return true;
   if (const std::optional<bool> mocked = context_.doubles ? context_.doubles->has_instance(config) : std::nullopt) {

@@ -97,17 +97,17 @@ def check_runs(top):
     write(directory, {"main.tf": REPLACEMENTS})
     x, y, first = 'terraform_data.a["x"]', 'terraform_data.a["y"]', "terraform_data.first"
     bx, by, uses = 'terraform_data.b["x"]', 'terraform_data.b["y"]', "terraform_data.uses_it"
-    expect("plan, instance by instance", edges(directory, "-type=plan", "-var=v=1"),
-           {f"plan {x}": [], f"plan {y}": [], f"plan {bx}": [f"plan {x}"], f"plan {by}": [f"plan {y}"],
-            f"plan {first}": [], f"plan {uses}": [f"plan {first}"]})
+    expect("plan, block by block", edges(directory, "-type=plan", "-var=v=1"),
+           {f"plan {x}": [], f"plan {y}": [], f"plan {bx}": [f"plan {x}", f"plan {y}"],
+            f"plan {by}": [f"plan {x}", f"plan {y}"], f"plan {first}": [], f"plan {uses}": [f"plan {first}"]})
     checked(PRAVOC, directory, "apply", "-auto-approve", "-var=v=1")
     expect("apply where nothing is to do", edges(directory, "-type=apply", "-var=v=1"), {})
     checked(PRAVOC, directory, "plan", "-out=p", "-var=v=2")
     # What is updated waits for all destroys of what it depended on, as the state recorded it: by resource.
     expect("apply of replacements", edges(directory, "-plan=p"),
            {f"create {x}": [f"destroy {x}"], f"create {y}": [f"destroy {y}"], f"destroy {x}": [], f"destroy {y}": [],
-            f"update {bx}": sorted([f"create {x}", f"destroy {x}", f"destroy {y}"]),
-            f"update {by}": sorted([f"create {y}", f"destroy {x}", f"destroy {y}"]),
+            f"update {bx}": sorted([f"create {x}", f"create {y}", f"destroy {x}", f"destroy {y}"]),
+            f"update {by}": sorted([f"create {x}", f"create {y}", f"destroy {x}", f"destroy {y}"]),
             f"create {first}": [], f"update {uses}": [f"create {first}"],
             f"destroy {first}": sorted([f"create {first}", f"update {uses}"])})
     expect("destroy", edges(directory, "-type=plan-destroy", "-var=v=1"),

@@ -50,7 +50,8 @@ void run_advise(RunContext& c) {
 void run_order(RunContext& c) {
   const auto policy = c.option("-eager-ephemeral") ? passes::EphemeralPolicy::Eager : passes::EphemeralPolicy::Needed;
   if (const Program* program = input_program(c))
-    c.outputs["order"] = passes::print_order(*passes::compute_order(*program, policy));
+    c.outputs["order"] =
+        passes::print_order(*passes::compute_order(*program, c.ir_text ? nullptr : lowered_refactorings(c), policy));
 }
 
 void run_check(RunContext& c) {

@@ -276,7 +276,7 @@ void RuntimeRun::run(bool apply) {
   context.variables = inputs_;
   context.directory = c_.directory();
   context.parallelism = 1;
-  context.order = passes::compute_order(*program_, ephemerals_);
+  context.order = passes::compute_order(*program_, context.refactorings, ephemerals_);
   context.observer = &observer;
   context.stop = &stop;
   provider::Registry providers = runtime::make_registry(context);

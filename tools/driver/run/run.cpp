@@ -45,7 +45,7 @@ runtime::RunContext make_context(const Compilation& compilation, const std::stri
   const auto policy = settings.eager_ephemeral  ? passes::EphemeralPolicy::Eager
                       : settings.lazy_ephemeral ? passes::EphemeralPolicy::Lazy
                                                 : passes::EphemeralPolicy::Needed;
-  context.order = passes::compute_order(*compilation.program, policy);
+  context.order = passes::compute_order(*compilation.program, &compilation.refactorings, policy);
   context.refactorings = &compilation.refactorings;
   for (const auto& [name, input] : compilation.inputs) {
     // A specification reads its environment on every run, so a saved plan must agree with all of it.

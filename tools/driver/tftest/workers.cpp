@@ -24,7 +24,7 @@ runtime::RunContext TestWorker::context(const PreparedRun& run, runtime::TestHoo
   runtime::RunContext out(run.module->program());
   run.module->describe(out);
   std::shared_ptr<runtime::Order>& order = orders_[run.module];
-  if (order == nullptr) order = passes::compute_order(out.program);
+  if (order == nullptr) order = passes::compute_order(out.program, out.refactorings);
   out.order = order;
   out.variables = run.variables;
   out.environment = suite_.compilation->environment;

@@ -145,7 +145,7 @@ void run_graph(const GraphOptions& options, Session& session) {
   }
   std::optional<runtime::OperationGraph> graph;
   if (kind == nullptr)
-    graph = runtime::configuration_graph(*passes::compute_order(*compilation->program));
+    graph = runtime::configuration_graph(*passes::compute_order(*compilation->program, &compilation->refactorings));
   else
     graph = planned_graph(options, *kind, *compilation, providers, templates, std::move(saved), std::move(of_saved),
                           session);

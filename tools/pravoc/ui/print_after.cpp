@@ -82,8 +82,10 @@ const std::vector<Pass>& passes_in_order() {
          passes::MarkFacts facts = passes::propagate_marks(*c.program, c.schemas);
          passes::advise(*c.program, facts, c.schemas, c.sources, found);
        })},
-      {"order", [](driver::Compilation& c, const std::vector<std::string>&,
-                   const Terminal&) { return passes::print_order(*passes::compute_order(*c.program)); }},
+      {"order",
+       [](driver::Compilation& c, const std::vector<std::string>&, const Terminal&) {
+         return passes::print_order(*passes::compute_order(*c.program, &c.refactorings));
+       }},
   };
   return list;
 }
