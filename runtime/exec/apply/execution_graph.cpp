@@ -1,11 +1,13 @@
 #include "runtime/exec/apply/execution_graph.h"
 
 #include <algorithm>
+#include <array>
 #include <deque>
 #include <map>
 #include <set>
 
 #include <fmt/format.h>
+#include <llvm/ADT/DenseMap.h>
 #include <llvm/ADT/StringMap.h>
 
 #include "ir/program/cue_addresses.h"
@@ -18,7 +20,7 @@ namespace {
 
 // Dependencies that were recorded at different times can contradict each other. In a cycle the later rule gives way.
 enum class OrderRule : uint8_t {
-  Fixed,                  // the flow of values, and the two halves of a replacement
+  Fixed,                  // the order graph, and the two halves of a replacement
   ProviderInputsOutlive,  // what a destroy's provider is configured from stays until that destroy is done
   DependentsDestroyedFirst,
   SupersededAsReplaced,  // a specification's object, and the one of another kind that takes its path
@@ -29,7 +31,42 @@ enum class OrderRule : uint8_t {
   ChangeAfterDependencyGone,
   DependenciesChangedFirst,  // before an object that is destroyed last
   ActionInputsExist,         // what the action of a destroy event refers to
+  IndirectChanges,           // the rules between changes and destroys, through resources in between
 };
+
+// What the operations of a stage do.
+struct Operations {
+  Action action = Action::NoOp;
+  bool destroys = false;  // else they create, update or read
+  bool last = false;      // destroys as with create_before_destroy
+};
+
+// An order between the operations of a resource and those of each resource that it depends on, directly or not.
+struct DependencyRule {
+  std::string_view barrier;  // in the names of stages
+  OrderRule direct;
+  OrderRule indirect;
+  bool dependent_first;
+  bool (*of_dependent)(const Operations&);
+  bool (*of_dependency)(const Operations&);
+};
+constexpr auto kAnyChange = [](const Operations& o) { return !o.destroys; };
+constexpr auto kAnyDestroy = [](const Operations& o) { return o.destroys; };
+constexpr auto kFirstDestroy = [](const Operations& o) { return o.destroys && !o.last; };
+constexpr auto kLastDestroy = [](const Operations& o) { return o.last; };
+template <Action kExcept>
+constexpr auto kChangeBut = [](const Operations& o) { return !o.destroys && o.action != kExcept; };
+constexpr std::array<DependencyRule, 5> kDependencyRules{{
+    {"unused", OrderRule::DependentsDestroyedFirst, OrderRule::IndirectDependentsFirst, true, kAnyDestroy, kAnyDestroy},
+    {"dependents changed", OrderRule::DependentsChangedFirst, OrderRule::IndirectChanges, true, kAnyChange,
+     kLastDestroy},
+    {"dependents gone", OrderRule::ChangeAfterDependentsGone, OrderRule::IndirectChanges, true, kFirstDestroy,
+     kAnyChange},
+    {"gone", OrderRule::ChangeAfterDependencyGone, OrderRule::IndirectChanges, false,
+     kChangeBut<Action::CreateThenDelete>, kFirstDestroy},
+    {"changed", OrderRule::DependenciesChangedFirst, OrderRule::IndirectChanges, false, kLastDestroy,
+     kChangeBut<Action::DeleteThenCreate>},
+}};
 
 bool same_dependencies(const DependencyList& a, const DependencyList& b) { return a == b || (a && b && *a == *b); }
 
@@ -67,7 +104,7 @@ class OrderBuilder {
     for (NodeIndex n = 0; n < graph_.size(); ++n)
       for (NodeIndex need : graph_[n].needs) assume(need, n);
     for (Batch& batch : batches_) batch.destroys ? connect_destroys(batch) : connect_changes(batch);
-    connect_indirectly();
+    connect_dependencies();
     connect_destroy_actions();
 
     do kept_ = break_cycles(vertex(order_.stages.size()), edges_);
@@ -118,12 +155,9 @@ class OrderBuilder {
  private:
   struct Resource;
   // The operations of a stage.
-  struct Batch {
+  struct Batch : Operations {
     Resource* resource = nullptr;
-    Action action = Action::NoOp;
     DependencyList dependencies;
-    bool destroys = false;
-    bool last = false;
     StageId successor = kNoStage;  // of the change of the same instances
     ProviderUse provider;
 
@@ -137,10 +171,12 @@ class OrderBuilder {
     std::string name;
     NodeIndex node = kNoNode;
     std::vector<Batch*> batches;
-    StageId unused = kNoStage;  // all destroys of its direct and indirect dependents are done
+    std::vector<Resource*> dependencies{};  // of all its objects together
+    bool has_dependencies = false;          // they are known
+    const Batch* named_by = nullptr;        // the last batch whose dependencies were found to include it
   };
 
-  // The nodes of the dependency graph come first: they stand for the flow of values when cycles are looked for.
+  // The nodes of the dependency graph come first: they stand for the order of references when cycles are looked for.
   uint32_t vertex(size_t stage) const { return static_cast<uint32_t>(graph_.size() + stage); }
 
   size_t add_edge(uint32_t first, uint32_t second, OrderRule rule, bool enforced) {
@@ -151,7 +187,7 @@ class OrderBuilder {
   size_t require(StageId first, StageId second, OrderRule rule) {
     return add_edge(vertex(first), vertex(second), rule, true);
   }
-  // An order that the walk keeps by itself, instance by instance.
+  // An order that the walk keeps by itself.
   size_t assume(uint32_t first, uint32_t second, OrderRule rule = OrderRule::Fixed) {
     return add_edge(first, second, rule, false);
   }
@@ -163,16 +199,8 @@ class OrderBuilder {
 
   Resource& resource(std::string_view name) {
     auto [at, added] = resources_.try_emplace(name);
-    if (added) at->second = {std::string(name), graph_.find(name), {}, kNoStage};
+    if (added) at->second = {std::string(name), graph_.find(name), {}};
     return at->second;
-  }
-
-  StageId unused_stage(Resource& of) {
-    if (of.unused == kNoStage) {
-      of.unused = add_stage(of.name + " unused");
-      reached_.push_back(&of);
-    }
-    return of.unused;
   }
 
   template <class Visit>
@@ -227,19 +255,11 @@ class OrderBuilder {
   }
 
   void connect_changes(const Batch& batch) {
-    if (const NodeIndex n = batch.resource->node; n != kNoNode) {
-      for (NodeIndex need : graph_[n].needs) assume(need, vertex(batch.stage));
-      assume(vertex(batch.stage), n);
-      if (batch.action == Action::Read) read_after_removed_resources(batch);
-    }
-    for_each_resource(batch.dependencies, *batch.resource, [&](const Resource& dependency) {
-      for (const Batch* other : dependency.batches) {
-        if (other->last)
-          require(batch.stage, other->stage, OrderRule::DependentsChangedFirst);
-        else if (other->destroys && batch.action != Action::CreateThenDelete)
-          require(other->stage, batch.stage, OrderRule::ChangeAfterDependencyGone);
-      }
-    });
+    const NodeIndex n = batch.resource->node;
+    if (n == kNoNode) return;
+    for (NodeIndex need : graph_[n].needs) assume(need, vertex(batch.stage));
+    assume(vertex(batch.stage), n);
+    if (batch.action == Action::Read) read_after_removed_resources(batch);
   }
 
   // A module that `depends_on` names includes the resources that were removed from it.
@@ -269,17 +289,6 @@ class OrderBuilder {
     else if (batch.successor != kNoStage)
       batch.successor_edge = assume(vertex(batch.successor), vertex(batch.stage),
                                     is_replace(batch.action) ? OrderRule::Fixed : OrderRule::DeposedAfterSuccessor);
-    for_each_resource(batch.dependencies, *batch.resource, [&](Resource& dependency) {
-      require(batch.stage, unused_stage(dependency), OrderRule::IndirectDependentsFirst);
-      for (const Batch* other : dependency.batches) {
-        if (other->destroys)
-          require(batch.stage, other->stage, OrderRule::DependentsDestroyedFirst);
-        else if (!batch.last)
-          require(batch.stage, other->stage, OrderRule::ChangeAfterDependentsGone);
-        else if (other->action != Action::DeleteThenCreate)
-          require(other->stage, batch.stage, OrderRule::DependenciesChangedFirst);
-      }
-    });
     if (batch.provider.config == kNoConfig) return;
     const NodeIndex inputs = providers_.inputs(batch.provider.config).node;
     if (inputs == kNoNode) return;
@@ -344,28 +353,93 @@ class OrderBuilder {
     return found;
   }
 
-  // A long list of dependencies is recorded without the indirect ones, so order has to pass through what stays.
-  void connect_indirectly() {
-    if (reached_.empty()) return;
-    llvm::StringMap<std::vector<DependencyList>> recorded;
+  // --- the rules between a resource and its dependencies
+
+  void connect_dependencies() {
+    if (std::ranges::none_of(batches_, [](const Batch& batch) { return batch.dependencies != nullptr; })) return;
+    read_recorded_dependencies();
+    std::vector<size_t> rules;
+    for (size_t rule = 0; rule < kDependencyRules.size(); ++rule)
+      if (std::ranges::any_of(batches_, kDependencyRules[rule].of_dependency)) rules.push_back(rule);
+    std::vector<Resource*> named;
+    for (const Batch& batch : batches_) {
+      named.clear();
+      for_each_resource(batch.dependencies, *batch.resource,
+                        [&](Resource& dependency) { named.emplace_back(&dependency)->named_by = &batch; });
+      for (Resource* dependency : named) {
+        const bool leads_further = may_lead_further(batch, *dependency);
+        for (const size_t rule : rules) {
+          if (!kDependencyRules[rule].of_dependent(batch)) continue;
+          connect_batches(rule, batch.stage, *dependency, kDependencyRules[rule].direct);
+          if (leads_further) connect(rule, batch.stage, barrier(rule, *dependency), kDependencyRules[rule].indirect);
+        }
+      }
+    }
+  }
+
+  void connect(size_t rule, StageId dependent, StageId dependency, OrderRule rank) {
+    if (!kDependencyRules[rule].dependent_first) std::swap(dependent, dependency);
+    require(dependent, dependency, rank);
+  }
+
+  void connect_batches(size_t rule, StageId dependent, const Resource& dependency, OrderRule rank) {
+    for (const Batch* other : dependency.batches)
+      if (kDependencyRules[rule].of_dependency(*other)) connect(rule, dependent, other->stage, rank);
+  }
+
+  // A long list of dependencies is recorded without the indirect ones. To search a long list costs more than a barrier.
+  bool may_lead_further(const Batch& batch, Resource& dependency) {
+    const std::vector<Resource*>& further = dependencies_of(dependency);
+    return further.size() > RecordedDependencies::kMaxRecorded ||
+           std::ranges::any_of(further, [&](const Resource* one) { return one->named_by != &batch; });
+  }
+
+  // The stage that stands, under one rule, for a resource and all that it depends on.
+  StageId barrier(size_t rule, Resource& first) {
+    std::vector<Resource*> todo;
+    const auto stage_of = [&](Resource* of) {
+      const auto [at, added] = barriers_[rule].try_emplace(of);
+      if (added)
+        at->second = add_stage(fmt::format("{} {}", todo.emplace_back(of)->name, kDependencyRules[rule].barrier));
+      return at->second;
+    };
+    const StageId out = stage_of(&first);
+    while (!todo.empty()) {
+      Resource* from = todo.back();
+      todo.pop_back();
+      const StageId stage = stage_of(from);
+      connect_batches(rule, stage, *from, OrderRule::Fixed);
+      for (Resource* next : dependencies_of(*from))
+        connect(rule, stage, stage_of(next), kDependencyRules[rule].indirect);
+    }
+    return out;
+  }
+
+  void add_dependencies(Resource& to, const DependencyList& list) {
+    to.has_dependencies = true;
+    for_each_resource(list, to, [&](Resource& dependency) { to.dependencies.push_back(&dependency); });
+  }
+
+  const std::vector<Resource*>& dependencies_of(Resource& of) {
+    if (!of.has_dependencies && of.node != kNoNode) add_dependencies(of, dependencies_.of(of.node));
+    return of.dependencies;
+  }
+
+  void read_recorded_dependencies() {
+    llvm::DenseMap<Resource*, const DependencyList*> previous;
     for (const StateResource* stored : plan_.prior.address_order()) {
       if (stored->address.mode != ResourceMode::Managed) continue;
-      std::vector<DependencyList>& lists = recorded[stored->address.static_text()];
-      for (const StateInstance& instance : stored->instances)
-        if (instance.current && (lists.empty() || !same_dependencies(lists.back(), instance.current->dependencies)))
-          lists.push_back(instance.current->dependencies);
-    }
-    while (!reached_.empty()) {
-      const Resource& from = *reached_.back();
-      reached_.pop_back();
-      for (const Batch* batch : from.batches)
-        if (batch->destroys) require(from.unused, batch->stage, OrderRule::Fixed);
-      std::vector<DependencyList>& lists = recorded[from.name];
-      if (lists.empty() && from.node != kNoNode) lists.push_back(dependencies_.of(from.node));
-      for (const DependencyList& list : lists)
-        for_each_resource(list, from, [&](Resource& dependency) {
-          require(from.unused, unused_stage(dependency), OrderRule::IndirectDependentsFirst);
-        });
+      Resource& of = resource(stored->address.static_text());
+      const auto add = [&](const InstanceObject& object) {
+        // Most objects of a resource have the same list.
+        const DependencyList* last = std::exchange(previous[&of], &object.dependencies);
+        if (object.dependencies && (last == nullptr || !same_dependencies(*last, object.dependencies)))
+          add_dependencies(of, object.dependencies);
+      };
+      for (const StateInstance& instance : stored->instances) {
+        if (instance.current) add(*instance.current);
+        for (const auto& [key, object] : instance.deposed) add(object);
+      }
     }
   }
 
@@ -377,7 +451,7 @@ class OrderBuilder {
   std::vector<Placement> placements_;
   llvm::StringMap<Resource> resources_;
   std::deque<Batch> batches_;
-  std::vector<Resource*> reached_;  // their `unused` stages are still to be connected
+  std::array<llvm::DenseMap<Resource*, StageId>, kDependencyRules.size()> barriers_;
   std::map<ConfigIndex, StageId> provider_stages_;
   std::vector<RankedEdge> edges_;
   std::vector<bool> enforced_;  // by edge

@@ -1,5 +1,5 @@
-// The execution graph of an apply: its operations, and the order that destroys impose on them beyond the flow of values
-// (docs/internals/planning.md, "Order of operations"). It is built before anything runs and has no cycle. `apply`
+// The execution graph of an apply: its operations, and the order that destroys impose on them beyond the order graph
+// (docs/internals/order.md). It is built before anything runs and has no cycle. `apply`
 // executes it and `graph` prints it.
 #pragma once
 

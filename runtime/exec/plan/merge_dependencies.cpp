@@ -57,4 +57,44 @@ void merge_dependencies(std::span<const DependencyMerge> objects, OnCycle on_cyc
   }
 }
 
+const Str* dropped_dependency(const DependencyList& recorded, const DependencyList& configured) {
+  if (!recorded || (configured && *recorded == *configured)) return nullptr;
+  const auto found = std::ranges::find_if(*recorded, [&](const Str& name) {
+    return !configured || !std::ranges::binary_search(*configured, name.view(), {}, &Str::view);
+  });
+  return found == recorded->end() ? nullptr : &*found;
+}
+
+void drop_dependencies(const State& state, std::vector<DependencyMerge> objects, std::vector<DependencyMerge>& merges) {
+  if (objects.empty()) return;
+  struct Dropped {
+    Str one;
+    size_t recorded = 0;
+    bool is_needed = false;
+  };
+  llvm::StringMap<Dropped> dropped;
+  for (const DependencyMerge& merge : objects)
+    dropped[merge.resource] = {*dropped_dependency(merge.object->dependencies, merge.configured),
+                               merge.object->dependencies->size()};
+  const auto visit = [&](const DependencyList& list) {
+    if (!list) return;
+    for (const Str& name : *list)
+      if (const auto found = dropped.find(name.view()); found != dropped.end())
+        found->second.is_needed |= list->size() <= found->second.recorded ||
+                                   !std::ranges::binary_search(*list, found->second.one.view(), {}, &Str::view);
+  };
+  state.for_each([&](const StateResource& resource) {
+    for (const StateInstance& instance : resource.instances) {
+      if (instance.current) visit(instance.current->dependencies);
+      for (const auto& [key, object] : instance.deposed) visit(object.dependencies);
+    }
+  });
+  for (DependencyMerge& merge : objects) {
+    if (dropped[merge.resource].is_needed)
+      merges.push_back(std::move(merge));
+    else
+      merge.object->dependencies = merge.configured;
+  }
+}
+
 }  // namespace pravo::runtime

@@ -3,6 +3,7 @@
 
 #include <span>
 #include <string>
+#include <vector>
 
 #include "runtime/state/state.h"
 
@@ -18,5 +19,12 @@ struct DependencyMerge {
 enum class OnCycle : uint8_t { KeepRecorded, KeepConfigured };
 
 void merge_dependencies(std::span<const DependencyMerge> objects, OnCycle on_cycle);
+
+// A recorded dependency that the configuration no longer has; null if there is none.
+const Str* dropped_dependency(const DependencyList& recorded, const DependencyList& configured);
+
+// Gives unchanged objects with a dropped dependency their configured ones. A list without the indirect dependencies
+// still needs the old ones of the objects that it names, so these are added to `merges` instead.
+void drop_dependencies(const State& state, std::vector<DependencyMerge> objects, std::vector<DependencyMerge>& merges);
 
 }  // namespace pravo::runtime

@@ -318,10 +318,10 @@ void PlanWalk::refresh_metadata(const InstanceAddress& where, const std::string&
   if (only_looks_) object.create_before_destroy = graph_.create_before_destroy(n);
   const auto update = [this, &resource, &object, n, unchanged] {
     DependencyList configured = n == kNoNode ? nullptr : dependencies_.of(n, resource.address);
-    if (unchanged)
+    if (unchanged && dropped_dependency(object.dependencies, configured) == nullptr)
       object.dependencies = std::move(configured);
     else if (configured || object.dependencies)
-      merges_.push_back({resource.address.static_text(), &object, std::move(configured)});
+      (unchanged ? drops_ : merges_).push_back({resource.address.static_text(), &object, std::move(configured)});
   };
   if (paths_)
     dependency_updates_.emplace_back(update);
@@ -331,6 +331,7 @@ void PlanWalk::refresh_metadata(const InstanceAddress& where, const std::string&
 
 void PlanWalk::finish_prior() {
   for (const std::function<void()>& update : dependency_updates_) update();
+  drop_dependencies(plan_.prior, std::move(drops_), merges_);
   // Providers answer in any order, which must not decide where a cycle is broken.
   std::ranges::stable_sort(merges_, {}, &DependencyMerge::resource);
   merge_dependencies(merges_, options_.mode == PlanMode::Destroy ? OnCycle::KeepConfigured : OnCycle::KeepRecorded);

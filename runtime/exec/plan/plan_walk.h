@@ -228,6 +228,7 @@ class PlanWalk : public Walk {
   };
   std::vector<Correction> corrections_;
   std::vector<DependencyMerge> merges_;
+  std::vector<DependencyMerge> drops_;  // as for drop_dependencies()
   std::vector<std::function<void()>>
       dependency_updates_;                  // they wait until all resources with a pattern have their keys
   std::shared_ptr<ActionPlanner> actions_;  // null: there are none
