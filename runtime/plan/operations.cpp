@@ -323,7 +323,7 @@ PlanOutput plan_object(provider::Provider& provider, const PlanInput& input) {
   report_echoes(input.options.guard.withhold_from(out.refreshed.current, stored), true, out.messages);
   const Value& current = out.refreshed.current;
 
-  if (input.only_imports) return out;
+  if (input.only_reads) return out;
   if (input.config.is_null()) {
     out.planned = Value::null(schema.type);
     out.action = current.is_null() ? Action::NoOp : Action::Delete;

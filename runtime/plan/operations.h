@@ -81,7 +81,7 @@ struct PlanInput {
   ChangeOptions options;
   std::optional<RefreshOutput> refreshed;  // if `refresh` was done before
   bool only_reads_changes = false;         // refresh only if the record shows a change
-  bool only_imports = false;               // nothing is validated or planned
+  bool only_reads = false;                 // nothing is validated or planned
 };
 
 struct PlanOutput {

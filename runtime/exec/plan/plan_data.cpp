@@ -7,47 +7,38 @@
 
 namespace pravo::runtime {
 
-// Whether something that the data source waits for will change: then it is read when that is done. One with conditions
-// waits for every change that it could depend on, since that may be what makes them hold.
-bool PlanWalk::loses_objects(const std::string& address, const ModulePath* module) {
-  if (options_.mode != PlanMode::Normal) return false;
-  return pending_destroys_.any(address, module, [&](const StateResource& resource, const StateInstance& instance) {
-    const bool is_orphan = instance.current && !matched_.contains(&instance);
-    if (!is_orphan && instance.deposed.empty()) return false;
-    const InstanceAddress where{resource.address, instance.key};
-    return (is_orphan || selects_deposed(where)) && !is_kept(resource.address) && is_selected(where);
-  });
+bool PlanWalk::is_to_be_destroyed(const PendingChanges::Orphan& orphan) {
+  if (options_.mode != PlanMode::Normal || matched_.contains(orphan.instance)) return false;
+  const InstanceAddress where{orphan.resource->address, orphan.instance->key};
+  return is_selected(where) && !is_kept(where.resource) &&
+         !skips_destroy({where, {}, orphan.resource, &*orphan.instance->current}) &&
+         (!leaves_dependents() || is_targeted(where) || !is_used_outside(where.resource));
 }
 
-bool PlanWalk::dependency_pending(const Task& task, bool conditions) {
-  static const DependencyGraph::Awaited kNothing;
-  const NodeIndex self = node(*task.module, task.item);
-  const DependencyGraph::Awaited* awaited = graph_.awaited(self);
-  if (awaited == nullptr) awaited = &kNothing;
-  auto changes = [&](NodeIndex n) {
-    if (!graph_[n].is_resource() || graph_.info(n).mode != ResourceMode::Managed) return false;
-    bool same_module = graph_[n].module == task.module->static_module;
-    for (uint32_t m = 0; m < interpreter_.module_count(); ++m) {
-      const ModuleInstance& instance = interpreter_.module(m);
-      if (instance.static_module != graph_[n].module || (same_module && &instance != task.module)) continue;
-      if (instances_.has_module(m) && instances_.group(instance, graph_[n].resource).changed) return true;
+std::optional<bool> PlanWalk::dependency_pending(TaskId task, bool conditions) {
+  const ModuleInstance& module = *tasks_[task].module;
+  const NodeIndex reader = node(module, tasks_[task].item);
+  std::vector<PendingChanges::Orphan> orphans;
+  if (pending_.defers(reader, module, conditions, orphans)) return true;
+  // Destroys are planned last, and an object that is gone already has none.
+  for (const auto& [resource, instance] : orphans) {
+    // Its provider cannot be asked before this read is done.
+    if (const ConfigIndex used = config_of_recorded(resource->address, resource->provider);
+        used != kNoConfig && configs_[used].inst.valid() &&
+        graph_.depends_on(graph_.of_value(configs_[used].module, configs_[used].inst), reader))
+      return true;
+    Probe& probe = probes_[&*instance->current];
+    if (probe.done == kNoEvent) {
+      probe.done = scheduler_.new_event();
+      Orphan orphan{{resource->address, instance->key}, {}, resource, &*instance->current};
+      orphan.is_probe = true;
+      start_deletion(std::move(orphan));
     }
-    return completion_.is_complete(n) &&
-           loses_objects(graph_.address(n), same_module ? task.module->path.get() : nullptr);
-  };
-  // These may have objects whose resources are no longer configured.
-  for (const std::string& module : graph_.awaited_modules(self))
-    if (loses_objects(module, nullptr)) return true;
-  if (std::any_of(awaited->resources.begin(), awaited->resources.end(), changes)) return true;
-  std::vector<NodeIndex> todo = awaited->sources;
-  if (conditions) todo.insert(todo.end(), graph_[self].needs.begin(), graph_[self].needs.end());
-  std::unordered_set<NodeIndex> seen(todo.begin(), todo.end());
-  while (!todo.empty()) {
-    NodeIndex n = todo.back();
-    todo.pop_back();
-    if (changes(n)) return true;
-    for (NodeIndex next : graph_[n].needs)
-      if (seen.insert(next).second) todo.push_back(next);
+    if (!scheduler_.signaled(probe.done)) {
+      scheduler_.wait(task, {&probe.done, 1});
+      return std::nullopt;
+    }
+    if (!probe.read.current.is_null()) return true;
   }
   return false;
 }
@@ -61,7 +52,7 @@ std::optional<bool> PlanWalk::opens_at_apply(TaskId id) {
   if (context_.program.dialect != Dialect::OpenTofu && order_.uses.is_needed_at_plan(self)) return false;
   for (const NodeIndex n : awaited->resources)
     if (!completion_.await(id, n)) return std::nullopt;
-  return dependency_pending(task, false);
+  return dependency_pending(id, false);
 }
 
 // A data source that the apply reads. One in a check is read there again, so that the check sees what the apply made.
@@ -100,7 +91,9 @@ void PlanWalk::plan_data(TaskId id, const ResourceInfo& info, const Schema& type
   ActionReason reason = ActionReason::None;
   if (!config.is_wholly_known())
     reason = ActionReason::ReadBecauseConfigUnknown;
-  else if (dependency_pending(task, !info.conditions.empty()))
+  else if (const std::optional<bool> pending = dependency_pending(id, !info.conditions.empty()); !pending)
+    return;
+  else if (*pending)
     reason = ActionReason::ReadBecauseDependencyPending;
   if (reason != ActionReason::None) {
     if (!choose_provider_instance(id, failed)) {

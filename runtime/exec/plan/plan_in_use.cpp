@@ -45,6 +45,20 @@ using Findings = std::map<std::pair<std::string, std::string>, std::vector<std::
 
 }  // namespace
 
+bool PlanWalk::is_used_outside(const ResourceAddress& resource) {
+  if (!used_outside_) {
+    used_outside_.emplace();
+    plan_.prior.for_each([&](const StateResource& other) {
+      for (const StateInstance& instance : other.instances)
+        if (instance.current && instance.current->dependencies && !is_selected({other.address, instance.key}))
+          for (const Str& name : *instance.current->dependencies)
+            used_outside_->insert(scoped_dependency(*other.address.module, name.view()));
+    });
+  }
+  return used_outside_->contains(resource.to_string()) ||
+         used_outside_->contains(in_any_instance(resource.static_text()));
+}
+
 void PlanWalk::remove_orphans_in_use() {
   llvm::DenseSet<const InstanceObject*> leaving;
   std::unordered_map<std::string, std::vector<const Orphan*>> optional;  // by the names of their resources

@@ -164,6 +164,9 @@ void PlanWalk::plan_deletion(TaskId id) {
   // What becomes of an object that is forgotten is nobody's business.
   input->refresh.refresh = options_.refresh && !orphan.forget && options_.reading != ReadScope::Minimal;
   if (early_reads_ && !orphan.forget && !early_reads_->take(id, orphan.object, input->refreshed)) return;
+  if (const auto probe = probes_.find(orphan.object); probe != probes_.end() && !orphan.is_probe)
+    input->refreshed = probe->second.read;
+  input->only_reads = orphan.is_probe;
   const bool refresh = input->refresh.refresh && !input->refreshed;
   input->refresh.provider_meta = metas_.find(orphan.address.resource, provider_address);
   const bool retyped = set_source_type(orphan.address, input->refresh);
@@ -197,6 +200,10 @@ void PlanWalk::plan_deletion(TaskId id) {
         bool errors =
             reporter_.report(output->messages, context_.program.body(ModuleId(0)), InstId(), {}, text, {&before, 1});
         if (errors || output->failed || output->refreshed.failed) return;
+        if (o.is_probe) {
+          probes_[o.object].read = std::move(output->refreshed);
+          return scheduler_.signal(probes_[o.object].done);
+        }
         const bool drifted = !output->refreshed.recorded.equals_raw(output->refreshed.current);
         if (drifted || is_drift(o.address))
           add_drift(o.address, *o.resource, as_recorded(output->refreshed.recorded), before, type->version);

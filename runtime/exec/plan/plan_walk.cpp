@@ -270,7 +270,7 @@ void PlanWalk::plan_managed(TaskId id, const ResourceInfo& info, const Schema& t
   auto input = std::make_shared<PlanInput>();
   if (early_reads_ && !early_reads_->take(id, record, input->refreshed)) return;
   input->import = import;
-  input->only_imports = options_.import.has_value();
+  input->only_reads = options_.import.has_value();
   input->type = context_.program.text(info.type);
   input->schema = &type;
   input->refresh.type = input->type;
@@ -423,15 +423,17 @@ void PlanWalk::planned(TaskId id, const InstanceAddress& where, const StateInsta
   }
 
   Value value = without_stale(with_open_echoes(block, change.after), refresh.stale);
-  bool changed = change.action != Action::NoOp;
+  // We mark more than Terraform does. To record a mark must not defer a read, replace an object or invoke an action.
+  const bool changed = output.action != Action::NoOp;
+  if (changed) pending_.add(node(module, task.item));
   if (change_of_.size() <= module.index) change_of_.resize(module.index + 1);
   std::vector<std::vector<uint32_t>>& of_module = change_of_[module.index];
   of_module.resize(module.body().resources.size());
   std::vector<uint32_t>& rows = of_module[task.item];
   rows.resize(instances_.group(module, task.item).rows.size(), UINT32_MAX);
-  rows[task.row] = static_cast<uint32_t>(plan_.changes.size());
+  if (changed) rows[task.row] = static_cast<uint32_t>(plan_.changes.size());
   preflight_.add(change, node(module, task.item), config);
-  if (actions_) actions_->planned(task, change);
+  if (actions_ && changed) actions_->planned(task, change);
   if (is_destroy(change.action)) check_destroy(change, node(module, task.item));
   plan_.changes.push_back(std::move(change));
   if (recorded != nullptr && !recorded->deposed.empty() && selects_deposed(where))
@@ -441,7 +443,7 @@ void PlanWalk::planned(TaskId id, const InstanceAddress& where, const StateInsta
   finish_row(module, task.item, task.row, std::move(value), changed);
   // What the configuration computed for this row is of no further use, unless its own module asks again, or
   // a cause is sought.
-  const bool has_cause = changed && object != nullptr;
+  const bool has_cause = plan_.changes.back().action != Action::NoOp && object != nullptr;
   if (info.expand.valid() && info.conditions.empty() && !has_cause)
     interpreter_.release_row(module, info.expand, task.row);
 }

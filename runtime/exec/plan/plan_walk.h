@@ -13,7 +13,7 @@
 #include "runtime/exec/plan/incremental.h"
 #include "runtime/exec/plan/merge_dependencies.h"
 #include "runtime/exec/plan/path_changes.h"
-#include "runtime/exec/plan/pending_destroys.h"
+#include "runtime/exec/plan/pending_changes.h"
 #include "runtime/exec/preflight/phases.h"
 #include "runtime/exec/walk/walk.h"
 #include "runtime/state/apply_moves.h"
@@ -39,7 +39,8 @@ class PlanWalk : public Walk {
     const InstanceObject* object = nullptr;
     ActionReason reason = ActionReason::None;
     ConfigIndex config = kNoConfig;
-    bool forget = false;  // only the state is to lose it
+    bool forget = false;    // only the state is to lose it
+    bool is_probe = false;  // for now it is only read, to learn whether it exists
   };
 
   // How the object of an instance was read.
@@ -55,6 +56,7 @@ class PlanWalk : public Walk {
   void run_output(TaskId task) override;
   void found_module_output(const ModuleInstance& module, const OutputInfo& info, const Value& value) override;
   void run_other(TaskId task) override;
+  void completed(NodeIndex resource) override { pending_.completed(resource); }
   std::optional<bool> opens_at_apply(TaskId task) override;
 
   void plan_managed(TaskId task, const ResourceInfo& info, const Schema& schema);
@@ -65,9 +67,9 @@ class PlanWalk : public Walk {
   void plan_data(TaskId task, const ResourceInfo& info, const Schema& schema);
   void add_read(TaskId task, const InstanceAddress& address, ActionReason reason, Value after);
   void finish_data(TaskId task, const InstanceAddress& address, Value value, uint64_t stale = 0);
-  bool dependency_pending(const Task& task, bool conditions);
-  // As PendingDestroys::any(), once the configured instances are planned.
-  bool loses_objects(const std::string& address, const ModulePath* module);
+  // Whether a planned change defers the task's read to the apply. Nothing: the task waits.
+  std::optional<bool> dependency_pending(TaskId task, bool conditions);
+  bool is_to_be_destroyed(const PendingChanges::Orphan& orphan);
 
   // --- plan_triggers.cpp
   // Whether something that replace_triggered_by names changes. False and `waits`: not known yet.
@@ -87,6 +89,8 @@ class PlanWalk : public Walk {
     return selection_.has_targets() && selection_.names(address);
   }
   void remove_orphans_in_use();
+  // Whether an object that the plan leaves out records a dependency on the resource.
+  bool is_used_outside(const ResourceAddress& resource);
 
   // --- plan_provider_keys.cpp: providers with `for_each`
   // The provider instance of an instance's task, once provider_for() has given it.
@@ -194,7 +198,13 @@ class PlanWalk : public Walk {
   const PlanOptions& options_;
   Plan& plan_;
   const std::set<InstanceAddress> to_replace_{options_.replace.begin(), options_.replace.end()};
-  PendingDestroys pending_destroys_{plan_.prior};
+  PendingChanges pending_{order_, plan_.prior, instances_, std::bind_front(&PlanWalk::is_to_be_destroyed, this)};
+  struct Probe {
+    EventId done = kNoEvent;
+    RefreshOutput read;
+  };
+  std::unordered_map<const InstanceObject*, Probe> probes_;
+  std::optional<std::unordered_set<std::string>> used_outside_;  // by the names of dependency_scope.h
   const preflight::WalkParts parts_{context_, plan_, providers_.registry(), scheduler_, dependencies_, metas_, diags_};
   preflight::PlanPhase preflight_{parts_, providers_, options_};
   const PlanParts shared_{context_, plan_,      providers_.registry(), *this,     interpreter_, scheduler_,

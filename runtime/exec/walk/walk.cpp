@@ -454,6 +454,7 @@ void Walk::resource_completed(NodeIndex resource) {
   if (completion_.has_failed(resource) && !completion_.has_failed_dependency(resource))
     block_failed_instances(resource);
   if (!selection_.includes(resource)) return;
+  completed(resource);
   providers_.release({config_of(resource), false});
   ephemerals_.lifetimes().user_done(resource);
 }

@@ -66,6 +66,8 @@ class Walk : public EffectSource, public TaskRunner, protected InstanceSteps, pr
   virtual void idle() {}
   // Nothing is left to run: the moment for what is to come after everything else.
   virtual void settled() {}
+  // All instances of a resource are done, in all instances of its module.
+  virtual void completed(NodeIndex /*resource*/) {}
   // The variables are accepted, and the work begins.
   virtual void begin() {}
   // The rows of a resource or module call, by its address, that may be others in the other phase.
