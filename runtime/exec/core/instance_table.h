@@ -53,6 +53,7 @@ class InstanceTable {
   void mark_absent(const ModuleInstance& module, uint32_t resource, uint32_t row) {
     group(module, resource).rows[row].absent = some_absent_ = true;
   }
+  bool has_absent() const { return some_absent_; }
   bool is_absent(const ModuleInstance& module, uint32_t resource, uint32_t row);
 
  private:

@@ -51,40 +51,17 @@ void Selection::select_targets() {
     nodes_[n] = Part::Some;
     todo.push_back(n);
   }
-  // What is needed is needed whole: which instance an expression picks is not known before it is evaluated. But in a
-  // module instance that is a target, things need those beside them and not those of the module's other instances.
-  // The same holds in an element of a specification.
-  const bool single = std::ranges::any_of(
-      targets_.addresses(), [](const TargetAddress& target) { return target.whole_module && target.has_keys(); });
-  std::vector<NodeIndex> whole;
-  for (NodeIndex n : todo) {
-    std::vector<NodeIndex> parts = needs_with_triggers(graph_, n);
-    if (!single && !graph_.has_pattern(n)) {
-      whole.insert(whole.end(), parts.begin(), parts.end());
-      continue;
-    }
-    const std::string user = graph_.address(n);
-    std::unordered_set<NodeIndex> seen(parts.begin(), parts.end());
-    while (!parts.empty()) {
-      NodeIndex part = parts.back();
-      parts.pop_back();
-      if (!graph_[part].is_resource()) {
-        for (NodeIndex inner : graph_[part].needs)
-          if (seen.insert(inner).second) parts.push_back(inner);
-      } else if (!beside(targets_, user, graph_.address(part))) {
-        whole.push_back(part);
-      } else if (nodes_[part] == Part::None) {
-        nodes_[part] = Part::Some;
-      }
-    }
-  }
-  while (!whole.empty()) {
-    NodeIndex n = whole.back();
-    whole.pop_back();
-    if (nodes_[n] == Part::All) continue;
-    nodes_[n] = Part::All;
-    for (NodeIndex need : needs_with_triggers(graph_, n)) whole.push_back(need);
-  }
+  for (const auto& [address, needs] : graph_.undeclared_imports())
+    if (!targets_.touching(address).empty()) todo.push_back(needs);
+  add_dependencies(std::move(todo));
+}
+
+// Which instance an expression picks is not known before it is evaluated, so a dependency is included whole. But what
+// a target names by key stays limited to those keys.
+void Selection::add_dependencies(std::vector<NodeIndex> of) {
+  const std::vector<bool> needed = reached_from(graph_, std::move(of), Toward::Dependencies);
+  for (NodeIndex n = 0; n < graph_.size(); ++n)
+    if (needed[n] && nodes_[n] == Part::None) nodes_[n] = Part::All;
 }
 
 // Whether everything in `by` that names a resource names the other one as well, in the same instances of modules.

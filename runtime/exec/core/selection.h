@@ -52,6 +52,7 @@ class Selection {
   enum class Part : uint8_t { None, Some, All };
 
   void select_targets();
+  void add_dependencies(std::vector<NodeIndex> of);
   static bool beside(const TargetSet& by, std::string_view resource, std::string_view other);
   void select_excludes();
   void select_values();

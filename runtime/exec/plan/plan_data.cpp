@@ -100,6 +100,7 @@ void PlanWalk::plan_data(TaskId id, const ResourceInfo& info, const Schema& type
       if (failed) give_up();
       return;
     }
+    if (!info.in_check && lacks_instance(id, config, false)) return give_up();
     // A backend or a setting that does not exist must not stop an apply half way.
     if (reads_other_state(info) && !info.in_check &&
         reporter_.report(builtin::validate_state_location(config), module.body(), module.body().operand(info.inst, 0),

@@ -217,10 +217,15 @@ bool PlanWalk::fit_identity(const Import& import, const InstanceAddress& target,
 void PlanWalk::check_imports() {
   if (options_.import && !imported_) report_undeclared({}, options_.import->address);
   find_imports();
-  if (imports_.empty() || selection_.active()) return;
+  if (imports_.empty()) return;
   std::unordered_set<std::string> there;
   for (const InstanceChange& change : plan_.changes) there.insert(change.address.to_string());
   for (Import& import : imports_) {
+    // What the other blocks of a partial plan refer to has not been evaluated.
+    const std::string resource = passes::without_keys(address_prefix_of(*import.module) + import.target->to);
+    if (selection_.active() && (paths_ || selection_.named().touching(resource).empty() == selection_.has_targets() ||
+                                graph_.find(resource) != kNoNode))
+      continue;
     bool failed = false;
     if (!find_import_targets(kNoTask, import, failed)) continue;
     for (const auto& [text, row] : import.targets) {

@@ -6,6 +6,7 @@
 
 #include "ir/diagnostics/runtime.h"
 #include "ir/program/cue_addresses.h"
+#include "ir/program/walk.h"
 #include "runtime/exec/plan/plan_walk.h"
 
 namespace pravo::runtime {
@@ -47,7 +48,8 @@ std::string available(const TargetAddress& option, std::span<const InstanceAddre
 
 // Of names alone, before anything is read. False: there is nothing to plan.
 bool PlanWalk::find_named() {
-  if (!selection_.active() || plan_.is_invoke()) return true;  // see ActionPlanner::finish()
+  // ActionPlanner::finish() looks for an action, and the next plan for what is being generated.
+  if (!selection_.active() || plan_.is_invoke() || options_.generate_config) return true;
   const size_t errors = diags_.error_count();
   const std::vector<bool> known = selection_.known(plan_.prior);
   for (size_t i = 0; i < known.size(); ++i)
@@ -137,6 +139,32 @@ std::optional<TargetAddress> PlanWalk::with_missing_wildcards(const TargetAddres
   }
   if (all.wildcards.size() == option.wildcards.size()) return std::nullopt;
   return all;
+}
+
+bool PlanWalk::lacks_instance(TaskId id, const Value& config, bool possibly) {
+  if (!leaves_dependents() || !selection_.has_targets() || !instances_.has_absent() || config.is_wholly_known())
+    return false;
+  const Task task = tasks_[id];
+  std::string missing;
+  ValueTracer tracer(interpreter_);
+  tracer.trace(config_of_instance(*task.module, task.item, task.row), {}, [&](const ValueTracer::Step& step) {
+    const ValueRef source = step.value;
+    if (!missing.empty() || resource_of(source.module->body(), source.inst) == nullptr ||
+        !instances_.is_absent(*source.module, source.instruction().payload, source.row))
+      return;
+    for (uint32_t at = step.user; !possibly && at != ValueTracer::kNoUser; at = tracer.step(at).user) {
+      const ValueRef user = tracer.step(at).value;
+      const OpKind kind = user.instruction().kind;
+      if (kind == OpKind::Collect ||
+          (kind == OpKind::At && !tracer.peek({user.module, user.module->body().operand(user.inst, 1), user.row})))
+        return;
+    }
+    missing = address(*source.module, source.instruction().payload, source.row).to_string();
+  });
+  if (missing.empty()) return false;
+  const std::string name = address(*task.module, task.item, task.row).to_string();
+  diags_.emit(task.module->body().resources[task.item].range, diag::TargetLacksInstance, name, missing).address(name);
+  return true;
 }
 
 void PlanWalk::report_unnamed(const TargetAddress& option, std::span<const InstanceAddress> instances) {

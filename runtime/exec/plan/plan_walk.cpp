@@ -347,7 +347,8 @@ void PlanWalk::planned(TaskId id, const InstanceAddress& where, const StateInsta
     incremental_->remember({id, where, type, object, config}, provider_instance(id, config_of(node(module, task.item))),
                            read ? &*read : nullptr);
   };
-  if (errors || output.failed) {
+  if (errors || output.failed ||
+      (output.action != Action::NoOp && lacks_instance(id, config, is_replace(output.action)))) {
     remember(false);
     return fail_row(module, task.item, task.row);
   }

@@ -81,6 +81,9 @@ class PlanWalk : public Walk {
   void find_named_instances();
   std::optional<TargetAddress> with_missing_wildcards(const TargetAddress& option,
                                                       const std::vector<bool>& seen_keys) const;
+  // Reports an unknown configuration that the apply could not complete, since the targets leave out an instance that
+  // it reads. With `possibly`, also if it is not certain which instance that is.
+  bool lacks_instance(TaskId task, const Value& config, bool possibly);
   void report_unnamed(const TargetAddress& option, std::span<const InstanceAddress> instances);
 
   // --- plan_in_use.cpp: a partial plan does not destroy, unasked, what the rest of the state depends on

@@ -190,6 +190,9 @@ bool write_missing_config(const RunOptions& options, Session& session, std::vect
   runtime::PlanOptions plan_options;
   plan_options.refresh = options.refresh;
   plan_options.generate_config = true;
+  if (!parse_targets(session, run, options.targets, plan_options.targets) ||
+      !parse_targets(session, run, options.excludes, plan_options.excludes))
+    return false;
   // What happens is told by the plan that follows.
   run.work->context().observer = nullptr;
   runtime::PlanResult result;
