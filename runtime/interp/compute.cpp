@@ -246,7 +246,8 @@ Result<Value> Interpreter::Machine::call(const Operands& operands) {
     const TypeId type = operands.module.body().inst(operands.module.body().operand(operands.id, 0)).type;
     if (type.valid() && !in_.program_.type(type).has_dynamic()) return ephemeral_as_null(args[0], true);
   }
-  const bool watched = in_.options_.call_file_function && reads_files(*function);
+  // An arm that is not chosen gives only its type, so the plan promises nothing about the files that it reads.
+  const bool watched = in_.options_.call_file_function && reads_files(*function) && frame_.unchosen_arms == 0;
   MarkSet of_loops = MarkSet::None;
   for (size_t i = 0; watched && i < frame_.loops.size(); ++i)
     if (const Iteration* over = frame_.loops[i].over) of_loops |= over->marks;

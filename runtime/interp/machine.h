@@ -61,6 +61,7 @@ struct Interpreter::Frame {
   // them.
   std::vector<std::pair<InstId, Value>> spared;
   unsigned arms = 0;  // arms of conditionals around what is being computed: there a value that failed is asked for
+  unsigned unchosen_arms = 0;  // those of them that are not taken, or whose condition is unknown
 
   // The elements of a marked collection are secret, although they carry no marks themselves.
   bool in_marked_loop() const {

@@ -303,10 +303,14 @@ Slot Interpreter::Machine::run_cond(Frame& frame, InstId owner, const Value& con
   const ModuleBody& body = frame.module->body();
   uint32_t regions = body.inst(owner).payload;
   Slot arms[2];
+  Result<Choice> choice = choose(condition);
   ++frame.arms;
   for (uint32_t i = 0; i < 2; ++i) {
     const RegionId region(regions + i);
+    const unsigned unchosen = choice.ok() && choice->arm == (i == 0 ? Choice::Arm::True : Choice::Arm::False) ? 0 : 1;
+    frame.unchosen_arms += unchosen;
     run_region(frame, region);
+    frame.unchosen_arms -= unchosen;
     InstId result = body.operand(body.region(region).yield, 0);
     FaultIndex fault = kNoIndex;
     arms[i].state = part_state(frame, result, fault);
@@ -321,7 +325,6 @@ Slot Interpreter::Machine::run_cond(Frame& frame, InstId owner, const Value& con
     Result<Value> result = conditional(Choice{Choice::Arm::Unknown, MarkSet::None}, arms[0].value, arms[1].value);
     return result.ok() ? Value::unknown(result->type()) : Value::unknown();
   };
-  Result<Choice> choice = choose(condition);
   if (!choice.ok()) {
     FaultIndex fault = add_fault(*frame.module, owner, choice.error());
     return faulty(fault, of_either_arm());
