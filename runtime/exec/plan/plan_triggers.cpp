@@ -9,10 +9,27 @@ namespace pravo::runtime {
 
 namespace {
 
-// The `enabled` of the resource that a trigger names; invalid if it has none.
-InstId switch_of_trigger(const ModuleBody& body, InstId use) {
+// The resource or instance that a trigger names, without the path into it.
+InstId subject_of_trigger(const ModuleBody& body, InstId use) {
   InstId at = body.operand(use, 0);
   while (body.inst(at).kind == OpKind::Attr || body.inst(at).kind == OpKind::Index) at = body.operand(at, 0);
+  return at;
+}
+
+// The part of a value at a path; unknown if something on the way is. Nothing if it is absent.
+std::optional<Value> watched_part(const Value& value, const Path& path) {
+  const Value* part = &value;
+  for (const PathStep& step : path) {
+    if (part->is_unknown()) break;
+    part = follow_path(*part, {&step, 1});
+    if (part == nullptr) return std::nullopt;
+  }
+  return part->without_deep_marks();
+}
+
+// The `enabled` of the resource that a trigger names; invalid if it has none.
+InstId switch_of_trigger(const ModuleBody& body, InstId use) {
+  const InstId at = subject_of_trigger(body, use);
   const InstId expand = body.inst(at).kind == OpKind::At ? body.inst(body.operand(at, 0)).domain : InstId();
   return is_enabled_switch(body, expand) ? expand : InstId();
 }
@@ -29,7 +46,9 @@ bool PlanWalk::triggered(TaskId id, const ResourceInfo& info, bool& waits, bool&
       const Domain* domain = interpreter_.expand(*task.module, enabled, expanded);
       if (domain != nullptr && domain->rows == 0) continue;
     }
-    Evaluated value = interpreter_.evaluate(*task.module, use, task.row);
+    const InstId subject = subject_of_trigger(task.module->body(), use);
+    const Evaluated value = interpreter_.evaluate(*task.module, subject, task.row);
+    if (value.failed() && is_being_removed(*task.module, task.row, subject)) continue;
     if (!settle(id, value, failed)) {
       waits = !failed;
       return false;
@@ -38,6 +57,19 @@ bool PlanWalk::triggered(TaskId id, const ResourceInfo& info, bool& waits, bool&
     if (failed) return false;
   }
   return out;
+}
+
+// Whether a reference that failed names an instance that the state has. Its destroy triggers nothing.
+bool PlanWalk::is_being_removed(ModuleInstance& module, uint32_t row, InstId reference) {
+  const ModuleBody& body = module.body();
+  if (paths_ || body.inst(reference).kind != OpKind::At) return false;
+  const StateResource* recorded =
+      recorded_resource({TaskKind::Instance, &module, body.inst(body.operand(reference, 0)).payload});
+  const Value key = interpreter_.evaluate(module, body.operand(reference, 1), row).value;
+  if (recorded == nullptr || !key.is_scalar()) return false;
+  return recorded->find(key.kind() == ValueKind::Number
+                            ? InstanceKey::at(static_cast<uint64_t>(key.as_number().to_int64().value_or(-1)))
+                            : InstanceKey::named(key.as_str())) != nullptr;
 }
 
 // A trigger is a resource, one of its instances, or an attribute of one. It fires when what it names is updated or
@@ -100,11 +132,9 @@ bool PlanWalk::trigger_changes(ModuleInstance& module, uint32_t row, InstId use,
     bool acts = change.action == Action::Update || is_replace(change.action);
     if (!acts) continue;
     if (path.empty()) return true;
-    const Value* before = follow_path(change.before, path);
-    const Value* after = follow_path(change.after, path);
-    if (before == nullptr || after == nullptr || !before->is_wholly_known() || !after->is_wholly_known() ||
-        !before->without_deep_marks().equals_raw(after->without_deep_marks()))
-      return true;
+    const std::optional<Value> before = watched_part(change.before, path);
+    const std::optional<Value> after = watched_part(change.after, path);
+    if (before && after ? !before->equals_raw(*after) : before || after) return true;
   }
   return false;
 }

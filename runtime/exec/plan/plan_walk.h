@@ -74,6 +74,7 @@ class PlanWalk : public Walk {
   // --- plan_triggers.cpp
   // Whether something that replace_triggered_by names changes. False and `waits`: not known yet.
   bool triggered(TaskId task, const ResourceInfo& info, bool& waits, bool& failed);
+  bool is_being_removed(ModuleInstance& module, uint32_t row, InstId reference);
   bool trigger_changes(ModuleInstance& module, uint32_t row, InstId use, bool& failed);
 
   // --- plan_named.cpp: what `-target` and `-exclude` name has to be there
