@@ -186,6 +186,11 @@ RefreshOutput refresh_object(provider::Provider& provider, const RefreshInput& i
     provider::UpgradeRequest request{input.type, input.recorded->schema_version, input.recorded->attributes_json};
     if (!take(provider.upgrade_resource_state(request), "when upgrading the state", DiagnosticCause::InvalidUpgrade))
       return out;
+    // To decode the record again costs little beside the call of a plugin. Built-in providers correct nothing.
+    if (!provider.immediate() && input.recorded->schema_version == input.schema->version) {
+      const Result<Value> stored = decode_object(*input.recorded, schema);
+      out.corrected = !stored.ok() || !stored->without_deep_marks().equals_raw(out.recorded);
+    }
   }
   // A provider without identities leaves the record as a later release wrote it.
   if (input.source_type.empty() && identities != nullptr) {

@@ -47,6 +47,7 @@ struct RefreshOutput {
   std::string private_data;
   ObjectIdentity identity;    // of what is there now
   bool new_identity = false;  // it is not what the record has
+  bool corrected = false;     // the upgrade has changed the attributes, although their version was current
 };
 
 RefreshOutput refresh_object(provider::Provider& provider, const RefreshInput& input);
@@ -54,7 +55,7 @@ RefreshOutput refresh_object(provider::Provider& provider, const RefreshInput& i
 // Whether a record has to be rewritten even if its attributes have not drifted.
 inline bool is_outdated(const InstanceObject& object, const Schema& schema, const RefreshOutput& refreshed) {
   return object.schema_version != schema.version || object.private_data != refreshed.private_data ||
-         refreshed.new_identity;
+         refreshed.new_identity || refreshed.corrected;
 }
 
 // The record after a refresh. `value` is what was read, with its marks.

@@ -127,6 +127,10 @@ void ApplyWalk::take_plan() {
 // The plan has read everything; what it found is in its prior state already.
 void ApplyWalk::record_refresh() {
   changed_ |= !plan_.drift.empty();
+  // A change is also sensitive if only its old value is.
+  std::unordered_set<std::string_view> open;
+  for (const OutputInfo& info : modules_.body(0).outputs)
+    if (!shown_as_sensitive(interpreter_.root(), info)) open.insert(context_.program.text(info.name));
   for (const OutputChange& change : plan_.outputs) {
     if (change.action == Action::NoOp) continue;
     // What is made of things that are not there is known once they are made: until then the last value stays.
@@ -137,8 +141,8 @@ void ApplyWalk::record_refresh() {
       continue;
     }
     StateOutput& output = result_.state.outputs[change.name];
-    output.value = change.sensitive ? change.after.with_marks(MarkSet::Sensitive) : change.after;
-    output.sensitive = change.sensitive;
+    output.sensitive = change.sensitive && !open.contains(change.name);
+    output.value = output.sensitive ? change.after.with_marks(MarkSet::Sensitive) : change.after;
   }
   result_.state.checks = plan_.checks;
 }

@@ -166,7 +166,7 @@ void PlanWalk::plan_deletion(TaskId id) {
   if (early_reads_ && !orphan.forget && !early_reads_->take(id, orphan.object, input->refreshed)) return;
   if (const auto probe = probes_.find(orphan.object); probe != probes_.end() && !orphan.is_probe)
     input->refreshed = probe->second.read;
-  input->only_reads = orphan.is_probe;
+  input->only_reads = orphan.is_probe || only_looks_;
   const bool refresh = input->refresh.refresh && !input->refreshed;
   input->refresh.provider_meta = metas_.find(orphan.address.resource, provider_address);
   const bool retyped = set_source_type(orphan.address, input->refresh);

@@ -232,14 +232,17 @@ void PlanWalk::plan_managed(TaskId id, const ResourceInfo& info, const Schema& t
   // The provider starts only if the record cannot stand in.
   const bool looks_up = incremental_ && incremental_->reuses() && used != kNoConfig;
   if (!looks_up && !has_provider()) return;
-  // The usual way to adopt an object starts with an empty block.
-  Value config = options_.import ? empty_block(type.block) : Value();
-  if (!options_.import && !evaluate_config(id, info, type, config, failed)) {
+  // The usual way to adopt an object starts with an empty block. A refresh needs the arguments only to withhold the
+  // ephemeral ones from what it reads.
+  const bool may_echo = type.block.any_write_only && (ephemerals_.any() || !plan_.ephemeral_given.empty());
+  const bool needs_config = !only_looks_ || (may_echo && !options_.import);
+  Value config = needs_config ? Value() : empty_block(type.block);
+  if (needs_config && !evaluate_config(id, info, type, config, failed)) {
     if (failed) give_up();
     return;
   }
   bool waits = false;
-  bool trigger = triggered(id, info, waits, failed);
+  bool trigger = !only_looks_ && triggered(id, info, waits, failed);
   if (failed) return give_up();
   if (waits) return;
   InstanceAddress where = address(module, task.item, task.row);
@@ -270,7 +273,7 @@ void PlanWalk::plan_managed(TaskId id, const ResourceInfo& info, const Schema& t
   auto input = std::make_shared<PlanInput>();
   if (early_reads_ && !early_reads_->take(id, record, input->refreshed)) return;
   input->import = import;
-  input->only_reads = options_.import.has_value();
+  input->only_reads = only_looks_;
   input->type = context_.program.text(info.type);
   input->schema = &type;
   input->refresh.type = input->type;
@@ -377,6 +380,9 @@ void PlanWalk::planned(TaskId id, const InstanceAddress& where, const StateInsta
     corrections_.push_back({where, {}, std::move(now)});
   }
 
+  if (recorded != nullptr && !recorded->deposed.empty() && selects_deposed(where) && !options_.import)
+    for (const auto& [deposed, old] : recorded->deposed)
+      add_orphan({where, deposed, plan_.prior.find(where.resource), &old, ActionReason::None, kNoConfig});
   if (options_.mode == PlanMode::RefreshOnly) {
     // What is there is all that others may see; of what is not there yet nothing is known.
     if (before.is_null()) instances_.mark_absent(module, task.item, task.row);
@@ -437,9 +443,6 @@ void PlanWalk::planned(TaskId id, const InstanceAddress& where, const StateInsta
   if (actions_ && changed) actions_->planned(task, change);
   if (is_destroy(change.action)) check_destroy(change, node(module, task.item));
   plan_.changes.push_back(std::move(change));
-  if (recorded != nullptr && !recorded->deposed.empty() && selects_deposed(where))
-    for (const auto& [deposed, old] : recorded->deposed)
-      add_orphan({where, deposed, plan_.prior.find(where.resource), &old, ActionReason::None, kNoConfig});
   if (!holds_postconditions(id, info, value)) return fail_row(module, task.item, task.row);
   finish_row(module, task.item, task.row, std::move(value), changed);
   // What the configuration computed for this row is of no further use, unless its own module asks again, or
