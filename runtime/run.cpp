@@ -217,7 +217,7 @@ void report_action_cycles(const Plan& plan, Order& order, Diagnostics& diags) {
 void record_warnings(const Diagnostics& diags, Plan& plan) {
   for (const Diagnostic& d : diags.all())
     if (d.kind == diag::SecretDiverges.kind || d.kind == diag::ReplacedInUse.kind ||
-        d.kind == diag::DestroyPostponed.kind)
+        d.kind == diag::DestroyPostponed.kind || d.kind == diag::RefreshIgnored.kind)
       plan.warnings.push_back({std::string(diagnostic_id(d.kind)), d.message});
 }
 

@@ -297,6 +297,20 @@ ImportOutput import_object(provider::Provider& provider, std::string_view type, 
 }
 
 PlanOutput plan_object(provider::Provider& provider, const PlanInput& input) {
+  if (input.provider_unknown) {
+    PlanInput attempt = input;
+    attempt.provider_unknown = false;
+    PlanOutput as_read = plan_object(provider, attempt);
+    const RefreshOutput& read = as_read.refreshed;
+    if (as_read.failed || read.current.equals_raw(read.recorded) ||
+        !(read.current.is_null() || is_replace(as_read.action)))
+      return as_read;
+    attempt.refreshed.reset();
+    attempt.only_reads_changes = attempt.refresh.refresh = false;
+    PlanOutput of_record = plan_object(provider, attempt);
+    of_record.refresh_ignored = read.current.is_null() || !is_replace(of_record.action);
+    return of_record.refresh_ignored ? of_record : as_read;
+  }
   if (input.only_reads_changes) {
     PlanInput attempt = input;
     attempt.only_reads_changes = attempt.refresh.refresh = false;

@@ -83,11 +83,13 @@ struct PlanInput {
   std::optional<RefreshOutput> refreshed;  // if `refresh` was done before
   bool only_reads_changes = false;         // refresh only if the record shows a change
   bool only_reads = false;                 // nothing is validated or planned
+  bool provider_unknown = false;           // its configuration has unknown values, so it may reach another server
 };
 
 struct PlanOutput {
   bool failed = false;
   bool unread = false;
+  bool refresh_ignored = false;  // because of `provider_unknown`
   provider::Messages messages;
   RefreshOutput refreshed;
   ImportKey import;  // of the input

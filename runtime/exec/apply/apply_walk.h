@@ -74,6 +74,9 @@ class ApplyWalk : public Walk {
   void found_domain(const std::string& address, Domain& domain) override;
   void run_output(TaskId task) override;
   void run_other(TaskId task) override;
+  bool configuring(ConfigIndex config, const EvaluatedProvider& evaluated) override {
+    return requires_known(config, evaluated);
+  }
   void settled() override;
   void begin() override;
 

@@ -145,7 +145,7 @@ std::optional<Value> StateEffects::collection(ModuleInstance& module, uint32_t r
     if (instance == nullptr || !instance->current) return std::nullopt;
     return Value::tuple({decode(*known, *instance, info)});
   }
-  auto [found, added] = collections_.try_emplace({module.index, resource});
+  auto [found, added] = collections_.try_emplace({&module, resource});
   if (!added) return found->second;
   const ResourceInfo& info = module.body().resources[resource];
   Value& out = found->second;

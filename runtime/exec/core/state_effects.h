@@ -22,6 +22,11 @@ class StateEffects : public EffectSource {
   EffectResult instance(ModuleInstance& module, uint32_t resource, uint32_t row) override;
   EffectResult all_instances(ModuleInstance& module, uint32_t resource) override;
   std::optional<Value> collection(ModuleInstance& module, uint32_t resource) override;
+  // Nothing also if no instance is recorded: only the expansion tells whether there should be one.
+  std::optional<Value> known_collection(ModuleInstance& module, uint32_t resource) {
+    std::optional<Value> all = collection(module, resource);
+    return all && all->is_unknown() ? std::nullopt : all;
+  }
   Result<Value> call_provider_function(std::string_view name, std::span<const Value> arguments) override;
   // From now on, what needs a function of a provider fails.
   void refuse_functions() { refuses_functions_ = true; }
@@ -44,7 +49,7 @@ class StateEffects : public EffectSource {
   const Program& program_;
   provider::Registry& providers_;
   const State& state_;
-  std::map<std::pair<uint32_t, uint32_t>, Value> collections_;  // by module instance and resource
+  std::map<std::pair<const ModuleInstance*, uint32_t>, Value> collections_;  // by module instance and resource
   std::vector<Diagnostic> failures_;
   bool refuses_functions_ = false;
   bool is_planned_ = false;

@@ -26,7 +26,7 @@ class Ephemerals::RecordedEffects : public EffectSource {
     return state_.all_instances(module, resource);
   }
   std::optional<Value> collection(ModuleInstance& module, uint32_t resource) override {
-    return is_ephemeral(module, resource) ? std::nullopt : state_.collection(module, resource);
+    return is_ephemeral(module, resource) ? std::nullopt : state_.known_collection(module, resource);
   }
   Result<Value> call_provider_function(std::string_view name, std::span<const Value> arguments) override {
     return state_.call_provider_function(name, arguments);

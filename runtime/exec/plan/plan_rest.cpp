@@ -167,6 +167,7 @@ void PlanWalk::plan_deletion(TaskId id) {
   if (const auto probe = probes_.find(orphan.object); probe != probes_.end() && !orphan.is_probe)
     input->refreshed = probe->second.read;
   input->only_reads = orphan.is_probe || only_looks_;
+  input->provider_unknown = has_unknown_config({config, false});
   const bool refresh = input->refresh.refresh && !input->refreshed;
   input->refresh.provider_meta = metas_.find(orphan.address.resource, provider_address);
   const bool retyped = set_source_type(orphan.address, input->refresh);
@@ -200,6 +201,7 @@ void PlanWalk::plan_deletion(TaskId id) {
         bool errors =
             reporter_.report(output->messages, context_.program.body(ModuleId(0)), InstId(), {}, text, {&before, 1});
         if (errors || output->failed || output->refreshed.failed) return;
+        if (output->refresh_ignored) diags_.emit({}, diag::RefreshIgnored, text).address(text);
         if (o.is_probe) {
           probes_[o.object].read = std::move(output->refreshed);
           return scheduler_.signal(probes_[o.object].done);

@@ -156,8 +156,14 @@ bool PlanWalk::configuring(ConfigIndex index, const EvaluatedProvider& evaluated
     if (!incremental_->admits_provider(evaluated.written, evaluated.value)) return false;
   }
   const ProviderConfig& config = configs_[index];
+  // What only the clock leaves unknown is no address.
+  const bool has_inputs = config.inst.valid() && graph_.involves_resources(graph_.of_value(config.module, config.inst));
+  const NodeIndex imported = options_.import ? declared_for(options_.import->address.resource) : kNoNode;
+  if (has_inputs && imported != kNoNode && config_of(imported) == configs_.block_of(index) &&
+      !requires_known(index, evaluated))
+    return false;
   preflight_.provider_configured(config.name, evaluated.value);
-  if (!config.inst.valid() || !graph_.involves_resources(graph_.of_value(config.module, config.inst))) return true;
+  if (!has_inputs) return true;
   const std::optional<Value> prior = prior_provider_config(config, *evaluated.schema, plan_.prior);
   if (prior && has_same_endpoint(*evaluated.schema, *prior, evaluated.value))
     plan_.same_endpoints.push_back(config.name);
@@ -280,8 +286,10 @@ void PlanWalk::plan_managed(TaskId id, const ResourceInfo& info, const Schema& t
   input->refresh.schema = &type;
   input->refresh.recorded = record;
   // Only a read tells whether another provider instance reaches the same object.
-  const bool must_read =
-      has_other_provider_key(id, recorded) || (paths_ && paths_->earlier_instance(where.resource) != kNoConfig);
+  const bool has_earlier_provider = paths_ && paths_->earlier_instance(where.resource) != kNoConfig;
+  const bool must_read = has_other_provider_key(id, recorded) || has_earlier_provider;
+  // What a specification's new provider does not find stays in the state, for the earlier one to destroy.
+  input->provider_unknown = !has_earlier_provider && has_unknown_config({provider_instance(id, used), false});
   input->refresh.refresh = options_.refresh || must_read;
   input->refresh.provider_meta = metas_.find(where.resource, info.provider_address);
   if (input->refresh.recorded != nullptr) set_source_type(where, input->refresh);
@@ -356,6 +364,8 @@ void PlanWalk::planned(TaskId id, const InstanceAddress& where, const StateInsta
     return fail_row(module, task.item, task.row);
   }
 
+  if (output.refresh_ignored)
+    diags_.emit(info.range, diag::RefreshIgnored, where.to_string()).address(where.to_string());
   adopt_object(id, where, !before.is_null());
   const bool unreachable =
       paths_ && object != nullptr && before.is_null() && paths_->earlier_instance(where.resource) != kNoConfig;

@@ -330,7 +330,8 @@ void Walk::open_group(ModuleInstance& module, uint32_t resource, uint32_t rows) 
 // The instance is what the state says, whatever the configuration does.
 void Walk::skip_row(ModuleInstance& module, uint32_t resource, uint32_t row) {
   EffectResult result = recorded_.instance(module, resource, row);
-  if (result.value.is_unknown()) instances_.mark_absent(module, resource, row);
+  // An empty collection would give the provider of a destroy null, and so a default address.
+  if (result.value.is_unknown() && !on_demand_) instances_.mark_absent(module, resource, row);
   finish_row(module, resource, row, std::move(result.value), false);
 }
 
@@ -353,7 +354,7 @@ std::optional<Value> Walk::collection(ModuleInstance& module, uint32_t resource)
   const bool skipped = on_demand_ ? module.body().resources[resource].mode == ResourceMode::Managed
                                   : selection_.active() && !selection_.includes(node(module, resource));
   if (!skipped) return std::nullopt;
-  return recorded_.collection(module, resource);
+  return on_demand_ ? recorded_.known_collection(module, resource) : recorded_.collection(module, resource);
 }
 
 bool Walk::absent(ModuleInstance& module, uint32_t resource, uint32_t row) {

@@ -152,6 +152,10 @@ class Walk : public EffectSource, public TaskRunner, protected InstanceSteps, pr
 
   // False: the task waits for a value, or has `failed` (reported).
   bool evaluate_provider(TaskId task, ProviderUse use, EvaluatedProvider& out, bool& failed);
+  // Once provider_for() has evaluated it.
+  bool has_unknown_config(ProviderUse use) const { return unknown_providers_.contains(use.index()); }
+  // False, after an error, if it has unknown values.
+  bool requires_known(ConfigIndex config, const EvaluatedProvider& evaluated);
   // A configuration with the values of a state, and unknowns for ephemeral resources. Nothing where evaluation fails.
   std::optional<Value> prior_provider_config(const ProviderConfig& config, const SchemaBlock& schema,
                                              const State& state);
@@ -244,6 +248,7 @@ class Walk : public EffectSource, public TaskRunner, protected InstanceSteps, pr
   void provider_ended(ProviderUse use) final { ephemerals_.lifetimes().provider_ended(use); }
 
   std::unordered_map<TaskId, ConfigIndex> provider_instances_;
+  std::set<uint32_t> unknown_providers_;        // by ProviderUse::index()
   std::optional<size_t> changes_at_last_read_;  // of another state
   std::unordered_map<ModuleId, std::vector<InstId>> locals_;
   std::optional<std::unordered_map<std::string, const RemovedBlock*>> removed_;  // once somebody asked

@@ -171,10 +171,17 @@ bool Walk::evaluate_provider(TaskId task, ProviderUse use, EvaluatedProvider& ou
   return true;
 }
 
+bool Walk::requires_known(ConfigIndex config, const EvaluatedProvider& evaluated) {
+  if (evaluated.value.is_wholly_known()) return true;
+  diags_.emit(evaluated.place, diag::ProviderConfigUnknown, configs_[config].name);
+  return false;
+}
+
 // Evaluates a configuration and starts its provider. False: the task waits for a value, or `failed` (reported).
 bool Walk::configure_provider(TaskId task, ProviderUse use, bool& failed) {
   EvaluatedProvider evaluated;
   if (!evaluate_provider(task, use, evaluated, failed)) return false;
+  if (!evaluated.value.is_wholly_known()) unknown_providers_.insert(use.index());
   failed = !configuring(use.config, evaluated);
   if (failed) return false;
   reporter_.add_provider_secrets(configs_[use.config].address, *evaluated.schema, evaluated.value);
