@@ -235,7 +235,7 @@ InstanceObject refreshed_record(InstanceObject object, Value value, const Schema
 }
 
 ImportOutput import_object(provider::Provider& provider, std::string_view type, const Schema& schema,
-                           const ImportKey& key, const Value& provider_meta) {
+                           const ImportKey& key, const Value& provider_meta, bool drops_others) {
   const std::string_view by = key.identity.is_null() ? "id" : "identity";
   ImportOutput out;
   out.failed = true;
@@ -249,6 +249,13 @@ ImportOutput import_object(provider::Provider& provider, std::string_view type, 
   const bool errors = provider::has_errors(response.messages);
   append(out.messages, std::move(response.messages));
   if (errors) return out;
+  const auto is_other = [&](const provider::ImportResponse::Object& object) { return object.type != type; };
+  if (const size_t others = drops_others ? std::erase_if(response.objects, is_other) : 0; others > 0)
+    out.messages.push_back({Severity::Warning,
+                            fmt::format("{} related {} not imported", others,
+                                        others == 1 ? "object of another type was" : "objects of other types were"),
+                            "declare and import each one that you want to manage",
+                            {}});
   if (response.objects.size() != 1 || response.objects[0].type != type || response.objects[0].state.is_null()) {
     refuse(response.objects.empty()
                ? fmt::format("the provider found no object to import with this {}", by)
@@ -324,7 +331,8 @@ PlanOutput plan_object(provider::Provider& provider, const PlanInput& input) {
   ImportOutput imported;
   out.import = input.import;
   if (!input.import.empty()) {
-    imported = import_object(provider, input.type, *input.schema, input.import, refresh.provider_meta);
+    imported =
+        import_object(provider, input.type, *input.schema, input.import, refresh.provider_meta, input.only_reads);
     append(out.messages, std::move(imported.messages));
     out.failed = imported.failed;
     if (out.failed) return out;

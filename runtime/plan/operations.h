@@ -68,8 +68,9 @@ struct ImportOutput {
   provider::Messages messages;
   InstanceObject object;
 };
+// With `drops_others`, objects of other types that the provider returns as well give a warning, not an error.
 ImportOutput import_object(provider::Provider& provider, std::string_view type, const Schema& schema,
-                           const ImportKey& key, const Value& provider_meta);
+                           const ImportKey& key, const Value& provider_meta, bool drops_others = false);
 
 // --- planning
 

@@ -149,8 +149,25 @@ bool Selection::includes_value(NodeIndex needs) const {
   return graph_.involves_resources(needs) ? !incomplete_[needs] : !has_targets();
 }
 
-void Selection::select_values() {
-  std::vector<NodeIndex> included;
+void Selection::add_validations() {
+  std::vector<NodeIndex> managed;
+  for (NodeIndex n = 0; n < graph_.size() && graph_[n].is_resource(); ++n)
+    if (graph_.info(n).mode == ResourceMode::Managed) managed.push_back(n);
+  const std::vector<bool> needs_managed = reached_from(graph_, std::move(managed), Toward::Dependents);
+  std::vector<NodeIndex> validated;
+  for (uint32_t m = 0; m < modules_.size(); ++m) {
+    const NodeIndex scope = graph_.scope_of(m);
+    if (scope != kNoNode && needs_managed[scope]) continue;
+    for (const VariableInfo& variable : modules_.body(m).variables)
+      if (const NodeIndex n = graph_.owner_of(m, variable.inst);
+          !variable.validations.empty() && n != kNoNode && !needs_managed[n])
+        validated.insert(validated.end(), {n, scope});
+  }
+  add_dependencies(validated);
+  select_values(std::move(validated));
+}
+
+void Selection::select_values(std::vector<NodeIndex> included) {
   std::vector<NodeIndex> left_out;
   for (NodeIndex n = 0; n < graph_.size() && graph_[n].is_resource(); ++n)
     (includes(n) ? included : left_out).push_back(n);

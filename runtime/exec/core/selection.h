@@ -39,6 +39,9 @@ class Selection {
   // An object of the state that no configuration stands for; `resource` may be kNoNode.
   bool includes_orphan(NodeIndex resource, const InstanceAddress& instance) const;
 
+  // Adds the validations of variables, with the data sources that they read, unless they need a managed resource.
+  void add_validations();
+
   // --- destroys: from what `state` recorded
   void follow_state(const State& state);
   bool destroys(const InstanceAddress& instance) const;
@@ -55,7 +58,7 @@ class Selection {
   void add_dependencies(std::vector<NodeIndex> of);
   static bool beside(const TargetSet& by, std::string_view resource, std::string_view other);
   void select_excludes();
-  void select_values();
+  void select_values(std::vector<NodeIndex> included = {});
 
   const StaticModules& modules_;
   const DependencyGraph& graph_;

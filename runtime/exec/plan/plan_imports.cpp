@@ -231,6 +231,8 @@ void PlanWalk::check_imports() {
     for (const auto& [text, row] : import.targets) {
       if (there.contains(text)) continue;
       InstanceAddress target = *context_.program.addresses->parse_instance(text);
+      // An instance that was imported earlier may be removed while the block is still there.
+      if (plan_.prior.find(target) != nullptr && graph_.find(resource) != kNoNode) continue;
       ImportKey key;
       if (!options_.generate_config || !can_generate(target))
         report_undeclared(import.target->range, target);

@@ -53,6 +53,7 @@ bool PlanWalk::make() {
       diags_.emit({}, diag::AlreadyManaged, options_.import->address.to_string());
       return true;
     }
+    selection_.add_validations();
   } else if (options_.query != nullptr) {
     if (!move_objects()) return true;
   } else {
