@@ -24,6 +24,12 @@ struct Order {
   ConfigIndex config_of(NodeIndex resource) const {
     return configs.of_resource(graph[resource].module, graph[resource].resource);
   }
+  // What a provider configuration refers to; kNoNode unless that involves a resource.
+  NodeIndex inputs_of(ConfigIndex index) const {
+    if (index == kNoConfig || !configs[index].inst.valid()) return kNoNode;
+    const NodeIndex node = graph.of_value(configs[index].module, configs[index].inst);
+    return graph.involves_resources(node) ? node : kNoNode;
+  }
 
   const EphemeralPolicy policy;
   const StaticModules modules;

@@ -23,9 +23,7 @@ std::optional<bool> PlanWalk::dependency_pending(TaskId task, bool conditions) {
   // Destroys are planned last, and an object that is gone already has none.
   for (const auto& [resource, instance] : orphans) {
     // Its provider cannot be asked before this read is done.
-    if (const ConfigIndex used = config_of_recorded(resource->address, resource->provider);
-        used != kNoConfig && configs_[used].inst.valid() &&
-        graph_.depends_on(graph_.of_value(configs_[used].module, configs_[used].inst), reader))
+    if (graph_.depends_on(order_.inputs_of(config_of_recorded(resource->address, resource->provider)), reader))
       return true;
     Probe& probe = probes_[&*instance->current];
     if (probe.done == kNoEvent) {
@@ -72,7 +70,19 @@ void PlanWalk::add_read(TaskId id, const InstanceAddress& where, ActionReason re
   plan_.changes.push_back(std::move(change));
 }
 
+bool PlanWalk::reuse_data(TaskId task, const Schema& schema) {
+  const Task t = tasks_[task];
+  const InstanceAddress where = address(*t.module, t.item, t.row);
+  const StateInstance* recorded = plan_.prior.find(where);
+  if (recorded == nullptr || !recorded->current || (options_.refresh && !pre_destroy_.read.contains(where)))
+    return false;
+  const Result<Value> value = decode_object(*recorded->current, schema.block);
+  if (value.ok()) finish_data(task, where, *value);
+  return value.ok();
+}
+
 void PlanWalk::plan_data(TaskId id, const ResourceInfo& info, const Schema& type) {
+  if (on_demand_ && reuse_data(id, type)) return;
   Task task = tasks_[id];
   ModuleInstance& module = *task.module;
   auto give_up = [&] { fail_row(module, task.item, task.row); };

@@ -162,7 +162,8 @@ void PlanWalk::plan_deletion(TaskId id) {
   input->refresh.schema = type;
   input->refresh.recorded = orphan.object;
   // What becomes of an object that is forgotten is nobody's business.
-  input->refresh.refresh = options_.refresh && !orphan.forget && options_.reading != ReadScope::Minimal;
+  input->refresh.refresh = options_.refresh && !orphan.forget && options_.reading != ReadScope::Minimal &&
+                           !pre_destroy_.refreshed.contains(orphan.object);
   if (early_reads_ && !orphan.forget && !early_reads_->take(id, orphan.object, input->refreshed)) return;
   if (const auto probe = probes_.find(orphan.object); probe != probes_.end() && !orphan.is_probe)
     input->refreshed = probe->second.read;

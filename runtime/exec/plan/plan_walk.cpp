@@ -46,7 +46,6 @@ PlanWalk::PlanWalk(const RunContext& context, provider::Registry& providers, Dia
 bool PlanWalk::make() {
   if (!metas_.valid()) return true;
   if (paths_) paths_->settle_paths(moved_);
-  // A destroy looks at the state alone; a configuration that is broken in its values must not stand in its way.
   if (options_.import) {
     const StateInstance* there = plan_.prior.find(options_.import->address);
     if (there != nullptr && there->current) {
@@ -62,6 +61,12 @@ bool PlanWalk::make() {
     if (!move_objects()) return true;
     if (on_demand_) find_named_instances();
     if (diags_.has_errors()) return true;
+  }
+  // The clean-up of a test must get past the failures that the test has provoked.
+  if (on_demand_ && options_.refresh && object_count_ > 0 && context_.test == nullptr) {
+    pre_destroy_ = evaluate_before_destroy(context_, providers_.registry(), moved_, plan_, diags_);
+    shared_providers_ = pre_destroy_.providers;
+    for (InstanceChange& drift : plan_.drift) drift.previous_address = previous_address(drift.address);
   }
   conditions_.declare_all();
   if (options_.unconfirmed != nullptr) adoptions_.emplace(parts_, reporter_, *options_.unconfirmed);
@@ -158,7 +163,7 @@ bool PlanWalk::configuring(ConfigIndex index, const EvaluatedProvider& evaluated
   }
   const ProviderConfig& config = configs_[index];
   // What only the clock leaves unknown is no address.
-  const bool has_inputs = config.inst.valid() && graph_.involves_resources(graph_.of_value(config.module, config.inst));
+  const bool has_inputs = order_.inputs_of(index) != kNoNode;
   const NodeIndex imported = options_.import ? declared_for(options_.import->address.resource) : kNoNode;
   if (has_inputs && imported != kNoNode && config_of(imported) == configs_.block_of(index) &&
       !requires_known(index, evaluated))

@@ -14,6 +14,7 @@
 #include "runtime/exec/plan/merge_dependencies.h"
 #include "runtime/exec/plan/path_changes.h"
 #include "runtime/exec/plan/pending_changes.h"
+#include "runtime/exec/plan/pre_destroy.h"
 #include "runtime/exec/preflight/phases.h"
 #include "runtime/exec/walk/walk.h"
 #include "runtime/state/apply_moves.h"
@@ -65,6 +66,8 @@ class PlanWalk : public Walk {
 
   // --- plan_data.cpp
   void plan_data(TaskId task, const ResourceInfo& info, const Schema& schema);
+  // Of a destroy: finishes a data source with its recorded result. False if that has to be read.
+  bool reuse_data(TaskId task, const Schema& schema);
   void add_read(TaskId task, const InstanceAddress& address, ActionReason reason, Value after);
   void finish_data(TaskId task, const InstanceAddress& address, Value value, uint64_t stale = 0);
   // Whether a planned change defers the task's read to the apply. Nothing: the task waits.
@@ -218,6 +221,7 @@ class PlanWalk : public Walk {
   std::optional<Adoptions> adoptions_;  // if there are unconfirmed objects
   std::vector<passes::MoveStatement> moves_;
   MoveRecord moved_;
+  PreDestroy pre_destroy_;
   std::optional<PathChanges> paths_;  // of a specification
   std::deque<Import> imports_;
   uint32_t modules_searched_for_imports_ = 0;

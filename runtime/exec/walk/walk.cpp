@@ -53,9 +53,10 @@ InterpreterOptions interpreter_options(const RunContext& context, bool applying)
 Walk::Walk(const RunContext& context, provider::Registry& providers, Diagnostics& diags, const Plan& plan,
            WalkKind kind)
     : context_(context),
-      applying_(kind != WalkKind::Plan),
-      on_demand_(!applying_ && plan.mode == PlanMode::Destroy),
-      ordered_(kind != WalkKind::Graph && plan.mode != PlanMode::Destroy),
+      kind_(kind),
+      applying_(kind == WalkKind::Apply || kind == WalkKind::Graph),
+      on_demand_(kind == WalkKind::Plan && plan.mode == PlanMode::Destroy),
+      ordered_(kind == WalkKind::PreDestroy || (kind != WalkKind::Graph && plan.mode != PlanMode::Destroy)),
       only_looks_(plan.mode == PlanMode::RefreshOnly),
       diags_(diags),
       order_(*context.order),
@@ -71,7 +72,7 @@ Walk::Walk(const RunContext& context, provider::Registry& providers, Diagnostics
       interpreter_(context.program, *this, host_,
                    [&] {
                      InterpreterOptions options = runtime::interpreter_options(context, applying_);
-                     options.validations = &conditions_;
+                     options.validations = on_demand_ ? nullptr : &conditions_;
                      options.call_file_function = [this](const ModuleInstance& module, InstId call, FunctionId function,
                                                          std::span<const Value> arguments, MarkSet of_loops) {
                        return host_.call({module.static_module, call.index}, module.body().range(call), function,
@@ -85,7 +86,7 @@ Walk::Walk(const RunContext& context, provider::Registry& providers, Diagnostics
       tasks_(scheduler_),
       instances_(scheduler_),
       completion_(order_, scheduler_, std::bind_front(&Walk::resource_completed, this)),
-      conditions_(order_, interpreter_, scheduler_, diags, only_looks_),
+      conditions_(order_, interpreter_, scheduler_, diags, only_looks_ || kind == WalkKind::PreDestroy),
       reporter_(context, recorded_, diags),
       ephemerals_({context, diags, *this, interpreter_, recorded_, scheduler_, tasks_, instances_, completion_,
                    providers_, reporter_},

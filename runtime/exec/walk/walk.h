@@ -22,10 +22,14 @@ namespace pravo::runtime {
 
 InterpreterOptions interpreter_options(const RunContext& context, bool applying);
 
+// Running providers whose configuration refers to no resource, and so is the same in the next walk.
+using SharedProviders = std::map<ConfigIndex, IdleProviders>;
+
 enum class WalkKind : uint8_t {
   Plan,
   Apply,
-  Graph,  // only finds the instances of a plan, in any order
+  PreDestroy,  // evaluates the configuration of a destroy, apart from its checks
+  Graph,       // only finds the instances of a plan, in any order
 };
 
 class Walk : public EffectSource, public TaskRunner, protected InstanceSteps, private ProviderLifetimes::Listener {
@@ -188,9 +192,10 @@ class Walk : public EffectSource, public TaskRunner, protected InstanceSteps, pr
   bool reads_other_state(const ResourceInfo& info) const;
 
   const RunContext& context_;
+  const WalkKind kind_;
   const bool applying_;
   // The plan of a destroy looks at the state. Of the configuration it evaluates what providers are configured from, and
-  // of that reads only data sources: resources are what the state says.
+  // of that reads only the data sources that have no current result: resources are what the state says.
   const bool on_demand_;
   const bool ordered_;     // it visits the whole order graph, so tasks can wait for its nodes
   const bool only_looks_;  // a refresh: conditions that do not hold are told, and stop nothing
@@ -202,7 +207,8 @@ class Walk : public EffectSource, public TaskRunner, protected InstanceSteps, pr
   RecordedDependencies dependencies_;
   ProviderMetas metas_;
   Selection selection_;
-  StateEffects recorded_;  // what is not selected
+  StateEffects recorded_;                              // what is not selected
+  std::shared_ptr<SharedProviders> shared_providers_;  // may be null
   ProviderLifetimes providers_;
   TrackingHost host_;
   Interpreter interpreter_;

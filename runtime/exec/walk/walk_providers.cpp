@@ -165,6 +165,7 @@ bool Walk::evaluate_provider(TaskId task, ProviderUse use, EvaluatedProvider& ou
     if (failed) return false;
     value = std::move(coerced);
   }
+  if (shared_providers_ && order_.inputs_of(use.config) == kNoNode) out.idle = &(*shared_providers_)[use.config];
   out.schema = &schema->provider;
   out.value = std::move(value);
   out.place = place;

@@ -1,0 +1,266 @@
+#include "runtime/exec/plan/pre_destroy.h"
+
+#include <utility>
+
+#include "runtime/exec/plan/pending_changes.h"
+#include "runtime/exec/plan/plan_parts.h"
+
+namespace pravo::runtime {
+
+namespace {
+
+// Refreshes an object, and gives the value that an ordinary plan would show to its dependents. That change is never
+// made, so it is no error if the provider refuses it.
+PlanOutput refresh_and_predict(provider::Provider& provider, PlanInput& input) {
+  const SchemaBlock& schema = input.schema->block;
+  input.only_reads = true;
+  PlanOutput out = plan_object(provider, input);
+  const Value& current = out.refreshed.current;
+  out.planned = current;
+  if (out.failed || (!current.is_null() && !input.refresh.recorded->tainted &&
+                     proposed_new(schema, current, input.config).equals_raw(current)))
+    return out;
+  input.only_reads = false;
+  input.refreshed = out.refreshed;
+  PlanOutput change = plan_object(provider, input);
+  if (change.failed && !current.is_null()) return out;
+  out.action = change.failed ? Action::Create : change.action;
+  out.planned = change.failed ? not_read_yet(schema, input.config) : std::move(change.planned);
+  return out;
+}
+
+class PreDestroyWalk : public Walk {
+ public:
+  PreDestroyWalk(const RunContext& context, provider::Registry& providers, const MoveRecord& moved, Plan& plan,
+                 Diagnostics& diags)
+      : Walk(context, providers, diags, plan, WalkKind::PreDestroy), moved_(moved), plan_(plan) {
+    needs_no_secrets_ = true;
+    shared_providers_ = out_.providers = std::make_shared<SharedProviders>();
+  }
+
+  PreDestroy evaluate() && {
+    run();
+    end();
+    return std::move(out_);
+  }
+
+ private:
+  // An instance whose configuration is evaluated.
+  struct Subject {
+    TaskId task;
+    const ResourceInfo& info;
+    const Schema& type;
+    InstanceAddress address;
+    Value config;
+    std::chrono::steady_clock::time_point since = std::chrono::steady_clock::now();
+  };
+
+  void run_other(TaskId /*task*/) override {}
+
+  void run_output(TaskId task) override {
+    if (bool failed = false; output_preconditions_hold(task))
+      settle(task, interpreter_.evaluate(interpreter_.root(), modules_.body(0).outputs[tasks_[task].item].inst),
+             failed);
+  }
+
+  // Like the destroy itself, it takes the resources that configure a provider as they are, not as they would become.
+  ProviderUse use_of(ConfigIndex index) const { return {index, order_.inputs_of(index) != kNoNode}; }
+
+  // The cluster of a provider may be destroyed already.
+  bool configuring(ConfigIndex config, const EvaluatedProvider& evaluated) override {
+    return evaluated.value.is_wholly_known() || !use_of(config).recorded || has_unknown_config({config, false});
+  }
+
+  void run_instance(TaskId task) override {
+    const Task t = tasks_[task];
+    bool failed = context_.stopping();
+    if (!failed) start_instance(task, failed);
+    if (failed) fail_row(*t.module, t.item, t.row);
+  }
+
+  void start_instance(TaskId task, bool& failed) {
+    const Task t = tasks_[task];
+    const NodeIndex n = node(*t.module, t.item);
+    const ResourceInfo& info = graph_.info(n);
+    const bool is_data = info.mode == ResourceMode::Data;
+    const Schema* type = schema(info);
+    if (type == nullptr || info.in_check || config_of(n) == kNoConfig ||
+        !(is_data || info.mode == ResourceMode::Managed))
+      return finish_row(*t.module, t.item, t.row, Value::unknown(), false);
+    Value config;
+    if (!await_dependencies(task, failed) || !holds_preconditions(task, failed) ||
+        !evaluate_config(task, info, *type, config, failed))
+      return;
+    if (!is_data && !graph_.is_referenced(n) && info.conditions.empty()) return finish(task, Value(), false);
+    const Subject subject{task, info, *type, address(*t.module, t.item, t.row), std::move(config)};
+    if (std::vector<PendingChanges::Orphan> none;
+        is_data && (!subject.config.is_wholly_known() || pending_.defers(n, *t.module, !info.conditions.empty(), none)))
+      return finish_without_provider(subject);
+    if (!await_node(task, order_.inputs_of(config_of(n)), failed)) return;
+    if (provider::Provider* provider = provider_for(task, use_of(config_of(n)), failed))
+      return is_data ? read(subject, *provider) : refresh(subject, *provider);
+    if (!failed || !has_unknown_config({provider_instance(task, config_of(n)), true})) return;
+    failed = false;
+    finish_without_provider(subject);
+  }
+
+  void finish(TaskId task, Value value, bool changed) {
+    const Task t = tasks_[task];
+    const ResourceInfo& info = t.module->body().resources[t.item];
+    if (!holds_postconditions(task, info, value)) return fail_row(*t.module, t.item, t.row);
+    if (changed) pending_.add(node(*t.module, t.item));
+    finish_row(*t.module, t.item, t.row, std::move(value), changed);
+    interpreter_.release_row(*t.module, info.expand, t.row);
+  }
+
+  void finish_without_provider(const Subject& subject) {
+    const Task t = tasks_[subject.task];
+    const bool is_data = subject.info.mode == ResourceMode::Data;
+    std::optional<InstanceObject>* record = record_of(subject);
+    if (record != nullptr && !is_data)
+      return finish(subject.task, recorded_.instance(*t.module, t.item, t.row).value, false);
+    // No provider may be configured with an earlier result, such as a token that has expired.
+    if (record != nullptr) record->reset();
+    finish(subject.task, with_credential_marks(subject.info, not_read_yet(subject.type.block, subject.config)),
+           !is_data);
+  }
+
+  const ProviderConfig& provider_of(const Subject& subject) {
+    const Task& t = tasks_[subject.task];
+    return configs_[provider_instance(subject.task, config_of(node(*t.module, t.item)))];
+  }
+
+  // The path of a specification's resource may hold an object of another kind.
+  static bool is_of_kind(const StateResource& resource, const Subject& subject) {
+    return resource.address.mode == subject.info.mode && resource.address.type == subject.address.resource.type;
+  }
+
+  // Null if there is no current object of this type.
+  std::optional<InstanceObject>* record_of(const Subject& subject) {
+    StateResource* resource = plan_.prior.find(subject.address.resource);
+    if (resource == nullptr || !is_of_kind(*resource, subject) ||
+        (!moved_.retyped.empty() && moved_.retyped.contains(subject.address.to_string())))
+      return nullptr;
+    StateInstance* instance = resource->find(subject.address.key);
+    return instance != nullptr && instance->current ? &instance->current : nullptr;
+  }
+
+  // False: the call has failed, and so has the instance.
+  bool accept(const Subject& subject, const provider::Messages& messages, bool failed, const Value& object) {
+    if (messages.empty() && !failed) return true;
+    const Task t = tasks_[subject.task];
+    const ModuleBody& body = t.module->body();
+    const std::array secrets{with_private_marks(subject.type.block, subject.config), object};
+    failed |= reporter_.report(messages, body, body.operand(subject.info.inst, 0), subject.info.range,
+                               subject.address.to_string(), secrets);
+    if (failed) fail_row(*t.module, t.item, t.row);
+    return !failed;
+  }
+
+  // --- data sources
+
+  void read(const Subject& subject, provider::Provider& provider) {
+    const DataInput input = data_input(subject.address, subject.info, subject.type, subject.config);
+    const auto output = std::make_shared<DataOutput>();
+    reporter_.started(subject.address, {}, Observer::Operation::Read, {});
+    call_read(
+        provider, subject.config, 0, [&provider, input, output] { *output = read_data(provider, input); },
+        [this, subject, output] { finish_read(subject, *output); });
+  }
+
+  void finish_read(const Subject& subject, const DataOutput& output) {
+    const bool good = accept(subject, output.messages, output.failed, Value());
+    Value value;
+    if (good)
+      value = with_credential_marks(
+          subject.info, with_schema_marks(subject.type.block, with_sensitive_of(output.state, subject.config)));
+    reporter_.ended(subject.address, {}, Observer::Operation::Read, id_of(value), subject.since, good);
+    if (!good) return;
+    if (StateResource& resource = plan_.prior.get(subject.address.resource, provider_of(subject).recorded);
+        is_of_kind(resource, subject)) {
+      InstanceObject& record = resource.get(subject.address.key).current.emplace();
+      record.schema_version = subject.type.version;
+      record.value = value;
+      record.provider_key = provider_of(subject).key;
+      out_.read.insert(subject.address);
+    }
+    finish(subject.task, std::move(value), false);
+  }
+
+  // --- managed resources
+
+  void refresh(const Subject& subject, provider::Provider& provider) {
+    std::optional<InstanceObject>* found = record_of(subject);
+    InstanceObject* record = found == nullptr ? nullptr : &**found;
+    const auto exchange = std::make_shared<std::pair<PlanInput, PlanOutput>>();
+    PlanInput& input = exchange->first;
+    input.type = input.refresh.type = context_.program.text(subject.info.type);
+    input.schema = input.refresh.schema = &subject.type;
+    input.refresh.recorded = record;
+    // Which provider reaches an object that another one has recorded is for the plan of the destroy to decide.
+    input.refresh.refresh = record != nullptr && record->provider_key == provider_of(subject).key &&
+                            plan_.prior.find(subject.address.resource)->provider == provider_of(subject).recorded &&
+                            plan_.reading != ReadScope::Minimal;
+    input.refresh.provider_meta = metas_.find(subject.address.resource, subject.info.provider_address);
+    input.config = subject.config.without_deep_marks();
+    input.options.ignore = subject.info.ignore_changes;
+    input.options.ignore_all = subject.info.ignore_all_changes;
+    input.options.guard = reporter_.guard_for(subject.info.provider_address, subject.config);
+    if (input.refresh.refresh)
+      reporter_.started(subject.address, {}, Observer::Operation::Refresh,
+                        reporter_.recorded_id(*record, subject.type.block));
+    call(
+        provider, [&provider, exchange] { exchange->second = refresh_and_predict(provider, exchange->first); },
+        [this, subject, record, exchange] {
+          finish_refresh(subject, record, exchange->first.refresh.refresh, exchange->second);
+        });
+  }
+
+  void finish_refresh(const Subject& subject, InstanceObject* record, bool was_read, const PlanOutput& output) {
+    const SchemaBlock& block = subject.type.block;
+    const Value current = with_marks_of_record(block, record, output.refreshed.current);
+    reporter_.secrets().add(current);
+    if (was_read)
+      reporter_.ended(subject.address, {}, Observer::Operation::Refresh, id_of(current), subject.since, !output.failed);
+    if (!accept(subject, output.messages, output.failed, current)) return;
+    if (was_read && !current.is_null()) record_refresh(subject, *record, current, output.refreshed);
+    const Value planned = with_ignored_marks(with_sensitive_of(output.planned, subject.config), current, subject.info);
+    finish(subject.task, with_open_echoes(block, with_schema_marks(block, planned)), output.action != Action::NoOp);
+  }
+
+  void record_refresh(const Subject& subject, InstanceObject& record, const Value& current, const RefreshOutput& read) {
+    if (!read.recorded.equals_raw(read.current)) {
+      InstanceChange& drift = plan_.drift.emplace_back();
+      drift.address = subject.address;
+      drift.provider = provider_of(subject).recorded;
+      drift.action = Action::Update;
+      drift.before = with_marks_of_record(subject.type.block, &record, read.recorded);
+      drift.after = current;
+      drift.schema_version = subject.type.version;
+    }
+    record = refreshed_record(std::move(record), current, subject.type, read);
+    record.attributes_json.shrink_to_fit();
+    out_.refreshed.insert(&record);
+  }
+
+  const MoveRecord& moved_;
+  Plan& plan_;
+  PendingChanges pending_{order_, plan_.prior, instances_, nullptr};
+  PreDestroy out_;
+};
+
+}  // namespace
+
+PreDestroy evaluate_before_destroy(const RunContext& context, provider::Registry& providers, const MoveRecord& moved,
+                                   Plan& plan, Diagnostics& diags) {
+  Diagnostics found;
+  PreDestroy out = PreDestroyWalk(context, providers, moved, plan, found).evaluate();
+  for (const Diagnostic& diagnostic : found.all()) {
+    auto added = diags.add(diagnostic);
+    if (diagnostic.severity == Severity::Error)
+      added.note({}, "a destroy evaluates the configuration first; `-refresh=false` skips that, and every check in it");
+  }
+  return out;
+}
+
+}  // namespace pravo::runtime

@@ -1,0 +1,26 @@
+// Evaluates the configuration before a destroy is planned, so that its validations and errors can stop the destroy, and
+// providers are configured from current values (docs/decisions/evaluation-before-destroy.md).
+#pragma once
+
+#include <memory>
+#include <set>
+
+#include <llvm/ADT/DenseSet.h>
+
+#include "runtime/exec/walk/walk.h"
+#include "runtime/state/apply_moves.h"
+
+namespace pravo::runtime {
+
+// What the plan of the destroy need not do again.
+struct PreDestroy {
+  llvm::DenseSet<const InstanceObject*> refreshed;  // of the prior state
+  std::set<InstanceAddress> read;                   // data sources
+  std::shared_ptr<SharedProviders> providers;
+};
+
+// Records what it reads in the prior state and the drift of `plan`. It removes no managed object, and plans no change.
+PreDestroy evaluate_before_destroy(const RunContext& context, provider::Registry& providers, const MoveRecord& moved,
+                                   Plan& plan, Diagnostics& diags);
+
+}  // namespace pravo::runtime
