@@ -1,0 +1,54 @@
+#!/usr/bin/env python3
+# ctest-labels: services
+"""Vault providers that other resources configure reach the right server, with a current token."""
+import unittest
+
+from both import OrderCase, block, thing
+from servers import Vault
+
+
+class ProviderInputs(OrderCase):
+    providers = ("vault",)
+
+    def setUp(self):
+        super().setUp()
+        self.vault = self.enterContext(Vault())
+        self.environment |= self.vault.variables()
+
+    def test_a_destroy_uses_the_refreshed_token(self):
+        self.start(block('resource "vault_generic_secret" "login"', 'path = "secret/login"',
+                         'data_json = jsonencode({token = "first-token"})',
+                         block("lifecycle", "ignore_changes = [data_json]")) +
+                   block('provider "vault"', 'alias = "tenant"', 'token = vault_generic_secret.login.data["token"]') +
+                   block('resource "vault_policy" "a"', "provider = vault.tenant", 'name = "a"', 'policy = "# none"'))
+        for token in ("first-token", "second-token"):
+            self.vault.call("POST", "auth/token/create", {"id": token})
+        self.apply("-target=vault_generic_secret.login")
+        self.apply()
+        self.vault.call("POST", "secret/data/login", {"data": {"token": "second-token"}})
+        self.vault.call("POST", "auth/token/revoke", {"token": "first-token"})
+        self.apply("-destroy", "-target=vault_policy.a")
+        self.assertIsNone(self.vault.call("GET", "sys/policies/acl/a"))
+
+    def test_the_default_server_decides_nothing(self):
+        managed = self.enterContext(Vault())
+        self.vault.call("POST", "auth/token/create", {"id": managed.token})
+        self.start('variable "size" { default = 1 }\n' +
+                   thing("server", f'input = {{url = "http://{managed.address}", size = var.size}}') +
+                   block('provider "vault"', "address = terraform_data.server.output.url",
+                         f'token = "{managed.token}"') +
+                   block('resource "vault_mount" "apps"', 'path = "apps"', 'type = "kv"'))
+        self.fails_with("[provider-config-unknown]", "import", "vault_mount.apps", "secret")
+        self.apply()
+        self.assertIn("[refresh-ignored]", self.apply("-var=size=2").stderr)
+        self.assertEqual(len(self.instances("apps")), 1)
+        self.vault.call("POST", "sys/mounts/apps", {"type": "transit"})
+        self.assertNotIn("delete", self.planned("-var=size=3").get("vault_mount.apps", ""))
+        self.pravoc("state", "rm", "terraform_data.server")
+        self.fails_with("[provider-config-unknown]", "destroy", "-auto-approve")
+        for server in (managed, self.vault):
+            self.assertIn("apps/", server.call("GET", "sys/mounts"))
+
+
+if __name__ == "__main__":
+    unittest.main()

@@ -1,0 +1,54 @@
+#!/usr/bin/env python3
+# ctest-labels: terraform
+"""With real providers: files that a data source writes are read after it, and a takeover or refresh changes nothing."""
+import unittest
+
+from both import OrderCase, block, call, reader, thing, with_terraform
+
+BUILD = ('variable "package" { default = "dist/package" }\n' +
+         block('data "external" "build"', 'program = ["sh", "-c", "mkdir -p dist; cp code dist/package; echo {}"]'))
+AFTER = "depends_on = [data.external.build]"
+READS = {
+    "for_each": thing("a", 'for_each = fileset("dist", "*")', "input = file(var.package)", AFTER),
+    "another argument": thing("a", "input = [filemd5(var.package), data.external.build.id]"),
+    "local": "locals { hash = [filemd5(var.package), data.external.build.id] }\n" + thing("a", "input = local.hash"),
+    "module": call("m", "v = file(var.package)", AFTER),
+}
+
+
+class Reads(OrderCase):
+    providers = ("external", "local", "tls")
+
+    def test_a_file_is_read_after_the_dependencies_of_its_block(self):
+        for name, user in READS.items():
+            with self.subTest(name):
+                self.start({"main.tf": BUILD + user, "code": "1",
+                            "m/main.tf": 'variable "v" {}\n' + thing("a", "input = var.v")})
+                self.apply()
+                self.remove("dist/package")
+                self.assertEqual(self.planned(), {})
+                self.write("code", "2")
+                self.assertEqual(list(self.planned().values()), ["update"])
+
+    def test_a_refresh_does_not_have_the_provider_validate(self):
+        self.start('variable "mode" {}\n' + block('resource "local_file" "a"', 'filename = "a"', 'content = "a"',
+                                                  "file_permission = var.mode"))
+        self.apply("-var=mode=0644")
+        self.pravoc("plan", "-var=mode=private", code=1)
+        self.apply("-refresh-only", "-var=mode=private")
+
+    def test_a_mark_that_terraform_lacks_replaces_nothing(self):
+        self.start(block('resource "tls_private_key" "a"', 'algorithm = "ED25519"') +
+                   block('resource "tls_cert_request" "a"', "private_key_pem = tls_private_key.a.private_key_pem",
+                         block('dynamic "subject"', 'for_each = sensitive("licence") == "" ? [] : [1]',
+                               block("content", 'common_name = "site.example"'))) +
+                   reader("r", "depends_on = [tls_cert_request.a]") +
+                   thing("server", "triggers_replace = data.terraform_remote_state.r.outputs"))
+        self.terraform("apply", "-auto-approve")
+        self.assertLessEqual(set(self.planned()), {"tls_cert_request.a"})
+
+
+ReadsInTerraform = with_terraform(Reads)
+
+if __name__ == "__main__":
+    unittest.main()
