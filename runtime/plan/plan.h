@@ -74,6 +74,7 @@ struct Plan {
   Dialect dialect = Dialect::NotChosen;
   std::vector<TargetAddress> targets;                  // -target, or the action of -invoke; none: everything
   std::vector<TargetAddress> excludes;                 // -exclude
+  bool earlier_selection = false;                      // a release with other rules has decided what those two include
   std::string source_digest;                           // of the configuration that was planned
   std::string backend_digest;                          // of the name of a remote state; empty for a local one
   std::map<std::string, provider::Release> providers;  // those with a version, by address
@@ -121,6 +122,8 @@ struct Plan {
   }
   // Whether it leaves out what -target and -exclude say.
   bool partial() const { return !targets.empty() || !excludes.empty(); }
+  // Whether its apply has to include the same blocks as it did.
+  bool selects_changes() const { return partial() && mode == PlanMode::Normal; }
   // Whether it was made with -invoke: a refresh-only plan whose target is an action.
   bool is_invoke() const { return !targets.empty() && targets[0].mode == ResourceMode::Action; }
   // Whether there is anything to do.

@@ -161,7 +161,8 @@ std::vector<std::string> relevant_texts(const std::vector<RelevantAttribute>& re
 
 // All but the last record.
 void stream_records(const Plan& plan, StateSchemas& schemas, TextSink sink) {
-  std::string out = fmt::format("{}{}}}\n", kMagic, kPlanVersion);
+  std::string out = fmt::format("{}{}}}\n", kMagic,
+                                plan.selects_changes() && !plan.earlier_selection ? kPartialPlanVersion : kPlanVersion);
   {
     Record record(out, "plan");
     // It comes before every address.

@@ -34,9 +34,10 @@ class PlanParser {
       read_members(reader_, [&](std::string_view kind) {
         if (first) {
           uint64_t version = read_count(reader_);
+          plan_.earlier_selection = version == kPlanVersion;
           if (kind != "pravo_plan") reader_.fail("it does not start with a plan header");
-          if (!reader_.failed() && version != kPlanVersion) {
-            diags_.emit({}, diag::PlanVersion, name_, version, kPlanVersion);
+          if (!reader_.failed() && version != kPlanVersion && version != kPartialPlanVersion) {
+            diags_.emit({}, diag::PlanVersion, name_, version, kPartialPlanVersion);
             other_version_ = true;
             reader_.fail("version");
           }
@@ -171,6 +172,7 @@ class PlanParser {
     });
     for (std::vector<TargetAddress>* addresses : {&plan_.targets, &plan_.excludes})
       for (TargetAddress& address : *addresses) address.implied_wildcards = !explicit_wildcards;
+    plan_.earlier_selection &= plan_.selects_changes();
   }
 
   void read_planned_file() {
@@ -490,7 +492,8 @@ std::optional<Plan> parse_plan(std::string_view text, std::string_view name, Dia
     return std::nullopt;
   }
   // A file of another version may look different from here on; its digest is none of our business.
-  bool this_version = text.starts_with(fmt::format("{}{}}}", kMagic, kPlanVersion));
+  bool this_version = text.starts_with(fmt::format("{}{}}}", kMagic, kPlanVersion)) ||
+                      text.starts_with(fmt::format("{}{}}}", kMagic, kPartialPlanVersion));
   if (this_version) {
     size_t end = text.rfind(kEnd);
     if (end == std::string_view::npos || text.substr(end) != last_record(sha256_hex(text.substr(0, end)))) {

@@ -47,7 +47,9 @@ void Selection::select_targets() {
   nodes_.assign(graph_.size(), Part::None);
   std::vector<NodeIndex> todo;
   for (NodeIndex n = 0; n < graph_.size() && graph_[n].is_resource(); ++n) {
-    if (targets_.touching(graph_.address(n)).empty()) continue;
+    const size_t scopes = targets_.touching(graph_.address(n)).size();
+    if (scopes == 0) continue;
+    has_nested_targets_ |= scopes > 1;
     nodes_[n] = Part::Some;
     todo.push_back(n);
   }
@@ -131,7 +133,7 @@ bool Selection::includes(NodeIndex resource, const InstanceAddress& instance) co
     case Part::None:
       return false;
     case Part::Some:
-      return names(instance);
+      return planned_ ? planned_->contains(instance) : names(instance);
     case Part::All:
       return true;
   }
@@ -139,14 +141,31 @@ bool Selection::includes(NodeIndex resource, const InstanceAddress& instance) co
 }
 
 bool Selection::includes(const ModulePathRef& module) const {
-  if (!active() || module->is_root()) return true;
+  if (!active() || has_nested_targets_ || module->is_root()) return true;
   // No resource has this address, so only an option that names a module can match it.
   const InstanceAddress inside{{module, ResourceMode::Managed, "*", "*"}, {}};
   return named().touching(inside.resource.static_text()).empty() || names(inside);
 }
 
-bool Selection::includes_value(NodeIndex needs) const {
-  return graph_.involves_resources(needs) ? !incomplete_[needs] : !has_targets();
+void Selection::follow_plan(const Plan& plan) {
+  planned_.emplace();
+  std::vector<NodeIndex> planned;
+  for (const InstanceChange& change : plan.changes) {
+    if (change.action == Action::Delete || change.action == Action::Forget) continue;
+    planned_->insert(change.address);
+    planned.push_back(graph_.find(change.address.resource.static_text()));
+  }
+  const std::vector<bool> needed = reached_from(graph_, planned, Toward::Dependencies);
+  for (NodeIndex n = 0; n < graph_.size() && graph_[n].is_resource(); ++n) {
+    const bool has_no_objects = graph_.is_ephemeral(n) || graph_.info(n).mode == ResourceMode::Action;
+    nodes_[n] = has_no_objects && needed[n] ? Part::All : Part::None;
+  }
+  for (const NodeIndex n : planned)
+    if (n != kNoNode) nodes_[n] = Part::Some;
+  evaluated_.assign(graph_.size(), false);
+  for (size_t o = 0; o < outputs_.size(); ++o)
+    outputs_[o] = std::ranges::binary_search(plan.outputs, modules_.program().text(modules_.body(0).outputs[o].name),
+                                             {}, &OutputChange::name);
 }
 
 void Selection::add_validations() {
@@ -171,9 +190,13 @@ void Selection::select_values(std::vector<NodeIndex> included) {
   std::vector<NodeIndex> left_out;
   for (NodeIndex n = 0; n < graph_.size() && graph_[n].is_resource(); ++n)
     (includes(n) ? included : left_out).push_back(n);
-  incomplete_ = reached_from(graph_, std::move(left_out), Toward::Dependents);
-  for (const OutputInfo& output : modules_.body(0).outputs)
-    if (const NodeIndex needs = graph_.of_value(0, output.inst); includes_value(needs)) included.push_back(needs);
+  const std::vector<bool> incomplete = reached_from(graph_, std::move(left_out), Toward::Dependents);
+  outputs_.clear();
+  for (const OutputInfo& output : modules_.body(0).outputs) {
+    const NodeIndex needs = graph_.of_value(0, output.inst);
+    outputs_.push_back(graph_.involves_resources(needs) ? !incomplete[needs] : !has_targets());
+    if (outputs_.back()) included.push_back(needs);
+  }
   // An exclude leaves out no validation that has nothing to do with it.
   for (uint32_t m = 0; !has_targets() && m < modules_.size(); ++m)
     for (const NodeIndex value : graph_.values_in(m))

@@ -5,13 +5,15 @@
 // excluded object depends on stays with it.
 #pragma once
 
+#include <optional>
+#include <set>
 #include <string>
 #include <unordered_set>
 #include <vector>
 
 #include "runtime/exec/core/order.h"
 #include "runtime/exec/core/target_set.h"
-#include "runtime/state/state.h"
+#include "runtime/plan/plan.h"
 
 namespace pravo::runtime {
 
@@ -30,8 +32,8 @@ class Selection {
   bool names(const InstanceAddress& instance) const {
     return has_targets() ? targets_.contains(instance) : !excludes_.contains(instance);
   }
-  // A value that depends on `needs` (kNoNode: on no resource): with targets, only what they bring about is looked at.
-  bool includes_value(NodeIndex needs) const;
+  // An output of the root module: with targets, only what they bring about is looked at.
+  bool includes_output(uint32_t output) const { return !active() || outputs_[output]; }
   // Whether a Value or Module node, which may be kNoNode, is evaluated even if no expression needs its result.
   bool evaluates(NodeIndex node) const { return !active() || (node != kNoNode && evaluated_[node]); }
   // False for an instance of a module that the options leave out as a whole.
@@ -41,6 +43,9 @@ class Selection {
 
   // Adds the validations of variables, with the data sources that they read, unless they need a managed resource.
   void add_validations();
+
+  // For Plan::earlier_selection: includes the objects and outputs that the plan has, whatever the options mean now.
+  void follow_plan(const Plan& plan);
 
   // --- destroys: from what `state` recorded
   void follow_state(const State& state);
@@ -64,9 +69,11 @@ class Selection {
   const DependencyGraph& graph_;
   TargetSet targets_;
   TargetSet excludes_;
+  bool has_nested_targets_ = false;  // one lies in a module that another names, perhaps by another key
   std::vector<Part> nodes_;
-  std::vector<bool> incomplete_;  // by node: it is or needs a resource that is left out
-  std::vector<bool> evaluated_;   // by node
+  std::vector<bool> outputs_;
+  std::optional<std::set<InstanceAddress>> planned_;  // after follow_plan()
+  std::vector<bool> evaluated_;                       // by node
   std::unordered_set<std::string>
       followed_;  // resources (with the keys of modules) that a destroy takes, or leaves, as well
 };

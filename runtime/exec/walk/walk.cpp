@@ -96,6 +96,7 @@ Walk::Walk(const RunContext& context, provider::Registry& providers, Diagnostics
     for (const auto& [name, expansion] : plan.expansions)
       if (const NodeIndex n = graph_.find(name); n != kNoNode && graph_.has_pattern(n))
         graph_.set_keys(n, expansion.keys.all());
+  if (plan.earlier_selection) selection_.follow_plan(plan);
   // What providers of the plan logged as they ended may hold secrets that this walk does not know.
   if (applying_ && context.log != nullptr) context.log->discard();
   scheduler_.on_stall(std::bind_front(&Walk::report_stalled, this));
@@ -332,7 +333,8 @@ void Walk::open_group(ModuleInstance& module, uint32_t resource, uint32_t rows) 
 void Walk::skip_row(ModuleInstance& module, uint32_t resource, uint32_t row) {
   EffectResult result = recorded_.instance(module, resource, row);
   // An empty collection would give the provider of a destroy null, and so a default address.
-  if (result.value.is_unknown() && !on_demand_) instances_.mark_absent(module, resource, row);
+  if (result.value.is_unknown() && !on_demand_ && selection_.includes(node(module, resource)))
+    instances_.mark_absent(module, resource, row);
   finish_row(module, resource, row, std::move(result.value), false);
 }
 
@@ -355,7 +357,7 @@ std::optional<Value> Walk::collection(ModuleInstance& module, uint32_t resource)
   const bool skipped = on_demand_ ? module.body().resources[resource].mode == ResourceMode::Managed
                                   : selection_.active() && !selection_.includes(node(module, resource));
   if (!skipped) return std::nullopt;
-  return on_demand_ ? recorded_.known_collection(module, resource) : recorded_.collection(module, resource);
+  return recorded_.known_collection(module, resource);
 }
 
 bool Walk::absent(ModuleInstance& module, uint32_t resource, uint32_t row) {

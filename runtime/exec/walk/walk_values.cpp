@@ -52,7 +52,7 @@ void Walk::add_value_tasks(ModuleInstance& module) {
   for (uint32_t o = 0; o < body.outputs.size(); ++o) {
     if (module.parent != nullptr)
       add(TaskKind::Output, o);
-    else if (!selection_.active() || selection_.includes_value(graph_.of_value(0, body.outputs[o].inst)))
+    else if (selection_.includes_output(o))
       tasks_.add(TaskKind::Output, &module, o, 0, UINT32_MAX);
   }
   for (uint32_t c = 0; !selection_.active() && kind_ != WalkKind::PreDestroy && c < body.checks.size(); ++c)

@@ -204,9 +204,9 @@ def files(root):
     d.refuses("plan-damaged", "apply", "p")
     first, rest = text.split("\n", 1)
     version = json.loads(first)["pravo_plan"]
-    newer = first.replace(str(version), str(version + 1)) + "\n" + rest
+    newer = first.replace(str(version), "99") + "\n" + rest
     d.write(p=newer)
-    d.refuses("plan-version", "apply", "p", words=[f"version {version + 1}"])
+    d.refuses("plan-version", "apply", "p", words=["version 99"])
     d.refuses("plan-write-failed", "plan", "-out=no/such/directory/p")
 
 
