@@ -32,6 +32,7 @@ enum class OrderRule : uint8_t {
   DependenciesChangedFirst,  // before an object that is destroyed last
   ActionInputsExist,         // what the action of a destroy event refers to
   IndirectChanges,           // the rules between changes and destroys, through resources in between
+  AcrossProviders,           // any rule for a dependent whose provider may itself have to wait for the dependency
 };
 
 // What the operations of a stage do.
@@ -96,7 +97,11 @@ void add_operations(const Plan& plan, std::span<const Placement> placements, Exe
 class OrderBuilder {
  public:
   OrderBuilder(const Plan& plan, Order& order, RecordedDependencies& dependencies)
-      : plan_(plan), graph_(order.graph), dependencies_(dependencies), providers_(plan, order.graph, order.configs) {}
+      : plan_(plan),
+        program_order_(order),
+        graph_(order.graph),
+        dependencies_(dependencies),
+        providers_(plan, order.graph, order.configs) {}
 
   ExecutionGraph build() {
     placements_.resize(plan_.changes.size());
@@ -368,13 +373,25 @@ class OrderBuilder {
                         [&](Resource& dependency) { named.emplace_back(&dependency)->named_by = &batch; });
       for (Resource* dependency : named) {
         const bool leads_further = may_lead_further(batch, *dependency);
+        const bool is_weak = batch.destroys && crosses_providers(*batch.resource, *dependency);
+        const auto rank = [&](OrderRule own) { return is_weak ? OrderRule::AcrossProviders : own; };
         for (const size_t rule : rules) {
           if (!kDependencyRules[rule].of_dependent(batch)) continue;
-          connect_batches(rule, batch.stage, *dependency, kDependencyRules[rule].direct);
-          if (leads_further) connect(rule, batch.stage, barrier(rule, *dependency), kDependencyRules[rule].indirect);
+          connect_batches(rule, batch.stage, *dependency, rank(kDependencyRules[rule].direct));
+          if (leads_further)
+            connect(rule, batch.stage, barrier(rule, *dependency), rank(kDependencyRules[rule].indirect));
         }
       }
     }
+  }
+
+  // A cycle through a provider configuration is broken here, as in Terraform, and not among the provider's inputs.
+  bool crosses_providers(const Resource& dependent, const Resource& dependency) const {
+    const auto config_of = [&](const Resource& of) {
+      if (of.node != kNoNode) return program_order_.config_of(of.node);
+      return of.batches.empty() ? kNoConfig : program_order_.configs.block_of(of.batches.front()->provider.config);
+    };
+    return program_order_.inputs_of(config_of(dependent)) != kNoNode && config_of(dependent) != config_of(dependency);
   }
 
   void connect(size_t rule, StageId dependent, StageId dependency, OrderRule rank) {
@@ -410,7 +427,8 @@ class OrderBuilder {
       const StageId stage = stage_of(from);
       connect_batches(rule, stage, *from, OrderRule::Fixed);
       for (Resource* next : dependencies_of(*from))
-        connect(rule, stage, stage_of(next), kDependencyRules[rule].indirect);
+        connect(rule, stage, stage_of(next),
+                crosses_providers(*from, *next) ? OrderRule::AcrossProviders : kDependencyRules[rule].indirect);
     }
     return out;
   }
@@ -444,6 +462,7 @@ class OrderBuilder {
   }
 
   const Plan& plan_;
+  const Order& program_order_;
   const DependencyGraph& graph_;
   RecordedDependencies& dependencies_;
   DestroyProviders providers_;
