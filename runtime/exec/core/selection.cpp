@@ -182,8 +182,12 @@ void Selection::add_validations() {
           !variable.validations.empty() && n != kNoNode && !needs_managed[n])
         validated.insert(validated.end(), {n, scope});
   }
-  add_dependencies(validated);
-  select_values(std::move(validated));
+  add(std::move(validated));
+}
+
+void Selection::add(std::vector<NodeIndex> needed) {
+  add_dependencies(needed);
+  select_values(std::move(needed));
 }
 
 void Selection::select_values(std::vector<NodeIndex> included) {

@@ -41,6 +41,8 @@ class Selection {
   // An object of the state that no configuration stands for; `resource` may be kNoNode.
   bool includes_orphan(NodeIndex resource, const InstanceAddress& instance) const;
 
+  // Adds nodes, which may be kNoNode, as if a target depended on them.
+  void add(std::vector<NodeIndex> needed);
   // Adds the validations of variables, with the data sources that they read, unless they need a managed resource.
   void add_validations();
 

@@ -59,6 +59,7 @@ bool PlanWalk::make() {
     if (!find_named()) return true;
     if (plan_.partial() && !plan_.is_invoke()) diags_.emit({}, diag::PartialPlan);
     if (!move_objects()) return true;
+    select_providers_of_orphans(plan_);
     if (on_demand_) find_named_instances();
     if (diags_.has_errors()) return true;
   }

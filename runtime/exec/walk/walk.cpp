@@ -96,7 +96,10 @@ Walk::Walk(const RunContext& context, provider::Registry& providers, Diagnostics
     for (const auto& [name, expansion] : plan.expansions)
       if (const NodeIndex n = graph_.find(name); n != kNoNode && graph_.has_pattern(n))
         graph_.set_keys(n, expansion.keys.all());
-  if (plan.earlier_selection) selection_.follow_plan(plan);
+  if (plan.earlier_selection)
+    selection_.follow_plan(plan);
+  else if (kind == WalkKind::PreDestroy || (applying_ && plan.selects_changes()))
+    select_providers_of_orphans(plan);
   // What providers of the plan logged as they ended may hold secrets that this walk does not know.
   if (applying_ && context.log != nullptr) context.log->discard();
   scheduler_.on_stall(std::bind_front(&Walk::report_stalled, this));

@@ -170,6 +170,9 @@ class Walk : public EffectSource, public TaskRunner, protected InstanceSteps, pr
                                   const InstanceObject* recorded, const Schema& type, Value& config,
                                   bool cleanup = false);
 
+  // A target that is no longer declared still depends on what configures its provider. For after the moves.
+  void select_providers_of_orphans(const Plan& plan);
+
   ActionWalk action_walk();
 
   // Whether a test has replaced the module. Nothing in it is evaluated then.

@@ -65,6 +65,21 @@ void Walk::hold_providers() {
   ephemerals_.lifetimes().hold_for_users(selection_);
 }
 
+void Walk::select_providers_of_orphans(const Plan& plan) {
+  if (!selection_.has_targets()) return;
+  std::vector<NodeIndex> needed;
+  plan.prior.for_each([&](const StateResource& resource) {
+    const auto is_target = [&](const StateInstance& one) { return selection_.names({resource.address, one.key}); };
+    if (resource.address.mode == ResourceMode::Managed && std::ranges::any_of(resource.instances, is_target))
+      needed.push_back(order_.inputs_of(config_of_recorded(resource.address, resource.provider)));
+  });
+  // The refresh may have removed the object for whose sake the plan has these.
+  for (const InstanceChange& change : plan.changes)
+    if (change.action != Action::Delete && change.action != Action::Forget)
+      needed.push_back(graph_.find(change.address.resource.static_text()));
+  selection_.add(std::move(needed));
+}
+
 ConfigIndex Walk::config_of_recorded(const ResourceAddress& address, std::string_view recorded) {
   NodeIndex n = graph_.find(address.static_text());
   if (n != kNoNode) return config_of(n);
