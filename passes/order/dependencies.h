@@ -27,6 +27,7 @@ struct DependencyNode {
     Value,     // a variable, a local or a called module's output that is not invariant
     Module,    // everything in a module and below it
     Instance,  // a reference to one instance of a resource by a literal key
+    Import,    // what an `import` block refers to
     Join,
   };
   Kind kind = Kind::Join;

@@ -168,8 +168,8 @@ class DependencyGraph::Builder {
 
   // An edge that the front end's search for cycles does not know. Terraform reports a cycle through one; we accept the
   // configuration, and drop the edge.
-  NodeIndex link(NodeIndex to) {
-    return to == kNoNode ? kNoNode : links_.emplace_back(add_node({NodeKind::Join, UINT32_MAX, 0, {to}, {}}));
+  NodeIndex link(NodeIndex to, NodeKind kind = NodeKind::Join) {
+    return to == kNoNode ? kNoNode : links_.emplace_back(add_node({kind, UINT32_MAX, 0, {to}, {}}));
   }
 
   void drop_cyclic_links() {
@@ -395,7 +395,7 @@ class DependencyGraph::Builder {
       if (needs == kNoNode) continue;
       std::string address = by_block_ ? in_scope(modules_[m].address, without_keys(target.to)) : target.to;
       if (const NodeIndex resource = g_.find(address); resource != kNoNode)
-        linked_[resource].push_back(link(needs));
+        linked_[resource].push_back(link(needs, NodeKind::Import));
       else
         g_.undeclared_imports_.emplace_back(std::move(address), needs);
     }

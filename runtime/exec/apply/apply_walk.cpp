@@ -412,7 +412,7 @@ InstanceObject ApplyWalk::new_object(ModuleInstance& module, uint32_t resource, 
   InstanceObject object;
   object.schema_version = type.version;
   object.value = std::move(value);
-  object.dependencies = dependencies_.of(n, where.resource);
+  object.dependencies = dependencies_of_changed_.of(n, where.resource);
   if (graph_.create_before_destroy(n)) {
     const auto [keys, added] = keys_created_first_.try_emplace(n);
     if (added) keys->second = graph_.keys_created_first(n);

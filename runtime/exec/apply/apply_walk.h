@@ -127,6 +127,9 @@ class ApplyWalk : public Walk {
   preflight::ApplyPhase preflight_{{context_, plan_, providers_.registry(), scheduler_, dependencies_, metas_, diags_}};
   std::unordered_map<std::string, Planned> planned_;  // by address
   std::vector<Destroy> destroys_;                     // by DestroyId
+  // As in Terraform, an object that was just changed does not record what its `import` block refers to, so a targeted
+  // destroy of that leaves it alone.
+  RecordedDependencies dependencies_of_changed_{graph_, &plan_, false};
   ExecutionGraph execution_;
   std::optional<StageGates> stage_gates_;
   std::unordered_map<NodeIndex, std::optional<std::set<InstanceKey>>> keys_created_first_;

@@ -54,6 +54,8 @@ std::vector<NodeIndex> RecordedDependencies::nearest_resources(NodeIndex node) {
 // The closures of the nodes that it needs are known.
 void RecordedDependencies::merge_needs(NodeIndex node) {
   Closure& merged = closures_[node];
+  merged.state = Closure::State::Known;
+  if (!counts(node)) return;
   for (const NodeIndex need : graph_[node].needs) {
     const Closure& inner = closures_[need];
     merged.all = merged.all && inner.all;
@@ -66,7 +68,6 @@ void RecordedDependencies::merge_needs(NodeIndex node) {
   const bool is_resource = graph_[node].is_resource();
   if (!merged.all) merged.nodes = is_resource ? nearest_resources(node) : std::vector<NodeIndex>();
   merged.shortcut = !is_resource && graph_[node].needs.size() == 1 ? closures_[graph_.needs_of(node)].shortcut : node;
-  merged.state = Closure::State::Known;
 }
 
 // Bottom-up with an explicit stack, because chains can be very long.

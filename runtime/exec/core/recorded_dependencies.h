@@ -14,7 +14,8 @@ namespace pravo::runtime {
 class RecordedDependencies {
  public:
   // `applied` is the plan that an apply executes, which tells the resources without objects. Null while planning.
-  RecordedDependencies(const DependencyGraph& graph, const Plan* applied) : graph_(graph), applied_(applied) {}
+  RecordedDependencies(const DependencyGraph& graph, const Plan* applied, bool with_imports = true)
+      : graph_(graph), applied_(applied), with_imports_(with_imports) {}
 
   // The sorted addresses of a resource's direct and indirect dependencies. If there are more than kMaxRecorded, only
   // the direct ones: they imply the same order, and all of a long chain would make the state quadratic. A resource
@@ -34,6 +35,7 @@ class RecordedDependencies {
     std::vector<NodeIndex> nodes;  // sorted; without `all`, the nearest ones of a resource
   };
   const Closure& closure(NodeIndex root);
+  bool counts(NodeIndex node) const { return with_imports_ || graph_[node].kind != DependencyNode::Kind::Import; }
   void merge_needs(NodeIndex node);
   std::vector<NodeIndex> nearest_resources(NodeIndex node);
   bool has_objects(NodeIndex resource);
@@ -42,6 +44,7 @@ class RecordedDependencies {
 
   const DependencyGraph& graph_;
   const Plan* applied_;
+  const bool with_imports_;
   std::vector<Closure> closures_;
   std::unordered_map<NodeIndex, DependencyList> lists_;  // by the node that the resource needs
   std::vector<Str> addresses_;

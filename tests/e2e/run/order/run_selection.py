@@ -51,6 +51,11 @@ class Selection(OrderCase):
         self.apply("-target=terraform_data.a")
         self.assertEqual(self.instances("a")[0]["attributes"]["id"], "queue")
 
+    def test_a_targeted_destroy_spares_what_was_imported_with_a_change(self):
+        self.start(thing("a", 'input = "x"') + imports("b", "terraform_data.a.input") + thing("b", "input = 1"))
+        self.apply()
+        self.assertEqual(self.planned("-destroy", "-target=terraform_data.a"), {"a": "delete"})
+
     def test_configuration_is_generated_only_for_targets(self):
         self.start(imports("wanted") + imports("later"))
         self.pravoc("plan", "-target=terraform_data.wanted", "-generate-config-out=new.tf")
