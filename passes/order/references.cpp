@@ -44,6 +44,12 @@ bool varies_by_itself(const Program& program, const ModuleBody& body, InstId id)
   PRAVOC_UNREACHABLE();
 }
 
+bool has_a_name(const ModuleBody& body, InstId id) {
+  const OpKind kind = body.inst(id).kind;
+  return kind == OpKind::Local || kind == OpKind::Variable || kind == OpKind::ModuleOut ||
+         kind == OpKind::ModuleInstance || resource_of(body, id) != nullptr;
+}
+
 // The key of an `at`, if it is written out as in `a[1]` or `a["k"]`.
 std::optional<InstanceKey> literal_instance_key(const ModuleBody& body, InstId at) {
   const InstId key = body.operand(at, 1);
@@ -53,6 +59,27 @@ std::optional<InstanceKey> literal_instance_key(const ModuleBody& body, InstId a
   if (value.kind() == ValueKind::String) return InstanceKey::named(value.as_str());
   const int64_t number = value.kind() == ValueKind::Number ? value.as_number().to_int64().value_or(-1) : -1;
   return number < 0 ? std::nullopt : std::optional(InstanceKey::at(static_cast<uint64_t>(number)));
+}
+
+// The instructions of some expressions, down to the names in them.
+std::vector<InstId> written_in(const ModuleBody& body, std::vector<InstId> todo) {
+  std::vector<InstId> out;
+  std::unordered_set<uint32_t> seen;
+  while (!todo.empty()) {
+    const InstId id = todo.back();
+    todo.pop_back();
+    if (!id.valid() || !seen.insert(id.index).second) continue;
+    out.push_back(id);
+    if (!has_a_name(body, id))
+      for_each_dependency(body, id, [&](InstId part, DependencyKind) { todo.push_back(part); });
+  }
+  return out;
+}
+
+std::vector<InstId> written_in(const ModuleBody& body, const ResourceInfo& info) {
+  std::vector<InstId> expressions = info.conditions;
+  expressions.insert(expressions.end(), {body.operand(info.inst, 0), info.expand});
+  return written_in(body, std::move(expressions));
 }
 
 }  // namespace
@@ -79,7 +106,7 @@ class DependencyGraph::Builder {
     g_.scopes_.assign(modules_.size(), kUnseen);
     g_.wholes_.assign(modules_.size(), kNoNode);
     g_.values_in_.resize(modules_.size());
-    explicit_scopes_ = g_.scopes_;
+    explicit_scopes_ = deferring_scopes_ = g_.scopes_;
     index_bodies();
     for (uint32_t m = 0; m < modules_.size(); ++m) {
       if (refactorings != nullptr) add_imports(m, *refactorings);
@@ -95,10 +122,11 @@ class DependencyGraph::Builder {
   static constexpr NodeIndex kWorking = UINT32_MAX - 2;
 
   enum class Kind : uint8_t {
-    Value,     // an instruction
-    Scope,     // what everything in a module depends on: the call's depends_on and expansion, and those around it
-    Explicit,  // of that only what depends_on says
-    Whole,     // the Module node, which must exist
+    Value,      // an instruction
+    Scope,      // what everything in a module depends on: the call's depends_on and expansion, and those around it
+    Explicit,   // of that only what depends_on says
+    Deferring,  // what defers its data sources: that, and the same of each module that the expansion names as a whole
+    Whole,      // the Module node, which must exist
   };
   struct Ref {
     uint32_t module;
@@ -220,6 +248,8 @@ class DependencyGraph::Builder {
         return g_.scopes_[ref.module];
       case Kind::Explicit:
         return explicit_scopes_[ref.module];
+      case Kind::Deferring:
+        return deferring_scopes_[ref.module];
       case Kind::Whole:
         return g_.wholes_[ref.module];
     }
@@ -262,6 +292,9 @@ class DependencyGraph::Builder {
     work.parts.push_back({module.parent, ref.kind, 0});
     if (ref.kind == Kind::Explicit) return add_after(work.parts, module.parent, call.after);
     work.parts.push_back({ref.module, Kind::Explicit, 0});
+    if (ref.kind == Kind::Deferring)
+      return add_deferring_modules(module.parent, written_in(modules_.body(module.parent), std::vector{call.expand}),
+                                   work.parts);
     if (call.expand.valid()) work.parts.push_back({module.parent, Kind::Value, call.expand.index});
     for (const ProviderKeyInfo& key : call.provider_keys)
       work.parts.push_back({module.parent, Kind::Value, key.key.index});
@@ -357,16 +390,26 @@ class DependencyGraph::Builder {
   }
 
   // A reference to a module depends on everything in it, unless it names an output after no key or a literal one.
-  void add_whole_modules(uint32_t m, InstId user, Nodes& out) {
+  template <class Visit>
+  void for_each_whole_module(uint32_t m, InstId user, Visit visit) const {
     const auto& calls = index_of(m).calls;
     if (!by_block_ || calls.empty() || calls.count(user.index) != 0) return;
     const ModuleBody& body = modules_.body(m);
-    const auto add = [&](uint32_t call) { out.push_back(link(whole(modules_[m].children[call]))); };
     for (const uint32_t operand : body.operand_indexes(user))
-      if (const auto call = calls.find(operand); call != calls.end()) add(call->second);
+      if (const auto call = calls.find(operand); call != calls.end()) visit(modules_[m].children[call->second]);
     if (body.inst(user).kind != OpKind::At || body.inst(body.operand(user, 1)).kind == OpKind::Const) return;
     if (const InstId base = body.operand(user, 0); body.inst(base).kind == OpKind::ModuleOut)
-      add(body.inst(body.operand(base, 0)).payload);
+      visit(modules_[m].children[body.inst(body.operand(base, 0)).payload]);
+  }
+
+  void add_whole_modules(uint32_t m, InstId user, Nodes& out) {
+    for_each_whole_module(m, user, [&](uint32_t child) { out.push_back(link(whole(child))); });
+  }
+
+  // Terraform defers a data source for the `depends_on` of each module that these instructions name as a whole.
+  void add_deferring_modules(uint32_t m, std::span<const InstId> written, Refs& out) const {
+    for (const InstId id : written)
+      for_each_whole_module(m, id, [&](uint32_t child) { out.push_back({child, Kind::Deferring, 0}); });
   }
 
   // What a depends_on names: a module stands for everything in it.
@@ -458,8 +501,7 @@ class DependencyGraph::Builder {
       if (!id.valid() || id == self || !seen.insert(id.index).second) continue;
       const OpKind kind = body.inst(id).kind;
       // What has a name is not made of `self`.
-      if (kind == OpKind::Local || kind == OpKind::Variable || kind == OpKind::ModuleOut ||
-          kind == OpKind::ModuleInstance || resource_of(body, id) != nullptr) {
+      if (has_a_name(body, id)) {
         out.push_back(get(m, id));
       } else if (kind != OpKind::At || body.operand(id, 0) == self || !add_literal_instance(m, id, out)) {
         add_whole_modules(m, id, out);
@@ -474,36 +516,24 @@ class DependencyGraph::Builder {
     const NodeIndex self = g_.resource(m, r);
     Refs named{{m, Kind::Explicit, 0}};
     add_after(named, m, info.after);
-    if (info.mode == ResourceMode::Data) add_direct(m, info, named);
+    const bool reads = info.mode == ResourceMode::Data || info.mode == ResourceMode::Ephemeral;
+    const std::vector<InstId> written = reads ? written_in(modules_.body(m), info) : std::vector<InstId>();
+    // A managed resource that the block names itself counts as if depends_on did: its change may make what is read.
+    const auto add_managed = [&] {
+      for (const InstId id : written)
+        if (modules_.body(m).inst(id).kind == OpKind::Resource) named.push_back({m, Kind::Value, id.index});
+    };
+    if (info.mode == ResourceMode::Data) add_managed();
     Nodes nodes;
     for (const Ref& ref : named) nodes.push_back(get(ref));
     // Nothing waits for itself, whatever depends_on says.
     g_.explicit_[self] = join(nodes, self);
-    if (info.mode == ResourceMode::Ephemeral) add_direct(m, info, named);
-    if (info.mode == ResourceMode::Data || info.mode == ResourceMode::Ephemeral) add_awaited(m, self, named);
-  }
-
-  // Managed resources that a data source's block names itself, not by way of locals, modules or other resources. They
-  // count as if depends_on named them: what is read may be what their changes make.
-  void add_direct(uint32_t m, const ResourceInfo& info, Refs& named) {
-    const ModuleBody& body = modules_.body(m);
-    std::vector<InstId> todo{body.operand(info.inst, 0)};
-    if (info.expand.valid()) todo.push_back(info.expand);
-    for (InstId condition : info.conditions)
-      for (uint32_t operand : body.operand_indexes(condition)) todo.push_back(InstId(operand));
-    std::unordered_set<uint32_t> seen;
-    while (!todo.empty()) {
-      InstId id = todo.back();
-      todo.pop_back();
-      if (!seen.insert(id.index).second) continue;
-      const OpKind kind = body.inst(id).kind;
-      const bool has_a_name = kind == OpKind::Local || kind == OpKind::Variable || kind == OpKind::ModuleOut ||
-                              kind == OpKind::ModuleInstance || kind == OpKind::Data || kind == OpKind::Ephemeral;
-      if (kind == OpKind::Resource)
-        named.push_back({m, Kind::Value, id.index});
-      else if (!has_a_name)
-        for_each_dependency(body, id, [&](InstId part, DependencyKind) { todo.push_back(part); });
+    if (info.mode == ResourceMode::Ephemeral) add_managed();
+    if (info.mode == ResourceMode::Data) {
+      named.front().kind = Kind::Deferring;
+      add_deferring_modules(m, written, named);
     }
+    if (reads) add_awaited(m, self, named);
   }
 
   void add_awaited(uint32_t m, NodeIndex reader, const Refs& named) {
@@ -526,7 +556,8 @@ class DependencyGraph::Builder {
   const bool by_block_;
   std::vector<BodyIndex> bodies_;
   std::vector<Work> stack_;
-  std::vector<NodeIndex> explicit_scopes_;  // by module
+  std::vector<NodeIndex> explicit_scopes_;   // by module
+  std::vector<NodeIndex> deferring_scopes_;  // by module
   std::map<std::vector<NodeIndex>, NodeIndex> joins_;
   std::map<std::pair<NodeIndex, InstanceKey>, NodeIndex> instances_;
   std::vector<NodeIndex> links_;

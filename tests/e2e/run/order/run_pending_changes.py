@@ -21,6 +21,13 @@ class Pending(OrderCase):
                     "deploy/main.tf": 'variable "after" {}\n' + reader("r", "depends_on = [var.after]")})
         self.assertEqual(self.planned(), {"module.publish.upload": "create", f"module.deploy.{READ}": "read"})
 
+    def test_the_depends_on_of_a_module_that_is_named_as_a_whole_defers_a_read(self):
+        self.start({"main.tf": thing("a") + call("m", "count = 1", "depends_on = [terraform_data.a]") +
+                    reader("r", "count = length(module.m)") + reader("by_output", "count = module.m[0].n") +
+                    call("inner", "count = length(module.m)"),
+                    "m/main.tf": 'output "n" { value = 1 }', "inner/main.tf": reader("r")})
+        self.assertEqual(self.planned(), {"a": "create", f"{READ}[0]": "read", f"module.inner[0].{READ}": "read"})
+
     def test_an_orphan_defers_a_read_only_while_it_exists(self):
         self.start({"objects/keep": "", "main.tf": 'variable "n" { default = 1 }\n' +
                     block('resource "ledger_object" "a"', "count = var.n", 'label = "a"') +
