@@ -163,12 +163,12 @@ bool PlanWalk::configuring(ConfigIndex index, const EvaluatedProvider& evaluated
     if (!incremental_->admits_provider(evaluated.written, evaluated.value)) return false;
   }
   const ProviderConfig& config = configs_[index];
-  // What only the clock leaves unknown is no address.
   const bool has_inputs = order_.inputs_of(index) != kNoNode;
   const NodeIndex imported = options_.import ? declared_for(options_.import->address.resource) : kNoNode;
-  if (has_inputs && imported != kNoNode && config_of(imported) == configs_.block_of(index) &&
-      !requires_known(index, evaluated))
-    return false;
+  // No apply would make these known, unlike a value that only reads the clock.
+  const bool is_final =
+      on_demand_ ? missed_object_ : imported != kNoNode && config_of(imported) == configs_.block_of(index);
+  if (has_inputs && is_final && !requires_known(index, evaluated)) return false;
   preflight_.provider_configured(config.name, evaluated.value);
   if (!has_inputs) return true;
   const std::optional<Value> prior = prior_provider_config(config, *evaluated.schema, plan_.prior);

@@ -335,6 +335,7 @@ void Walk::open_group(ModuleInstance& module, uint32_t resource, uint32_t rows) 
 // The instance is what the state says, whatever the configuration does.
 void Walk::skip_row(ModuleInstance& module, uint32_t resource, uint32_t row) {
   EffectResult result = recorded_.instance(module, resource, row);
+  missed_object_ |= !result.value.is_wholly_known();
   // An empty collection would give the provider of a destroy null, and so a default address.
   if (result.value.is_unknown() && !on_demand_ && selection_.includes(node(module, resource)))
     instances_.mark_absent(module, resource, row);

@@ -221,6 +221,7 @@ class Walk : public EffectSource, public TaskRunner, protected InstanceSteps, pr
   Completion completion_;
   Conditions conditions_;
   Reporter reporter_;
+  bool missed_object_ = false;     // a resource that is taken from the state was not there
   bool needs_no_secrets_ = false;  // ephemeral values that only write-only attributes take stay unknown
   Ephemerals ephemerals_;
   TaskRunner* action_runner_ = nullptr;  // of the tasks of kind Action

@@ -45,7 +45,7 @@ class ProviderInputs(OrderCase):
         self.vault.call("POST", "sys/mounts/apps", {"type": "transit"})
         self.assertNotIn("delete", self.planned("-var=size=3").get("vault_mount.apps", ""))
         self.pravoc("state", "rm", "terraform_data.server")
-        self.fails_with("[provider-config-unknown]", "destroy", "-auto-approve")
+        self.fails_with("[provider-config-unknown]", "plan", "-destroy")
         for server in (managed, self.vault):
             self.assertIn("apps/", server.call("GET", "sys/mounts"))
 
