@@ -74,17 +74,18 @@ bool PlanWalk::reuse_data(TaskId task, const Schema& schema) {
   const Task t = tasks_[task];
   const InstanceAddress where = address(*t.module, t.item, t.row);
   const StateInstance* recorded = plan_.prior.find(where);
-  if (recorded == nullptr || !recorded->current || (options_.refresh && !pre_destroy_.read.contains(where)))
-    return false;
+  if (recorded == nullptr || !recorded->current) return false;
   const Result<Value> value = decode_object(*recorded->current, schema.block);
   if (value.ok()) finish_data(task, where, *value);
   return value.ok();
 }
 
 void PlanWalk::plan_data(TaskId id, const ResourceInfo& info, const Schema& type) {
-  if (on_demand_ && reuse_data(id, type)) return;
   Task task = tasks_[id];
   ModuleInstance& module = *task.module;
+  if (on_demand_ && (!options_.refresh || pre_destroy_.read.contains(address(module, task.item, task.row))) &&
+      reuse_data(id, type))
+    return;
   auto give_up = [&] { fail_row(module, task.item, task.row); };
   bool failed = false;
   if (!holds_preconditions(id, failed)) {
@@ -106,6 +107,9 @@ void PlanWalk::plan_data(TaskId id, const ResourceInfo& info, const Schema& type
   else if (*pending)
     reason = ActionReason::ReadBecauseDependencyPending;
   if (reason != ActionReason::None) {
+    // The apply of a destroy reads nothing.
+    if (on_demand_ && reuse_data(id, type)) return;
+    missed_object_ |= on_demand_;
     if (!choose_provider_instance(id, failed)) {
       if (failed) give_up();
       return;

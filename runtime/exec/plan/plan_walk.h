@@ -66,7 +66,7 @@ class PlanWalk : public Walk {
 
   // --- plan_data.cpp
   void plan_data(TaskId task, const ResourceInfo& info, const Schema& schema);
-  // Of a destroy: finishes a data source with its recorded result. False if that has to be read.
+  // Of a destroy: finishes a data source with its recorded result. False if it has none.
   bool reuse_data(TaskId task, const Schema& schema);
   void add_read(TaskId task, const InstanceAddress& address, ActionReason reason, Value after);
   void finish_data(TaskId task, const InstanceAddress& address, Value value, uint64_t stale = 0);

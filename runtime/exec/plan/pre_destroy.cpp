@@ -41,6 +41,8 @@ class PreDestroyWalk : public Walk {
   PreDestroy evaluate() && {
     run();
     end();
+    for (auto& [address, record] : set_aside_)
+      plan_.prior.find(address.resource)->find(address.key)->current = std::move(record);
     return std::move(out_);
   }
 
@@ -119,8 +121,8 @@ class PreDestroyWalk : public Walk {
     std::optional<InstanceObject>* record = record_of(subject);
     if (record != nullptr && !is_data)
       return finish(subject.task, recorded_.instance(*t.module, t.item, t.row).value, false);
-    // No provider may be configured with an earlier result, such as a token that has expired.
-    if (record != nullptr) record->reset();
+    // This walk configures no provider with an earlier result, such as a token that has expired.
+    if (record != nullptr) set_aside_.emplace_back(subject.address, *std::exchange(*record, std::nullopt));
     finish(subject.task, with_credential_marks(subject.info, not_read_yet(subject.type.block, subject.config)),
            !is_data);
   }
@@ -246,6 +248,7 @@ class PreDestroyWalk : public Walk {
   const MoveRecord& moved_;
   Plan& plan_;
   PendingChanges pending_{order_, plan_.prior, instances_, nullptr};
+  std::vector<std::pair<InstanceAddress, InstanceObject>> set_aside_;  // of data sources that were not read
   PreDestroy out_;
 };
 

@@ -33,6 +33,20 @@ WorldHost::Options host_options(const RunContext& context, const Plan& plan, boo
   return options;
 }
 
+// The plan of a destroy has configured its providers from the records of objects that it then found deleted, such as a
+// local kubeconfig file. Its apply needs the same values. Nothing if there are no such objects.
+std::optional<State> with_vanished_objects(const Plan& plan) {
+  std::optional<State> state;
+  for (const InstanceChange& drift : plan.drift) {
+    if (plan.mode != PlanMode::Destroy || drift.action != Action::Delete) continue;
+    if (!state) state = plan.prior.clone();
+    std::optional<InstanceObject>& object =
+        state->get(drift.address.resource, drift.provider).get(drift.address.key).current;
+    if (!object) object.emplace().value = drift.before;
+  }
+  return state;
+}
+
 }  // namespace
 
 InterpreterOptions interpreter_options(const RunContext& context, bool applying) {
@@ -66,7 +80,8 @@ Walk::Walk(const RunContext& context, provider::Registry& providers, Diagnostics
       dependencies_(graph_, applying_ ? &plan : nullptr),
       metas_(context, modules_, providers, diags),
       selection_(order_, plan.targets, plan.excludes),
-      recorded_(context.program, providers, plan.prior),
+      with_vanished_(applying_ ? with_vanished_objects(plan) : std::nullopt),
+      recorded_(context.program, providers, with_vanished_ ? *with_vanished_ : plan.prior),
       providers_(providers, configs_, scheduler_, *this, order_.uses.any()),
       host_(host_options(context, plan, applying_), diags),
       interpreter_(context.program, *this, host_,

@@ -210,6 +210,7 @@ class Walk : public EffectSource, public TaskRunner, protected InstanceSteps, pr
   RecordedDependencies dependencies_;
   ProviderMetas metas_;
   Selection selection_;
+  const std::optional<State> with_vanished_;           // stands in for the prior state
   StateEffects recorded_;                              // what is not selected
   std::shared_ptr<SharedProviders> shared_providers_;  // may be null
   ProviderLifetimes providers_;

@@ -189,7 +189,11 @@ bool Walk::evaluate_provider(TaskId task, ProviderUse use, EvaluatedProvider& ou
 
 bool Walk::requires_known(ConfigIndex config, const EvaluatedProvider& evaluated) {
   if (evaluated.value.is_wholly_known()) return true;
-  diags_.emit(evaluated.place, diag::ProviderConfigUnknown, configs_[config].name);
+  std::string arguments;
+  for (size_t i = 0; evaluated.value.is_compound() && i < evaluated.value.length(); ++i)
+    if (!evaluated.value.element(i).is_wholly_known())
+      arguments += fmt::format("{}`{}`", arguments.empty() ? "" : ", ", evaluated.value.key(i).view());
+  diags_.emit(evaluated.place, diag::ProviderConfigUnknown, configs_[config].name, arguments);
   return false;
 }
 

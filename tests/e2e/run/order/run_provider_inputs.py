@@ -3,7 +3,7 @@
 """Vault providers that other resources configure reach the right server, with a current token."""
 import unittest
 
-from both import OrderCase, block, thing
+from both import OrderCase, block, reader, thing
 from servers import Vault
 
 
@@ -28,6 +28,18 @@ class ProviderInputs(OrderCase):
         self.vault.call("POST", "secret/data/login", {"data": {"token": "second-token"}})
         self.vault.call("POST", "auth/token/revoke", {"token": "first-token"})
         self.apply("-destroy", "-target=vault_policy.a")
+        self.assertIsNone(self.vault.call("GET", "sys/policies/acl/a"))
+
+    def test_a_destroy_falls_back_on_the_records_of_inputs_that_it_cannot_read(self):
+        self.start(block('resource "vault_policy" "gone"', 'name = "gone"', 'policy = "# none"') +
+                   reader("late", "defaults = {now = timestamp()}") +
+                   block('provider "vault"', 'alias = "tenant"',
+                         'token_name = "${vault_policy.gone.id}-${data.terraform_remote_state.late.outputs.now}"') +
+                   block('resource "vault_policy" "a"', "provider = vault.tenant", 'name = "a"', 'policy = "# none"'))
+        self.apply()
+        self.vault.call("DELETE", "sys/policies/acl/gone")
+        self.assertEqual(self.planned("-destroy"), {"vault_policy.a": "delete"})
+        self.pravoc("apply", "saved")
         self.assertIsNone(self.vault.call("GET", "sys/policies/acl/a"))
 
     def test_the_default_server_decides_nothing(self):
