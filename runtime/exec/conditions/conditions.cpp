@@ -179,7 +179,7 @@ Conditions::Outcome Conditions::check_one(const Subject& subject, InstId conditi
         .address(subject.object_address);
   else
     report_false(subject, condition, kind, verdict.message);
-  return advisory_ && verdict.status == CheckStatus::Fail ? Outcome::Pass : Outcome::Fail;
+  return is_advisory(subject) && verdict.status == CheckStatus::Fail ? Outcome::Pass : Outcome::Fail;
 }
 
 void Conditions::report_false(const Subject& subject, InstId condition, ConditionKind kind,
@@ -194,7 +194,7 @@ void Conditions::report_false(const Subject& subject, InstId condition, Conditio
   Diagnostic diagnostic =
       make_diagnostic(range, address, diag::ConditionFailed, condition_kind_text(kind), address, message);
   if (kind == ConditionKind::Postcondition) diagnostic.cause = DiagnosticCause::Postcondition;
-  if (advisory_) diagnostic.severity = Severity::Warning;
+  if (is_advisory(subject)) diagnostic.severity = Severity::Warning;
   auto builder = diags_.add(std::move(diagnostic));
   for (std::string& value :
        condition_values(interpreter_, subject.module, subject.row, body.operand(condition, 0), subject.self))

@@ -24,7 +24,8 @@ class Conditions : public ValidationSink {
   // Pending: a value is not there yet, and Interpreter::waiting() says which. An unknown condition passes.
   enum class Outcome : uint8_t { Pass, Fail, Pending };
 
-  // With `advisory`, as in a refresh, a false precondition or postcondition is a warning and passes.
+  // With `advisory`, as in a refresh, a false precondition or postcondition is a warning and passes, except
+  // that of an ephemeral resource.
   Conditions(const Order& order, Interpreter& interpreter, Scheduler& scheduler, Diagnostics& diags, bool advisory)
       : order_(order), interpreter_(interpreter), scheduler_(scheduler), diags_(diags), advisory_(advisory) {}
 
@@ -72,6 +73,9 @@ class Conditions : public ValidationSink {
 
   Subject instance_subject(ModuleInstance& module, uint32_t resource, uint32_t row);
   Subject named_subject(CheckKind kind, ModuleInstance& module, NameKind name_kind, NameId name) const;
+  bool is_advisory(const Subject& subject) const {
+    return advisory_ && !(subject.self.valid() && subject.module.body().inst(subject.self).kind == OpKind::Ephemeral);
+  }
   Outcome check_all(const Subject& subject, std::span<const InstId> conditions, ConditionKind kind);
   Outcome check_one(const Subject& subject, InstId condition, ConditionKind kind);
   void report_false(const Subject& subject, InstId condition, ConditionKind kind, const std::string& message);

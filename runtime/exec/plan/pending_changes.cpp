@@ -61,10 +61,8 @@ bool PendingChanges::defers(NodeIndex reader, const ModuleInstance& module, bool
   const DependencyGraph& graph = order_.graph;
   const DependencyGraph::Awaited* awaited = graph.awaited(reader);
   if (awaited == nullptr && !conditions) return false;
-  if (is_orphan_) {
-    if (!recorded_) index_state();
-    for (const NodeIndex node : std::exchange(completed_, {})) find_orphans(node);
-  }
+  if (!recorded_) index_state();
+  for (const NodeIndex node : std::exchange(completed_, {})) find_orphans(node);
   // Within its own module, it depends only on the same instance of that.
   const auto changes = [&](NodeIndex n) {
     const bool is_beside = graph[n].module == module.static_module;

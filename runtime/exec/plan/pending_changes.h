@@ -21,7 +21,6 @@ class PendingChanges {
   // Whether the plan destroys the current object if that still exists. It is asked once its resource is complete.
   using IsOrphan = std::function<bool(const Orphan&)>;
 
-  // Without `is_orphan`, destroys defer nothing.
   PendingChanges(const Order& order, const State& prior, InstanceTable& instances, IsOrphan is_orphan);
 
   // An instance of a managed resource is to be created, updated or replaced.

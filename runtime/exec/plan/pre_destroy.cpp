@@ -34,7 +34,7 @@ class PreDestroyWalk : public Walk {
   PreDestroyWalk(const RunContext& context, provider::Registry& providers, const MoveRecord& moved, Plan& plan,
                  Diagnostics& diags)
       : Walk(context, providers, diags, plan, WalkKind::PreDestroy), moved_(moved), plan_(plan) {
-    needs_no_secrets_ = true;
+    needs_no_secrets_ = order_.policy == EphemeralPolicy::Lazy;
     shared_providers_ = out_.providers = std::make_shared<SharedProviders>();
   }
 
@@ -58,6 +58,36 @@ class PreDestroyWalk : public Walk {
   };
 
   void run_other(TaskId /*task*/) override {}
+
+  void completed(NodeIndex resource) override { pending_.completed(resource); }
+
+  // What it would open may be destroyed already.
+  std::optional<bool> opens_at_apply(TaskId task) override {
+    const NodeIndex n = node(*tasks_[task].module, tasks_[task].item);
+    return (graph_.info(n).conditions.empty() || context_.program.dialect == Dialect::OpenTofu) &&
+           is_deferred(task, false);
+  }
+
+  // Whether an ordinary plan would leave a read to its apply.
+  bool is_deferred(TaskId task, bool conditions) {
+    const ModuleInstance& module = *tasks_[task].module;
+    std::vector<PendingChanges::Orphan> orphans;
+    return pending_.defers(node(module, tasks_[task].item), module, conditions, orphans) || !orphans.empty();
+  }
+
+  bool is_orphan(const PendingChanges::Orphan& orphan) {
+    const InstanceAddress where{orphan.resource->address, orphan.instance->key};
+    return !graph_.orders_instances() && find_in_walk(interpreter_, graph_, where).instance.module == nullptr;
+  }
+
+  // Whether a resource that `replace_triggered_by` names would change.
+  bool may_be_triggered(const ModuleInstance& module, const ResourceInfo& info) {
+    return std::ranges::any_of(info.replace_triggered_by, [&](InstId at) {
+      const ModuleBody& body = module.body();
+      while (body.inst(at).kind != OpKind::Resource && body.inst(at).operand_count > 0) at = body.operand(at, 0);
+      return body.inst(at).kind == OpKind::Resource && instances_.group(module, body.inst(at).payload).changed;
+    });
+  }
 
   void run_output(TaskId task) override {
     if (bool failed = false; output_preconditions_hold(task))
@@ -95,8 +125,7 @@ class PreDestroyWalk : public Walk {
       return;
     if (!is_data && !graph_.is_referenced(n) && info.conditions.empty()) return finish(task, Value(), false);
     const Subject subject{task, info, *type, address(*t.module, t.item, t.row), std::move(config)};
-    if (std::vector<PendingChanges::Orphan> none;
-        is_data && (!subject.config.is_wholly_known() || pending_.defers(n, *t.module, !info.conditions.empty(), none)))
+    if (is_data && (!subject.config.is_wholly_known() || is_deferred(task, !info.conditions.empty())))
       return finish_without_provider(subject);
     if (!await_node(task, order_.inputs_of(config_of(n)), failed)) return;
     if (provider::Provider* provider = provider_for(task, use_of(config_of(n)), failed))
@@ -110,6 +139,7 @@ class PreDestroyWalk : public Walk {
     const Task t = tasks_[task];
     const ResourceInfo& info = t.module->body().resources[t.item];
     if (!holds_postconditions(task, info, value)) return fail_row(*t.module, t.item, t.row);
+    changed = changed || may_be_triggered(*t.module, info);
     if (changed) pending_.add(node(*t.module, t.item));
     finish_row(*t.module, t.item, t.row, std::move(value), changed);
     interpreter_.release_row(*t.module, info.expand, t.row);
@@ -247,7 +277,7 @@ class PreDestroyWalk : public Walk {
 
   const MoveRecord& moved_;
   Plan& plan_;
-  PendingChanges pending_{order_, plan_.prior, instances_, nullptr};
+  PendingChanges pending_{order_, plan_.prior, instances_, std::bind_front(&PreDestroyWalk::is_orphan, this)};
   std::vector<std::pair<InstanceAddress, InstanceObject>> set_aside_;  // of data sources that were not read
   PreDestroy out_;
 };

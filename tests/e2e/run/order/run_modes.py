@@ -40,6 +40,15 @@ class Modes(OrderCase):
                    reader("r", "depends_on = [terraform_data.b]").replace('"other"', '"main.tf"'))
         self.assertEqual(self.events("-destroy"), ["start delete a", "complete delete a"])
 
+    def test_a_destroy_reads_nothing_that_a_plan_would_defer(self):
+        for pending in (block("lifecycle", "replace_triggered_by = [terraform_data.a]"), "count = var.n"):
+            self.start('variable "n" {}\n' + thing("a", "input = var.n") + thing("b", pending) +
+                       reader("r", "depends_on = [terraform_data.b]"))
+            self.apply("-var=n=2")
+            self.write("other", "no state")
+            self.apply("-destroy", "-var=n=1")
+            self.assertEqual(self.instances("b"), [])
+
     def test_a_refresh_evaluates_no_argument(self):
         self.start(GUARDS["argument"])
         self.apply()

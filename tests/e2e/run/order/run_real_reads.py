@@ -3,7 +3,7 @@
 """With real providers: files that a data source writes are read after it, and a takeover or refresh changes nothing."""
 import unittest
 
-from both import OrderCase, block, call, reader, thing, with_terraform
+from both import OrderCase, block, call, condition, reader, thing, with_terraform
 
 BUILD = ('variable "package" { default = "dist/package" }\n' +
          block('data "external" "build"', 'program = ["sh", "-c", "mkdir -p dist; cp code dist/package; echo {}"]'))
@@ -36,6 +36,15 @@ class Reads(OrderCase):
         self.apply("-var=mode=0644")
         self.pravoc("plan", "-var=mode=private", code=1)
         self.apply("-refresh-only", "-var=mode=private")
+
+    def test_the_condition_of_an_ephemeral_resource_stops_a_destroy_and_a_refresh(self):
+        for kind in ("precondition", "postcondition"):
+            self.start('variable "good" {}\n' + thing("a") + reader("r", "depends_on = [ephemeral.tls_private_key.a]") +
+                       block('ephemeral "tls_private_key" "a"', 'algorithm = "ED25519"',
+                             block("lifecycle", condition(kind, "var.good"))))
+            self.apply("-var=good=true")
+            for mode in ("-destroy", "-refresh-only"):
+                self.fails_with("Refused by the guard", "plan", mode, "-var=good=false")
 
     def test_a_mark_that_terraform_lacks_replaces_nothing(self):
         self.start(block('resource "tls_private_key" "a"', 'algorithm = "ED25519"') +
