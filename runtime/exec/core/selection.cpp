@@ -168,11 +168,11 @@ void Selection::follow_plan(const Plan& plan) {
                                              {}, &OutputChange::name);
 }
 
-void Selection::add_validations() {
+void Selection::narrow_to_import(const Order& order, NodeIndex imported) {
   std::vector<NodeIndex> managed;
   for (NodeIndex n = 0; n < graph_.size() && graph_[n].is_resource(); ++n)
     if (graph_.info(n).mode == ResourceMode::Managed) managed.push_back(n);
-  const std::vector<bool> needs_managed = reached_from(graph_, std::move(managed), Toward::Dependents);
+  const std::vector<bool> needs_managed = reached_from(graph_, managed, Toward::Dependents);
   std::vector<NodeIndex> validated;
   for (uint32_t m = 0; m < modules_.size(); ++m) {
     const NodeIndex scope = graph_.scope_of(m);
@@ -182,7 +182,16 @@ void Selection::add_validations() {
           !variable.validations.empty() && n != kNoNode && !needs_managed[n])
         validated.insert(validated.end(), {n, scope});
   }
-  add(std::move(validated));
+  evaluated_ = reached_from(graph_, validated, Toward::Dependencies);
+  const uint32_t module = graph_[imported].module;
+  const passes::ProviderKeySource key = order.configs.key_source(module, graph_[imported].resource);
+  std::vector<NodeIndex> needed = std::move(validated);
+  needed.insert(needed.end(), {graph_.scope_of(module), graph_.explicit_dependencies(imported),
+                               order.inputs_of(order.config_of(imported)), graph_.prerequisite(key.module, key.key),
+                               graph_.prerequisite(module, graph_.info(imported).expand)});
+  nodes_.assign(graph_.size(), Part::None);
+  add_dependencies(std::move(needed));
+  for (const NodeIndex n : managed) nodes_[n] = n == imported ? Part::Some : Part::None;
 }
 
 void Selection::add(std::vector<NodeIndex> needed) {

@@ -43,8 +43,9 @@ class Selection {
 
   // Adds nodes, which may be kNoNode, as if a target depended on them.
   void add(std::vector<NodeIndex> needed);
-  // Adds the validations of variables, with the data sources that they read, unless they need a managed resource.
-  void add_validations();
+  // The import command evaluates no argument, and often runs before the dependencies of its resource exist. It needs
+  // only the data sources behind its instances and its provider, and the validations that need no managed resource.
+  void narrow_to_import(const Order& order, NodeIndex imported);
 
   // For Plan::earlier_selection: includes the objects and outputs that the plan has, whatever the options mean now.
   void follow_plan(const Plan& plan);

@@ -52,7 +52,8 @@ bool PlanWalk::make() {
       diags_.emit({}, diag::AlreadyManaged, options_.import->address.to_string());
       return true;
     }
-    selection_.add_validations();
+    if (const NodeIndex n = declared_for(options_.import->address.resource); n != kNoNode && !paths_)
+      selection_.narrow_to_import(order_, n);
   } else if (options_.query != nullptr) {
     if (!move_objects()) return true;
   } else {

@@ -73,6 +73,15 @@ class Selection(OrderCase):
         self.assertEqual(self.instances("a"), [])
 
 
+class Adoption(OrderCase):
+    def test_the_import_command_needs_no_object_of_a_dependency(self):
+        self.start({"main.tf": call("m", "count = 1") + thing("a", "input = module.m[*].id"),
+                    "m/main.tf": thing("size", "input = 1") + thing("b", "count = terraform_data.size.input") +
+                    thing("c", "count = 1") + 'output "id" { value = element(terraform_data.c[*].id, 0) }'})
+        self.pravoc("import", "terraform_data.a", "x")
+        self.assertEqual(self.out("state", "list"), "terraform_data.a\n")
+
+
 SelectionInTerraform = with_terraform(Selection)
 
 if __name__ == "__main__":
