@@ -8,6 +8,7 @@
 
 #include "ir/diagnostics/runtime.h"
 #include "ir/program/cue_addresses.h"
+#include "runtime/state/inherit_dependencies.h"
 #include "runtime/state/paths.h"
 #include "runtime/state/rename_dependencies.h"
 
@@ -91,6 +92,7 @@ void report_missing(const State& state, std::string_view address, Diagnostics& d
 }
 
 void forget(State& state, std::span<const InstanceAddress> instances) {
+  inherit_dependencies(state, instances);
   for (const InstanceAddress& address : instances) {
     StateResource* resource = state.find(address.resource);
     StateInstance* instance = resource == nullptr ? nullptr : resource->find(address.key);

@@ -9,6 +9,7 @@
 #include "ir/diagnostics/runtime.h"
 #include "runtime/exec/actions/action_invoker.h"
 #include "runtime/exec/core/object_parts.h"
+#include "runtime/state/inherit_dependencies.h"
 
 namespace pravo::runtime {
 
@@ -99,6 +100,10 @@ void ApplyWalk::apply() {
 
 // What `removed` blocks let go. No provider is asked.
 void ApplyWalk::forget_objects() {
+  std::vector<InstanceAddress> forgotten;
+  for (const InstanceChange& change : plan_.changes)
+    if (change.action == Action::Forget && change.deposed.empty()) forgotten.push_back(change.address);
+  inherit_dependencies(result_.state, forgotten);
   for (const InstanceChange& change : plan_.changes) {
     if (change.action != Action::Forget) continue;
     StateInstance* instance = recorded(change.address);

@@ -11,6 +11,7 @@
 #include "runtime/mocks/object_origin.h"
 #include "runtime/plan/stored_numbers.h"
 #include "runtime/plan/verify.h"
+#include "runtime/state/inherit_dependencies.h"
 
 namespace pravo::runtime {
 
@@ -356,6 +357,10 @@ void PlanWalk::finish_prior() {
     plan_.prior.find(where.resource)->find(where.key)->current.reset();
     plan_.prior.prune(where);
   }
+  std::vector<InstanceAddress> vanished;
+  for (const Correction& correction : corrections_)
+    if (!correction.object && correction.deposed.empty()) vanished.push_back(correction.address);
+  inherit_dependencies(plan_.prior, vanished);
   for (Correction& correction : corrections_) {
     if (!correction.object) {
       --object_count_;

@@ -37,6 +37,8 @@ LAST = block("lifecycle", "create_before_destroy = true")
 
 
 class References(OrderCase):
+    plugins = {"ledger": "PRAVOC_PROVIDER"}
+
     def test_each_reference_orders_creates_and_destroys(self):
         for name, (root, module, arguments) in REFERENCES.items():
             with self.subTest(name):
@@ -84,6 +86,19 @@ class References(OrderCase):
             self.apply()
             self.write(self.chain(["input = var.v"], later, ["count = 2 - var.v", runs("true", "when = destroy")]))
             self.assert_before(self.events("-var=v=2"), "delete user", "update key")
+
+    def test_a_large_graph_keeps_its_order_when_an_object_in_between_leaves(self):
+        for is_deleted in (True, False):
+            self.start(LARGE | {"objects/keep": "", "main.tf": call("platform") + "".join(
+                block(f'resource "ledger_object" "{name}"', f'label = "{name}"', f"depends_on = [{needed}]")
+                for name, needed in (("a", "module.platform"), ("b", "ledger_object.a"), ("c", "ledger_object.b")))})
+            self.apply()
+            if is_deleted:
+                self.remove("objects/" + self.instances("b")[0]["attributes"]["id"])
+            else:
+                self.pravoc("state", "rm", "ledger_object.b")
+            self.write("")
+            self.assert_before(self.events(), "delete c", "delete a")
 
 
 class Cycles(OrderCase):
