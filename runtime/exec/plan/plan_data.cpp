@@ -70,14 +70,19 @@ void PlanWalk::add_read(TaskId id, const InstanceAddress& where, ActionReason re
   plan_.changes.push_back(std::move(change));
 }
 
+std::optional<Value> PlanWalk::recorded_data(const InstanceAddress& address, const Schema& schema) const {
+  const StateInstance* recorded = plan_.prior.find(address);
+  if (recorded == nullptr || !recorded->current) return std::nullopt;
+  Result<Value> value = decode_object(*recorded->current, schema.block);
+  return value.ok() ? std::optional(std::move(*value)) : std::nullopt;
+}
+
 bool PlanWalk::reuse_data(TaskId task, const Schema& schema) {
   const Task t = tasks_[task];
   const InstanceAddress where = address(*t.module, t.item, t.row);
-  const StateInstance* recorded = plan_.prior.find(where);
-  if (recorded == nullptr || !recorded->current) return false;
-  const Result<Value> value = decode_object(*recorded->current, schema.block);
-  if (value.ok()) finish_data(task, where, *value);
-  return value.ok();
+  const std::optional<Value> value = recorded_data(where, schema);
+  if (value) finish_data(task, where, *value);
+  return value.has_value();
 }
 
 void PlanWalk::plan_data(TaskId id, const ResourceInfo& info, const Schema& type) {
@@ -155,8 +160,10 @@ void PlanWalk::plan_data(TaskId id, const ResourceInfo& info, const Schema& type
         Task t = tasks_[id];
         const ResourceInfo& r = t.module->body().resources[t.item];
         const Value told = output->messages.empty() ? config : with_private_marks(schema(r)->block, config);
+        // A destroy gets here for what a plan would defer, which may be unreadable. Terraform uses its record.
+        const bool has_fallback = on_demand_ && recorded_data(where, *schema(r));
         bool errors = reporter_.report(output->messages, t.module->body(), t.module->body().operand(r.inst, 0), r.range,
-                                       where.to_string(), {&told, 1}, r.in_check);
+                                       where.to_string(), {&told, 1}, r.in_check || has_fallback);
         bool good = !errors && !output->failed;
         reporter_.ended(where, {}, Observer::Operation::Read, good ? id_of(output->state) : std::string_view(), since,
                         good);
@@ -168,6 +175,7 @@ void PlanWalk::plan_data(TaskId id, const ResourceInfo& info, const Schema& type
                                  provider_instance(id, config_of(node(*t.module, t.item))), good ? &read : nullptr);
         }
         if (!good) {
+          if (has_fallback && reuse_data(id, *schema(r))) return;
           // What a check reads may come to be there by what the apply makes.
           if (r.in_check)
             add_read(id, where, ActionReason::ReadBecauseCheckNested,

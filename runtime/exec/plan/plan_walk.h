@@ -68,6 +68,7 @@ class PlanWalk : public Walk {
   void plan_data(TaskId task, const ResourceInfo& info, const Schema& schema);
   // Of a destroy: finishes a data source with its recorded result. False if it has none.
   bool reuse_data(TaskId task, const Schema& schema);
+  std::optional<Value> recorded_data(const InstanceAddress& address, const Schema& schema) const;
   void add_read(TaskId task, const InstanceAddress& address, ActionReason reason, Value after);
   void finish_data(TaskId task, const InstanceAddress& address, Value value, uint64_t stale = 0);
   // Whether a planned change defers the task's read to the apply. Nothing: the task waits.
