@@ -39,7 +39,7 @@ class Reads(OrderCase):
 
     def test_the_condition_of_an_ephemeral_resource_stops_a_destroy_and_a_refresh(self):
         for kind in ("precondition", "postcondition"):
-            self.start('variable "good" {}\n' + thing("a") + reader("r", "depends_on = [ephemeral.tls_private_key.a]") +
+            self.start('variable "good" {}\n' + thing("a") +
                        block('ephemeral "tls_private_key" "a"', 'algorithm = "ED25519"',
                              block("lifecycle", condition(kind, "var.good"))))
             self.apply("-var=good=true")
