@@ -15,7 +15,7 @@ import sys
 import tempfile
 
 ROOT = pathlib.Path(__file__).resolve().parents[3]
-sys.path += [str(ROOT / "tools/compare"), str(ROOT / "tests/support")]
+sys.path[1:1] = [str(ROOT / "tools/compare"), str(ROOT / "tests/support")]
 import deviations  # noqa: E402
 import peers  # noqa: E402
 import recorded  # noqa: E402
