@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-# ctest-labels: core terraform
+# ctest-labels: core terraform services
 """What a released version stored and offered still works: each folder here, and each of PRAVO_SHARED/cases/released.
 
 A case holds when its try.sh, run in a copy of the folder, exits with 0.
@@ -19,10 +19,14 @@ def body(directory):
     external = sorted(pathlib.Path(shared).glob("cases/released/*/try.sh")) if shared else []
     if not external:
         print("skipped: the cases of PRAVO_SHARED/cases/released, which are not here")
+    # A case installs the consul provider if PEERS has it.
+    environment = peers.environment() | {"PEERS": ""}
+    if peers.enabled("services"):
+        environment = peers.environment("consul") | {"PEERS": str(peers.DIRECTORY)}
     for number, script in enumerate(scripts + external):
         work = shutil.copytree(script.parent, pathlib.Path(directory, str(number), "case"))
         subprocess.run(["chmod", "-R", "u+w", work], check=True)
-        project = Project(work, program="bash", environment=peers.environment() | {"PRAVOC": PRAVOC})
+        project = Project(work, program="bash", environment=environment | {"PRAVOC": PRAVOC})
         answer = project.run("try.sh", code=None)
         expect(str(script), answer.returncode == 0, answer)
 
