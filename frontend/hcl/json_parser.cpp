@@ -15,7 +15,7 @@ namespace pravo::hcl {
 namespace {
 
 // Where a value stands, as far as it matters for how strings are read: Terraform never evaluates the description of
-// a variable or an output, so `${` means nothing there.
+// a variable or an output, nor a default, so `${` means nothing there.
 enum class Position : uint8_t { Root, Declarations, Declaration, Other, Literal };
 
 Position position_below(Position position, std::string_view property) {
@@ -25,7 +25,7 @@ Position position_below(Position position, std::string_view property) {
     case Position::Declarations:
       return Position::Declaration;
     case Position::Declaration:
-      return property == "description" ? Position::Literal : Position::Other;
+      return property == "description" || property == "default" ? Position::Literal : Position::Other;
     case Position::Other:
     case Position::Literal:
       return position;

@@ -23,7 +23,7 @@ enum class JsonStrings : uint8_t {
 // Parses a JSON file (`.tf.json`, `.tfvars.json`). Objects, arrays, numbers (with their sign), booleans and null
 // become Object, Tuple, Number, Bool, Null; a string becomes a Template of form Json, whose parts are already parsed
 // as a template. Two exceptions hold one StringPart, unparsed, because Terraform does not evaluate them either: what
-// is below a property `//`, and the description of a variable or an output. A property name is a Template of form
+// is below a property `//`, and the description or default of a declaration. A property name is a Template of form
 // Json with at most one StringPart (its `${}` is not parsed). Repeated names are left to the reader. The root is an
 // Object or a Tuple whose elements have still to be looked at; anything else is reported and replaced by an empty
 // Object.

@@ -58,6 +58,7 @@ Ref BodyLowering::lower(load::Expr expr, const Context& context) {
 // A default refers to nothing; one that does was reported when it was read.
 bool BodyLowering::is_constant(load::Expr expr) const {
   bool constant = !load::has_error(expr);
+  if (expr.tree->json) return constant;  // its strings and property names are literal
   load::each_reference(shared_.sources, expr, [&](const load::Reference&) { constant = false; });
   load::each_call(expr, [&](SourceRange, SourceRange) { constant = false; });
   return constant;
