@@ -31,13 +31,13 @@ class ProviderInputs(OrderCase):
         self.assertIsNone(self.vault.call("GET", "sys/policies/acl/a"))
 
     def test_a_destroy_falls_back_on_the_records_of_inputs_that_it_cannot_read(self):
-        self.start(block('resource "vault_policy" "gone"', 'name = "gone"', 'policy = "# none"') +
+        self.start(block('resource "vault_mount" "gone"', 'path = "gone"', 'type = "kv"') +
                    reader("late", "defaults = {now = timestamp()}") +
                    block('provider "vault"', 'alias = "tenant"',
-                         'token_name = "${vault_policy.gone.id}-${data.terraform_remote_state.late.outputs.now}"') +
+                         'token_name = "${vault_mount.gone.id}-${data.terraform_remote_state.late.outputs.now}"') +
                    block('resource "vault_policy" "a"', "provider = vault.tenant", 'name = "a"', 'policy = "# none"'))
         self.apply()
-        self.vault.call("DELETE", "sys/policies/acl/gone")
+        self.vault.call("DELETE", "sys/mounts/gone")
         self.assertEqual(self.planned("-destroy"), {"vault_policy.a": "delete"})
         self.pravoc("apply", "saved")
         self.assertIsNone(self.vault.call("GET", "sys/policies/acl/a"))
