@@ -68,6 +68,9 @@ def moves(directory):
 
     answer = run(directory, "plan", "-json", "-target=terraform_data.other")
     expect("a part that leaves out a move is refused", "move-not-targeted" in ids(answer), answer)
+    answer = run(directory, "plan", "-destroy", "-target=terraform_data.other")
+    expect("a destroy is not advised to include more",
+           "-refresh-only" in answer.stderr and "-target=" not in answer.stderr, answer)
     answer = run(directory, "plan", "-target=terraform_data.old", "-target=terraform_data.new")
     expect("with both addresses it is a plan", answer.returncode == 0, answer)
 
