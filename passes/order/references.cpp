@@ -70,8 +70,11 @@ std::vector<InstId> written_in(const ModuleBody& body, std::vector<InstId> todo)
     todo.pop_back();
     if (!id.valid() || !seen.insert(id.index).second) continue;
     out.push_back(id);
-    if (!has_a_name(body, id))
-      for_each_dependency(body, id, [&](InstId part, DependencyKind) { todo.push_back(part); });
+    if (has_a_name(body, id)) continue;
+    // The domain of a reference to a repeated block is that block's `count` or `for_each`, which is not written here.
+    for_each_dependency(body, id, [&](InstId part, DependencyKind kind) {
+      if (kind != DependencyKind::Domain || is_expand(body.inst(id).kind)) todo.push_back(part);
+    });
   }
   return out;
 }

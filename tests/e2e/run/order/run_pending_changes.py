@@ -28,6 +28,15 @@ class Pending(OrderCase):
                     "m/main.tf": 'output "n" { value = 1 }', "inner/main.tf": reader("r")})
         self.assertEqual(self.planned(), {"a": "create", f"{READ}[0]": "read", f"module.inner[0].{READ}": "read"})
 
+    def test_the_count_of_a_block_that_is_named_defers_no_read(self):
+        counted = "count = terraform_data.a.input"
+        self.start({"main.tf": thing("a", "input = 1") + thing("b", counted) + call("m", counted) +
+                    reader("r", counted) + reader("by_module", "count = length(module.m)") +
+                    reader("by_data", f"count = length({READ})") +
+                    reader("by_resource", "count = length(terraform_data.b)"), "m/main.tf": ""})
+        self.apply()
+        self.assertEqual(self.planned("-replace=terraform_data.a"), {"a": "delete+create", f"{READ}[0]": "read"})
+
     def test_an_orphan_defers_a_read_only_while_it_exists(self):
         self.start({"objects/keep": "", "main.tf": 'variable "n" { default = 1 }\n' +
                     block('resource "ledger_object" "a"', "count = var.n", 'label = "a"') +
