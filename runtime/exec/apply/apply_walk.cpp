@@ -121,6 +121,7 @@ void ApplyWalk::forget_objects() {
 void ApplyWalk::take_plan() {
   execution_ = build_execution_graph(plan_, order_, dependencies_);
   stage_gates_.emplace(execution_, scheduler_);
+  for (const NodeIndex n : execution_.detached) completion_.detach(n);
   for (const ExecutionGraph::Change& node : execution_.changes) {
     Planned& planned = planned_[node.change->address.to_string()];
     planned.change = node.change;

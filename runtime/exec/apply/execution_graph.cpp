@@ -33,6 +33,7 @@ enum class OrderRule : uint8_t {
   ActionInputsExist,         // what the action of a destroy event refers to
   IndirectChanges,           // the rules between changes and destroys, through resources in between
   AcrossProviders,           // any rule for a dependent whose provider may itself have to wait for the dependency
+  ImportInputs,              // the plan has done the import, and Terraform's apply has no such edge
 };
 
 // What the operations of a stage do.
@@ -107,13 +108,17 @@ class OrderBuilder {
     placements_.resize(plan_.changes.size());
     for (size_t i = 0; i < plan_.changes.size(); ++i) place(i);
     for (NodeIndex n = 0; n < graph_.size(); ++n)
-      for (NodeIndex need : graph_[n].needs) assume(need, n);
+      for (NodeIndex need : graph_[n].needs)
+        assume(need, n, graph_[n].kind == DependencyNode::Kind::Import ? OrderRule::ImportInputs : OrderRule::Fixed);
+    const size_t references = edges_.size();
     for (Batch& batch : batches_) batch.destroys ? connect_destroys(batch) : connect_changes(batch);
     connect_dependencies();
     connect_destroy_actions();
 
     do kept_ = break_cycles(vertex(order_.stages.size()), edges_);
     while (give_up_prior_values(kept_));
+    for (size_t e = 0; e < references; ++e)
+      if (!kept_[e]) order_.detached.push_back(edges_[e].to);
     for (size_t e = 0; e < edges_.size(); ++e)
       if (kept_[e] && enforced_[e]) order_.stages[edges_[e].from - vertex(0)].next.push_back(edges_[e].to - vertex(0));
     for (const Batch& batch : batches_) {

@@ -46,6 +46,7 @@ struct ExecutionGraph {
   std::vector<Stage> stages;  // empty if the plan destroys nothing
   std::vector<Change> changes;
   std::vector<Destroy> destroys;
+  std::vector<NodeIndex> detached;  // sorted Import nodes that wait for nothing, because that would close a cycle
 };
 
 // The result refers to the plan.

@@ -77,11 +77,16 @@ EventId Completion::event(NodeIndex node) {
   return nodes_[node].event;
 }
 
+void Completion::detach(NodeIndex node) {
+  nodes_[node].detached = true;
+  complete_node(node);
+}
+
 void Completion::block(NodeIndex first) {
   for (std::vector<NodeIndex> todo{first}; !todo.empty();) {
     const NodeIndex n = todo.back();
     todo.pop_back();
-    if (!std::exchange(nodes_[n].blocked, true))
+    if (!nodes_[n].detached && !std::exchange(nodes_[n].blocked, true))
       todo.insert(todo.end(), graph_[n].needed_by.begin(), graph_[n].needed_by.end());
   }
 }

@@ -32,6 +32,8 @@ class Completion {
   // False: the task is run again when the node is complete.
   bool await(TaskId task, NodeIndex node);
   EventId event(NodeIndex node);
+  // Completes a node without work of its own, whatever becomes of its dependencies.
+  void detach(NodeIndex node);
 
   // --- failures
   void fail(NodeIndex node);
@@ -51,6 +53,7 @@ class Completion {
     bool complete = false;
     bool failed = false;
     bool blocked = false;
+    bool detached = false;
   };
   void block(NodeIndex first);
   void complete_module(uint32_t first);

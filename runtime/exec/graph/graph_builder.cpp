@@ -25,6 +25,7 @@ void GraphBuilder::connect_all(uint32_t from, NodeIndex needed) {
   constexpr size_t kMostEdges = 16;
   std::vector<NodeIndex> parts{needed};
   for (size_t i = 0; i < parts.size(); ++i) {
+    if (std::ranges::binary_search(detached_, parts[i])) continue;
     const DependencyNode& part = graph_[parts[i]];
     if (operations_[parts[i]].size() == 1)
       connect(from, operations_[parts[i]].front());
@@ -52,6 +53,7 @@ uint32_t GraphBuilder::group_of(NodeIndex first) {
   while (!todo.empty()) {
     NodeIndex n = todo.back();
     todo.pop_back();
+    if (std::ranges::binary_search(detached_, n)) continue;
     uint32_t self = groups_.at(n);
     // Order passes through a resource that has nothing to do.
     if (!operations_[n].empty()) {

@@ -29,6 +29,8 @@ class GraphBuilder {
   }
   // Waits for all operations on a resource, or on those of a join.
   void connect_all(uint32_t from, NodeIndex needed);
+  // As ExecutionGraph::detached.
+  void detach(std::vector<NodeIndex> nodes) { detached_ = std::move(nodes); }
 
   // Groups that stand for nothing or for a single operation are gone, nodes are sorted.
   OperationGraph finish();
@@ -37,6 +39,7 @@ class GraphBuilder {
   uint32_t group_of(NodeIndex needed);
 
   const DependencyGraph& graph_;
+  std::vector<NodeIndex> detached_;
   std::vector<OperationNode> nodes_;
   std::vector<std::vector<uint32_t>> operations_;   // by resource
   std::unordered_map<NodeIndex, uint32_t> groups_;  // by resource or join

@@ -51,6 +51,7 @@ class GraphWalk : public Walk {
   }
 
   OperationGraph applying() {
+    builder_.detach(execution_.detached);
     if (plan_.mode == PlanMode::Normal || plan_.is_invoke()) find_instances();
     for (const Found& found : found_)
       if (found.planned != nullptr && found.planned->change->action != Action::NoOp)
