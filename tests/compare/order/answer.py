@@ -21,6 +21,11 @@ class Answer(Expected):
         return Answer(**{field: {key: value for key, value in table.items() if owners(key) <= indexes}
                          for field, table in vars(self).items()})
 
+    def keep_dependencies_of(self, earlier):
+        """What survives a targeted destroy must lose no dependency. Only Terraform adds some as it refreshes."""
+        self.dependencies = {address: sorted(set(names) & set(earlier.dependencies.get(address, ())))
+                             for address, names in self.dependencies.items()}
+
     def separate_leftovers(self, graph):
         """`graph` is that of the configuration alone. Terraform also follows the objects that it removes."""
         blocks = {node.removesuffix(" (expand)"): node for node in graph if "sim_object." in node}

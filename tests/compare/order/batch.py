@@ -89,6 +89,8 @@ class Batch:
                         raise
                     self.left_out |= dict.fromkeys(named, f"{step}: {error}")
                     self.indexes -= named
+        if "destroy" in answers:
+            answers["destroy"].keep_dependencies_of(answers["edit"])
         return answers
 
     def ask_step(self, step, terraform):

@@ -1,19 +1,41 @@
 """Separates the differences that docs/reference/deviations.md lists as intended."""
 import dataclasses
+import re
 
 from answer import owners
 from batch import Batch
 
 
-def reason(finding, answer):
+def is_untargeted(address, options):
+    targets = [option.removeprefix("-target=") for option in options if option.startswith("-target=")]
+    return bool(targets) and not any(f"{address}.".startswith((f"{target}.", f"{target}[")) for target in targets)
+
+
+def provider_names_another_instance(operation, batch):
+    block, _, key = operation.split()[1].rpartition("[")
+    text = "".join(batch.files("edit").values())
+    keys = re.findall(rf'endpoint = .*{re.escape(block)}\[(\d+]|"\w+"])', text)
+    return bool(block and keys) and key not in keys
+
+
+def reason(finding, answers, batch):
+    if not (indexes := sorted(owners(finding.subject))):
+        return None
+    batch = Batch(batch.arguments, indexes, batch.directory, batch.provider)
     if finding.kind == "leftover dependencies":
         return "the configuration no longer has the dependency"
+    if ((finding.step, finding.kind) == ("edit", "early") and finding.detail.startswith("does not wait for delete ")
+            and provider_names_another_instance(finding.subject, batch)):
+        return "a provider waits for all instances of a resource, and so do its destroys"
     if finding.kind != "action":
         return None
     if finding.detail.startswith("Terraform delete, pravoc none; it warns: not destroying"):
         return "a partial plan keeps what an omitted object depends on"
+    if (finding.step == "edit" and finding.detail.startswith("Terraform delete, pravoc none")
+            and finding.subject.startswith("module.") and is_untargeted(finding.subject, batch.options("edit"))):
+        return "what was removed from a module is destroyed only as a target"
     if (finding.detail.startswith("Terraform delete+create, pravoc create+delete")
-            and finding.subject in answer.creating_first):
+            and finding.subject in answers[finding.step].creating_first):
         return "with -target, a replacement has the same order as without"
     return None
 
@@ -35,7 +57,7 @@ def at_old_endpoint(batch, pravoc, answers):
 def separate(batch, pravoc, answers):
     """The faults, and the intended differences. With other actions, the order of that step is not comparable."""
     findings = batch.report.findings
-    intended = {finding: why for finding in findings if (why := reason(finding, answers.get(finding.step)))}
+    intended = {finding: why for finding in findings if (why := reason(finding, answers, batch))}
     steps = {(finding.step, *owners(finding.subject)) for finding in intended if finding.kind == "action"}
     intended |= dict.fromkeys(at_old_endpoint(batch, pravoc, answers), "an object is destroyed at its old endpoint")
     return [finding for finding in findings if finding not in intended
