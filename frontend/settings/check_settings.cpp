@@ -111,7 +111,7 @@ CheckSettings read_check_settings(const SourceManager& sources, FileId file, Nam
   CheckSettings out;
   SourceRange first;
   const load::Content top = load::read_body(of_file, load::file_body(of_file), settings_file_schema());
-  for (const char* name : {"dialect", "workspace_tag"})
+  for (const char* name : {"accept_version", "dialect", "workspace_tag"})
     if (const load::Attribute* setting = top.find(name)) out.for_root.emplace_back(name, setting->range);
   for (const load::RawBlock& raw : top.blocks) {
     if (raw.row->name != "check") {

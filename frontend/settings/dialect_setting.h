@@ -1,13 +1,22 @@
-// The `dialect` argument of `pravoc.hcl`. It is read before the configuration, whose files it selects.
+// The arguments of `pravoc.hcl` that are read before the configuration: `dialect` and `accept_version`.
 #pragma once
 
-#include "ir/base/dialect.h"
+#include <optional>
+#include <string>
+#include <string_view>
+
 #include "ir/base/names.h"
 #include "ir/diagnostics/diagnostics.h"
 
 namespace pravo::settings {
 
-// `NotChosen` if the argument is absent, and after an error.
-Dialect read_dialect_setting(const SourceManager& sources, FileId file, Names& names, Diagnostics& diags);
+struct TextSetting {
+  std::string text;
+  SourceRange range;  // invalid if the value is not from a file
+};
+
+// Nothing if the argument is absent, and after an error.
+std::optional<TextSetting> read_text_setting(std::string_view name, const SourceManager& sources, FileId file,
+                                             Names& names, Diagnostics& diags);
 
 }  // namespace pravo::settings

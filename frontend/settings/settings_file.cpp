@@ -30,7 +30,8 @@ constexpr load::BlockRow kSettingsBlocks[] = {{"preflight"},
                                               {"must_not_exist", kNameLabel},
                                               {"must_exist", kNameLabel},
                                               {"must_hold", kNameLabel}};
-constexpr ArgumentRow kSettingsArguments[] = {{"dialect"}, {"workspace_tag"}};  // each has a reader of its own
+// Each has a reader of its own.
+constexpr ArgumentRow kSettingsArguments[] = {{"accept_version"}, {"dialect"}, {"workspace_tag"}};
 constexpr ArgumentRow kPreflightArguments[] = {{"mode"}, {"timeout"}, {"request_timeout"}, {"skip"}};
 constexpr ArgumentRow kLocationArguments[] = {{"argument", kRequired}, {"import_id"}};
 constexpr ArgumentRow kReadErrorsArguments[] = {{"present", kRequired}};

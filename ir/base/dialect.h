@@ -16,6 +16,8 @@ struct DialectChoice {
   bool is_explicit = false;  // the user has named it, so no evidence is weighed
   std::string reason;        // "the lock file is OpenTofu's"
   std::string doubt;         // evidence for the dialect that is not followed; empty: there is none
+  // An earlier release whose pin in `required_version` the user accepts; empty: none.
+  std::string accepted_version{};
 
   bool is_opentofu() const { return dialect == Dialect::OpenTofu; }
 };

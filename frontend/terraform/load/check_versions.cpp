@@ -13,6 +13,7 @@ namespace {
 
 // Modules of one author tend to require the same, and one answer is enough for all of them.
 constexpr size_t kMostNotes = 5;
+constexpr int kLastPatch = 30;
 
 using Requirement = std::pair<std::string, SourceRange>;
 
@@ -30,7 +31,6 @@ bool is_met(const Requirement& requirement, Dialect dialect, Diagnostics& diags)
   auto accepts = [&](std::string_view version) { return is_acceptable(*parse_version(version), *constraints); };
   // What these releases add either works or is an error, so their pin need not stop a run.
   auto accepts_series = [&](std::string_view series, int first_patch) {
-    constexpr int kLastPatch = 30;
     for (int patch = first_patch; patch <= kLastPatch; ++patch)
       if (accepts(fmt::format("{}.{}", series, patch))) return true;
     return false;
@@ -41,16 +41,36 @@ bool is_met(const Requirement& requirement, Dialect dialect, Diagnostics& diags)
          accepts_series("1.15", 6) || accepts_series("1.16", 0);
 }
 
+bool allows(const Requirement& requirement, std::string_view release) {
+  return is_acceptable(*parse_version(release), *parse_version_constraints(requirement.first));
+}
+
+// The first release of the newest series that all of them allow; empty if there is none.
+std::string pinned_release(const std::vector<const Requirement*>& pins) {
+  for (uint64_t minor = parse_version(kLanguageVersion)->segments[1] + 1; minor-- > 0;)
+    for (int patch = 0; patch <= kLastPatch; ++patch) {
+      std::string release = fmt::format("1.{}.{}", minor, patch);
+      if (std::ranges::all_of(pins, [&](const Requirement* pin) { return allows(*pin, release); })) return release;
+    }
+  return {};
+}
+
 }  // namespace
 
-void check_required_versions(const std::vector<const Module*>& modules, Diagnostics& diags) {
+void check_required_versions(const std::vector<const Module*>& modules, std::string_view accepted, Diagnostics& diags) {
   std::vector<const Requirement*> unmet;
   for (const Module* module : modules)
     for (const Requirement& requirement : module->required_versions)
       if (!is_met(requirement, module->dialect, diags)) unmet.push_back(&requirement);
+  const std::vector<const Requirement*> pins = unmet;
+  if (!accepted.empty()) std::erase_if(unmet, [&](const Requirement* pin) { return allows(*pin, accepted); });
   if (unmet.empty()) return;
   const auto& [first, range] = *unmet[0];
   auto report = diags.emit(range, diag::UnsupportedVersion, first, kLanguageVersion);
+  if (const std::string release = pinned_release(pins); !release.empty())
+    report.help(fmt::format(
+        "to keep the pin and use pravoc, set `accept_version = \"{0}\"` in `pravoc.hcl`, or PRAVO_ACCEPT_VERSION={0}",
+        release));
   for (size_t i = 1; i < unmet.size() && i <= kMostNotes; ++i)
     report.note(unmet[i]->second, fmt::format("`{}` is required here", unmet[i]->first));
   if (unmet.size() > kMostNotes + 1)

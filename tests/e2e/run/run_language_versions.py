@@ -23,6 +23,25 @@ class Versions(ProjectCase):
                     else:
                         self.refused("unsupported-version", "validate", **variables)
 
+    def test_the_error_names_the_setting_that_accepts_a_pin(self):
+        self.write('terraform { required_version = "~> 1.9.0" }\nmodule "m" { source = "./m" }\n')
+        self.project.write("m/main.tf", 'terraform { required_version = "~> 1.9.3" }\n')
+        for variables in ({}, {"PRAVO_ACCEPT_VERSION": "1.9.0"}, {"PRAVO_ACCEPT_VERSION": "1.8.5"}):
+            self.project.says("plan", "unsupported-version", 'accept_version = "1.9.3"', "PRAVO_ACCEPT_VERSION=1.9.3",
+                              code=1, **variables)
+        self.pravoc("plan", PRAVO_ACCEPT_VERSION="1.9.3")
+        self.project.write("pravoc.hcl", 'accept_version = "1.9.8"\n')
+        for command in ("init", "validate", "check", "plan -out=plan", "show -json plan", "apply plan", "test"):
+            self.assertNotIn("unsupported-version", self.project.says(command))
+
+    def test_only_an_earlier_release_can_be_accepted(self):
+        self.write('terraform { required_version = ">= 1.17" }\n')
+        self.assertNotIn("accept_version", self.project.says("plan", code=1))
+        for text in ("1.17.0", "0.13.7", "~> 1.9.0", "true"):
+            self.project.says("plan", "invalid-accept-version", "PRAVO_ACCEPT_VERSION", code=1, PRAVO_ACCEPT_VERSION=text)
+            self.project.write("pravoc.hcl", f'accept_version = "{text}"\n')
+            self.project.says("plan", "invalid-accept-version", "pravoc.hcl:1:18", code=1)
+
     def test_the_reported_version(self):
         self.write('output "o" { value = 1 }\n')
         self.pravoc("plan", "-out=plan")

@@ -8,8 +8,10 @@
 
 #include "frontend/settings/dialect_setting.h"
 #include "frontend/settings/preflight_settings.h"
+#include "frontend/terraform/load/context.h"
 #include "frontend/terraform/load/file_system.h"
 #include "frontend/terraform/load/files.h"
+#include "frontend/terraform/load/version.h"
 #include "ir/diagnostics/dialect.h"
 #include "runtime/install/lock_file.h"
 #include "runtime/support/visible.h"
@@ -77,22 +79,46 @@ DialectChoice infer_dialect(const std::string& directory, const Environment& env
   return choice;
 }
 
+// The environment variable takes precedence over the argument in the settings file.
+std::optional<settings::TextSetting> find_setting(std::string_view variable, std::string_view argument,
+                                                  const std::string& directory, const Environment& environment,
+                                                  SourceManager& sources, Names& names, Diagnostics& diags) {
+  if (std::string text = environment.get(variable); !text.empty()) return settings::TextSetting{std::move(text), {}};
+  std::string text = regular_file_text(environment.resolve(directory), settings::kSettingsFileName);
+  if (text.find(argument) == std::string::npos) return std::nullopt;
+  const FileId file = sources.add(std::string(settings::kSettingsFileName), std::move(text));
+  return settings::read_text_setting(argument, sources, file, names, diags);
+}
+
+std::string quote_setting(const settings::TextSetting& setting, std::string_view variable) {
+  return setting.range.valid() ? load::quoted(setting.text)
+                               : fmt::format("`{}` in {}", printable(setting.text), variable);
+}
+
 }  // namespace
+
+std::string accepted_version(const std::string& directory, const Environment& environment, SourceManager& sources,
+                             Names& names, Diagnostics& diags) {
+  constexpr std::string_view kVariable = "PRAVO_ACCEPT_VERSION";
+  const auto setting = find_setting(kVariable, "accept_version", directory, environment, sources, names, diags);
+  if (!setting) return {};
+  const std::optional<Version> version = parse_version(setting->text);
+  if (version && version->segments[0] == 1 && version->prerelease.empty() &&
+      compare_versions(*version, *parse_version(kTerraformVersion)) <= 0)
+    return version->to_string();
+  diags.emit(setting->range, diag::InvalidAcceptVersion, quote_setting(*setting, kVariable), kTerraformVersion);
+  return {};
+}
 
 DialectChoice choose_dialect(const std::string& directory, const Environment& environment, SourceManager& sources,
                              Names& names, Diagnostics& diags) {
-  if (const std::string keyword = environment.get(kDialectVariable); !keyword.empty()) {
-    if (const std::optional<Dialect> named = parse_dialect(keyword))
-      return {*named, true, fmt::format("set by `-dialect` or {}", kDialectVariable), {}};
-    diags.emit({}, diag::InvalidDialect, fmt::format("`{}` in {}", printable(keyword), kDialectVariable));
+  if (const auto setting = find_setting(kDialectVariable, "dialect", directory, environment, sources, names, diags)) {
+    const std::string reason = setting->range.valid() ? fmt::format("set in `{}`", settings::kSettingsFileName)
+                                                      : fmt::format("set by `-dialect` or {}", kDialectVariable);
+    if (const std::optional<Dialect> named = parse_dialect(setting->text)) return {*named, true, reason, {}};
+    diags.emit(setting->range, diag::InvalidDialect, quote_setting(*setting, kDialectVariable));
   }
   const std::string path = environment.resolve(directory);
-  if (std::string text = regular_file_text(path, settings::kSettingsFileName);
-      text.find("dialect") != std::string::npos) {
-    const FileId file = sources.add(std::string(settings::kSettingsFileName), std::move(text));
-    if (const Dialect named = settings::read_dialect_setting(sources, file, names, diags); named != Dialect::NotChosen)
-      return {named, true, fmt::format("set in `{}`", settings::kSettingsFileName), {}};
-  }
   DialectChoice choice = infer_dialect(path, environment);
   if (choice.dialect != Dialect::NotChosen) return choice;
   const bool only_tofu = has_only_tofu_files(path);

@@ -19,6 +19,10 @@ inline constexpr std::string_view kLinkVariable = "PRAVO_CALLED_AS";
 DialectChoice choose_dialect(const std::string& directory, const Environment& environment, SourceManager& sources,
                              Names& names, Diagnostics& diags);
 
+// The setting `accept_version`; empty if it is unset, and after an error.
+std::string accepted_version(const std::string& directory, const Environment& environment, SourceManager& sources,
+                             Names& names, Diagnostics& diags);
+
 // For callers that have no compilation. Loading the directory reports the errors.
 Dialect directory_dialect(const std::string& directory = ".", const Environment& environment = {});
 

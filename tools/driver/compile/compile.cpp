@@ -42,6 +42,9 @@ void settle_dialect(CompileOptions& options, Compilation& c) {
                    options.dialect.reason);
     options.dialect = {plan->dialect, true, "recorded in the plan", {}};
   }
+  if (!c.diags.has_errors())
+    options.dialect.accepted_version =
+        accepted_version(options.directory, options.environment, c.sources, c.names, c.diags);
   c.dialect = options.dialect;
 }
 
