@@ -77,6 +77,8 @@ struct Plan {
   bool earlier_selection = false;                      // a release with other rules has decided what those two include
   std::string source_digest;                           // of the configuration that was planned
   std::string backend_digest;                          // of the name of a remote state; empty for a local one
+  std::string local_state;                             // its path in the local backend; empty in plans of 0.2.0
+  bool backend_is_complete = false;                    // the block had all settings of the remote backend
   std::map<std::string, provider::Release> providers;  // those with a version, by address
   std::vector<std::string> tags;                       // of a specification: the arguments of -t, as they were given
   std::vector<std::string> changed_tags;               // names of those that differ from the last apply

@@ -176,6 +176,8 @@ void stream_records(const Plan& plan, StateSchemas& schemas, TextSink sink) {
     if (plan.prior.one_line) record.flag("state_on_one_line", true);
     // One member, because released versions read it so, and must keep refusing a plan for another backend.
     record.text("sources", plan.source_digest + (plan.backend_digest.empty() ? "" : "@" + plan.backend_digest));
+    if (!plan.local_state.empty()) record.text("local_state", plan.local_state);
+    if (plan.backend_is_complete) record.flag("backend_is_complete", true);
     record.texts("targets", texts(plan.targets));
     record.texts("excludes", texts(plan.excludes));
     if (plan.partial()) record.flag("explicit_wildcards", true);

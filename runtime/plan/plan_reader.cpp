@@ -130,6 +130,10 @@ class PlanParser {
         const size_t at = digests.find('@');
         plan_.source_digest = digests.substr(0, at);
         plan_.backend_digest = at == std::string::npos ? "" : digests.substr(at + 1);
+      } else if (key == "local_state") {
+        plan_.local_state = read_text(reader_);
+      } else if (key == "backend_is_complete") {
+        plan_.backend_is_complete = read_flag(reader_);
       } else if (key == "targets") {
         read_elements(reader_, [&] { plan_.targets.push_back(read_target()); });
       } else if (key == "excludes") {
