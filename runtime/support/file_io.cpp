@@ -165,8 +165,12 @@ bool write_file_atomic(const std::string& path, std::string_view contents, const
 
 bool stream_file_atomic(const std::string& path, TextSource contents, const WriteOptions& options, FileError& error) {
   error = {};
-  std::string target = follow_links(path);
   struct stat old {};
+  // /dev/fd/N of a pipe or of a file without a name is a link whose text is no path.
+  const bool is_unnamed = ::stat(path.c_str(), &old) == 0 && (old.st_nlink == 0 || S_ISFIFO(old.st_mode));
+  if (is_unnamed && (path.starts_with("/dev/") || path.starts_with("/proc/")))
+    return write_in_place(path, whole_text(contents), options.new_mode, error);
+  std::string target = follow_links(path);
   bool exists = ::stat(target.c_str(), &old) == 0;
   mode_t mode = exists ? old.st_mode & 07777 : options.new_mode;
   // Whoever names a pipe or a device wants it written to, not replaced.
