@@ -1,8 +1,11 @@
 """Every command of `pravoc help`, for the tests that must cover them all. secrets.channels fails if one is missing."""
+import pathlib
+
+FAILING_PEER = pathlib.Path(__file__).resolve().with_name("failing_peer.sh")
 
 # With the arguments that bring each closest to providers and values. The commands that change the state come last.
 COMMANDS = {
-    "affected": ["-since=HEAD -json"],
+    "affected": ["-since=HEAD -json"], "compare": ["-with=PEER"],
     "check": ["", "-prove"], "audit": [""], "init": [""], "get": [""], "validate": [""], "fmt": ["-check"],
     "providers": ["", "schema -json"], "modules": ["-json"], "plan": ["", "-incremental", "-minimal-refresh"],
     "why": ["ADDRESS", "-json ADDRESS"], "query": [""], "show": ["", "-json"],
@@ -16,5 +19,5 @@ COMMANDS = {
 
 def command_lines(address, expression):
     """Lists of arguments, about one resource instance and one expression."""
-    words = {"ADDRESS": address, "EXPRESSION": expression}
+    words = {"ADDRESS": address, "EXPRESSION": expression, "-with=PEER": f"-with={FAILING_PEER}"}
     return [[name, *(words.get(word, word) for word in row.split())] for name, rows in COMMANDS.items() for row in rows]

@@ -42,7 +42,7 @@ FOLDERS = """
     runtime/exec/actions runtime/exec/walk runtime/exec/plan runtime/exec/apply runtime/exec/graph
     runtime runtime/testing runtime/testing/providers
     tools/driver/compile tools/driver/install tools/driver/state tools/driver/run tools/driver/estate
-    tools/driver/check tools/driver/tftest tools/driver/affected
+    tools/driver/check tools/driver/tftest tools/driver/affected tools/driver/compare
     tools/driver/review tools/driver/fix tools/driver/editor/analysis tools/driver/editor tools/driver/editor/*
     tools/pravoc/terminal tools/pravoc/process tools/pravoc/options tools/pravoc/ui tools/pravoc/formats
     tools/pravoc/lsp tools/pravoc/console tools/pravoc/commands tools/pravoc tools/*

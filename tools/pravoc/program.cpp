@@ -21,6 +21,7 @@
 #include "runtime/builtin/own_providers.h"
 #include "runtime/provider/reattach.h"
 #include "tools/pravoc/commands/affected.h"
+#include "tools/pravoc/commands/compare.h"
 #include "tools/pravoc/commands/install_commands.h"
 #include "tools/pravoc/options/arguments.h"
 #include "tools/pravoc/options/dialect_options.h"
@@ -119,6 +120,7 @@ void add_commands(CLI::App& app, Session& session) {
   add_providers_commands(app, session);
   add_modules_command(app, session);
   add_run_commands(app, session);
+  add_compare_command(app, session);
   add_show_commands(app, session);
   add_graph_command(app, session);
   add_state_commands(app, session);

@@ -1,0 +1,49 @@
+#!/usr/bin/env python3
+"""`pravoc compare` exits with 1 and gives the reason when it cannot compare, without quoting the peer."""
+import os
+import unittest
+
+from commands import FAILING_PEER
+from harness import Case
+
+SECRET = "Kw82nVx5TqLr"
+
+
+class NotCompared(Case):
+    def setUp(self):
+        super().setUp()
+        self.project.write('variable "v" {\n  default = ""\n  sensitive = true\n}\nresource "terraform_data" "a" {}\n')
+
+    def refused(self, options, *parts, **variables):
+        self.assertEqual(self.project.json("compare", "-json", *options.split(), code=1, **variables)["result"],
+                         "not compared")
+        return self.project.says(f"compare {options}", *parts, code=1, **variables)
+
+    def test_no_peer(self):
+        self.refused("", "neither `terraform` nor `tofu` is in the PATH", PATH=str(self.home))
+        self.refused("-with=./missing", "cannot start")
+        self.refused("-with=true", "names neither Terraform nor OpenTofu")
+        self.refused("", "`terraform` is pravoc itself", PATH=os.path.dirname(self.project.link("terraform")))
+
+    def test_the_peer_fails(self):
+        said = self.refused(f"-with={FAILING_PEER} -var=v={SECRET}", "Terraform's `plan` failed",
+                            "Invalid value for variable", "at main.tf:3", TF_VAR_v=SECRET)
+        self.assertNotIn(SECRET, said)
+
+    def test_pravoc_fails(self):
+        self.refused(f"-with={FAILING_PEER} -exclude=terraform_data.b", "documented deviation: pravoc refuses")
+        self.project.write('terraform { required_version = "~> 1.9.0" }\n')
+        said = self.refused(f"-with={FAILING_PEER}", "pravoc's `plan` failed", "PRAVO_ACCEPT_VERSION=1.9.0")
+        self.assertNotIn("documented", said)
+
+    def test_no_root(self):
+        self.refused("missing", "no such directory")
+        self.refused(". missing/...", "no configuration files")
+
+    def test_it_writes_no_file(self):
+        for option in ("-out=plan", "-generate-config-out=new.tf"):
+            self.project.says(f"compare {option}", "writes no file", code=1)
+
+
+if __name__ == "__main__":
+    unittest.main()

@@ -1,0 +1,111 @@
+#include "tools/driver/compare/deviations.h"
+
+#include <algorithm>
+#include <utility>
+
+#include <fmt/format.h>
+
+namespace pravo::compare {
+
+namespace {
+
+// The text of a diagnostic starts with its severity, and its message ends with its id.
+bool has_diagnostic(std::string_view messages, std::string_view severity, std::string_view id,
+                    std::string_view subject = {}) {
+  const std::string tag = fmt::format("[{}]", id);
+  for (size_t end = messages.find(tag); end != std::string::npos; end = messages.find(tag, end + 1)) {
+    const size_t begin = messages.rfind(fmt::format("{}: ", severity), end);
+    if (begin == std::string::npos) continue;
+    const std::string_view message = messages.substr(begin, end - begin);
+    if (message.find("]\n") == std::string::npos && message.find(subject) != std::string::npos) return true;
+  }
+  return false;
+}
+
+bool changes_only_marks(const PlannedChange& change) {
+  return change.actions == "update" && !change.before.equals_raw(change.after) &&
+         change.before.without_deep_marks().equals_raw(change.after.without_deep_marks());
+}
+
+bool follows_another_change(const PlannedChange& change) {
+  return change.reason == "replace_by_triggers" || change.reason == "read_because_dependency_pending";
+}
+
+// Whether pravoc changes no value, while both programs change a mark.
+bool is_plan_of_marks(const DeviationEvidence& evidence) {
+  const auto only_marks = [](const auto& entry) { return changes_only_marks(entry.second); };
+  return std::ranges::any_of(evidence.peer.objects, only_marks) &&
+         std::ranges::all_of(evidence.ours.objects,
+                             [&](const auto& entry) { return entry.second.actions == kNoOp || only_marks(entry); });
+}
+
+bool is_targeted(const std::string& address, const std::vector<std::string>& targets) {
+  return std::ranges::any_of(targets, [&](const std::string& target) {
+    return address.starts_with(target) && (address.size() == target.size() ||
+                                           std::string_view(".[ ").find(address[target.size()]) != std::string::npos);
+  });
+}
+
+std::string_view action_deviation(const Difference& d, const PlannedChange& peer, const PlannedChange& ours,
+                                  const DeviationEvidence& evidence) {
+  if (d.peer == kNoOp && d.pravoc == "update" && changes_only_marks(ours) && any(ours.after.deep_marks()))
+    return "pravoc records a sensitive mark that the peer loses, and changes no value";
+  if (d.pravoc == kNoOp && follows_another_change(peer) && is_plan_of_marks(evidence))
+    return "in pravoc, a change of sensitivity alone triggers no replacement and defers no read";
+  const std::string subject = fmt::format("`{}`", d.address);
+  if (has_diagnostic(evidence.messages, "warning", "refresh-ignored", subject))
+    return "pravoc keeps an object that a provider with an unknown configuration reports as deleted";
+  if (d.peer == "delete" && d.pravoc == kNoOp) {
+    if (has_diagnostic(evidence.messages, "warning", "destroy-postponed", subject))
+      return "a partial plan of pravoc keeps an object on which an omitted object depends";
+    if (!evidence.targets.empty() && !is_targeted(d.address, evidence.targets) &&
+        (d.address.starts_with("module.") || d.address.ends_with(')')))
+      return "pravoc leaves untargeted objects for a plan that includes them";
+  }
+  if (!evidence.targets.empty() && d.peer == "delete, create" && d.pravoc == "create, delete")
+    return "with -target, pravoc inherits `create_before_destroy` from untargeted dependents too";
+  return {};
+}
+
+std::string_view value_deviation(const Difference& d, const PlannedChange& ours) {
+  if (ours.actions == "read" && d.peer == "null" && d.pravoc == "(known after apply)" &&
+      d.path.find('[') != std::string::npos)
+    return "pravoc plans the computed attributes in a set of a deferred data source as unknown";
+  if (ours.type == "terraform_remote_state" && d.path.starts_with(".config.") && d.pravoc == "(sensitive value)")
+    return "pravoc does not record the credentials of `terraform_remote_state`";
+  return {};
+}
+
+}  // namespace
+
+void name_deviations(std::vector<Difference>& differences, const DeviationEvidence& evidence) {
+  const PlannedChange unplanned;
+  for (Difference& d : differences) {
+    const auto change_in = [&](const PlannedChanges& plan) -> const PlannedChange& {
+      return plan.objects.contains(d.address) ? plan.objects.at(d.address) : unplanned;
+    };
+    if (d.kind == Difference::Kind::Action)
+      d.deviation = action_deviation(d, change_in(evidence.peer), change_in(evidence.ours), evidence);
+    else if (d.kind == Difference::Kind::Value)
+      d.deviation = value_deviation(d, change_in(evidence.ours));
+  }
+}
+
+std::string_view documented_refusal(std::string_view messages) {
+  constexpr std::string_view kPreflight =
+      "only pravoc makes pre-flight checks; -preflight=warn compares the plans anyway";
+  static constexpr std::pair<std::string_view, std::string_view> kRefusals[] = {
+      {"already-exists", kPreflight},
+      {"does-not-exist", kPreflight},
+      {"dialect-in-doubt", "pravoc refuses a `removed` block on which Terraform and OpenTofu disagree"},
+      {"tofu-file-differs", "pravoc refuses to ignore `.tofu` files until the dialect is chosen"},
+      {"module-key-required", "pravoc refuses an address that matches nothing for lack of a module's key"},
+      {"exclude-unmatched", "pravoc refuses an -exclude that matches nothing"},
+      {"sensitive-in-import", "pravoc refuses a sensitive import id"},
+      {"provider-config-unknown", "pravoc does not destroy through a provider whose configuration is unknown"}};
+  for (const auto& [id, text] : kRefusals)
+    if (has_diagnostic(messages, "error", id)) return text;
+  return {};
+}
+
+}  // namespace pravo::compare

@@ -1,0 +1,41 @@
+// The changes in the output of `show -json PLAN`, of pravoc, Terraform or OpenTofu.
+#pragma once
+
+#include <map>
+#include <optional>
+#include <string>
+#include <string_view>
+
+#include "ir/value/value.h"
+
+namespace pravo::compare {
+
+inline constexpr std::string_view kNoOp = "no-op";
+
+// Values have their unknown parts and their sensitive marks.
+struct PlannedChange {
+  std::string actions{kNoOp};  // "delete, create"
+  std::string reason;
+  std::string type;
+  std::string previous_address;
+  bool imports = false;
+  Value before;
+  Value after;
+};
+
+using ChangesByAddress = std::map<std::string, PlannedChange>;
+
+struct PlannedChanges {
+  ChangesByAddress objects;      // see object_name()
+  ChangesByAddress drift;        // the same
+  ChangesByAddress outputs;      // "output.NAME"
+  ChangesByAddress invocations;  // the address of the action, with its trigger
+  std::string timestamp;
+};
+
+std::string object_name(std::string_view address, std::string_view deposed_key);
+
+// Nothing if the text is not a plan in a known format.
+std::optional<PlannedChanges> read_planned_changes(std::string_view json);
+
+}  // namespace pravo::compare

@@ -1,0 +1,120 @@
+// `pravoc compare [-with=PROGRAM] [DIR...]`: do Terraform and pravoc plan the same?
+#include "tools/pravoc/commands/compare.h"
+
+#include <algorithm>
+#include <cstdio>
+#include <filesystem>
+#include <memory>
+#include <string>
+#include <vector>
+
+#include <fmt/format.h>
+#include <CLI/CLI.hpp>
+
+#include "runtime/support/visible.h"
+#include "tools/driver/compare/child.h"
+#include "tools/pravoc/formats/compare_output.h"
+#include "tools/pravoc/options/run_flags.h"
+#include "tools/pravoc/options/target_files.h"
+#include "tools/pravoc/process/interrupts.h"
+
+namespace pravo::cli {
+
+namespace {
+
+struct CompareOptions : RunOptions {
+  std::string peer;
+  std::vector<std::string> directories;
+};
+
+constexpr std::string_view kOptionsOfBoth[] = {"destroy", "invoke",       "lock-timeout", "parallelism",
+                                               "refresh", "refresh-only", "replace",      "state"};
+constexpr std::string_view kOptionsOfPravoc[] = {"deprecation",    "eager-ephemeral",  "incremental",
+                                                 "lazy-ephemeral", "minimal-refresh",  "policy",
+                                                 "preflight",      "preflight-timeout"};
+
+std::vector<std::string> given_options(const CLI::App& command, std::span<const std::string_view> names) {
+  std::vector<std::string> out;
+  for (const std::string_view name : names)
+    for (const std::string& value : command.get_option(fmt::format("--{}", name))->results())
+      out.push_back(fmt::format("-{}={}", name, value));
+  return out;
+}
+
+// A pipe can be read only once, so the programs get a copy.
+std::string variable_argument(const frontend::VarArgument& argument, std::vector<compare::MemoryFile>& copies) {
+  if (!argument.is_file) return "-var=" + argument.text;
+  const bool is_descriptor = argument.text.starts_with("/dev/fd/") || argument.text == "/dev/stdin";
+  if (!is_descriptor && !runtime::is_special_file(argument.text)) return "-var-file=" + argument.text;
+  runtime::FileError error;
+  const std::optional<std::string> text = runtime::read_file(argument.text, error);
+  if (!text) throw CLI::ValidationError(fmt::format("cannot read `{}`", printable(argument.text)));
+  return "-var-file=" + copies.emplace_back(*text).path();
+}
+
+compare::CompareRequest make_compare_request(const CLI::App& command, const CompareOptions& options,
+                                             std::vector<compare::MemoryFile>& copies) {
+  compare::CompareRequest request;
+  std::error_code ignored;
+  request.pravoc = std::filesystem::read_symlink("/proc/self/exe", ignored);
+  request.peer = options.peer;
+  if (request.peer.find('/') != std::string::npos) request.peer = std::filesystem::absolute(request.peer, ignored);
+  for (const frontend::VarArgument& argument : options.variables)
+    request.variables.push_back(variable_argument(argument, copies));
+  request.own_options = given_options(command, kOptionsOfPravoc);
+  request.shared_options = given_options(command, kOptionsOfBoth);
+  if (!options.lock) request.shared_options.emplace_back("-lock=false");
+  // With the addresses of -target-file, which Terraform lacks.
+  for (const std::string& address : options.targets) request.shared_options.push_back("-target=" + address);
+  for (const std::string& address : options.excludes) request.shared_options.push_back("-exclude=" + address);
+  if (!options.destroy) request.targets = options.targets;
+  return request;
+}
+
+void run_compare(const CLI::App& command, const CompareOptions& options, Session& session) {
+  std::vector<compare::MemoryFile> copies;
+  const compare::CompareRequest request = make_compare_request(command, options, copies);
+  const compare::ComparedRoots selection = compare::select_roots(options.directories);
+  const InterruptWatch interrupts;
+  RootComparisons results;
+  for (const std::string& directory : selection.roots) {
+    results.push_back(compare::compare_root(directory, request, interrupts.count()));
+    if (options.json) continue;
+    session.out().write(comparison_text(results.back()));
+    std::fflush(stdout);
+  }
+  session.out().write(options.json ? comparison_json(results, selection) : comparison_summary(results, selection));
+  if (!options.json && !selection.error.empty())
+    session.err().write(fmt::format("error: {}\n", printable(selection.error)));
+  using Verdict = compare::RootComparison::Verdict;
+  const Verdict verdict = overall_verdict(results);
+  session.exit_code = verdict == Verdict::Equal ? kOk : verdict == Verdict::Different ? kChanges : kError;
+}
+
+}  // namespace
+
+void add_compare_command(CLI::App& app, Session& session) {
+  auto* command =
+      app.add_subcommand("compare", "Plan with Terraform or OpenTofu and with pravoc, and report differences");
+  command->footer("Exit codes: 0 equal, 2 different, 1 not compared. Nothing is applied, and no state is written.");
+  auto options = std::make_shared<CompareOptions>();
+  command->add_option("DIR", options->directories,
+                      "Initialized roots (default: .); DIR/... selects every root in and below DIR");
+  command->add_option("--with", options->peer, "The program to compare with (default: `terraform` or `tofu`)")
+      ->type_name("PROGRAM");
+  const VariableOptions variables(*command);
+  add_run_flags(*command, RunCommand::Plan, *options);
+  command->get_option("--json")->description("Print the result as JSON");
+  for (const char* name : {"--out", "--generate-config-out", "--detailed-exitcode", "--input"})
+    command->get_option(name)->group("");
+  command->callback([command, options, variables, &session] {
+    if (!options->out.empty() || !options->generate_config.empty())
+      throw CLI::ValidationError("`compare` writes no file, so it accepts neither -out nor -generate-config-out");
+    refuse_contradictions(RunCommand::Plan, *options);
+    options->variables = variables.values();
+    read_target_files(*options);
+    run_compare(*command, *options, session);
+  });
+}
+
+}  // namespace pravo::cli
