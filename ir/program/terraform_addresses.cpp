@@ -211,9 +211,13 @@ std::optional<InstanceAddress> InstanceAddress::parse(std::string_view text) {
     out.resource.mode = ResourceMode::Ephemeral;
   else if (cursor.take("action."))
     out.resource.mode = ResourceMode::Action;
-  if (!cursor.name(out.resource.type) || !cursor.take(".") || !cursor.name(out.resource.name) || !cursor.key(out.key) ||
-      !cursor.done())
-    return std::nullopt;
+  if (!cursor.name(out.resource.type) || !cursor.take(".") || !cursor.name(out.resource.name)) return std::nullopt;
+  // `resource.` is an optional prefix, but may also be a type.
+  if (out.resource.mode == ResourceMode::Managed && out.resource.type == "resource" && cursor.take(".")) {
+    out.resource.type = out.resource.name;
+    if (!cursor.name(out.resource.name)) return std::nullopt;
+  }
+  if (!cursor.key(out.key) || !cursor.done()) return std::nullopt;
   return out;
 }
 
