@@ -10,15 +10,31 @@
 
 namespace pravo::cli {
 
+namespace {
+
+const CLI::App* find_subcommand(const CLI::App& group, const std::string& word) {
+  const auto found = group.get_subcommands([&](const CLI::App* command) { return command->check_name(word); });
+  return found.empty() ? nullptr : found.front();
+}
+
+// The option of `command`, or of a command above it, that `word` names. It has one dash or two, and may have a value.
+const CLI::Option* find_option(const CLI::App* command, std::string_view word) {
+  word.remove_prefix(word.starts_with("--") ? 2 : 1);
+  const std::string name(word.substr(0, word.find('=')));
+  for (; command != nullptr; command = command->get_parent())
+    if (const CLI::Option* option = command->get_option_no_throw((name.size() == 1 ? "-" : "--") + name)) return option;
+  return nullptr;
+}
+
+}  // namespace
+
 NamedCommand find_command(const CLI::App& app, const std::vector<std::string>& arguments) {
   NamedCommand out;
   const CLI::App* group = &app;
   for (size_t i = 0; i < arguments.size() && arguments[i] != "--"; ++i) {
     if (arguments[i].starts_with('-')) continue;
-    const std::string& word = arguments[i];
-    std::vector<const CLI::App*> found = group->get_subcommands([&](const CLI::App* c) { return c->check_name(word); });
-    if (found.empty()) return out;
-    group = found.front();
+    group = find_subcommand(*group, arguments[i]);
+    if (group == nullptr) return out;
     out = {i + 1, group, (out.words.empty() ? "" : out.words + " ") + group->get_name()};
   }
   return out;
@@ -73,9 +89,7 @@ void settle_empty_values(const CLI::App& app, std::vector<std::string>& argument
   for (auto at = arguments.begin(); at != arguments.end() && *at != "--"; ++at) {
     if (!at->starts_with("--") || at->find('=') != at->size() - 1) continue;
     at->pop_back();
-    const CLI::Option* option = nullptr;
-    for (const CLI::App* in = command; in != nullptr && option == nullptr; in = in->get_parent())
-      option = in->get_option_no_throw(*at);
+    const CLI::Option* option = find_option(command, *at);
     if (option == nullptr) continue;
     if (option->get_items_expected_min() == 0)
       throw CLI::ValidationError(*at + "= requires `true` or `false` after the `=`");
@@ -130,28 +144,45 @@ bool is_no_option(std::string_view text) {
                       [](char c) { return std::isalnum(static_cast<unsigned char>(c)) != 0 || c == '-'; });
 }
 
+// Not `cue eval`.
+bool is_eval(const CLI::App& command) {
+  return command.get_name() == "eval" && command.get_parent()->get_parent() == nullptr;
+}
+
+bool has_dash(std::string_view word) { return word.size() > 1 && word.starts_with('-'); }
+
+size_t required_operands(const CLI::App& command) {
+  return command.get_options([](const CLI::Option* o) { return o->get_positional() && o->get_required(); }).size();
+}
+
 }  // namespace
 
 void set_expression_apart(const CLI::App& app, std::vector<std::string>& arguments) {
-  auto word =
-      std::find_if(arguments.begin(), arguments.end(), [](const std::string& a) { return !a.starts_with('-'); });
-  if (word == arguments.end() || *word != "eval") return;
-  const CLI::App* eval = app.get_subcommand("eval");
-  for (auto at = word + 1; at != arguments.end() && *at != "--"; ++at) {
-    if (!is_no_option(*at)) {
-      // An option whose value is the next word.
-      std::string_view name = *at;
-      size_t dashes = std::min(name.find_first_not_of('-'), name.size());
-      const CLI::Option* option =
-          dashes == 0 ? nullptr : eval->get_option_no_throw("--" + std::string(name.substr(dashes)));
-      if (option != nullptr && option->get_items_expected_min() > 0 && at + 1 != arguments.end()) ++at;
-      continue;
+  const CLI::App* command = &app;
+  size_t operands = 0;
+  std::optional<ptrdiff_t> literal;  // the first word with a dash that may be an operand
+  for (auto at = arguments.begin(); at != arguments.end(); ++at) {
+    if (*at == "--") return;
+    if (!has_dash(*at)) {
+      if (const CLI::App* below = find_subcommand(*command, *at))
+        command = below;
+      else
+        ++operands;
+    } else if (const CLI::Option* option = find_option(command, *at)) {
+      if (option->get_items_expected_min() == 0 || at->find('=') != std::string::npos || at + 1 == arguments.end())
+        continue;
+      ++at;
+      if (!has_dash(*at)) continue;
+      *at = option->get_name() + '=' + *at;
+      at = arguments.erase(at - 1);
+    } else if (!literal && (is_eval(*command) ? is_no_option(*at) : operands > 0)) {
+      literal = at - arguments.begin();
     }
-    std::string expression = std::move(*at);
-    arguments.erase(at);
-    arguments.insert(arguments.end(), {"--", std::move(expression)});
-    return;
   }
+  // Options may follow operands here, unlike in Go, so the word is a mistyped option if no operand is missing.
+  if (!literal || (!is_eval(*command) && operands >= required_operands(*command))) return;
+  std::rotate(arguments.begin() + *literal, arguments.begin() + *literal + 1, arguments.end());
+  arguments.insert(arguments.end() - 1, "--");
 }
 
 void add_tag_option(CLI::App& command, std::vector<std::string>& tags) {

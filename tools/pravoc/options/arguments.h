@@ -45,8 +45,9 @@ struct DirectoryArgument {
 // Takes `-chdir=DIR` or `-chdir DIR`, with one dash or two, out of what was typed, wherever it stands before `--`.
 DirectoryArgument take_directory(std::vector<std::string>& arguments);
 
-// The expression of `eval` may start with a minus: what cannot be an option is put behind `--`. `arguments` are not
-// normalised yet.
+// Protects the words that start with a dash but are not options. The value of an option is joined to it with `=`. An
+// operand, such as the id of `import` or the expression of `eval`, goes behind `--`. `arguments` are not normalised
+// yet.
 void set_expression_apart(const CLI::App& app, std::vector<std::string>& arguments);
 
 // The options -var and -var-file of a command; `values()` gives them in the order of the command line, which
