@@ -27,7 +27,7 @@ using Clock = std::chrono::steady_clock;
 constexpr size_t kLongestLine = 16 * 1024;
 // What a command asks at the end of an unfinished line shall be seen.
 constexpr auto kUnfinished = std::chrono::seconds(2);
-// How long the outputs of an ended command are listened to, when something in the background still has them.
+// If the outputs are open this long after the command has ended, a background job holds them.
 constexpr auto kAfterwards = std::chrono::seconds(1);
 constexpr auto kLastWords = std::chrono::seconds(5);
 
@@ -147,7 +147,9 @@ ProvisionerResult run_command(const Command& command, const ProvisionerWorld& wo
   int status = 0;
   bool ended = false;
   bool open = true;
+  bool has_job = false;
   Clock::time_point heard = Clock::now();
+  Clock::time_point ended_at;
   while (!ended || open) {
     pollfd wait{pipe.read.get(), POLLIN, 0};
     if (open && ::poll(&wait, 1, 100) > 0) {
@@ -163,19 +165,21 @@ ProvisionerResult run_command(const Command& command, const ProvisionerWorld& wo
       // It closed its outputs and goes on.
       ::poll(nullptr, 0, 20);
     }
-    const auto quiet = Clock::now() - heard;
-    if (lines.pending() && quiet > kUnfinished) lines.flush();
+    if (lines.pending() && Clock::now() - heard > kUnfinished) lines.flush();
     if (!ended) {
       stopper.look();
       ended = ::waitpid(pid, &status, WNOHANG) == pid;
       if (!ended) continue;
       running.ended();
-      heard = Clock::now();
-    } else if (quiet > kAfterwards) {
-      break;
+      ended_at = Clock::now();
+    } else if (open && Clock::now() - ended_at > kAfterwards) {
+      if (world.stops() > 0) break;
+      if (!std::exchange(has_job, true))
+        output.line("Waiting for a background job; to leave one running, redirect its output (`>/dev/null 2>&1 &`)");
     }
   }
   lines.flush();
+  if (open) return {false, "it was interrupted", "", true};
   if (WIFEXITED(status) && WEXITSTATUS(status) == 0) return {};
   if (stopper.told()) return {false, "it was interrupted", "", true};
   if (WIFSIGNALED(status)) return {false, fmt::format("the command was killed by signal {}", WTERMSIG(status)), ""};

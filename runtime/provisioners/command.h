@@ -31,7 +31,8 @@ class LineCutter {
 };
 
 // Runs a command with both of its outputs going to `output` and no input. When the user asks to stop it is told so, as
-// a terminal would; when asked again it has to end. Processes that it leaves in the background are not waited for.
+// a terminal would; when asked again it has to end. Background jobs are waited for until they close those outputs,
+// or until the user asks to stop.
 ProvisionerResult run_command(const Command& command, const ProvisionerWorld& world, ProvisionerOutput& output);
 
 }  // namespace pravo::runtime

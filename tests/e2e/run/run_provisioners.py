@@ -70,12 +70,11 @@ resource "terraform_data" "a" {
     environment = { T = var.token }
   }
   provisioner "local-exec" {
-    command = "printf 'red \\\\033[31m\\n10%%\\r20%%\\r\\n'; sleep 300 & echo $! > left"
+    command = "printf 'red \\\\033[31m\\n10%%\\r20%%\\r\\n'; sleep 300 >/dev/null 2>&1 & echo $! > left"
   }
 }
 """)
     (path / "sub").mkdir()
-    begun = time.monotonic()
     answer = run(path, *APPLY, TF_VAR_token="hunter2", TF_VAR_plain="seen")
     said = [line.split(": ", 1)[1] for line in answer.stdout.splitlines() if "(local-exec): " in line]
     expect("what commands get and put out", answer.returncode == 0 and said == [
@@ -86,7 +85,7 @@ resource "terraform_data" "a" {
     expect("a command is shown", said[0].startswith('Executing: ["/bin/sh" "-c" "printf'), answer)
     expect("no token anywhere", "hunter2" not in answer.stdout + answer.stderr + (path / "terraform.tfstate").read_text(),
            answer)
-    expect("what a command leaves in the background is not waited for", time.monotonic() - begun < 60, answer)
+    expect("a job with redirected output is left running", is_running(int((path / "left").read_text())), answer)
     os.kill(int((path / "left").read_text()), signal.SIGTERM)
 
 
@@ -232,6 +231,34 @@ def stopped(directory):
            and "1 added, 0 changed, 1 destroyed" in answer.stdout, answer)
 
 
+BACKGROUND = """
+resource "terraform_data" "build" {
+  provisioner "local-exec" {
+    command = "(for i in $(seq 600); do [ -e go ] && break; sleep 0.1; done; echo built; touch image) &"
+  }
+  provisioner "local-exec" {
+    command = "test -e image"
+  }
+}
+"""
+
+
+def background_jobs(directory):
+    for interrupted in (False, True):
+        path = fresh(directory, f"background-{interrupted}", BACKGROUND)
+        process = subprocess.Popen([PRAVOC, *APPLY], cwd=path, stdout=subprocess.PIPE, stderr=subprocess.STDOUT,
+                                   text=True, stdin=subprocess.DEVNULL)
+        expect("the wait is explained", any("Waiting for a background job" in line for line in process.stdout), "")
+        if interrupted:
+            process.send_signal(signal.SIGINT)
+            process.wait(timeout=30)
+        (path / "go").touch()
+        rest = process.communicate(timeout=60)[0]
+        outcome = process.returncode, instances(path)["build"].get("status"), "): built" in rest
+        expect("a job finishes unless the run is interrupted",
+               outcome == ((1, "tainted", False) if interrupted else (0, None, True)), rest)
+
+
 def what_others_were_told(directory):
     """A command that was told nothing may still find a secret where another one left it."""
     path = fresh(directory, "found", """
@@ -272,6 +299,7 @@ def body(directory):
     failures_of_commands(directory)
     at_destroy(directory)
     stopped(directory)
+    background_jobs(directory)
     what_others_were_told(directory)
     for_programs(directory)
 
