@@ -1,12 +1,14 @@
 #include "passes/lint/deprecations.h"
 
 #include <set>
+#include <span>
 #include <string>
 #include <tuple>
 #include <utility>
 #include <vector>
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include "ir/diagnostics/passes.h"
 #include "ir/program/address_syntax.h"
@@ -147,22 +149,32 @@ class DeprecationReport {
   void check_operand(DeprecatedValues& values, InstId id, uint32_t n, Extent extent,
                      const ResourceInfo* user = nullptr) {
     if (body().inst(body().operand(id, n)).kind == OpKind::Const) return;
+    DeprecatedParts members;
     for (const DeprecatedPart& part : values.of(body().operand(id, n))) {
       if (extent == Extent::Own && !part.is_own()) continue;
       if (part.schema == nullptr)
         report(part, body().use_range(id, n), user);
       else
-        for (const DeprecatedPart& member : deprecated_members(part)) report(member, body().use_range(id, n), user);
+        for (const DeprecatedPart& member : deprecated_members(part)) members.push_back(member);
     }
+    // A whole resource may have dozens, none of which the configuration names.
+    if (!members.empty())
+      report(members.front(), body().use_range(id, n), user, std::span<const DeprecatedPart>(members).subspan(1));
   }
 
-  void report(const DeprecatedPart& part, SourceRange range, const ResourceInfo* user) {
+  void report(const DeprecatedPart& part, SourceRange range, const ResourceInfo* user,
+              std::span<const DeprecatedPart> others = {}) {
     if (part.call != nullptr && !is_in_scope(part.module, *part.call)) return;
     if (!reported_.emplace(range.file.index, range.begin, part.address).second) return;
     Diagnostics one;
     auto builder = one.emit(range, diag::DeprecatedValue, part.address);
     if (!part.advice.empty()) builder.help(std::string(part.advice));
     if (part.declaration.valid()) builder.note(part.declaration, "deprecated here");
+    std::set<std::string_view> addresses;
+    for (const DeprecatedPart& other : others)
+      if (other.address != part.address) addresses.insert(other.address);
+    if (!addresses.empty())
+      builder.note({}, fmt::format("also deprecated in this value: `{}`", fmt::join(addresses, "`, `")));
     if (user != nullptr) builder.address(callers_[module_.index].prefix + resource_address(program_, *user));
     Diagnostic warning = one.all().front();
     warning.deprecation_origin = callers_[part.module.index].prefix + part.address;

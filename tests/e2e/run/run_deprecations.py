@@ -171,6 +171,12 @@ class Warnings(ProjectCase):
         self.assertEqual(self.warnings("plan"), [])
         self.assertEqual(self.warnings("plan", "-var=v=2"), [("main.tf", "deprecated-variable")])
 
+    def test_whole_resources_give_one_warning_for_a_place(self):
+        self.write("".join(f'resource "random_string" "{name}" {{ length = 3 }}\n' for name in "abc")
+                   + 'output "all" { value = [random_string.a, random_string.b, random_string.c] }\n')
+        self.assertEqual(self.warnings("plan"), [("main.tf", "deprecated-value")])
+        self.says("plan", *(f"`random_string.{name}.number`" for name in "abc"))
+
     def test_a_root_output_cannot_be_deprecated(self):
         self.write(CHILD)
         self.pravoc("init")
