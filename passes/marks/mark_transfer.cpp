@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "ir/program/null_comparison.h"
 #include "passes/marks/mark_reach.h"
 
 namespace pravo::passes {
@@ -126,6 +127,8 @@ MarkTreeId BodyMarks::transfer(InstId id) {
     case OpKind::Call:
       return call(id);
     case OpKind::Binary:
+      if (const auto tested = shallow_null_operand(program_, body_, id)) return trees_.own(operand_tree(id, *tested));
+      return union_of_operands(id);
     case PRAVO_OPS_IN(Plain):
     case OpKind::ProviderCall:
       return union_of_operands(id);

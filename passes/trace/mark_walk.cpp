@@ -1,5 +1,6 @@
 #include "passes/trace/mark_walk.h"
 #include "ir/program/cue_addresses.h"
+#include "ir/program/null_comparison.h"
 #include "passes/trace/cue_steps.h"
 
 #include <algorithm>
@@ -236,6 +237,10 @@ void MarkWalk::follow_operands(InstId id, const Demand& demand) {
       if (inst.kind == OpKind::Cue) {
         std::string role = cue_operand_role(program_.text(NameId(inst.payload)));
         return all_operands(id, role.empty() ? Via() : here(std::move(role)));
+      }
+      if (const auto tested = shallow_null_operand(program_, body, id)) {
+        follow(body.operand(id, *tested), Demand::own(), here(operand_role(inst)));
+        return;
       }
       if (inst.kind != OpKind::Template) return all_operands(id, here(operand_role(inst)));
       for (uint32_t i = 0; i < inst.operand_count; ++i)

@@ -2,6 +2,7 @@
 #include "ir/ops/convert_op.h"
 #include "ir/ops/plain_ops.h"
 #include "ir/program/deferred_error.h"
+#include "ir/program/null_comparison.h"
 #include "ir/value/type_shape.h"
 #include "runtime/interp/machine.h"
 
@@ -64,8 +65,12 @@ Result<Value> Interpreter::Machine::compute(const Operands& operands) {
     }
     case OpKind::ProviderCall:
       return provider_call(operands);
-    case OpKind::Binary:
-      return binary(static_cast<BinaryOp>(inst.payload), operands[0], operands[1]);
+    case OpKind::Binary: {
+      Result<Value> result = binary(static_cast<BinaryOp>(inst.payload), operands[0], operands[1]);
+      if (const auto tested = shallow_null_operand(in_.program_, body, operands.id); tested && result.ok())
+        return result->without_marks().with_marks(operands[*tested].marks());
+      return result;
+    }
     case PRAVO_OPS_IN(Plain):
       return evaluate_plain_op(in_.program_, inst, operands.values);
     case OpKind::Index:
