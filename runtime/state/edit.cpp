@@ -5,6 +5,7 @@
 #include <set>
 
 #include <fmt/format.h>
+#include <llvm/ADT/StringRef.h>
 
 #include "ir/diagnostics/runtime.h"
 #include "ir/program/cue_addresses.h"
@@ -262,10 +263,28 @@ std::optional<std::vector<MovedObject>> move_objects(State& from, State& to, con
   return Move(from, to, source, destination, diags).run();
 }
 
+namespace {
+
+// Terraform 0.12 recorded `module.m.provider.NAME.ALIAS`. Such a provider has no host, and the namespace `-`.
+std::optional<ProviderConfigAddress> parse_legacy_provider(llvm::StringRef text, std::string_view host) {
+  llvm::StringRef rest = text;
+  while (rest.consume_front("module.")) rest = rest.split('.').second;
+  ProviderConfigAddress out;
+  out.module = text.drop_back(rest.size()).rtrim('.').str();
+  if (!rest.consume_front("provider.")) return std::nullopt;
+  const auto [name, alias] = rest.split('.');
+  out.provider = fmt::format("{}/-/{}", host, name.str());
+  out.alias = alias.str();
+  return out;
+}
+
+}  // namespace
+
 std::vector<std::string> replace_provider(State& state, std::string_view from, std::string_view to) {
   std::vector<ResourceAddress> changed;
   state.for_each([&](StateResource& resource) {
     std::optional<ProviderConfigAddress> config = ProviderConfigAddress::parse(resource.provider);
+    if (!config) config = parse_legacy_provider(resource.provider, from.substr(0, from.find('/')));
     if (!config || config->provider != from) return;
     config->provider = to;
     resource.provider = config->to_string();

@@ -411,7 +411,9 @@ std::optional<State> parse_state(std::string_view text, std::string_view name, D
   bool good = parser.run(state);
   uint64_t version = good ? parser.version() : peek_version(text);
   if (version != kStateVersion && (good || version > kStateVersion)) {
-    diags.emit({}, diag::StateVersion, name, version, kStateVersion);
+    auto report = diags.emit({}, diag::StateVersion, name, version, kStateVersion);
+    if (version < kStateVersion)
+      report.help("upgrade the state by applying its configuration with Terraform 0.12 and then 0.13");
     return std::nullopt;
   }
   if (!good) {

@@ -11,6 +11,7 @@
 #include "runtime/state/cue/file_bundle.h"
 #include "runtime/state/cue/file_names.h"
 #include "runtime/state/cue/specification_state.h"
+#include "runtime/state/legacy_outputs.h"
 #include "runtime/support/file_io.h"
 #include "runtime/support/visible.h"
 
@@ -186,7 +187,11 @@ std::optional<OtherState> OtherStates::decode(const std::string& name, std::stri
       of_specification ? runtime::specification_state_codec() : runtime::state_v4_codec();
   // All of it is decoded, so that a document that was cut off after its outputs is an error too.
   std::optional<runtime::State> state = codec.decode(*text, name, diags);
-  if (!state) return failed_read({}, kUnreadableState, diags.all().front().message);
+  if (!state) {
+    if (auto outputs = runtime::parse_legacy_outputs(*text))
+      return OtherState{std::nullopt, name, std::move(*outputs), std::nullopt};
+    return failed_read({}, kUnreadableState, diags.all().front().message);
+  }
   if (state->lineage.empty()) return std::nullopt;
   OtherState out{std::nullopt, name, std::move(state->outputs), std::nullopt};
   if (!of_specification) return out;
