@@ -201,7 +201,25 @@ class ValueReader {
   void evaluate(const std::string& name, const Given& given) {
     const Variable* variable = find(name);
     if (variable == nullptr) return report_undeclared(name, given);
+    const bool is_explicit = given.origin == VariableOrigin::VarOption || given.origin == VariableOrigin::VarFile;
+    if (!is_explicit && options_.statics != nullptr)
+      if (const auto planned = options_.statics->planned.find(name); planned != options_.statics->planned.end())
+        return evaluate_superseded(*variable, name, given, planned->second);
     evaluate(variable, name, given);
+  }
+
+  // A saved plan overrides the environment and the automatic files, so an invalid value there is no error.
+  void evaluate_superseded(const Variable& variable, const std::string& name, const Given& given,
+                           const Value& planned) {
+    Diagnostics earlier = std::exchange(diags_, {});
+    evaluate(&variable, name, given);
+    const bool means_default = !diags_.has_errors() && !values_.contains(variable.name.id) && variable.default_value;
+    if (means_default) evaluate(&variable, name, {given.origin, variable.default_value, {}, {}});
+    diags_ = std::move(earlier);
+    if (is_static_ || given.origin != VariableOrigin::Environment) return;
+    const auto now = values_.find(variable.name.id);
+    if (now == values_.end() || !now->second.value.without_deep_marks().equals_raw(planned.without_deep_marks()))
+      diags_.emit(variable.header, diag::VariableIgnored, name);
   }
 
   void evaluate(const Variable* variable, const std::string& name, const Given& given) {

@@ -219,6 +219,9 @@ def variables(root):
     d.refuses("variable-changed", "apply", "-var=token=x", "-var=size=2", "p", words=["`size`"])
     d.plan()
     d.refuses("ephemeral-variable-new", "apply", "-var=token=hunter2", "p", words=["`token`"])
+    answer = d.run("apply", "p", TF_VAR_size="4711")
+    expect("an ignored value is reported once, and not shown", answer.returncode == 0
+           and answer.stderr.count("[variable-ignored]") == 1 and "4711" not in answer.stderr, answer)
 
 
 def data_of_checks(root):
