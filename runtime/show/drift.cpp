@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "ir/program/cue_addresses.h"
 #include "ir/program/target.h"
 #include "ir/value/with_elements.h"
 #include "runtime/plan/rules.h"
@@ -18,16 +19,29 @@ bool differs(const Value& before, const Value& after, const Path& path) {
   return old == nullptr || now == nullptr || !old->equals_raw(*now);
 }
 
+// Providers that use the legacy SDK store either for an unset string.
+bool is_unset_string(const Value& value) {
+  return value.is_null() || (value.kind() == ValueKind::String && value.as_string().empty());
+}
+
+// In the Terraform language, a reference without a literal key, such as `a.b[*].id`, is recorded without its attribute.
+// It is left out, as in Terraform, since it would make all drift of all instances relevant.
+bool names_instance(const RelevantAttribute& attribute, const InstanceAddress& instance,
+                    const AddressSyntax& addresses) {
+  if (!is_cue(addresses)) return attribute.resource == instance.to_string();
+  const std::optional<TargetAddress> address = TargetAddress::parse(attribute.resource, addresses);
+  return address && address->contains(instance);
+}
+
 // The object with those attributes changed that something refers to.
 Value relevant_part(const InstanceChange& change, const std::vector<RelevantAttribute>& relevant,
                     const AddressSyntax& addresses) {
   if (!change.before.is_compound() || !change.after.is_compound()) return change.after;
   std::vector<const Path*> paths;
-  for (const RelevantAttribute& attribute : relevant) {
-    std::optional<TargetAddress> address = TargetAddress::parse(attribute.resource, addresses);
-    if (address && address->contains(change.address) && differs(change.before, change.after, attribute.attribute))
+  for (const RelevantAttribute& attribute : relevant)
+    if (names_instance(attribute, change.address, addresses) &&
+        differs(change.before, change.after, attribute.attribute))
       paths.push_back(&attribute.attribute);
-  }
   std::vector<Value> parts;
   for (size_t i = 0; i < change.after.length(); ++i) {
     const std::string_view name = change.after.key(i).view();
@@ -35,7 +49,9 @@ Value relevant_part(const InstanceChange& change, const std::vector<RelevantAttr
     const bool told = std::any_of(paths.begin(), paths.end(), [&](const Path* path) {
       return path->empty() || path->front() == PathStep::attribute(Str(name));
     });
-    parts.push_back(told || before == nullptr ? change.after.element(i) : *before);
+    const Value& after = change.after.element(i);
+    const bool hidden = before != nullptr && (!told || (is_unset_string(*before) && is_unset_string(after)));
+    parts.push_back(hidden ? *before : after);
   }
   return with_elements(change.after, std::move(parts));
 }

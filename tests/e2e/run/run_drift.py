@@ -73,6 +73,12 @@ def everything(directory):
     expect("what is gone is created again, and why", "has been deleted" not in answer.stdout
            and "fake_object.named will be created\n  # (the object in the state no longer exists)" in answer.stdout, answer)
 
+    (path / "main.tf").write_text('resource "fake_object" "bare" { name = "bare" }\n'
+                                  'output "whole" { value = fake_object.bare }\n')
+    run("apply", "-auto-approve")
+    answer = run("plan", script=[{"call": "read", "set": {"parent": ""}}])
+    expect("an empty string for null is no drift", "1 to change" in answer.stdout and "outside" not in answer.stdout, answer)
+
 
 if __name__ == "__main__":
     if not PROGRAM or not os.path.exists(PROGRAM):
