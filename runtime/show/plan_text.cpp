@@ -120,22 +120,24 @@ std::string render_change(const InstanceChange& change, const RenderOptions& opt
   const bool cue = options.syntax == Syntax::Cue;
   if (cue) header += fmt::format(" ({})", change.address.resource.type);
   if (!change.deposed.empty()) header += fmt::format(" (deposed object {})", visible_line(change.deposed));
-  if (change.reason == ActionReason::ReplaceBecauseTainted) header += " is tainted, so it";
+  if (change.reason == ActionReason::ReplaceBecauseTainted)
+    header += options.headings == Dialect::NotChosen ? " is tainted, so it" : " is tainted, so";
   if (only_moves)
     header += fmt::format(" has moved to {}", change.address.to_string());
   else
     header += fmt::format(" {}", change.action == Action::NoOp ? "will be imported" : how.sentence);
   out += options.color ? fmt::format("\033[1m{}\033[0m", header) : header;
   out += '\n';
-  std::string reason = change.reason == ActionReason::ReplaceBecauseTainted ? "" : reason_sentence(change);
-  if (!reason.empty() && change.action != Action::Forget) out += fmt::format("  # ({})\n", reason);
-  if (!change.cause.empty()) out += fmt::format("  # (cause: {})\n", visible_line(change.cause));
+  // tfcmt finds an import or a move only in the line after the header.
   if (change.is_import() && change.action != Action::NoOp)
     out += change.import.id.empty() ? fmt::format("  # (imported by identity {})\n", visible_line(change.import.text()))
                                     : fmt::format("  # (imported from \"{}\")\n", visible_line(change.import.id));
   if (destroys_imported(change)) out += fmt::format("  # Warning: {}\n", kDestroysImported);
   if (change.has_moved() && !only_moves && change.reason != ActionReason::DeleteBecauseNoMoveTarget)
     out += fmt::format("  # (moved from {})\n", change.previous_address);
+  std::string reason = change.reason == ActionReason::ReplaceBecauseTainted ? "" : reason_sentence(change);
+  if (!reason.empty() && change.action != Action::Forget) out += fmt::format("  # ({})\n", reason);
+  if (!change.cause.empty()) out += fmt::format("  # (cause: {})\n", visible_line(change.cause));
   if (!remark.empty()) out += fmt::format("  # ({})\n", remark);
   if (only_marks_change(change)) out += "  # (only sensitivity changes; the values are unchanged)\n";
 
@@ -146,6 +148,7 @@ std::string render_change(const InstanceChange& change, const RenderOptions& opt
 // need are added to pravoc's own, which programs may parse too.
 struct PlanWording {
   std::string drift_note;
+  std::string drift_end;  // tfcmt crashes on a note without it
   std::string legend = "Resource actions are indicated with the following symbols:\n";
   std::string actions = "These actions will be performed:\n\n";
   std::string only_outputs = "\nOnly output values will change; infrastructure is not affected.\n";
@@ -156,6 +159,7 @@ PlanWording plan_wording(const RenderOptions& options) {
   if (options.syntax == Syntax::Cue) return wording;
   const std::string_view product = dialect_title(options.headings);
   wording.drift_note = fmt::format("Note: Objects have changed outside of {}\n\n", product);
+  wording.drift_end = "Unless you have made equivalent changes to your configuration, a plan may undo these.\n\n";
   const std::string can_apply = fmt::format(
       "You can apply this plan to save these new output values to the {}\n"
       "state, without changing any real infrastructure.\n",
@@ -342,6 +346,7 @@ void render_plan(const Plan& plan, const RenderOptions& options, TextSink sink) 
       if (size_t at = text.find(from); at != std::string::npos) text.replace(at, from.size(), to);
       out += text + "\n";
     }
+    out += wording.drift_end;
   }
   if (acts) {
     std::string legend;

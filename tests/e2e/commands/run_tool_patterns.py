@@ -34,7 +34,7 @@ class Version(ProjectCase):
             for link in (name, name + version, f"{name}-{version}"):
                 for spelling in (["version"], ["-version"], ["--version"], ["-v"], ["-no-color", "-v"]):
                     text = self.out(*spelling, program=self.link(link))
-                    self.assertRegex(text, rf"\A{product} v{re.escape(version)} \(pravoc \d+\.\d+\.\d+\)\non \w+\n\Z")
+                    self.assertRegex(text, rf"\A{product} v{re.escape(version)}\non \w+\n\(pravoc \d+\.\d+\.\d+\)\n\Z")
             for spelling in ("version", "-version", "-v"):
                 report = json.loads(self.out(spelling, "-json", program=self.link(name)))
                 self.assertEqual((report["terraform_version"], report["provider_selections"]), (version, {}))
@@ -42,7 +42,7 @@ class Version(ProjectCase):
 
     def test_locked_providers_follow(self):
         self.write(".terraform.lock.hcl", 'provider "registry.terraform.io/a/b" {\n  version = "1.2.3"\n}\n')
-        self.assertEqual(self.out("version", program=self.link("terraform")).splitlines()[2:],
+        self.assertEqual(self.out("version", program=self.link("terraform")).splitlines()[2:-1],
                          ["+ provider registry.terraform.io/a/b v1.2.3"])
 
     def test_other_names_keep_the_own_form(self):

@@ -34,11 +34,11 @@ void run_version(bool json, Session& session) {
   if (product == Dialect::NotChosen)
     session.out().write(fmt::format("pravoc {} on {}\nsupports Terraform language version {}\n", PRAVO_VERSION,
                                     install::current_platform(), version));
-  else
-    session.out().write(fmt::format("{} v{} (pravoc {})\non {}\n", dialect_title(product), version, PRAVO_VERSION,
-                                    install::current_platform()));
+  else  // tfmigrate parses all the rest of the first line as a version
+    session.out().write(fmt::format("{} v{}\non {}\n", dialect_title(product), version, install::current_platform()));
   for (const auto& [address, provider] : lock.providers)
     session.out().write(fmt::format("+ provider {} v{}\n", address.to_string(), provider.version.to_string()));
+  if (product != Dialect::NotChosen) session.out().write(fmt::format("(pravoc {})\n", PRAVO_VERSION));
 }
 
 }  // namespace

@@ -20,6 +20,9 @@ using Operation = runtime::Observer::Operation;
 // Not more often than anyone can see: a run may do thousands of things a second.
 constexpr std::chrono::milliseconds kBetweenWrites{80};
 
+// tfcmt takes all text up to such a line for the warnings, or for the changes.
+constexpr std::string_view kSectionRule = "\n────────────────────────────────────────\n\n";
+
 std::string elapsed_text(std::chrono::steady_clock::duration elapsed) {
   auto seconds = std::chrono::duration_cast<std::chrono::seconds>(elapsed).count();
   if (seconds < 60) return fmt::format("{}s", seconds);
@@ -272,7 +275,9 @@ void TextUi::report(const driver::Compilation& compilation, const Diagnostics& d
   if (!compilation.is_specification()) add_terraform_titles(told);
   std::erase_if(told, [](const Diagnostic& diagnostic) { return is_lint(diagnostic.kind); });
   const std::string out = render_list(context, session_.display, std::move(told));
-  if (!out.empty()) session_.err().write(out);
+  if (out.empty()) return;
+  session_.err().write(out);
+  has_reported_ = true;
 }
 
 void TextUi::fault(std::string_view text) {
@@ -283,10 +288,12 @@ void TextUi::fault(std::string_view text) {
 void TextUi::warning(std::string_view text) {
   end();
   session_.err().write(session_.err().wrap(fmt::format("warning: {}", text)) + "\n");
+  has_reported_ = true;
 }
 
 void TextUi::planned(const runtime::Plan& plan) {
   end();
+  if (has_reported_ && stands_in_for() != Dialect::NotChosen) session_.out().write(kSectionRule);
   if (!plan.preflight.empty()) session_.out().write(fmt::format("Pre-flight: {}.\n\n", plan.preflight.summary()));
   runtime::RenderOptions options{session_.out().color(), session_.out().width(), schemas};
   const std::string graph = specification == nullptr ? "" : graph_.text(*specification, plan);
@@ -312,7 +319,7 @@ void TextUi::saved(std::string_view plan_file) {
   const std::string file = printable(plan_file);
   const bool automated = !Environment().get("TF_IN_AUTOMATION").empty();
   if (stands_in_for() != Dialect::NotChosen)
-    session_.out().write(fmt::format("\nSaved the plan to: {}\n", file));
+    session_.out().write(fmt::format("{}Saved the plan to: {}\n", kSectionRule, file));
   else if (automated)
     session_.out().write(fmt::format("\nSaved the plan to {}.\n", file));
   else

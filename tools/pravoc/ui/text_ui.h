@@ -66,6 +66,7 @@ class TextUi : public RunUi {
   std::chrono::steady_clock::time_point begun_;
   std::chrono::steady_clock::time_point drawn_;
   std::string refreshed_;  // lines that are not written yet, where there are no live ones
+  bool has_reported_ = false;
   RunningOperations running_;
   GraphLine graph_;
   InterruptNews interrupts_;
