@@ -215,7 +215,9 @@ bool StateManager::write(State& state, StateSchemas& schemas, bool changed, Diag
   state.transactions = log_;
   // An apply that changes nothing is logged under the same serial, so that saved plans stay valid.
   const bool only_logs = !changed && !outdated_ && unchanged(state, schemas);
-  if (only_logs && (!codec().has_transactions() || transaction_.status.empty())) return true;
+  // The next step of a pipeline reads the file of -state-out, so it is always written.
+  if (only_logs && read_path() == write_path() && (!codec().has_transactions() || transaction_.status.empty()))
+    return true;
   const uint64_t serial_before = state.serial;
   if (lineage_.empty()) lineage_ = state.lineage.empty() ? new_uuid() : state.lineage;
   if (state.lineage.empty()) state.lineage = lineage_;

@@ -68,7 +68,15 @@ class LocalStore : public StateStore {
   }
 
   bool save_backup(const std::string* previous, FileError& error) const {
-    if (previous == nullptr || paths_.backup == "-" || paths_.read != paths_.write) return true;
+    if (paths_.backup == "-") return true;
+    // With -state-out, what is overwritten is not what was read.
+    std::string overwritten;
+    if (paths_.read != paths_.write) {
+      if (written_digest_.empty() && !is_special_file(paths_.write))
+        overwritten = read_file(paths_.write, error).value_or("");
+      previous = overwritten.empty() ? nullptr : &overwritten;
+    }
+    if (previous == nullptr) return error.code == 0;
     WriteOptions options;
     options.new_mode = mode_of_new_files();
     return write_file_atomic(paths_.backup, *previous, options, error);
