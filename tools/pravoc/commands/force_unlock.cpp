@@ -35,7 +35,7 @@ void unlock_remote(const UnlockOptions& options, runtime::StateManager& state, S
 }
 
 void run_unlock(const UnlockOptions& options, Session& session) {
-  std::optional<runtime::StateBackend> backend = open_current_state(session, {}, true, /*keys=*/false);
+  std::optional<runtime::StateBackend> backend = open_current_state(session, {}, StateUse::Manage, /*keys=*/false);
   if (!backend) return;
   runtime::StateManager file(std::move(*backend));
   if (file.is_remote()) return unlock_remote(options, file, session);

@@ -80,7 +80,7 @@ bool holds_other_files(const std::filesystem::path& path) {
 void run_move(const ChangeOptions& options, Session& session) {
   driver::StateOptions from_options = options;
   from_options.state_out_path.clear();
-  std::optional<driver::StatePlace> place = find_place(session, options.state_path, true);
+  std::optional<driver::StatePlace> place = find_place(session, options.state_path, StateUse::Edit);
   const std::optional<std::string> workspace = place ? find_workspace(session, options.state_path) : std::nullopt;
   if (!workspace) return;
   std::unique_ptr<StateSession> from =

@@ -49,7 +49,7 @@ void run_push(const PushOptions& options, Session& session) {
   if (!text) return;
   Diagnostics diags;
   std::string name = options.path == "-" ? "standard input" : printable(options.path);
-  const std::optional<driver::StatePlace> place = find_place(session, "", true);
+  const std::optional<driver::StatePlace> place = find_place(session, "", StateUse::Edit);
   const std::optional<std::string> workspace = place ? find_workspace(session) : std::nullopt;
   if (!workspace) return;
   if (runtime::looks_encrypted(*text)) text = runtime::decrypted(std::move(*text), name, place->cipher.get(), diags);

@@ -6,6 +6,7 @@
 #include <fmt/format.h>
 
 #include "ir/diagnostics/commands.h"
+#include "ir/diagnostics/load.h"
 #include "ir/diagnostics/runtime.h"
 #include "runtime/plan/plan_file.h"
 #include "runtime/state/cue/specification_state.h"
@@ -48,6 +49,15 @@ bool may_hide_backend(const driver::Compilation& compilation, const Diagnostics&
   });
 }
 
+// False after a fault was shown.
+bool accepts_version(Session& session, const driver::Compilation& compilation) {
+  Diagnostics unmet;
+  for (const Diagnostic& diagnostic : compilation.diags.all())
+    if (diagnostic.kind == diag::UnsupportedVersion.kind) unmet.add(diagnostic);
+  report(session, compilation.sources, unmet);
+  return !unmet.has_errors();
+}
+
 // A file that a user names can be used from any directory.
 std::unique_ptr<driver::Compilation> load_if_possible(const Session& session) {
   Diagnostics ignored;
@@ -65,7 +75,7 @@ void report_faults(Session& session, const Diagnostics& diags) {
   report(session, none, diags);
 }
 
-std::optional<driver::StatePlace> find_place(Session& session, const std::string& state_path, bool certain, bool keys) {
+std::optional<driver::StatePlace> find_place(Session& session, const std::string& state_path, StateUse use, bool keys) {
   Diagnostics diags;
   const std::unique_ptr<driver::Compilation> compilation =
       state_path.empty() ? driver::load_for_state(diags, session.variables) : load_if_possible(session);
@@ -75,8 +85,10 @@ std::optional<driver::StatePlace> find_place(Session& session, const std::string
     report_faults(session, diags);
     return std::nullopt;
   }
+  if (use == StateUse::Edit && !accepts_version(session, *compilation)) return std::nullopt;
   std::optional<driver::StatePlace> place;
   if (state_path.empty()) {
+    const bool certain = use != StateUse::Read;
     Diagnostics faults = root_faults(*compilation);
     if (!certain || !faults.has_errors()) place = driver::find_backend(*compilation, diags);
     if (faults.has_errors() && (certain || (place && !place->remote && may_hide_backend(*compilation, faults)))) {
@@ -117,8 +129,8 @@ std::optional<std::string> find_workspace(Session& session, const std::string& s
 }
 
 std::optional<runtime::StateBackend> open_current_state(Session& session, const driver::StateOptions& options,
-                                                        bool certain, bool keys) {
-  const std::optional<driver::StatePlace> place = find_place(session, options.state_path, certain, keys);
+                                                        StateUse use, bool keys) {
+  const std::optional<driver::StatePlace> place = find_place(session, options.state_path, use, keys);
   const std::optional<std::string> workspace = place ? find_workspace(session, options.state_path) : std::nullopt;
   if (!workspace) return std::nullopt;
   Diagnostics diags;
@@ -154,7 +166,7 @@ std::optional<std::string> plain_text(Session& session, std::string text, std::s
 std::optional<ReadState> read_state(Session& session, const std::string& state_path) {
   driver::StateOptions options;
   options.state_path = state_path;
-  std::optional<runtime::StateBackend> backend = open_current_state(session, options, false);
+  std::optional<runtime::StateBackend> backend = open_current_state(session, options, StateUse::Read);
   if (!backend) return std::nullopt;
   runtime::StateManager file(std::move(*backend));
   Diagnostics diags;
@@ -171,7 +183,7 @@ std::optional<runtime::State> parse_any_state(std::string_view text, std::string
 
 std::unique_ptr<StateSession> StateSession::open(Session& session, const driver::StateOptions& options,
                                                  std::string_view operation, driver::StateAccess access) {
-  const std::optional<driver::StatePlace> place = find_place(session, options.state_path, true);
+  const std::optional<driver::StatePlace> place = find_place(session, options.state_path, StateUse::Edit);
   const std::optional<std::string> workspace = place ? find_workspace(session, options.state_path) : std::nullopt;
   return workspace ? open(session, options, *place, *workspace, operation, access) : nullptr;
 }

@@ -28,10 +28,16 @@ struct ProviderSchemas {
   runtime::RegistrySchemas registry{providers};
 };
 
-// Where the states of the working directory are. With `state_path` (-state) its backend does not matter. A
-// configuration with faults is no reason not to read a state, but with `certain` nothing is returned, after the faults
-// were shown: a backend that was not understood would send a change to another state. `keys`: the cipher is needed too.
-std::optional<driver::StatePlace> find_place(Session& session, const std::string& state_path, bool certain,
+// Decides which faults of the configuration stop a command.
+enum class StateUse : uint8_t {
+  Read,    // none, unless they may hide a remote backend
+  Manage,  // workspaces and locks: syntax errors, since a misread backend would send a change to another state
+  Edit,    // also a `required_version` that excludes this program
+};
+
+// Where the states of the working directory are. With `state_path` (-state) its backend does not matter. `keys`: the
+// cipher is needed too. Nothing after a fault was shown.
+std::optional<driver::StatePlace> find_place(Session& session, const std::string& state_path, StateUse use,
                                              bool keys = true);
 // The tag that selects the workspaces of the working directory; empty if there is none. Nothing after a fault was
 // shown.
@@ -40,7 +46,7 @@ std::optional<std::string> find_workspace_tag(Session& session);
 std::optional<std::string> find_workspace(Session& session, const std::string& state_path = {});
 // That workspace's state, for a command that does not change it. Nothing after a fault was shown.
 std::optional<runtime::StateBackend> open_current_state(Session& session, const driver::StateOptions& options,
-                                                        bool certain, bool keys = true);
+                                                        StateUse use, bool keys = true);
 // The encryption of the working directory. Nothing after a fault was shown.
 std::optional<driver::Encryption> find_encryption(Session& session);
 // The plain text of a state or saved plan that a user names. Nothing after a fault was shown.

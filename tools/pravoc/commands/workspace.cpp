@@ -57,7 +57,7 @@ struct Workspaces {
 
 // Nothing after a fault was shown. `keys`: a state will be read or written.
 std::optional<Workspaces> find_workspaces(Session& session, bool keys) {
-  std::optional<driver::StatePlace> place = find_place(session, "", true, keys);
+  std::optional<driver::StatePlace> place = find_place(session, "", StateUse::Manage, keys);
   if (!place) return std::nullopt;
   Diagnostics diags;
   std::optional<std::vector<std::string>> names = driver::list_workspaces(*place, diags);
