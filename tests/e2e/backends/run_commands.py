@@ -155,6 +155,8 @@ class Others(WorkingDirectory):
         self.ok("apply p")
         self.use(HTTP)
         self.ok("init -migrate-state")
+        self.call("state push -force terraform.tfstate", code=1)  # the migration has emptied it
+        (self.path / "terraform.tfstate.backup").replace(self.path / "terraform.tfstate")
         self.assertIn("hidden", self.ok("show terraform.tfstate"))
         self.write("pulled", self.ok("state pull"))
         for name in ("pulled", "terraform.tfstate"):

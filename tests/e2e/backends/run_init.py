@@ -33,7 +33,7 @@ class Record(WorkingDirectory):
         for command in ("plan", "output", "init"):
             self.refused("backend-changed", command)
         (self.path / "main.tf").unlink()
-        self.assertIn("2 destroyed", self.ok("destroy -auto-approve"))
+        self.refused("backend-not-initialized", "destroy -auto-approve")
 
     def test_syntax_error_does_not_hide_the_backend(self):
         self.write("backend.tf", 'terraform { {\n backend "http" {}\n}\n')

@@ -36,7 +36,7 @@ class Migration(WorkingDirectory):
         self.refused("backend-changed", "init")
         self.assertIn("Copied 2 states", self.ok("init -migrate-state"))
         self.assertEqual(S3.stored(self.name), local)
-        self.assertEqual((self.path / "terraform.tfstate").read_bytes(), local)
+        self.assertEqual((self.path / "terraform.tfstate.backup").read_bytes(), local)
         self.assertEqual(self.ok("workspace list").split(), ["default", "empty", "*", "w"])
         self.use(S3, "-next")
         self.ok("init -migrate-state")
@@ -59,25 +59,28 @@ class Migration(WorkingDirectory):
         self.assertEqual([file.read_bytes() for file in self.path.glob("*.backup")], [theirs])
         self.assertEqual(HTTP.locks, {})
 
-    def test_back_over_the_kept_file(self):
+    def test_there_and_back(self):
         self.ok("apply -auto-approve")
         self.use(HTTP)
         self.ok("init -migrate-state")
         self.ok("apply -auto-approve -var v=two")
         (self.path / "backend.tf").unlink()
-        self.refused("state-in-the-way", "init -migrate-state")
-        self.ok("init -force-copy")
+        self.ok("init -migrate-state")
         self.assertFalse(self.record.exists())
         self.assertEqual(self.ok("output -raw v"), "two")
 
-    def test_the_kept_file_does_not_undo_a_destroy(self):
+    def test_a_leftover_file_does_not_undo_a_destroy(self):
         self.ok("apply -auto-approve")
         self.use(HTTP)
         self.ok("init -migrate-state")
         self.ok("destroy -auto-approve")
         destroyed = HTTP.stored(self.name)
         self.record.unlink()
+        self.ok("init")
+        self.record.unlink()
+        (self.path / "terraform.tfstate.backup").replace(self.path / "terraform.tfstate")
         self.refused("state-in-the-way", "init -migrate-state")
+        self.ok("init -force-copy")
         self.assertEqual(HTTP.stored(self.name), destroyed)
 
     def test_force_copy_between_local_files(self):

@@ -368,7 +368,7 @@ def local_backends(root, site):
     answer = moved.run(PRAVOC, moved.ours, "apply", "-auto-approve")
     expect("nothing is made twice", answer.returncode == 1 and "[backend-changed]" in answer.stderr, answer)
     (moved.ours / "others/w").mkdir(parents=True)
-    (moved.ours / "others/w/terraform.tfstate").write_text("{}")
+    shutil.copy(moved.ours / "one", moved.ours / "others/w/terraform.tfstate")
     answer = moved.run(PRAVOC, moved.ours, "init", "-migrate-state")
     expect("nothing is written over", answer.returncode == 1 and "[state-in-the-way]" in answer.stderr, answer)
     (moved.ours / "others/w/terraform.tfstate").unlink()

@@ -1,6 +1,5 @@
 #include "tools/driver/state/backend_record.h"
 
-#include <algorithm>
 #include <filesystem>
 #include <string>
 #include <vector>
@@ -17,10 +16,10 @@
 #include "ir/value/convert.h"
 #include "runtime/install/modules.h"
 #include "runtime/state/state.h"
-#include "runtime/state/state_text.h"
 #include "runtime/support/file_io.h"
 #include "runtime/support/visible.h"
 #include "tools/driver/compile/workspaces.h"
+#include "tools/driver/state/migrate_states.h"
 #include "tools/driver/state/remote_record.h"
 
 namespace pravo::driver {
@@ -91,24 +90,13 @@ load::LocalBackend place_of(const Json& record) {
   return out;
 }
 
-// Whether any workspace has objects there, and would not with the other backend.
-bool has_objects(const load::LocalBackend& place, const load::LocalBackend& other) {
-  const std::vector<std::string> names = workspace_names(place);
-  return std::any_of(names.begin(), names.end(), [&](const std::string& name) {
-    runtime::FileError error;
-    const std::string path = workspace_state_path(place, name);
-    if (path == workspace_state_path(other, name)) return false;
-    std::optional<std::string> text = runtime::read_file(path, error);
-    if (!text || text->empty()) return false;
-    Diagnostics ignored;
-    std::optional<runtime::State> state = runtime::parse_state(*text, path, ignored);
-    return !state || state->has_resources();
-  });
-}
-
 }  // namespace
 
 void advise_on_backend_change(const Compilation& compilation, Diagnostics::Builder report) {
+  // A first backend is no other environment.
+  if (read_record(compilation).is_null())
+    report.help(
+        "run `pravoc init -migrate-state` to copy the state, or `pravoc init -reconfigure` to continue without it");
   if (!compilation.is_terraform()) return;
   const load::Module& root = compilation.terraform().root();
   std::vector<std::string> first;
@@ -131,9 +119,30 @@ load::LocalBackend configured_backend(const Compilation& compilation, Diagnostic
                             compilation.backend_arguments);
 }
 
-load::LocalBackend recorded_backend(const Compilation& compilation) {
+std::optional<load::LocalBackend> recorded_backend(const Compilation& compilation) {
   const Json record = read_record(compilation);
-  return text_of(record, "type") == "local" ? place_of(record) : load::LocalBackend();
+  return text_of(record, "type") == "local" ? std::optional(place_of(record)) : std::nullopt;
+}
+
+bool is_record_current(const Compilation& compilation) {
+  const Json record = read_record(compilation);
+  const Json own = record_of(compilation);
+  return !compilation.backend_arguments.given && own.is_object() && record.is_object() &&
+         own["hash"] == record.value("hash", Json());
+}
+
+bool check_record_readable(const Compilation& compilation, Diagnostics& diags) {
+  const std::string path = backend_record_path(compilation);
+  if (std::error_code ignored; !std::filesystem::exists(path, ignored)) return true;
+  runtime::FileError error;
+  const std::string text = runtime::read_file(path, error).value_or("");
+  if (error.code == 0 && (text.empty() || Json::accept(text))) return true;
+  if (const auto fault = find_text_fault(without_byte_order_mark(text)))
+    diags.emit({}, diag::StateDamaged, path, text_fault_cause(*fault)).help(std::string(text_fault_remedy(*fault)));
+  else
+    diags.emit({}, diag::StateDamaged, path, error.code != 0 ? error.what : "it is not JSON")
+        .help("run `pravoc init -reconfigure` to record the backend again, without migrating any state");
+  return false;
 }
 
 std::optional<load::LocalBackend> settled_backend(const Compilation& compilation, const load::LocalBackend& configured,
@@ -146,33 +155,22 @@ std::optional<load::LocalBackend> settled_backend(const Compilation& compilation
   };
   const Json record = read_record(compilation);
   if (record.is_null()) {
-    // A record that cannot be read may name another state.
-    runtime::FileError error;
-    const std::string text = runtime::read_file(backend_record_path(compilation), error).value_or("");
-    if (const auto fault = Json::accept(text) ? std::nullopt : find_text_fault(without_byte_order_mark(text))) {
-      diags.emit({}, diag::StateDamaged, backend_record_path(compilation), text_fault_cause(*fault))
-          .help(std::string(text_fault_remedy(*fault)));
-      return std::nullopt;
-    }
+    if (!check_record_readable(compilation, diags)) return std::nullopt;
     // Nobody has recorded it yet, so the states are where they are without a block, if there are any.
     const load::LocalBackend usual;
-    auto resolved = [&](const load::LocalBackend& backend) {
-      return load::LocalBackend{compilation.environment.resolve(backend.path),
-                                compilation.environment.resolve(backend.workspace_dir)};
-    };
-    if (configured == usual || !has_objects(resolved(usual), resolved(configured))) return configured;
+    if (configured == usual) return configured;
+    StatePlace place = default_place(compilation);
+    place.local = configured;
+    if (abandoned_workspaces(default_place(compilation), place).empty()) return configured;
     if (configured.path == usual.path) return refuse(usual.workspace_dir, configured.workspace_dir);
     return refuse(usual.path, configured.path);
   }
   if (text_of(record, "type") != "local") return refuse("an unknown backend", configured.path);
   load::LocalBackend settled = place_of(record);
-  const Json own = record_of(compilation);
   // Where the files are missing or cannot be read, the record is all there is.
   const bool is_computed = root.backend && !root.backend->computed.empty();
   if (root.files.empty() || (compilation.diags.has_errors() && !is_computed) || settled == configured) return settled;
-  // `init -backend-config` has said something beyond the block, and does not say anything else now.
-  if (!compilation.backend_arguments.given && own.is_object() && own["hash"] == record.value("hash", Json()))
-    return settled;
+  if (is_record_current(compilation)) return settled;
   if (settled.path != configured.path) return refuse(settled.path, configured.path);
   return refuse(settled.workspace_dir, configured.workspace_dir);
 }

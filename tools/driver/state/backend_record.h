@@ -23,8 +23,12 @@ void advise_on_backend_change(const Compilation& compilation, Diagnostics::Build
 // Where the configuration says that the states are, with what `init` is told beyond it.
 load::LocalBackend configured_backend(const Compilation& compilation, Diagnostics& diags);
 
-// Where the states have been so far: as recorded, or else where they are without a backend block.
-load::LocalBackend recorded_backend(const Compilation& compilation);
+// Nothing unless the record is of the local backend.
+std::optional<load::LocalBackend> recorded_backend(const Compilation& compilation);
+// Whether the block of the local backend is the recorded one, so that the arguments of an earlier `init` still apply.
+bool is_record_current(const Compilation& compilation);
+// False, after an error, if there is a record that cannot be read. It may name another state.
+bool check_record_readable(const Compilation& compilation, Diagnostics& diags);
 
 // Records what the configuration says now, once settled_backend() has agreed. What `init` was told beyond the block
 // stays, unless `reconfigure`. A configuration without a backend block has no record.

@@ -7,12 +7,13 @@
 
 #include "ir/diagnostics/commands.h"
 #include "ir/diagnostics/install.h"
-#include "ir/diagnostics/runtime.h"
-#include "ir/value/json_codec.h"
+#include "ir/diagnostics/remote.h"
 #include "runtime/support/file_io.h"
 #include "runtime/support/visible.h"
+#include "tools/driver/compile/settings_backend.h"
 #include "tools/driver/compile/workspaces.h"
 #include "tools/driver/state/backend_record.h"
+#include "tools/driver/state/missing_workspace.h"
 #include "tools/driver/state/remote_backend.h"
 
 namespace pravo::driver {
@@ -35,9 +36,8 @@ constexpr std::string_view kIdentitySettings[] = {"access_key",
                                                   "shared_credentials_files",
                                                   "username"};
 
-bool wants_migration(const BackendInitOptions& options) {
-  return !options.reconfigure && (options.migrate || options.force_copy);
-}
+// Every backend that has one of these needs it, and no environment variable can set it.
+constexpr std::string_view kRequiredSettings[] = {"bucket", "container_name", "key", "path", "storage_account_name"};
 
 // False after an error.
 bool read_local_arguments(Compilation& c, const BackendInitOptions& options) {
@@ -51,17 +51,18 @@ bool read_local_arguments(Compilation& c, const BackendInitOptions& options) {
   return !c.diags.has_errors();
 }
 
-// No remote backend is involved.
-void initialize_local(Compilation& c, const BackendInitOptions& options, InitializedBackend& out) {
-  if (c.is_specification()) {
-    out.state = read_current_state(c, {}, c.diags);
-    return;
+void ask_for_required_settings(const remote::BackendKind& kind, load::BackendBlock& block,
+                               const frontend::InputAsker& ask) {
+  const Value given = block.object();
+  for (const std::string_view name : kRequiredSettings) {
+    const Value* value = given.find(name);
+    if (std::ranges::count(kind.settings, name, &remote::Setting::name) == 0 || (value != nullptr && !value->is_null()))
+      continue;
+    const std::optional<std::string> answer =
+        ask({std::string(name), fmt::format("The `{}` backend requires this argument.", kind.name)});
+    if (!answer) return;
+    block.arguments.push_back({std::string(name), Value::string(*answer), {}});
   }
-  const std::optional<size_t> copied = wants_migration(options) ? copy_local_states(c, options, c.diags) : std::nullopt;
-  out.copied = copied.value_or(0);
-  if (options.reconfigure || copied) record_backend(c, true, c.diags);
-  out.state = read_current_state(c, {}, c.diags);
-  if (!c.diags.has_errors()) record_backend(c, false, c.diags);
 }
 
 // The backend that the configuration asks for now.
@@ -107,6 +108,7 @@ std::optional<BackendTarget> remote_target(Compilation& c, load::BackendBlock bl
     std::optional<StatePlace> place = remote_place(c, block.type, record->config, block, c.diags);
     return place ? std::optional(BackendTarget{std::move(*place), std::nullopt, {}, true}) : std::nullopt;
   }
+  if (options.ask) ask_for_required_settings(*kind, block, options.ask);
   const std::optional<Value> settings = conform_block(*kind, block, c.diags);
   std::optional<StatePlace> place = settings ? remote_place(c, block.type, *settings, block, c.diags) : std::nullopt;
   if (!settings || !place) return std::nullopt;
@@ -116,27 +118,15 @@ std::optional<BackendTarget> remote_target(Compilation& c, load::BackendBlock bl
   return target;
 }
 
-std::optional<BackendTarget> local_target(Compilation& c) {
+std::optional<BackendTarget> local_target(Compilation& c, const BackendInitOptions& options) {
   BackendTarget target{default_place(c), std::nullopt, {}};
-  if (!c.is_specification()) target.place.local = configured_backend(c, c.diags);
+  if (c.is_specification()) return target;
+  target.place.local = configured_backend(c, c.diags);
   if (c.diags.has_errors()) return std::nullopt;
+  const std::optional<load::LocalBackend> recorded = recorded_backend(c);
+  if (recorded && !options.reconfigure && is_record_current(c)) target.place.local = *recorded;
+  target.is_recorded_place = recorded == target.place.local;
   return target;
-}
-
-// Where the states have been so far.
-std::optional<StatePlace> recorded_place(Compilation& c, const std::optional<RemoteRecord>& record) {
-  if (record) return remote_place(c, record->type, record->config, {}, c.diags);
-  // A record that cannot be read may name another state.
-  runtime::FileError error;
-  const std::string text = runtime::read_file(backend_record_path(c), error).value_or("");
-  if (error.code != 0 || (!text.empty() && !decode_json(text).ok())) {
-    c.diags.emit({}, diag::StateDamaged, backend_record_path(c), error.code != 0 ? error.what : "it is not JSON")
-        .help("run `pravoc init -reconfigure` to record the backend again, without migrating any state");
-    return std::nullopt;
-  }
-  StatePlace place = default_place(c);
-  if (!c.is_specification()) place.local = recorded_backend(c);
-  return place;
 }
 
 // Nothing if the state cannot be read.
@@ -158,50 +148,113 @@ bool credentials_select_other_state(Compilation& c, const RemoteRecord& record, 
   return !lineage.empty() && lineage_at(now, workspace).value_or(lineage) != lineage;
 }
 
-// A workspace whose local state would be left behind.
-std::optional<std::string> workspace_in_use(const StatePlace& place) {
-  for (const std::string& name : workspace_names(place.local)) {
-    Diagnostics ignored;
-    std::optional<runtime::StateBackend> backend = open_state(place, name, {}, StateAccess::Read, ignored);
-    if (!backend) continue;
-    runtime::StateManager manager(std::move(*backend));
-    const std::optional<runtime::State> state = manager.read(ignored);
-    if (!state || !state->empty() || !manager.pending_journal().empty()) return name;
-  }
-  return std::nullopt;
-}
+// The step from the backend that the directory has used so far to the configured one.
+class BackendChange {
+ public:
+  BackendChange(Compilation& c, const std::optional<RemoteRecord>& record, const BackendTarget& target,
+                SourceRange range, const BackendInitOptions& options)
+      : c_(c), record_(record), local_record_(recorded_backend(c)), target_(target), range_(range), options_(options) {}
 
-// Migrates, or makes sure that no state is left behind. False after an error.
-bool leave_recorded_place(Compilation& c, const std::optional<RemoteRecord>& record, const BackendTarget& target,
-                          SourceRange range, const BackendInitOptions& options, size_t& copied) {
-  if (record && !wants_migration(options)) {
+  // Migrates, or makes sure that no state is left behind unnoticed. False after an error.
+  bool run() {
+    if (options_.reconfigure) return leave_default_place();
+    if (target_.is_recorded_place) return true;
+    if (record_ || local_record_) return leave_recorded_place();
+    return check_record_readable(c_, c_.diags) && leave_default_place();
+  }
+
+  std::optional<StateMigration>& migration() { return migration_; }
+
+ private:
+  bool wants_migration() const { return !options_.reconfigure && (options_.migrate || options_.force_copy); }
+
+  bool migrate(const StatePlace& from, bool is_implicit) {
+    return migration_.emplace(from, target_.place, is_implicit, options_, c_.diags).run();
+  }
+
+  bool leave_recorded_place() {
     Diagnostics ignored;
-    const std::optional<StatePlace> from = remote_place(c, record->type, record->config, {}, ignored);
-    auto report =
-        c.diags.emit(range, diag::BackendChanged, from ? place_name(*from) : "backend " + printable(record->type),
-                     place_name(target.place));
-    advise_on_backend_change(c, report);
-    if (!target.changed.empty()) report.note({}, fmt::format("changed: {}", fmt::join(target.changed, ", ")));
+    std::optional<StatePlace> from =
+        record_ ? remote_place(c_, record_->type, record_->config, {}, wants_migration() ? c_.diags : ignored)
+                : default_place(c_);
+    if (from && local_record_) from->local = *local_record_;
+    if (from) from->cipher = target_.place.cipher;
+    if (wants_migration()) return from && migrate(*from, /*is_implicit=*/false);
+    if (from) return refuse(*from, "default");
+    return refuse("backend " + printable(record_ ? record_->type : ""), place_name(target_.place));
+  }
+
+  // Without a record, which `-reconfigure` disregards, the states are where they would be without a block.
+  bool leave_default_place() {
+    StatePlace from = default_place(c_);
+    from.cipher = target_.place.cipher;
+    if (wants_migration()) return migrate(from, /*is_implicit=*/true);
+    const std::vector<std::string> abandoned = abandoned_workspaces(from, target_.place);
+    if (abandoned.empty()) return true;
+    // A script that switches between environments must not carry a stray local state into one of them.
+    const bool is_first = !record_ && !local_record_;
+    if (options_.force_copy ? is_first : options_.ask != nullptr) return migrate(from, /*is_implicit=*/true);
+    if (!options_.reconfigure) return refuse(from, abandoned.front());
+    for (const std::string& name : abandoned)
+      c_.diags.emit({}, diag::StateLeftBehind, place_name(from, name), "`-reconfigure` does not migrate a local state");
+    return true;
+  }
+
+  bool refuse(const StatePlace& from, const std::string& workspace) {
+    const StatePlace& to = target_.place;
+    if (!from.remote && !to.remote && from.local.path == to.local.path)
+      return refuse(printable(from.local.workspace_dir), printable(to.local.workspace_dir));
+    return refuse(place_name(from, workspace), place_name(to));
+  }
+
+  bool refuse(const std::string& before, const std::string& now) {
+    auto report = c_.diags.emit(range_, diag::BackendChanged, before, now);
+    advise_on_backend_change(c_, report);
+    if (!target_.changed.empty()) report.note({}, fmt::format("changed: {}", fmt::join(target_.changed, ", ")));
     return false;
   }
-  std::optional<StatePlace> from = recorded_place(c, record);
-  if (!from) return false;
-  from->cipher = target.place.cipher;
-  if (wants_migration(options)) return migrate_states(*from, target.place, options, copied, c.diags);
-  const std::optional<std::string> used = workspace_in_use(*from);
-  if (used)
-    advise_on_backend_change(
-        c, c.diags.emit(range, diag::BackendChanged, place_name(*from, *used), place_name(target.place)));
-  return !used;
+
+  Compilation& c_;
+  const std::optional<RemoteRecord>& record_;
+  const std::optional<load::LocalBackend> local_record_;
+  const BackendTarget& target_;
+  const SourceRange range_;
+  const BackendInitOptions& options_;
+  std::optional<StateMigration> migration_;
+};
+
+// Nothing after an error.
+std::optional<runtime::State> read_selected_state(Compilation& c, const StatePlace& place,
+                                                  const frontend::InputAsker& ask) {
+  const auto read = [&](const std::string& workspace) {
+    std::optional<runtime::StateBackend> backend = open_state(place, workspace, {}, StateAccess::Read, c.diags);
+    return backend ? runtime::StateManager(std::move(*backend)).read(c.diags) : std::nullopt;
+  };
+  // A workspace that the backend cannot have can only be left once the backend is recorded.
+  if (place.remote && !place.remote->has_workspaces()) return read("default");
+  const std::string workspace = likely_workspace(c);
+  std::optional<runtime::State> state = read(workspace);
+  if (Diagnostics ignored; !state || !state->lineage.empty() || !workspace_tag(c, ignored).empty()) return state;
+  if (check_workspace_exists(place, workspace, c.diags, ask)) return read(likely_workspace(c));
+  if (c.diags.has_errors()) return std::nullopt;
+  return state;
 }
 
-void record_target(Compilation& c, const BackendTarget& target) {
+void record_target(Compilation& c, const BackendTarget& target, bool reconfigure) {
   if (target.record) write_remote_record(c, *target.record, c.diags);
   if (target.place.remote) return;
-  if (!c.is_specification() && c.terraform().root().backend) return record_backend(c, true, c.diags);
+  if (!c.is_specification() && c.terraform().root().backend)
+    return record_backend(c, reconfigure || !target.is_recorded_place, c.diags);
   std::error_code failure;
-  std::filesystem::remove(backend_record_path(c), failure);
+  if (std::filesystem::exists(backend_record_path(c), failure))
+    std::filesystem::remove(backend_record_path(c), failure);
   if (failure) c.diags.emit({}, diag::BackendNotRecorded, failure.message());
+}
+
+SourceRange local_block_header(const Compilation& c) {
+  if (c.is_specification()) return {};
+  const std::optional<load::Backend>& backend = c.terraform().root().backend;
+  return backend ? backend->header : SourceRange();
 }
 
 InitializedBackend settle_backend(Compilation& c, const BackendInitOptions& options) {
@@ -213,28 +266,26 @@ InitializedBackend settle_backend(Compilation& c, const BackendInitOptions& opti
     c.diags.emit({}, diag::NotForSpecification, "`-migrate-state`", "add a `backend` block to `pravoc.hcl` first");
   out.valid_arguments = !c.diags.has_errors() && (block || read_local_arguments(c, options));
   if (!out.valid_arguments) return out;
-  if (!block && !record) {
-    initialize_local(c, options, out);
-    return out;
-  }
-  out.involves_remote = true;
-  if (!block && !options.reconfigure && !wants_migration(options)) {
+  // Missing files are no change of the backend, unless an option says to leave a remote one.
+  const bool leaves_remote = record && (options.reconfigure || options.migrate || options.force_copy);
+  if (!c.is_specification() && c.terraform().root().files.empty() && !leaves_remote) {
     out.state = read_current_state(c, {}, c.diags);
     return out;
   }
-  std::optional<BackendTarget> target = block ? remote_target(c, *block, record, options) : local_target(c);
+  std::optional<BackendTarget> target = block ? remote_target(c, *block, record, options) : local_target(c, options);
   if (!target || !add_cipher(target->place, c, c.diags)) return out;
   if (record && !options.reconfigure && target->is_recorded_place && !target->changed.empty())
     target->is_recorded_place = !credentials_select_other_state(c, *record, target->place);
-  if (!options.reconfigure && !target->is_recorded_place &&
-      !leave_recorded_place(c, record, *target, block ? block->header : SourceRange(), options, out.copied))
-    return out;
-  // A workspace that the backend cannot have can only be left once the backend is recorded.
-  const bool only_default = target->place.remote && !target->place.remote->has_workspaces();
-  if (std::optional<runtime::StateBackend> backend =
-          open_state(target->place, only_default ? "default" : likely_workspace(c), {}, StateAccess::Read, c.diags))
-    out.state = runtime::StateManager(std::move(*backend)).read(c.diags);
-  if (out.state) record_target(c, *target);
+  const SourceRange header = block ? block->header : local_block_header(c);
+  BackendChange change(c, record, *target, header, options);
+  // As in Terraform, only a directory with a `backend` block is asked for its workspace.
+  if (change.run()) out.state = read_selected_state(c, target->place, header.valid() ? options.ask : nullptr);
+  if (out.state) record_target(c, *target, options.reconfigure);
+  if (std::optional<StateMigration>& migration = change.migration()) {
+    if (out.state && !c.diags.has_errors()) migration->retire_sources();
+    out.copied = migration->copied();
+    out.retired = migration->retired();
+  }
   return out;
 }
 

@@ -11,14 +11,13 @@ namespace pravo::driver {
 
 struct BackendInitOptions : MigrateOptions {
   std::vector<std::string> arguments;  // of -backend-config
-  bool reconfigure = false;
   bool migrate = false;
 };
 
 struct InitializedBackend {
   std::optional<runtime::State> state;  // of the current workspace; nothing after an error
   size_t copied = 0;
-  bool involves_remote = false;
+  size_t retired = 0;  // local states that became backups
   bool valid_arguments = true;
   bool was_recorded = false;  // the directory had a backend already
   std::string configured;     // the type of the backend, if its record is new or has changed

@@ -6,117 +6,287 @@
 #include <fmt/format.h>
 
 #include "ir/diagnostics/commands.h"
+#include "ir/diagnostics/remote.h"
 #include "ir/diagnostics/runtime.h"
 #include "runtime/backend/remote/client.h"
 #include "runtime/support/file_io.h"
 #include "runtime/support/visible.h"
 #include "tools/driver/compile/workspaces.h"
+#include "tools/driver/state/remote_backend.h"
 
 namespace pravo::driver {
 
 namespace {
 
-class WorkspaceMigration {
- public:
-  WorkspaceMigration(const MigrateOptions& options, Diagnostics& diags) : options_(options), diags_(diags) {}
+using runtime::State;
+using runtime::StateManager;
 
-  // False after a diagnostic.
-  bool run(const StatePlace& from, const StatePlace& to, const std::string& workspace, size_t& copied) {
-    // Reading allows a plain `pravo.state` as the source of an encrypted state.
-    std::optional<runtime::StateBackend> old_backend = open_state(from, workspace, {}, StateAccess::Read, diags_);
-    std::optional<runtime::StateBackend> new_backend = open_state(to, workspace, {}, StateAccess::Edit, diags_);
-    if (!old_backend || !new_backend) return false;
-    runtime::StateManager source(std::move(*old_backend));
-    runtime::StateManager target(std::move(*new_backend));
-    bool good = false;
-    if (std::optional<runtime::State> state = lock_and_read(source)) {
-      if (!source.found() && state->empty())
-        good = (workspace == "default" || create_workspace(to, workspace, options_.state, options_.stop, diags_)) &&
-               copy_unconfirmed(source, target);
-      else
-        good = copy(source, *state, target, copied);
-    }
-    good &= target.unlock(diags_);
-    return source.unlock(diags_) && good;
-  }
+std::string local_path(const StatePlace& place, const std::string& workspace) {
+  return place.environment.resolve(workspace_state_path(place.local, workspace));
+}
 
- private:
-  std::optional<runtime::State> lock_and_read(runtime::StateManager& manager) {
-    const bool lock = options_.state.lock;
-    manager.set_operation("migration");
-    if (lock && !manager.lock("migration", options_.state.lock_timeout, diags_, options_.stop)) return std::nullopt;
-    // Without the lock, the run of a journal may be alive.
-    std::optional<runtime::State> state =
-        manager.read(diags_, lock ? runtime::Recovery::Written : runtime::Recovery::None);
-    if (const std::string pending = state && !lock ? manager.pending_journal() : ""; !pending.empty()) {
-      diags_.emit({}, diag::JournalPending, pending);
-      return std::nullopt;
-    }
-    return state;
-  }
+bool is_same_file(const StatePlace& from, const std::string& source, const StatePlace& to,
+                  const std::string& destination) {
+  if (from.remote || to.remote) return false;
+  std::error_code ignored;
+  return local_path(from, source) == local_path(to, destination) ||
+         std::filesystem::equivalent(local_path(from, source), local_path(to, destination), ignored);
+}
 
-  bool copy_unconfirmed(runtime::StateManager& source, runtime::StateManager& target) {
-    return target.read(diags_, runtime::Recovery::Needless) && source.copy_unconfirmed_to(target, diags_);
-  }
+bool has_only_default(const StatePlace& place) { return place.remote && !place.remote->has_workspaces(); }
 
-  // Nothing, after a diagnostic, if it cannot be read.
-  std::optional<bool> holds(runtime::StateManager& target, const runtime::State& state) {
-    const std::optional<runtime::State> there = target.read(diags_, runtime::Recovery::Needless);
-    if (!there) return std::nullopt;
-    return there->lineage == state.lineage && target.same_contents(state, no_schemas());
-  }
+bool is_successor(const State& later, const State& earlier) {
+  return later.lineage == earlier.lineage && later.serial > earlier.serial;
+}
 
-  bool copy(runtime::StateManager& source, runtime::State& state, runtime::StateManager& target, size_t& copied) {
-    // Before its lock is taken: both configurations may name one state, whose lock this run holds already.
-    const std::optional<bool> is_there = holds(target, state);
-    if (!is_there) return false;
-    if (*is_there) return source.copy_unconfirmed_to(target, diags_);
-    std::error_code ignored;  // the lock reports a missing directory
-    if (!target.is_remote()) std::filesystem::create_directories(runtime::directory_of(target.write_path()), ignored);
-    const std::optional<runtime::State> there = lock_and_read(target);
-    if (!there) return false;
-    // A state without objects is not worth one that has some, whatever the options say.
-    if (state.empty() && !there->empty() && there->lineage != state.lineage) return true;
-    // An empty successor records that the source's objects were destroyed.
-    const bool is_newer = there->lineage == state.lineage && there->serial > state.serial;
-    if ((!there->empty() || is_newer) && !options_.force_copy) {
-      diags_.emit({}, diag::StateInTheWay, printable(target.write_path()), printable(source.read_path()));
-      return false;
-    }
-    // Terraform takes a lower serial of the same lineage for an older state.
-    if (there->lineage == state.lineage) state.serial = std::max(state.serial, there->serial);
-    if (!source.copy_unconfirmed_to(target, diags_) || !target.replace(state, no_schemas(), diags_)) return false;
-    const std::optional<bool> arrived = holds(target, state);
-    if (arrived == false)
-      diags_.emit({}, diag::StateWriteFailed,
-                  fmt::format("`{}` does not hold the copy that was written", printable(target.write_path())));
-    if (arrived == true) ++copied;
-    return arrived == true;
-  }
+// Nothing, after a diagnostic, if it cannot be read.
+std::optional<bool> holds(StateManager& target, const State& state, Diagnostics& diags) {
+  const std::optional<State> there = target.read(diags, runtime::Recovery::Needless);
+  if (!there) return std::nullopt;
+  return there->lineage == state.lineage && target.same_contents(state, no_schemas());
+}
 
-  const MigrateOptions& options_;
-  Diagnostics& diags_;
-};
+enum class CopyEffect : uint8_t { None, Fills, Replaces, RollsBack };
+
+CopyEffect copy_effect(const State& state, bool is_empty, const State& there, bool is_specification) {
+  // An empty successor counts too: it records that the objects were destroyed.
+  if (is_successor(there, state)) return is_empty ? CopyEffect::None : CopyEffect::RollsBack;
+  if (there.empty()) return CopyEffect::Fills;
+  // The directory of a specification is never retired, so a migration back must be able to update it.
+  return !is_empty || (is_specification && is_successor(state, there)) ? CopyEffect::Replaces : CopyEffect::None;
+}
+
+std::string summary_of(const State& state) {
+  return fmt::format("{} resource{}, serial {}", state.resource_count(), state.resource_count() == 1 ? "" : "s",
+                     state.serial);
+}
+
+// A group that shares the state keeps its access.
+void copy_permissions(const std::string& from, const std::string& to) {
+  std::error_code error;
+  const std::filesystem::file_status status = std::filesystem::status(from, error);
+  if (!error) std::filesystem::permissions(to, status.permissions(), error);
+}
 
 }  // namespace
 
-bool migrate_states(const StatePlace& from, const StatePlace& to, const MigrateOptions& options, size_t& copied,
-                    Diagnostics& diags) {
-  const std::optional<std::vector<std::string>> names = list_workspaces(from, diags);
-  if (!names) return false;
-  if (names->size() > 1 && to.remote && !to.remote->has_workspaces()) {
-    diags.emit({}, diag::WorkspacesNotSupported, to.type, printable(names->back()))
-        .help("nothing was copied; give each workspace a configuration of its own, or delete it first");
-    return false;
-  }
-  for (const std::string& name : *names) {
-    if (options.stop != nullptr && *options.stop > 0) {
-      diags.emit({}, diag::Interrupted).help("the backend was not changed; run the command again to finish");
+StateMigration::StateMigration(StatePlace from, StatePlace to, bool is_implicit, const MigrateOptions& options,
+                               Diagnostics& diags)
+    : from_(std::move(from)), to_(std::move(to)), is_implicit_(is_implicit), options_(options), diags_(diags) {}
+
+bool StateMigration::run() {
+  const std::optional<std::vector<std::string>> names = list_workspaces(from_, diags_);
+  if (!names || !choose_transfers(*names)) return false;
+  if (options_.ask && !options_.force_copy && !confirm(names->size() > 1)) return false;
+  for (Transfer& transfer : transfers_) {
+    if (options_.stop != nullptr && *options_.stop > 0) {
+      diags_.emit({}, diag::Interrupted).help("the backend was not changed; run the command again to finish");
       return false;
     }
-    if (!WorkspaceMigration(options, diags).run(from, to, name, copied)) return false;
+    if (!move_state(transfer)) return false;
   }
+  if (names->size() == 1 || !has_only_default(to_)) return true;
+  for (const std::string& name : *names)
+    if (transfers_.empty() || name != transfers_.front().source)
+      leave_behind(name, "the new backend has no workspaces");
+  return transfers_.empty() || choose_workspace("default", diags_);
+}
+
+bool StateMigration::choose_transfers(const std::vector<std::string>& names) {
+  if (names.size() == 1 || !has_only_default(to_)) {
+    for (const std::string& name : names)
+      if (!is_same_file(from_, name, to_, name))
+        transfers_.push_back({name, name, options_.force_copy && !options_.reconfigure});
+    return true;
+  }
+  // Only a user can tell which workspace is to become `default`.
+  if (options_.ask && !options_.force_copy && !from_.specification && !workspace_is_overridden())
+    transfers_.push_back({current_workspace(from_.environment), "default"});
+  if (!transfers_.empty() || options_.reconfigure) return true;
+  diags_.emit({}, diag::WorkspacesNotSupported, to_.type, printable(names.back()))
+      .help("nothing was copied; give each workspace a configuration of its own, or delete it first");
+  return false;
+}
+
+// False after an error. No lock is held while the user thinks.
+bool StateMigration::confirm(bool has_several) {
+  std::string details;
+  for (Transfer& transfer : transfers_) {
+    const std::optional<std::string> lines = describe(transfer);
+    if (!lines) return false;
+    details += *lines;
+  }
+  const bool drops_others = has_several && has_only_default(to_) && !transfers_.empty();
+  if (details.empty() && !drops_others) return true;
+  std::string question =
+      has_several ? "Copy all workspaces to the new backend?" : "Copy the existing state to the new backend?";
+  if (drops_others)
+    question = fmt::format("The new backend has no workspaces. Copy only the current workspace, `{}`, as `default`?",
+                           printable(transfers_.front().source));
+  details += has_several ? "Type `yes` to copy, or `no` to cancel."
+                         : "Type `yes` to copy, or `no` to use the new backend as it is.";
+  const std::optional<std::string> answer = options_.ask({question, details});
+  if (answer == "yes") return true;
+  if (answer != "no" || has_several) {
+    diags_.emit({}, diag::MigrationCancelled);
+    return false;
+  }
+  if (is_implicit_) leave_behind("default", "the copy was declined");
+  transfers_.clear();
   return true;
+}
+
+// What the user has to approve, which may be nothing. Only a state that this names may be replaced.
+std::optional<std::string> StateMigration::describe(Transfer& transfer) {
+  auto old_backend = open_state(from_, transfer.source, {}, StateAccess::Read, diags_);
+  auto new_backend = open_state(to_, transfer.destination, {}, StateAccess::Read, diags_);
+  if (!old_backend || !new_backend) return std::nullopt;
+  StateManager source(std::move(*old_backend));
+  StateManager target(std::move(*new_backend));
+  Diagnostics problems;  // the copy repeats the warnings
+  const std::optional<State> state = source.read(problems);
+  const std::optional<State> there = target.read(problems, runtime::Recovery::Needless);
+  if (!state || !there) {
+    diags_.append(std::move(problems));
+    return std::nullopt;
+  }
+  const bool has_journal = !source.pending_journal().empty();
+  if (!has_journal && there->lineage == state->lineage && target.same_contents(*state, no_schemas())) return "";
+  const bool is_empty = state->empty() && !has_journal;
+  const CopyEffect effect = copy_effect(*state, is_empty, *there, from_.specification);
+  if ((is_empty && effect != CopyEffect::Replaces) || (effect == CopyEffect::RollsBack && is_implicit_)) return "";
+  transfer.may_replace = effect != CopyEffect::Fills;
+  const std::string_view other = effect == CopyEffect::RollsBack ? "a newer version" : "a different state";
+  return fmt::format("from {} ({})\n    to {} ({})\n  ", printable(source.read_path()), summary_of(*state),
+                     printable(target.write_path()),
+                     transfer.may_replace ? fmt::format("overwrites {}: {}", other, summary_of(*there)) : "empty");
+}
+
+bool StateMigration::move_state(Transfer& transfer) {
+  // Reading allows a plain `pravo.state` as the source of an encrypted state.
+  auto old_backend = open_state(from_, transfer.source, {}, StateAccess::Read, diags_);
+  auto new_backend = open_state(to_, transfer.destination, {}, StateAccess::Edit, diags_);
+  if (!old_backend || !new_backend) return false;
+  StateManager source(std::move(*old_backend));
+  StateManager target(std::move(*new_backend));
+  bool good = false;
+  if (std::optional<State> state = lock_and_read(source, diags_)) {
+    if (!source.found() && state->empty())
+      good = (transfer.destination == "default" ||
+              create_workspace(to_, transfer.destination, options_.state, options_.stop, diags_)) &&
+             target.read(diags_, runtime::Recovery::Needless) && source.copy_unconfirmed_to(target, diags_);
+    else
+      good = copy(transfer, source, *state, target);
+  }
+  good &= target.unlock(diags_);
+  return source.unlock(diags_) && good;
+}
+
+std::optional<State> StateMigration::lock_and_read(StateManager& manager, Diagnostics& diags) const {
+  const bool lock = options_.state.lock;
+  manager.set_operation("migration");
+  if (lock && !manager.lock("migration", options_.state.lock_timeout, diags, options_.stop)) return std::nullopt;
+  // Without the lock, the run of a journal may be alive.
+  std::optional<State> state = manager.read(diags, lock ? runtime::Recovery::Written : runtime::Recovery::None);
+  if (const std::string pending = state && !lock ? manager.pending_journal() : ""; !pending.empty()) {
+    diags.emit({}, diag::JournalPending, pending);
+    return std::nullopt;
+  }
+  return state;
+}
+
+bool StateMigration::copy(Transfer& transfer, StateManager& source, State& state, StateManager& target) {
+  const std::optional<uint64_t> serial = state.empty() ? std::nullopt : std::optional(state.serial);
+  // Before its lock is taken: both configurations may name one state, whose lock this run holds already.
+  const std::optional<bool> is_there = holds(target, state, diags_);
+  if (!is_there) return false;
+  if (*is_there) {
+    transfer.arrived_serial = serial;
+    return source.copy_unconfirmed_to(target, diags_);
+  }
+  std::error_code ignored;  // the lock reports a missing directory
+  if (!target.is_remote()) std::filesystem::create_directories(runtime::directory_of(target.write_path()), ignored);
+  const std::optional<State> there = lock_and_read(target, diags_);
+  if (!there) return false;
+  const CopyEffect effect = copy_effect(state, state.empty(), *there, from_.specification);
+  if (effect == CopyEffect::None) {
+    if (is_successor(state, *there))
+      leave_behind(transfer.source, "it is empty, and the new backend has an older version with objects");
+    return true;
+  }
+  if (effect == CopyEffect::RollsBack && is_implicit_ && (options_.force_copy || options_.ask)) {
+    leave_behind(transfer.source, "the new backend has a newer version of it");
+    return true;
+  }
+  if (effect != CopyEffect::Fills && !transfer.may_replace) {
+    if (options_.reconfigure)
+      leave_behind(transfer.source, "the new backend has a different state");
+    else
+      diags_.emit({}, diag::StateInTheWay, printable(target.write_path()), printable(source.read_path()));
+    return options_.reconfigure;
+  }
+  // Terraform takes a lower serial of the same lineage for an older state.
+  if (there->lineage == state.lineage) state.serial = std::max(state.serial, there->serial);
+  if (!source.copy_unconfirmed_to(target, diags_) || !target.replace(state, no_schemas(), diags_)) return false;
+  if (!source.is_remote() && !target.is_remote() && !target.found())
+    copy_permissions(source.read_path(), target.write_path());
+  if (effect == CopyEffect::RollsBack) diags_.emit({}, diag::StateRolledBack, printable(target.write_path()));
+  const std::optional<bool> arrived = holds(target, state, diags_);
+  if (arrived == false)
+    diags_.emit({}, diag::StateWriteFailed,
+                fmt::format("`{}` does not hold the copy that was written", printable(target.write_path())));
+  if (arrived != true) return false;
+  transfer.arrived_serial = serial;
+  transfer.is_copied = true;
+  ++copied_;
+  return true;
+}
+
+void StateMigration::leave_behind(const std::string& workspace, std::string_view reason) {
+  diags_.emit({}, diag::StateLeftBehind, place_name(from_, workspace), reason);
+}
+
+void StateMigration::retire_sources() {
+  const bool retires = is_implicit_ && !from_.specification;
+  for (const Transfer& transfer : transfers_) {
+    if (!transfer.arrived_serial) continue;
+    if (retires && retire(transfer))
+      ++retired_;
+    else if (retires || (transfer.is_copied && !options_.force_copy && !options_.ask))
+      diags_.emit({}, diag::StateDuplicated, place_name(from_, transfer.source), place_name(to_, transfer.destination));
+  }
+}
+
+// False if the file stays. An empty file takes its place, as with Terraform, since scripts delete it.
+bool StateMigration::retire(const Transfer& transfer) const {
+  const auto is_destination = [&](const Transfer& other) {
+    return is_same_file(from_, transfer.source, to_, other.destination);
+  };
+  if (std::ranges::any_of(transfers_, is_destination)) return false;
+  Diagnostics ignored;
+  std::optional<runtime::StateBackend> backend = open_state(from_, transfer.source, {}, StateAccess::Read, ignored);
+  if (!backend) return false;
+  StateManager source(std::move(*backend));
+  // Another run may have changed it since the copy.
+  const std::optional<State> state = lock_and_read(source, ignored);
+  if (!state || state->serial != transfer.arrived_serial) return false;
+  std::error_code failure;
+  std::filesystem::rename(source.read_path(), source.read_path() + ".backup", failure);
+  if (runtime::FileError harmless; !failure) runtime::write_file_atomic(source.read_path(), "", {}, harmless);
+  return !failure;
+}
+
+std::vector<std::string> abandoned_workspaces(const StatePlace& from, const StatePlace& to) {
+  Diagnostics ignored;
+  std::vector<std::string> names = list_workspaces(from, ignored).value_or(std::vector<std::string>());
+  std::erase_if(names, [&](const std::string& name) {
+    std::optional<runtime::StateBackend> backend = open_state(from, name, {}, StateAccess::Read, ignored);
+    if (!backend || is_same_file(from, name, to, name)) return true;
+    StateManager manager(std::move(*backend));
+    const std::optional<State> state = manager.read(ignored);
+    return state && state->empty() && manager.pending_journal().empty();
+  });
+  return names;
 }
 
 }  // namespace pravo::driver

@@ -1,27 +1,68 @@
-// States that follow their configuration to another backend. The source is always kept.
+// Copies states from one backend to another, local or remote.
 #pragma once
 
 #include <atomic>
 #include <optional>
+#include <string>
+#include <vector>
 
+#include "frontend/inputs.h"
 #include "tools/driver/state/state_place.h"
 
 namespace pravo::driver {
 
 struct MigrateOptions {
   StateOptions state;
-  bool force_copy = false;  // another state at the destination is overwritten, and kept as a dated backup
+  bool force_copy = false;   // another state at the destination is overwritten, and kept as a dated backup
+  bool reconfigure = false;  // `force_copy` then overwrites nothing
+  frontend::InputAsker ask;  // empty without a terminal
   const std::atomic<int>* stop = nullptr;
 };
 
-// Copies the state of each workspace under the locks of both sides, reads it back, and counts it in `copied`. False
-// after a diagnostic; it can then be run again.
-bool migrate_states(const StatePlace& from, const StatePlace& to, const MigrateOptions& options, size_t& copied,
-                    Diagnostics& diags);
+class StateMigration {
+ public:
+  // `is_implicit`: no record names `from`, so its files may be left over from an earlier migration.
+  StateMigration(StatePlace from, StatePlace to, bool is_implicit, const MigrateOptions& options, Diagnostics& diags);
 
-// Between two places of the local backend, from the recorded one to the configured one, the files are copied as they
-// are. How many there were; nothing after a diagnostic.
-std::optional<size_t> copy_local_states(const Compilation& compilation, const MigrateOptions& options,
-                                        Diagnostics& diags);
+  // Asks if it can. Then copies the state of each workspace under the locks of both sides, and reads it back. False
+  // after an error; it can then be run again.
+  bool run();
+  // Once the destination is recorded: turns the files of an implicit source into backups.
+  void retire_sources();
+
+  size_t copied() const { return copied_; }
+  size_t retired() const { return retired_; }
+
+ private:
+  struct Transfer {
+    std::string source;  // workspace names
+    std::string destination;
+    bool may_replace = false;
+    bool is_copied = false;
+    std::optional<uint64_t> arrived_serial = std::nullopt;  // of a source with objects that the destination now holds
+  };
+
+  bool choose_transfers(const std::vector<std::string>& names);
+  bool confirm(bool has_several);
+  std::optional<std::string> describe(Transfer& transfer);
+  bool move_state(Transfer& transfer);
+  bool copy(Transfer& transfer, runtime::StateManager& source, runtime::State& state, runtime::StateManager& target);
+  std::optional<runtime::State> lock_and_read(runtime::StateManager& manager, Diagnostics& diags) const;
+  bool retire(const Transfer& transfer) const;
+  void leave_behind(const std::string& workspace, std::string_view reason);
+
+  const StatePlace from_;
+  const StatePlace to_;
+  const bool is_implicit_;
+  const MigrateOptions& options_;
+  Diagnostics& diags_;
+  std::vector<Transfer> transfers_;
+  size_t copied_ = 0;
+  size_t retired_ = 0;
+};
+
+// The workspaces of the local place `from` with objects, outputs, a journal or an unreadable state that `to` would not
+// use.
+std::vector<std::string> abandoned_workspaces(const StatePlace& from, const StatePlace& to);
 
 }  // namespace pravo::driver

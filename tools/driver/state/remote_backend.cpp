@@ -94,7 +94,11 @@ std::optional<StatePlace> settled_remote_place(const Compilation& compilation,
   if (!block) {
     PRAVOC_CHECK(record.has_value());
     // Where the files are missing or cannot be read, the record is all there is.
-    if (!denies_remote_backend(compilation)) return remote_place(compilation, record->type, record->config, {}, diags);
+    if (!denies_remote_backend(compilation)) {
+      std::optional<StatePlace> place = remote_place(compilation, record->type, record->config, {}, diags);
+      if (place) place->is_unconfigured = true;
+      return place;
+    }
     const load::LocalBackend now =
         compilation.is_specification() ? specification_backend() : configured_backend(compilation, diags);
     advise_on_backend_change(
@@ -104,8 +108,12 @@ std::optional<StatePlace> settled_remote_place(const Compilation& compilation,
   const remote::BackendKind* kind = find_kind(block->type, block->header, diags);
   const std::optional<Value> settings = kind == nullptr ? std::nullopt : conform_block(*kind, *block, diags);
   if (!settings) return std::nullopt;
-  if (record && is_record_of(*record, *kind, *settings))
-    return remote_place(compilation, record->type, record->config, *block, diags);
+  if (record && is_record_of(*record, *kind, *settings)) {
+    std::optional<StatePlace> place = remote_place(compilation, record->type, record->config, *block, diags);
+    const remote::Outcome<Value> recorded = remote::conform_settings(kind->settings, record->config);
+    if (place) place->is_complete = !recorded.failure && recorded.value.equals_raw(*settings);
+    return place;
+  }
   const auto report = diags.emit(block->header, diag::BackendNotInitialized, block->type,
                                  record ? "has changed since `init`" : "is not initialized");
   if (record) advise_on_backend_change(compilation, report);

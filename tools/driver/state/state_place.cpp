@@ -133,11 +133,12 @@ StatePlace default_place(const Compilation& compilation) {
   return place;
 }
 
-std::optional<StatePlace> find_backend(Compilation& compilation, Diagnostics& diags) {
+std::optional<StatePlace> find_backend(Compilation& compilation, Diagnostics& diags, bool is_complete) {
   const size_t errors = diags.error_count();
   const std::optional<load::BackendBlock> block = find_remote_block(compilation, diags);
   if (diags.error_count() > errors) return std::nullopt;
   const std::optional<RemoteRecord> record = read_remote_record(compilation);
+  if (block && !record && is_complete) return remote_place(compilation, block->type, block->object(), *block, diags);
   if (block || record) return settled_remote_place(compilation, block, record, diags);
   StatePlace place = default_place(compilation);
   if (!has_terraform_blocks(compilation)) return place;
@@ -145,6 +146,7 @@ std::optional<StatePlace> find_backend(Compilation& compilation, Diagnostics& di
   if (diags.error_count() > errors) return std::nullopt;
   std::optional<load::LocalBackend> settled = settled_backend(compilation, configured, diags);
   if (!settled) return std::nullopt;
+  place.is_unconfigured = !compilation.terraform().root().backend && *settled != configured;
   place.local = std::move(*settled);
   return place;
 }
@@ -160,6 +162,12 @@ std::optional<runtime::StateBackend> open_state(const StatePlace& place, const s
   // The name becomes part of a path.
   if (!is_workspace_name(workspace)) {
     diags.emit({}, diag::InvalidWorkspaceName, printable(workspace));
+    return std::nullopt;
+  }
+  // The configuration may have moved, with its `prevent_destroy`, and left the record behind.
+  if (place.is_unconfigured && access != StateAccess::Read && options.state_path.empty()) {
+    diags.emit({}, diag::BackendNotInitialized, place.type, "is recorded in this directory, but not configured")
+        .help("change to the directory of the configuration, or restore its `backend` block");
     return std::nullopt;
   }
   return (place.remote ? open_remote_state : open_local_state)(place, workspace, options, access, diags);
@@ -181,7 +189,7 @@ std::optional<runtime::State> read_current_state(Compilation& compilation, const
 }
 
 std::optional<std::vector<std::string>> list_workspaces(const StatePlace& place, Diagnostics& diags) {
-  if (!place.remote) return workspace_names(place.local);
+  if (!place.remote) return workspace_names({place.local.path, place.environment.resolve(place.local.workspace_dir)});
   remote::Outcome<std::vector<std::string>> names = remote::list_workspaces(*place.remote);
   if (!names.failure) return std::move(names.value);
   diags.emit({}, diag::StateUnreadable, names.failure->what);

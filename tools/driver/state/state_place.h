@@ -36,6 +36,8 @@ struct StatePlace {
   std::shared_ptr<remote::Backend> remote;  // null: the states are in `local`
   load::LocalBackend local;
   bool specification = false;
+  bool is_complete = false;      // the block of a remote backend has all settings, so `init` added none
+  bool is_unconfigured = false;  // only the record of `init` names it, so its states can only be read
   Environment environment;
   std::shared_ptr<const runtime::Cipher> cipher;  // null: they are not encrypted
   // As in remote::Outage.
@@ -60,8 +62,9 @@ std::unique_ptr<Compilation> load_for_state(Diagnostics& diags,
 // The local backend at its default place.
 StatePlace default_place(const Compilation& compilation);
 // The backend of a configuration, without a cipher. It makes no request. Nothing, after a diagnostic, when it is
-// invalid or not initialized, or the states have been somewhere else so far.
-std::optional<StatePlace> find_backend(Compilation& compilation, Diagnostics& diags);
+// invalid or not initialized, or the states have been somewhere else so far. A block that `is_complete` needs no
+// `init`.
+std::optional<StatePlace> find_backend(Compilation& compilation, Diagnostics& diags, bool is_complete = false);
 // Sets the cipher. False after a diagnostic.
 bool add_cipher(StatePlace& place, Compilation& compilation, Diagnostics& diags);
 

@@ -89,17 +89,19 @@ bool generate_packages(driver::Compilation& compilation, provider::Registry& pro
 }
 
 std::string copied_text(const driver::InitializedBackend& backend) {
-  std::string_view advice = "the original files were kept";
-  if (backend.involves_remote)
-    advice = backend.state ? "the source was kept, so delete it once you have checked the copy"
-                           : "the migration is incomplete, and the source is still in use";
+  std::string_view advice = backend.retired > 0 ? "the source is now a backup"
+                                                : "the source was kept, so delete it once you have checked the copy";
+  if (!backend.state) advice = "the migration is incomplete, and the source is still in use";
   return fmt::format("Copied {} state{}; {}.", backend.copied, backend.copied == 1 ? "" : "s", advice);
 }
 
 void report_backend(const driver::InitializedBackend& backend, const InitOptions& options, InstallUi& ui) {
   if (!backend.configured.empty() && backend.was_recorded && (options.migrate || options.force_copy))
     ui.step("backend_reconfigure", "Backend configuration changed!");
-  if (backend.copied > 0) ui.say(copied_text(backend));
+  if (backend.copied > 0)
+    ui.say(copied_text(backend));
+  else if (backend.retired > 0)
+    ui.say("The backend has the local state already; the local file is now a backup.");
   if (!backend.configured.empty())
     ui.step("backend_configured_success",
             fmt::format("Successfully configured the backend \"{}\"!", printable(backend.configured)));
@@ -149,6 +151,7 @@ void run_init(const InitOptions& options, Session& session) {
   std::optional<runtime::State> state;
   if (options.backend) {
     driver::BackendInitOptions backend_options = options;
+    backend_options.ask = modules.ask;
     backend_options.stop = &interrupts.count();
     ui.step("initializing_backend_message", "Initializing the backend...");
     driver::InitializedBackend backend = driver::initialize_backend(*compilation, backend_options);
@@ -246,10 +249,10 @@ void add_init_options(CLI::App& command, InitOptions& options) {
                   "Additional directory to search for test files (default: tests)")
       ->type_name("DIR");
   command.add_flag("--json", options.json, "Print progress as JSON, one object per line");
-  add_switch(command, "--input", options.input, "Do not ask for the variables that module sources or the backend need");
+  add_switch(command, "--input", options.input, "Do not ask for variables, backend arguments, a workspace or approval");
   command.add_flag("--reconfigure", options.reconfigure, "Use the new backend configuration without migrating state");
   command.add_flag("--migrate-state", options.migrate, "Use the new backend configuration and migrate existing state");
-  command.add_flag("--force-copy", options.force_copy, "Migrate, and overwrite a different state at the destination");
+  command.add_flag("--force-copy", options.force_copy, "Migrate without asking, and overwrite a different state");
   command.add_flag("--ignore-remote-version", options.ignore_remote_version,
                    "Ignored; it concerns only the `remote` backend and HCP Terraform");
   add_tag_option(command, options.tags);

@@ -1,0 +1,48 @@
+#include "tools/driver/state/missing_workspace.h"
+
+#include <algorithm>
+
+#include <fmt/format.h>
+
+#include "ir/diagnostics/commands.h"
+#include "ir/diagnostics/remote.h"
+#include "ir/program/target.h"
+#include "runtime/support/visible.h"
+#include "tools/driver/compile/workspaces.h"
+
+namespace pravo::driver {
+
+namespace {
+
+bool ask_for_workspace(const std::vector<std::string>& names, const std::string& workspace, Diagnostics& diags,
+                       const frontend::InputAsker& ask) {
+  std::string menu;
+  for (size_t i = 0; i < names.size(); ++i) menu += fmt::format("{}. {}\n  ", i + 1, names[i]);
+  const std::optional<std::string> answer =
+      ask({fmt::format("The selected workspace `{}` does not exist. Which one do you mean?", workspace),
+           fmt::format("{}Type a number, or `{}` to start it with an empty state.", menu, workspace)});
+  if (answer == workspace) return false;
+  for (size_t i = 0; i < names.size(); ++i) {
+    if (answer != std::to_string(i + 1)) continue;
+    if (!workspace_is_overridden()) return choose_workspace(names[i], diags);
+    diags.emit({}, diag::WorkspaceOverridden, workspace);
+    return false;
+  }
+  diags.emit({}, diag::WorkspaceMissing, workspace).help("run `pravoc init` again, and type one of the numbers");
+  return false;
+}
+
+}  // namespace
+
+bool check_workspace_exists(const StatePlace& place, const std::string& workspace, Diagnostics& diags,
+                            const frontend::InputAsker& ask) {
+  if (workspace == "default") return false;
+  Diagnostics ignored;  // credentials for one state may not allow a listing
+  const std::optional<std::vector<std::string>> names = list_workspaces(place, ignored);
+  if (!names || std::ranges::count(*names, workspace) > 0) return false;
+  if (ask && names->size() > 1) return ask_for_workspace(*names, workspace, diags, ask);
+  diags.emit({}, diag::NewWorkspace, printable(workspace), runtime::visible_line(choices(workspace, *names)));
+  return false;
+}
+
+}  // namespace pravo::driver
