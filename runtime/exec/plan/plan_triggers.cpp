@@ -27,6 +27,20 @@ std::optional<Value> watched_part(const Value& value, const Path& path) {
   return part->without_deep_marks();
 }
 
+// Unlike an expression, Terraform's trigger finds nothing at `.name` of a map or `["name"]` of an object.
+bool is_spelt_for_other_type(const Value& value, const Path& path) {
+  const Value* part = &value;
+  for (const PathStep& step : path) {
+    if (part == nullptr || !part->is_compound()) break;
+    const PathStep::Kind fitting = part->kind() == ValueKind::Object ? PathStep::Kind::Attribute
+                                   : part->kind() == ValueKind::Map  ? PathStep::Kind::Key
+                                                                     : PathStep::Kind::Index;
+    if (step.kind != fitting) return true;
+    part = follow_path(*part, {&step, 1});
+  }
+  return false;
+}
+
 // The `enabled` of the resource that a trigger names; invalid if it has none.
 InstId switch_of_trigger(const ModuleBody& body, InstId use) {
   const InstId at = subject_of_trigger(body, use);
@@ -134,7 +148,12 @@ bool PlanWalk::trigger_changes(ModuleInstance& module, uint32_t row, InstId use,
     if (path.empty()) return true;
     const std::optional<Value> before = watched_part(change.before, path);
     const std::optional<Value> after = watched_part(change.after, path);
-    if (before && after ? !before->equals_raw(*after) : before || after) return true;
+    if (before && after ? before->equals_raw(*after) : !before && !after) continue;
+    const bool misses_before = !paths_ && is_spelt_for_other_type(change.before, path);
+    const bool misses_after =
+        !paths_ && (is_spelt_for_other_type(change.after, path) || (misses_before && after && after->is_unknown()));
+    if ((before && !misses_before) || (after && !misses_after)) return true;
+    diags_.emit(body.range(use), diag::TriggerPathMismatch);
   }
   return false;
 }
