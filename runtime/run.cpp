@@ -17,6 +17,7 @@
 #include "runtime/builtin/terraform/provider.h"
 #include "runtime/builtin/terraform/state_credentials.h"
 #include "runtime/exec/apply/apply_walk.h"
+#include "runtime/exec/plan/ignored_refreshes.h"
 #include "runtime/exec/plan/plan_walk.h"
 #include "runtime/exec/plan/shared_secrets.h"
 #include "runtime/plan/verify.h"
@@ -258,6 +259,7 @@ PlanResult make_plan(const RunContext& context, provider::Registry& providers, c
   result.interrupted = !walk.make() || context.stopping();
   if (!result.interrupted && !found.has_errors()) {
     report_action_cycles(plan, *context.order, found);
+    refuse_uses_of_ignored_refreshes(plan, context.order->graph, found);
     report_diverging_secrets(plan, *context.order, providers, found);
   }
   record_warnings(found, plan);

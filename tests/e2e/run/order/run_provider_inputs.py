@@ -61,6 +61,30 @@ class ProviderInputs(OrderCase):
         for server in (managed, self.vault):
             self.assertIn("apps/", server.call("GET", "sys/mounts"))
 
+    def test_nothing_is_built_on_an_object_of_a_replaced_server(self):
+        old, new = self.enterContext(Vault()), self.enterContext(Vault())
+        for server in (self.vault, old, new):
+            server.call("POST", "auth/token/create", {"id": "shared"})
+        self.start('variable "host" {}\n' + thing("server", 'input = "http://${var.host}"', "triggers_replace = var.host") +
+                   block('provider "vault"', "address = terraform_data.server.output", 'token = "shared"') +
+                   block('resource "vault_mount" "m"', 'path = "built-on"', 'type = "kv"') +
+                   thing("app", "input = vault_mount.m.accessor", "triggers_replace = var.host"))
+        self.apply(f"-var=host={old.address}")
+        moved = f"-var=host={new.address}"
+        self.project.says(f"plan {moved}", "[refresh-needed]", "-target=terraform_data.server,", code=1)
+        self.apply(moved, "-target=terraform_data.server")
+        self.apply(moved)
+        self.assertEqual(self.instances("app")[0]["attributes"]["input"]["value"],
+                         new.call("GET", "sys/mounts")["built-on/"]["accessor"])
+
+    def test_a_destroy_without_refresh_validates_the_inputs_of_providers(self):
+        guard = block("validation", 'condition = var.name == "a"', 'error_message = "Wrong name."')
+        self.start(block('variable "name"', guard) + block('provider "vault"', "token_name = var.name") +
+                   block('resource "vault_policy" "a"', 'name = "guarded"', 'policy = "# none"'))
+        self.apply("-var=name=a")
+        self.fails_with("Wrong name.", "destroy", "-auto-approve", "-refresh=false", "-var=name=b")
+        self.apply("-destroy", "-refresh=false", "-var=name=a")
+
 
 if __name__ == "__main__":
     unittest.main()
