@@ -95,11 +95,9 @@ bool PlanWalk::check_selected_moves() {
   for (size_t i = 0; i < missing.size() && i < kMostNamed; ++i)
     add += fmt::format("{}-target='{}'", i == 0 ? "" : " ", missing[i]);
   auto report = diags_.emit({}, diag::MoveNotTargeted, name_some(missing), add);
-  // A wider selection would destroy them.
-  if (options_.mode == PlanMode::Destroy)
+  // A wider selection would destroy them, or change what the user has excluded.
+  if (options_.mode == PlanMode::Destroy || !selection_.has_targets())
     report.help("record the moves first with `pravoc apply -refresh-only`");
-  else if (!selection_.has_targets())
-    report.help("remove them from `-exclude`, or plan without it");
   for (size_t shown = 0; const auto& [now, before] : moved_.previous) {
     if (++shown > kMostNamed) break;
     report.note({}, fmt::format("`{}` has moved to `{}`", before, now));
