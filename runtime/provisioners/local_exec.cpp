@@ -24,8 +24,7 @@ ProvisionerResult run_local_exec(const ProvisionerCall& call, const ProvisionerW
   Command command;
   if (const Value* interpreter = given(call.config, "interpreter"); interpreter != nullptr && interpreter->length() > 0)
     for (const Value& word : interpreter->elements()) {
-      if (word.is_null()) return {false, "`interpreter` has a null element", ""};
-      command.arguments.emplace_back(word.as_string());
+      if (!word.is_null()) command.arguments.emplace_back(word.as_string());
     }
   else
     command.arguments = {"/bin/sh", "-c"};
