@@ -33,9 +33,9 @@ Operation peer_operation(const std::string& name, const ChangesByAddress& object
   static const RE2 kDestroy(R"((.*) \(destroy(?: deposed (\w+))?\))");
   std::string address;
   std::string key;
-  if (!RE2::FullMatch(name, kDestroy, &address, &key)) return {name, false};
+  if (!RE2::FullMatch(name, kDestroy, &address, &key)) return {object_name(name, {}), false};
   // With `create_before_destroy`, the current object has the key that the apply is going to give it.
-  return {objects.contains(object_name(address, key)) ? object_name(address, key) : address, true};
+  return {object_name(address, objects.contains(object_name(address, key)) ? key : ""), true};
 }
 
 }  // namespace

@@ -132,7 +132,7 @@ class RootComparer {
   }
 
   bool check_workspace() {
-    return ours_.messages.find("[workspace-missing]") == std::string::npos ||
+    return ours_.messages.find("[new-workspace]") == std::string::npos ||
            give_up(fmt::format("the selected workspace does not exist, and {}'s plan would create it", peer_.name));
   }
 

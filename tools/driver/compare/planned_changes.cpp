@@ -6,6 +6,7 @@
 
 #include <fmt/format.h>
 
+#include "ir/program/address.h"
 #include "ir/value/json_codec.h"
 
 namespace pravo::compare {
@@ -71,7 +72,7 @@ ChangesByAddress read_objects(const Value& list) {
     PlannedChange change = read_change(member(json, "change"));
     change.reason = text_of(member(json, "action_reason"));
     change.type = text_of(member(json, "type"));
-    change.previous_address = text_of(member(json, "previous_address"));
+    change.previous_address = object_name(text_of(member(json, "previous_address")), {});
     out.emplace(object_name(text_of(member(json, "address")), text_of(member(json, "deposed"))), std::move(change));
   }
   return out;
@@ -97,7 +98,10 @@ ChangesByAddress read_invocations(const Value& list) {
 }  // namespace
 
 std::string object_name(std::string_view address, std::string_view deposed_key) {
-  return deposed_key.empty() ? std::string(address) : fmt::format("{} (deposed {})", address, deposed_key);
+  // The programs escape different characters in keys.
+  const std::optional<InstanceAddress> parsed = InstanceAddress::parse(address);
+  const std::string name = parsed ? parsed->to_string() : std::string(address);
+  return deposed_key.empty() ? name : fmt::format("{} (deposed {})", name, deposed_key);
 }
 
 std::optional<PlannedChanges> read_planned_changes(std::string_view json) {
