@@ -40,7 +40,7 @@ class Reader:
                 self.enter(before, text)
             else:
                 file = self.directory / re.findall(r"Save this as `(.*?)`", before)[-1]
-                file.parent.mkdir(exist_ok=True)
+                file.parent.mkdir(parents=True, exist_ok=True)
                 file.write_text(text)
             if failures:
                 return

@@ -34,6 +34,11 @@ class Reader(pages.Reader):
         else:
             super().enter(before, block)
 
+    def run_workflow(self):
+        init, compare = re.findall("- run: (.*)", (self.directory / ".github/workflows/compare.yml").read_text())
+        for root in ("network", "app"):
+            self.run(f"ROOT={root} && rm -r $ROOT/.terraform && {init} && {compare}", f"...{root}: equal...")
+
     def ask(self, command, shown):
         process = self.start(command, subprocess.PIPE)
         self.waiting = command, process
@@ -57,6 +62,7 @@ def body(directory):
         reader = Reader(pathlib.Path(directory), url, environment, terraform=terraform)
         try:
             reader.follow(PAGE)
+            reader.run_workflow()
         finally:
             if reader.waiting:
                 reader.waiting[1].kill()
