@@ -38,6 +38,20 @@ Value keep_prior_element(const Value& prior, const Value& config, const Str& key
   return Value::map(element, std::move(entries));
 }
 
+// To Terraform, a final `["key"]` selects only in a map, and otherwise stands for the whole value before it. That holds
+// if the other steps are spelt as their types require: `.name` in an object, and `["key"]` in a map.
+std::span<const PathStep> ignored_part(const Value& config, std::span<const PathStep> path) {
+  if (path.empty() || path.back().kind != PathStep::Kind::Key) return path;
+  const std::span<const PathStep> parent = path.first(path.size() - 1);
+  const Value* at = &config;
+  for (const PathStep& step : parent) {
+    if ((step.kind == PathStep::Kind::Key) != at->has_type(TypeKind::Map)) return path;
+    at = follow_path(*at, {&step, 1});
+    if (at == nullptr) return path;
+  }
+  return at->has_type(TypeKind::Map) ? path : parent;
+}
+
 // `config` with what is at `path` taken from `prior`. Only maps gain or lose elements by that.
 Value keep_prior(const Value& prior, const Value& config, std::span<const PathStep> path) {
   if (path.empty()) return prior;
@@ -111,7 +125,7 @@ Value without_write_only(const SchemaBlock& schema, const Value& value) {
 Value ignore_changes(const Value& prior, const Value& config, std::span<const Path> paths) {
   if (prior.is_null() || config.is_null()) return config;
   Value out = config;
-  for (const Path& path : paths) out = keep_prior(prior, out, path);
+  for (const Path& path : paths) out = keep_prior(prior, out, ignored_part(config, path));
   return out;
 }
 
