@@ -15,18 +15,24 @@ namespace pravo::hcl {
 namespace {
 
 // Where a value stands, as far as it matters for how strings are read: Terraform never evaluates the description of
-// a variable or an output, nor a default, so `${` means nothing there.
-enum class Position : uint8_t { Root, Declarations, Declaration, Other, Literal };
+// a variable or an output, nor a default, so `${` means nothing there. A property `//` is a comment in a
+// body but an attribute in a value, and only a schema tells the two apart.
+enum class Position : uint8_t { Root, Declarations, Declaration, Other, MaybeComment, Literal };
 
 Position position_below(Position position, std::string_view property) {
+  if (property == "//" && position != Position::Literal)
+    return position == Position::Other || position == Position::MaybeComment ? Position::MaybeComment
+                                                                             : Position::Literal;
   switch (position) {
     case Position::Root:
       return property == "variable" || property == "output" ? Position::Declarations : Position::Other;
     case Position::Declarations:
       return Position::Declaration;
     case Position::Declaration:
-      return property == "description" || property == "default" ? Position::Literal : Position::Other;
+      return property == "description" || property == "default" || property == "deprecated" ? Position::Literal
+                                                                                            : Position::Other;
     case Position::Other:
+    case Position::MaybeComment:
     case Position::Literal:
       return position;
   }
@@ -97,7 +103,7 @@ class JsonParser {
       case '[':
         return array(position);
       case '"':
-        return string(position != Position::Literal && strings_ == JsonStrings::Templates);
+        return string(strings_ == JsonStrings::Templates ? position : Position::Literal);
       default:
         break;
     }
@@ -138,14 +144,13 @@ class JsonParser {
       unexpected("a property name in double quotes");
       return skip();
     }
-    NodeId name = string(false);
+    NodeId name = string(Position::Literal);
     std::string text = name_text(name);
     space();
     NodeId element;
     if (take(':')) {
       space();
-      // What is called `//` is a comment.
-      element = value(text == "//" ? Position::Literal : position_below(position, text));
+      element = value(position_below(position, text));
     } else {
       unexpected("`:` after the property name");
       skip();
@@ -197,7 +202,7 @@ class JsonParser {
           .fix(range(comma, comma + 1), "", "remove the comma");
   }
 
-  NodeId string(bool as_template) {
+  NodeId string(Position position) {
     uint32_t begin = at();
     ++p_;
     bool escaped = false;
@@ -234,8 +239,8 @@ class JsonParser {
     uint32_t close = at();
     ++p_;
     std::string_view raw = text_.substr(begin + 1, close - begin - 1);
-    if (as_template && (has_sequence(raw) || (escaped && has_sequence(decode_json_text(raw)))))
-      return template_string(begin, close);
+    if (position != Position::Literal && (has_sequence(raw) || (escaped && has_sequence(decode_json_text(raw)))))
+      return template_string(begin, close, position);
     return leaf_string(begin, close, at());
   }
 
@@ -275,8 +280,12 @@ class JsonParser {
     return tree_.add(NodeKind::Template, form, kJson, begin, end, std::span(&part, 1));
   }
 
-  NodeId template_string(uint32_t begin, uint32_t close) {
-    NodeId node = parse_json_content(sources_, tree_, {tree_.file, begin + 1, close}, TextKind::Template, diags_).root;
+  NodeId template_string(uint32_t begin, uint32_t close, Position position) {
+    Diagnostics in_comment;
+    const NodeId node = parse_json_content(sources_, tree_, {tree_.file, begin + 1, close}, TextKind::Template,
+                                           position == Position::MaybeComment ? in_comment : diags_)
+                            .root;
+    if (in_comment.has_errors()) return leaf_string(begin, close, close + 1);
     tree_.words[node.index + NodeLayout::kBegin] = begin;
     tree_.words[node.index + NodeLayout::kEnd] = close + 1;
     return node;

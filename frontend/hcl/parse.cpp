@@ -85,7 +85,7 @@ namespace {
 
 // The place of a JSON string's content: the node's range has the quotes, of which the closing one may be missing.
 SourceRange json_content(const SourceManager& sources, const SyntaxTree& tree, NodeId string) {
-  PRAVOC_CHECK(tree.kind(string) == NodeKind::Template && tree.has(string, kJson));
+  PRAVOC_CHECK(is_json_string(tree, string));
   SourceRange range = tree.range(string);
   std::string_view text = sources.text(range);
   bool closed = text.size() > 1 && text.back() == '"';
@@ -104,6 +104,10 @@ NodeId parse_json_string_as_expression(const SourceManager& sources, SyntaxTree&
 NodeId parse_json_string_as_template(const SourceManager& sources, SyntaxTree& tree, NodeId string,
                                      Diagnostics& diags) {
   return parse_json_content(sources, tree, json_content(sources, tree, string), TextKind::Template, diags).root;
+}
+
+bool is_json_string(const SyntaxTree& tree, NodeId node) {
+  return tree.kind(node) == NodeKind::Template && static_cast<TemplateForm>(tree.op(node)) == TemplateForm::Json;
 }
 
 std::string json_string_text(const SourceManager& sources, const SyntaxTree& tree, NodeId string) {

@@ -22,10 +22,10 @@ enum class JsonStrings : uint8_t {
 
 // Parses a JSON file (`.tf.json`, `.tfvars.json`). Objects, arrays, numbers (with their sign), booleans and null
 // become Object, Tuple, Number, Bool, Null; a string becomes a Template of form Json, whose parts are already parsed
-// as a template. Two exceptions hold one StringPart, unparsed, because Terraform does not evaluate them either: what
-// is below a property `//`, and the description or default of a declaration. A property name is a Template of form
-// Json with at most one StringPart (its `${}` is not parsed). Repeated names are left to the reader. The root is an
-// Object or a Tuple whose elements have still to be looked at; anything else is reported and replaced by an empty
+// as a template. Two exceptions hold one StringPart, unparsed, because Terraform does not evaluate them either: an
+// invalid template below a property `//`, and the constant arguments of a declaration. A property name is a Template of
+// form Json with at most one StringPart (its `${}` is not parsed). Repeated names are left to the reader. The root is
+// an Object or a Tuple whose elements have still to be looked at; anything else is reported and replaced by an empty
 // Object.
 SyntaxTree parse_json(const SourceManager& sources, FileId file, Diagnostics& diags,
                       JsonStrings strings = JsonStrings::Templates);
@@ -44,6 +44,9 @@ NodeId parse_json_string_as_expression(const SourceManager& sources, SyntaxTree&
 // The same as a template: for a property name where names are evaluated (an object within an expression). Always
 // a Template.
 NodeId parse_json_string_as_template(const SourceManager& sources, SyntaxTree& tree, NodeId string, Diagnostics& diags);
+
+// Whether the node is a JSON string or property name, as opposed to native syntax inside one.
+bool is_json_string(const SyntaxTree& tree, NodeId node);
 
 // A JSON string node, or property name, as JSON alone reads it: `${` and `$${` are left as they are.
 std::string json_string_text(const SourceManager& sources, const SyntaxTree& tree, NodeId string);

@@ -46,6 +46,10 @@ void add_providers(const load::Module& module, const Names& names, std::vector<P
       constraints += (constraints.empty() ? "" : ", ") + part;
     out.push_back({required.source, std::move(constraints), required.range});
   }
+  for (const load::ProviderConfig& provider : module.providers)
+    if (!provider.version.empty())
+      out.push_back({module.provider_address(names.text(provider.local_name.id), names), provider.version,
+                     provider.version_range});
   // A provider that is used without being required is in the default namespace. Its first use is enough.
   std::unordered_set<std::string_view> seen;
   auto use = [&](std::string_view name, SourceRange range) {

@@ -21,10 +21,25 @@ namespace {
 // Property names that JSON uses for comments.
 constexpr std::string_view kJsonComment = "//";
 
+// A FileContext whose tree is only read, as it must be after loading.
+struct ReadContext {
+  const SourceManager& sources;
+  Names& names;
+  Diagnostics& diags;
+  const SyntaxTree& tree;
+
+  Expr expr(NodeId node) const { return {&tree, node}; }
+  SourceRange range(NodeId node) const { return tree.range(node); }
+  std::string_view text(NodeId node) const { return sources.text(tree.range(node)); }
+};
+
+const BodySchema kOpen{"a block", {}, {}, true};
+const BodySchema kOnlyArguments{"a block", {}, {}, true, false};
+
 SourceRange one_byte(SourceRange range, uint32_t at) { return {range.file, at, at + 1}; }
 
 // The opening brace of a native block's body.
-SourceRange opening_brace(const FileContext& context, SourceRange header, NodeId body) {
+SourceRange opening_brace(const ReadContext& context, SourceRange header, NodeId body) {
   SourceRange range = context.range(body);
   std::string_view text = context.sources.text(range.file);
   if (range.begin < text.size() && text[range.begin] == '{') return one_byte(range, range.begin);
@@ -35,7 +50,7 @@ SourceRange opening_brace(const FileContext& context, SourceRange header, NodeId
 }
 
 // Where JSON reports that something is missing.
-SourceRange json_missing(const FileContext& context, NodeId value) {
+SourceRange json_missing(const ReadContext& context, NodeId value) {
   SourceRange range = context.range(value);
   if (context.tree.kind(value) == NodeKind::Object && range.end > range.begin) return one_byte(range, range.end - 1);
   return one_byte(range, range.begin);
@@ -55,7 +70,7 @@ std::string labels_text(const BlockRow& row) {
 
 class Reader {
  public:
-  Reader(FileContext& context, const BodySchema& schema, bool partial)
+  Reader(const ReadContext& context, const BodySchema& schema, bool partial)
       : context_(context), tree_(context.tree), schema_(schema), partial_(partial) {
     content_.schema = &schema;
   }
@@ -74,7 +89,28 @@ class Reader {
     return std::move(content_);
   }
 
+  std::vector<Block> read_blocks(const Attribute& property, JsonBlockType type) {
+    static constexpr std::string_view kLabel[] = {"key"};
+    const BlockRow row{context_.names.text(property.name.id), std::span(kLabel, type.labelled ? 1 : 0)};
+    llvm::SmallVector<Name, 2> labels;
+    if (!type.labelled || tree_.kind(property.value.node) != NodeKind::Object ||
+        tree_.child_count(property.value.node) > 0)
+      json_block(row, property.name, property.value.node, labels);
+    std::vector<Block> blocks;
+    blocks.reserve(content_.blocks.size());
+    for (const RawBlock& raw : content_.blocks)
+      blocks.push_back({raw.type,
+                        {raw.labels.begin(), raw.labels.end()},
+                        tree_.range(raw.body.node),
+                        nested_body(raw.body, type.dynamic_blocks ? kOpen : kOnlyArguments)});
+    return blocks;
+  }
+
  private:
+  Body nested_body(const RawBody& body, const BodySchema& schema = kOpen) const {
+    return Reader(context_, schema, true).read(body).rest;
+  }
+
   size_t argument_row(std::string_view name) const {
     for (size_t i = 0; i < schema_.arguments.size(); ++i)
       if (same_text(schema_.arguments[i].name, name)) return i;
@@ -195,7 +231,7 @@ class Reader {
     for (uint32_t i = 1; i + 1 < count; ++i) block.labels.push_back(label(tree_.child(node, i)));
     if (!block.labels.empty()) block.header.end = block.labels.back().range.end;
     NodeId body = tree_.child(node, count - 1);
-    block.body = read_open_body(context_, {body, opening_brace(context_, block.header, body)});
+    block.body = nested_body({body, opening_brace(context_, block.header, body)});
     return block;
   }
 
@@ -257,7 +293,11 @@ class Reader {
     }
     if (text == kJsonComment) return;
     if (!schema_.open) return unknown_property(key_range, text);
-    if (text == "dynamic") return json_dynamic({context_.names.intern(text), key_range}, value);
+    // A provider may have an argument of that name too.
+    const NodeKind kind = tree_.kind(value);
+    const bool primitive = kind == NodeKind::Template || kind == NodeKind::Number || kind == NodeKind::Bool;
+    if (text == "dynamic" && schema_.dynamic_blocks && !primitive)
+      return json_dynamic({context_.names.intern(text), key_range}, value);
     content_.rest.attributes.push_back(json_attribute(key, value, text));
   }
 
@@ -315,19 +355,19 @@ class Reader {
       Name label{context_.names.intern(key_text(key)), tree_.range(key)};
       auto add = [&](NodeId body_node) {
         RawBody raw{body_node, json_missing(context_, body_node)};
-        Content content = read_body(context_, raw, schema::kDynamic);
+        Content content = Reader(context_, schema::kDynamic, false).read(raw);
         Block block{type, {label}, one_byte(tree_.range(inner), tree_.range(inner).begin), {}};
         block.body.range = raw.missing;
         block.body.json = true;
         for (const Attribute& attribute : content.arguments)
           if (attribute.value.valid()) block.body.attributes.push_back(attribute);
         for (const RawBlock& nested : content.blocks)
-          block.body.blocks.push_back({nested.type, {}, nested.header, read_open_body(context_, nested.body)});
+          block.body.blocks.push_back({nested.type, {}, nested.header, nested_body(nested.body)});
         content_.rest.blocks.push_back(std::move(block));
       };
       if (tree_.kind(inner) == NodeKind::Tuple)
         for (uint32_t i = 0; i < tree_.child_count(inner); ++i) add(tree_.child(inner, i));
-      else
+      else if (tree_.kind(inner) != NodeKind::Null)
         add(inner);
     });
   }
@@ -435,15 +475,13 @@ class Reader {
     attributes = std::move(kept);
   }
 
-  FileContext& context_;
+  ReadContext context_;
   const SyntaxTree& tree_;
   const BodySchema& schema_;
   bool partial_;
   Content content_;
   std::vector<std::string_view> misspelt_;  // arguments that were probably meant by unknown ones
 };
-
-const BodySchema kOpen{"a block", {}, {}, true};
 
 }  // namespace
 
@@ -454,11 +492,16 @@ const Attribute* Content::find(std::string_view name) const {
 }
 
 Content read_body(FileContext& context, const RawBody& body, const BodySchema& schema, bool partial) {
-  return Reader(context, schema, partial).read(body);
+  return Reader({context.sources, context.names, context.diags, context.tree}, schema, partial).read(body);
 }
 
-Body read_open_body(FileContext& context, const RawBody& body) {
-  return std::move(Reader(context, kOpen, true).read(body).rest);
+Body read_open_body(FileContext& context, const RawBody& body) { return read_body(context, body, kOpen).rest; }
+
+Body read_arguments(FileContext& context, const RawBody& body) { return read_body(context, body, kOnlyArguments).rest; }
+
+std::vector<Block> read_json_blocks(const SourceManager& sources, Names& names, Diagnostics& diags,
+                                    const Attribute& property, JsonBlockType type) {
+  return Reader({sources, names, diags, *property.value.tree}, kOpen, true).read_blocks(property, type);
 }
 
 RawBody file_body(FileContext& context) {
@@ -468,8 +511,8 @@ RawBody file_body(FileContext& context) {
   return {root, {range.file, range.begin, range.begin}};
 }
 
-void merge_escaped(FileContext& context, const RawBlock& block, Body& rest) {
-  Body escaped = read_open_body(context, block.body);
+void merge_escaped(FileContext& context, const RawBlock& block, Body& rest, bool dynamic_blocks) {
+  Body escaped = read_body(context, block.body, dynamic_blocks ? kOpen : kOnlyArguments).rest;
   llvm::DenseMap<uint32_t, SourceRange> seen;
   if (!rest.json)
     for (const Attribute& attribute : rest.attributes) seen.try_emplace(attribute.name.id.index, attribute.name.range);

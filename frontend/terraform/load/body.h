@@ -48,11 +48,22 @@ Content read_body(FileContext& context, const RawBody& body, const BodySchema& s
 // The body as it is, for a schema that is not known here.
 Body read_open_body(FileContext& context, const RawBody& body);
 
+// The same for a body without nested blocks, whose argument names are the user's.
+Body read_arguments(FileContext& context, const RawBody& body);
+
+// The blocks of a provider's type that a JSON property stands for.
+struct JsonBlockType {
+  bool labelled = false;
+  bool dynamic_blocks = true;  // false: it has an argument of that name
+};
+std::vector<Block> read_json_blocks(const SourceManager& sources, Names& names, Diagnostics& diags,
+                                    const Attribute& property, JsonBlockType type);
+
 // The file's own body.
 RawBody file_body(FileContext& context);
 
 // The body of a `_` block, whose arguments are never meta-arguments, joins `rest`.
-void merge_escaped(FileContext& context, const RawBlock& block, Body& rest);
+void merge_escaped(FileContext& context, const RawBlock& block, Body& rest, bool dynamic_blocks = true);
 
 // Reports a name that is none. The label or key itself is the place.
 bool check_identifier(FileContext& context, const Name& name, std::string_view what);

@@ -102,7 +102,9 @@ class ArgumentCheck {
     const Index& declared = variables_of(call.target);
     Index given;
     for (const Attribute& argument : call.arguments.attributes) {
-      given.insert(argument.name.id.index);
+      if (!given.insert(argument.name.id.index).second)
+        diags_.emit(argument.name.range, diag::DuplicateArgument, names_.text(argument.name.id))
+            .note(call.arguments.find(argument.name.id)->name.range, "first set here");
       if (!declared.contains(argument.name.id.index)) report_unknown(argument.name, target, call);
     }
     for (const Block& block : call.arguments.blocks) {

@@ -64,8 +64,8 @@ class ProviderCheck {
     Declared& declared = declared_[i];
     for (const ProviderConfig& provider : module(i).providers) {
       declared.blocks.try_emplace(provider.local_name.id.index, &provider);
-      bool empty = provider.config.attributes.empty() && provider.config.blocks.empty() && !provider.has_version &&
-                   !provider.for_each;
+      bool empty = provider.config.attributes.empty() && provider.config.blocks.empty() &&
+                   !provider.version_range.valid() && !provider.for_each;
       (empty ? declared.empty : declared.configured)
           .try_emplace(key_of(provider.local_name, provider.alias), &provider);
     }

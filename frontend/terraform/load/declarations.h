@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstdint>
+#include <memory>
 #include <optional>
 #include <string>
 #include <utility>
@@ -51,6 +52,8 @@ struct Body {
   SourceRange range;  // where a missing argument is reported: the opening brace, in JSON the closing one
   bool json = false;  // in JSON a nested block cannot be told from an attribute without a schema: all properties of a
                       // JSON body are attributes, except `dynamic`; one name may come more than once
+  // The body before an override with `null` or `[]` in JSON, which replaces an argument but leaves nested blocks.
+  std::shared_ptr<const Body> original = nullptr;
   const Attribute* find(NameId name) const {
     for (const Attribute& a : attributes)
       if (a.name.id == name) return &a;
@@ -80,6 +83,8 @@ struct Variable {
   Expr type_expr;       // absent: any
   TypeConstraint type;  // dynamic when absent or wrong
   Expr default_value;   // absent: required
+  // Its value, unless that is invalid. An override of `type` leaves it converted to the type that it was written for.
+  std::optional<Value> default_constant;
   std::optional<std::string> description;
   bool sensitive = false;
   bool ephemeral = false;
@@ -132,7 +137,8 @@ struct ProviderConfig {
   SourceRange alias_range;
   Expr for_each;
   SourceRange header;
-  bool has_version = false;  // the deprecated argument
+  std::string version;  // the deprecated argument
+  SourceRange version_range;
   Body config;
 };
 

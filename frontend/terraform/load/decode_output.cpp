@@ -29,7 +29,7 @@ void decode_output(FileContext& context, const RawBlock& block, Declarations& ou
 }
 
 void decode_locals(FileContext& context, const RawBlock& block, Declarations& out) {
-  Body body = read_open_body(context, block.body);
+  Body body = read_arguments(context, block.body);
   for (const Block& nested : body.blocks)
     context.diags.emit(nested.type.range, diag::UnknownBlock, context.names.text(nested.type.id), "a `locals` block")
         .help(fmt::format("write `{} = {{ ... }}`", context.names.text(nested.type.id)));

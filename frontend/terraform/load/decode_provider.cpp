@@ -44,13 +44,13 @@ void decode_provider(FileContext& context, const RawBlock& block, Declarations& 
       context.diags.emit(for_each->name.range, diag::ProviderForEachAlias);
   }
   if (const Attribute* version = content.find("version")) {
-    provider.has_version = true;
+    provider.version_range = version->range;
     if (context.test_file)
       context.diags.emit(version->value.range(), diag::TestProviderVersion);
     else
       context.diags.emit(version->value.range(), diag::ProviderVersionArgument);
     auto text = constant_string(context.sources, version->value, context.diags);
-    if (text) check_version_constraint(context, *text, version->value.range());
+    if (text && check_version_constraint(context, *text, version->value.range())) provider.version = std::move(*text);
   }
   if (!fault) out.module.providers.push_back(std::move(provider));
 }

@@ -105,7 +105,10 @@ void check_removed_target(FileContext& context, const Target& target) {
 
 void decode_removed(FileContext& context, const RawBlock& block, Declarations& out) {
   if (context.override_file) {
-    context.diags.emit(block.header, diag::OverrideIgnored, "removed");
+    if (context.dialect == Dialect::OpenTofu)
+      context.diags.emit(block.header, diag::NotOverridable, "removed");
+    else
+      context.diags.emit(block.header, diag::OverrideIgnored, "this `removed` block");
     return;
   }
   Content content = read_body(context, block.body, schema::kRemoved);

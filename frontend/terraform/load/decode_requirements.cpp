@@ -171,7 +171,7 @@ void decode_required_providers(FileContext& context, const RawBlock& block, Decl
     }
     out.required_providers_block = block.header;
   }
-  Body body = read_open_body(context, block.body);
+  Body body = read_arguments(context, block.body);
   for (const Block& nested : body.blocks)
     context.diags
         .emit(nested.type.range, diag::UnknownBlock, context.names.text(nested.type.id), "a `required_providers` block")

@@ -9,14 +9,16 @@
 #include "frontend/terraform/load/static_expr.h"
 #include "frontend/terraform/load/version.h"
 #include "ir/diagnostics/load.h"
+#include "ir/diagnostics/runtime.h"
 #include "ir/value/convert.h"
 
 namespace pravo::load {
 
 namespace {
 
-// The edition of the language that there is.
+// Each dialect has one edition.
 constexpr std::string_view kEdition = "TF2021";
+constexpr std::string_view kOpenTofuEdition = "tofu2024";
 
 // The experiment whose feature became part of the language, and whose opt-in still stands in configurations.
 constexpr std::string_view kConcludedHarmlessly = "ephemeral_values";
@@ -52,10 +54,10 @@ void decode_required_version(FileContext& context, const Attribute& attribute, D
   out.module.required_versions.emplace_back(constraint, attribute.range);
 }
 
-void decode_edition(FileContext& context, Expr expr) {
+void decode_edition(FileContext& context, Expr expr, std::string_view edition) {
   auto keyword = as_keyword(context.sources, static_view(context, expr));
-  if (keyword && *keyword == kEdition) return;
-  context.diags.emit(expr.range(), diag::LanguageEdition, kEdition);
+  if (keyword && *keyword == edition) return;
+  context.diags.emit(expr.range(), diag::LanguageEdition, edition);
 }
 
 void decode_experiments(FileContext& context, const Attribute& attribute) {
@@ -95,7 +97,7 @@ void decode_backend(FileContext& context, const RawBlock& block, std::string typ
   backend = Backend{std::move(type), block.header, read_open_body(context, block.body)};
 }
 
-// An argument that is no constant is left out, and `computed` becomes its location. Only a run needs the value.
+// An argument that is no constant is left out, and `computed` becomes its location.
 Value constant_body(FileContext& context, const Body& body, SourceRange& computed) {
   std::map<std::string_view, Value> members;
   for (const Attribute& attribute : body.attributes) {
@@ -132,6 +134,8 @@ void decode_provider_meta(FileContext& context, const RawBlock& block, Declarati
     }
   ProviderMeta meta{provider, block.header, {}, {}};
   meta.value = constant_body(context, read_open_body(context, block.body), meta.computed);
+  if (meta.computed.valid())
+    context.diags.emit(meta.computed, diag::InvalidProviderMeta, text, "its arguments must be constants");
   out.module.provider_metas.push_back(std::move(meta));
 }
 
@@ -164,9 +168,7 @@ void decode_compatible_with(FileContext& context, const RawBlock& block) {
 // The block of OpenTofu that says which language a module is written in.
 void decode_language(FileContext& context, const RawBlock& block, Declarations&) {
   Content content = read_body(context, block.body, schema::kLanguage);
-  if (Expr edition = content.value("edition"))
-    if (!as_keyword(context.sources, static_view(context, edition)))
-      context.diags.emit(edition.range(), diag::InvalidReference, "an edition name");
+  if (Expr edition = content.value("edition")) decode_edition(context, edition, kOpenTofuEdition);
   if (const Attribute* experiments = content.find("experiments")) decode_experiments(context, *experiments);
   for (const RawBlock& nested : content.blocks) decode_compatible_with(context, nested);
 }
@@ -180,7 +182,7 @@ bool check_version_constraint(FileContext& context, std::string_view text, Sourc
 void decode_terraform(FileContext& context, const RawBlock& block, Declarations& out) {
   Content content = read_body(context, block.body, schema::kTerraform);
   if (const Attribute* version = content.find("required_version")) decode_required_version(context, *version, out);
-  if (Expr language = content.value("language")) decode_edition(context, language);
+  if (Expr language = content.value("language")) decode_edition(context, language, kEdition);
   if (const Attribute* experiments = content.find("experiments")) decode_experiments(context, *experiments);
   for (const RawBlock& nested : content.blocks) {
     std::string_view type = nested.row->name;

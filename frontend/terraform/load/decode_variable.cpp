@@ -58,10 +58,8 @@ void check_default_value(const SourceManager& sources, const Names& names, const
 
 void check_variable_default(const SourceManager& sources, const Names& names, const Variable& variable,
                             SourceRange place, Diagnostics& diags) {
-  if (!variable.default_value) return;
-  Diagnostics quiet;  // what is no constant was reported when the block was read
-  auto value = evaluate_constant(sources, variable.default_value, quiet);
-  if (value) check_default_value(sources, names, variable, *value, place, diags);
+  if (variable.default_constant)
+    check_default_value(sources, names, variable, *variable.default_constant, place, diags);
 }
 
 void check_const_variable(const Names& names, const Variable& variable, Diagnostics& diags) {
@@ -90,9 +88,8 @@ void decode_variable(FileContext& context, const RawBlock& block, Declarations& 
   check_const_variable(context.names, variable, context.diags);
 
   variable.default_value = content.value("default");
-  if (const auto value = evaluate_constant(context.sources, variable.default_value, context.diags))
-    check_default_value(context.sources, context.names, variable, *value, variable.default_value.range(),
-                        context.diags);
+  variable.default_constant = evaluate_constant(context.sources, variable.default_value, context.diags);
+  check_variable_default(context.sources, context.names, variable, variable.default_value.range(), context.diags);
 
   for (const RawBlock& nested : content.blocks) {
     CheckRule rule = decode_check_rule(context, nested);

@@ -153,7 +153,7 @@ void EncryptionSources::add_declarations(FileId file, std::map<std::string, Expr
   if (tree == nullptr) return;
   FileContext context{sources_, names_, diags_, *tree};
   for (const RawBlock& block : read_body(context, file_body(context), kTopLevel).blocks) {
-    for (const Attribute& attribute : read_open_body(context, block.body).attributes) {
+    for (const Attribute& attribute : read_arguments(context, block.body).attributes) {
       const std::string_view name = names_.text(attribute.name.id);
       if (block.labels.empty())
         out[fmt::format("local.{}", name)] = attribute.value;

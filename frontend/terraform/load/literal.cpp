@@ -162,8 +162,7 @@ class Evaluator {
   }
 
   Maybe eval_template(NodeId node) {
-    if (tree_.kind(node) == NodeKind::Template && tree_.has(node, hcl::kJson))
-      return Value::string(hcl::json_string_text(sources_, tree_, node));
+    if (hcl::is_json_string(tree_, node)) return Value::string(hcl::json_string_text(sources_, tree_, node));
     if (const auto plain = hcl::plain_string(sources_, tree_, node)) return Value::string(*plain);
     auto parts = hcl::template_parts(sources_, tree_, node);
     if (parts.empty()) return Value::string("");
@@ -215,7 +214,8 @@ class Evaluator {
   }
 
   Maybe eval_key(NodeId key) {
-    if (tree_.kind(key) == NodeKind::Name) return Value::string(sources_.text(tree_.range(key)));
+    if (std::string name; tree_.kind(key) == NodeKind::Name && hcl::literal_text(sources_, tree_, key, &name))
+      return Value::string(name);
     return eval(key);
   }
 
@@ -233,6 +233,8 @@ class Evaluator {
       entries.emplace_back(std::move(*key), std::move(*value));
     }
     auto object = make_object(std::move(entries));
+    if (object.ok() && object->length() < count && hcl::is_json_string(tree_, tree_.child(tree_.child(node, 0), 0)))
+      return report(node, "the object has two properties of the same name");
     if (object.ok()) return std::move(object).value();
     int argument = object.error().argument;
     NodeId at = argument >= 0 && static_cast<uint32_t>(argument) < count
@@ -450,7 +452,7 @@ class Evaluator {
 bool is_scalar(const SyntaxTree& tree, NodeId node) {
   NodeKind kind = tree.kind(node);
   return kind == NodeKind::Number || kind == NodeKind::Bool || kind == NodeKind::Null ||
-         (kind == NodeKind::Template && tree.has(node, hcl::kJson));
+         hcl::is_json_string(tree, node);
 }
 
 // A bare word refers to nothing: it lacks its quotes, or is a constant of another language.

@@ -1,8 +1,11 @@
 // Override files. An argument that an override gives replaces the original's; nested blocks of a type replace all
-// that the original has of it.
+// that the original has of it. Where Terraform or OpenTofu ignores an override, applying it would change their
+// objects, so it is ignored with a warning (docs/reference/syntax.md).
 #include "frontend/terraform/load/merge.h"
 #include "frontend/terraform/load/decode.h"
+#include "frontend/terraform/load/json_blocks.h"
 #include "ir/diagnostics/load.h"
+#include "ir/text/text_format.h"
 
 #include <algorithm>
 
@@ -15,33 +18,28 @@ namespace pravo::load {
 
 namespace {
 
-// The block type that a block adds to: of `dynamic "x"` that is x.
-NameId block_type(const Block& block, NameId dynamic) {
-  return block.type.id == dynamic && !block.labels.empty() ? block.labels[0].id : block.type.id;
-}
-
 void merge_body(Body& base, Body& overriding, const Names& names) {
-  NameId dynamic = names.find("dynamic");
+  if (std::ranges::any_of(overriding.attributes, is_empty_json_property)) base.original = std::make_shared<Body>(base);
   llvm::DenseMap<uint32_t, size_t> arguments;
   llvm::DenseSet<uint32_t> replaced;
   for (size_t i = 0; i < base.attributes.size(); ++i) arguments.try_emplace(base.attributes[i].name.id.index, i);
-  for (const Block& block : overriding.blocks) replaced.insert(block_type(block, dynamic).index);
+  for (const Block& block : overriding.blocks) replaced.insert(generated_type(block, names).index);
   for (const Attribute& attribute : overriding.attributes) replaced.insert(attribute.name.id.index);
-  std::erase_if(base.blocks, [&](const Block& block) { return replaced.contains(block_type(block, dynamic).index); });
+  std::erase_if(base.blocks, [&](const Block& block) { return replaced.contains(generated_type(block, names).index); });
 
   std::vector<Attribute> added;
   for (Attribute& attribute : overriding.attributes) {
     auto at = arguments.find(attribute.name.id.index);
     // In JSON a name may come several times, as several blocks.
     bool json = attribute.value.tree->json;
-    if (at != arguments.end() && !json)
+    if (at != arguments.end() && !json && !base.json)
       base.attributes[at->second] = std::move(attribute);
     else
       added.push_back(std::move(attribute));
   }
   llvm::DenseSet<uint32_t> dropped;
   for (const Attribute& attribute : added) dropped.insert(attribute.name.id.index);
-  for (const Block& block : overriding.blocks) dropped.insert(block_type(block, dynamic).index);
+  for (const Block& block : overriding.blocks) dropped.insert(generated_type(block, names).index);
   std::erase_if(base.attributes, [&](const Attribute& a) { return dropped.contains(a.name.id.index); });
   base.attributes.insert(base.attributes.end(), std::make_move_iterator(added.begin()),
                          std::make_move_iterator(added.end()));
@@ -50,12 +48,18 @@ void merge_body(Body& base, Body& overriding, const Names& names) {
   base.json = base.json || overriding.json;
 }
 
-// Terraform accepts `deprecated` in an override file, but ignores it.
-template <class Declaration>
-void merge_deprecated(Declaration& base, Declaration& from, Dialect dialect) {
-  if (!from.deprecated || dialect != Dialect::OpenTofu) return;
-  base.deprecated = std::move(from.deprecated);
-  base.deprecated_range = from.deprecated_range;
+void convert_default(Variable& variable) {
+  if (!variable.default_constant) return;
+  if (Result<Value> converted = convert_with_defaults(*variable.default_constant, variable.type); converted.ok())
+    variable.default_constant = std::move(*converted);
+}
+
+bool have_same_effect(const Type& type, const Defaults& a, const Defaults& b) {
+  std::string first;
+  std::string second;
+  text::append_type(first, type, &a);
+  text::append_type(second, type, &b);
+  return first == second;
 }
 
 class Merge {
@@ -97,14 +101,30 @@ class Merge {
     diags_.emit(range, diag::OverrideWithoutBase, kind, name);
   }
 
-  void refuse_depends_on(const std::vector<Expr>& depends_on, SourceRange range) {
-    if (range.valid())
-      diags_.emit(depends_on.empty() ? range : depends_on[0].range(), diag::NotOverridable, "depends_on");
+  void warn_ignored(SourceRange range, std::string_view what) {
+    if (range.valid()) diags_.emit(range, diag::OverrideIgnored, what);
+  }
+
+  template <class Declaration>
+  void refuse_depends_on(const Declaration& from) {
+    if (from.depends_on.empty())
+      warn_ignored(from.depends_on_range, "an empty `depends_on`");
+    else
+      diags_.emit(from.depends_on[0].range(), diag::NotOverridable, "depends_on");
+  }
+
+  template <class Declaration>
+  void merge_deprecated(Declaration& base, Declaration& from) {
+    if (!from.deprecated) return;
+    if (module_.dialect != Dialect::OpenTofu) return warn_ignored(from.deprecated_range, "`deprecated`");
+    base.deprecated = std::move(from.deprecated);
+    base.deprecated_range = from.deprecated_range;
   }
 
   void apply_terraform(Module& from) {
     if (!from.required_versions.empty()) module_.required_versions = std::move(from.required_versions);
     if (from.backend) module_.backend = std::move(from.backend);
+    for (const ProviderMeta& meta : from.provider_metas) warn_ignored(meta.header, "this `provider_meta` block");
     for (RequiredProvider& required : from.required_providers) {
       auto at = std::find_if(module_.required_providers.begin(), module_.required_providers.end(),
                              [&](const RequiredProvider& r) { return r.local_name.id == required.local_name.id; });
@@ -119,7 +139,7 @@ class Merge {
     Variable* base = find(module_.variables, variables_, from.name.id);
     if (base == nullptr) return missing_base(from.header, "variable", names_.text(from.name.id));
     if (from.description) base->description = std::move(from.description);
-    merge_deprecated(*base, from, module_.dialect);
+    merge_deprecated(*base, from);
     if (from.sensitive_range.valid()) {
       base->sensitive = from.sensitive;
       base->sensitive_range = from.sensitive_range;
@@ -139,10 +159,17 @@ class Merge {
       base->nullable_range = from.nullable_range;
     }
     if (from.type_expr) {
+      convert_default(*base);
+      convert_default(from);
+      if (!have_same_effect(from.type.type, from.type.defaults, base->type.defaults))
+        warn_ignored(from.type_expr.range(), "a change to the defaults of optional attributes");
       base->type_expr = from.type_expr;
-      base->type = std::move(from.type);
+      base->type.type = from.type.type;
     }
-    if (from.default_value) base->default_value = from.default_value;
+    if (from.default_value) {
+      base->default_value = from.default_value;
+      base->default_constant = std::move(from.default_constant);
+    }
     if (check) check_variable_default(sources_, names_, *base, from.header, diags_);
   }
 
@@ -153,7 +180,7 @@ class Merge {
   }
 
   void merge_output(Output& from) {
-    refuse_depends_on(from.depends_on, from.depends_on_range);
+    refuse_depends_on(from);
     Output* base = find(module_.outputs, outputs_, from.name.id);
     if (base == nullptr) return missing_base(from.header, "output", names_.text(from.name.id));
     if (from.value) base->value = from.value;
@@ -162,7 +189,7 @@ class Merge {
       base->type = std::move(from.type);
     }
     if (from.description) base->description = std::move(from.description);
-    merge_deprecated(*base, from, module_.dialect);
+    merge_deprecated(*base, from);
     if (from.sensitive_range.valid()) {
       base->sensitive = from.sensitive;
       base->sensitive_range = from.sensitive_range;
@@ -186,19 +213,23 @@ class Merge {
                      fmt::format("{}.{}", names_.text(from.local_name.id), names_.text(from.alias.id)));
       return;
     }
-    base->has_version = base->has_version || from.has_version;
-    if (from.for_each) base->for_each = from.for_each;
+    if (from.version_range.valid()) {
+      base->version = std::move(from.version);
+      base->version_range = from.version_range;
+    }
+    warn_ignored(from.for_each.range(), "`for_each` of a provider");
     merge_body(base->config, from.config, names_);
   }
 
   void merge_resource(Resource& from) {
-    refuse_depends_on(from.depends_on, from.depends_on_range);
+    if (from.mode == ResourceMode::Ephemeral && module_.dialect != Dialect::OpenTofu)
+      return warn_ignored(from.header, "this `ephemeral` block");
+    refuse_depends_on(from);
     auto at = resources_.find(resource_key(from));
     if (at == resources_.end()) {
       std::string name = fmt::format("{}.{}", names_.text(from.type.id), names_.text(from.name.id));
-      // Terraform passes over such an ephemeral resource without a word.
       if (from.mode == ResourceMode::Ephemeral)
-        diags_.emit(from.header, diag::OverrideIgnored, "ephemeral");
+        missing_base(from.header, "ephemeral resource", name);
       else if (from.mode == ResourceMode::Action)
         missing_base(from.header, "action", name);
       else
@@ -216,15 +247,17 @@ class Merge {
 
   template <class Block>
   void merge_repetition(Block& base, const Block& from) {
-    if (from.count || from.for_each) {
+    if (base.count && from.for_each) {
+      warn_ignored(from.for_each.range(), "`for_each` for a block with `count`");
+    } else if (from.count || from.for_each) {
       base.count = from.count;
       base.for_each = from.for_each;
     }
-    if (from.enabled) base.enabled = from.enabled;
+    warn_ignored(from.enabled.range(), "`enabled`");
     check_enabled(diags_, base.enabled, base.count, base.for_each);
   }
 
-  static void merge_lifecycle(Resource& base, Resource& from) {
+  void merge_lifecycle(Resource& base, Resource& from) {
     if (!base.lifecycle_range.valid()) base.lifecycle_range = from.lifecycle_range;
     if (from.create_before_destroy_set) {
       base.create_before_destroy = from.create_before_destroy;
@@ -236,20 +269,21 @@ class Merge {
       base.prevent_destroy_set = true;
     }
     if (from.destroy) base.destroy = from.destroy;
-    if (from.ignore_changes_range.valid()) {
+    if (base.ignore_all_changes && !from.ignore_all_changes) {
+      warn_ignored(from.ignore_changes_range, "a list in place of `ignore_changes = all`");
+    } else if (!from.ignore_all_changes && from.ignore_changes.empty()) {
+      warn_ignored(from.ignore_changes_range, "an empty `ignore_changes`");
+    } else {
       base.ignore_all_changes = from.ignore_all_changes;
       base.ignore_changes = std::move(from.ignore_changes);
       base.ignore_changes_range = from.ignore_changes_range;
     }
     if (!from.action_triggers.empty()) base.action_triggers = std::move(from.action_triggers);
-    if (from.replace_triggered_by_range.valid()) {
-      base.replace_triggered_by = std::move(from.replace_triggered_by);
-      base.replace_triggered_by_range = from.replace_triggered_by_range;
-    }
+    warn_ignored(from.replace_triggered_by_range, "`replace_triggered_by`");
   }
 
   void merge_call(ModuleCall& from) {
-    refuse_depends_on(from.depends_on, from.depends_on_range);
+    refuse_depends_on(from);
     ModuleCall* base = find(module_.calls, calls_, from.name.id);
     if (base == nullptr) return missing_base(from.header, "module call", names_.text(from.name.id));
     if (from.source_range.valid()) {
@@ -266,15 +300,11 @@ class Merge {
     if (from.ignore_nested_deprecations_range.valid())
       base->ignore_nested_deprecations = from.ignore_nested_deprecations;
     merge_repetition(*base, from);
-    if (from.providers_range.valid()) base->providers_range = from.providers_range;
-    for (auto& passed : from.providers) {
-      auto at = std::find_if(base->providers.begin(), base->providers.end(), [&](const auto& p) {
-        return p.first.local_name.id == passed.first.local_name.id && p.first.alias.id == passed.first.alias.id;
-      });
-      if (at == base->providers.end())
-        base->providers.push_back(std::move(passed));
-      else
-        *at = std::move(passed);
+    if (from.providers.empty()) {
+      warn_ignored(from.providers_range, "an empty `providers`");
+    } else {
+      base->providers = std::move(from.providers);
+      base->providers_range = from.providers_range;
     }
     merge_body(base->arguments, from.arguments, names_);
   }

@@ -161,7 +161,7 @@ const BodySchema kAction{"an `action` block", kActionArguments, kActionBlocks};
 const BodySchema kActionTrigger{"an `action_trigger` block", kActionTriggerArguments};
 const BodySchema kLifecycle{"a `lifecycle` block", kLifecycleArguments, kLifecycleBlocks};
 const BodySchema kProvisioner{"a `provisioner` block", kProvisionerArguments, kProvisionerBlocks, true};
-const BodySchema kModule{"a `module` block", kModuleArguments, kModuleBlocks, true};
+const BodySchema kModule{"a `module` block", kModuleArguments, kModuleBlocks, true, false};
 const BodySchema kModuleLifecycle{"the `lifecycle` block of a module call", kModuleLifecycleArguments, {}};
 const BodySchema kCheck{"a `check` block", {}, kCheckBlocks};
 const BodySchema kCheckRule{"a condition", kCheckRuleArguments, {}};

@@ -37,7 +37,8 @@ struct BodySchema {
   std::string_view what;  // in messages: "a `variable` block"
   std::span<const ArgumentRow> arguments = {};
   std::span<const BlockRow> blocks = {};
-  bool open = false;  // what has no row belongs to somebody else's schema
+  bool open = false;           // what has no row belongs to somebody else's schema
+  bool dynamic_blocks = true;  // of an open schema; otherwise the JSON property `dynamic` is an argument
 };
 
 namespace schema {

@@ -19,7 +19,7 @@ std::string quoted(std::string_view text) {
 Expr static_view(FileContext& context, Expr expr) {
   if (!expr || !context.tree.json) return expr;
   // Only strings straight from JSON: the nodes inside of one are native syntax already.
-  if (context.tree.kind(expr.node) != NodeKind::Template || !context.tree.has(expr.node, hcl::kJson)) return expr;
+  if (!hcl::is_json_string(context.tree, expr.node)) return expr;
   NodeId inner = hcl::parse_json_string_as_expression(context.sources, context.tree, expr.node, context.diags);
   if (!inner.valid()) return {};
   return context.expr(inner);
@@ -75,7 +75,8 @@ bool append_step(const SourceManager& sources, const SyntaxTree& tree, NodeId no
   NodeId operand = tree.child(node, 1);
   ReferenceStep step;
   if (tree.kind(node) == NodeKind::GetAttr) {
-    step.text = normalize_nfc(sources.text(tree.range(operand)));
+    hcl::literal_text(sources, tree, operand, &step.text);
+    step.text = normalize_nfc(step.text);
   } else {
     auto key = constant_key(sources, tree, operand);
     if (!key && !computed) return false;

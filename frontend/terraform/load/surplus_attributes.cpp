@@ -66,7 +66,7 @@ class SurplusSearch {
 
   std::optional<std::string> literal_key(Expr key) const {
     if (key.tree->kind(key.node) == hcl::NodeKind::Name) return std::string(sources_.text(key.range()));
-    if (!key.tree->json) return as_quoted_text(sources_, key);
+    if (!hcl::is_json_string(*key.tree, key.node)) return as_quoted_text(sources_, key);
     std::string text = hcl::json_string_text(sources_, *key.tree, key.node);
     if (text.find("${") != std::string::npos || text.find("%{") != std::string::npos) return std::nullopt;
     return text;

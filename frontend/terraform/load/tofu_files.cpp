@@ -49,7 +49,7 @@ class Outline {
   void add(FileContext& context, const RawBlock& block) {
     const std::string_view type = block.row->name;
     if (type == "language") return;
-    const Body body = read_open_body(context, block.body);
+    const Body body = read_arguments(context, block.body);
     if (type != "terraform" && type != "locals") return add(context, type, block.labels, text_of(body));
     // In JSON a nested block is an attribute.
     auto counts = [&](NameId name) {

@@ -3,6 +3,7 @@
 #include <utility>
 #include <vector>
 
+#include "frontend/hcl/json_text.h"
 #include "frontend/terraform/load/literal.h"
 #include "frontend/terraform/load/static_expr.h"
 #include "ir/base/unicode.h"
@@ -46,7 +47,9 @@ class Parser {
   std::nullopt_t report(NodeId node, std::string_view fact) { return report(tree_.range(node), fact); }
 
   std::string_view text(NodeId node) const { return sources_.text(tree_.range(node)); }
-  Str name(NodeId node) const { return normalized(text(node)); }
+  Str name(NodeId node) const {
+    return tree_.json ? normalized(hcl::decode_json_text(text(node))) : normalized(text(node));
+  }
 
   Maybe type_at(NodeId node) {
     switch (tree_.kind(node)) {

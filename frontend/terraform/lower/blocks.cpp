@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <iterator>
 
+#include "frontend/terraform/load/json_blocks.h"
 #include "ir/diagnostics/load.h"
 #include "ir/diagnostics/lower.h"
 
@@ -57,11 +58,17 @@ std::string BodyLowering::shown(Subject subject) const {
   return fmt::format("{} `{}`", subject.kind, text(subject.name));
 }
 
-Ref BodyLowering::lower_body(const load::Body& body, const SchemaBlock* schema, Subject subject, const Context& context,
-                             InstId user) {
+Ref BodyLowering::lower_body(const load::Body& written, const SchemaBlock* schema, Subject subject,
+                             const Context& context, InstId user) {
+  const load::Body resolved =
+      written.json ? load::resolve_json_blocks(written, schema, shared_.sources, shared_.names, shared_.diags)
+                   : load::Body();
+  const load::Body& body = written.json ? resolved : written;
   BodyBuild build(body, schema, subject, context, user);
   const Context* outer = std::exchange(context_, &context);
+  may_be_block_ = schema == nullptr;
   for (const load::Attribute& attribute : body.attributes) add_attribute(build, attribute);
+  may_be_block_ = false;
   for (const load::Block& block : body.blocks) add_block(build, block);
   if (schema != nullptr) check_missing(build);
   Ref object = finish_body(build);
@@ -75,11 +82,7 @@ void BodyLowering::add_attribute(BodyBuild& build, const load::Attribute& attrib
   if (build.schema != nullptr) {
     known = build.schema->attribute(name);
     if (known == nullptr) {
-      if (const SchemaNestedBlock* nested = build.schema->block(name)) {
-        if (attribute.value.tree->json) {
-          add_json_blocks(build, attribute, *nested);
-          return;
-        }
+      if (build.schema->block(name) != nullptr) {
         report_certain(attribute.name.range, diag::ArgumentIsBlock, name);
       } else {
         std::vector<std::string_view> names;
@@ -263,53 +266,6 @@ void BodyLowering::add_dynamic(BodyBuild& build, const load::Block& block) {
   blocks.values.push_back(list);
   blocks.spread.push_back(true);
   blocks.labels.push_back(NameId());
-}
-
-// In JSON a nested block is a property: an object, or an array of objects; one more level of objects for a label.
-void BodyLowering::add_json_blocks(BodyBuild& build, const load::Attribute& attribute,
-                                   const SchemaNestedBlock& schema) {
-  const hcl::SyntaxTree& tree = *attribute.value.tree;
-  hcl::NodeId n = attribute.value.node;
-  if (schema.nesting == NestingMode::Map && tree.kind(n) == hcl::NodeKind::Object) {
-    for (uint32_t i = 0; i < tree.child_count(n); ++i) {
-      hcl::NodeId item = tree.child(n, i);
-      std::string label;
-      hcl::literal_text(shared_.sources, tree, tree.child(item, 0), &label);
-      add_json_block(build, attribute.name, schema, {&tree, tree.child(item, 1)}, name(label));
-    }
-    return;
-  }
-  if (tree.kind(n) == hcl::NodeKind::Tuple && schema.nesting != NestingMode::Map) {
-    for (uint32_t i = 0; i < tree.child_count(n); ++i)
-      add_json_block(build, attribute.name, schema, {&tree, tree.child(n, i)}, NameId());
-    return;
-  }
-  add_json_block(build, attribute.name, schema, attribute.value, NameId());
-}
-
-void BodyLowering::add_json_block(BodyBuild& build, const load::Name& type, const SchemaNestedBlock& schema,
-                                  load::Expr value, NameId label) {
-  const hcl::SyntaxTree& tree = *value.tree;
-  if (tree.kind(value.node) != hcl::NodeKind::Object) {
-    report_certain(value.range(), diag::BlockShape, text(type.id));
-    return;
-  }
-  load::Body body;
-  body.json = true;
-  body.range = value.range();
-  for (uint32_t i = 0; i < tree.child_count(value.node); ++i) {
-    hcl::NodeId item = tree.child(value.node, i);
-    std::string property;
-    hcl::literal_text(shared_.sources, tree, tree.child(item, 0), &property);
-    if (property == "//") continue;
-    body.attributes.push_back(
-        {{name(property), tree.range(tree.child(item, 0))}, {&tree, tree.child(item, 1)}, tree.range(item)});
-  }
-  Ref object = lower_body(body, &schema.block, {"block", type.id}, build.context, build.user);
-  BlockGroup& blocks = group(build, type, &schema);
-  blocks.values.push_back(object);
-  blocks.spread.push_back(false);
-  blocks.labels.push_back(label);
 }
 
 // Blocks of which there is one, altogether or under each label.

@@ -1,7 +1,5 @@
 #include "frontend/terraform/lower/body.h"
 
-#include "frontend/terraform/load/literal.h"
-#include "frontend/terraform/load/static_expr.h"
 #include "ir/text/text_format.h"
 
 namespace pravo::lower {
@@ -55,26 +53,12 @@ Ref BodyLowering::lower(load::Expr expr, const Context& context) {
   return value;
 }
 
-// A default refers to nothing; one that does was reported when it was read.
-bool BodyLowering::is_constant(load::Expr expr) const {
-  bool constant = !load::has_error(expr);
-  if (expr.tree->json) return constant;  // its strings and property names are literal
-  load::each_reference(shared_.sources, expr, [&](const load::Reference&) { constant = false; });
-  load::each_call(expr, [&](SourceRange, SourceRange) { constant = false; });
-  return constant;
-}
-
 void BodyLowering::lower_variables() {
   for (uint32_t i = 0; i < module_.variables.size(); ++i) {
     const load::Variable& variable = module_.variables[i];
-    if (!variable.default_value || !is_constant(variable.default_value)) continue;
-    // One value, whatever it is written with: whoever needs a default reads it without evaluating anything. What can
-    // be wrong with it was reported when it was read.
-    Diagnostics reported;
-    std::optional<Value> value = load::evaluate_constant(shared_.sources, variable.default_value, reported);
-    if (!value) continue;
-    TypeId type = types_.intern(value->type());
-    Ref constant = this->constant(*std::move(value), variable.default_value.range(), type);
+    if (!variable.default_constant) continue;
+    TypeId type = types_.intern(variable.default_constant->type());
+    Ref constant = this->constant(*variable.default_constant, variable.default_value.range(), type);
     InstId inst = body_.variables[i].inst;
     set_operands(inst, {constant});
     body_.inst(inst).flags |= kHasDefault;

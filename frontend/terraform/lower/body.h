@@ -11,7 +11,8 @@
 //   inference.cpp    types that cannot fit
 //   dormant.cpp      errors that are left to the run
 //   blocks.cpp       bodies against a schema or without, `dynamic`
-//   resources.cpp    resources, providers, provisioners
+//   resources.cpp    resources, providers
+//   provisioners.cpp provisioners and their connections
 //   modules.cpp      module calls
 //   actions.cpp      action triggers
 //   instances.cpp    `enabled`, and the instances of providers
@@ -93,7 +94,6 @@ class BodyLowering {
   std::vector<uint32_t> order_of_locals() const;
 
   // --- entry points
-  bool is_constant(load::Expr expr) const;
   void lower_variables();
   void lower_locals();
   void lower_outputs();
@@ -109,6 +109,7 @@ class BodyLowering {
   Ref object(hcl::NodeId n);
   bool is_json_template(hcl::NodeId key) const;
   Ref json_template(hcl::NodeId key);
+  void check_json_keys(hcl::NodeId object);
   bool static_key(hcl::NodeId key, NameId* name);
   static void keep_last(llvm::SmallVectorImpl<NameId>& names, Refs& values);
   bool is_ambiguous_key(hcl::NodeId key) const;
@@ -309,7 +310,7 @@ class BodyLowering {
     llvm::SmallDenseMap<uint32_t, uint32_t, 8> group_ids;
     std::vector<std::string_view> misspelt;  // what unknown arguments and blocks were probably meant to be
   };
-  Ref lower_body(const load::Body& body, const SchemaBlock* schema, Subject subject, const Context& context,
+  Ref lower_body(const load::Body& written, const SchemaBlock* schema, Subject subject, const Context& context,
                  InstId user);
   std::string shown(Subject subject) const;
   bool is_something(InstId id) const;
@@ -317,9 +318,6 @@ class BodyLowering {
   void add_attribute(BodyBuild& build, const load::Attribute& attribute);
   void add_block(BodyBuild& build, const load::Block& block);
   void add_dynamic(BodyBuild& build, const load::Block& block);
-  void add_json_blocks(BodyBuild& build, const load::Attribute& attribute, const SchemaNestedBlock& schema);
-  void add_json_block(BodyBuild& build, const load::Name& type, const SchemaNestedBlock& schema, load::Expr value,
-                      NameId label);
   BlockGroup& group(BodyBuild& build, const load::Name& type, const SchemaNestedBlock* schema);
   const SchemaNestedBlock* nested_schema(BodyBuild& build, const load::Name& type, bool* fault);
   Ref finish_body(BodyBuild& build);
@@ -335,8 +333,12 @@ class BodyLowering {
   // `lists`: for_each takes lists and tuples, too.
   void lower_expansion(InstId expand, load::Expr count, load::Expr for_each, const Context& context,
                        bool lists = false);
-  void lower_provisioners(uint32_t index);
   void lower_lifecycle(uint32_t index);
+
+  // --- provisioners.cpp
+  void lower_provisioners(uint32_t index);
+  Ref merge_connections(Ref inherited, Ref own);
+  void check_connection(Ref connection);
   void check_provisioner(const load::Provisioner& provisioner, InstId config);
   InstId provider_of(uint32_t index);
   std::vector<InstId> lower_depends_on(const std::vector<load::Expr>& exprs, const Context& context);
@@ -408,7 +410,8 @@ class BodyLowering {
   NameId name(std::string_view text) { return shared_.names.intern(text); }
   std::string_view text(NameId id) const { return shared_.names.text(id); }
   std::string_view text(SourceRange range) const { return shared_.sources.text(range); }
-  std::string_view text(hcl::NodeId n) const { return text(tree_->range(n)); }
+  std::string_view text(hcl::NodeId n) const { return tree_->json ? unescaped_text(n) : text(tree_->range(n)); }
+  std::string_view unescaped_text(hcl::NodeId n) const;
 
   Shared& shared_;
   const uint32_t module_index_;
@@ -445,6 +448,7 @@ class BodyLowering {
   unsigned latent_ = 0;     // inside the content of a dynamic block that may make no block
   unsigned guarded_ = 0;    // inside an arm, the body of a loop or splat, or an operand of `&&` or `||`
   bool in_provisioner_ = false;
+  bool may_be_block_ = false;  // without a schema, a JSON object may be a nested block
   bool in_provider_ = false;
   TestPlace test_place_ = TestPlace::None;
   bool used_provider_ = true;    // false: inside a provider configuration whose errors are latent

@@ -3,6 +3,8 @@
 
 #include <algorithm>
 
+#include "frontend/hcl/json_text.h"
+#include "ir/diagnostics/load.h"
 #include "ir/diagnostics/lower.h"
 #include "ir/value/convert.h"
 #include "ir/value/misfit.h"
@@ -117,9 +119,17 @@ Ref BodyLowering::tuple(NodeId n) {
   return {add(OpKind::Tuple, types_.tuple(types), elements, range), range};
 }
 
+// JSON encoders escape non-ASCII letters, also those of an identifier inside a template.
+std::string_view BodyLowering::unescaped_text(NodeId n) const {
+  const std::string_view raw = text(tree_->range(n));
+  const bool identifier = tree_->kind(n) == NodeKind::Name || tree_->kind(n) == NodeKind::Variable;
+  if (!identifier || raw.find('\\') == std::string_view::npos) return raw;
+  return text(shared_.names.intern(hcl::decode_json_text(raw)));
+}
+
 // A property name of JSON in which there is more than text. The tree holds names unparsed.
 bool BodyLowering::is_json_template(NodeId key) const {
-  if (!tree_->has(key, hcl::kJson)) return false;
+  if (!hcl::is_json_string(*tree_, key)) return false;
   std::string text = hcl::json_string_text(shared_.sources, *tree_, key);
   return text.find("${") != std::string::npos || text.find("%{") != std::string::npos;
 }
@@ -173,8 +183,21 @@ void BodyLowering::keep_last(llvm::SmallVectorImpl<NameId>& names, Refs& values)
   values.truncate(kept);
 }
 
+// Unlike native syntax, JSON allows a key only once in a value.
+void BodyLowering::check_json_keys(NodeId object) {
+  if (may_be_block_) return;
+  llvm::SmallDenseMap<uint32_t, SourceRange, 16> seen;
+  for (uint32_t i = 0; i < tree_->child_count(object); ++i) {
+    const NodeId key = tree_->child(tree_->child(object, i), 0);
+    const NameId written = name(hcl::json_string_text(shared_.sources, *tree_, key));
+    if (const auto [first, fresh] = seen.try_emplace(written.index, tree_->range(key)); !fresh)
+      report(tree_->range(key), diag::DuplicateArgument, text(written)).note(first->second, "first set here");
+  }
+}
+
 Ref BodyLowering::object(NodeId n) {
   const uint32_t count = tree_->child_count(n);
+  if (count > 1 && hcl::is_json_string(*tree_, tree_->child(tree_->child(n, 0), 0))) check_json_keys(n);
   llvm::SmallVector<NameId, 8> names(count);
   for (uint32_t i = 0; i < count; ++i)
     if (!static_key(tree_->child(tree_->child(n, i), 0), &names[i])) return keyed_object(n);

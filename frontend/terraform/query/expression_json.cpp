@@ -1,9 +1,9 @@
 #include "frontend/terraform/query/expression_json.h"
 
-#include <deque>
 #include <map>
 
 #include "frontend/hcl/parse.h"
+#include "frontend/terraform/load/json_blocks.h"
 #include "frontend/terraform/load/literal.h"
 #include "frontend/terraform/load/static_expr.h"
 #include "frontend/terraform/query/find_secrets.h"
@@ -155,45 +155,7 @@ std::string describe_dependency(const SourceManager& sources, load::Expr expr) {
 struct BodyExpressions::Nested {
   const SchemaNestedBlock* schema = nullptr;
   std::vector<std::pair<std::string, const load::Body*>> bodies;  // with their labels
-  std::deque<load::Body> made;                                    // of JSON
 };
-
-load::Body BodyExpressions::json_body(load::Expr object) {
-  const hcl::SyntaxTree& tree = *object.tree;
-  load::Body body;
-  body.json = true;
-  body.range = object.range();
-  for (uint32_t i = 0; i < tree.child_count(object.node); ++i) {
-    hcl::NodeId item = tree.child(object.node, i);
-    std::string property;
-    hcl::literal_text(sources_, tree, tree.child(item, 0), &property);
-    if (property == "//") continue;
-    body.attributes.push_back(
-        {{names_.intern(property), tree.range(tree.child(item, 0))}, {&tree, tree.child(item, 1)}, tree.range(item)});
-  }
-  return body;
-}
-
-void BodyExpressions::json_blocks(load::Expr value, Nested& nested) {
-  const hcl::SyntaxTree& tree = *value.tree;
-  auto add = [&](std::string label, hcl::NodeId node) {
-    if (tree.kind(node) != hcl::NodeKind::Object) return;
-    nested.made.push_back(json_body({&tree, node}));
-    nested.bodies.emplace_back(std::move(label), &nested.made.back());
-  };
-  if (tree.kind(value.node) == hcl::NodeKind::Tuple) {
-    for (uint32_t i = 0; i < tree.child_count(value.node); ++i) add({}, tree.child(value.node, i));
-  } else if (tree.kind(value.node) == hcl::NodeKind::Object && nested.schema->nesting == NestingMode::Map) {
-    for (uint32_t i = 0; i < tree.child_count(value.node); ++i) {
-      hcl::NodeId item = tree.child(value.node, i);
-      std::string label;
-      hcl::literal_text(sources_, tree, tree.child(item, 0), &label);
-      add(std::move(label), tree.child(item, 1));
-    }
-  } else {
-    add({}, value.node);
-  }
-}
 
 // Some attributes may be written as blocks, as older versions of the language had them.
 ExpressionText BodyExpressions::blocks_as_attribute(const std::vector<const load::Body*>& bodies,
@@ -249,17 +211,17 @@ void BodyExpressions::write_nested(JsonWriter& w, const Nested& nested) {
   }
 }
 
-void BodyExpressions::write(JsonWriter& w, const load::Body& body, const SchemaBlock& schema) {
+void BodyExpressions::write(JsonWriter& w, const load::Body& written, const SchemaBlock& schema) {
+  Diagnostics reported;  // by lowering
+  const load::Body resolved =
+      written.json ? load::resolve_json_blocks(written, &schema, sources_, names_, reported) : load::Body();
+  const load::Body& body = written.json ? resolved : written;
   std::map<std::string_view, ExpressionText> attributes;
   std::map<std::string_view, std::vector<const load::Body*>> old_style;
   std::map<std::string_view, Nested> blocks;
   for (const load::Attribute& attribute : body.attributes) {
     std::string_view name = names_.text(attribute.name.id);
-    if (const SchemaNestedBlock* block = schema.block(name); block != nullptr && attribute.value.tree->json) {
-      Nested& nested = blocks[name];
-      nested.schema = block;
-      json_blocks(attribute.value, nested);
-    } else if (const SchemaAttribute* known = schema.attribute(name)) {
+    if (const SchemaAttribute* known = schema.attribute(name)) {
       attributes[name] = describe_expression(sources_, attribute.value);
       const bool write_only = known->write_only || (known->nested != nullptr && known->nested->block.any_write_only);
       std::optional<Value>& constant = attributes[name].constant;

@@ -40,12 +40,9 @@ class BodyExpressions {
 
  private:
   struct Nested;
-  void write(JsonWriter& w, const load::Body& body, const SchemaBlock& schema);
+  void write(JsonWriter& w, const load::Body& written, const SchemaBlock& schema);
   void write_nested(JsonWriter& w, const Nested& nested);
   ExpressionText blocks_as_attribute(const std::vector<const load::Body*>& bodies, const SchemaAttribute& attribute);
-  // The objects that stand for nested blocks in JSON, as bodies.
-  void json_blocks(load::Expr value, Nested& nested);
-  load::Body json_body(load::Expr object);
 
   const SourceManager& sources_;
   Names& names_;

@@ -4,7 +4,6 @@
 
 #include <fmt/format.h>
 
-#include "frontend/terraform/load/literal.h"
 #include "ir/diagnostics/runtime.h"
 #include "ir/diagnostics/testing.h"
 #include "runtime/exec/core/provider_words.h"
@@ -27,9 +26,8 @@ load::Expr default_in_module(const Compilation& compilation, std::string_view na
 
 }  // namespace
 
-Value default_value(const SourceManager& sources, const load::Variable& variable) {
-  Diagnostics reported;
-  Value value = load::evaluate_constant(sources, variable.default_value, reported).value_or(Value());
+Value default_value(const load::Variable& variable) {
+  Value value = variable.default_constant.value_or(Value());
   if (Result<Value> converted = convert_with_defaults(value, variable.type); converted.ok()) value = *converted;
   if (variable.sensitive) value = value.with_marks(MarkSet::Sensitive);
   return variable.ephemeral ? value.with_marks(MarkSet::Ephemeral) : value;
@@ -99,9 +97,9 @@ std::optional<Value> FileScope::declared_value(const load::Variable& variable) {
   std::optional<Value> value;
   if (suite_.inputs->has(file_, name)) {
     value = suite_.inputs->value(file_, variable, diags_);
-    if (value && value->is_null() && !variable.nullable) value = default_value(sources_, variable);
+    if (value && value->is_null() && !variable.nullable) value = default_value(variable);
   } else if (variable.default_value) {
-    value = default_value(sources_, variable);
+    value = default_value(variable);
   } else {
     diags_.emit(variable.header, diag::MissingVariable, name);
   }

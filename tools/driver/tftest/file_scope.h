@@ -94,6 +94,6 @@ Diagnostics without_secrets(const Diagnostics& diags, const std::vector<Value>& 
 void hide_secrets(CleanupReport& report, const std::vector<Value>& secrets);
 
 // The default of a variable, converted and marked as declared.
-Value default_value(const SourceManager& sources, const load::Variable& variable);
+Value default_value(const load::Variable& variable);
 
 }  // namespace pravo::driver

@@ -138,7 +138,7 @@ class RunPreparation {
     if (const auto given = std::ranges::find(out_.variables, name, &runtime::RootVariable::name);
         given != out_.variables.end())
       return given->value;
-    if (const load::Variable* declared = module_variable(name)) return default_value(sources_, *declared);
+    if (const load::Variable* declared = module_variable(name)) return default_value(*declared);
     const auto own = own_.find(name);
     return own == own_.end() ? std::nullopt : std::optional(own->second);
   }

@@ -94,8 +94,10 @@ class RequirementTree {
       auto& constraints = providers[required.source];
       constraints.insert(constraints.end(), required.version_constraints.begin(), required.version_constraints.end());
     }
-    for (const load::ProviderConfig& provider : module.providers)
-      providers[module.provider_address(c_.names.text(provider.local_name.id), c_.names)];
+    for (const load::ProviderConfig& provider : module.providers) {
+      auto& constraints = providers[module.provider_address(c_.names.text(provider.local_name.id), c_.names)];
+      if (!provider.version.empty()) constraints.push_back(provider.version);
+    }
     for (const load::Resource& resource : module.resources) {
       std::string_view type = c_.names.text(resource.type.id);
       std::string_view name =
