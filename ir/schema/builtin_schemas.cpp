@@ -181,7 +181,8 @@ struct Provisioners {
 };
 
 SchemaBlock connection() {
-  std::vector<SchemaAttribute> attributes = {attribute("host", Type::string(), kRequired)};
+  // Lowering requires `host`, unless a provisioner inherits it from its resource.
+  std::vector<SchemaAttribute> attributes = {attribute("host", Type::string(), kOptional)};
   for (std::string_view text : {"type",
                                 "user",
                                 "password",

@@ -103,7 +103,8 @@ SshTarget Remote::target(bool bastion) const {
   // A certificate belongs to one key.
   out.certificate = setting_or(c, "bastion_certificate", key == out.private_key ? out.certificate : "");
   out.private_key = key;
-  out.host_key = text_or(c, "bastion_host_key", "");
+  // OpenTofu checks the bastion against `host_key`. That matters for a password, which an impostor would learn.
+  out.host_key = setting_or(c, "bastion_host_key", out.password.empty() ? "" : out.host_key);
   return out;
 }
 
@@ -123,8 +124,9 @@ ProvisionerResult Remote::connect() {
   for (const SshTarget& t : {machine, target(true)})
     if (t.port == 0) return {false, "the port in `connection` is invalid", ""};
   std::optional<std::chrono::milliseconds> timeout = parse_timeout(setting_or(c, "timeout", "5m"));
-  if (!timeout) return {false, "`timeout` in `connection` is not a valid duration", "use a duration such as 30s or 5m"};
-  const Clock::time_point limit = Clock::now() + *timeout;
+  // Terraform does the same, and a failure would taint the new object.
+  if (!timeout) output_.line("`timeout` is not a duration such as 30s; using the default of 5m.");
+  const Clock::time_point limit = Clock::now() + timeout.value_or(std::chrono::minutes(5));
   const bool has_bastion = !text_or(c, "bastion_host", "").empty();
   output_.line("Connecting over SSH...");
   std::string told;

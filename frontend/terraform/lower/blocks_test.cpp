@@ -303,7 +303,6 @@ resource "terraform_data" "x" {
 11:5 bar [unknown-block]
 13:3 provisioner "file" [one-argument-of]
 16:3 provisioner "remote-exec" [one-argument-of]
-19:16 { [missing-argument]
 20:14 "abc" [unsuitable-argument]
 )");
 }

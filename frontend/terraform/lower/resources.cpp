@@ -1,9 +1,8 @@
-// Provider configurations, resources of all modes, provisioners.
+// Provider configurations, and resources of all modes.
 #include "frontend/terraform/lower/body.h"
 
 #include "ir/base/isolation.h"
 #include "ir/diagnostics/lower.h"
-#include "ir/schema/builtin_schemas.h"
 
 namespace pravo::lower {
 
@@ -237,70 +236,6 @@ void BodyLowering::lower_lifecycle(uint32_t index) {
   if (info.create_before_destroy || info.prevent_destroy || info.ignore_all_changes || !info.ignore_changes.empty() ||
       !info.replace_triggered_by.empty())
     info.lifecycle_range = resource.lifecycle_range;
-}
-
-void BodyLowering::lower_provisioners(uint32_t index) {
-  const load::Resource& resource = module_.resources[index];
-  InstId inst = body_.resources[index].inst;
-  auto use = [&](Ref config, UseKind kind) {
-    InstId id = add(OpKind::Use, types_.any, {config}, config.range, inst.index);
-    body_.inst(id).flags = static_cast<uint16_t>(kind);
-  };
-  Context context = resource_context(index);
-  context.self = inst;
-  InstId connection;
-  if (resource.connection) {
-    // Without a provisioner nobody connects, and it may lack what a provisioner would need.
-    const SchemaBlock* schema = resource.provisioners.empty() ? nullptr : &connection_schema();
-    Ref config = lower_body(*resource.connection, schema, {"a connection", NameId()}, context, inst);
-    use(config, UseKind::Connection);
-    connection = config.id;
-  }
-  for (const load::Provisioner& provisioner : resource.provisioners) {
-    ProvisionerInfo info;
-    info.type = provisioner.type.id;
-    info.on_destroy = provisioner.on_destroy;
-    info.continue_on_failure = provisioner.continue_on_failure;
-    info.range = provisioner.header;
-    info.connection = connection;
-    context.kind = provisioner.on_destroy ? Context::Kind::Destroy : Context::Kind::Block;
-    Ref config = lower_body(provisioner.config, find_provisioner_schema(text(provisioner.type.id)),
-                            {"provisioner", provisioner.type.id}, context, inst);
-    use(config, UseKind::Provisioner);
-    info.config = config.id;
-    check_provisioner(provisioner, config.id);
-    if (provisioner.connection) {
-      Ref own = lower_body(*provisioner.connection, &connection_schema(), {"a connection", NameId()}, context, inst);
-      use(own, UseKind::Connection);
-      info.connection = own.id;
-    }
-    body_.resources[index].provisioners.push_back(std::move(info));
-  }
-}
-
-// What a schema cannot say: of these arguments there is exactly one.
-void BodyLowering::check_provisioner(const load::Provisioner& provisioner, InstId config) {
-  std::vector<std::string_view> alternatives;
-  std::string_view type = text(provisioner.type.id);
-  if (type == "file")
-    alternatives = {"content", "source"};
-  else if (type == "remote-exec")
-    alternatives = {"inline", "script", "scripts"};
-  if (alternatives.empty()) return;
-  size_t given = 0;
-  const std::span<const NameId> arguments = body_.fields(config);
-  for (uint32_t i = 0; i < arguments.size(); ++i) {
-    const InstId value = body_.operand(config, i);
-    if (body_.inst(value).kind == OpKind::Const && body_.constant(value).is_null()) continue;
-    for (std::string_view name : alternatives) given += text(arguments[i]) == name ? 1 : 0;
-  }
-  if (given == 1) return;
-  std::string list;
-  for (std::string_view name : alternatives) {
-    if (!list.empty()) list += name == alternatives.back() ? " and " : ", ";
-    list += fmt::format("`{}`", name);
-  }
-  report(provisioner.header, diag::OneArgumentOf, fmt::format("provisioner `{}`", type), list, given);
 }
 
 }  // namespace pravo::lower
