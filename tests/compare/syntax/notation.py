@@ -10,7 +10,7 @@ import re
 
 # Arguments whose JSON strings hold an expression, not a template.
 STATIC = set("type provider from to when on_failure iterator language edition mode override_during target depends_on "
-             "ignore_changes replace_triggered_by events actions experiments expect_failures replace".split())
+             "ignore_changes replace_triggered_by events actions experiments expect_failures replace method".split())
 # Properties that cannot be written as a template.
 CONSTANT = set("default description deprecated sensitive nullable create_before_destroy prevent_destroy source "
                "alias labels single_block group_block list_block set_block".split())
@@ -118,5 +118,6 @@ def override(items):
     if item.subject or item.name not in ("resource", "data", "ephemeral", "action", "module", "variable", "output",
                                          "provider", "terraform", "locals", "lifecycle"):
         return [item]
-    alias = [inner for inner in item.value if inner.name == "alias" and not inner.subject]
-    return [item.with_value(alias + override(item.value))]
+    # An alias identifies its block, and Terraform crashes on the override of an action without `config`.
+    kept = [inner for inner in item.value if inner.name in ("alias", "config") and not subject_path([inner])]
+    return [item.with_value(kept + override(item.value))]

@@ -75,7 +75,7 @@ class Generator:
         ]
 
     def configuration(self, groups):
-        return parse("variable v { default = 1 }") + [item for n in range(groups) for item in self.group(n)]
+        return parse('variable v { default = "1" }') + [item for n in range(groups) for item in self.group(n)]
 
     def split(self, block, json_override):
         """A block and its override, which also has settings that Terraform ignores there."""
