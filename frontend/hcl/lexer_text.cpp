@@ -4,6 +4,7 @@
 
 #include "frontend/hcl/char_class.h"
 #include "frontend/hcl/lexer.h"
+#include "ir/base/unicode.h"
 
 namespace pravo::hcl {
 
@@ -21,6 +22,17 @@ constexpr auto kHeredocStops = make_stops("$%\n");
 constexpr auto kTemplateStops = make_stops("$%");
 
 bool stops(const std::array<bool, 256>& table, char c) { return table[static_cast<unsigned char>(c)]; }
+
+// Stops at the end of the line.
+const char* skip_unicode_spaces(const char* p, const char* end) {
+  while (true) {
+    while (*p == ' ' || *p == '\t' || *p == '\r' || *p == '\v' || *p == '\f') ++p;
+    if (static_cast<unsigned char>(*p) < 0x80) return p;
+    const CodePoint c = pravo::decode_utf8({p, end}, 0);
+    if (!pravo::is_space(c.value)) return p;
+    p += c.length;
+  }
+}
 
 }  // namespace
 
@@ -117,14 +129,10 @@ Lexer::Step Lexer::scan_quote() {
 // The end of the marker when the line that starts at `line` holds it alone, else null. At the end of the text there
 // is no line.
 const char* Lexer::heredoc_close(const char* line, std::string_view marker) const {
-  auto space = [](char c) { return c == ' ' || c == '\t' || c == '\r' || c == '\v' || c == '\f'; };
-  const char* p = line;
-  while (space(*p)) ++p;
+  const char* p = skip_unicode_spaces(line, end_);
   if (static_cast<size_t>(end_ - p) < marker.size() || std::string_view(p, marker.size()) != marker) return nullptr;
   const char* end = p + marker.size();
-  p = end;
-  while (space(*p)) ++p;
-  return *p == '\n' ? end : nullptr;
+  return *skip_unicode_spaces(end, end_) == '\n' ? end : nullptr;
 }
 
 Lexer::Step Lexer::scan_heredoc() {
