@@ -16,15 +16,16 @@ std::optional<Number> stored_number(const Number& number) {
   return Number::parse(number.to_string());
 }
 
-std::optional<Value> stored_value(const Value& value) {
+std::optional<Value> stored_value(const Value& value, bool keeps_negative_zero) {
   if (value.kind() == ValueKind::Number) {
+    if (keeps_negative_zero && value.as_number().sign() == 0 && value.as_number().signbit()) return std::nullopt;
     const std::optional<Number> number = stored_number(value.as_number());
     return number ? std::optional(Value::number(*number).with_marks(value.deep_marks())) : std::nullopt;
   }
   if (!value.is_compound()) return std::nullopt;
   std::vector<Value> elements;
   for (size_t i = 0; i < value.length(); ++i) {
-    std::optional<Value> element = stored_value(value.elements()[i]);
+    std::optional<Value> element = stored_value(value.elements()[i], keeps_negative_zero);
     if (!element) continue;
     if (elements.empty()) elements.assign(value.elements().begin(), value.elements().end());
     elements[i] = std::move(*element);
@@ -34,6 +35,8 @@ std::optional<Value> stored_value(const Value& value) {
 
 }  // namespace
 
-Value with_stored_numbers(const Value& value) { return stored_value(value).value_or(value); }
+Value with_stored_numbers(const Value& value, bool keeps_negative_zero) {
+  return stored_value(value, keeps_negative_zero).value_or(value);
+}
 
 }  // namespace pravo::runtime

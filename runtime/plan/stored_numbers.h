@@ -8,6 +8,7 @@ namespace pravo::runtime {
 // The value with each whole number replaced by one that survives being stored. `pow(2, 64)` has the precision of a
 // double, and its shortest text reads back as a different integer, so it would differ in every plan. As in the provider
 // protocol, a 64-bit integer is exact, a larger one is what its text says, and zero has no sign.
-Value with_stored_numbers(const Value& value);
+// Terraform calls its built-in provider without that protocol, so `terraform_data` keeps the sign.
+Value with_stored_numbers(const Value& value, bool keeps_negative_zero = false);
 
 }  // namespace pravo::runtime

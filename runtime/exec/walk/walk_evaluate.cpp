@@ -4,6 +4,7 @@
 #include <fmt/format.h>
 
 #include "ir/diagnostics/runtime.h"
+#include "ir/schema/builtin_schemas.h"
 #include "runtime/exec/core/object_parts.h"
 #include "runtime/exec/core/provider_words.h"
 #include "runtime/exec/walk/walk.h"
@@ -76,7 +77,8 @@ bool Walk::evaluate_config_for(TaskId id, const ResourceInfo& info, const Schema
     if (failed) return false;
   }
   provider::Messages messages;
-  config = with_stored_numbers(coerce_config(schema.block, result.value, messages));
+  config = with_stored_numbers(coerce_config(schema.block, result.value, messages),
+                               info.provider_address == kBuiltinProvider);
   failed = !messages.empty() && reporter_.report(messages, body, object, info.range, where(), {&result.value, 1});
   if (!failed && info.stores && would_show_input(config)) {
     const Path store{PathStep::attribute(Str("store"))};
