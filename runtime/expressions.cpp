@@ -6,6 +6,7 @@
 #include <unordered_set>
 #include <utility>
 
+#include "ir/base/working_directory.h"
 #include "ir/diagnostics/commands.h"
 #include "ir/diagnostics/runtime.h"
 #include "runtime/mocks/test_doubles.h"
@@ -33,7 +34,7 @@ InterpreterOptions interpreter_options(const RunContext& context) {
   options.stop = context.stop;
   if (context.doubles != nullptr)
     options.overridden_outputs = std::bind_front(&TestDoubles::module_outputs, context.doubles);
-  options.working_directory = context.environment.absolute_directory();
+  options.working_directory = original_directory(context.environment);
   return options;
 }
 

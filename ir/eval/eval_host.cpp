@@ -12,7 +12,7 @@ std::unique_ptr<EvalError> refused(std::string_view what) {
 
 Result<bool> RefusingHost::read_file(std::string_view, TakePart) { return refused("the content of a file"); }
 Result<EvalHost::FileKind> RefusingHost::file_kind(std::string_view) { return refused("the content of a file"); }
-Result<std::vector<std::string>> RefusingHost::list_files(std::string_view, int) {
+Result<std::vector<EvalHost::DirectoryEntry>> RefusingHost::list_directory(std::string_view) {
   return refused("the content of a directory");
 }
 Result<std::string> RefusingHost::working_directory() { return refused("the working directory"); }

@@ -8,6 +8,7 @@
 #include <string_view>
 #include <vector>
 
+#include "ir/base/dialect.h"
 #include "ir/value/limits.h"
 #include "ir/value/result.h"
 #include "ir/value/value.h"
@@ -49,16 +50,20 @@ class EvalHost {
   }
   uint64_t steps_left() const { return steps_left_; }
 
-  // A path is what the user wrote, `~` expanded already; relative ones are relative to the root module's directory
+  // A path is clean, with `~` expanded already; relative ones are relative to the root module's directory
   // (as Terraform: the working directory). Errors have the kind Host and say why in words, without the path.
   // Files are handed over in parts: nobody has to hold a large one. `take` says whether it wants more.
   using TakePart = llvm::function_ref<bool(std::string_view)>;
   virtual Result<bool> read_file(std::string_view path, TakePart take) = 0;
   enum class FileKind : uint8_t { None, Regular, Directory, Other };
   virtual Result<FileKind> file_kind(std::string_view path) = 0;
-  // All regular files below `directory`, relative to it with `/`, symbolic links to files included; unsorted.
-  // `pattern_depth` bounds the descent: 0 lists `directory` only, -1 everything.
-  virtual Result<std::vector<std::string>> list_files(std::string_view directory, int pattern_depth) = 0;
+  struct DirectoryEntry {
+    std::string name;
+    FileKind kind;  // of a symbolic link's target; None if the link is broken
+    bool is_link;
+  };
+  // Unsorted. Empty if `path` is no directory.
+  virtual Result<std::vector<DirectoryEntry>> list_directory(std::string_view path) = 0;
   virtual Result<std::string> working_directory() = 0;
   virtual Result<std::string> home_directory() = 0;
 
@@ -73,6 +78,7 @@ class EvalHost {
 
   // Where true, functions that are not pure (timestamp, uuid, bcrypt) give unknown values, as at plan.
   virtual bool defer_impure() const = 0;
+  virtual Dialect dialect() const { return Dialect::NotChosen; }
 
  private:
   uint64_t steps_left_ = UINT64_MAX;  // outside of any Budget nothing is counted
@@ -84,7 +90,7 @@ class RefusingHost : public EvalHost {
  public:
   Result<bool> read_file(std::string_view path, TakePart take) override;
   Result<FileKind> file_kind(std::string_view path) override;
-  Result<std::vector<std::string>> list_files(std::string_view directory, int pattern_depth) override;
+  Result<std::vector<DirectoryEntry>> list_directory(std::string_view path) override;
   Result<std::string> working_directory() override;
   Result<std::string> home_directory() override;
   Result<Moment> now() override;

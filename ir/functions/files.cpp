@@ -1,14 +1,12 @@
-// Files and paths: abspath basename dirname file filebase64 fileexists fileset pathexpand, and templates.
+// Files and paths: abspath basename dirname file filebase64 fileexists pathexpand, and templates.
 #include "ir/functions/files.h"
-
-#include <algorithm>
 
 #include <fmt/format.h>
 
 #include "ir/base/encoding.h"
+#include "ir/base/path.h"
 #include "ir/base/text_encoding.h"
 #include "ir/base/unicode.h"
-#include "ir/functions/glob.h"
 #include "ir/value/misfit.h"
 
 namespace pravo::functions {
@@ -21,19 +19,22 @@ std::unique_ptr<EvalError> unreadable(const Call& call, size_t i, const EvalErro
                     fmt::format("{}: {}", quoted(call.text(i)), why.message), why.kind);
 }
 
-// A value for Go's filepath.Base and Dir.
-std::string_view last_part(std::string_view path) {
-  if (path.empty()) return ".";
-  while (path.size() > 1 && path.ends_with('/')) path.remove_suffix(1);
-  if (path == "/") return path;
-  size_t slash = path.rfind('/');
-  return slash == std::string_view::npos ? path : path.substr(slash + 1);
+// The path in argument i, with a leading `~` replaced by the home directory.
+Result<std::string> expand_home(const Call& call, size_t i) {
+  const std::string_view path = call.text(i);
+  if (!path.starts_with('~')) return std::string(path);
+  if (path.size() > 1 && path[1] != '/' && path[1] != '\\')
+    return call.fault(static_cast<int>(i), "cannot expand the home directory of another user");
+  PRAVO_TRY(home, call.host.home_directory());
+  return append_path(home, path.substr(1));
 }
 
-std::string join_paths(std::string_view a, std::string_view b) {
-  if (a.empty()) return clean_path(b);
-  if (b.empty()) return clean_path(a);
-  return clean_path(fmt::format("{}/{}", a, b));
+// The file that argument i names. It is cleaned first, so `missing/../a` and `link/../a` are both `a`.
+Result<std::string> file_argument(const Call& call, size_t i) {
+  PRAVO_TRY(path, expand_home(call, i));
+  if (path.find('\0') != std::string::npos)
+    return call.fault(static_cast<int>(i), "the path contains a null character");
+  return clean_path(path);
 }
 
 bool is_name(std::string_view text) {
@@ -78,39 +79,8 @@ std::string path_and_encoding(const Call& call, std::string_view contents) {
 
 }  // namespace
 
-std::string clean_path(std::string_view path) {
-  bool rooted = path.starts_with('/');
-  std::vector<std::string_view> parts;
-  for (size_t at = 0; at < path.size();) {
-    size_t end = std::min(path.find('/', at), path.size());
-    std::string_view part = path.substr(at, end - at);
-    at = end + 1;
-    if (part.empty() || part == ".") continue;
-    if (part == ".." && !parts.empty() && parts.back() != "..") {
-      parts.pop_back();
-      continue;
-    }
-    if (part == ".." && rooted) continue;
-    parts.push_back(part);
-  }
-  std::string out = rooted ? "/" : "";
-  for (size_t i = 0; i < parts.size(); ++i) {
-    if (i > 0) out += '/';
-    out += parts[i];
-  }
-  return out.empty() ? "." : out;
-}
-
-Result<std::string> expand_home(const Call& call, int argument, std::string_view path) {
-  if (!path.starts_with('~')) return std::string(path);
-  if (path.size() > 1 && path[1] != '/')
-    return call.fault(argument, "cannot expand the home directory of another user");
-  PRAVO_TRY(home, call.host.home_directory());
-  return home + std::string(path.substr(1));
-}
-
 Result<bool> read_file(const Call& call, size_t i, EvalHost::TakePart take) {
-  PRAVO_TRY(path, expand_home(call, static_cast<int>(i), call.text(i)));
+  PRAVO_TRY(path, file_argument(call, i));
   Result<bool> read = call.host.read_file(path, take);
   if (!read) return unreadable(call, i, read.error());
   return read;
@@ -133,23 +103,19 @@ Result<Str> read_whole_file(const Call& call, size_t i) {
 
 // --- paths
 
-Result<Value> run_Basename(const Call& call, const Type&) { return Value::string(last_part(call.text(0))); }
+Result<Value> run_Basename(const Call& call, const Type&) { return Value::string(path_basename(call.text(0))); }
 
-Result<Value> run_Dirname(const Call& call, const Type&) {
-  std::string_view path = call.text(0);
-  size_t slash = path.rfind('/');
-  return Value::string(clean_path(slash == std::string_view::npos ? std::string_view() : path.substr(0, slash + 1)));
-}
+Result<Value> run_Dirname(const Call& call, const Type&) { return Value::string(path_dirname(call.text(0))); }
 
 Result<Value> run_Abspath(const Call& call, const Type&) {
   std::string_view path = call.text(0);
   if (path.starts_with('/')) return Value::string(clean_path(path));
   PRAVO_TRY(directory, call.host.working_directory());
-  return Value::string(join_paths(directory, path));
+  return Value::string(join_path(directory, path));
 }
 
 Result<Value> run_Pathexpand(const Call& call, const Type&) {
-  PRAVO_TRY(path, expand_home(call, 0, call.text(0)));
+  PRAVO_TRY(path, expand_home(call, 0));
   return Value::string(path);
 }
 
@@ -171,8 +137,8 @@ Result<Value> run_Filebase64(const Call& call, const Type&) {
 }
 
 Result<Value> run_Fileexists(const Call& call, const Type&) {
-  PRAVO_TRY(path, expand_home(call, 0, call.text(0)));
-  Result<EvalHost::FileKind> kind = call.host.file_kind(path.empty() ? "." : path);
+  PRAVO_TRY(path, file_argument(call, 0));
+  Result<EvalHost::FileKind> kind = call.host.file_kind(path);
   if (!kind) return unreadable(call, 0, kind.error());
   switch (*kind) {
     case EvalHost::FileKind::None:
@@ -185,34 +151,6 @@ Result<Value> run_Fileexists(const Call& call, const Type&) {
       break;
   }
   return call.fault(0, "this is not a regular file", quoted(call.text(0)));
-}
-
-Result<Value> run_Fileset(const Call& call, const Type&) {
-  MarkSet marks = call[0].marks() | call[1].marks();
-  PRAVO_TRY(directory, expand_home(call, 0, call.text(0)));
-  // The parts of the pattern before the first with a wildcard say where to start.
-  std::string pattern = clean_path(call.text(1));
-  std::string fixed;
-  std::string_view rest = pattern;
-  while (true) {
-    size_t slash = rest.find('/');
-    if (slash == std::string_view::npos || glob_has_wildcard(rest.substr(0, slash))) break;
-    fixed += rest.substr(0, slash + 1);
-    rest.remove_prefix(slash + 1);
-  }
-  bool any_depth = rest.find("**") != std::string_view::npos || rest.find('{') != std::string_view::npos;
-  int depth = any_depth ? -1 : static_cast<int>(std::count(rest.begin(), rest.end(), '/'));
-  std::string start = join_paths(directory.empty() ? "." : directory, fixed);
-  PRAVO_TRY(names, call.host.list_files(start, depth));
-  // Where there is nothing to match, the pattern may be anything.
-  if (!names.empty() && glob_match(rest, "") == GlobMatch::Malformed)
-    return call.fault(1, "the pattern is malformed", functions::quoted(pattern));
-  std::vector<Value> found;
-  for (const std::string& name : names) {
-    if (glob_match(rest, name) == GlobMatch::Yes) found.push_back(Value::string(fixed + name));
-    if (found.size() > kMaxElements) return too_many_elements();
-  }
-  return Value::set(Type::string(), std::move(found)).with_marks(marks);
 }
 
 // --- templates

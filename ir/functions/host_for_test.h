@@ -40,16 +40,12 @@ class DirectoryHost : public EvalHost {
     if (std::filesystem::is_directory(full)) return FileKind::Directory;
     return std::filesystem::exists(full) ? FileKind::Other : FileKind::None;
   }
-  Result<std::vector<std::string>> list_files(std::string_view directory, int depth) override {
-    std::vector<std::string> names;
-    std::filesystem::path base = root_ / directory;
+  Result<std::vector<DirectoryEntry>> list_directory(std::string_view path) override {
+    std::vector<DirectoryEntry> entries;
     std::error_code error;
-    for (auto it = std::filesystem::recursive_directory_iterator(base, error);
-         !error && it != std::filesystem::recursive_directory_iterator(); it.increment(error)) {
-      if (depth >= 0 && it.depth() >= depth) it.disable_recursion_pending();
-      if (it->is_regular_file()) names.push_back(std::filesystem::relative(it->path(), base).generic_string());
-    }
-    return names;
+    for (const auto& entry : std::filesystem::directory_iterator(std::filesystem::absolute(root_ / path), error))
+      entries.push_back({entry.path().filename(), *file_kind(entry.path().native()), entry.is_symlink()});
+    return entries;
   }
   Result<std::string> working_directory() override { return root_.string(); }
   Result<std::string> home_directory() override { return std::string("/home/someone"); }

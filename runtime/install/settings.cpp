@@ -9,6 +9,7 @@
 
 #include <fmt/format.h>
 
+#include "ir/base/working_directory.h"
 #include "ir/diagnostics/install.h"
 #include "runtime/install/static_hcl.h"
 #include "runtime/support/file_io.h"
@@ -221,6 +222,14 @@ std::string first_existing(std::vector<std::string> paths, const Environment& en
   return found == paths.end() ? paths.front() : *found;
 }
 
+// Earlier releases looked only in the directory of -chdir. A file that is only there still counts, since ignoring it
+// would turn from its mirror to the public registry.
+std::string named_settings_file(const std::string& name, const Environment& environment) {
+  const std::string path = resolve_before_chdir(environment, name);
+  std::error_code ignored;
+  return fs::exists(path, ignored) ? path : name;
+}
+
 std::string main_settings_file(const Environment& environment, Dialect dialect) {
   const std::string home = environment.get("HOME");
   if (dialect != Dialect::OpenTofu) return home + "/.terraformrc";
@@ -290,7 +299,7 @@ Settings read_settings(SourceManager& sources, Diagnostics& diags, const Environ
   std::string named = environment.get("TF_CLI_CONFIG_FILE");
   if (named.empty()) named = environment.get("TERRAFORM_CONFIG");
   if (!named.empty())
-    read_file_of_settings(named, true, settings, sources, diags);
+    read_file_of_settings(named_settings_file(named, environment), true, settings, sources, diags);
   else if (!home.empty())
     read_file_of_settings(main_settings_file(environment, dialect), false, settings, sources, diags);
   // A file that is named is all that counts, but for tokens that `login` has written.

@@ -13,6 +13,8 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "ir/base/path.h"
+#include "ir/base/working_directory.h"
 #include "ir/value/limits.h"
 #include "runtime/interp/source_compiler.h"
 #include "runtime/interp/standalone.h"
@@ -35,6 +37,13 @@ uintptr_t template_stack_use(bool is_outermost) {
   const auto here = reinterpret_cast<uintptr_t>(__builtin_frame_address(0));
   if (is_outermost) outermost = here;
   return std::max(outermost, here) - std::min(outermost, here);
+}
+
+EvalHost::FileKind kind_of_entry(const std::filesystem::directory_entry& entry) {
+  std::error_code broken;
+  if (entry.is_directory(broken)) return EvalHost::FileKind::Directory;
+  if (broken) return EvalHost::FileKind::None;
+  return entry.is_regular_file(broken) ? EvalHost::FileKind::Regular : EvalHost::FileKind::Other;
 }
 
 }  // namespace
@@ -71,38 +80,33 @@ Result<bool> WorldHost::read_file(std::string_view path, TakePart take) {
 Result<EvalHost::FileKind> WorldHost::file_kind(std::string_view path) {
   struct stat info {};
   if (::stat(resolve(path).c_str(), &info) != 0) {
-    if (errno == ENOENT || errno == ENOTDIR) return FileKind::None;
+    if (errno == ENOENT) return FileKind::None;
     return fail(EvalErrorKind::Host, error_text(errno));
   }
   if (S_ISREG(info.st_mode)) return FileKind::Regular;
   return S_ISDIR(info.st_mode) ? FileKind::Directory : FileKind::Other;
 }
 
-Result<std::vector<std::string>> WorldHost::list_files(std::string_view directory, int pattern_depth) {
-  namespace fs = std::filesystem;
-  fs::path root = resolve(directory);
+Result<std::vector<EvalHost::DirectoryEntry>> WorldHost::list_directory(std::string_view path) {
+  std::vector<DirectoryEntry> out;
+  if (path.find('\0') != std::string_view::npos) return out;
   std::error_code error;
-  std::vector<std::string> out;
-  // What is no directory has no files.
-  if (!fs::is_directory(root, error)) return out;
-  fs::recursive_directory_iterator at(root, fs::directory_options::none, error);
-  if (error) return fail(EvalErrorKind::Host, error_text(error.value()));
-  for (; at != fs::recursive_directory_iterator(); at.increment(error)) {
-    if (error) return fail(EvalErrorKind::Host, error_text(error.value()));
-    if (pattern_depth >= 0 && at.depth() >= pattern_depth) at.disable_recursion_pending();
+  for (std::filesystem::directory_iterator at(resolve(path), error), end; !error && at != end; at.increment(error)) {
     std::error_code ignored;
-    if (at->is_regular_file(ignored)) out.push_back(at->path().lexically_relative(root).generic_string());
+    out.push_back({at->path().filename(), kind_of_entry(*at), at->is_symlink(ignored)});
   }
+  // Any other failure must not look like an empty directory, whose plan would destroy the objects of its files.
+  if (const int code = error.value(); code != 0 && code != ENOENT && code != ENOTDIR && code != ELOOP)
+    return fail(EvalErrorKind::Host, error_text(code));
   return out;
 }
 
 Result<std::string> WorldHost::working_directory() {
-  std::error_code error;
-  std::filesystem::path path = std::filesystem::absolute(options_.directory, error).lexically_normal();
-  if (error) return fail(EvalErrorKind::Host, error_text(error.value()));
-  std::string text = path.string();
-  while (text.size() > 1 && text.ends_with('/')) text.pop_back();
-  return text;
+  const Environment& environment = options_.environment;
+  std::string directory = logical_directory(environment);
+  if (directory.empty()) return fail(EvalErrorKind::Host, "cannot determine the working directory");
+  if (clean_path(options_.directory) == environment.resolve(".")) return directory;
+  return join_path(environment.absolute_directory(), options_.directory);
 }
 
 Result<std::string> WorldHost::home_directory() {

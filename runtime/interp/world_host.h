@@ -31,7 +31,7 @@ class WorldHost : public EvalHost {
 
   Result<bool> read_file(std::string_view path, TakePart take) override;
   Result<FileKind> file_kind(std::string_view path) override;
-  Result<std::vector<std::string>> list_files(std::string_view directory, int pattern_depth) override;
+  Result<std::vector<DirectoryEntry>> list_directory(std::string_view path) override;
   Result<std::string> working_directory() override;
   Result<std::string> home_directory() override;
   Result<Moment> now() override;
@@ -39,6 +39,7 @@ class WorldHost : public EvalHost {
   Result<bool> random(std::span<uint8_t> bytes) override;
   Result<Value> render_template(std::string_view text, std::string_view name, const Value& variables) override;
   bool defer_impure() const override { return options_.defer_impure; }
+  Dialect dialect() const override { return options_.dialect; }
 
  private:
   std::string resolve(std::string_view path) const;

@@ -17,6 +17,7 @@
 #include <CLI/CLI.hpp>
 
 #include "ir/base/large_pages.h"
+#include "ir/base/working_directory.h"
 #include "ir/diagnostics/diagnostics.h"
 #include "runtime/builtin/own_providers.h"
 #include "runtime/provider/reattach.h"
@@ -188,9 +189,7 @@ int run_program(Session& session, int argc, char** argv) {
     return kError;
   }
   if (where.path) {
-    std::error_code error;
-    std::filesystem::current_path(*where.path, error);
-    if (error) {
+    if (const std::error_code error = change_process_directory(*where.path)) {
       std::fprintf(stderr, "error: cannot change to directory `%s`: %s\n", printable(*where.path).c_str(),
                    error.message().c_str());
       return kError;

@@ -221,32 +221,6 @@ void parallel_for(size_t count, unsigned threads, llvm::function_ref<void(size_t
   for (std::thread& thread : pool) thread.join();
 }
 
-std::string join_path(std::string_view directory, std::string_view path) {
-  if (path.starts_with('/')) directory = {};
-  const bool absolute = directory.empty() || directory.starts_with('/');
-  std::string out;
-  out.reserve(directory.size() + path.size() + 1);
-  if (absolute) out += '/';
-  size_t fixed = out.size();  // the root or the leading `..`, which no `..` removes
-  for (std::string_view rest : {directory, path}) {
-    while (!rest.empty()) {
-      const std::string_view part = rest.substr(0, rest.find('/'));
-      rest.remove_prefix(std::min(part.size() + 1, rest.size()));
-      if (part.empty() || part == ".") continue;
-      if (part == ".." && out.size() > fixed) {
-        const size_t slash = out.rfind('/');
-        out.resize(slash == std::string::npos ? 0 : std::max(slash, fixed));
-      } else if (part != ".." || !absolute) {
-        if (!out.empty() && out.back() != '/') out += '/';
-        out += part;
-        if (part == "..") fixed = out.size();
-      }
-    }
-  }
-  if (out.empty()) out = ".";
-  return out;
-}
-
 std::string follow_links(const std::string& base, std::string_view path) {
   constexpr int kMaxLinks = 255;
   std::string done = path.starts_with('/') ? "/" : ".";

@@ -10,6 +10,7 @@
 #include <llvm/ADT/STLFunctionalExtras.h>
 
 #include "ir/base/environment.h"
+#include "ir/base/path.h"
 
 namespace pravo::load {
 
@@ -50,8 +51,7 @@ std::string system_error(int error);
 // Calls f(0) ... f(count - 1), each once, on up to `threads` threads (0: as many as the machine has).
 void parallel_for(size_t count, unsigned threads, llvm::function_ref<void(size_t)> f);
 
-// `a/b` joined and cleaned without looking at the disk: `.` and `..` are taken out where possible.
-std::string join_path(std::string_view directory, std::string_view path);
+using pravo::join_path;
 
 // `path`, which starts at the real directory `base`, with each symbolic link replaced by its target. As in Terraform's
 // `path.module`, the result stays relative unless a link is absolute.

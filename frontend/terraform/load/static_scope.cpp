@@ -11,6 +11,7 @@
 #include "frontend/terraform/load/static_expr.h"
 #include "frontend/terraform/load/variables.h"
 #include "ir/base/isolation.h"
+#include "ir/base/working_directory.h"
 #include "ir/diagnostics/dialect.h"
 
 namespace pravo::load {
@@ -118,7 +119,8 @@ StaticValue StaticScope::resolve(std::string_view root, const std::string& name,
   }
   if (root == "local") return local(name, use);
   if (root != "path") return {Value::string(context_.options.statics->workspace)};
-  if (name == "cwd") return {Value::string(context_.options.environment.absolute_directory())};
+  // Unlike in a run, it follows -chdir here, as in OpenTofu.
+  if (name == "cwd") return {Value::string(logical_directory(context_.options.environment))};
   return {Value::string(name == "root" ? context_.configuration.root().directory : module_.directory)};
 }
 

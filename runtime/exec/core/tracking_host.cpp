@@ -3,7 +3,10 @@
 #include <algorithm>
 #include <utility>
 
+#include "ir/base/path.h"
+#include "ir/diagnostics/dialect.h"
 #include "ir/diagnostics/runtime.h"
+#include "ir/functions/fileset.h"
 #include "ir/value/quoted.h"
 #include "runtime/support/digest.h"
 
@@ -18,6 +21,16 @@ std::string shown_path(const PlannedFile& file) {
   std::string out = "the file ";
   append_quoted(out, file.path);
   return out;
+}
+
+void warn_of_surprising_file(EvalHost& host, const PlannedFile& read, SourceRange range, Diagnostics& diags) {
+  if (read.kind != PlannedFile::Kind::Listing || read.sensitive) return;
+  const auto file = functions::find_surprising_file(host, read.path, read.pattern, read.names);
+  if (!file) return;
+  std::string name;
+  append_quoted(name, file->name);
+  diags.emit(range, diag::SurprisingFileset, host.dialect() == Dialect::OpenTofu ? "OpenTofu" : "Terraform",
+             file->is_included ? "includes" : "omits", name);
 }
 
 }  // namespace
@@ -50,6 +63,7 @@ Result<Value> TrackingHost::call(CallSite site, SourceRange range, FunctionId fu
     }
     Recorded& recorded = recorded_[{file.kind, file.path, file.pattern}];
     file.sensitive = recorded.file.sensitive || any(marks & MarkSet::Sensitive);
+    if (recorded.sites.empty()) warn_of_surprising_file(*this, file, range, diags_);
     recorded.file = std::move(file);
     recorded.sites.insert(site);
   }
@@ -68,10 +82,12 @@ bool TrackingHost::expect(const std::vector<PlannedFile>& files, std::set<CallSi
   checked_sites_ = std::move(sites);
   bool unchanged = true;
   for (const PlannedFile& file : files) {
-    recorded_[{file.kind, file.path, file.pattern}].file = file;
+    // Plans of earlier releases have the paths as they were written.
+    const std::string path = file.kind == PlannedFile::Kind::Listing ? file.path : clean_path(file.path);
+    recorded_[{file.kind, path, file.pattern}].file = file;
     if (file.kind != PlannedFile::Kind::Contents) continue;
     const std::vector<PlannedFile> now =
-        observe([&] { static_cast<void>(read_file(file.path, [](std::string_view) { return true; })); });
+        observe([&] { static_cast<void>(read_file(path, [](std::string_view) { return true; })); });
     const std::string_view digest = now.empty() ? std::string_view() : now.front().digest;
     // On another machine the configuration may compute another absolute path, in the home directory for instance.
     if (digest == file.digest || (digest == kNoFile && file.path.starts_with('/'))) continue;

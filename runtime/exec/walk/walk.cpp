@@ -4,6 +4,7 @@
 
 #include <fmt/format.h>
 
+#include "ir/base/working_directory.h"
 #include "ir/diagnostics/runtime.h"
 #include "ir/program/cue_addresses.h"
 #include "ir/program/walk.h"
@@ -55,7 +56,7 @@ InterpreterOptions interpreter_options(const RunContext& context, bool applying)
   options.workspace = context.workspace;
   // The root of a test's run may be a module in another directory.
   options.root_directory = context.test == nullptr ? "." : context.program.body(ModuleId(0)).directory;
-  options.working_directory = context.environment.absolute_directory();
+  options.working_directory = original_directory(context.environment);
   options.applying = applying;
   options.oracle = context.oracle;
   options.stop = context.stop;

@@ -107,6 +107,7 @@ EXPRESSIONS = [
     ('templatefile("first.tpl", {})', "cannot call a template function"),
     ('templatefile("loops.tpl", {})', STEPS),
     ('fileset("linked", "**")', None),
+    ('fileset("tangled", "**")', "loop of links"),
     (f'fileset(".", "{"{a,b}" * 24}")', "malformed"),
 ]
 FILES = {
@@ -189,7 +190,10 @@ def main():
             (root / name).write_bytes(contents)
         # A directory that is inside itself.
         (root / "linked").mkdir()
-        (root / "linked/again").symlink_to("..")
+        (root / "linked/again").symlink_to("../linked")
+        (root / "tangled").mkdir()
+        for name in ("a", "b"):
+            (root / "tangled" / name).symlink_to(".")
         for expression, wanted in EXPRESSIONS:
             shown = expression if len(expression) < 80 else expression[:60] + "..."
             _, out, err = problems.run(shown, root, ["eval", "-lines"], f"length([{expression}])\n" if wanted is None

@@ -8,6 +8,7 @@
 #include <fmt/format.h>
 #include <llvm/ADT/StringRef.h>
 
+#include "ir/base/working_directory.h"
 #include "runtime/support/file_io.h"
 #include "runtime/support/visible.h"
 
@@ -25,7 +26,7 @@ std::unique_ptr<provider::RunLog> open_log(const Environment& environment, const
   // As in Terraform, any other word asks for everything.
   const provider::LogLevel level = provider::find_log_level(name).value_or(provider::LogLevel::Trace);
   if (name.empty() || level == provider::LogLevel::Off) return nullptr;
-  if (const std::string path = environment.resolve(environment.get("TF_LOG_PATH")); !path.empty()) {
+  if (const std::string path = resolve_before_chdir(environment, environment.get("TF_LOG_PATH")); !path.empty()) {
     const int fd = ::open(path.c_str(), O_WRONLY | O_CREAT | O_APPEND | O_CLOEXEC, 0600);
     if (fd < 0) {
       fault = fmt::format("cannot write the log file `{}` set by TF_LOG_PATH: {}", printable(path),

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "frontend/terraform/load/literal.h"
+#include "ir/base/working_directory.h"
 #include "ir/diagnostics/encryption.h"
 #include "runtime/redact/secret_filter.h"
 #include "tools/driver/compile/static_evaluation.h"
@@ -47,7 +48,7 @@ bool EncryptionScope::bind(const load::Reference& reference, bool secret, std::m
   } else if (root == "local") {
     value = local(name, reference.range, secret);
   } else if (root == "path" && (name == "module" || name == "root" || name == "cwd")) {
-    value = Value::string(name == "cwd" ? c_.environment.absolute_directory() : ".");
+    value = Value::string(name == "cwd" ? logical_directory(c_.environment) : ".");
   } else if ((root == "terraform" || root == "tofu") && name == "workspace") {
     value = Value::string(current_workspace(c_.environment));
   } else if (root == "key_provider" || root == "method") {
