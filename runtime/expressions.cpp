@@ -30,6 +30,7 @@ InterpreterOptions interpreter_options(const RunContext& context) {
     options.inputs.push_back({variable.name, Value::unknown(variable.type.type.without_optional())});
   }
   options.workspace = context.workspace;
+  options.required_provider = context.required_provider;
   options.oracle = context.oracle;
   options.stop = context.stop;
   if (context.doubles != nullptr)

@@ -76,6 +76,10 @@ class EvalHost {
   // templatestring can be called from inside only in OpenTofu's dialect.
   virtual Result<Value> render_template(std::string_view text, std::string_view name, const Value& variables) = 0;
 
+  // Serves `provider::LOCAL_NAME::FUNCTION` in a template. The interpreter sets it while a module renders one.
+  using ProviderFunctions = llvm::function_ref<Result<Value>(std::string_view name, std::span<const Value> arguments)>;
+  ProviderFunctions template_functions;
+
   // Where true, functions that are not pure (timestamp, uuid, bcrypt) give unknown values, as at plan.
   virtual bool defer_impure() const = 0;
   virtual Dialect dialect() const { return Dialect::NotChosen; }

@@ -1,8 +1,11 @@
 // What each instruction without regions does with operands that are there.
+#include <llvm/Support/SaveAndRestore.h>
+
 #include "ir/ops/convert_op.h"
 #include "ir/ops/plain_ops.h"
 #include "ir/program/deferred_error.h"
 #include "ir/program/null_comparison.h"
+#include "ir/schema/builtin_schemas.h"
 #include "ir/value/type_shape.h"
 #include "runtime/interp/machine.h"
 
@@ -256,9 +259,21 @@ Result<Value> Interpreter::Machine::call(const Operands& operands) {
   MarkSet of_loops = MarkSet::None;
   for (size_t i = 0; watched && i < frame_.loops.size(); ++i)
     if (const Iteration* over = frame_.loops[i].over) of_loops |= over->marks;
+  // `check -prove` lists every recipient of an ephemeral value, and cannot see the calls in a template.
+  bool refused = false;
+  const auto from_template = [&](std::string_view name, std::span<const Value> given) -> Result<Value> {
+    refused = std::ranges::any_of(args, [](const Value& arg) { return any(arg.deep_marks() & MarkSet::Ephemeral); });
+    if (refused) return Value::unknown();
+    return template_provider_call(operands.module.body(), name, given);
+  };
+  const llvm::SaveAndRestore<EvalHost::ProviderFunctions> restore(in_.host_.template_functions);
+  if (in_.options_.required_provider) in_.host_.template_functions = from_template;
   Result<Value> result = watched
                              ? in_.options_.call_file_function(operands.module, operands.id, *function, args, of_loops)
                              : call_function(*function, args, in_.host_);
+  if (refused)
+    return fail(EvalErrorKind::Refused,
+                "a template with an ephemeral input cannot call a provider function; call it in the module");
   if (!result.ok()) {
     // Elements of an expanded list have no place of their own.
     std::unique_ptr<EvalError> error = result.take_error();
@@ -305,6 +320,18 @@ Result<Value> Interpreter::Machine::provider_call(const Operands& operands) {
       fmt::format("`{}` failed; the reason is not shown because an argument contains a sensitive or ephemeral value",
                   name),
       result.error().argument);
+}
+
+Result<Value> Interpreter::Machine::template_provider_call(const ModuleBody& module, std::string_view name,
+                                                           std::span<const Value> arguments) {
+  const size_t begin = name.find("::") + 2;
+  const size_t end = name.rfind("::");
+  const std::string address = in_.options_.required_provider(module, name.substr(begin, end - begin));
+  if (address.empty())
+    return fail(EvalErrorKind::Call,
+                fmt::format("the provider of `{}` is not in the module's `required_providers`", name));
+  return in_.effects_.call_provider_function(
+      fmt::format("provider::{}{}", provider_shorthand(address), name.substr(end)), arguments);
 }
 
 Interpreter::Machine::Row Interpreter::Machine::find_row(const ModuleInstance& module, InstId base,

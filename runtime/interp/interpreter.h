@@ -136,6 +136,8 @@ struct InterpreterOptions {
   std::function<void(ModuleInstance& parent, uint32_t call)> on_expanded;
   // The object that replaces the outputs of a module instance in a test, or null. May be empty.
   std::function<const Value*(const ModulePath&)> overridden_outputs;
+  // As in RunContext.
+  std::function<std::string(const ModuleBody&, std::string_view local_name)> required_provider;
 };
 
 class Interpreter {

@@ -170,6 +170,9 @@ class Interpreter::Machine {
   // try() and can(), whose arguments may have failed.
   Result<Value> lazy_call(const Inst& inst, llvm::function_ref<Result<Value>(size_t)> argument);
   Result<Value> provider_call(const Operands& operands);
+  // A call from a template that `module` renders.
+  Result<Value> template_provider_call(const ModuleBody& module, std::string_view name,
+                                       std::span<const Value> arguments);
   Result<Value> build_object(const Operands& operands);
   Result<Value> build_blocks(const Operands& operands);
   Result<bool> arguments(const Operands& operands, Arguments& out);

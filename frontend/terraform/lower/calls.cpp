@@ -170,6 +170,12 @@ Ref BodyLowering::provider_call(NodeId n, std::string_view called, SourceRange n
         .help("call a provider function as `provider::NAME::FUNCTION`, and a built-in function by its name alone");
     return failed_expression(range, values);
   }
+  // The text of a template keeps the local name, which the run resolves in the module that renders it.
+  if (module_.is_template && module_.outputs.front().value.node == tree_->root) {
+    const InstId inst = add(OpKind::ProviderCall, types_.any, values, range, name(called).index);
+    if (tree_->has(n, hcl::kExpand)) body_.inst(inst).flags |= kExpandLast;
+    return {inst, range};
+  }
   bool required = false;
   for (const load::RequiredProvider& provider : module_.required_providers)
     required |= text(provider.local_name.id) == local_name;

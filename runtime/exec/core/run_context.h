@@ -78,6 +78,8 @@ struct RunContext {
   TestDoubles* doubles = nullptr;                // the mocks and overrides of a test run; null outside tests
   const TestHooks* test = nullptr;               // null outside tests
   std::function<std::string(SourceRange)> locate;  // "main.tf:3"; may be empty
+  // The address that a module's `required_providers` gives a name, or "". Without it, templates cannot call providers.
+  std::function<std::string(const ModuleBody&, std::string_view local_name)> required_provider;
 
   bool stopping() const { return stop != nullptr && stop->load() > 0; }
 };

@@ -58,6 +58,7 @@ InterpreterOptions interpreter_options(const RunContext& context, bool applying)
   options.root_directory = context.test == nullptr ? "." : context.program.body(ModuleId(0)).directory;
   options.working_directory = original_directory(context.environment);
   options.applying = applying;
+  options.required_provider = context.required_provider;
   options.oracle = context.oracle;
   options.stop = context.stop;
   if (context.doubles != nullptr)

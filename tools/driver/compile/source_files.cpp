@@ -29,10 +29,16 @@ bool has_git_crypt_header(const std::filesystem::path& file) {
   return hcl::is_git_crypt({start, static_cast<size_t>(stream.gcount())});
 }
 
+Result<Value> unknown_result(std::string_view /*name*/, std::span<const Value> /*arguments*/) {
+  return Value::unknown();
+}
+
 }  // namespace
 
 SourceFiles::SourceFiles(const std::string& directory, const Environment& environment, Dialect dialect)
-    : WorldHost(host_options(directory, environment, compiler_, dialect)), directory_(environment.resolve(directory)) {}
+    : WorldHost(host_options(directory, environment, compiler_, dialect)), directory_(environment.resolve(directory)) {
+  template_functions = unknown_result;
+}
 
 Result<bool> SourceFiles::read_file(std::string_view path, TakePart take) {
   std::error_code error;

@@ -16,6 +16,7 @@
 #include "runtime/support/visible.h"
 #include "tools/driver/compile/follow_ups.h"
 #include "tools/driver/compile/preflight.h"
+#include "tools/driver/compile/required_provider.h"
 #include "tools/driver/compile/settings_backend.h"
 #include "tools/driver/compile/workspaces.h"
 #include "tools/driver/install/chosen_providers.h"
@@ -62,6 +63,8 @@ runtime::RunContext make_context(const Compilation& compilation, const std::stri
   context.locate = [&sources = compilation.sources](SourceRange range) {
     return std::string(sources.name(range.file)) + ':' + std::to_string(sources.position(range.file, range.begin).line);
   };
+  if (compilation.is_terraform())
+    context.required_provider = required_provider_lookup(compilation.terraform(), compilation.names);
   context.environment = compilation.environment;
   context.directory = settings.directory;
   context.workspace = workspace;

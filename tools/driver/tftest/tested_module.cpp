@@ -9,6 +9,7 @@
 #include "ir/diagnostics/load.h"
 #include "ir/diagnostics/testing.h"
 #include "tools/driver/compile/assumed_schemas.h"
+#include "tools/driver/compile/required_provider.h"
 #include "tools/driver/tftest/suite_context.h"
 
 namespace pravo::driver {
@@ -259,6 +260,7 @@ void TestedModule::report(Diagnostics& diags) {
 void TestedModule::describe(runtime::RunContext& context) const {
   context.refactorings = &refactorings_;
   context.hidden_outputs = hidden_outputs_;
+  context.required_provider = required_provider_lookup(blocks_, suite_.compilation->names);
   for (uint32_t m = 0; m < blocks_.modules.size(); ++m)
     for (const load::ProviderMeta& meta : blocks_.modules[m].provider_metas)
       context.provider_metas.push_back(

@@ -14,6 +14,7 @@
 #include "runtime/backend/state_manager.h"
 #include "runtime/plan/planned_state.h"
 #include "tools/driver/compile/follow_ups.h"
+#include "tools/driver/compile/required_provider.h"
 #include "tools/driver/compile/workspaces.h"
 #include "tools/driver/install/chosen_providers.h"
 #include "tools/driver/install/start_providers.h"
@@ -44,6 +45,16 @@ SourceRange find_plan_time(const hcl::SyntaxTree& tree, hcl::NodeId root, const 
 bool calls_provider(const ModuleBody& body, uint32_t first) {
   for (uint32_t i = first; i < body.insts.size(); ++i)
     if (body.inst(InstId(i)).kind == OpKind::ProviderCall) return true;
+  return false;
+}
+
+// A template may call a provider too, but a missing provider is an error only if it does.
+bool renders_template(const Program& program, const ModuleBody& body, uint32_t first) {
+  for (uint32_t i = first; i < body.insts.size(); ++i) {
+    const Inst& inst = body.inst(InstId(i));
+    const auto function = inst.kind == OpKind::Call ? find_function(program.text(NameId(inst.payload))) : std::nullopt;
+    if (function && function_info(*function).purity == Purity::Template) return true;
+  }
   return false;
 }
 
@@ -131,6 +142,9 @@ bool ExpressionSession::prepare(const ExpressionOptions& options, Diagnostics& p
   const auto& bodies = scope_->program().bodies;
   if (std::any_of(bodies.begin(), bodies.end(), [](const auto& body) { return calls_provider(*body, 0); }))
     accept_providers(problems);
+  else if (Diagnostics ignored;
+           std::ranges::any_of(bodies, [&](const auto& body) { return renders_template(program(), *body, 0); }))
+    accept_providers(ignored);
   return start(problems);
 }
 
@@ -185,6 +199,7 @@ runtime::RunContext ExpressionSession::context(const Program& program) {
   }
   out.workspace = workspace_;
   out.compiler = &templates_;
+  out.required_provider = driver::required_provider_lookup(compilation_->terraform(), compilation_->names);
   out.stop = stop_;
   return out;
 }
@@ -246,6 +261,7 @@ std::optional<Value> ExpressionSession::evaluate(const Parsed& parsed, InstId& i
   if (failed) return std::nullopt;
   inst = added;
   if (calls_provider(program().body(module_), first.index) && !accept_providers(diags)) return std::nullopt;
+  if (Diagnostics ignored; renders_template(program(), program().body(module_), first.index)) accept_providers(ignored);
   Diagnostics faults;
   std::optional<Value> value = expressions_->evaluate(inst, first, faults);
   if (is_stopped()) {
