@@ -37,7 +37,11 @@ class Clients(Case):
         for path in ("./new.tf", f"{self.project.path}/new.tf"):
             self.project.says(f"plan -generate-config-out={path}", "1 to import")
             self.project.remove("new.tf")
-        self.project.says("plan -generate-config-out=../new.tf", "would not be part", code=1)
+        for path in ("../new.tf", "draft.txt", ".hidden.tf"):
+            self.project.says(f"plan -generate-config-out={path} -out=saved", "1 to import")
+            self.assertIn('resource "random_integer" "port"', self.project.read(path))
+            self.project.says("show -json saved", "generated_config")
+            self.project.says("apply saved", "plan-of-other-sources", code=1)
 
     def test_import_into_an_empty_block(self):
         self.start('resource "random_integer" "port" {}')

@@ -7,6 +7,8 @@
 #include <llvm/Support/BuryPointer.h>
 #include <CLI/CLI.hpp>
 
+#include "frontend/terraform/load/added_files.h"
+#include "frontend/terraform/load/files.h"
 #include "ir/base/large_pages.h"
 #include "ir/base/side_by_side.h"
 #include "ir/diagnostics/commands.h"
@@ -16,6 +18,7 @@
 #include "runtime/exec/graph/lifetimes.h"
 #include "runtime/plan/plan_file.h"
 #include "runtime/show/generated_config.h"
+#include "runtime/support/digest.h"
 #include "runtime/support/file_io.h"
 #include "runtime/support/paths.h"
 #include "tools/driver/state/state_place.h"
@@ -167,10 +170,19 @@ bool show_and_save(Session& session, Run& run, const RunOptions& options, const 
   return good;
 }
 
+bool is_file_of_module(const std::string& path, const load::Module& module) {
+  load::DirectoryFiles files = load::list_directory(module.canonical);
+  if (module.reads_tofu_files) load::use_tofu_files(files);
+  return std::ranges::any_of(files.primary, [&](const std::string& name) {
+    std::error_code ignored;
+    return std::filesystem::equivalent(path, join_path(module.canonical, name), ignored);
+  });
+}
+
 // Writes the configuration of what is imported and not declared, so that it can be planned with, and adds it to
-// `generated`. False: it cannot.
+// `generated`. A file that the loader would not find also goes to `outside`. False: it cannot.
 bool write_missing_config(const RunOptions& options, Session& session, std::vector<runtime::GeneratedConfig>& generated,
-                          InputsByName& inputs) {
+                          InputsByName& inputs, load::AddedFiles& outside) {
   const std::string& path = options.generate_config;
   Run run(session);
   if (!prepare(session, run, options, kPlanOperation)) return false;
@@ -179,13 +191,6 @@ bool write_missing_config(const RunOptions& options, Session& session, std::vect
   if (std::filesystem::exists(path))
     return refuse(session, run,
                   fmt::format("`{}` already exists and will not be overwritten; specify a new file", printable(path)));
-  if (std::error_code ignored;
-      !(path.ends_with(".tf") || (path.ends_with(".tofu") && run.work->compilation().dialect.is_opentofu())) ||
-      !std::filesystem::equivalent(std::filesystem::absolute(path).parent_path(), ".", ignored))
-    return refuse(
-        session, run,
-        fmt::format("`{}` would not be part of the configuration; specify a .tf file in the working directory",
-                    printable(path)));
   std::optional<runtime::State> prior = run.work->read_state(runtime::Recovery::InMemory);
   runtime::PlanOptions plan_options;
   plan_options.refresh = options.refresh;
@@ -209,6 +214,8 @@ bool write_missing_config(const RunOptions& options, Session& session, std::vect
   runtime::FileError error;
   if (!runtime::write_file_atomic(path, text, {}, error))
     return refuse(session, run, fmt::format("cannot write the generated configuration: {}", error.what));
+  if (const load::Module& root = run.work->compilation().terraform().root(); !is_file_of_module(path, root))
+    outside = {root.canonical, {{"imported.tf", std::move(text)}}};
   return true;
 }
 
@@ -239,7 +246,10 @@ void run_plan(const RunOptions& options, Session& session) {
   if (!options.out.empty()) discard_earlier_plan(options);
   std::vector<runtime::GeneratedConfig> generated;
   std::optional<InputsByName> inputs;
-  if (!options.generate_config.empty() && !write_missing_config(options, session, generated, inputs.emplace())) return;
+  load::AddedFiles outside;
+  if (!options.generate_config.empty() && !write_missing_config(options, session, generated, inputs.emplace(), outside))
+    return;
+  const load::ScopedAddedFiles with_generated(&outside);
   Run run(session);
   if (!prepare(session, run, options, kPlanOperation, inputs)) return;
   if (is_source_file(options.out, run.work->compilation())) {
@@ -256,6 +266,9 @@ void run_plan(const RunOptions& options, Session& session) {
   std::unique_ptr<Plan> plan = find_plan(session, run, options, runtime::Recovery::InMemory);
   if (!plan) return;
   plan->generated = std::move(generated);
+  // The root alone must not apply this plan: it would import undeclared objects, which the next plan destroys.
+  for (const load::AddedFiles::File& file : outside.files)
+    plan->source_digest = runtime::sha256_hex(plan->source_digest + file.text);
   if (!show_and_save(session, run, options, *plan)) return;
   if (options.detailed_exitcode && plan->applyable()) session.exit_code = kChanges;
   // The process ends, and a plan holds nothing that has to be overwritten: taking it apart would only take time.
