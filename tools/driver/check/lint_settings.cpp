@@ -5,13 +5,32 @@
 #include "frontend/settings/preflight_settings.h"
 #include "frontend/terraform/load/file_system.h"
 #include "frontend/terraform/load/files.h"
+#include "ir/base/text_encoding.h"
 #include "ir/base/trim.h"
 #include "ir/diagnostics/commands.h"
 #include "ir/diagnostics/load.h"
+#include "ir/diagnostics/syntax.h"
 #include "runtime/support/file_io.h"
 #include "tools/driver/compile/language.h"
 
 namespace pravo::driver {
+
+namespace {
+
+// Other tools report the syntax errors in their files, but these two faults silently change the findings.
+void warn_if_misread(const std::string& path, const std::string& root, SourceManager& sources, Diagnostics& diags) {
+  if (load::file_kind(path) != load::FileKind::Regular) return;
+  const std::string text = load::read_file(path).text;
+  std::optional<TextFault> fault = wide_encoding(text);
+  if (!fault && find_lone_carriage_return(text)) fault = TextFault::CarriageReturns;
+  if (!fault) return;
+  // Without the text, which may hold secrets.
+  const FileId file = sources.add(relative_path(root, path), "");
+  diags.emit({file, 0, 0}, diag::MisreadFile, path_basename(path), text_fault_cause(*fault))
+      .help(std::string(text_fault_remedy(*fault)));
+}
+
+}  // namespace
 
 bool LintSettings::is_excluded(const std::string& directory, const std::string& name) {
   const std::string path = directory + "/" + name;
@@ -47,6 +66,8 @@ const LintSettings::Level& LintSettings::level_of(const std::string& directory) 
   const std::string path = load::join_path(directory, settings::kSettingsFileName);
   if (load::file_kind(path) != load::FileKind::Missing) level.settings = read_file(path);
   level.tflint = read_tflint_settings(directory);
+  for (const std::string_view name : {".tflint.hcl", "terragrunt.hcl"})
+    warn_if_misread(join_path(directory, name), root_, sources_, diags_);
   if (!level.settings.for_root.empty() && directory != root_ && !has_sources(directory))
     for (const auto& [name, range] : level.settings.for_root) diags_.emit(range, diag::SettingNotInherited, name);
   if (directory != "/" && load::file_kind(directory + "/.git") == load::FileKind::Missing)

@@ -8,6 +8,7 @@
 #include "frontend/hcl/parse.h"
 #include "frontend/terraform/load/file_system.h"
 #include "frontend/terraform/load/files.h"
+#include "ir/base/text_encoding.h"
 #include "tools/driver/estate/pattern.h"
 #include "tools/driver/estate/shape_functions.h"
 #include "tools/driver/estate/syntax_shapes.h"
@@ -55,7 +56,8 @@ class UnitReader {
     Diagnostics diags;
     const FileId id = sources.add(context.file, std::move(text.text), true);
     const hcl::SyntaxTree tree = hcl::parse_native(sources, id, diags);
-    if (!text.error.empty() || diags.has_errors() || !tree.root) {
+    // With CR line endings, a comment hides the rest of the file without a syntax error.
+    if (!text.error.empty() || diags.has_errors() || !tree.root || find_lone_carriage_return(sources.text(id))) {
       unit_.unreadable = true;
       return Shape::unknown();
     }
