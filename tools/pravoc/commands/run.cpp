@@ -291,7 +291,7 @@ void run_why(const RunOptions& options, Session& session) {
 }
 
 // Asks on the terminal; only `yes` is a yes.
-bool approve(Session& session, const RunOptions& options, bool destroy) {
+bool approve(Session& session, const RunOptions& options, const std::string& workspace) {
   if (options.auto_approve) return true;
   if (!options.input) {
     session.err().write(
@@ -299,15 +299,17 @@ bool approve(Session& session, const RunOptions& options, bool destroy) {
     session.exit_code = kError;
     return false;
   }
+  const bool destroy = options.destroy;
+  const std::string where = workspace == "default" ? "" : fmt::format(" in workspace \"{}\"", printable(workspace));
   auto ask = [&] {
     // Wrappers wait for Terraform's prompt.
     if (stands_in_for() != Dialect::NotChosen)
-      return session.out().write(fmt::format(
-          "\n{}\n  Only 'yes' will be accepted to {}.\n\n  Enter a value: ",
-          destroy ? "Do you really want to destroy all resources?" : "Do you want to perform these actions?",
-          destroy ? "confirm" : "approve"));
-    session.out().write(
-        fmt::format("\n{} Type `yes` to confirm: ", destroy ? "Destroy these resources?" : "Apply these changes?"));
+      return session.out().write(
+          fmt::format("\n{}{}?\n  Only 'yes' will be accepted to {}.\n\n  Enter a value: ",
+                      destroy ? "Do you really want to destroy all resources" : "Do you want to perform these actions",
+                      where, destroy ? "confirm" : "approve"));
+    session.out().write(fmt::format(
+        "\n{}{}? Type `yes` to confirm: ", destroy ? "Destroy these resources" : "Apply these changes", where));
   };
   if (read_answer(ask, /*hidden=*/false) == "yes") {
     session.out().write("\n");
@@ -398,7 +400,7 @@ void run_apply(const RunOptions& options, Session& session) {
   if (!prepare(session, run, options, driver::kApplyOperation)) return;
   std::unique_ptr<Plan> plan = find_plan(session, run, options, runtime::Recovery::Written);
   if (!plan || !show_and_save(session, run, options, *plan)) return;
-  if (plan->applyable() && !approve(session, options, options.destroy)) return;
+  if (plan->applyable() && !approve(session, options, plan->workspace)) return;
   run.ui->approved(*plan);
   // The plan read the file; between then and now the user thought, and the lock kept others out.
   apply_plan(session, run, *plan, options.is_destroy_command, options);
