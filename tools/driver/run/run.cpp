@@ -1,5 +1,6 @@
 #include "tools/driver/run/run.h"
 
+#include <filesystem>
 #include <map>
 #include <utility>
 
@@ -24,6 +25,7 @@
 #include "tools/driver/run/incremental_plan.h"
 #include "tools/driver/run/specification_relevance.h"
 #include "tools/driver/state/backend_record.h"
+#include "tools/driver/state/missing_workspace.h"
 
 namespace pravo::driver {
 
@@ -36,6 +38,16 @@ void drop_missing_resource_arguments(Compilation& c) {
         !c.enclosing_block(d.range).starts_with("resource"))
       kept.add(d);
   c.diags = std::move(kept);
+}
+
+// As the backend spells it, since a plan may be applied in another checkout.
+std::string local_state_of(const std::optional<StatePlace>& place, const std::string& workspace) {
+  if (!place || place->remote) return "";
+  return std::filesystem::path(workspace_state_path(place->local, workspace)).lexically_normal();
+}
+
+bool is_for_other_file(const runtime::Plan& plan, const std::optional<StatePlace>& place) {
+  return !plan.local_state.empty() && plan.local_state != local_state_of(place, plan.workspace);
 }
 
 }  // namespace
@@ -151,11 +163,15 @@ bool Run::open_state() {
   if (host_.backend) {
     backend = host_.backend();
     if (backend->cipher == nullptr) backend->cipher = encryption_.state;
-  } else if (place_ = find_backend(c, diags); place_) {
+  } else if (place_ = find_backend(c, diags, host_.saved_plan != nullptr && host_.saved_plan->backend_is_complete);
+             place_) {
     place_->cipher = encryption_.state;
     place_->stop = host_.stop;
     place_->notice = host_.notice;
     backend = driver::open_state(*place_, workspace_, settings_, StateAccess::Write, diags);
+    // The lock would create a local workspace. Remote ones are listed only if the read finds no state.
+    if (backend && !place_->remote && workspace_tag_.empty() && settings_.state_path.empty())
+      check_workspace_exists(*place_, workspace_, diags);
   }
   if (!backend) return false;
   state_.emplace(std::move(*backend));
@@ -178,6 +194,8 @@ bool Run::lock(std::string_view operation, std::chrono::milliseconds timeout) {
   if (operation == kPlanOperation || !settings_.state_path.empty() || host_.backend || state_->is_remote() ||
       !compilation_->is_terraform())
     return true;
+  // A plan for another state is about to be refused, and the `init` that repairs this must find no wrong record.
+  if (host_.saved_plan != nullptr && is_for_other_file(*host_.saved_plan, place_)) return true;
   // The record lets a later run notice a changed backend. Failing to write it is no reason to change nothing.
   Diagnostics problems;
   record_backend(*compilation_, false, problems);
@@ -238,6 +256,8 @@ runtime::PlanResult Run::plan(runtime::PlanOptions options, runtime::State prior
   if (result.plan) {
     if (compilation_->is_specification()) annotate_for_specification(*result.plan);
     result.plan->backend_digest = backend_digest();
+    result.plan->local_state = local_state_of(place_, workspace_);
+    result.plan->backend_is_complete = place_ && place_->is_complete;
     report_unsettled(*result.plan);
   }
   if (!result.plan || options.import || options.generate_config || options.query != nullptr) return result;
@@ -261,6 +281,8 @@ std::optional<runtime::State> Run::read_state(runtime::Recovery recovery) {
   unconfirmed_.clear();
   recovery_ = recovery;
   std::optional<runtime::State> state = state_->read(diags, recovery, &unconfirmed_);
+  if (state && !state_->found() && place_ && place_->remote && workspace_tag_.empty())
+    check_workspace_exists(*place_, workspace_, diags);
   if (state && runtime::has_store_attributes(*state)) state_has_stores_ = true;
   if (state && compilation_->is_specification() && !check_tags(*state)) return std::nullopt;
   return state;
@@ -321,6 +343,12 @@ bool Run::accept_saved_plan(const runtime::Plan& plan) {
   if (plan.backend_digest != backend_digest()) {
     diags.emit({}, diag::PlanOfOtherState)
         .help("it was made for another backend or workspace; run `pravoc plan` again with this state");
+    return false;
+  }
+  if (is_for_other_file(plan, place_) && settings_.state_path.empty()) {
+    diags.emit({}, diag::PlanOfOtherState)
+        .help(fmt::format("it was made for `{}`; run `pravoc init` with the same `-backend-config`",
+                          printable(plan.local_state)));
     return false;
   }
   const std::optional<runtime::State> current = read_state(runtime::Recovery::Written);
