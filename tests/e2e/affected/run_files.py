@@ -116,7 +116,13 @@ class Reads(EstateCase):
         self.check_read(call("../m", 'for_each = toset(["x"])', "o = { name = each.key }"), "data/d", "other/d",
                         {"m/more.tf": output('file("../data/${var.o.extra}")', "q")})
 
+    def test_a_unit_with_cr_line_endings_is_always_listed(self):
+        self.estate.commit({"a/terragrunt.hcl": '# unit\rterraform {\r  source = "../m"\r}\r'})
+        self.estate.write({"m/x.txt": ""})
+        self.assertEqual(self.estate.roots(), ["a"])
+
     def test_filesets(self):
+        self.check_read(output('fileset("../data/*", "*.txt")'), "data/x/a.txt", "data/x/a.json")
         self.check_read(output('[for f in fileset("../data", "*.{yaml,yml}") : file("../data/${f}")]'),
                         "data/x.yaml data/y.yml", "data/x.json data/deep/x.yaml other/x.yaml")
         self.check_read(output('fileset("../data", "**/[ab]?.txt")'), "data/a1.txt data/x/y/b2.txt", "data/a1.json")

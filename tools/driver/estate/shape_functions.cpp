@@ -145,7 +145,8 @@ Shape::Texts files_of_call(std::string_view function, const std::vector<Shape>& 
   if (find_function(function) != FunctionId::Fileset) return arguments[0].texts();
   // An empty directory is the working directory, and not the top of the file system.
   Shape::Texts directories;
-  for (const std::string& path : arguments[0].texts()) directories.insert(path.empty() ? path : path + "/");
+  const Shape matched = matched_names(arguments[0]);
+  for (const std::string& path : matched.texts()) directories.insert(path.empty() ? path : path + "/");
   return Shape::one_of(std::move(directories))
       .followed_by(arguments.size() > 1 ? matched_names(arguments[1]) : Shape::unknown())
       .texts();
