@@ -25,10 +25,6 @@ struct StaticInputs {
   bool needs_same_sources = false;  // so is a computed source that differs from the installed one
   // Runs the interpreter. `roots` is an object with a member for each name that starts a reference, such as `var`.
   std::function<Result<Value>(const load::Expr& expression, const Value& roots)> evaluate;
-  // The form in which the manifest records a source that is fetched from an address.
-  std::function<std::string(const std::string& source)> canonical_source;
-  // A source without the credentials that its address may hold.
-  std::function<std::string(const std::string& source)> shown_source;
 };
 
 }  // namespace pravo::frontend

@@ -28,7 +28,7 @@ struct BucketReader {
   std::function<remote::Outcome<std::string>(const std::string& key, const std::string& version)> read;
 };
 
-remote::Outcome<BucketReader> open_s3_reader(const RemoteModule& module, const BucketSource& source) {
+remote::Outcome<BucketReader> open_s3_reader(const ModuleSource& module, const BucketSource& source) {
   const auto text = [](const std::string& given) { return given.empty() ? Value() : Value::string(given); };
   const Value settings = Value::object({{Str("access_key"), text(module.parameter("aws_access_key_id"))},
                                         {Str("profile"), text(module.parameter("aws_profile"))},
@@ -62,7 +62,7 @@ bool is_safe_object_name(const std::string& name) {
 
 class BucketDownload {
  public:
-  BucketDownload(const RemoteModule& module, const std::atomic<int>* stop)
+  BucketDownload(const ModuleSource& module, const std::atomic<int>* stop)
       : source_(parse_bucket_source(module)), fault_(source_.fault), stop_(stop) {
     if (!fault_.empty()) return;
     remote::Outcome<BucketReader> reader =
@@ -131,11 +131,11 @@ class BucketDownload {
 
 }  // namespace
 
-std::string download_bucket_object(const RemoteModule& module, const std::string& file, const std::atomic<int>* stop) {
+std::string download_bucket_object(const ModuleSource& module, const std::string& file, const std::atomic<int>* stop) {
   return BucketDownload(module, stop).object(file);
 }
 
-std::string download_bucket_prefix(const RemoteModule& module, const std::string& directory,
+std::string download_bucket_prefix(const ModuleSource& module, const std::string& directory,
                                    const std::atomic<int>* stop) {
   return BucketDownload(module, stop).prefix(directory);
 }

@@ -4,17 +4,17 @@
 #include <atomic>
 #include <string>
 
-#include "runtime/install/module_source.h"
+#include "ir/base/module_source.h"
 
 namespace pravo::install {
 
 // Both return why they failed, or nothing. No message holds a credential.
 
 // Writes the object that the source names to `file`.
-std::string download_bucket_object(const RemoteModule& module, const std::string& file, const std::atomic<int>* stop);
+std::string download_bucket_object(const ModuleSource& module, const std::string& file, const std::atomic<int>* stop);
 
 // Writes the objects below the source's prefix into `directory`, which does not exist yet, and nothing outside of it.
-std::string download_bucket_prefix(const RemoteModule& module, const std::string& directory,
+std::string download_bucket_prefix(const ModuleSource& module, const std::string& directory,
                                    const std::atomic<int>* stop);
 
 }  // namespace pravo::install

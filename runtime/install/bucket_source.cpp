@@ -36,11 +36,11 @@ std::optional<AwsHost> parse_aws_host(const std::string& host) {
 }
 
 // Ignoring one of these would install another version, or use other credentials, than the author means.
-std::string misspelt_parameter(const RemoteModule& module) {
+std::string misspelt_parameter(const ModuleSource& module) {
   if (module.url.find("&aws_") != std::string::npos) return "the first parameter must follow `?`, not `&`";
   constexpr std::array<std::string_view, 4> kCredentials{"aws_access_key_id", "aws_access_key_secret",
                                                          "aws_access_token", "aws_profile"};
-  for (const auto& [name, value] : module.query) {
+  for (const auto& [name, value] : module.parameters()) {
     if (name == "versionId") return "the parameter for the version of an object is `version`, not `versionId`";
     if (name.starts_with("aws_") && std::ranges::count(kCredentials, name) == 0)
       return fmt::format("a parameter that starts with `aws_` must be one of `{}`", fmt::join(kCredentials, "`, `"));
@@ -48,8 +48,8 @@ std::string misspelt_parameter(const RemoteModule& module) {
   return {};
 }
 
-void parse_s3_source(const RemoteModule& module, const std::string& host, BucketSource& out) {
-  const std::string path = module.path();
+void parse_s3_source(const ModuleSource& module, const std::string& host, BucketSource& out) {
+  const std::string path = module.url_path();
   const std::optional<AwsHost> aws = parse_aws_host(host);
   const bool is_in_host = aws && !aws->bucket.empty();
   const auto [first, rest] = llvm::StringRef(path).split('/');
@@ -64,8 +64,8 @@ void parse_s3_source(const RemoteModule& module, const std::string& host, Bucket
   if (std::string fault = misspelt_parameter(module); !fault.empty()) out.fault = std::move(fault);
 }
 
-void parse_gcs_source(const RemoteModule& module, const std::string& host, BucketSource& out) {
-  const std::string path = module.path();
+void parse_gcs_source(const ModuleSource& module, const std::string& host, BucketSource& out) {
+  const std::string path = module.url_path();
   llvm::StringRef rest(path);
   if (!host.ends_with(".googleapis.com") || !rest.consume_front("storage/")) {
     out.fault = "a GCS source must have the form `gcs::https://www.googleapis.com/storage/v1/BUCKET/PATH`";
@@ -74,14 +74,14 @@ void parse_gcs_source(const RemoteModule& module, const std::string& host, Bucke
   const auto [bucket, key] = rest.split('/').second.split('/');
   out.bucket = bucket.str();
   out.key = key.str();
-  out.version = llvm::StringRef(module.package).split('#').second.str();
+  out.version = llvm::StringRef(module.package()).split('#').second.str();
   if (out.version.find_first_not_of("0123456789") != std::string::npos)
     out.fault = "the generation after `#` must be a number";
 }
 
 }  // namespace
 
-BucketSource parse_bucket_source(const RemoteModule& module) {
+BucketSource parse_bucket_source(const ModuleSource& module) {
   BucketSource out;
   const std::string host = comparable_host(url_host(module.url));
   const std::string scheme = url_scheme(module.url);

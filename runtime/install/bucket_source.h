@@ -3,7 +3,7 @@
 
 #include <string>
 
-#include "runtime/install/module_source.h"
+#include "ir/base/module_source.h"
 
 namespace pravo::install {
 
@@ -16,6 +16,6 @@ struct BucketSource {
   std::string fault;    // why the source is not valid; it quotes no part of it
 };
 
-BucketSource parse_bucket_source(const RemoteModule& module);
+BucketSource parse_bucket_source(const ModuleSource& module);
 
 }  // namespace pravo::install

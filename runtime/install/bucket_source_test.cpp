@@ -9,7 +9,7 @@ namespace pravo::install {
 
 TEST_CASE("a bucket's source names bucket, key, region, version and store") {
   const auto parts = [](std::string_view source) {
-    const BucketSource parsed = parse_bucket_source(parse_remote_module(source));
+    const BucketSource parsed = parse_bucket_source(parse_remote_source(source));
     return parsed.fault.empty()
                ? fmt::format("{}|{}|{}|{}|{}", parsed.bucket, parsed.key, parsed.region, parsed.version, parsed.store)
                : "error";

@@ -6,9 +6,9 @@
 
 #include <fmt/format.h>
 
+#include "ir/base/url_text.h"
 #include "runtime/install/archive.h"
 #include "runtime/install/hash.h"
-#include "runtime/install/module_fetch.h"
 #include "runtime/install/staging.h"
 
 namespace pravo::install {
@@ -39,7 +39,7 @@ class Fetch {
     if (!offer_.sha256.empty() && sum != offer_.sha256) return wrong("the one reported by the registry");
     if (fault = staging_.make("package"); !fault.empty()) return failed(std::move(fault));
     if (fault = unpack(archive, staging_.path("package"), options_.stop); !fault.empty())
-      return failed(fmt::format("{}: {}", without_secrets(offer_.place), fault));
+      return failed(fmt::format("{}: {}", without_url_secrets(offer_.place), fault));
     const std::string hash = package_hash(staging_.path("package"), options_.stop, fault);
     if (hash.empty()) return failed(std::move(fault));
     if (!check(hash, "zh:" + sum) || !has_program(staging_.path("package"))) return result_;
@@ -65,7 +65,7 @@ class Fetch {
     request.only_https = offer_.place.starts_with("https:");
     request.progress = options_.progress;
     const HttpAnswer answer = http_.get(request);
-    return answer.ok() ? "" : fmt::format("{}: {}", without_secrets(offer_.place), answer.why());
+    return answer.ok() ? "" : fmt::format("{}: {}", without_url_secrets(offer_.place), answer.why());
   }
 
   // Against the lock file and what the source says. Archives have two checksums, and one that matches is enough.

@@ -3,10 +3,11 @@
 
 #include <random>
 
+#include "ir/base/module_source.h"
+#include "ir/base/url_text.h"
 #include "runtime/install/installer.h"
 #include "runtime/install/lock_file.h"
 #include "runtime/install/module_fetch.h"
-#include "runtime/install/module_source.h"
 #include "runtime/install/modules.h"
 #include "runtime/install/static_hcl.h"
 #include "runtime/support/http.h"
@@ -112,26 +113,26 @@ TEST_CASE("addresses of modules are spelled out as Terraform does") {
       {"/srv/modules/x", "file:///srv/modules/x"},
       {"git::github.com/a/b", "git::https://github.com/a/b.git"},
   };
-  for (const auto& [source, text] : rows) CHECK(parse_remote_module(source).text == text);
-  const RemoteModule module = parse_remote_module("git::https://example.com/x.git//a/b?ref=v1%2F2&depth=1");
+  for (const auto& [source, text] : rows) CHECK(parse_remote_source(source).to_string() == text);
+  const ModuleSource module = parse_remote_source("git::https://example.com/x.git//a/b?ref=v1%2F2&depth=1");
   CHECK(module.getter == "git");
   CHECK(module.url == "https://example.com/x.git");
   CHECK(module.directory == "a/b");
   CHECK(module.parameter("ref") == "v1/2");
-  CHECK(parse_registry_module("acme/net/aws//m")->to_string() == "registry.terraform.io/acme/net/aws//m");
-  CHECK(parse_registry_module("example.com/acme/net/aws")->host == "example.com");
+  CHECK(parse_module_source("acme/net/aws//m").to_string() == "registry.terraform.io/acme/net/aws//m");
+  CHECK(parse_module_source("example.com/acme/net/aws").host == "example.com");
 }
 
 TEST_CASE("passwords and keys in addresses are not shown") {
-  CHECK(without_secrets("git::https://user:pw@example.com/x.git") == "git::https://user:...@example.com/x.git");
-  CHECK(without_secrets("git::ssh://git@example.com/x?sshkey=abc&ref=1") ==
+  CHECK(without_url_secrets("git::https://user:pw@example.com/x.git") == "git::https://user:...@example.com/x.git");
+  CHECK(without_url_secrets("git::ssh://git@example.com/x?sshkey=abc&ref=1") ==
         "git::ssh://git@example.com/x?sshkey=...&ref=1");
-  CHECK(without_secrets("git::https://token@example.com/x.git") == "git::https://...@example.com/x.git");
-  CHECK(without_secrets("https://example.com/m?X-Amz-Signature=a%2B&archive=zip&flag&t=") ==
+  CHECK(without_url_secrets("git::https://token@example.com/x.git") == "git::https://...@example.com/x.git");
+  CHECK(without_url_secrets("https://example.com/m?X-Amz-Signature=a%2B&archive=zip&flag&t=") ==
         "https://example.com/m?X-Amz-Signature=...&archive=zip&flag&t=...");
-  CHECK(without_secrets("cannot access 'https://example.com/?t=1': a=b") ==
+  CHECK(without_url_secrets("cannot access 'https://example.com/?t=1': a=b") ==
         "cannot access 'https://example.com/?t=...': a=b");
-  CHECK(without_secrets("https://example.com/a@b:c") == "https://example.com/a@b:c");
+  CHECK(without_url_secrets("https://example.com/a@b:c") == "https://example.com/a@b:c");
 }
 
 TEST_CASE("addresses relative to others") {
@@ -153,8 +154,8 @@ TEST_CASE("a manifest of modules is written as Go encodes it") {
   CHECK(text ==
         R"({"Modules":[{"Key":"","Source":"","Dir":"."},{"Key":"a","Source":"git::file:///x?a=1\u0026b=2","Dir":"a"},)"
         R"({"Key":"b","Source":"r/a/b/c","Version":"1.0.0","Dir":"b"}]})");
-  CHECK(module_manifest_text(parse_module_manifest(text)) == text);
-  CHECK(parse_module_manifest("[1, {").empty());
+  CHECK(module_manifest_text(*parse_module_manifest(text)) == text);
+  CHECK_FALSE(parse_module_manifest("[1, {"));
 }
 
 TEST_CASE("of providers `~> 2` means `~> 2.0`") {

@@ -9,6 +9,7 @@
 
 #include "ir/base/encoding.h"
 #include "ir/base/trim.h"
+#include "ir/base/url_text.h"
 #include "runtime/install/archive.h"
 #include "runtime/install/bucket_fetch.h"
 #include "runtime/install/hash.h"
@@ -29,7 +30,7 @@ bool is_archive(std::string_view path) {
   return std::any_of(kEndings.begin(), kEndings.end(), [&](std::string_view ending) { return path.ends_with(ending); });
 }
 
-bool names_archive(const RemoteModule& module) {
+bool names_archive(const ModuleSource& module) {
   const std::string archive = module.parameter("archive");
   return archive != "false" && (!archive.empty() || is_archive(module.url.substr(0, module.url.find('#'))));
 }
@@ -61,8 +62,9 @@ class Fetcher {
           const std::function<void(uint64_t, uint64_t)>& progress)
       : place_(std::move(place)), http_(http), stop_(stop), progress_(progress) {}
 
-  ModuleFetch fetch(const RemoteModule& module, int hops = 0) {
+  ModuleFetch fetch(const ModuleSource& module, int hops = 0) {
     if (hops > kMostHops) return {"", "too many redirects"};
+    if (!module.fault.empty()) return {"", "the server named an invalid location: " + module.fault};
     if (module.getter == "git") return {"", clone(module)};
     if (module.getter == "file") return {"", take_directory(module)};
     if (module.getter == "s3" || module.getter == "gcs") return {"", fetch_bucket(module)};
@@ -93,17 +95,19 @@ class Fetcher {
     options.stop = stop_;
     const ProcessResult result = run_process(arguments, options);
     if (result.ok()) return "";
-    return result.fault.empty() ? fmt::format("git: {}", without_secrets(last_line(result.errors))) : result.fault;
+    return result.fault.empty() ? fmt::format("git: {}", without_url_secrets(last_line(result.errors))) : result.fault;
   }
 
-  std::string clone(const RemoteModule& module) {
+  std::string clone(const ModuleSource& module) {
     const std::string ref = module.parameter("ref");
     const std::string depth = module.parameter("depth");
     if (ref.starts_with('-')) return "`ref` must not start with a dash";
     if (depth.find_first_not_of("0123456789") != std::string::npos) return "`depth` must be a number";
     if (std::string fault = write_key(module.parameter("sshkey")); !fault.empty()) return fault;
     // Other parameters belong to the server.
-    const std::string url = module.url_without({"ref", "depth", "sshkey"});
+    std::string url = module.url_without({"ref", "depth", "sshkey"});
+    if (const std::string scheme = url_scheme(url); !scheme.empty())
+      url = escape_url(scheme + url.substr(scheme.size()));
     std::string fault;
     if (depth.empty() || depth == "0") {
       fault = git({"clone", "--quiet", "--", url, place_});
@@ -142,9 +146,10 @@ class Fetcher {
 
   // --- directories
 
-  std::string take_directory(const RemoteModule& module) {
-    const std::string path = module.url.substr(std::string_view("file://").size());
+  std::string take_directory(const ModuleSource& module) {
+    std::string path = llvm::StringRef(module.url).split("://").second.str();
     std::error_code error;
+    if (!fs::exists(path, error)) path = percent_decode(path);
     if (fs::is_directory(path, error)) {
       fs::create_directory_symlink(path, place_, error);
       return error ? fmt::format("cannot link `{}`: {}", path, error.message()) : "";
@@ -160,7 +165,7 @@ class Fetcher {
   }
 
   // `fault` is that of the download.
-  std::string unpack_download(const std::string& archive, const RemoteModule& module, std::string fault) {
+  std::string unpack_download(const std::string& archive, const ModuleSource& module, std::string fault) {
     if (fault.empty()) fault = check(archive, module.parameter("checksum"));
     if (fault.empty()) fault = unpack_into_place(archive);
     std::error_code ignored;
@@ -170,7 +175,7 @@ class Fetcher {
 
   // --- buckets
 
-  std::string fetch_bucket(const RemoteModule& module) {
+  std::string fetch_bucket(const ModuleSource& module) {
     const std::string archive = place_ + ".archive";
     if (names_archive(module)) return unpack_download(archive, module, download_bucket_object(module, archive, stop_));
     if (!module.parameter("checksum").empty()) return "`checksum` applies only to an archive";
@@ -179,7 +184,7 @@ class Fetcher {
 
   // --- web servers
 
-  ModuleFetch fetch_http(const RemoteModule& module, int hops) {
+  ModuleFetch fetch_http(const ModuleSource& module, int hops) {
     const std::string url = module.url_without({"archive", "checksum"});
     HttpRequest request;
     request.use_netrc = true;
@@ -199,11 +204,10 @@ class Fetcher {
     if (location.empty())
       return {"", "the response is not an archive and specifies no module location (X-Terraform-Get)"};
     // Shorthands such as `github.com/owner/name` and `git@host:path` only look like relative URLs.
-    const bool shorthand = !location.starts_with('.') && parse_remote_module(location).getter == "git";
-    const RemoteModule next = parse_remote_module(shorthand ? location : resolve_url(answer.url, location));
+    const bool shorthand = !location.starts_with('.') && parse_remote_source(location).getter == "git";
+    const ModuleSource next = parse_remote_source(shorthand ? location : resolve_url(answer.url, location));
     ModuleFetch result = fetch(next, hops + 1);
-    if (!next.directory.empty())
-      result.directory = next.directory + (result.directory.empty() ? "" : "/") + result.directory;
+    result.directory += "/" + next.directory;
     return result;
   }
 
@@ -250,42 +254,14 @@ class Fetcher {
 
 }  // namespace
 
-bool can_fetch(const RemoteModule& module) {
+bool can_fetch(const ModuleSource& module) {
   constexpr std::array<std::string_view, 6> kGetters = {"git", "file", "http", "https", "s3", "gcs"};
   return std::ranges::count(kGetters, module.getter) > 0;
 }
 
-ModuleFetch fetch_module(const RemoteModule& module, const std::string& place, Http& http, const std::atomic<int>* stop,
+ModuleFetch fetch_module(const ModuleSource& module, const std::string& place, Http& http, const std::atomic<int>* stop,
                          const std::function<void(uint64_t received, uint64_t total)>& progress) {
   return Fetcher(place, http, stop, progress).fetch(module);
-}
-
-std::string without_secrets(std::string url) {
-  if (size_t at = url.find("://"); at != std::string::npos) {
-    const size_t begin = at + 3;
-    const size_t end = std::min(url.find_first_of("/ '", begin), url.size());
-    const size_t name = url.rfind('@', end);
-    const size_t colon = url.find(':', begin);
-    const bool has_login = name != std::string::npos && name > begin;
-    // Over HTTP a name without a password is a token.
-    const bool is_http = url.substr(0, at).ends_with("https") || url.substr(0, at).ends_with("http");
-    if (has_login && colon < name)
-      url.replace(colon + 1, name - colon - 1, "...");
-    else if (has_login && is_http)
-      url.replace(begin, name - begin, "...");
-  }
-  // Any parameter that is not one of ours may be a token, or the signature of a link.
-  for (size_t at = url.find_first_of("?&");
-       at != std::string::npos && at < url.size() && (url[at] == '?' || url[at] == '&');) {
-    const size_t end = std::min(url.find_first_of("& '", at + 1), url.size());
-    const size_t equals = url.find('=', at);
-    const std::string name = url.substr(at + 1, std::min(equals, end) - at - 1);
-    const bool shown = equals >= end || name == "ref" || name == "depth" || name == "archive" || name == "checksum" ||
-                       name == "version" || name == "region" || name == "aws_profile";
-    if (!shown) url.replace(equals + 1, end - equals - 1, "...");
-    at = shown ? end : equals + 4;
-  }
-  return url;
 }
 
 }  // namespace pravo::install

@@ -5,7 +5,7 @@
 #include <functional>
 #include <string>
 
-#include "runtime/install/module_source.h"
+#include "ir/base/module_source.h"
 #include "runtime/support/http.h"
 
 namespace pravo::install {
@@ -16,13 +16,10 @@ struct ModuleFetch {
 };
 
 // Whether there is a way to fetch from such an address: not with Mercurial.
-bool can_fetch(const RemoteModule& module);
+bool can_fetch(const ModuleSource& module);
 
 // Fetches into `place`, which does not exist and whose parent does. What is left there after a fault has to be removed.
-ModuleFetch fetch_module(const RemoteModule& module, const std::string& place, Http& http, const std::atomic<int>* stop,
+ModuleFetch fetch_module(const ModuleSource& module, const std::string& place, Http& http, const std::atomic<int>* stop,
                          const std::function<void(uint64_t received, uint64_t total)>& progress);
-
-// An address without the password and the key that may be in it.
-std::string without_secrets(std::string url);
 
 }  // namespace pravo::install

@@ -9,11 +9,12 @@
 #include <fnmatch.h>
 #include <nlohmann/json.hpp>
 
+#include "ir/base/path.h"
+#include "ir/base/url_text.h"
 #include "ir/base/version.h"
 #include "ir/diagnostics/install.h"
 #include "runtime/install/json_document.h"
 #include "runtime/install/module_fetch.h"
-#include "runtime/install/module_source.h"
 #include "runtime/install/staging.h"
 #include "runtime/support/parallel.h"
 
@@ -31,7 +32,7 @@ struct Job {
   std::string version;
   std::vector<Version> candidates;  // where none of them will do
   std::string fault;
-  RemoteModule remote;    // where to fetch it from
+  ModuleSource remote;    // where to fetch it from
   std::string directory;  // of the module within the package
 
   bool open() const { return fault.empty() && candidates.empty(); }
@@ -42,7 +43,7 @@ class ModuleRegistry {
  public:
   explicit ModuleRegistry(Services& services) : services_(services) {}
 
-  std::vector<Version> versions(const RegistryModule& module, std::string& fault) {
+  std::vector<Version> versions(const ModuleSource& module, std::string& fault) {
     const HttpAnswer answer = get(module, "versions", fault);
     std::vector<Version> found;
     if (!fault.empty()) return found;
@@ -64,7 +65,7 @@ class ModuleRegistry {
   }
 
   // Where a version is to be fetched from.
-  std::string location(const RegistryModule& module, const std::string& version, std::string& fault) {
+  std::string location(const ModuleSource& module, const std::string& version, std::string& fault) {
     const HttpAnswer answer = get(module, version + "/download", fault);
     if (!fault.empty()) return {};
     std::string location;
@@ -78,7 +79,7 @@ class ModuleRegistry {
   }
 
  private:
-  HttpAnswer get(const RegistryModule& module, const std::string& path, std::string& fault) {
+  HttpAnswer get(const ModuleSource& module, const std::string& path, std::string& fault) {
     HttpRequest request;
     request.url = services_.find(module.host, "modules.v1", fault);
     if (!fault.empty()) return {};
@@ -102,15 +103,13 @@ class ModuleInstaller {
       : options_(options), services_(services), observer_(observer), registry_(services) {}
 
   void install(std::vector<Job>& jobs, ModuleManifest& manifest) {
-    find_versions(jobs);
-    run_parallel(jobs.size(), options_.parallelism, [&](size_t i) { locate(jobs[i]); });
-    // What several calls want is fetched once.
-    std::map<std::string, std::vector<Job*>> packages;
-    for (Job& job : jobs)
-      if (job.open()) packages[job.remote.package].push_back(&job);
-    std::vector<std::vector<Job*>*> groups;
-    for (auto& [package, group] : packages) groups.push_back(&group);
-    run_parallel(groups.size(), options_.parallelism, [&](size_t i) { fetch(*groups[i]); });
+    for_each_group(
+        jobs, [](const Job& job) { return job.request->source.package(); }, &ModuleInstaller::choose_versions);
+    for_each_group(
+        jobs, [](const Job& job) { return job.request->source.package() + " " + job.version; },
+        &ModuleInstaller::locate);
+    for_each_group(
+        jobs, [](const Job& job) { return job.remote.package(); }, &ModuleInstaller::fetch);
     for (const Job& job : jobs)
       if (job.open()) record(job, manifest);
   }
@@ -121,63 +120,52 @@ class ModuleInstaller {
     observer_.on_event({kind, job.request->key, job.version, std::move(detail), received, total});
   }
 
-  void find_versions(std::vector<Job>& jobs) {
-    struct Known {
-      RegistryModule module;
-      std::vector<Version> versions;
-      std::string fault;
-    };
-    std::map<std::string, Known> known;
-    for (const Job& job : jobs)
-      if (job.request->registry)
-        if (auto module = parse_registry_module(job.request->source))
-          known.try_emplace(fmt::format("{}/{}", module->host, module->path), Known{*module, {}, {}});
-    std::vector<Known*> all;
-    for (auto& [name, entry] : known) all.push_back(&entry);
-    run_parallel(all.size(), options_.parallelism,
-                 [&](size_t i) { all[i]->versions = registry_.versions(all[i]->module, all[i]->fault); });
-    for (Job& job : jobs) {
-      if (!job.request->registry) continue;
-      auto module = parse_registry_module(job.request->source);
-      if (!module) {
-        job.fault = "it is not a registry address";
-        continue;
-      }
-      const Known& entry = known[fmt::format("{}/{}", module->host, module->path)];
-      job.fault = entry.fault;
-      if (!job.fault.empty()) continue;
-      auto constraints = parse_version_constraints(job.request->version);
-      if (job.request->version.empty() || !constraints) constraints.emplace();
-      auto best = std::find_if(entry.versions.begin(), entry.versions.end(),
-                               [&](const Version& version) { return is_acceptable(version, *constraints); });
-      if (best == entry.versions.end())
-        job.candidates = entry.versions;
+  // Runs a step once for the open jobs that have the same key, so that they share its requests.
+  void for_each_group(std::vector<Job>& jobs, std::string (*key)(const Job&),
+                      void (ModuleInstaller::*step)(const std::vector<Job*>&)) {
+    std::map<std::string, std::vector<Job*>> by_key;
+    for (Job& job : jobs)
+      if (job.open()) by_key[key(job)].push_back(&job);
+    std::vector<std::vector<Job*>> groups;
+    for (auto& [name, group] : by_key) groups.push_back(std::move(group));
+    run_parallel(groups.size(), options_.parallelism, [&](size_t i) { (this->*step)(groups[i]); });
+  }
+
+  void choose_versions(const std::vector<Job*>& group) {
+    const ModuleSource& source = group[0]->request->source;
+    if (!source.is_registry()) return;
+    std::string fault;
+    const std::vector<Version> versions = registry_.versions(source, fault);
+    for (Job* job : group) {
+      job->fault = fault;
+      auto constraints = parse_version_constraints(job->request->version);
+      if (job->request->version.empty() || !constraints) constraints.emplace();
+      auto best =
+          std::ranges::find_if(versions, [&](const Version& version) { return is_acceptable(version, *constraints); });
+      if (best == versions.end())
+        job->candidates = versions;
       else
-        job.version = best->to_string();
+        job->version = best->to_string();
     }
   }
 
-  void locate(Job& job) {
-    if (!job.open()) return;
-    if (!job.request->registry) {
-      job.remote = parse_remote_module(job.request->source);
-      job.directory = job.remote.directory;
-      return;
+  void locate(const std::vector<Job*>& group) {
+    const ModuleSource& source = group[0]->request->source;
+    std::string fault;
+    const ModuleSource remote =
+        source.is_registry() ? parse_remote_source(registry_.location(source, group[0]->version, fault)) : source;
+    for (Job* job : group) {
+      job->fault = fault;
+      job->remote = remote;
+      job->directory = join(source.is_registry() ? remote.directory : "", job->request->source.directory);
     }
-    const RegistryModule module = *parse_registry_module(job.request->source);
-    const std::string location = registry_.location(module, job.version, job.fault);
-    if (!job.fault.empty()) return;
-    job.remote = parse_remote_module(location);
-    job.directory = join(job.remote.directory, module.directory);
   }
 
-  static std::string join(const std::string& a, const std::string& b) {
-    return a.empty() || b.empty() ? a + b : a + "/" + b;
+  // A leading slash in a subdirectory means the top of the package.
+  static std::string join(const std::string& directory, const std::string& below) {
+    return append_path(directory.empty() ? "." : directory, below);
   }
-  static std::string shown_source(const Job& job) {
-    const auto module = job.request->registry ? parse_registry_module(job.request->source) : std::nullopt;
-    return module ? module->host + "/" + module->path : without_secrets(job.remote.package);
-  }
+  static std::string shown_source(const Job& job) { return without_url_secrets(job.request->source.package()); }
   std::string place(const Job& job) const { return options_.directory + "/" + job.request->key; }
 
   void fetch(const std::vector<Job*>& group) {
@@ -197,7 +185,7 @@ class ModuleInstaller {
     for (size_t i = 1; i < group.size(); ++i) copy(staging.path("0"), staging.path(std::to_string(i)));
     for (size_t i = 0; i < group.size(); ++i) {
       Job& job = *group[i];
-      job.directory = join(result.directory, job.directory);
+      job.directory = join("./" + result.directory, job.directory);
       job.fault = find_directory(staging.path(std::to_string(i)), job.directory);
       if (job.fault.empty()) job.fault = staging.publish(std::to_string(i), place(job));
       if (job.fault.empty()) tell(Event::ModuleInstalled, job, join(place(job), job.directory));
@@ -223,7 +211,8 @@ class ModuleInstaller {
   // Whether the package has the module's directory. A name with `*` stands for the only one that fits.
   static std::string find_directory(const std::string& package, std::string& directory) {
     std::error_code error;
-    const fs::path pattern = directory.find('*') == std::string::npos ? "" : std::exchange(directory, {});
+    if (fs::is_directory(fs::path(package) / directory, error)) return "";
+    const fs::path pattern = directory.find_first_of("*[") == std::string::npos ? "" : std::exchange(directory, {});
     for (const fs::path& name : pattern) {
       std::vector<std::string> found;
       for (fs::directory_iterator at(fs::path(package) / directory, error), end; !error && at != end;
@@ -244,7 +233,7 @@ class ModuleInstaller {
     const std::string& key = job.request->key;
     // What the module called before is another matter now.
     std::erase_if(manifest, [&](const auto& entry) { return entry.first.starts_with(key + "."); });
-    manifest[key] = {job.request->canonical_source(), job.version, join(place(job), job.directory)};
+    manifest[key] = {job.request->source.to_string(), job.version, join(place(job), job.directory)};
   }
 
   const ModuleOptions& options_;
@@ -257,7 +246,8 @@ class ModuleInstaller {
 void report(const Job& job, Diagnostics& diags) {
   const ModuleRequest& request = *job.request;
   if (!job.fault.empty()) {
-    diags.emit(request.place, diag::ModuleNotFetched, request.name, without_secrets(request.source), job.fault);
+    diags.emit(request.place, diag::ModuleNotFetched, request.name, without_url_secrets(request.source.to_string()),
+               job.fault);
   } else if (!job.candidates.empty()) {
     std::string list;
     for (size_t i = 0; i < std::min(job.candidates.size(), kMostVersionsNamed); ++i)
@@ -270,27 +260,6 @@ void report(const Job& job, Diagnostics& diags) {
 }
 
 }  // namespace
-
-std::string ModuleRequest::canonical_source() const {
-  if (!registry) return parse_remote_module(source).text;
-  auto module = parse_registry_module(source);
-  return module ? module->to_string() : source;
-}
-
-ModuleManifest parse_module_manifest(std::string_view text) {
-  ModuleManifest manifest;
-  const auto json = nlohmann::json::parse(text, nullptr, false);
-  const nlohmann::json modules = json.is_object() ? json.value("Modules", nlohmann::json::array()) : nullptr;
-  for (const auto& entry : modules) {
-    if (!entry.is_object()) continue;
-    auto text_of = [&](const char* name) {
-      auto at = entry.find(name);
-      return at != entry.end() && at->is_string() ? at->get<std::string>() : std::string();
-    };
-    manifest[text_of("Key")] = {text_of("Source"), text_of("Version"), text_of("Dir")};
-  }
-  return manifest;
-}
 
 std::string module_manifest_text(const ModuleManifest& manifest) {
   using Json = nlohmann::ordered_json;
@@ -312,13 +281,9 @@ std::string go_json(const std::string& text) {
 
 bool is_installed(const ModuleManifest& manifest, const ModuleRequest& request) {
   auto entry = manifest.find(request.key);
-  if (entry == manifest.end() || entry->second.source != request.canonical_source()) return false;
   std::error_code ignored;
-  if (!fs::is_directory(entry->second.directory, ignored)) return false;
-  if (!request.registry || request.version.empty()) return true;
-  auto version = parse_version(entry->second.version);
-  auto constraints = parse_version_constraints(request.version);
-  return version && constraints && is_acceptable(*version, *constraints);
+  return entry != manifest.end() && entry->second.why_outdated(request.source, request.version).empty() &&
+         fs::is_directory(entry->second.directory, ignored);
 }
 
 void install_modules(const std::vector<ModuleRequest>& requests, const ModuleOptions& options, Services& services,

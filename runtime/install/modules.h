@@ -2,29 +2,17 @@
 #pragma once
 
 #include <atomic>
-#include <map>
 #include <set>
 #include <string>
 #include <vector>
 
+#include "ir/base/module_manifest.h"
 #include "ir/diagnostics/diagnostics.h"
 #include "runtime/install/observer.h"
 #include "runtime/install/services.h"
 
 namespace pravo::install {
 
-// A row of `.terraform/modules/modules.json`.
-struct ModuleEntry {
-  std::string source;     // in full
-  std::string version;    // of a registry's module
-  std::string directory;  // relative to the root module's
-};
-
-// The modules by the path of calls ("network.subnets"); the root is "".
-using ModuleManifest = std::map<std::string, ModuleEntry>;
-
-// What the text of a manifest says; what cannot be understood is left out.
-ModuleManifest parse_module_manifest(std::string_view text);
 // Byte for byte as Terraform writes it.
 std::string module_manifest_text(const ModuleManifest& manifest);
 
@@ -34,13 +22,9 @@ std::string go_json(const std::string& text);
 struct ModuleRequest {
   std::string key;      // path of calls
   std::string name;     // of the call
-  std::string source;   // as written
+  ModuleSource source;  // not a local one
   std::string version;  // constraints, as written
-  bool registry;        // the source is that of a registry, not an address to fetch from
   SourceRange place;    // of `source`
-
-  // The source as the manifest has it: `github.com/a/b` is `git::https://github.com/a/b.git`.
-  std::string canonical_source() const;
 };
 
 struct ModuleOptions {

@@ -11,6 +11,7 @@
 #include <llvm/ADT/StringRef.h>
 
 #include "ir/base/unicode.h"
+#include "ir/base/url_text.h"
 #include "runtime/support/late_library.h"
 
 namespace pravo::install {
@@ -47,9 +48,7 @@ std::string host_without_port(std::string_view host) {
 }
 
 std::string comparable_host(std::string_view host) {
-  constexpr std::string_view kDefaultPort = ":443";
-  if (host.ends_with(kDefaultPort)) host.remove_suffix(kDefaultPort.size());
-  std::string lower = llvm::StringRef(host).lower();
+  std::string lower = registry_host(host);
   if (is_ascii(lower)) return lower;
   const size_t port = std::min(lower.find(':'), lower.size());
   return to_punycode(lower.substr(0, port)) + lower.substr(port);

@@ -12,6 +12,7 @@
 #include <llvm/ADT/StringExtras.h>
 #include <llvm/ADT/StringRef.h>
 
+#include "ir/base/url_text.h"
 #include "runtime/support/certificate_directory.h"
 #include "runtime/support/curl_library.h"
 #include "runtime/support/url.h"
@@ -327,17 +328,6 @@ Outcome<WebResponse> Web::send(const WebRequest& request) {
                  fmt::format("the request to `{}` failed: {}", install::url_host(request.url), done.error)};
 }
 
-std::string escape_component(std::string_view text, std::string_view keep) {
-  std::string out;
-  for (const char c : text) {
-    const auto byte = static_cast<unsigned char>(c);
-    if ((byte < 0x80 && std::isalnum(byte) != 0) || std::string_view("-._~").find(c) != std::string_view::npos ||
-        keep.find(c) != std::string_view::npos)
-      out += c;
-    else
-      out += fmt::format("%{:02X}", byte);
-  }
-  return out;
-}
+std::string escape_component(std::string_view text, std::string_view keep) { return percent_encode(text, keep); }
 
 }  // namespace pravo::remote

@@ -1,4 +1,4 @@
-// Addresses as text: of providers (`hashicorp/aws`), of modules (`./m`, registry, git), and names.
+// Addresses as text: of providers (`hashicorp/aws`), and names.
 #pragma once
 
 #include <optional>
@@ -32,21 +32,5 @@ std::string implied_provider_address(std::string_view local_name);
 std::string implied_provider_address(std::string_view local_name, Dialect dialect);
 // "hashicorp/aws" of registry.terraform.io/hashicorp/aws: as users write it.
 std::string_view short_provider_address(std::string_view address);
-
-// What a module's `source` points to.
-struct ModuleSource {
-  enum class Kind : uint8_t {
-    Local,     // a path relative to the calling module
-    Registry,  // [host/]namespace/name/system
-    Remote,    // anything that is fetched: git, archives, buckets
-    Invalid,
-  } kind = Kind::Invalid;
-  std::string path;   // Local: with slashes
-  std::string fault;  // Invalid
-};
-// `registry`: a version is given, so nothing but a registry address will do.
-ModuleSource parse_module_source(std::string_view text, bool registry);
-// A registry source with the dialect's host, if it names none. Any other source stays as it is.
-std::string with_registry_host(std::string_view source, Dialect dialect);
 
 }  // namespace pravo::load

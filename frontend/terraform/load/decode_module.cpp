@@ -1,9 +1,9 @@
 // `module` blocks.
-#include "frontend/terraform/load/address.h"
 #include "frontend/terraform/load/decode.h"
 #include "frontend/terraform/load/literal.h"
 #include "frontend/terraform/load/static_expr.h"
 #include "frontend/terraform/load/static_scope.h"
+#include "ir/base/module_source.h"
 #include "ir/diagnostics/load.h"
 #include "ir/value/convert.h"
 
@@ -108,10 +108,10 @@ class ModuleDecoder {
 }  // namespace
 
 bool check_module_source(std::string_view text, bool versioned, SourceRange range, Diagnostics& diags) {
-  const ModuleSource source = parse_module_source(text, versioned);
+  const ModuleSource source = versioned ? parse_versioned_source(text) : parse_module_source(text);
   if (source.kind != ModuleSource::Kind::Invalid) return true;
   auto built = diags.emit(range, diag::InvalidModuleSource, load::quoted(text), source.fault);
-  if (versioned && parse_module_source(text, false).kind != ModuleSource::Kind::Invalid)
+  if (versioned && parse_module_source(text).kind != ModuleSource::Kind::Invalid)
     built.help("remove `version`, which applies only to registry modules");
   else if (!versioned && !text.empty())
     built.help(fmt::format("for a local directory, write `./{}`", text));

@@ -1,10 +1,10 @@
 // Test files: `test`, `variable`, `variables`, `provider`, `run` and the blocks in them.
 #include <vector>
 
-#include "frontend/terraform/load/address.h"
 #include "frontend/terraform/load/decode.h"
 #include "frontend/terraform/load/literal.h"
 #include "frontend/terraform/load/static_expr.h"
+#include "ir/base/module_source.h"
 #include "ir/diagnostics/load.h"
 
 #include <llvm/ADT/DenseMap.h>
@@ -131,7 +131,7 @@ class RunDecoder {
     if (auto version = decode_string(context_, content, "version"))
       if (check_version_constraint(context_, *version, content.value("version").range())) run_.version = *version;
     if (!text) return;
-    ModuleSource parsed = parse_module_source(*text, versioned);
+    ModuleSource parsed = versioned ? parse_versioned_source(*text) : parse_module_source(*text);
     switch (parsed.kind) {
       case ModuleSource::Kind::Local:
       case ModuleSource::Kind::Registry:

@@ -7,7 +7,6 @@
 #include <unordered_map>
 
 #include "frontend/static_inputs.h"
-#include "frontend/terraform/load/address.h"
 #include "frontend/terraform/load/checks.h"
 #include "frontend/terraform/load/computed_backend.h"
 #include "frontend/terraform/load/computed_calls.h"
@@ -19,6 +18,8 @@
 #include "frontend/terraform/load/module_tree_size.h"
 #include "frontend/terraform/load/surplus_attributes.h"
 #include "frontend/terraform/load/test_reader.h"
+#include "ir/base/module_source.h"
+#include "ir/base/url_text.h"
 #include "ir/diagnostics/dialect.h"
 #include "ir/diagnostics/load.h"
 
@@ -122,20 +123,10 @@ class Loader {
   bool is_source_unchanged(const ModuleCall& call, const std::string& path) {
     const InstalledModule* installed = manifest_.find(path);
     if (installed == nullptr || !call.computed_source || !options_.statics->needs_same_sources) return true;
-    const ModuleSource source = parse_module_source(call.source, false);
-    const bool was_local = parse_module_source(installed->source, false).kind == ModuleSource::Kind::Local;
-    bool same = false;
-    if (source.kind == ModuleSource::Kind::Local)
-      same = was_local && join_path(".", installed->source) == join_path(".", source.path);
-    else if (source.kind == ModuleSource::Kind::Registry)
-      same = why_outdated(*installed, with_registry_host(call.source, options_.dialect.dialect), "").empty() &&
-             parse_module_source(installed->source, false).kind == source.kind;
-    else
-      same = installed->source == options_.statics->canonical_source(call.source);
-    if (!same)
-      diags_.emit(call.source_range, diag::ModuleSourceChanged, path, options_.statics->shown_source(call.source),
-                  options_.statics->shown_source(installed->source));
-    return same;
+    if (parse_module_source(call.source, options_.dialect.dialect).is_recorded_as(installed->source)) return true;
+    diags_.emit(call.source_range, diag::ModuleSourceChanged, path, without_url_secrets(call.source),
+                without_url_secrets(installed->source));
+    return false;
   }
 
   void load_modules() {
@@ -176,17 +167,17 @@ class Loader {
 
   // The index in Configuration::test_modules, or UINT32_MAX after saying why there is none.
   uint32_t load_run_module(const TestFile& file, const TestRun& run) {
-    ModuleSource source = parse_module_source(run.source, !run.version.empty());
+    ModuleSource source = parse_module_source(run.source);
     std::string key = run_module_key(file, run, names_);
     std::string relative = source.path;
-    if (source.kind != ModuleSource::Kind::Local) {
+    if (!source.is_local()) {
       const InstalledModule* installed = find_installed(key, run.name, run.source, run.version, run.source_range);
       if (installed == nullptr) return UINT32_MAX;
       relative = installed->directory;
     }
     std::string path = join_path(options_.directory, relative);
     std::string directory = join_path(configuration_.root().directory, relative);
-    if (source.kind == ModuleSource::Kind::Local) cross_links(configuration_.root(), relative, path, directory);
+    if (source.is_local()) cross_links(configuration_.root(), relative, path, directory);
     auto canonical = real_directory(path);
     if (!canonical) {
       diags_.emit(run.module_range, diag::ModuleDirectoryMissing, directory, system_error(errno));
@@ -231,7 +222,7 @@ class Loader {
     const InstalledModule* installed = manifest_.find(path);
     std::string why = installed == nullptr
                           ? "is not installed"
-                          : why_outdated(*installed, with_registry_host(source, options_.dialect.dialect), version);
+                          : installed->why_outdated(parse_module_source(source, options_.dialect.dialect), version);
     if (why.empty()) return installed;
     report_not_installed(range, name.id, source, why);
     return nullptr;
@@ -250,10 +241,10 @@ class Loader {
 
   void resolve(size_t caller, ModuleCall& call, std::string calls) {
     if (call.source_broken || call.source.empty()) return;
-    ModuleSource source = parse_module_source(call.source, false);
+    ModuleSource source = parse_module_source(call.source);
     std::string path;
     std::string directory;
-    if (source.kind == ModuleSource::Kind::Local) {
+    if (source.is_local()) {
       path = join_path(places_[caller].path, source.path);
       directory = join_path(configuration_.modules[caller].directory, source.path);
       cross_links(configuration_.modules[caller], source.path, path, directory);

@@ -374,7 +374,8 @@ TEST_CASE("a module that was installed for another source or version is not look
         "");
   CHECK(report("source = \"github.com/a/b?ref=v2\"", git + "?ref=v1", "") == "was installed from `" + git + "?ref=v1`");
   CHECK(report("source = \"a/vpc/aws\"", git, "") == "was installed from `" + git + "`");
-  CHECK(report("source = \"https://example.com/m.zip\"", "https://example.com/m.zip?archive=zip", "") == "");
+  CHECK(report("source = \"https://example.com/m.zip\"", "https://ci:secret@example.com/old.zip", "") ==
+        "was installed from `https://ci:...@example.com/old.zip`");
 }
 
 TEST_CASE("a damaged manifest is a warning") {

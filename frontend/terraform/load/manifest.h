@@ -2,23 +2,12 @@
 #pragma once
 
 #include <string>
-#include <string_view>
-#include <unordered_map>
 
 #include "frontend/terraform/load/test_file.h"
+#include "ir/base/module_manifest.h"
 #include "ir/base/names.h"
 
 namespace pravo::load {
-
-// A row of the manifest.
-struct InstalledModule {
-  std::string directory;  // relative to the root module's
-  std::string source;     // as it was when the module was installed; with its registry
-  std::string version;    // of a registry's module
-};
-
-// Why an installed module is not what a call asks for now, or nothing where it is, or may be.
-std::string why_outdated(const InstalledModule& installed, std::string_view source, std::string_view version);
 
 // The path of calls of a module that a run of a test names: `test.tests.main.setup`.
 std::string run_module_key(const TestFile& file, const TestRun& run, const Names& names);
@@ -36,7 +25,7 @@ class Manifest {
  private:
   std::string file_;
   std::string error_;
-  std::unordered_map<std::string, InstalledModule> modules_;
+  ModuleManifest modules_;
 };
 
 }  // namespace pravo::load

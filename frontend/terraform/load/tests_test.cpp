@@ -183,8 +183,10 @@ TEST_CASE("modules of runs that a registry has") {
   SUBCASE("installed") {
     Loaded loaded(with({{"tests/x.tftest.hcl", run},
                         {".terraform/modules/modules.json",
-                         R"({"Modules": [{"Key": "test.tests.x.setup", "Dir": ".terraform/modules/q"},
-                                         {"Key": "test.tests.x.setup.inner", "Dir": ".terraform/modules/r"}]})"},
+                         R"({"Modules": [{"Key": "test.tests.x.setup", "Source": "a/b/c", "Version": "1.0.0",
+                                          "Dir": ".terraform/modules/q"},
+                                         {"Key": "test.tests.x.setup.inner", "Source": "d/e/f",
+                                          "Dir": ".terraform/modules/r"}]})"},
                         {".terraform/modules/q/main.tf", "module \"inner\" {\n  source = \"d/e/f\"\n}\n"},
                         {".terraform/modules/r/main.tf", "variable \"v\" {\n  default = 1\n}\n"}}));
     loaded.load();

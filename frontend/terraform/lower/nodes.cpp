@@ -4,8 +4,8 @@
 
 #include <algorithm>
 
-#include "frontend/terraform/load/address.h"
 #include "frontend/terraform/load/store_block.h"
+#include "ir/base/module_source.h"
 #include "ir/schema/builtin_schemas.h"
 
 namespace pravo::lower {
@@ -226,8 +226,7 @@ void BodyLowering::reserve_calls() {
     info.name = call.name.id;
     info.range = call.header;
     info.ignore_nested_deprecations = call.ignore_nested_deprecations;
-    info.remote = call.status == load::ModuleStatus::Loaded &&
-                  load::parse_module_source(call.source, false).kind != load::ModuleSource::Kind::Local;
+    info.remote = call.status == load::ModuleStatus::Loaded && !parse_module_source(call.source).is_local();
     if (call.status == load::ModuleStatus::Loaded) info.target = ModuleId(call.target);
     if (call.count)
       info.expand = reserve(OpKind::ExpandCount, types_.any, call.count.range());

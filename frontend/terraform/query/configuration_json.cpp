@@ -7,7 +7,7 @@
 
 #include "frontend/terraform/load/literal.h"
 #include "frontend/terraform/query/expression_json.h"
-#include "ir/base/bucket_address.h"
+#include "ir/base/module_source.h"
 #include "ir/base/version.h"
 #include "ir/schema/builtin_schemas.h"
 
@@ -282,7 +282,7 @@ class Writer {
   void write_call(JsonWriter& w, const Scope& scope, const load::ModuleCall& call) {
     w.key(text(call.name));
     w.open('{');
-    w.member("source", spell_out_bucket_source(call.source).empty() ? call.source : without_bucket_keys(call.source));
+    w.member("source", without_bucket_keys(call.source));
     const load::Module* target = call.status == load::ModuleStatus::Loaded && subject_ != JsonSubject::Module
                                      ? &configuration_.modules[call.target]
                                      : nullptr;

@@ -8,6 +8,7 @@
 
 #include "frontend/terraform/load/file_system.h"
 #include "frontend/terraform/load/files.h"
+#include "ir/base/module_source.h"
 #include "ir/diagnostics/load.h"
 #include "tools/driver/affected/cue_inputs.h"
 #include "tools/driver/affected/file_reads.h"
@@ -141,8 +142,8 @@ class Surveyor {
     for (const load::Module& module : configuration.modules) {
       for (const load::ModuleCall& call : module.calls) {
         // By the path that is written: a link in it may be what has changed.
-        if (call.source.starts_with("./") || call.source.starts_with("../"))
-          add_module_directory(load::join_path(load::join_path(directory, module.directory), call.source));
+        if (const ModuleSource source = parse_module_source(call.source); source.is_local())
+          add_module_directory(load::join_path(load::join_path(directory, module.directory), source.path));
         if (call.status == load::ModuleStatus::Loaded)
           add_module_directory(configuration.modules[call.target].canonical);
         if (!call.computed_source) continue;

@@ -10,6 +10,7 @@
 
 #include "frontend/terraform/load/address.h"
 #include "frontend/terraform/load/files.h"
+#include "ir/base/module_source.h"
 #include "ir/diagnostics/load.h"
 #include "tools/driver/check/lint_settings.h"
 #include "tools/driver/estate/pattern.h"
@@ -84,29 +85,21 @@ void require_provider_versions(Compilation& c, const load::Module& module) {
 
 void require_module_versions(Compilation& c, const load::Module& module) {
   for (const load::ModuleCall& call : module.calls)
-    if (!call.version_range.valid() &&
-        load::parse_module_source(call.source, false).kind == load::ModuleSource::Kind::Registry)
+    if (!call.version_range.valid() && parse_module_source(call.source).is_registry())
       c.diags.emit(call.header, diag::MissingModuleVersion, c.names.text(call.name.id));
-}
-
-llvm::StringRef selected_revision(llvm::StringRef source) {
-  for (llvm::StringRef rest = source.split('?').second; !rest.empty(); rest = rest.split('&').second)
-    if (const auto [key, value] = rest.split('&').first.split('='); key == "ref" || key == "rev") return value;
-  return {};
 }
 
 // The messages do not quote a source, which may hold a password.
 void require_pinned_sources(Compilation& c, const load::Module& module) {
-  constexpr std::string_view kRepositories[] = {"git::", "git@", "github.com/", "bitbucket.org/", "hg::"};
   constexpr std::string_view kDefaultBranches[] = {"main", "master", "default", "develop"};
   for (const load::ModuleCall& call : module.calls) {
-    if (std::ranges::none_of(kRepositories, [&](std::string_view start) { return call.source.starts_with(start); }))
-      continue;
-    const std::string_view revision = selected_revision(call.source);
+    const ModuleSource source = parse_module_source(call.source);
+    if (source.getter != "git" && source.getter != "hg") continue;
+    const std::string revision = source.parameter(source.parameter("ref").empty() ? "rev" : "ref");
     if (!revision.empty() && std::ranges::count(kDefaultBranches, revision) == 0) continue;
     c.diags.emit(call.source_range, diag::UnpinnedModuleSource, c.names.text(call.name.id),
                  revision.empty() ? "names no revision" : fmt::format("follows the branch `{}`", revision),
-                 call.source.starts_with("hg::") ? "rev" : "ref");
+                 source.getter == "hg" ? "rev" : "ref");
   }
 }
 

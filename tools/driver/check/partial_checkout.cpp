@@ -7,9 +7,9 @@
 #include <fmt/format.h>
 #include <llvm/ADT/StringRef.h>
 
-#include "frontend/terraform/load/address.h"
 #include "frontend/terraform/load/file_system.h"
 #include "frontend/terraform/load/files.h"
+#include "ir/base/module_source.h"
 #include "ir/diagnostics/load.h"
 #include "tools/driver/estate/module_units.h"
 #include "tools/driver/estate/pattern.h"
@@ -55,8 +55,8 @@ void relax_missing_submodules(Compilation& compilation) {
     for (load::ModuleCall& call : module.calls) {
       const bool is_empty = call.status == load::ModuleStatus::Loaded && modules[call.target].files.empty();
       if (call.status != load::ModuleStatus::Broken && !is_empty) continue;
-      const load::ModuleSource source = load::parse_module_source(call.source, false);
-      if (source.kind != load::ModuleSource::Kind::Local) continue;
+      const ModuleSource source = parse_module_source(call.source);
+      if (!source.is_local()) continue;
       const std::string submodule =
           absent_submodule(load::join_path(module.canonical, source.path), estate::repository_top(module.canonical));
       if (submodule.empty()) continue;

@@ -4,12 +4,9 @@
 #include <vector>
 
 #include "frontend/terraform/lower/standalone.h"
-#include "runtime/install/module_fetch.h"
-#include "runtime/install/module_source.h"
 #include "runtime/interp/standalone.h"
 #include "runtime/interp/world_host.h"
 #include "runtime/plan/plan.h"
-#include "runtime/support/visible.h"
 #include "tools/driver/compile/template_compiler.h"
 #include "tools/driver/compile/workspaces.h"
 
@@ -50,8 +47,6 @@ std::shared_ptr<const frontend::StaticInputs> static_inputs(Compilation& compila
   inputs->evaluate = [&compilation, directory = options.directory](const load::Expr& expression, const Value& roots) {
     return evaluate_static(compilation, directory, expression, roots);
   };
-  inputs->canonical_source = [](const std::string& source) { return install::parse_remote_module(source).text; };
-  inputs->shown_source = [](const std::string& source) { return printable(install::without_secrets(source)); };
   return inputs;
 }
 

@@ -6,9 +6,11 @@
 
 #include <fmt/format.h>
 
-#include "frontend/terraform/load/address.h"
 #include "frontend/terraform/load/files.h"
 #include "frontend/terraform/load/manifest.h"
+#include "ir/base/module_source.h"
+#include "ir/base/path.h"
+#include "ir/base/url_text.h"
 #include "ir/diagnostics/commands.h"
 #include "ir/diagnostics/install.h"
 #include "ir/diagnostics/load.h"
@@ -49,8 +51,7 @@ bool drop_other_errors(Compilation& compilation, bool fetch) {
 // Walks all paths of calls: what has to be fetched, and what the manifest has to say of the directories in between.
 class CallWalk {
  public:
-  CallWalk(Compilation& compilation, install::ModuleManifest& manifest, const std::set<std::string>& fresh,
-           bool upgrade)
+  CallWalk(Compilation& compilation, ModuleManifest& manifest, const std::set<std::string>& fresh, bool upgrade)
       : c_(compilation), manifest_(manifest), fresh_(fresh), upgrade_(upgrade) {}
 
   void walk() {
@@ -91,14 +92,8 @@ class CallWalk {
     }
   }
 
-  static std::string clean(const fs::path& path) {
-    std::string text = path.lexically_normal().generic_string();
-    while (text.size() > 1 && text.ends_with('/')) text.pop_back();
-    return text;
-  }
-
-  void record_local(const std::string& key, install::ModuleEntry fresh) {
-    install::ModuleEntry& entry = manifest_[key];
+  void record_local(const std::string& key, InstalledModule fresh) {
+    InstalledModule& entry = manifest_[key];
     if (entry.source == fresh.source && entry.directory == fresh.directory) return;
     // What another module called from here is not called any more.
     std::erase_if(manifest_, [&](const auto& row) { return row.first.starts_with(key + "."); });
@@ -107,34 +102,36 @@ class CallWalk {
   }
 
   void report_unsupported(const Call& call) {
-    auto report = c_.diags.emit(call.place, diag::CannotFetchModule, call.name, install::without_secrets(call.source));
+    auto report = c_.diags.emit(call.place, diag::CannotFetchModule, call.name, without_url_secrets(call.source));
     if (call.source.starts_with("gs://")) report.help("write `gcs::https://www.googleapis.com/storage/v1/BUCKET/PATH`");
   }
 
   void visit(const Call& call, const std::string& directory, const load::Configuration* configuration,
              const load::Module* target) {
-    const auto kind = load::parse_module_source(call.source, !call.version.empty()).kind;
+    const ModuleSource source = parse_module_source(call.source, c_.dialect.dialect);
     std::string where;
     std::string identity;
-    if (kind == load::ModuleSource::Kind::Local) {
-      where = load::follow_links(fs::current_path(), clean(fs::path(directory) / call.source));
-      const std::string source = clean(call.source);
-      record_local(call.key, {source.starts_with("..") ? source : "./" + source, "", where});
+    if (source.is_local()) {
+      where = load::follow_links(fs::current_path(), join_path(directory, source.path));
+      record_local(call.key, {source.to_string(), "", where});
     } else {
-      install::ModuleRequest request{
-          call.key, call.name, call.source, call.version, kind == load::ModuleSource::Kind::Registry, call.place};
-      if (c_.dialect.is_opentofu()) request.source = load::with_registry_host(call.source, Dialect::OpenTofu);
-      identity = request.canonical_source();
+      install::ModuleRequest request{call.key, call.name, source, call.version, call.place};
+      // A module may call another version of itself.
+      identity = source.to_string() + " " + call.version;
       if (!fresh_.contains(call.key) && (upgrade_ || !install::is_installed(manifest_, request))) {
         if (above_.contains(identity))
           c_.diags.emit(call.place, diag::ModuleCycle, call.name);
-        else if (!request.registry && !install::can_fetch(install::parse_remote_module(call.source)))
+        else if (!source.is_registry() && !install::can_fetch(source))
           report_unsupported(call);
         else
           missing_.push_back(std::move(request));
         return;
       }
-      where = manifest_[call.key].directory;
+      InstalledModule& installed = manifest_[call.key];
+      // Terraform does not accept the spelling of earlier releases.
+      if (installed.source == source.legacy_spelling && without_bucket_keys(installed.source) == installed.source)
+        installed.source = source.to_string();
+      where = installed.directory;
     }
     if (target == nullptr) return;
     const bool first = !identity.empty() && above_.insert(identity).second;
@@ -143,7 +140,7 @@ class CallWalk {
   }
 
   Compilation& c_;
-  install::ModuleManifest& manifest_;
+  ModuleManifest& manifest_;
   const std::set<std::string>& fresh_;
   bool upgrade_;
   std::vector<install::ModuleRequest> missing_;
@@ -188,7 +185,8 @@ class ModuleLoader {
       for (const auto& [key, where] : walk.found())
         ui_.say(fmt::format("- {} in {}", printable(key), printable(where)));
       if (!walk.missing().empty()) fetch(walk.missing(), compilation->diags);
-      if (!write_manifest(compilation->diags) || walk.missing().empty() || compilation->diags.has_errors() || stopped())
+      if (!write_manifest(manifest_, compilation->diags) || walk.missing().empty() || compilation->diags.has_errors() ||
+          stopped())
         return compilation;
     }
   }
@@ -197,13 +195,17 @@ class ModuleLoader {
   bool stopped() const { return options_.stop != nullptr && *options_.stop != 0; }
   std::string manifest_path() const { return directory_ + "/modules.json"; }
 
-  install::ModuleManifest read_manifest() {
+  ModuleManifest read_manifest() {
     runtime::FileError error;
     written_ = runtime::read_file(manifest_path(), error).value_or("");
-    return install::parse_module_manifest(written_);
+    return parse_module_manifest(written_).value_or(ModuleManifest());
   }
 
   void fetch(const std::vector<install::ModuleRequest>& missing, Diagnostics& diags) {
+    // If this process is killed, no entry may describe a directory that has been replaced.
+    ModuleManifest unaffected = manifest_;
+    for (const install::ModuleRequest& request : missing) unaffected.erase(request.key);
+    if (unaffected.size() < manifest_.size() && !write_manifest(std::move(unaffected), diags)) return;
     install::ModuleOptions options;
     options.directory = directory_;
     options.stop = options_.stop;
@@ -211,11 +213,11 @@ class ModuleLoader {
     for (const install::ModuleRequest& request : missing) fresh_.insert(request.key);
   }
 
-  bool write_manifest(Diagnostics& diags) {
+  bool write_manifest(ModuleManifest manifest, Diagnostics& diags) {
     // Only the root: there are no modules.
     if (manifest_.empty()) return true;
-    manifest_.try_emplace("", install::ModuleEntry{"", "", "."});
-    std::string text = install::module_manifest_text(manifest_);
+    manifest.try_emplace("", InstalledModule{"", "", "."});
+    std::string text = install::module_manifest_text(manifest);
     if (text == written_) return true;
     std::error_code made;
     fs::create_directories(directory_, made);
@@ -233,7 +235,7 @@ class ModuleLoader {
   InstallReporter& ui_;
   std::string directory_;
   runtime::FileHandle lock_;
-  install::ModuleManifest manifest_;
+  ModuleManifest manifest_;
   std::string written_;          // the manifest's text on disk
   std::set<std::string> fresh_;  // what was fetched, or tried, in this run
 };

@@ -5,11 +5,11 @@
 
 #include <fmt/format.h>
 
-#include "frontend/terraform/load/address.h"
+#include "ir/base/module_source.h"
+#include "ir/base/url_text.h"
 #include "ir/diagnostics/install.h"
 #include "runtime/builtin/own_providers.h"
 #include "runtime/install/installed.h"
-#include "runtime/install/module_fetch.h"
 #include "runtime/install/opentofu.h"
 #include "runtime/install/staging.h"
 #include "runtime/provider/schema_cache.h"
@@ -66,27 +66,22 @@ bool InstallSession::copy_module(const std::string& source) {
     return false;
   }
   ui_.step("copying_configuration_message",
-           fmt::format("Copying configuration from \"{}\"...", printable(install::without_secrets(source))));
-  const auto kind = load::parse_module_source(source, false).kind;
+           fmt::format("Copying configuration from \"{}\"...", printable(without_url_secrets(source))));
+  const ModuleSource parsed = parse_module_source(source, settings_.dialect);
   std::string fault;
   {
     install::Staging staging(".");
-    fault = staging.fault();
-    if (fault.empty() && kind == load::ModuleSource::Kind::Local) {
+    fault = parsed.fault.empty() ? staging.fault() : parsed.fault;
+    if (fault.empty() && parsed.is_local()) {
       fs::copy(source, staging.path("module"), fs::copy_options::recursive | fs::copy_options::copy_symlinks, error);
       if (error) fault = error.message();
     } else if (fault.empty()) {
-      install::ModuleManifest manifest;
+      ModuleManifest manifest;
       install::ModuleOptions options;
       options.directory = staging.path("fetched");
       options.stop = &stop_;
       Compilation reports;
-      std::vector<install::ModuleRequest> requests{{"module",
-                                                    "module",
-                                                    load::with_registry_host(source, settings_.dialect),
-                                                    "",
-                                                    kind == load::ModuleSource::Kind::Registry,
-                                                    {}}};
+      std::vector<install::ModuleRequest> requests{{"module", "module", parsed, "", {}}};
       install::install_modules(requests, options, *services_, ui_, manifest, reports.diags);
       if (reports.diags.has_errors()) ui_.report(reports);
       if (manifest.empty()) return false;

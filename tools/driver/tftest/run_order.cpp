@@ -5,7 +5,7 @@
 
 #include <fmt/format.h>
 
-#include "frontend/terraform/load/files.h"
+#include "ir/base/module_source.h"
 #include "ir/diagnostics/testing.h"
 #include "tools/driver/tftest/test_references.h"
 
@@ -15,9 +15,8 @@ namespace {
 
 std::string state_key_of(const load::TestRun& run) {
   if (run.state_key) return *run.state_key;
-  if (!run.source.starts_with('.')) return run.source;
-  const std::string path = load::join_path(".", run.source);
-  return path.starts_with("..") ? path : "./" + path;
+  const ModuleSource source = parse_module_source(run.source);
+  return source.is_local() ? source.path : run.source;
 }
 
 // Its nodes are the runs, followed by the variables of the file.

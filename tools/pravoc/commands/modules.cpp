@@ -9,7 +9,7 @@
 #include <CLI/CLI.hpp>
 
 #include "frontend/terraform/load/manifest.h"
-#include "ir/base/bucket_address.h"
+#include "ir/base/module_source.h"
 #include "ir/diagnostics/commands.h"
 #include "ir/value/json_shapes.h"
 #include "tools/driver/compile/compile.h"
@@ -54,12 +54,12 @@ class ModuleLister {
       const std::string name(name_of(call));
       ListedModule listed{indent + (last ? "└── " : "├── "), name, call->source, "", call->version};
       // A local module needs no `init`, so the manifest's row for it may be out of date.
-      const bool local = call->source.starts_with("./") || call->source.starts_with("../");
-      if (const load::InstalledModule* installed = local ? nullptr : manifest_.find(prefix + name)) {
+      const bool local = parse_module_source(call->source).is_local();
+      if (const InstalledModule* installed = local ? nullptr : manifest_.find(prefix + name)) {
         listed.source = installed->source;
         listed.version = installed->version;
       }
-      if (!spell_out_bucket_source(listed.source).empty()) listed.source = without_bucket_keys(listed.source);
+      listed.source = without_bucket_keys(listed.source);
       modules_.push_back(std::move(listed));
       if (call->status == load::ModuleStatus::Loaded)
         add(compilation_.terraform().modules[call->target], prefix + name + ".", indent + (last ? "    " : "│   "));

@@ -8,11 +8,11 @@
 #include "frontend/hcl/parse.h"
 #include "frontend/settings/preflight_settings.h"
 #include "frontend/terraform/index/owner.h"
-#include "frontend/terraform/load/address.h"
 #include "frontend/terraform/load/file_names.h"
 #include "frontend/terraform/load/file_system.h"
 #include "frontend/terraform/load/files.h"
 #include "frontend/terraform/load/module_reader.h"
+#include "ir/base/module_source.h"
 #include "tools/driver/check/check_root.h"
 #include "tools/driver/check/suppress.h"
 #include "tools/driver/check/used_directories.h"
@@ -62,9 +62,8 @@ std::set<std::string> called_directories(const std::string& directory) {
   std::set<std::string> called;
   for (const load::ModuleCall& call : module.calls) {
     if (call.source_broken || call.source.empty()) continue;
-    const load::ModuleSource source = load::parse_module_source(call.source, false);
-    if (source.kind == load::ModuleSource::Kind::Local)
-      called.insert(resolved_path(load::join_path(directory, source.path)));
+    const ModuleSource source = parse_module_source(call.source);
+    if (source.is_local()) called.insert(resolved_path(load::join_path(directory, source.path)));
   }
   return called;
 }

@@ -7,10 +7,10 @@
 
 #include <fmt/format.h>
 
-#include "frontend/terraform/load/address.h"
 #include "frontend/terraform/load/file_names.h"
 #include "frontend/terraform/load/files.h"
 #include "frontend/terraform/load/manifest.h"
+#include "ir/base/module_source.h"
 #include "tools/driver/check/documents.h"
 #include "tools/driver/compile/choose_dialect.h"
 #include "tools/driver/editor/analysis/workspace.h"
@@ -160,11 +160,11 @@ const Modules& Project::consumers(const Document& document) {
 
 const Module* Project::local_module(const Module& base, const std::optional<Word>& source) {
   if (!source) return nullptr;
-  const load::ModuleSource parsed = load::parse_module_source(source->text, false);
+  const ModuleSource parsed = parse_module_source(source->text);
   std::string directory;
   if (source->text.starts_with('/'))
     directory = source->text;
-  else if (parsed.kind == load::ModuleSource::Kind::Local)
+  else if (parsed.is_local())
     directory = load::join_path(base.directory, parsed.path);
   else
     return nullptr;
@@ -191,7 +191,7 @@ void Project::find_installed(const Module& root) {
   for (size_t i = 0; i < queue.size(); ++i) {
     const auto [caller, prefix] = queue[i];
     for (const std::string& call : caller->names(Declared::Call)) {
-      const load::InstalledModule* entry = manifest.find(prefix + call);
+      const InstalledModule* entry = manifest.find(prefix + call);
       if (entry == nullptr) continue;
       const Module& called = module(load::join_path(root.directory, entry->directory));
       if (!called.is_installed() && local_callee(*caller, call) != &called) continue;  // the manifest is outdated
