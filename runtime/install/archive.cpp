@@ -98,11 +98,13 @@ class Utf8Locale {
 
 class Unpacker {
  public:
-  Unpacker(const std::string& directory, archive* from, const std::atomic<int>* stop)
-      : directory_(directory), from_(from), stop_(stop) {}
+  Unpacker(const std::string& directory, archive* from, const std::atomic<int>* stop,
+           std::vector<std::string>* stray_links)
+      : directory_(directory), from_(from), stop_(stop), stray_links_(stray_links) {}
 
-  // Names that are to be written as they are, however libarchive spells them.
+  // The names of a zip, which are to be written as they are, however libarchive spells them.
   void keep_spelling(const std::vector<std::string>& names) {
+    is_zip_ = true;
     for (const std::string& name : names)
       if (!is_ascii(name)) spellings_.emplace(normalize_nfc(name), name);
   }
@@ -145,8 +147,7 @@ class Unpacker {
         return ::mkdir(path.c_str(), 0777) == 0 || errno == EEXIST ? "" : system_fault(name);
       case AE_IFLNK: {
         const char* target = library().archive_entry_symlink(entry);
-        if (target == nullptr || !stays_inside(name, target))
-          return fmt::format("its link `{}` points outside the target directory", name);
+        if (target == nullptr || !stays_inside(name, target)) return replace_stray_link(name, path, target);
         ::unlink(path.c_str());
         return ::symlink(target, path.c_str()) == 0 ? "" : system_fault(name);
       }
@@ -155,6 +156,20 @@ class Unpacker {
       default:
         return "";  // devices and pipes have no place in packages
     }
+  }
+
+  // With the bytes that the archive stores for it, as in Terraform, so that `fileset` and file hashes agree.
+  std::string replace_stray_link(const std::string& name, const std::string& path, const char* target) {
+    if (stray_links_ == nullptr || target == nullptr)
+      return fmt::format("its link `{}` points outside the target directory", name);
+    stray_links_->push_back(name);
+    const runtime::FileHandle file = create_file(path, 0644);
+    return file.valid() && runtime::write_all(file.get(), is_zip_ ? target : "") ? "" : system_fault(name);
+  }
+
+  static runtime::FileHandle create_file(const std::string& path, mode_t mode) {
+    ::unlink(path.c_str());
+    return runtime::FileHandle(::open(path.c_str(), O_WRONLY | O_CREAT | O_EXCL | O_NOFOLLOW | O_CLOEXEC, mode));
   }
 
   // The directories above a file. None of them may be a link: it could have come from the archive.
@@ -186,10 +201,9 @@ class Unpacker {
   }
 
   std::string write_file(const std::string& name, const std::string& path, mode_t mode) {
-    ::unlink(path.c_str());
     // Archives that know no modes say 0.
     if ((mode & 0700) == 0) mode |= 0644;
-    runtime::FileHandle file(::open(path.c_str(), O_WRONLY | O_CREAT | O_EXCL | O_NOFOLLOW | O_CLOEXEC, mode & 0777));
+    const runtime::FileHandle file = create_file(path, mode & 0777);
     if (!file.valid()) return system_fault(name);
     while (true) {
       const void* data = nullptr;
@@ -208,13 +222,16 @@ class Unpacker {
   const std::string& directory_;
   archive* from_;
   const std::atomic<int>* stop_;
+  std::vector<std::string>* stray_links_;
+  bool is_zip_ = false;
   std::multimap<std::string, std::string> spellings_;  // by normal form
   size_t count_ = 0;
 };
 
 }  // namespace
 
-std::string unpack(const std::string& path, const std::string& directory, const std::atomic<int>* stop) {
+std::string unpack(const std::string& path, const std::string& directory, const std::atomic<int>* stop,
+                   std::vector<std::string>* stray_links) {
   const Library& l = library();
   if (!l.fault.empty()) return fmt::format("cannot load libarchive: {}", l.fault);
   // Names in a tar archive come through unchanged only in the C locale.
@@ -230,7 +247,7 @@ std::string unpack(const std::string& path, const std::string& directory, const 
     const char* text = l.archive_error_string(from.get());
     return fmt::format("it is not in a supported archive format ({})", text == nullptr ? "no reason given" : text);
   }
-  Unpacker unpacker(directory, from.get(), stop);
+  Unpacker unpacker(directory, from.get(), stop, stray_links);
   if (zip_names) unpacker.keep_spelling(*zip_names);
   return unpacker.unpack_all();
 }

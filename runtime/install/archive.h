@@ -3,11 +3,14 @@
 
 #include <atomic>
 #include <string>
+#include <vector>
 
 namespace pravo::install {
 
 // Unpacks into an existing directory. Empty, or why it failed; then some of the files may be there. Nothing is written
 // outside of the directory, whatever names and links the archive holds. `stop` ends it.
-std::string unpack(const std::string& archive, const std::string& directory, const std::atomic<int>* stop);
+// A symbolic link that points outside is an error; with `stray_links` it is listed there, and becomes a regular file.
+std::string unpack(const std::string& archive, const std::string& directory, const std::atomic<int>* stop,
+                   std::vector<std::string>* stray_links = nullptr);
 
 }  // namespace pravo::install

@@ -6,13 +6,14 @@
 
 #include <fmt/format.h>
 #include <llvm/ADT/StringRef.h>
+#include <re2/re2.h>
 
 #include "ir/base/encoding.h"
 #include "ir/base/trim.h"
 #include "ir/base/url_text.h"
 #include "runtime/install/archive.h"
 #include "runtime/install/bucket_fetch.h"
-#include "runtime/install/hash.h"
+#include "runtime/install/module_checksum.h"
 #include "runtime/support/file_io.h"
 #include "runtime/support/process.h"
 #include "runtime/support/url.h"
@@ -58,16 +59,18 @@ std::string last_line(std::string_view text) {
 
 class Fetcher {
  public:
-  Fetcher(std::string place, Http& http, const std::atomic<int>* stop,
+  Fetcher(std::string place, Prompts prompts, Http& http, const std::atomic<int>* stop,
           const std::function<void(uint64_t, uint64_t)>& progress)
-      : place_(std::move(place)), http_(http), stop_(stop), progress_(progress) {}
+      : place_(std::move(place)), prompts_(prompts), http_(http), stop_(stop), progress_(progress) {}
 
   ModuleFetch fetch(const ModuleSource& module, int hops = 0) {
     if (hops > kMostHops) return {"", "too many redirects"};
     if (!module.fault.empty()) return {"", "the server named an invalid location: " + module.fault};
-    if (module.getter == "git") return {"", clone(module)};
-    if (module.getter == "file") return {"", take_directory(module)};
-    if (module.getter == "s3" || module.getter == "gcs") return {"", fetch_bucket(module)};
+    if (!module.parameter("checksum").empty() && !names_archive(module))
+      return {"", "`checksum` applies only to an archive"};
+    if (module.getter == "git") return fetch_git(module);
+    if (module.getter == "file") return take_directory(module);
+    if (module.getter == "s3" || module.getter == "gcs") return fetch_bucket(module);
     if (can_fetch(module)) return fetch_http(module, hops);
     return {"", fmt::format("it redirects to a `{}` address, which is not supported", module.getter)};
   }
@@ -77,8 +80,8 @@ class Fetcher {
 
   std::string git(std::vector<std::string> arguments, const std::string& directory = "") {
     arguments.insert(arguments.begin(), "git");
-    // There is nobody to ask: a question would be a program that waits for ever.
-    std::vector<std::string> environment{"GIT_TERMINAL_PROMPT=0"};
+    std::vector<std::string> environment;
+    if (prompts_ != Prompts::Now) environment.emplace_back("GIT_TERMINAL_PROMPT=0");
     if (!key_file_.empty()) {
       // The user's own command keeps its options. The path is passed in a variable, so that it needs no quoting.
       const char* own = std::getenv("GIT_SSH_COMMAND");
@@ -93,9 +96,18 @@ class Fetcher {
         Environment().without({"GIT_DIR", "GIT_WORK_TREE", "GIT_INDEX_FILE", "GIT_COMMON_DIR", "GIT_OBJECT_DIRECTORY"});
     options.directory = directory;
     options.stop = stop_;
+    options.shares_terminal = prompts_ == Prompts::Now;
     const ProcessResult result = run_process(arguments, options);
     if (result.ok()) return "";
     return result.fault.empty() ? fmt::format("git: {}", without_url_secrets(last_line(result.errors))) : result.fault;
+  }
+
+  ModuleFetch fetch_git(const ModuleSource& module) {
+    if (prompts_ != Prompts::Later) return {"", clone(module)};
+    // Trying SSH without the terminal could count as a failed login on the server.
+    const std::string scheme = url_scheme(module.url);
+    const bool may_try = scheme == "https" || scheme == "http" || scheme == "file";
+    return {"", "", !may_try || !clone(module).empty()};
   }
 
   std::string clone(const ModuleSource& module) {
@@ -146,40 +158,42 @@ class Fetcher {
 
   // --- directories
 
-  std::string take_directory(const ModuleSource& module) {
+  ModuleFetch take_directory(const ModuleSource& module) {
     std::string path = llvm::StringRef(module.url).split("://").second.str();
     std::error_code error;
     if (!fs::exists(path, error)) path = percent_decode(path);
     if (fs::is_directory(path, error)) {
       fs::create_directory_symlink(path, place_, error);
-      return error ? fmt::format("cannot link `{}`: {}", path, error.message()) : "";
+      return {"", error ? fmt::format("cannot link `{}`: {}", path, error.message()) : ""};
     }
-    if (!fs::exists(path, error)) return fmt::format("`{}` does not exist", path);
-    return unpack_into_place(path);
+    if (!fs::exists(path, error)) return {"", fmt::format("`{}` does not exist", path)};
+    return unpack_into_place(path, module);
   }
 
-  std::string unpack_into_place(const std::string& archive) {
+  ModuleFetch unpack_into_place(const std::string& archive, const ModuleSource& module) {
+    ModuleFetch result{"", verify_module_checksum(archive, module, http_, stop_)};
+    if (!result.fault.empty()) return result;
     std::error_code error;
     fs::create_directories(place_, error);
-    return error ? fmt::format("cannot create `{}`: {}", place_, error.message()) : unpack(archive, place_, stop_);
+    result.fault = error ? fmt::format("cannot create `{}`: {}", place_, error.message())
+                         : unpack(archive, place_, stop_, &result.stray_links);
+    return result;
   }
 
   // `fault` is that of the download.
-  std::string unpack_download(const std::string& archive, const ModuleSource& module, std::string fault) {
-    if (fault.empty()) fault = check(archive, module.parameter("checksum"));
-    if (fault.empty()) fault = unpack_into_place(archive);
+  ModuleFetch unpack_download(const std::string& archive, const ModuleSource& module, const std::string& fault) {
+    ModuleFetch result = fault.empty() ? unpack_into_place(archive, module) : ModuleFetch{"", fault};
     std::error_code ignored;
     fs::remove(archive, ignored);
-    return fault;
+    return result;
   }
 
   // --- buckets
 
-  std::string fetch_bucket(const ModuleSource& module) {
+  ModuleFetch fetch_bucket(const ModuleSource& module) {
     const std::string archive = place_ + ".archive";
     if (names_archive(module)) return unpack_download(archive, module, download_bucket_object(module, archive, stop_));
-    if (!module.parameter("checksum").empty()) return "`checksum` applies only to an archive";
-    return download_bucket_prefix(module, place_, stop_);
+    return {"", download_bucket_prefix(module, place_, stop_)};
   }
 
   // --- web servers
@@ -194,7 +208,7 @@ class Fetcher {
       request.body_file = place_ + ".archive";
       request.progress = progress_;
       const HttpAnswer answer = http_.get(request);
-      return {"", unpack_download(request.body_file, module, answer.ok() ? "" : answer.why())};
+      return unpack_download(request.body_file, module, answer.ok() ? "" : answer.why());
     }
     // A page that says where the module is.
     request.url = fmt::format("{}{}terraform-get=1", url, url.find('?') == std::string::npos ? '?' : '&');
@@ -214,39 +228,20 @@ class Fetcher {
   static std::string location_in(const HttpAnswer& answer) {
     if (auto header = answer.headers.find("x-terraform-get"); header != answer.headers.end()) return header->second;
     // <meta name="terraform-get" content="...">
-    const size_t name = answer.body.find("terraform-get");
-    if (name == std::string::npos) return {};
-    const size_t begin = answer.body.rfind('<', name);
-    const std::string tag = answer.body.substr(begin, answer.body.find('>', name) - begin);
-    const size_t content = tag.find("content=");
-    if (content == std::string::npos || content + 9 > tag.size()) return {};
-    const char quote = tag[content + 8];
-    std::string location = tag.substr(content + 9, tag.find(quote, content + 9) - content - 9);
+    const RE2 meta(R"((?i)(<meta\s[^>]*\bname\s*=\s*["']?terraform-get\b[^>]*)>)", RE2::Latin1);
+    const RE2 content(R"((?i)\scontent\s*=\s*("[^"]*"|'[^']*'|\S+))", RE2::Latin1);
+    std::string tag;
+    std::string location;
+    if (!RE2::PartialMatch(answer.body, meta, &tag) || !RE2::PartialMatch(tag, content, &location)) return {};
+    location = llvm::StringRef(location).trim("\"'").str();
     for (size_t at = location.find("&amp;"); at != std::string::npos; at = location.find("&amp;", at + 1))
       location.replace(at, 5, "&");
     return location;
   }
 
-  // `sha256:HEX`, or the digits alone, whose number says which algorithm made them.
-  std::string check(const std::string& file, std::string wanted) {
-    if (wanted.empty()) return "";
-    constexpr std::pair<std::string_view, size_t> kDigits[] = {
-        {"md5", 32}, {"sha1", 40}, {"sha256", 64}, {"sha512", 128}};
-    wanted = llvm::StringRef(wanted).lower();
-    const size_t colon = wanted.find(':');
-    const std::string named = colon == std::string::npos ? "" : wanted.substr(0, colon);
-    wanted.erase(0, colon + 1);
-    const auto* kind = std::ranges::find_if(kDigits, [&](const auto& known) { return known.second == wanted.size(); });
-    if (kind == std::end(kDigits) || (!named.empty() && named != kind->first))
-      return "`checksum` must be `md5:`, `sha1:`, `sha256:` or `sha512:` followed by the full hexadecimal digest";
-    std::string fault;
-    const std::string found = file_digest(file, std::string(kind->first), stop_, fault);
-    if (found.empty()) return fault;
-    return found == wanted ? "" : "the archive's checksum does not match the one in its source address";
-  }
-
   std::string place_;
   std::string key_file_;
+  Prompts prompts_;
   Http& http_;
   const std::atomic<int>* stop_;
   const std::function<void(uint64_t, uint64_t)>& progress_;
@@ -259,9 +254,10 @@ bool can_fetch(const ModuleSource& module) {
   return std::ranges::count(kGetters, module.getter) > 0;
 }
 
-ModuleFetch fetch_module(const ModuleSource& module, const std::string& place, Http& http, const std::atomic<int>* stop,
+ModuleFetch fetch_module(const ModuleSource& module, const std::string& place, Prompts prompts, Http& http,
+                         const std::atomic<int>* stop,
                          const std::function<void(uint64_t received, uint64_t total)>& progress) {
-  return Fetcher(place, http, stop, progress).fetch(module);
+  return Fetcher(place, prompts, http, stop, progress).fetch(module);
 }
 
 }  // namespace pravo::install

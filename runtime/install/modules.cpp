@@ -12,11 +12,13 @@
 #include "ir/base/path.h"
 #include "ir/base/url_text.h"
 #include "ir/base/version.h"
+#include "ir/diagnostics/commands.h"
 #include "ir/diagnostics/install.h"
 #include "runtime/install/json_document.h"
 #include "runtime/install/module_fetch.h"
 #include "runtime/install/staging.h"
 #include "runtime/support/parallel.h"
+#include "runtime/support/process.h"
 
 namespace pravo::install {
 
@@ -34,6 +36,7 @@ struct Job {
   std::string fault;
   ModuleSource remote;    // where to fetch it from
   std::string directory;  // of the module within the package
+  std::vector<std::string> stray_links;
 
   bool open() const { return fault.empty() && candidates.empty(); }
 };
@@ -110,6 +113,8 @@ class ModuleInstaller {
         &ModuleInstaller::locate);
     for_each_group(
         jobs, [](const Job& job) { return job.remote.package(); }, &ModuleInstaller::fetch);
+    prompts_ = Prompts::Now;
+    for (const std::vector<Job*>& group : need_terminal_) fetch(group);
     for (const Job& job : jobs)
       if (job.open()) record(job, manifest);
   }
@@ -174,15 +179,22 @@ class ModuleInstaller {
     auto fail_all = [&](const std::string& why) {
       for (Job* job : group) job->fault = why;
     };
+    if (options_.stop != nullptr && *options_.stop != 0) return fail_all("interrupted");
     if (!staging.fault().empty()) return fail_all(staging.fault());
     for (const Job* job : group) tell(Event::ModuleFetching, *job, shown_source(*job));
-    const ModuleFetch result = fetch_module(first.remote, staging.path("0"), services_.http(), options_.stop,
+    const ModuleFetch result = fetch_module(first.remote, staging.path("0"), prompts_, services_.http(), options_.stop,
                                             [&](uint64_t received, uint64_t total) {
                                               tell(Event::ModuleFetching, first, shown_source(first), received, total);
                                             });
     if (!result.fault.empty()) return fail_all(result.fault);
-    std::error_code error;
-    for (size_t i = 1; i < group.size(); ++i) copy(staging.path("0"), staging.path(std::to_string(i)));
+    if (result.needs_terminal) {
+      const std::lock_guard lock(mutex_);
+      return need_terminal_.push_back(group);
+    }
+    first.stray_links = result.stray_links;
+    for (size_t i = 1; i < group.size(); ++i)
+      if (const std::error_code error = copy(staging.path("0"), staging.path(std::to_string(i))))
+        return fail_all("cannot copy its package: " + error.message());
     for (size_t i = 0; i < group.size(); ++i) {
       Job& job = *group[i];
       job.directory = join("./" + result.directory, job.directory);
@@ -193,19 +205,20 @@ class ModuleInstaller {
   }
 
   // A package for another call, without what its version control keeps beside it.
-  static void copy(const fs::path& from, const fs::path& to) {
+  static std::error_code copy(const fs::path& from, const fs::path& to) {
     std::error_code error;
     if (fs::is_symlink(from, error)) {
       fs::copy_symlink(from, to, error);
-      return;
+      return error;
     }
     fs::create_directories(to, error);
     for (fs::directory_iterator at(from, error), end; !error && at != end; at.increment(error)) {
       const std::string name = at->path().filename().string();
       if (name == ".git" || name == ".hg") continue;
-      std::error_code ignored;
-      fs::copy(at->path(), to / name, fs::copy_options::recursive | fs::copy_options::copy_symlinks, ignored);
+      fs::copy(at->path(), to / name, fs::copy_options::recursive | fs::copy_options::copy_symlinks, error);
+      if (error) break;
     }
+    return error;
   }
 
   // Whether the package has the module's directory. A name with `*` stands for the only one that fits.
@@ -240,11 +253,15 @@ class ModuleInstaller {
   Services& services_;
   InstallObserver& observer_;
   ModuleRegistry registry_;
+  Prompts prompts_ = has_foreground_terminal() ? Prompts::Later : Prompts::Never;
+  std::vector<std::vector<Job*>> need_terminal_;  // fetched one at a time, so that prompts do not mix
   std::mutex mutex_;
 };
 
 void report(const Job& job, Diagnostics& diags) {
   const ModuleRequest& request = *job.request;
+  for (const std::string& link : job.stray_links)
+    diags.emit(request.place, diag::ModuleLinkReplaced, request.name, link);
   if (!job.fault.empty()) {
     diags.emit(request.place, diag::ModuleNotFetched, request.name, without_url_secrets(request.source.to_string()),
                job.fault);

@@ -29,8 +29,9 @@ using runtime::Pipe;
 constexpr size_t kMostErrors = 64 << 10;
 constexpr std::chrono::seconds kGrace{2};
 
-void end_group(pid_t child) {
-  ::kill(-child, SIGTERM);
+void end_child(pid_t child, bool with_group) {
+  const pid_t target = with_group ? -child : child;
+  ::kill(target, SIGTERM);
   const auto until = std::chrono::steady_clock::now() + kGrace;
   while (std::chrono::steady_clock::now() < until) {
     siginfo_t info{};
@@ -38,7 +39,7 @@ void end_group(pid_t child) {
       break;
     std::this_thread::sleep_for(std::chrono::milliseconds(20));
   }
-  ::kill(-child, SIGKILL);
+  ::kill(target, SIGKILL);
 }
 
 // A file in memory, so that the program can read it at its own pace, or not at all.
@@ -67,7 +68,15 @@ bool drain(int fd, std::string& out) {
   return size > 0 || (size < 0 && code == EINTR);
 }
 
+FileHandle open_foreground_terminal() {
+  FileHandle terminal(::open("/dev/tty", O_RDWR | O_CLOEXEC));
+  if (terminal.valid() && ::tcgetpgrp(terminal.get()) != ::getpgrp()) terminal.reset();
+  return terminal;
+}
+
 }  // namespace
+
+bool has_foreground_terminal() { return open_foreground_terminal().valid(); }
 
 ProcessResult run_process(const std::vector<std::string>& command, const ProcessOptions& options) {
   ProcessResult result;
@@ -86,9 +95,9 @@ ProcessResult run_process(const std::vector<std::string>& command, const Process
   how.output = output.write.get();
   how.errors = errors.write.get();
   // It ends with its children, Ctrl-C reaches it through us only, and without a terminal it cannot wait for a password.
-  how.group = runtime::SpawnOptions::Group::OwnSession;
-  const FileHandle terminal(options.may_prompt ? ::open("/dev/tty", O_RDWR | O_CLOEXEC) : -1);
-  if (terminal.valid() && ::tcgetpgrp(terminal.get()) == ::getpgrp()) {
+  if (!options.shares_terminal) how.group = runtime::SpawnOptions::Group::OwnSession;
+  const FileHandle terminal = options.may_prompt ? open_foreground_terminal() : FileHandle();
+  if (terminal.valid()) {
     how.input = how.errors = terminal.get();
     how.group = runtime::SpawnOptions::Group::Inherited;
   }
@@ -106,7 +115,7 @@ ProcessResult run_process(const std::vector<std::string>& command, const Process
   bool stopped = false;
   while (open[0].fd >= 0 || open[1].fd >= 0) {
     if (!stopped && options.stop != nullptr && *options.stop != 0) {
-      end_group(child);
+      end_child(child, how.group != runtime::SpawnOptions::Group::Inherited);
       stopped = true;
       break;
     }

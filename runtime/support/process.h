@@ -28,7 +28,12 @@ struct ProcessOptions {
   // If this process is in the foreground of a terminal, that becomes the program's input and standard error. Not with
   // `stop`.
   bool may_prompt = false;
+  // The program stays in our process group, so it can open the terminal itself. `stop` then ends only the program.
+  bool shares_terminal = false;
 };
+
+// Whether this process is in the foreground of a terminal.
+bool has_foreground_terminal();
 
 // Runs a program of the PATH to its end.
 ProcessResult run_process(const std::vector<std::string>& command, const ProcessOptions& options = {});

@@ -188,10 +188,19 @@ class ModuleLoader {
       if (!write_manifest(manifest_, compilation->diags) || walk.missing().empty() || compilation->diags.has_errors() ||
           stopped())
         return compilation;
+      report_download_warnings(*compilation);
     }
   }
 
  private:
+  // The next compilation repeats all other warnings.
+  void report_download_warnings(Compilation& compilation) {
+    const Diagnostics all = std::exchange(compilation.diags, Diagnostics());
+    for (const Diagnostic& diagnostic : all.all())
+      if (diagnostic.kind == diag::ModuleLinkReplaced.kind) compilation.diags.add(diagnostic);
+    ui_.report(compilation);
+  }
+
   bool stopped() const { return options_.stop != nullptr && *options_.stop != 0; }
   std::string manifest_path() const { return directory_ + "/modules.json"; }
 

@@ -83,7 +83,7 @@ bool InstallSession::copy_module(const std::string& source) {
       Compilation reports;
       std::vector<install::ModuleRequest> requests{{"module", "module", parsed, "", {}}};
       install::install_modules(requests, options, *services_, ui_, manifest, reports.diags);
-      if (reports.diags.has_errors()) ui_.report(reports);
+      ui_.report(reports);
       if (manifest.empty()) return false;
       fs::copy(manifest["module"].directory + "/.", staging.path("module"), fs::copy_options::recursive, error);
       if (error) fault = error.message();

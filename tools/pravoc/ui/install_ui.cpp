@@ -33,6 +33,8 @@ void InstallUi::on_event(const InstallEvent& event) {
   const std::string line = printable(install_line(event, wording_, dialect_));
   const bool repeats = event.kind == InstallEvent::Kind::Fetching || event.kind == InstallEvent::Kind::ModuleFetching;
   if (!line.empty() && (!repeats || fetching_.insert(line).second)) say(line);
+  // Git reports no progress, and may prompt on this line.
+  if (event.kind == InstallEvent::Kind::ModuleFetching && event.received == 0) return clear_status();
   if (repeats && has_text() && session_.out().interactive()) show_status(event);
 }
 

@@ -1,0 +1,91 @@
+#include "runtime/install/module_checksum.h"
+
+#include <algorithm>
+#include <optional>
+#include <utility>
+
+#include <fmt/format.h>
+#include <llvm/ADT/StringExtras.h>
+#include <llvm/ADT/StringRef.h>
+#include <re2/re2.h>
+
+#include "ir/base/path.h"
+#include "ir/base/text_encoding.h"
+#include "runtime/install/hash.h"
+#include "runtime/support/file_io.h"
+
+namespace pravo::install {
+
+namespace {
+
+std::string compare_digest(const std::string& archive, llvm::StringRef checksum, const std::atomic<int>* stop) {
+  constexpr std::pair<std::string_view, size_t> kDigits[] = {
+      {"md5", 32}, {"sha1", 40}, {"sha256", 64}, {"sha512", 128}};
+  const std::string named = checksum.contains(':') ? checksum.split(':').first.lower() : "";
+  const std::string wanted = checksum.substr(checksum.find(':') + 1).lower();
+  const auto* kind = std::ranges::find_if(kDigits, [&](const auto& known) { return known.second == wanted.size(); });
+  if (kind == std::end(kDigits) || (!named.empty() && named != kind->first))
+    return "`checksum` must be `md5:`, `sha1:`, `sha256:` or `sha512:` followed by the full hexadecimal digest, or "
+           "`file:` followed by a URL";
+  std::string fault;
+  const std::string found = file_digest(archive, std::string(kind->first), stop, fault);
+  if (found.empty()) return fault;
+  return found == wanted ? "" : "the archive's checksum does not match the one in its source address";
+}
+
+std::string read_checksum_list(const ModuleSource& list, Http& http, std::string& fault) {
+  if (list.getter == "file") {
+    runtime::FileError error;
+    const std::optional<std::string> text = runtime::read_file("/" + list.url_path(), error);
+    if (!text) fault = error.code != 0 ? error.what : "no such file";
+    return text.value_or("");
+  }
+  if (list.getter != "http") {
+    fault = "its address must be an HTTP or `file` URL";
+    return {};
+  }
+  HttpRequest request;
+  request.url = list.url + list.query;
+  request.use_netrc = true;
+  request.only_https = url_scheme(request.url) == "https";
+  HttpAnswer answer = http.get(request);
+  if (!answer.ok()) fault = answer.why();
+  return std::move(answer.body);
+}
+
+// The list has the GNU or BSD format of `sha256sum`, or only a digest. `archive` and `directory`, which holds the list,
+// are absolute paths on their servers.
+std::string find_digest(llvm::StringRef list, const std::string& archive, const std::string& directory) {
+  const RE2 gnu(R"(([[:xdigit:]]{32,})(?:\s+[*?]?(.+))?)");
+  const RE2 bsd(R"(\w+ ?\((.+)\) ?= ([[:xdigit:]]+))");
+  for (const llvm::StringRef written : llvm::split(list, "\n")) {
+    const std::string line = written.trim().str();
+    std::string digest;
+    std::string name;
+    if (!RE2::FullMatch(line, gnu, &digest, &name) && !RE2::FullMatch(line, bsd, &name, &digest)) continue;
+    if (name.empty() || name == path_basename(archive) || join_path(directory, name) == archive) return digest;
+  }
+  return {};
+}
+
+}  // namespace
+
+std::string verify_module_checksum(const std::string& archive, const ModuleSource& source, Http& http,
+                                   const std::atomic<int>* stop) {
+  const std::string parameter = source.parameter("checksum");
+  llvm::StringRef checksum(parameter);
+  if (checksum.empty()) return "";
+  if (!checksum.consume_front("file:")) return compare_digest(archive, checksum, stop);
+  const ModuleSource list = parse_remote_source(checksum);
+  std::string fault;
+  const std::string text = read_checksum_list(list, http, fault);
+  if (!fault.empty()) return "cannot read the checksum file: " + fault;
+  const std::string path = "/" + source.url_path();
+  const std::string digest = find_digest(without_byte_order_mark(text), path, path_dirname("/" + list.url_path()));
+  if (!digest.empty()) return compare_digest(archive, digest, stop);
+  const std::optional<TextFault> encoding = find_text_fault(without_byte_order_mark(text));
+  return fmt::format("the checksum file has no entry for `{}`{}", path_basename(path),
+                     encoding ? " (" + describe_text_fault(*encoding) + ")" : "");
+}
+
+}  // namespace pravo::install
