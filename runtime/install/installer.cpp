@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <filesystem>
-#include <mutex>
 
 #include <fmt/format.h>
 
@@ -81,7 +80,6 @@ class Installer {
 
   void tell(Event kind, const ProviderAddress& address, std::string version, std::string detail, uint64_t received = 0,
             uint64_t total = 0) {
-    std::lock_guard lock(mutex_);
     observer_.on_event({kind, address.short_text(), std::move(version), std::move(detail), received, total});
   }
 
@@ -198,7 +196,6 @@ class Installer {
     }
     out.signer = offer->signer;
     out.one_platform = !package.other_platforms && out.lock.hashes.size() == 1;
-    const std::lock_guard lock(mutex_);
     observer_.on_event(
         {Event::Installed, address.short_text(), version, options_.platform, 0, 0, out.signer, package.checked});
   }
@@ -208,7 +205,6 @@ class Installer {
   ProviderSource& source_;
   Http& http_;
   InstallObserver& observer_;
-  std::mutex mutex_;
 };
 
 // --- reporting

@@ -121,7 +121,6 @@ class ModuleInstaller {
 
  private:
   void tell(Event kind, const Job& job, std::string detail, uint64_t received = 0, uint64_t total = 0) {
-    std::lock_guard lock(mutex_);
     observer_.on_event({kind, job.request->key, job.version, std::move(detail), received, total});
   }
 

@@ -11,6 +11,7 @@ namespace pravo::install {
 struct InstallEvent {
   enum class Kind : uint8_t {
     Waiting,          // for another run that installs in the same directory
+    Retrying,         // a request, after a long wait; `detail` says why
     Finding,          // a version of `name`; `detail` are the constraints, empty: any
     Reusing,          // the version of the lock file
     Fetching,         // `name` in `version`, for the platform `detail`; repeated while the download goes on
@@ -33,7 +34,7 @@ struct InstallEvent {
 class InstallObserver {
  public:
   virtual ~InstallObserver() = default;
-  // One call at a time, from any thread.
+  // Several threads may call it at once.
   virtual void on_event(const InstallEvent& event) = 0;
 };
 

@@ -5,14 +5,15 @@
 #include <cstdio>
 #include <cstdlib>
 #include <cstring>
-#include <thread>
 
 #include <fmt/format.h>
+#include <llvm/ADT/StringRef.h>
 
 #include "ir/base/encoding.h"
 #include "ir/base/reported_versions.h"
 #include "ir/base/text_encoding.h"
 #include "runtime/support/netrc.h"
+#include "runtime/support/retry.h"
 #include "runtime/support/web.h"
 
 namespace pravo::install {
@@ -20,7 +21,6 @@ namespace pravo::install {
 namespace {
 
 constexpr size_t kMostInMemory = 64 << 20;
-constexpr int kAttempts = 3;
 constexpr int kMostRedirects = 10;
 
 // The body of one response, in a file or in memory.
@@ -66,24 +66,37 @@ std::string token_fault(const std::string& token) {
 
 class WebHttp : public Http {
  public:
-  WebHttp(const std::atomic<int>* stop, Environment environment) : stop_(stop), environment_(std::move(environment)) {}
+  WebHttp(const std::atomic<int>* stop, Environment environment, std::function<void(std::string_view)> notice)
+      : stop_(stop), environment_(std::move(environment)) {
+    outage_->stop = stop;
+    outage_->notice = std::move(notice);
+  }
 
   HttpAnswer get(const HttpRequest& request) override {
     if (std::string fault = token_fault(request.token); !fault.empty()) return failed(std::move(fault));
     HttpAnswer answer;
-    for (int attempt = 1;; ++attempt) {
-      bool again = false;
-      answer = follow_redirects(request, again);
-      if (!again || attempt == kAttempts) return answer;
-      // Half a second, then a whole one; an interrupt ends the wait.
-      for (int i = 0; i < 10 * attempt; ++i) {
-        if (stopped()) return answer;
-        std::this_thread::sleep_for(std::chrono::milliseconds(50));
-      }
-    }
+    remote::with_retries(retry_policy(request), [&] {
+      remote::Status status;
+      answer = stopped() ? failed("interrupted") : follow_redirects(request, status);
+      return status;
+    });
+    return answer;
   }
 
  private:
+  remote::RetryPolicy retry_policy(const HttpRequest& request) const {
+    // Fewer than for a state, since a failed download loses nothing.
+    constexpr unsigned kDefaultRetries = 3;
+    const std::string variable =
+        environment_.get(request.body_file.empty() ? "TF_REGISTRY_DISCOVERY_RETRY" : "TF_PROVIDER_DOWNLOAD_RETRY");
+    std::optional<unsigned> retries = request.retries;
+    if (uint16_t given = 0; !retries && !llvm::StringRef(variable).getAsInteger(10, given)) retries = given;
+    return {.attempts = retries.value_or(kDefaultRetries) + 1,
+            .first_pause = std::chrono::milliseconds(250),
+            .is_strict = retries.has_value(),
+            .outage = outage_};
+  }
+
   static HttpAnswer failed(std::string why) {
     HttpAnswer answer;
     answer.fault = std::move(why);
@@ -92,7 +105,7 @@ class WebHttp : public Http {
   bool stopped() const { return stop_ != nullptr && *stop_ != 0; }
 
   // Not left to libcurl: credentials and the proxy are chosen anew for each host.
-  HttpAnswer follow_redirects(const HttpRequest& first, bool& again) {
+  HttpAnswer follow_redirects(const HttpRequest& first, remote::Status& status) {
     HttpRequest request = first;
     for (int redirects = 0; redirects <= kMostRedirects; ++redirects) {
       const bool same_origin = origin_of(request.url) == origin_of(first.url);
@@ -100,7 +113,7 @@ class WebHttp : public Http {
       const NetrcLogin login =
           first.use_netrc ? find_netrc_login(url_host(request.url), same_origin, environment_) : NetrcLogin{};
       std::string next;
-      HttpAnswer answer = get_once(request, login, again, next);
+      HttpAnswer answer = get_once(request, login, status, next);
       answer.login_problem = login.problem.empty() ? first.login_problem : login.problem;
       if (next.empty() || !answer.fault.empty()) return answer;
       request.url = std::move(next);
@@ -122,7 +135,8 @@ class WebHttp : public Http {
             .stall_timeout = request.body_file.empty() ? timeout : std::chrono::minutes(1)};
   }
 
-  HttpAnswer get_once(const HttpRequest& request, const NetrcLogin& login, bool& again, std::string& redirect) const {
+  HttpAnswer get_once(const HttpRequest& request, const NetrcLogin& login, remote::Status& status,
+                      std::string& redirect) const {
     remote::WebRequest sent{"GET", escape_url(request.url), {{"X-Terraform-Version", std::string(kTerraformVersion)}}};
     if (std::string value = authorization(request, login); !value.empty())
       sent.headers.emplace_back("Authorization", std::move(value));
@@ -154,27 +168,29 @@ class WebHttp : public Http {
     redirect = std::move(transfer.redirect);
     HttpAnswer answer;
     answer.status = transfer.response.status;
-    answer.headers = std::move(transfer.response.headers);
+    answer.headers = transfer.response.headers;
     answer.body = std::move(body.text);
     answer.url = transfer.url.empty() ? request.url : transfer.url;
     answer.certificates = std::move(transfer.certificates);
-    again = false;
     if (stopped()) {
       answer.fault = "interrupted";
     } else if (body.write_error != 0) {
       answer.fault = fmt::format("cannot save the response: {}", std::strerror(body.write_error));
     } else if (body.too_large) {
       answer.fault = "the response is larger than 64 MiB";
-    } else {
+    } else if (!transfer.error.empty()) {
       answer.fault = std::move(transfer.error);
-      again = answer.fault.empty() ? answer.status == 429 || answer.status >= 500
-                                   : transfer.cause == remote::Transfer::Cause::Connection;
+      if (transfer.cause == remote::Transfer::Cause::Setup || transfer.cause == remote::Transfer::Cause::Connection)
+        status = remote::Failure{remote::Failure::Kind::Transient, answer.fault};
+    } else if (answer.status >= 400) {
+      status = transfer.response.failure(fmt::format("download from `{}`", url_host(request.url)));
     }
     return answer;
   }
 
   const std::atomic<int>* stop_;
   const Environment environment_;
+  const std::shared_ptr<remote::Outage> outage_ = std::make_shared<remote::Outage>();
 };
 
 }  // namespace
@@ -199,8 +215,9 @@ std::string HttpAnswer::why() const {
   }
 }
 
-std::unique_ptr<Http> make_http(const std::atomic<int>* stop, Environment environment) {
-  return std::make_unique<WebHttp>(stop, std::move(environment));
+std::unique_ptr<Http> make_http(const std::atomic<int>* stop, Environment environment,
+                                std::function<void(std::string_view)> notice) {
+  return std::make_unique<WebHttp>(stop, std::move(environment), std::move(notice));
 }
 
 }  // namespace pravo::install

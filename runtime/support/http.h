@@ -26,7 +26,8 @@ struct HttpRequest {
   bool verify = true;                                               // the server's certificates
   std::optional<std::string> proxy;                                 // nothing: as the environment says; empty: none
   std::string proxy_login;                                          // NAME:PASSWORD
-  std::string login_problem;  // why credentials may be missing; told if the server refuses the request
+  std::string login_problem;          // why credentials may be missing; told if the server refuses the request
+  std::optional<unsigned> retries{};  // nothing: as the environment says
 };
 
 struct HttpAnswer {
@@ -50,7 +51,8 @@ class Http {
   virtual HttpAnswer get(const HttpRequest& request) = 0;
 };
 
-// `stop`: when it is not 0, what runs ends with a fault.
-std::unique_ptr<Http> make_http(const std::atomic<int>* stop, Environment environment = {});
+// `stop`: when it is not 0, what runs ends with a fault. `notice` announces a long wait, on any thread.
+std::unique_ptr<Http> make_http(const std::atomic<int>* stop, Environment environment = {},
+                                std::function<void(std::string_view)> notice = {});
 
 }  // namespace pravo::install

@@ -55,7 +55,9 @@ InstallSession::InstallSession(InstallReporter& ui, const std::atomic<int>& stop
   settings_ = install::read_settings(files.sources, files.diags, Environment(), directory_dialect());
   ready_ = !files.diags.has_errors();
   if (!files.diags.all().empty()) ui.report(files);
-  http_ = install::make_http(&stop);
+  http_ = install::make_http(&stop, Environment(), [&ui](std::string_view text) {
+    ui.on_event({install::InstallEvent::Kind::Retrying, "", "", std::string(text)});
+  });
   services_ = std::make_unique<install::Services>(settings_, *http_);
 }
 

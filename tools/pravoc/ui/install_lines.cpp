@@ -60,7 +60,8 @@ std::string install_line(const InstallEvent& event, InstallWording wording, Dial
   const bool json = wording == InstallWording::Json;
   const bool download = wording == InstallWording::Download;
   const std::string authentication = authentication_text(event, dialect, json ? "key_id: " : ", key ID ");
-  const bool shared = event.kind == InstallEvent::Kind::Waiting || event.kind == InstallEvent::Kind::Own;
+  const bool shared = event.kind == InstallEvent::Kind::Waiting || event.kind == InstallEvent::Kind::Retrying ||
+                      event.kind == InstallEvent::Kind::Own;
   if (!json && !shared && stands_in_for() == Dialect::NotChosen)
     return own_install_line(event, download, authentication);
   // 0: name, 1: version, 2: detail, 3: authentication.
@@ -74,6 +75,8 @@ std::string install_line(const InstallEvent& event, InstallWording wording, Dial
   switch (event.kind) {
     case InstallEvent::Kind::Waiting:
       return always("Waiting for another pravoc process that is installing in `{0}`");
+    case InstallEvent::Kind::Retrying:
+      return always("- {2}");
     case InstallEvent::Kind::Finding:
       if (event.detail.empty()) return line("- Finding latest version of {0}...", "{0}: Finding latest version...");
       return line(R"(- Finding {0} versions matching "{2}"...)",

@@ -30,6 +30,7 @@ InstallUi::InstallUi(Session& session, InstallWording wording) : session_(sessio
 }
 
 void InstallUi::on_event(const InstallEvent& event) {
+  const std::lock_guard lock(event_mutex_);
   const std::string line = printable(install_line(event, wording_, dialect_));
   const bool repeats = event.kind == InstallEvent::Kind::Fetching || event.kind == InstallEvent::Kind::ModuleFetching;
   if (!line.empty() && (!repeats || fetching_.insert(line).second)) say(line);

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <memory>
+#include <mutex>
 #include <set>
 #include <string>
 #include <string_view>
@@ -37,6 +38,7 @@ class InstallUi : public driver::InstallReporter {
   void clear_status();
   void show_status(const install::InstallEvent& event);
 
+  std::mutex event_mutex_;
   Session& session_;
   InstallWording wording_;
   Dialect dialect_ = Dialect::NotChosen;
