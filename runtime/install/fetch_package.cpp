@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <cerrno>
-#include <filesystem>
 
 #include <fmt/format.h>
 
@@ -14,8 +13,6 @@
 namespace pravo::install {
 
 namespace {
-
-namespace fs = std::filesystem;
 
 class Fetch {
  public:
@@ -102,11 +99,7 @@ class Fetch {
         cached_package_hash(offer_.place, type_, options_.hash_cache, options_.allowed, options_.stop, fault);
     if (hash.empty()) return failed(std::move(fault));
     if (!check(hash, "") || !has_program(offer_.place)) return result_;
-    std::error_code error;
-    const fs::path target = fs::absolute(offer_.place, error).lexically_normal();
-    if (!error) fs::create_directory_symlink(target, staging_.path("package"), error);
-    if (error) return failed(fmt::format("cannot link `{}`: {}", offer_.place, error.message()));
-    if (fault = staging_.publish("package", place_); !fault.empty()) return failed(std::move(fault));
+    if (fault = staging_.publish_link(offer_.place, place_); !fault.empty()) return failed(std::move(fault));
     return std::move(result_);
   }
 

@@ -1,5 +1,7 @@
 #include "runtime/install/installer.h"
 
+#include <unistd.h>
+
 #include <algorithm>
 #include <filesystem>
 
@@ -66,7 +68,7 @@ class Installer {
     // Checksums belong to a version.
     const bool same = locked != nullptr && locked->version.to_string() == out.lock.version.to_string();
     if (same) out.lock.hashes = locked->hashes;
-    if (!is_present(address, out.lock)) fetch(address, out);
+    if (!is_present(address, out.lock)) fetch_once(address, out);
     return out;
   }
 
@@ -152,11 +154,21 @@ class Installer {
   std::string link_from_cache(const ProviderAddress& address, const ProviderLock& lock) {
     Staging staging(options_.directory);
     if (!staging.fault().empty()) return staging.fault();
-    std::error_code error;
-    const fs::path target = fs::absolute(place(options_.cache, address, lock), error).lexically_normal();
-    fs::create_directory_symlink(target, staging.path("package"), error);
-    if (error) return fmt::format("cannot link `{}`: {}", target.string(), error.message());
-    return staging.publish("package", place(options_.directory, address, lock));
+    return staging.publish_link(place(options_.cache, address, lock), place(options_.directory, address, lock));
+  }
+
+  // Of the runs that share a cache, one downloads the package, and the others wait and then link it.
+  void fetch_once(const ProviderAddress& address, Outcome& out) {
+    const bool can_reuse = !options_.cache.empty() && (!out.lock.hashes.empty() || options_.cache_may_break_lock);
+    if (!can_reuse) return fetch(address, out);
+    const fs::path cache = options_.cache;
+    fs::path entry = fs::path(address.to_string()) / out.lock.version.to_string();
+    // The lock only saves work, so a cache that cannot be locked is used without it.
+    std::string fault;
+    const runtime::FileHandle lock = lock_directory(cache / entry, observer_, options_.stop, fault);
+    if (!is_present(address, out.lock)) fetch(address, out);
+    // If nothing was cached, the directories of the lock are empty.
+    while (lock.valid() && !entry.empty() && ::rmdir((cache / entry).c_str()) == 0) entry = entry.parent_path();
   }
 
   void fetch(const ProviderAddress& address, Outcome& out) {

@@ -72,6 +72,14 @@ std::string Staging::publish(const std::string& name, const std::string& place) 
   return fault_of("write", place, code);
 }
 
+std::string Staging::publish_link(const std::string& target, const std::string& place) const {
+  std::error_code error;
+  if (fs::equivalent(target, place, error)) return "";
+  const fs::path absolute = fs::absolute(target, error).lexically_normal();
+  if (!error) fs::create_directory_symlink(absolute, path("link"), error);
+  return error ? fault_of("link", target, error.value()) : publish("link", place);
+}
+
 runtime::FileHandle lock_directory(const std::string& directory, InstallObserver& observer,
                                    const std::atomic<int>* stop, std::string& fault) {
   std::error_code error;

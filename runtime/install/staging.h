@@ -24,6 +24,8 @@ class Staging {
   std::string make(const std::string& name) const;
   // Moves what is at `name` to its final place, in the place of what is there. Empty, or why not.
   std::string publish(const std::string& name, const std::string& place) const;
+  // The same with a new link to the directory `target`, unless `place` already is that directory.
+  std::string publish_link(const std::string& target, const std::string& place) const;
 
  private:
   std::string path_;
