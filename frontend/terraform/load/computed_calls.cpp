@@ -12,6 +12,7 @@
 #include "frontend/static_inputs.h"
 #include "frontend/terraform/load/decode.h"
 #include "frontend/terraform/load/version.h"
+#include "ir/base/module_source.h"
 #include "ir/diagnostics/dialect.h"
 #include "ir/diagnostics/load.h"
 
@@ -39,6 +40,21 @@ CallLink link_of(const ModuleCall& call) {
   return {call.source, call.version, call.source_broken, call.status, {call.target, 0}};
 }
 
+bool is_installed_call(const ModuleCall& call) {
+  return call.status == ModuleStatus::Loaded && !parse_module_source(call.source).is_local();
+}
+
+ModuleCall source_arguments(const ModuleCall& written) {
+  ModuleCall call;
+  call.name = written.name;
+  call.source = written.source;
+  call.source_range = written.source_range;
+  call.version = written.version;
+  call.computed_source = written.computed_source;
+  call.computed_version = written.computed_version;
+  return call;
+}
+
 class ComputedCalls {
  public:
   ComputedCalls(StaticContext& context, CallResolver resolve)
@@ -46,30 +62,32 @@ class ComputedCalls {
 
   void run(const std::string& root_path) {
     classify_new_modules();
-    if (!needs_values_[0]) return;
-    context_.configuration.has_static_evaluation = true;
+    if (!varies_by_path_[0]) return;
     StaticScope root(context_);
     visit(0, root, root_path, 0);
+    if (!used_values_ && !gave_up_ &&
+        std::ranges::all_of(variants_, [](const auto& known) { return known.size() < 2; }))
+      return;
+    context_.configuration.has_static_evaluation = true;
     rebuild_modules();
   }
 
  private:
-  // Only a module at or above a computed call or a `const` variable is visited once for each path of calls.
+  // Only a module at or above a computed or remote call or a `const` variable is visited once for each path of calls.
   void classify_new_modules() {
-    const size_t first = needs_values_.size();
-    needs_values_.resize(modules_.size());
+    const size_t first = varies_by_path_.size();
+    varies_by_path_.resize(modules_.size());
     variants_.resize(modules_.size());
     for (size_t i = first; i < modules_.size(); ++i)
       has_const_.push_back(std::ranges::any_of(modules_[i].variables, &Variable::is_const));
-    auto needs_values = [&](const ModuleCall& call) {
-      return call.computed_source || call.computed_version ||
-             (call.status == ModuleStatus::Loaded && (needs_values_[call.target] || has_const_[call.target]));
+    auto varies = [&](const ModuleCall& call) {
+      return call.computed_source || call.computed_version || is_installed_call(call) ||
+             (call.status == ModuleStatus::Loaded && (varies_by_path_[call.target] || has_const_[call.target]));
     };
     for (bool changed = true; changed;) {
       changed = false;
       for (size_t i = modules_.size(); i-- > first;)
-        if (!needs_values_[i] && std::ranges::any_of(modules_[i].calls, needs_values))
-          changed = needs_values_[i] = true;
+        if (!varies_by_path_[i] && std::ranges::any_of(modules_[i].calls, varies)) changed = varies_by_path_[i] = true;
     }
   }
 
@@ -79,8 +97,8 @@ class ComputedCalls {
     links.reserve(modules_[module].calls.size());
     for (const ModuleCall& call : modules_[module].calls) {
       const std::string inner = fmt::format("{}{}{}", path, path.empty() ? "" : ".", context_.names.text(call.name.id));
-      CallLink link =
-          call.computed_source || call.computed_version ? compute(module, call, scope, inner) : link_of(call);
+      CallLink link = call.computed_source || call.computed_version ? compute(module, call, scope, inner)
+                                                                    : link_along(module, call, inner);
       if (link.status == ModuleStatus::Loaded) enter(call, link, scope, inner, depth + 1);
       links.push_back(std::move(link));
     }
@@ -93,7 +111,7 @@ class ComputedCalls {
   void enter(const ModuleCall& call, CallLink& link, StaticScope& caller, const std::string& path, unsigned depth) {
     const uint32_t target = link.target.first;
     if (has_const_[target]) check_const_arguments(call, modules_[target], caller);
-    if (!needs_values_[target]) return;
+    if (!varies_by_path_[target]) return;
     if (!gave_up_ && (depth > kMaxComputedDepth || ++visits_ > kMaxComputedVisits)) {
       gave_up_ = true;
       if (depth > kMaxComputedDepth)
@@ -111,6 +129,7 @@ class ComputedCalls {
   }
 
   void check_const_arguments(const ModuleCall& call, const Module& target, StaticScope& caller) {
+    used_values_ = true;
     for (const Variable& variable : target.variables) {
       const Attribute* argument = variable.is_const ? call.arguments.find(variable.name.id) : nullptr;
       if (argument == nullptr || !is_computed(context_.sources, argument->value)) continue;
@@ -125,13 +144,8 @@ class ComputedCalls {
   }
 
   CallLink compute(uint32_t caller, const ModuleCall& written, StaticScope& scope, const std::string& path) {
-    ModuleCall call;
-    call.name = written.name;
-    call.source = written.source;
-    call.source_range = written.source_range;
-    call.version = written.version;
-    call.computed_source = written.computed_source;
-    call.computed_version = written.computed_version;
+    used_values_ = true;
+    ModuleCall call = source_arguments(written);
     Diagnostics faults;
     if (call.computed_source) call.source = compute_text(call.computed_source, "source", path, scope, faults);
     if (call.computed_version) call.version = compute_text(call.computed_version, "version", path, scope, faults);
@@ -142,6 +156,15 @@ class ComputedCalls {
     }
     if (!faults.empty() || written.source_broken) return without_source(faults);
     context_.configuration.computed_sources.push_back(fmt::format("{}={}", path, call.source));
+    return resolve_link(caller, std::move(call), path);
+  }
+
+  // Each installation has its own `path.module`, and may have its own version.
+  CallLink link_along(uint32_t caller, const ModuleCall& call, const std::string& path) {
+    return is_installed_call(call) ? resolve_link(caller, source_arguments(call), path) : link_of(call);
+  }
+
+  CallLink resolve_link(uint32_t caller, ModuleCall call, const std::string& path) {
     resolve_(caller, call, path);
     classify_new_modules();
     return link_of(call);
@@ -206,11 +229,12 @@ class ComputedCalls {
   StaticContext& context_;
   std::deque<Module>& modules_;
   CallResolver resolve_;
-  std::vector<bool> needs_values_;  // by module, as are the next two
+  std::vector<bool> varies_by_path_;  // by module, as are the next two
   std::vector<bool> has_const_;
   std::vector<std::vector<std::vector<CallLink>>> variants_;
   unsigned visits_ = 0;
   bool gave_up_ = false;
+  bool used_values_ = false;
 };
 
 }  // namespace

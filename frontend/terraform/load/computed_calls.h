@@ -1,4 +1,5 @@
-// Resolves the module calls whose `source` or `version` is computed (docs/decisions/dialects.md).
+// Resolves the module calls whose target depends on the path of calls: those with a computed `source` or `version`
+// (docs/decisions/dialects.md), and those of remote modules, which `init` installs once for each path.
 #pragma once
 
 #include <cstdint>
