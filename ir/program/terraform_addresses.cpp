@@ -3,6 +3,7 @@
 #include <charconv>
 
 #include "ir/base/unicode.h"
+#include "ir/base/url_text.h"
 #include "ir/program/address_syntax.h"
 #include "ir/program/walk.h"
 #include "ir/value/quoted.h"
@@ -238,6 +239,9 @@ std::optional<ProviderConfigAddress> ProviderConfigAddress::parse(std::string_vi
   ProviderConfigAddress out;
   out.module = ModulePath(std::move(steps)).text();
   if (!cursor.take("provider[") || !cursor.quoted(out.provider) || !cursor.take("]")) return std::nullopt;
+  // Earlier releases recorded the port 443 if the source named it.
+  if (const size_t slash = out.provider.find('/'); slash != std::string::npos)
+    out.provider.replace(0, slash, registry_host(std::string_view(out.provider).substr(0, slash)));
   if (cursor.done()) return out;
   // In a specification the alias is a CUE path.
   if (!cursor.take(".") || cursor.done()) return std::nullopt;

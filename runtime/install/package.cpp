@@ -8,6 +8,8 @@
 
 #include <fmt/format.h>
 
+#include "ir/base/url_text.h"
+
 namespace pravo::install {
 
 namespace {
@@ -24,7 +26,7 @@ std::optional<ProviderAddress> parse_provider_address(std::string_view text) {
   const size_t first = text.find('/');
   const size_t last = text.rfind('/');
   if (first == std::string_view::npos || first == last || text.find('/', first + 1) != last) return std::nullopt;
-  ProviderAddress address{std::string(text.substr(0, first)), std::string(text.substr(first + 1, last - first - 1)),
+  ProviderAddress address{registry_host(text.substr(0, first)), std::string(text.substr(first + 1, last - first - 1)),
                           std::string(text.substr(last + 1))};
   // The parts become names of directories.
   for (const std::string& part : {address.host, address.space, address.type})

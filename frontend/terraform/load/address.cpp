@@ -125,7 +125,7 @@ ProviderSource parse_provider_source(std::string_view text, Dialect dialect) {
     if (name.size() == prefix.size()) result.suggestion.clear();
     return result;
   }
-  result.address = fmt::format("{}/{}/{}", lower_case(host), lower_case(space), name);
+  result.address = fmt::format("{}/{}/{}", registry_host(lower_case(host)), lower_case(space), name);
   return result;
 }
 
