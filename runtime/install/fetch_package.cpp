@@ -58,6 +58,7 @@ class Fetch {
     HttpRequest request;
     request.url = offer_.place;
     request.body_file = path;
+    request.retries = offer_.download_retries;
     request.use_netrc = true;
     request.only_https = offer_.place.starts_with("https:");
     request.progress = options_.progress;

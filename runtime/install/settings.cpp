@@ -8,6 +8,7 @@
 #include <set>
 
 #include <fmt/format.h>
+#include <llvm/ADT/StringRef.h>
 
 #include "ir/base/working_directory.h"
 #include "ir/diagnostics/install.h"
@@ -86,6 +87,13 @@ class SettingsReader {
     return true;
   }
 
+  void read_count(const StaticItem& item, std::optional<unsigned>& out) {
+    uint16_t count = 0;
+    if (llvm::StringRef(item.value.text).getAsInteger(10, count))
+      return fail(item.value.range, item.name, "must be a whole number from 0 to 65535");
+    out = count;
+  }
+
   void read_item(const StaticItem& item) {
     if (item.name == "plugin_cache_dir") {
       if (read_text(item, out_.plugin_cache))
@@ -154,6 +162,9 @@ class SettingsReader {
     } else if (item.name == "network_mirror") {
       method.kind = InstallMethod::Kind::NetworkMirror;
       place = "url";
+    } else if (item.name == "oci_mirror") {
+      method.kind = InstallMethod::Kind::OciMirror;
+      place = "repository_template";
     } else if (item.name != "direct") {
       return fail(
           item.name_range, item.name,
@@ -164,6 +175,10 @@ class SettingsReader {
         read_patterns(argument, argument.name == "include" ? method.include : method.exclude);
       else if (argument.name == place)
         read_text(argument, method.place);
+      else if (argument.name == "download_retry_count")
+        read_count(argument, method.download_retries);
+      else if (argument.name == "trust_all_hashes")
+        unknown(argument);
       else
         fail(argument.name_range, argument.name, fmt::format("is not an argument of `{}`", item.name));
     }
@@ -302,7 +317,8 @@ Settings read_settings(SourceManager& sources, Diagnostics& diags, const Environ
     read_file_of_settings(named_settings_file(named, environment), true, settings, sources, diags);
   else if (!home.empty())
     read_file_of_settings(main_settings_file(environment, dialect), false, settings, sources, diags);
-  // A file that is named is all that counts, but for tokens that `login` has written.
+  // A file that is named is all that counts, but for tokens that `login` has written for other hosts.
+  const std::map<std::string, std::string> first_tokens = settings.tokens;
   std::vector<std::string> more;
   std::error_code error;
   if (!home.empty())
@@ -312,6 +328,8 @@ Settings read_settings(SourceManager& sources, Diagnostics& diags, const Environ
         more.push_back(at->path().string());
   std::sort(more.begin(), more.end());
   for (const std::string& path : more) read_file_of_settings(path, false, settings, sources, diags);
+  if (!named.empty())
+    for (const auto& [host, token] : first_tokens) settings.tokens[host] = token;
   if (std::string cache = environment.get("TF_PLUGIN_CACHE_DIR"); !cache.empty()) settings.plugin_cache = cache;
   const std::string may_break = environment.get("TF_PLUGIN_CACHE_MAY_BREAK_DEPENDENCY_LOCK_FILE");
   if (!may_break.empty() && may_break != "0") settings.cache_may_break_lock = true;

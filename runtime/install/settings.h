@@ -24,10 +24,11 @@ struct AddressPattern {
 
 // One way to get providers.
 struct InstallMethod {
-  enum class Kind : uint8_t { FilesystemMirror, NetworkMirror, Direct } kind = Kind::Direct;
+  enum class Kind : uint8_t { FilesystemMirror, NetworkMirror, Direct, OciMirror } kind = Kind::Direct;
   std::string place;                    // a directory or a URL
   std::vector<AddressPattern> include;  // empty: all
   std::vector<AddressPattern> exclude;  // wins over `include`
+  std::optional<unsigned> download_retries{};
 
   bool serves(const ProviderAddress& address) const;
 };

@@ -8,6 +8,21 @@ namespace pravo::install {
 
 namespace {
 
+// It fails, so that no other method installs a provider that is meant to come from there.
+class UnsupportedOciMirror : public ProviderSource {
+ public:
+  std::optional<std::vector<Version>> versions(const ProviderAddress& /*address*/, SourceFault& fault) override {
+    fault = {SourceFault::Kind::Failed,
+             "the CLI configuration selects an `oci_mirror`, which is not supported; install it with `tofu init`"};
+    return std::nullopt;
+  }
+  std::optional<PackageOffer> package(const ProviderAddress& address, const Version& /*version*/,
+                                      const std::string& /*platform*/, SourceFault& fault) override {
+    versions(address, fault);
+    return std::nullopt;
+  }
+};
+
 // Several sources, each for some providers.
 class ManySources : public ProviderSource {
  public:
@@ -20,6 +35,9 @@ class ManySources : public ProviderSource {
           break;
         case InstallMethod::Kind::NetworkMirror:
           source = make_network_mirror(method.place, services);
+          break;
+        case InstallMethod::Kind::OciMirror:
+          source = std::make_unique<UnsupportedOciMirror>();
           break;
         case InstallMethod::Kind::Direct:
           source = make_registry_source(services);
@@ -65,7 +83,10 @@ class ManySources : public ProviderSource {
         if (std::ranges::none_of(*known.versions,
                                  [&](const Version& other) { return other.to_string() == version.to_string(); }))
           continue;
-        if (auto offer = entry.source->package(address, version, platform, own)) return offer;
+        if (auto offer = entry.source->package(address, version, platform, own)) {
+          offer->download_retries = entry.method.download_retries;
+          return offer;
+        }
       }
       // A source that fails is not one that lacks the package: the next one must not stand in for it.
       if (own.kind == SourceFault::Kind::Failed) {

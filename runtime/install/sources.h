@@ -25,6 +25,7 @@ struct PackageOffer {
   // Of the other platforms, too: what the lock file may hold besides that of this package.
   std::vector<std::string> all_hashes;
   Signer signer{};  // of the list that `sha256` and `all_hashes` come from
+  std::optional<unsigned> download_retries{};
 };
 
 struct SourceFault {
