@@ -7,7 +7,6 @@
 #include <fmt/format.h>
 
 #include "frontend/static_inputs.h"
-#include "frontend/terraform/load/literal.h"
 #include "frontend/terraform/load/static_expr.h"
 #include "frontend/terraform/load/variables.h"
 #include "ir/base/isolation.h"
@@ -200,9 +199,8 @@ StaticValue StaticScope::root_variable(const Variable& declared, SourceRange use
 }
 
 StaticValue StaticScope::default_of(const Variable& declared) const {
-  Diagnostics reported;  // when the block was decoded
-  if (const std::optional<Value> value = evaluate_constant(context_.sources, declared.default_value, reported))
-    if (Result<Value> converted = convert_with_defaults(*value, declared.type); converted.ok())
+  if (declared.default_constant)
+    if (Result<Value> converted = convert_with_defaults(*declared.default_constant, declared.type); converted.ok())
       return {std::move(*converted)};
   return with_gap(
       StaticGap::Kind::Failed, declared.header,
