@@ -49,7 +49,7 @@ class ModuleDecoder {
         continue;
       }
       escaped = nested.header;
-      merge_escaped(context_, nested, call_.arguments);
+      merge_escaped(context_, nested, call_.arguments, schema::kModule.dynamic_blocks);
     }
     return std::move(call_);
   }

@@ -26,7 +26,7 @@ bool is_first(FileContext& context, const RawBlock& block, SourceRange& first, s
 
 // A `variables` block has arguments and nothing else.
 std::vector<Attribute> decode_variables(FileContext& context, const RawBlock& block) {
-  Body body = read_open_body(context, block.body);
+  Body body = read_arguments(context, block.body);
   for (const Block& nested : body.blocks)
     context.diags.emit(nested.header, diag::UnknownBlock, context.names.text(nested.type.id), "a `variables` block");
   return std::move(body.attributes);

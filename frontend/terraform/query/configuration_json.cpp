@@ -5,7 +5,6 @@
 
 #include <fmt/format.h>
 
-#include "frontend/terraform/load/literal.h"
 #include "frontend/terraform/query/expression_json.h"
 #include "ir/base/module_source.h"
 #include "ir/base/version.h"
@@ -89,6 +88,9 @@ class Writer {
           if (!out.version_constraint.empty()) out.version_constraint += ", ";
           out.version_constraint += constraint;
         }
+    for (const load::ProviderConfig& provider : scope.module.providers)
+      if (text(provider.local_name) == local_name && !provider.version.empty())
+        out.version_constraint += (out.version_constraint.empty() ? "" : ", ") + provider.version;
     if (auto constraints = parse_version_constraints(out.version_constraint))
       out.version_constraint = constraints_text(*constraints);
     return out;
@@ -251,13 +253,10 @@ class Writer {
     w.key(text(variable.name));
     w.open('{');
     if (subject_ != JsonSubject::Plan) write_variable_interface(w, variable);
-    if (variable.default_value && !variable.ephemeral) {
-      Diagnostics ignored;
-      if (std::optional<Value> value = load::evaluate_constant(sources_, variable.default_value, ignored)) {
-        Result<Value> converted = convert_with_defaults(*value, variable.type);
-        w.key("default");
-        write_plain(w, converted.ok() ? *converted : *value);
-      }
+    if (variable.default_constant && !variable.ephemeral) {
+      Result<Value> converted = convert_with_defaults(*variable.default_constant, variable.type);
+      w.key("default");
+      write_plain(w, converted.ok() ? *converted : *variable.default_constant);
     }
     if (variable.description && !variable.description->empty()) w.member("description", *variable.description);
     if (variable.sensitive) {
