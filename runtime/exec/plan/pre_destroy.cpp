@@ -291,7 +291,9 @@ PreDestroy evaluate_before_destroy(const RunContext& context, provider::Registry
   for (const Diagnostic& diagnostic : found.all()) {
     auto added = diags.add(diagnostic);
     if (diagnostic.severity == Severity::Error)
-      added.note({}, "a destroy evaluates the configuration first; `-refresh=false` skips that, and every check in it");
+      added.note(
+          {},
+          "a destroy evaluates the configuration first; `-refresh=false` skips that, except for what providers need");
   }
   return out;
 }

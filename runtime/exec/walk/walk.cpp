@@ -89,7 +89,8 @@ Walk::Walk(const RunContext& context, provider::Registry& providers, Diagnostics
       interpreter_(context.program, *this, host_,
                    [&] {
                      InterpreterOptions options = runtime::interpreter_options(context, applying_);
-                     options.validations = on_demand_ ? nullptr : &conditions_;
+                     // The clean-up of a test must get past the failures that the test has provoked.
+                     options.validations = on_demand_ && context.test != nullptr ? nullptr : &conditions_;
                      options.call_file_function = [this](const ModuleInstance& module, InstId call, FunctionId function,
                                                          std::span<const Value> arguments, MarkSet of_loops) {
                        return host_.call({module.static_module, call.index}, module.body().range(call), function,
