@@ -98,13 +98,15 @@ Result<Value> Interpreter::Machine::compute(const Operands& operands) {
       return operands[0].without_marks(inst.marks);
     case OpKind::Key: {
       InstId owner = body.operand(operands.id, 0);
-      Value key =
-          operands.module.domains[operands.module.layout->domain_of_expand(owner)].domain.key_value(operands.row);
+      const Domain& domain = operands.module.domains[operands.module.layout->domain_of_expand(owner)].domain;
+      Value key = domain.key_value(operands.row);
       // Of a `removed` block nothing says how it was repeated, so both `count.index` and `each.key` may be written.
-      if (body.inst(body.operand(owner, 0)).kind != OpKind::Unknown || key.is_unknown() || !inst.type.valid())
-        return key;
+      // An object that is destroyed may also date from before a switch between `count` and `for_each`.
+      const bool may_differ = body.inst(body.operand(owner, 0)).kind == OpKind::Unknown || key.is_null() ||
+                              (body.inst(owner).kind == OpKind::ExpandCount) != (domain.kind == Domain::Kind::Count);
+      if (!may_differ || key.is_unknown() || !inst.type.valid()) return key;
       const TypeKind wanted = in_.program_.type(inst.type).kind();
-      if (key.has_type(wanted)) return key;
+      if (key.has_type(wanted) || wanted == TypeKind::Dynamic) return key;
       return fail(EvalErrorKind::Missing,
                   wanted == TypeKind::Number
                       ? "`count.index` is not available: the instance was not created by `count`"
