@@ -7,6 +7,7 @@
 #include "ir/base/path.h"
 #include "ir/base/text_encoding.h"
 #include "ir/base/unicode.h"
+#include "ir/value/convert.h"
 #include "ir/value/misfit.h"
 
 namespace pravo::functions {
@@ -171,7 +172,12 @@ Result<Value> run_Templatefile(const Call& call, const Type&) {
 }
 
 Result<Value> run_Templatestring(const Call& call, const Type&) {
-  return render(call, call.text(0), "<templatestring argument>");
+  PRAVO_TRY(rendered, render(call, call.text(0), "<templatestring argument>"));
+  // A template that is one interpolation has the type of that expression, which only OpenTofu keeps.
+  if (call.host.dialect() == Dialect::OpenTofu) return rendered;
+  Result<Value> text = convert(rendered, Type::string());
+  if (rendered.is_null() || !text.ok()) return call.fault(0, "the result of the template is not a string");
+  return text;
 }
 
 }  // namespace pravo::functions
