@@ -133,6 +133,14 @@ void ApplyWalk::take_plan() {
 // The plan has read everything; what it found is in its prior state already.
 void ApplyWalk::record_refresh() {
   changed_ |= !plan_.drift.empty();
+  result_.state.checks = plan_.checks;
+  // Other roots read the outputs, and their preconditions guard that.
+  if (result_.imported == 0 && !plan_.is_invoke())
+    for (const CheckRecord& check : plan_.checks)
+      if (check.kind == CheckKind::Output && check.status == CheckStatus::Fail)
+        diags_.emit({}, diag::ConditionFailed, "a precondition", check.address,
+                    "the outputs keep their previous values");
+  if (diags_.has_errors()) return;
   // A change is also sensitive if only its old value is.
   std::unordered_set<std::string_view> open;
   for (const OutputInfo& info : modules_.body(0).outputs)
@@ -150,7 +158,6 @@ void ApplyWalk::record_refresh() {
     output.sensitive = change.sensitive && !open.contains(change.name);
     output.value = output.sensitive ? change.after.with_marks(MarkSet::Sensitive) : change.after;
   }
-  result_.state.checks = plan_.checks;
 }
 
 // --- instances of the configuration
