@@ -113,7 +113,7 @@ Value proposed_nested(NestingMode nesting, const SchemaBlock& inside, const Valu
           used[i] = true;
           match = &prior.element(i);
         }
-        out.push_back(proposed_element(inside, match == nullptr ? absent : *match, c));
+        out.push_back(proposed_element(inside, match == nullptr ? Value::null(inside.type) : *match, c));
       }
       return Value::set(inside.type, std::move(out));
     }

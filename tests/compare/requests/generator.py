@@ -37,15 +37,6 @@ def has_nested_attributes(block):
     return any(has_nested_attributes(member.inside) if member.is_block else member.nesting for member in block.values())
 
 
-def computes(block):
-    return any(member.computed or computes(member.inside) for member in block.values())
-
-
-def computes_in_sets(block):
-    return any(computes(member.inside) if member.nesting == "set" else computes_in_sets(member.inside)
-               for member in block.values())
-
-
 class Configuration:
     def __init__(self, seed, name, version, block, known=False):
         self.seed, self.name, self.version, self.block, self.known = seed, name, version, block, known
@@ -240,8 +231,6 @@ class Configuration:
         return ["lifecycle {", *lines, "}"] if lines else []
 
     def files(self, mode, type):
-        # A deviation: until a data source is read, what it computes inside a set is null in Terraform.
-        self.known = mode == "data" and computes_in_sets(self.block)
         lines = [f'{mode} "{type}" "{self.name}" {{', *self.body(self.block, "", 0)]
         lines += [*(self.lifecycle() if mode == "resource" else []), "}"]
         if mode == "resource" and random.Random(f"{self.seed} import").random() < 0.15:

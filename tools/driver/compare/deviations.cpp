@@ -68,9 +68,6 @@ std::string_view action_deviation(const Difference& d, const PlannedChange& peer
 }
 
 std::string_view value_deviation(const Difference& d, const PlannedChange& ours) {
-  if (ours.actions == "read" && d.peer == "null" && d.pravoc == "(known after apply)" &&
-      d.path.find('[') != std::string::npos)
-    return "pravoc plans the computed attributes in a set of a deferred data source as unknown";
   if (ours.type == "terraform_remote_state" && d.path.starts_with(".config.") && d.pravoc == "(sensitive value)")
     return "pravoc does not record the credentials of `terraform_remote_state`";
   return {};
