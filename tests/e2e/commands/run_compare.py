@@ -93,6 +93,16 @@ class Equal(CompareCase):
                       "m/main.tf": data("a", "count = 2")}, "-var=s=m")
         self.assertEqual(self.compare("-var=s=m", "-destroy")["compared"]["operations"], 2)
 
+    def test_chdir_keeps_the_original_directory(self):
+        self.project.write({"name": "a", "root/main.tf": data("a", 'input = file("${path.cwd}/name")')})
+        self.project.says(f"-chdir=root compare -with={TERRAFORM}", ".: equal")
+
+    def test_a_mistyped_workspace_is_not_created(self):
+        self.applied(data("a"))
+        self.project.run("workspace", "new", "live", program=TERRAFORM)
+        self.assertIn("workspace does not exist", self.compare(code=1, TF_WORKSPACE="life")["reason"])
+        self.assertFalse((self.project.path / "terraform.tfstate.d/life").exists())
+
     def test_several_roots(self):
         self.project.write({"a/main.tf": data("a"), "b/main.tf": 'module "m" { source = "../modules/m" }\n',
                             "modules/m/main.tf": data("m"), "modules/unused/main.tf": 'variable "v" {}\n'})

@@ -12,6 +12,8 @@
 
 #include <fmt/format.h>
 
+#include "ir/base/path.h"
+#include "ir/base/working_directory.h"
 #include "runtime/support/spawn.h"
 
 namespace pravo::compare {
@@ -44,7 +46,7 @@ ChildResult run_child(const std::vector<std::string>& command, const std::string
   }
   runtime::SpawnOptions how;
   how.environment = environment;
-  how.variables = {"CHECKPOINT_DISABLE=1"};
+  how.variables = {"CHECKPOINT_DISABLE=1", "PWD=" + join_path(logical_directory(environment), directory)};
   how.directory = directory;
   how.input = input.descriptor();
   how.output = output.descriptor();

@@ -11,6 +11,7 @@
 #include <fmt/format.h>
 #include <CLI/CLI.hpp>
 
+#include "ir/base/working_directory.h"
 #include "runtime/support/visible.h"
 #include "tools/driver/compare/child.h"
 #include "tools/pravoc/formats/compare_output.h"
@@ -57,8 +58,10 @@ compare::CompareRequest make_compare_request(const CLI::App& command, const Comp
   compare::CompareRequest request;
   std::error_code ignored;
   request.pravoc = std::filesystem::read_symlink("/proc/self/exe", ignored);
+  if (original_directory({}) != logical_directory({})) request.start_directory = original_directory({});
   request.peer = options.peer;
-  if (request.peer.find('/') != std::string::npos) request.peer = std::filesystem::absolute(request.peer, ignored);
+  if (request.peer.find('/') != std::string::npos)
+    request.peer = std::filesystem::absolute(resolve_before_chdir({}, request.peer), ignored);
   for (const frontend::VarArgument& argument : options.variables)
     request.variables.push_back(variable_argument(argument, copies));
   request.own_options = given_options(command, kOptionsOfPravoc);
