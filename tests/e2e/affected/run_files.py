@@ -116,6 +116,9 @@ class Reads(EstateCase):
         self.check_read(call("../m", 'for_each = toset(["x"])', "o = { name = each.key }"), "data/d", "other/d",
                         {"m/more.tf": output('file("../data/${var.o.extra}")', "q")})
 
+    def test_path_cwd_with_and_without_chdir(self):
+        self.check_read(output('file("${path.cwd}/data/x.md")'), "data/x.md a/data/x.md", "data/y.md")
+
     def test_a_unit_with_cr_line_endings_is_always_listed(self):
         self.estate.commit({"a/terragrunt.hcl": '# unit\rterraform {\r  source = "../m"\r}\r'})
         self.estate.write({"m/x.txt": ""})

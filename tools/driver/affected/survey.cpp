@@ -87,7 +87,9 @@ class Surveyor {
       out_.written = {};
     out_.has_own_state = true;
     out_.has_backend |= unit.state.has_value();
-    if (unit.unreadable) out_.failure = "a file of Terragrunt is missing or has a syntax error";
+    if (unit.unreadable)
+      out_.failure =
+          "a file of Terragrunt is missing or has a syntax error, CR line endings or an encoding other than UTF-8";
     if (unit.opaque) depend_on_all("it is not known which files Terragrunt reads for the unit");
     if (unit.generates_state_read) out_.reads.push_back({{}, "generate"});
     for (const std::string& file : unit.includes)
@@ -122,7 +124,8 @@ class Surveyor {
     Diagnostics ignored;
     estate::ProgramShapes shapes(
         *c->program, directory,
-        c->is_terraform() ? c->configuration->read_inputs({}, nullptr, ignored) : frontend::Inputs());
+        c->is_terraform() ? c->configuration->read_inputs({}, nullptr, ignored) : frontend::Inputs(),
+        repository_.working_directory);
     add_program_reads(shapes, c->sources, repository_, out_.inputs);
     for (estate::StateRead& read : estate::read_states(shapes)) out_.reads.push_back(std::move(read));
   }

@@ -16,8 +16,13 @@ constexpr unsigned kDeepestChain = 200;
 
 }  // namespace
 
-ProgramShapes::ProgramShapes(const Program& program, std::string directory, frontend::Inputs inputs)
-    : modules_(program), directory_(std::move(directory)), inputs_(std::move(inputs)), shapes_(modules_.size()) {
+ProgramShapes::ProgramShapes(const Program& program, std::string directory, frontend::Inputs inputs,
+                             std::string chdir_from)
+    : modules_(program),
+      directory_(std::move(directory)),
+      chdir_from_(std::move(chdir_from)),
+      inputs_(std::move(inputs)),
+      shapes_(modules_.size()) {
   shapes_[0].constants = std::make_shared<passes::ModuleConstants>(program, ModuleId(0), budget_);
   for (uint32_t i = 1; i < modules_.size(); ++i) {
     const uint32_t parent = modules_[i].parent;
@@ -156,7 +161,7 @@ Shape ProgramShapes::variable(uint32_t module, InstId id) {
 Shape ProgramShapes::meta(const ModuleBody& body, InstId id) const {
   const std::string_view name = program().text(NameId(body.inst(id).payload));
   if (name == "path.root") return Shape::text(".");
-  if (name == "path.cwd") return Shape::text(directory_);
+  if (name == "path.cwd") return Shape::one_of({directory_, chdir_from_.empty() ? directory_ : chdir_from_});
   if (name != "path.module") return Shape::text({kAnyName});
   // The start tells a path from other text.
   const bool evident = body.directory == "." || body.directory.starts_with("..") || body.directory.starts_with('/');

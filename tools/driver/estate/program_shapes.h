@@ -19,7 +19,8 @@ class ProgramShapes {
  public:
   // `directory` is the absolute one of the root. A root variable may be anything; its default and its value among
   // `inputs` are alternatives, since they may lead out of a directory, which an unknown part is not taken to do.
-  ProgramShapes(const Program& program, std::string directory, frontend::Inputs inputs);
+  // `chdir_from` is a directory from which runs may reach the root with -chdir, and so an alternative for `path.cwd`.
+  ProgramShapes(const Program& program, std::string directory, frontend::Inputs inputs, std::string chdir_from = {});
 
   const Program& program() const { return modules_.program(); }
   const passes::StaticModules& modules() const { return modules_; }
@@ -46,6 +47,7 @@ class ProgramShapes {
 
   passes::StaticModules modules_;
   std::string directory_;
+  std::string chdir_from_;
   frontend::Inputs inputs_;
   passes::ConstantBudget budget_;
   std::vector<ModuleShapes> shapes_;
