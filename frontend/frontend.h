@@ -55,7 +55,6 @@ struct ProviderMeta {
   std::string provider;  // host/namespace/type
   Value value;
   SourceRange header;
-  SourceRange computed;  // valid: this argument is not a constant
 };
 
 // A loaded directory. It refers to the sources and names that it was loaded with.

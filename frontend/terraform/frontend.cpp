@@ -127,8 +127,8 @@ class TerraformConfiguration : public Configuration {
     for (uint32_t m = 0; m < blocks_.modules.size(); ++m) {
       const load::Module& module = blocks_.modules[m];
       for (const load::ProviderMeta& meta : module.provider_metas)
-        out.push_back({ModuleId(m), module.provider_address(names_.text(meta.provider.id), names_), meta.value,
-                       meta.header, meta.computed});
+        out.push_back(
+            {ModuleId(m), module.provider_address(names_.text(meta.provider.id), names_), meta.value, meta.header});
     }
     return out;
   }

@@ -132,10 +132,11 @@ void decode_provider_meta(FileContext& context, const RawBlock& block, Declarati
       report_repeated_block(context, block, other.header, fmt::format("a module for provider `{}`", text));
       return;
     }
-  ProviderMeta meta{provider, block.header, {}, {}};
-  meta.value = constant_body(context, read_open_body(context, block.body), meta.computed);
-  if (meta.computed.valid())
-    context.diags.emit(meta.computed, diag::InvalidProviderMeta, text, "its arguments must be constants");
+  ProviderMeta meta{provider, block.header, {}};
+  SourceRange computed;
+  meta.value = constant_body(context, read_open_body(context, block.body), computed);
+  if (computed.valid())
+    context.diags.emit(computed, diag::InvalidProviderMeta, text, "its arguments must be constants");
   out.module.provider_metas.push_back(std::move(meta));
 }
 

@@ -42,7 +42,6 @@ struct ProviderMetaBlock {
   std::string provider;  // host/namespace/type
   Value value;
   SourceRange header;
-  SourceRange computed;  // valid: this argument is no constant
 };
 
 // Everything that plan and apply have in common.

@@ -12,7 +12,6 @@ namespace {
 // The block's value in the type of its schema, or why there is none.
 std::string coerce_meta(const ProviderMetaBlock& block, const ProviderSchema& schema, Value& out) {
   if (!schema.provider_meta) return "this version of the provider does not support `provider_meta`";
-  if (block.computed.valid()) return "its arguments must be constants";
   provider::Messages messages;
   out = coerce_config(*schema.provider_meta, block.value, messages);
   return provider::has_errors(messages) ? messages.front().summary : std::string();
@@ -31,8 +30,7 @@ ProviderMetas::ProviderMetas(const RunContext& context, const StaticModules& mod
     Value value;
     if (const std::string error = coerce_meta(block, *schema, value); !error.empty()) {
       if (!used) continue;
-      diags.emit(block.computed.valid() ? block.computed : block.header, diag::InvalidProviderMeta, block.provider,
-                 error);
+      diags.emit(block.header, diag::InvalidProviderMeta, block.provider, error);
       valid_ = false;
       continue;
     }

@@ -70,8 +70,7 @@ runtime::RunContext make_context(const Compilation& compilation, const std::stri
     for (const NameId name : compilation.facts->marks.hidden_outputs)
       context.hidden_outputs.emplace_back(compilation.program->text(name));
   for (frontend::ProviderMeta& meta : compilation.configuration->provider_metas())
-    context.provider_metas.push_back(
-        {meta.module, std::move(meta.provider), std::move(meta.value), meta.header, meta.computed});
+    context.provider_metas.push_back({meta.module, std::move(meta.provider), std::move(meta.value), meta.header});
   context.locate = [&sources = compilation.sources](SourceRange range) {
     return std::string(sources.name(range.file)) + ':' + std::to_string(sources.position(range.file, range.begin).line);
   };

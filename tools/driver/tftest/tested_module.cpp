@@ -265,7 +265,7 @@ void TestedModule::describe(runtime::RunContext& context) const {
     for (const load::ProviderMeta& meta : blocks_.modules[m].provider_metas)
       context.provider_metas.push_back(
           {ModuleId(m), blocks_.modules[m].provider_address(suite_.text(meta.provider), suite_.compilation->names),
-           meta.value, meta.header, meta.computed});
+           meta.value, meta.header});
 }
 
 }  // namespace pravo::driver
