@@ -99,8 +99,8 @@ class Utf8Locale {
 class Unpacker {
  public:
   Unpacker(const std::string& directory, archive* from, const std::atomic<int>* stop,
-           std::vector<std::string>* stray_links)
-      : directory_(directory), from_(from), stop_(stop), stray_links_(stray_links) {}
+           std::vector<std::string>* replaced_links)
+      : directory_(directory), from_(from), stop_(stop), replaced_links_(replaced_links) {}
 
   // The names of a zip, which are to be written as they are, however libarchive spells them.
   void keep_spelling(const std::vector<std::string>& names) {
@@ -147,7 +147,8 @@ class Unpacker {
         return ::mkdir(path.c_str(), 0777) == 0 || errno == EEXIST ? "" : system_fault(name);
       case AE_IFLNK: {
         const char* target = library().archive_entry_symlink(entry);
-        if (target == nullptr || !stays_inside(name, target)) return replace_stray_link(name, path, target);
+        if (replaced_links_ != nullptr || target == nullptr || !stays_inside(name, target))
+          return replace_link(name, path, target);
         ::unlink(path.c_str());
         return ::symlink(target, path.c_str()) == 0 ? "" : system_fault(name);
       }
@@ -159,10 +160,10 @@ class Unpacker {
   }
 
   // With the bytes that the archive stores for it, as in Terraform, so that `fileset` and file hashes agree.
-  std::string replace_stray_link(const std::string& name, const std::string& path, const char* target) {
-    if (stray_links_ == nullptr || target == nullptr)
+  std::string replace_link(const std::string& name, const std::string& path, const char* target) {
+    if (replaced_links_ == nullptr || target == nullptr)
       return fmt::format("its link `{}` points outside the target directory", name);
-    stray_links_->push_back(name);
+    replaced_links_->push_back(name);
     const runtime::FileHandle file = create_file(path, 0644);
     return file.valid() && runtime::write_all(file.get(), is_zip_ ? target : "") ? "" : system_fault(name);
   }
@@ -222,7 +223,7 @@ class Unpacker {
   const std::string& directory_;
   archive* from_;
   const std::atomic<int>* stop_;
-  std::vector<std::string>* stray_links_;
+  std::vector<std::string>* replaced_links_;
   bool is_zip_ = false;
   std::multimap<std::string, std::string> spellings_;  // by normal form
   size_t count_ = 0;
@@ -231,7 +232,7 @@ class Unpacker {
 }  // namespace
 
 std::string unpack(const std::string& path, const std::string& directory, const std::atomic<int>* stop,
-                   std::vector<std::string>* stray_links) {
+                   std::vector<std::string>* replaced_links) {
   const Library& l = library();
   if (!l.fault.empty()) return fmt::format("cannot load libarchive: {}", l.fault);
   // Names in a tar archive come through unchanged only in the C locale.
@@ -247,7 +248,7 @@ std::string unpack(const std::string& path, const std::string& directory, const 
     const char* text = l.archive_error_string(from.get());
     return fmt::format("it is not in a supported archive format ({})", text == nullptr ? "no reason given" : text);
   }
-  Unpacker unpacker(directory, from.get(), stop, stray_links);
+  Unpacker unpacker(directory, from.get(), stop, replaced_links);
   if (zip_names) unpacker.keep_spelling(*zip_names);
   return unpacker.unpack_all();
 }

@@ -176,7 +176,7 @@ class Fetcher {
     std::error_code error;
     fs::create_directories(place_, error);
     result.fault = error ? fmt::format("cannot create `{}`: {}", place_, error.message())
-                         : unpack(archive, place_, stop_, &result.stray_links);
+                         : unpack(archive, place_, stop_, &result.replaced_links);
     return result;
   }
 

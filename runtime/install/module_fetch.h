@@ -19,10 +19,10 @@ enum class Prompts : uint8_t {
 };
 
 struct ModuleFetch {
-  std::string directory;                   // of the module within the package, where the server said so; may be empty
-  std::string fault;                       // empty: the package is there
-  bool needs_terminal = false;             // it is not there yet: fetch it again with `Prompts::Now`
-  std::vector<std::string> stray_links{};  // see unpack()
+  std::string directory;        // of the module within the package, where the server said so; may be empty
+  std::string fault;            // empty: the package is there
+  bool needs_terminal = false;  // it is not there yet: fetch it again with `Prompts::Now`
+  std::vector<std::string> replaced_links{};  // see unpack()
 };
 
 // Whether there is a way to fetch from such an address: not with Mercurial.

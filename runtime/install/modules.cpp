@@ -36,7 +36,7 @@ struct Job {
   std::string fault;
   ModuleSource remote;    // where to fetch it from
   std::string directory;  // of the module within the package
-  std::vector<std::string> stray_links;
+  std::vector<std::string> replaced_links;
 
   bool open() const { return fault.empty() && candidates.empty(); }
 };
@@ -190,7 +190,7 @@ class ModuleInstaller {
       const std::lock_guard lock(mutex_);
       return need_terminal_.push_back(group);
     }
-    first.stray_links = result.stray_links;
+    first.replaced_links = result.replaced_links;
     for (size_t i = 1; i < group.size(); ++i)
       if (const std::error_code error = copy(staging.path("0"), staging.path(std::to_string(i))))
         return fail_all("cannot copy its package: " + error.message());
@@ -259,7 +259,7 @@ class ModuleInstaller {
 
 void report(const Job& job, Diagnostics& diags) {
   const ModuleRequest& request = *job.request;
-  for (const std::string& link : job.stray_links)
+  for (const std::string& link : job.replaced_links)
     diags.emit(request.place, diag::ModuleLinkReplaced, request.name, link);
   if (!job.fault.empty()) {
     diags.emit(request.place, diag::ModuleNotFetched, request.name, without_url_secrets(request.source.to_string()),

@@ -124,8 +124,8 @@ def prompts(site):
     expect_equal("ssh asks, at its only login", (result, project.read("logins")), ((0, ["Passphrase:"]), "\n"))
 
 
-def stray_links(site):
-    links = [(".tflint.hcl", "../../.tflint.hcl"), ("absolute", str(site.root))]
+def replaced_links(site):
+    links = [(".tflint.hcl", "../../.tflint.hcl"), ("absolute", str(site.root)), ("inner.tf", "main.tf")]
     site.page("/links.tgz", tar_gz_of(package("links"), links))
     for program in PROGRAMS:
         project = site.project(call("m", f"{site.url}/links.tgz"), program)
@@ -164,7 +164,7 @@ def test(root):
     site = ModuleSite(root)
     try:
         for part in (one_request_for_each_version, installation_of_each_path, own_earlier_version,
-                     manifests_of_earlier_releases, manifest_during_a_download, retries, prompts, stray_links,
+                     manifests_of_earlier_releases, manifest_during_a_download, retries, prompts, replaced_links,
                      checksums, location_pages):
             part(site)
     finally:
