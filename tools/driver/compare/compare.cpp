@@ -46,8 +46,8 @@ class RootComparer {
 
   RootComparison run() {
     // pravoc plans first: it refuses the backends on which the peer would start a remote run.
-    if (check_directory() && find_peer() && plan(ours_, request_.own_options, out_.pravoc_seconds) &&
-        check_workspace() && plan(peer_, {}, out_.peer_seconds)) {
+    if (check_directory() && find_peer() && check_workspace() &&
+        plan(ours_, request_.own_options, out_.pravoc_seconds) && plan(peer_, {}, out_.peer_seconds)) {
       out_.objects = peer_.changes.objects.size();
       out_.outputs = peer_.changes.outputs.size();
       out_.differences = change_differences(peer_.changes, ours_.changes);
@@ -131,9 +131,11 @@ class RootComparer {
     return true;
   }
 
+  // A plan would create it. Credentials for one state may not allow the listing.
   bool check_workspace() {
-    return ours_.messages.find("[new-workspace]") == std::string::npos ||
-           give_up(fmt::format("the selected workspace does not exist, and {}'s plan would create it", peer_.name));
+    const ChildResult listed = start(ours_, {"workspace", "list"});
+    return listed.exit_code != 0 || listed.output.find("* ") != std::string::npos ||
+           give_up("the selected workspace does not exist; correct TF_WORKSPACE, or select another");
   }
 
   // Reading a plan needs variables if module sources or the encryption use them. Older releases refuse them.
