@@ -50,6 +50,7 @@ std::string pinned_release(const std::vector<const Requirement*>& pins) {
   for (uint64_t minor = parse_version(kLanguageVersion)->segments[1] + 1; minor-- > 0;)
     for (int patch = 0; patch <= kLastPatch; ++patch) {
       std::string release = fmt::format("1.{}.{}", minor, patch);
+      if (!can_accept_release(*parse_version(release))) continue;
       if (std::ranges::all_of(pins, [&](const Requirement* pin) { return allows(*pin, release); })) return release;
     }
   return {};

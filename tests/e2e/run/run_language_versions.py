@@ -35,9 +35,10 @@ class Versions(ProjectCase):
             self.assertNotIn("unsupported-version", self.project.says(command))
 
     def test_only_an_earlier_release_can_be_accepted(self):
-        self.write('terraform { required_version = ">= 1.17" }\n')
-        self.assertNotIn("accept_version", self.project.says("plan", code=1))
-        for text in ("1.17.0", "0.13.7", "~> 1.9.0", "true"):
+        for pin in (">= 1.17", "~> 1.3.0"):
+            self.write(f'terraform {{ required_version = "{pin}" }}\n')
+            self.assertNotIn("accept_version", self.project.says("plan", code=1))
+        for text in ("1.17.0", "1.3.9", "~> 1.9.0", "true"):
             self.project.says("plan", "invalid-accept-version", "PRAVO_ACCEPT_VERSION", code=1, PRAVO_ACCEPT_VERSION=text)
             self.project.write("pravoc.hcl", f'accept_version = "{text}"\n')
             self.project.says("plan", "invalid-accept-version", "pravoc.hcl:1:18", code=1)

@@ -103,9 +103,7 @@ std::string accepted_version(const std::string& directory, const Environment& en
   const auto setting = find_setting(kVariable, "accept_version", directory, environment, sources, names, diags);
   if (!setting) return {};
   const std::optional<Version> version = parse_version(setting->text);
-  if (version && version->segments[0] == 1 && version->prerelease.empty() &&
-      compare_versions(*version, *parse_version(kTerraformVersion)) <= 0)
-    return version->to_string();
+  if (version && load::can_accept_release(*version)) return version->to_string();
   diags.emit(setting->range, diag::InvalidAcceptVersion, quote_setting(*setting, kVariable), kTerraformVersion);
   return {};
 }
