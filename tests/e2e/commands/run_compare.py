@@ -135,7 +135,8 @@ class Different(CompareCase):
         long = "é" * 200
         found = self.differences(
             data("a", f'input = {{a = [1], big = 100000000000000000001, k = "1", long = "{long}x", u = uuid()}}'),
-            data("a", f'input = {{a = [1, 2], big = 100000000000000000002, k = 1, long = "{long}y", u = null, z = {{}}}}'))
+            data("a", f'input = {{a = [1, 2], big = 100000000000000000002, k = 1, long = "{long}y", '
+                      'u = null, z = {}}'))
         self.assertEqual([(where.removeprefix("terraform_data.a.input"), *rest) for _, where, *rest in found], [
             (".a[1]", "(absent)", "2"), (".big", "100000000000000000001", "100000000000000000002"), (".k", '"1"', "1"),
             (".long", f'..."{long[:30]}x"', f'..."{long[:30]}y"'), (".u", "(known after apply)", "null"),
@@ -162,11 +163,12 @@ class Different(CompareCase):
 
     def test_order(self):
         waiting = data("a") + data("b", "depends_on = [terraform_data.a]")
-        self.assertEqual(self.differences(waiting, data("a", "depends_on = [terraform_data.b]") + data("b")),
-                         [("order", "terraform_data.b", "create after the create of terraform_data.a", "create before it")])
+        self.assertEqual(self.differences(waiting, data("a", "depends_on = [terraform_data.b]") + data("b")), [
+            ("order", "terraform_data.b", "create after the create of terraform_data.a", "create before it")])
         self.applied(data("a") + data("b"))
         self.assertEqual(self.differences(waiting, data("a") + data("b"), "-destroy"), [
-            ("order", "terraform_data.a", "delete after the delete of terraform_data.b", "delete without waiting for it")])
+            ("order", "terraform_data.a", "delete after the delete of terraform_data.b",
+             "delete without waiting for it")])
         self.project.write(waiting)
         self.compare("-destroy", peer=self.twin(data("a") + data("b")))
 
@@ -225,13 +227,15 @@ class Interrupted(CompareCase):
         before, lock = files_in(self.project.path), pathlib.Path(self.project.path, ".terraform.tfstate.lock.info")
         for number in (signal.SIGINT, signal.SIGTERM, signal.SIGKILL):
             with subprocess.Popen([PRAVOC, "compare", f"-with={TERRAFORM}"], cwd=self.project.path, text=True,
-                                  env=self.project.environment | {"TMPDIR": str(self.project.path)}, stdout=subprocess.PIPE) as process:
+                                  env=self.project.environment | {"TMPDIR": str(self.project.path)},
+                                  stdout=subprocess.PIPE) as process:
                 wait_for((self.home / "held").exists)
                 self.assertTrue(lock.exists())
                 process.send_signal(number)
                 said = process.communicate(timeout=120)[0]
             if number != signal.SIGKILL:
-                self.assertEqual((process.returncode, said, lock.exists()), (1, ".: not compared: interrupted\n", False))
+                self.assertEqual((process.returncode, said, lock.exists()),
+                                 (1, ".: not compared: interrupted\n", False))
             (self.home / "held").unlink()
             wait_for(lambda: not lock.exists())
             (self.home / "first").rmdir()

@@ -39,7 +39,8 @@ class Versions(ProjectCase):
             self.write(f'terraform {{ required_version = "{pin}" }}\n')
             self.assertNotIn("accept_version", self.project.says("plan", code=1))
         for text in ("1.17.0", "1.3.9", "~> 1.9.0", "true"):
-            self.project.says("plan", "invalid-accept-version", "PRAVO_ACCEPT_VERSION", code=1, PRAVO_ACCEPT_VERSION=text)
+            self.project.says("plan", "invalid-accept-version", "PRAVO_ACCEPT_VERSION", code=1,
+                              PRAVO_ACCEPT_VERSION=text)
             self.project.write("pravoc.hcl", f'accept_version = "{text}"\n')
             self.project.says("plan", "invalid-accept-version", "pravoc.hcl:1:18", code=1)
 

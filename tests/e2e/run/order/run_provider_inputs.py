@@ -65,7 +65,8 @@ class ProviderInputs(OrderCase):
         old, new = self.enterContext(Vault()), self.enterContext(Vault())
         for server in (self.vault, old, new):
             server.call("POST", "auth/token/create", {"id": "shared"})
-        self.start('variable "host" {}\n' + thing("server", 'input = "http://${var.host}"', "triggers_replace = var.host") +
+        self.start('variable "host" {}\n' +
+                   thing("server", 'input = "http://${var.host}"', "triggers_replace = var.host") +
                    block('provider "vault"', "address = terraform_data.server.output", 'token = "shared"') +
                    block('resource "vault_mount" "m"', 'path = "built-on"', 'type = "kv"') +
                    thing("app", "input = vault_mount.m.accessor", "triggers_replace = var.host"))
