@@ -87,8 +87,15 @@ class Loader {
     while (next_ < configuration_.modules.size()) {
       const size_t i = next_++;
       Module& module = configuration_.modules[i];
-      if (const Module* known = main_ == nullptr ? nullptr : main_->known(module.canonical)) {
-        module = *known;
+      const Module* same = main_ == nullptr ? nullptr : main_->known(module.canonical);
+      if (const Module* first = known(module.canonical); same == nullptr && first != &module) {
+        same = first;
+        configuration_.has_static_evaluation = true;
+      }
+      if (same != nullptr) {
+        std::string directory = std::move(module.directory);
+        module = *same;
+        module.directory = std::move(directory);
       } else {
         read_module(places_[i].path, i == 0, options_.threads, configuration_, module, sources_, names_, diags_,
                     i == 0 && main_ == nullptr && options_.queries);
@@ -271,10 +278,12 @@ class Loader {
       return;
     }
     call.status = ModuleStatus::Loaded;
-    auto known = by_canonical_.find(*canonical);
-    call.target = known != by_canonical_.end()
-                      ? known->second
-                      : add_module(std::move(*canonical), std::move(path), std::move(directory), std::move(calls));
+    call.target = 0;
+    if (*canonical == configuration_.root().canonical) return;
+    // Two spellings of one directory, such as `m` and `../root/m`, differ in `path.module`.
+    const auto [at, fresh] = by_spelling_.try_emplace(*canonical + '\0' + directory);
+    if (fresh) at->second = add_module(std::move(*canonical), std::move(path), std::move(directory), std::move(calls));
+    call.target = at->second;
   }
 
   const LoadOptions& options_;
@@ -288,6 +297,7 @@ class Loader {
   size_t next_ = 0;            // the first module that is not read yet
   std::vector<Place> places_;  // of each module
   std::unordered_map<std::string, uint32_t> by_canonical_;
+  std::unordered_map<std::string, uint32_t> by_spelling_;
   std::unordered_map<std::string, uint32_t> test_modules_;  // by canonical path
   std::unordered_map<std::string, const Module*> read_for_tests_;
 };
