@@ -168,7 +168,10 @@ Result<Type> type_Templatefile(const Call& call) {
 Result<Value> run_Templatefile(const Call& call, const Type&) {
   PRAVO_TRY(contents, read_whole_file(call, 0));
   if (!is_valid_utf8(contents)) return call.fault(0, "the file is not UTF-8 text", path_and_encoding(call, contents));
-  return render(call, contents, call.text(0));
+  PRAVO_TRY(rendered, render(call, contents, call.text(0)));
+  if (rendered.is_null() && call.host.dialect() != Dialect::OpenTofu)
+    return call.fault(0, "the result of the template is null");
+  return rendered;
 }
 
 Result<Value> run_Templatestring(const Call& call, const Type&) {
