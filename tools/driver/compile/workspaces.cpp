@@ -6,6 +6,7 @@
 #include <filesystem>
 
 #include <fmt/format.h>
+#include <llvm/ADT/StringRef.h>
 
 #include "ir/base/text_encoding.h"
 #include "ir/diagnostics/commands.h"
@@ -39,7 +40,7 @@ std::string current_workspace(const Environment& environment) {
   runtime::FileError ignored;
   std::optional<std::string> text = runtime::read_file(data_directory(environment) + "/environment", ignored);
   const std::string_view contents = text ? without_byte_order_mark(*text) : "";
-  const std::string name(contents.substr(0, contents.find_first_of("\r\n")));
+  const std::string name(llvm::StringRef(contents).ltrim().split('\n').first.rtrim());
   return name.empty() ? "default" : name;
 }
 
