@@ -161,6 +161,15 @@ class Different(CompareCase):
                                          "terraform_data.a", "terraform_data.b", "(sensitive value)", code=2)
                 self.assertNotRegex(said, f"{SECRET}|{OTHER_SECRET}|S3c4Mm5W")
 
+    def test_no_output_of_another_state_is_printed(self):
+        other = self.new_project({"main.tf": f'output "o" {{\n  value = "{SECRET}"\n  sensitive = true\n}}\n'})
+        other.apply()
+        text = ('data "terraform_remote_state" "r" {\n  backend = "local"\n'
+                f'  config = {{ path = "{other.path}/terraform.tfstate" }}\n}}\n'
+                + data("a", 'input = "${data.terraform_remote_state.r.outputs.o}@one"'))
+        self.assertEqual(self.differences(text, text.replace("@one", "@two")),
+                         [("value", "terraform_data.a.input", '"(sensitive value)@one"', '"(sensitive value)@two"')])
+
     def test_order(self):
         waiting = data("a") + data("b", "depends_on = [terraform_data.a]")
         self.assertEqual(self.differences(waiting, data("a", "depends_on = [terraform_data.b]") + data("b")), [

@@ -144,7 +144,8 @@ class ChangeComparer {
   // A program may have lost the mark of a value that is marked elsewhere.
   std::string redact(std::string text) {
     if (!secrets_) {
-      std::vector<Value> values;
+      std::vector<Value> values = peer_.remote_outputs;
+      values.insert(values.end(), ours_.remote_outputs.begin(), ours_.remote_outputs.end());
       for (const PlannedChanges* plan : {&peer_, &ours_})
         for (const ChangesByAddress* changes : {&plan->objects, &plan->drift, &plan->outputs, &plan->invocations})
           for (const auto& entry : *changes) values.insert(values.end(), {entry.second.before, entry.second.after});

@@ -95,6 +95,15 @@ ChangesByAddress read_invocations(const Value& list) {
   return out;
 }
 
+void add_remote_outputs(const Value& module, std::vector<Value>& out) {
+  const Value resources = member(module, "resources");
+  for (const Value& resource : items(resources))
+    if (text_of(member(resource, "type")) == "terraform_remote_state")
+      out.push_back(member(member(resource, "values"), "outputs").with_marks(MarkSet::Sensitive));
+  const Value children = member(module, "child_modules");
+  for (const Value& child : items(children)) add_remote_outputs(child, out);
+}
+
 }  // namespace
 
 std::string object_name(std::string_view address, std::string_view deposed_key) {
@@ -114,6 +123,7 @@ std::optional<PlannedChanges> read_planned_changes(std::string_view json) {
   out.objects = read_objects(member(*plan, "resource_changes"));
   out.drift = read_objects(member(*plan, "resource_drift"));
   out.invocations = read_invocations(member(*plan, "action_invocations"));
+  add_remote_outputs(member(member(member(*plan, "prior_state"), "values"), "root_module"), out.remote_outputs);
   out.timestamp = text_of(member(*plan, "timestamp"));
   if (const Value outputs = member(*plan, "output_changes"); outputs.kind() == ValueKind::Object)
     for (size_t i = 0; i < outputs.length(); ++i)

@@ -5,6 +5,7 @@
 #include <optional>
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "ir/value/value.h"
 
@@ -30,6 +31,8 @@ struct PlannedChanges {
   ChangesByAddress drift;        // the same
   ChangesByAddress outputs;      // "output.NAME"
   ChangesByAddress invocations;  // the address of the action, with its trigger
+  // What `terraform_remote_state` has read, all marked: it does not say which outputs were sensitive.
+  std::vector<Value> remote_outputs;
   std::string timestamp;
 };
 
