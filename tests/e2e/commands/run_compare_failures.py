@@ -36,6 +36,10 @@ class NotCompared(Case):
         said = self.refused(f"-with={FAILING_PEER}", "pravoc's `plan` failed", "PRAVO_ACCEPT_VERSION=1.9.0")
         self.assertNotIn("documented", said)
 
+    def test_a_mistyped_address(self):
+        for option in ("-target", "-replace"):
+            self.refused(f"-with={FAILING_PEER} {option}=terraform_data.b", "-replace matches nothing")
+
     def test_no_root(self):
         self.refused("missing", "no such directory")
         self.refused(". missing/...", "no configuration files")

@@ -47,7 +47,8 @@ class RootComparer {
   RootComparison run() {
     // pravoc plans first: it refuses the backends on which the peer would start a remote run.
     if (check_directory() && find_peer() && check_workspace() &&
-        plan(ours_, request_.own_options, out_.pravoc_seconds) && plan(peer_, {}, out_.peer_seconds)) {
+        plan(ours_, request_.own_options, out_.pravoc_seconds) && check_addresses() &&
+        plan(peer_, {}, out_.peer_seconds)) {
       out_.objects = peer_.changes.objects.size();
       out_.outputs = peer_.changes.outputs.size();
       out_.differences = change_differences(peer_.changes, ours_.changes);
@@ -136,6 +137,13 @@ class RootComparer {
     const ChildResult listed = start(ours_, {"workspace", "list"});
     return listed.exit_code != 0 || listed.output.find("* ") != std::string::npos ||
            give_up("the selected workspace does not exist; correct TF_WORKSPACE, or select another");
+  }
+
+  // Two plans that leave out what was asked for would be equal, and prove nothing.
+  bool check_addresses() {
+    if (!RE2::PartialMatch(ours_.messages, R"(\[(target|replace)-unmatched\])")) return true;
+    out_.detail = ours_.messages;
+    return give_up("an address of -target or -replace matches nothing");
   }
 
   // Reading a plan needs variables if module sources or the encryption use them. Older releases refuse them.
