@@ -212,6 +212,17 @@ class Documented(CompareCase):
         self.assertIn("records a sensitive mark", self.deviations()["terraform_data.b"])
         self.assertNotIn(SECRET, self.project.says(f"compare -with={TERRAFORM}", "documented deviation: ", code=2))
 
+    def test_the_way_back_from_such_a_mark(self):
+        self.applied(data("a", 'input = sensitive("x")') + data("b", "input = terraform_data.a.output")
+                     + data("c", "lifecycle { replace_triggered_by = [terraform_data.b] }"))
+        self.project.apply()
+        found, before = self.deviations(), self.project.instances("c")
+        self.assertIn("removes a sensitive mark", found["terraform_data.b"])
+        self.assertIn("triggers no replacement", found["terraform_data.c"])
+        self.project.apply("-target=terraform_data.b", program=TERRAFORM)
+        self.project.run("plan", "-detailed-exitcode", program=TERRAFORM)
+        self.assertEqual(self.project.instances("c")[0]["attributes"], before[0]["attributes"])
+
     def test_a_change_of_sensitivity_as_a_trigger(self):
         follower = data("b", "lifecycle { replace_triggered_by = [terraform_data.a] }")
         self.applied(data("a", 'input = "x"') + follower)

@@ -49,12 +49,16 @@ bool is_targeted(const std::string& address, const std::vector<std::string>& tar
 std::string_view action_deviation(const Difference& d, const PlannedChange& peer, const PlannedChange& ours,
                                   const DeviationEvidence& evidence) {
   if (d.peer == kNoOp && d.pravoc == "update" && changes_only_marks(ours) && any(ours.after.deep_marks()))
-    return "pravoc records a sensitive mark that the peer loses, and changes no value";
+    return "pravoc records a sensitive mark that the peer loses. If you go back, the peer removes it in an update, "
+           "which fires `replace_triggered_by`";
+  if (d.peer == "update" && d.pravoc == kNoOp && changes_only_marks(peer) && any(ours.after.deep_marks()) &&
+      !any(peer.after.deep_marks()))
+    return "the peer removes a sensitive mark that pravoc keeps";
   if (d.pravoc == kNoOp && follows_another_change(peer) && is_plan_of_marks(evidence))
     return "in pravoc, a change of sensitivity alone triggers no replacement and defers no read";
   const std::string subject = fmt::format("`{}`", d.address);
   if (has_diagnostic(evidence.messages, "warning", "refresh-ignored", subject))
-    return "pravoc keeps an object that a provider with an unknown configuration reports as deleted";
+    return "pravoc does not trust a provider with an unknown configuration that reports an object as deleted";
   if (d.peer == "delete" && d.pravoc == kNoOp) {
     if (has_diagnostic(evidence.messages, "warning", "destroy-postponed", subject))
       return "a partial plan of pravoc keeps an object on which an omitted object depends";
