@@ -79,7 +79,7 @@ class Migration(WorkingDirectory):
         self.ok("init")
         self.record.unlink()
         (self.path / "terraform.tfstate.backup").replace(self.path / "terraform.tfstate")
-        self.refused("state-in-the-way", "init -migrate-state")
+        self.project.says("init -migrate-state", "[state-in-the-way]", "the destination is a newer version", code=1)
         self.ok("init -force-copy")
         self.assertEqual(HTTP.stored(self.name), destroyed)
 
@@ -161,7 +161,7 @@ class Migration(WorkingDirectory):
         self.ok("state rm b")
         (self.path / "pravoc.hcl").unlink()
         self.refused("backend-changed", "plan")
-        self.refused("state-in-the-way", "init -migrate-state")
+        self.project.says("init -migrate-state", "[state-in-the-way]", "the destination is an older version", code=1)
         self.ok("init -force-copy")
         self.assertEqual((self.ok("state list"), self.ok("output -raw v")), ("a\n", value))
 

@@ -61,6 +61,16 @@ std::string summary_of(const State& state) {
                      state.serial);
 }
 
+// Which of the two options in the error's advice would lose objects.
+std::string relation_of(const State& state, const State& there) {
+  const std::string_view relation =
+      is_successor(there, state) ? "the destination is a newer version, which `-force-copy` would roll back"
+      : is_successor(state, there)
+          ? "the destination is an older version, so `-reconfigure` would lose the changes since"
+          : "neither is a later version of the other";
+  return fmt::format("{} (source: {}; destination: {})", relation, summary_of(state), summary_of(there));
+}
+
 // A group that shares the state keeps its access.
 void copy_permissions(const std::string& from, const std::string& to) {
   std::error_code error;
@@ -222,7 +232,8 @@ bool StateMigration::copy(Transfer& transfer, StateManager& source, State& state
     if (options_.reconfigure)
       leave_behind(transfer.source, "the new backend has a different state");
     else
-      diags_.emit({}, diag::StateInTheWay, printable(target.write_path()), printable(source.read_path()));
+      diags_.emit({}, diag::StateInTheWay, printable(target.write_path()), printable(source.read_path()))
+          .note({}, relation_of(state, *there));
     return options_.reconfigure;
   }
   // Terraform takes a lower serial of the same lineage for an older state.
