@@ -213,8 +213,8 @@ class ValueReader {
                            const Value& planned) {
     Diagnostics earlier = std::exchange(diags_, {});
     evaluate(&variable, name, given);
-    const bool means_default = !diags_.has_errors() && !values_.contains(variable.name.id) && variable.default_value;
-    if (means_default) evaluate(&variable, name, {given.origin, variable.default_value, {}, {}});
+    const bool means_default = !diags_.has_errors() && !values_.contains(variable.name.id) && variable.default_constant;
+    if (means_default) accept(variable, *variable.default_constant, {}, {}, given.origin);
     diags_ = std::move(earlier);
     if (is_static_ || given.origin != VariableOrigin::Environment) return;
     const auto now = values_.find(variable.name.id);
