@@ -1,4 +1,5 @@
 // `replace_triggered_by`: whether what it names changes in this plan.
+#include "ir/diagnostics/load.h"
 #include "ir/diagnostics/lower.h"
 #include "ir/diagnostics/runtime.h"
 #include "ir/program/walk.h"
@@ -135,6 +136,12 @@ bool PlanWalk::trigger_changes(ModuleInstance& module, uint32_t row, InstId use,
     at = base;
   }
   if (body.inst(at).kind == OpKind::Collect) at = body.operand(at, 0);
+  // It would never fire. Terraform accepts it only while the read is deferred.
+  if (body.inst(at).kind == OpKind::Data && !paths_ && !instances_.group(module, body.inst(at).payload).changed) {
+    failed = true;
+    diags_.emit(body.range(use), diag::InvalidTrigger, "a data source has no planned change")
+        .help("remove it, or name a `terraform_data` that has the value as its `input`");
+  }
   if (body.inst(at).kind != OpKind::Resource) return false;
   uint32_t resource = body.inst(at).payload;
   if (module.index >= change_of_.size() || resource >= change_of_[module.index].size()) return false;
