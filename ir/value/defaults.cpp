@@ -40,7 +40,7 @@ Value apply_to_entries(const Value& v, const Defaults& defaults) {
     if (have != nullptr && !have->is_null()) continue;
     const Defaults* inner = named(defaults.attributes, name);
     Value filled = inner == nullptr ? value : apply(value, *inner);
-    if (have != nullptr) filled = std::move(filled).with_marks(have->marks());
+    if (have != nullptr) filled = std::move(filled).with_marks(have->marks() & MarkSet::Ephemeral);
     entries.emplace_back(name, std::move(filled));
   }
   return Value::object(std::move(entries));
