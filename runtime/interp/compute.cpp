@@ -98,13 +98,12 @@ Result<Value> Interpreter::Machine::compute(const Operands& operands) {
       return operands[0].without_marks(inst.marks);
     case OpKind::Key: {
       InstId owner = body.operand(operands.id, 0);
-      const Domain& domain = operands.module.domains[operands.module.layout->domain_of_expand(owner)].domain;
-      Value key = domain.key_value(operands.row);
-      // Of a `removed` block nothing says how it was repeated, so both `count.index` and `each.key` may be written.
-      // An object that is destroyed may also date from before a switch between `count` and `for_each`.
-      const bool may_differ = body.inst(body.operand(owner, 0)).kind == OpKind::Unknown || key.is_null() ||
-                              (body.inst(owner).kind == OpKind::ExpandCount) != (domain.kind == Domain::Kind::Count);
-      if (!may_differ || key.is_unknown() || !inst.type.valid()) return key;
+      Value key =
+          operands.module.domains[operands.module.layout->domain_of_expand(owner)].domain.key_value(operands.row);
+      // A destroy provisioner, whose module is detached, gets the recorded key. That may be of the other kind, in a
+      // `removed` block or after a switch between `count` and `for_each`.
+      const bool is_detached = operands.module.parent == nullptr && operands.module.index != 0;
+      if (!is_detached || key.is_unknown() || !inst.type.valid()) return key;
       const TypeKind wanted = in_.program_.type(inst.type).kind();
       if (key.has_type(wanted) || wanted == TypeKind::Dynamic) return key;
       return fail(EvalErrorKind::Missing,
