@@ -11,6 +11,7 @@
 #include "frontend/terraform/load/computed_backend.h"
 #include "frontend/terraform/load/computed_calls.h"
 #include "frontend/terraform/load/config.h"
+#include "frontend/terraform/load/decode.h"
 #include "frontend/terraform/load/file_system.h"
 #include "frontend/terraform/load/files.h"
 #include "frontend/terraform/load/manifest.h"
@@ -248,6 +249,11 @@ class Loader {
 
   void resolve(size_t caller, ModuleCall& call, std::string calls) {
     if (call.source_broken || call.source.empty()) return;
+    // The two may come from different files, one of them an override.
+    if (!call.version.empty() && !check_module_source(call.source, true, call.source_range, diags_)) {
+      call.source_broken = true;
+      return;
+    }
     ModuleSource source = parse_module_source(call.source);
     std::string path;
     std::string directory;
