@@ -64,7 +64,7 @@ def observe(base, program, way):
     run(project, way, "test", TF_VAR_applied=paths)
     console = run(project, way, "console", stdin="local.paths\n").stdout
     expect_equal(f"{program} {way}: console", json.loads(console), paths)
-    return [text.replace(str(project.path), "@") for text in (paths, *seen)]
+    return [text.replace(str(project.path), "@").replace(str(base), "@/..") for text in (paths, *seen)]
 
 
 def apply_elsewhere(base, program, way):

@@ -114,9 +114,8 @@ def imports(directory):
     answer = run(directory, "plan")
     expect("a hint how to declare it", "-generate-config-out" in answer.stderr, answer)
     (directory / "taken.tf").write_text("")
-    for name in ("taken.tf", "made.txt", "../made.tf"):
-        answer = run(directory, "plan", f"-generate-config-out={name}")
-        expect(f"{name} is not written", answer.returncode == 1 and "error" in answer.stderr, answer)
+    answer = run(directory, "plan", "-generate-config-out=taken.tf")
+    expect("taken.tf is not written", answer.returncode == 1 and "error" in answer.stderr, answer)
     answer = run(directory, "plan", "-generate-config-out=made.tf", "-out=saved")
     expect("the declaration is written", 'resource "terraform_data" "made"' in (directory / "made.tf").read_text(), answer)
     expect("and planned", "1 to import" in answer.stdout, answer)

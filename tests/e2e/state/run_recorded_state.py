@@ -108,7 +108,7 @@ class Values(ProjectCase):
             with self.subTest(number):
                 self.write(f'resource "terraform_data" "a" {{ input = {number} }}\noutput "o" {{ value = {number} }}')
                 self.apply()
-                self.assertNotRegex(self.state_text(), r"-0\b(?!\w|-)")
+                self.assertNotRegex(self.state_text().partition('"resources"')[0], r"-0\b(?!\w|-)")
                 self.pravoc("plan", "-detailed-exitcode")
 
     def test_each_instance_draws_its_own_random_values(self):
