@@ -62,7 +62,7 @@ void BodyLowering::lower_provisioners(uint32_t index) {
       report_certain(outermost->range, diag::MissingArgument, "host", "a connection");
     if (outermost && text(provisioner.type.id) != "local-exec") check_connection(connection);
     info.connection = connection.id;
-    body_.resources[index].provisioners.push_back(std::move(info));
+    body_.resources[index].provisioners.push_back(info);
   }
 }
 

@@ -1,7 +1,6 @@
 // The output of `graph -plan`, in a form that is the same for all programs.
 #pragma once
 
-#include <compare>
 #include <cstdint>
 #include <map>
 #include <optional>
@@ -16,7 +15,10 @@ namespace pravo::compare {
 struct Operation {
   std::string object;  // see object_name()
   bool deletes = false;
-  std::strong_ordering operator<=>(const Operation&) const = default;
+  bool operator==(const Operation&) const = default;
+  bool operator<(const Operation& other) const {
+    return object != other.object ? object.compare(other.object) < 0 : !deletes && other.deletes;
+  }
 };
 
 struct ApplyGraph {
