@@ -211,6 +211,8 @@ BodyLowering::Resolved BodyLowering::resolve_module(NodeId root, const Steps& st
     if (!call.target.valid()) return {{call.object, reference_range(root, steps, 1)}, 1};
     key = key_as_attribute ? text_constant(step_name(steps[1]), step_range(steps[1]))
                            : instance_key(steps[1], call.expand);
+    // Terraform takes the attribute for an output, finds none, and waits for the whole module as for a computed key.
+    if (key_as_attribute) key.id = add(OpKind::Call, type_of(key), {key}, key.range, name("tostring").index);
     used = 2;
   } else if (wrong_key) {
     report(reference_range(root, steps, 2), diag::UnexpectedInstanceKey, fmt::format("module.{}", wanted));

@@ -16,6 +16,7 @@ REFERENCES = {
         "input = module.m.name"),
     "computed key": (KEYED, FIRST + NAME, 'for_each = toset(["k"])\ninput = module.m[each.key].name'),
     "key in parentheses": (KEYED, FIRST + NAME, 'input = module.m[("k")].name'),
+    "key as an attribute": (KEYED, FIRST + NAME, "input = module.m.k.name"),
     "output as a key": (call("m"), FIRST + NAME, 'input = module.m["name"]'),
     "module as a value": (call("m"), FIRST, "input = [module.m]"),
     "depends_on of a call": (FIRST + call("m", "depends_on = [terraform_data.first]"), NAME, "input = module.m.name"),
