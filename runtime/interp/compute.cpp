@@ -339,7 +339,7 @@ Interpreter::Machine::Row Interpreter::Machine::find_row(const ModuleInstance& m
                                                          const Domain& domain, const Value& key) {
   Row out{Row::State::Error};
   if (key.is_unknown() || domain.open) {
-    out.state = Row::State::Unknown;
+    out.state = Row::State::Rowless;
     return out;
   }
   // Only `enabled` gives such a domain, and its key means nothing.
@@ -379,6 +379,9 @@ Interpreter::Machine::Row Interpreter::Machine::find_row(const ModuleInstance& m
   }
   if (usable) out.row = domain.find(wanted);
   if (!usable || out.row == kNoIndex) {
+    if (const EffectSource::Surplus* surplus = surplus_of(module, base);
+        surplus != nullptr && surplus->contains(wanted))
+      return {Row::State::Rowless, 0, surplus->at(wanted)};
     out.error.kind = EvalErrorKind::Missing;
     // A key that is marked may not be shown.
     out.error.message = any(key.deep_marks()) || !usable

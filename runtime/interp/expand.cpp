@@ -223,8 +223,8 @@ void Interpreter::Machine::step_at() {
   switch (row.state) {
     case Row::State::Error:
       return finish_fault(add_fault(module, b.inst, row.error));
-    case Row::State::Unknown:
-      return finish_ready(Value::unknown().with_marks(key_value.marks()));
+    case Row::State::Rowless:
+      return finish_ready(row.value.with_marks(key_value.marks()));
     case Row::State::Disabled:
       if (awaits_disabled(module, base)) return finish_pending();
       return finish_ready(disabled_value(module, base));
@@ -246,6 +246,11 @@ bool Interpreter::Machine::awaits_disabled(ModuleInstance& module, InstId base) 
 Value Interpreter::Machine::disabled_value(const ModuleInstance& module, InstId base) const {
   const Inst& inst = module.body().inst(base);
   return Value::null(is_effect(inst.kind) && inst.type.valid() ? in_.program_.type(inst.type) : Type::dynamic());
+}
+
+const EffectSource::Surplus* Interpreter::Machine::surplus_of(const ModuleInstance& module, InstId base) {
+  const Inst& inst = module.body().inst(base);
+  return inst.kind == OpKind::Resource ? in_.effects_.surplus(module, inst.payload) : nullptr;
 }
 
 void Interpreter::Machine::step_collect() {
@@ -304,12 +309,18 @@ void Interpreter::Machine::step_collect() {
   while (!keyed && rows > 0 && absent(rows - 1)) --rows;
   for (uint32_t row = 0; row < rows; ++row)
     if (!keyed || !absent(row)) values.push_back(value(module, base, row));
-  if (keyed && values.size() < domain.rows) {
-    std::vector<Str> keys;
+  const EffectSource::Surplus* surplus = surplus_of(module, base);
+  if (keyed && (values.size() < domain.rows || surplus != nullptr)) {
+    std::vector<std::pair<Str, Value>> entries;
     for (uint32_t row = 0; row < domain.rows; ++row)
-      if (!absent(row)) keys.push_back(domain.keys.str(row));
-    finish(make_object(KeySet(std::move(keys)), std::move(values)));
-    return;
+      if (!absent(row)) entries.emplace_back(domain.keys.str(row), value(module, base, row));
+    if (surplus != nullptr)
+      for (const auto& [key, object] : *surplus) entries.emplace_back(key.text, object);
+    return finish_ready(Value::object(std::move(entries)));
+  }
+  if (surplus != nullptr) {
+    values.resize(surplus->rbegin()->first.number + 1, Value::unknown());
+    for (const auto& [key, object] : *surplus) values[key.number] = object;
   }
   Result<Value> all = keyed ? make_object(domain.keys, std::move(values)) : make_tuple(std::move(values));
   // Instances of a declared type form a list or a map.

@@ -11,6 +11,7 @@
 #include <atomic>
 #include <deque>
 #include <functional>
+#include <map>
 #include <memory>
 #include <optional>
 #include <string>
@@ -56,6 +57,9 @@ class EffectSource {
   // Whether an instance that the configuration has does not exist, and is not made in this run: a resource with
   // `for_each` has no element for it, and one with `count` none at its end.
   virtual bool absent(ModuleInstance&, uint32_t /*resource*/, uint32_t /*row*/) { return false; }
+  // The reverse: objects whose keys the expansion no longer has, but which this run leaves in the state. May be null.
+  using Surplus = std::map<InstanceKey, Value>;
+  virtual const Surplus* surplus(const ModuleInstance&, uint32_t /*resource*/) { return nullptr; }
   // Whether the preconditions of a module's output hold; nobody gets its value before.
   virtual EffectResult output_conditions(ModuleInstance&, uint32_t /*output*/) {
     return {EffectResult::State::Ready, {}, 0};

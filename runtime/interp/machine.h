@@ -181,11 +181,13 @@ class Interpreter::Machine {
   Result<Value> meta(ModuleInstance& module, std::string_view name);
   // The row that a key names in a domain.
   struct Row {
-    enum class State : uint8_t { Found, Unknown, Disabled, Error } state;
+    enum class State : uint8_t { Found, Rowless, Disabled, Error } state;
     uint32_t row = 0;
+    Value value = Value::unknown();  // if Rowless: the key is unknown, or names a surplus object
     EvalError error{};
   };
   Row find_row(const ModuleInstance& module, InstId base, const Domain& domain, const Value& key);
+  const EffectSource::Surplus* surplus_of(const ModuleInstance& module, InstId base);
   // Like an empty collection, the null of a disabled block waits for what the block needs.
   bool awaits_disabled(ModuleInstance& module, InstId base);
   Value disabled_value(const ModuleInstance& module, InstId base) const;

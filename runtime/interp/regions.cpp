@@ -229,7 +229,7 @@ Slot Interpreter::Machine::run_at(Frame& frame, InstId id) {
   const Value& key_value = part_value(frame, key);
   Row row = find_row(module, base, domain.domain, key_value);
   if (row.state == Row::State::Error) return faulty(add_fault(module, id, row.error));
-  if (row.state == Row::State::Unknown) return ready(Value::unknown().with_marks(key_value.marks()));
+  if (row.state == Row::State::Rowless) return ready(row.value.with_marks(key_value.marks()));
   if (row.state == Row::State::Disabled)
     return awaits_disabled(module, base) ? pending() : ready(disabled_value(module, base));
   if (is_effect(body.inst(base).kind)) {

@@ -49,6 +49,7 @@ class Selection {
 
   // For Plan::earlier_selection: includes the objects and outputs that the plan has, whatever the options mean now.
   void follow_plan(const Plan& plan);
+  bool follows_plan() const { return planned_.has_value(); }
 
   // --- destroys: from what `state` recorded
   void follow_state(const State& state);

@@ -178,6 +178,21 @@ std::optional<Value> StateEffects::collection(ModuleInstance& module, uint32_t r
   return out;
 }
 
+EffectSource::Surplus StateEffects::unconfigured(const ModuleInstance& module, uint32_t resource,
+                                                 const std::function<bool(const InstanceAddress&)>& wanted) {
+  Surplus out;
+  const ResourceInfo& info = module.body().resources[resource];
+  const Domain& domain = module.domains[module.layout->domain_of_expand(info.expand)].domain;
+  const StateResource* known = is_cue(*program_.addresses) ? nullptr : recorded(module, info);
+  if (known == nullptr || domain.kind == Domain::Kind::Single) return out;
+  const auto kind = domain.kind == Domain::Kind::Count ? InstanceKey::Kind::Number : InstanceKey::Kind::String;
+  for (const StateInstance& instance : known->instances)
+    if (instance.current && instance.key.kind == kind && instance.key.number <= kMaxIndex &&
+        domain.find(instance.key) == kNoIndex && wanted({known->address, instance.key}))
+      out.emplace(instance.key, decode(*known, instance, info));
+  return out;
+}
+
 Result<Value> StateEffects::call_provider_function(std::string_view name, std::span<const Value> arguments) {
   if (refuses_functions_)
     return fail(EvalErrorKind::Host,

@@ -27,6 +27,9 @@ class StateEffects : public EffectSource {
     std::optional<Value> all = collection(module, resource);
     return all && all->is_unknown() ? std::nullopt : all;
   }
+  // The recorded instances of an expanded resource whose keys are of the right kind, but no longer configured.
+  Surplus unconfigured(const ModuleInstance& module, uint32_t resource,
+                       const std::function<bool(const InstanceAddress&)>& wanted);
   Result<Value> call_provider_function(std::string_view name, std::span<const Value> arguments) override;
   // From now on, what needs a function of a provider fails.
   void refuse_functions() { refuses_functions_ = true; }

@@ -386,6 +386,18 @@ bool Walk::absent(ModuleInstance& module, uint32_t resource, uint32_t row) {
   return instances_.is_absent(module, resource, row);
 }
 
+const Walk::Surplus* Walk::surplus(const ModuleInstance& module, uint32_t resource) {
+  if (!(only_looks_ || selection_.active()) || selection_.follows_plan()) return nullptr;
+  const auto [at, added] = surplus_.try_emplace({module.index, resource});
+  if (added) {
+    at->second = recorded_.unconfigured(module, resource, [&](const InstanceAddress& where) {
+      return only_looks_ || !selection_.includes(node(module, resource), where);
+    });
+    for (const auto& [key, object] : at->second) reporter_.secrets().add(object);
+  }
+  return at->second.empty() ? nullptr : &at->second;
+}
+
 void Walk::found_instance(ModuleInstance& module, uint32_t resource, uint32_t row) {
   tasks_.add(TaskKind::Instance, &module, resource, row, graph_.rank(node(module, resource)));
 }

@@ -44,6 +44,7 @@ class Walk : public EffectSource, public TaskRunner, protected InstanceSteps, pr
   EffectResult no_instance(ModuleInstance& module, InstId value) override;
   std::optional<Value> collection(ModuleInstance& module, uint32_t resource) override;
   bool absent(ModuleInstance& module, uint32_t resource, uint32_t row) override;
+  const Surplus* surplus(const ModuleInstance& module, uint32_t resource) override;
   EffectResult output_conditions(ModuleInstance& module, uint32_t output) override;
   Result<Value> call_provider_function(std::string_view name, std::span<const Value> arguments) override;
 
@@ -258,6 +259,7 @@ class Walk : public EffectSource, public TaskRunner, protected InstanceSteps, pr
   void provider_held(ProviderUse use) final { ephemerals_.lifetimes().provider_held(use); }
   void provider_ended(ProviderUse use) final { ephemerals_.lifetimes().provider_ended(use); }
 
+  std::map<std::pair<uint32_t, uint32_t>, Surplus> surplus_;  // by module instance and resource
   std::unordered_map<TaskId, ConfigIndex> provider_instances_;
   std::set<uint32_t> unknown_providers_;        // by ProviderUse::index()
   std::optional<size_t> changes_at_last_read_;  // of another state
