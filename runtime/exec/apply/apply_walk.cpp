@@ -126,6 +126,7 @@ void ApplyWalk::take_plan() {
     Planned& planned = planned_[node.change->address.to_string()];
     planned.change = node.change;
     planned.node = &node;
+    if (node.reference != kNoNode) ++open_changes_[node.reference];
   }
   add_destroy_tasks();
 }
@@ -265,6 +266,10 @@ void ApplyWalk::conclude(Planned& planned, bool good) {
     scheduler_.release(destroys_[follower].task);
   }
   stage_gates_->finish_operation(planned.node->stage, good);
+  if (const NodeIndex reference = planned.node->reference; reference != kNoNode) {
+    if (!good) completion_.fail(reference);
+    if (--open_changes_[reference] == 0) completion_.detach(reference);
+  }
 }
 
 bool ApplyWalk::stop_here() {

@@ -132,6 +132,7 @@ class ApplyWalk : public Walk {
   RecordedDependencies dependencies_of_changed_{graph_, &plan_, false};
   ExecutionGraph execution_;
   std::optional<StageGates> stage_gates_;
+  std::unordered_map<NodeIndex, size_t> open_changes_;  // by ExecutionGraph::Change::reference
   std::unordered_map<NodeIndex, std::optional<std::set<InstanceKey>>> keys_created_first_;
   std::vector<TaskId> late_;  // reads of data sources in checks, which come last
   ProvisionerWorld provisioner_world_;

@@ -34,6 +34,7 @@ enum class OrderRule : uint8_t {
   IndirectChanges,           // the rules between changes and destroys, through resources in between
   AcrossProviders,           // any rule for a dependent whose provider may itself have to wait for the dependency
   ImportInputs,              // the plan has done the import, and Terraform's apply has no such edge
+  SiblingInstances,          // of the one that a literal key names; Terraform has no such edge either
 };
 
 // What the operations of a stage do.
@@ -76,6 +77,7 @@ bool same_dependencies(const DependencyList& a, const DependencyList& b) { retur
 struct Placement {
   StageId change = kNoStage;
   ExecutionGraph::Destroy destroy;
+  NodeIndex reference = kNoNode;
 };
 
 // Adds the operations of the plan. `placements` is by index in Plan::changes, or empty if nothing is destroyed.
@@ -85,7 +87,7 @@ void add_operations(const Plan& plan, std::span<const Placement> placements, Exe
     const InstanceChange& change = plan.changes[i];
     const Placement place = placements.empty() ? Placement() : placements[i];
     if (change.deposed.empty() && change.action != Action::Delete && change.action != Action::Forget)
-      out.changes.push_back({&change, place.change});
+      out.changes.push_back({.change = &change, .stage = place.change, .reference = place.reference});
     if (place.destroy.stage == kNoStage) continue;
     const auto id = static_cast<ExecutionGraph::DestroyId>(out.destroys.size());
     out.destroys.emplace_back(place.destroy).change = &change;
@@ -106,10 +108,10 @@ class OrderBuilder {
 
   ExecutionGraph build() {
     placements_.resize(plan_.changes.size());
+    find_instances_behind_providers();
     for (size_t i = 0; i < plan_.changes.size(); ++i) place(i);
     for (NodeIndex n = 0; n < graph_.size(); ++n)
-      for (NodeIndex need : graph_[n].needs)
-        assume(need, n, graph_[n].kind == DependencyNode::Kind::Import ? OrderRule::ImportInputs : OrderRule::Fixed);
+      for (NodeIndex need : graph_[n].needs) assume(need, n, rule_of_reference(n));
     const size_t references = edges_.size();
     for (Batch& batch : batches_) batch.destroys ? connect_destroys(batch) : connect_changes(batch);
     connect_dependencies();
@@ -117,8 +119,11 @@ class OrderBuilder {
 
     do kept_ = break_cycles(vertex(order_.stages.size()), edges_);
     while (give_up_prior_values(kept_));
+    std::vector<NodeIndex> narrowed;
     for (size_t e = 0; e < references; ++e)
-      if (!kept_[e]) order_.detached.push_back(edges_[e].to);
+      if (!kept_[e]) (changed_instances_.contains(edges_[e].to) ? narrowed : order_.detached).push_back(edges_[e].to);
+    for (Placement& place : placements_)
+      if (!std::ranges::binary_search(narrowed, place.reference)) place.reference = kNoNode;
     for (size_t e = 0; e < edges_.size(); ++e)
       if (kept_[e] && enforced_[e]) order_.stages[edges_[e].from - vertex(0)].next.push_back(edges_[e].to - vertex(0));
     for (const Batch& batch : batches_) {
@@ -170,6 +175,7 @@ class OrderBuilder {
     DependencyList dependencies;
     StageId successor = kNoStage;  // of the change of the same instances
     ProviderUse provider;
+    NodeIndex reference = kNoNode;  // from instances_behind_providers_
 
     StageId stage = kNoStage;
     std::vector<size_t> members;
@@ -225,7 +231,7 @@ class OrderBuilder {
     auto found = std::ranges::find_if(batches, [&](const Batch* other) {
       return other->action == wanted.action && other->destroys == wanted.destroys && other->last == wanted.last &&
              other->successor == wanted.successor && other->provider.index() == wanted.provider.index() &&
-             same_dependencies(other->dependencies, wanted.dependencies);
+             other->reference == wanted.reference && same_dependencies(other->dependencies, wanted.dependencies);
     });
     Batch& batch = found != batches.end() ? **found : *batches.emplace_back(&batches_.emplace_back(wanted));
     if (batch.stage == kNoStage)
@@ -234,6 +240,25 @@ class OrderBuilder {
     batch.members.push_back(change);
     ++order_.stages[batch.stage].operations;
     return batch.stage;
+  }
+
+  void find_instances_behind_providers() {
+    std::vector<NodeIndex> todo(program_order_.configs.size());
+    for (ConfigIndex config = 0; config < todo.size(); ++config) todo[config] = program_order_.inputs_of(config);
+    for (std::vector<bool> seen(graph_.size()); !todo.empty();) {
+      const NodeIndex n = todo.back();
+      todo.pop_back();
+      if (n == kNoNode || seen[n]) continue;
+      seen[n] = true;
+      if (graph_[n].kind == DependencyNode::Kind::Instance)
+        instances_behind_providers_[{graph_.needs_of(n), graph_.key_of(n)}] = n;
+      todo.insert(todo.end(), graph_[n].needs.begin(), graph_[n].needs.end());
+    }
+  }
+
+  OrderRule rule_of_reference(NodeIndex user) const {
+    if (changed_instances_.contains(user)) return OrderRule::SiblingInstances;
+    return graph_[user].kind == DependencyNode::Kind::Import ? OrderRule::ImportInputs : OrderRule::Fixed;
   }
 
   // Changes are sorted: that of an instance's current object comes right before those of its deposed objects.
@@ -251,7 +276,14 @@ class OrderBuilder {
     batch.dependencies = recorded       ? object->dependencies
                          : n != kNoNode ? dependencies_.of(n, change.address.resource)
                                         : nullptr;
-    if (change.action != Action::Delete) placements_[index].change = join(batch, index);
+    if (change.action != Action::Delete) {
+      if (const auto named = instances_behind_providers_.find({n, change.address.key});
+          named != instances_behind_providers_.end()) {
+        placements_[index].reference = batch.reference = named->second;
+        changed_instances_.insert(named->second);
+      }
+      placements_[index].change = join(batch, index);
+    }
     if (!is_destroy(change.action)) return;
     size_t first = index;
     while (first > 0 && plan_.changes[first - 1].address == change.address) --first;
@@ -269,6 +301,7 @@ class OrderBuilder {
     if (n == kNoNode) return;
     for (NodeIndex need : graph_[n].needs) assume(need, vertex(batch.stage));
     assume(vertex(batch.stage), n);
+    if (batch.reference != kNoNode) assume(vertex(batch.stage), batch.reference);
     if (batch.action == Action::Read) read_after_removed_resources(batch);
   }
 
@@ -477,6 +510,8 @@ class OrderBuilder {
   std::deque<Batch> batches_;
   std::array<llvm::DenseMap<Resource*, StageId>, kDependencyRules.size()> barriers_;
   std::map<ConfigIndex, StageId> provider_stages_;
+  std::map<std::pair<NodeIndex, InstanceKey>, NodeIndex> instances_behind_providers_;  // Instance nodes
+  std::set<NodeIndex> changed_instances_;                                              // among those
   std::vector<RankedEdge> edges_;
   std::vector<bool> enforced_;  // by edge
   std::vector<bool> kept_;      // by edge

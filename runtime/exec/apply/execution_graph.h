@@ -32,6 +32,9 @@ struct ExecutionGraph {
     StageId stage = kNoStage;
     DestroyId replaced = kNoDestroy;        // the other half of a replacement
     std::vector<DestroyId> followers = {};  // these wait for it, and do not run if it fails
+    // The Instance node of its key, if that waits only for the changes with this key. To wait for the other instances
+    // too would close a cycle through a provider configuration.
+    NodeIndex reference = kNoNode;
 
     bool waits_for_replaced() const { return change->action == Action::DeleteThenCreate; }
   };

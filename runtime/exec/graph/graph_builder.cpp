@@ -43,7 +43,8 @@ uint32_t GraphBuilder::group_of(NodeIndex first) {
     if (added) {
       OperationNode node;
       node.kind = OperationNode::Kind::Group;
-      node.address = !operations_[n].empty() ? graph_.address(n) : fmt::format("group {}", groups_.size());
+      node.address = graph_[n].is_resource() && !operations_[n].empty() ? graph_.address(n)
+                                                                        : fmt::format("group {}", groups_.size());
       nodes_.push_back(std::move(node));
       todo.push_back(n);
     }

@@ -29,6 +29,8 @@ class GraphBuilder {
   }
   // Waits for all operations on a resource, or on those of a join.
   void connect_all(uint32_t from, NodeIndex needed);
+  // As ExecutionGraph::Change::reference.
+  void narrow(NodeIndex reference, uint32_t operation) { operations_[reference].push_back(operation); }
   // As ExecutionGraph::detached.
   void detach(std::vector<NodeIndex> nodes) { detached_ = std::move(nodes); }
 

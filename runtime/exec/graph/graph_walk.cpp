@@ -56,6 +56,8 @@ class GraphWalk : public Walk {
     for (const Found& found : found_)
       if (found.planned != nullptr && found.planned->change->action != Action::NoOp)
         add_operation(found, kind_of(found.planned->change->action));
+    for (const auto& [found, operation] : configured_)
+      if (found->planned->reference != kNoNode) builder_.narrow(found->planned->reference, operation);
     add_invocations();
     hold_for_operations();
     connect_configurations();

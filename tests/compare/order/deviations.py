@@ -11,22 +11,12 @@ def is_untargeted(address, options):
     return bool(targets) and not any(f"{address}.".startswith((f"{target}.", f"{target}[")) for target in targets)
 
 
-def provider_names_another_instance(operation, batch):
-    block, _, key = operation.split()[1].rpartition("[")
-    text = "".join(batch.files("edit").values())
-    keys = re.findall(rf'endpoint = .*{re.escape(block)}\[(\d+]|"\w+"])', text)
-    return bool(block and keys) and key not in keys
-
-
 def reason(finding, answers, batch):
     if not (indexes := sorted(owners(finding.subject))):
         return None
     batch = Batch(batch.arguments, indexes, batch.directory, batch.provider)
     if finding.kind == "leftover dependencies":
         return "the configuration no longer has the dependency"
-    if ((finding.step, finding.kind) == ("edit", "early") and finding.detail.startswith("does not wait for delete ")
-            and provider_names_another_instance(finding.subject, batch)):
-        return "a provider waits for all instances of a resource, and so do its destroys"
     if finding.kind != "action":
         return None
     if finding.detail.startswith("Terraform delete, pravoc none; it warns: not destroying"):

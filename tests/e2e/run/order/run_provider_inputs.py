@@ -42,6 +42,14 @@ class ProviderInputs(OrderCase):
         self.pravoc("apply", "saved")
         self.assertIsNone(self.vault.call("GET", "sys/policies/acl/a"))
 
+    def test_an_instance_that_the_provider_does_not_name_waits_for_its_destroys(self):
+        self.start('variable "v" {}\n' + thing("a", "count = 2", "input = var.v") +
+                   block('provider "vault"', f'token = ["{self.vault.token}", terraform_data.a[0].output][0]') +
+                   block('resource "vault_policy" "p"', 'name = "p${var.v}"', 'policy = "# none"'))
+        self.apply("-var=v=1")
+        self.assertEqual(self.events("-var=v=2")[:4],
+                         ["start update a", "complete update a", "start delete p", "complete delete p"])
+
     def test_the_default_server_decides_nothing(self):
         managed = self.enterContext(Vault())
         self.vault.call("POST", "auth/token/create", {"id": managed.token})
