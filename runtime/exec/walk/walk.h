@@ -171,7 +171,7 @@ class Walk : public EffectSource, public TaskRunner, protected InstanceSteps, pr
                                   const InstanceObject* recorded, const Schema& type, Value& config,
                                   bool cleanup = false);
 
-  // A target that is no longer declared still depends on what configures its provider. For after the moves.
+  // A target that is no longer declared still depends on its provider and its module call. For after the moves.
   void select_providers_of_orphans(const Plan& plan);
 
   ActionWalk action_walk();

@@ -68,11 +68,15 @@ void Walk::hold_providers() {
 void Walk::select_providers_of_orphans(const Plan& plan) {
   if (!selection_.has_targets()) return;
   std::vector<NodeIndex> needed;
+  std::set<std::string> modules;
   plan.prior.for_each([&](const StateResource& resource) {
     const auto is_target = [&](const StateInstance& one) { return selection_.names({resource.address, one.key}); };
-    if (resource.address.mode == ResourceMode::Managed && std::ranges::any_of(resource.instances, is_target))
-      needed.push_back(order_.inputs_of(config_of_recorded(resource.address, resource.provider)));
+    if (resource.address.mode != ResourceMode::Managed || std::ranges::none_of(resource.instances, is_target)) return;
+    needed.push_back(order_.inputs_of(config_of_recorded(resource.address, resource.provider)));
+    modules.insert(passes::without_keys(resource.address.module->text()));
   });
+  for (uint32_t m = 1; m < modules_.size(); ++m)
+    if (modules.contains(modules_[m].address)) needed.push_back(graph_.scope_of(m));
   // The refresh may have removed the object for whose sake the plan has these.
   for (const InstanceChange& change : plan.changes)
     if (change.action != Action::Delete && change.action != Action::Forget)

@@ -26,6 +26,14 @@ class Selection(OrderCase):
             self.pravoc("apply", "saved")
             self.apply(f"-var=v={version}")
 
+    def test_a_removed_target_depends_on_its_module_call(self):
+        self.start({"main.tf": PART + call("m", "depends_on = [terraform_data.this]"), "m/main.tf": thing("old")})
+        self.apply("-var=v=1")
+        self.write("m/main.tf", "")
+        self.assertEqual(self.planned("-var=v=2", "-target=module.m"),
+                         {"this": "delete+create", "module.m.old": "delete"})
+        self.pravoc("apply", "saved")
+
     def test_a_target_that_needs_a_missing_instance_is_refused(self):
         self.start(thing("a", "count = 2") + thing("b", "count = 2", "input = terraform_data.a[count.index].id"))
         self.fails_with("Invalid index" if self.peer else "[target-lacks-instance]",
