@@ -11,12 +11,21 @@ def is_untargeted(address, options):
     return bool(targets) and not any(f"{address}.".startswith((f"{target}.", f"{target}[")) for target in targets)
 
 
+def is_imported(address, batch):
+    return re.search(rf"to = {re.escape(address)}$", "".join(batch.files("edit").values()), re.MULTILINE)
+
+
 def reason(finding, answers, batch):
     if not (indexes := sorted(owners(finding.subject))):
         return None
     batch = Batch(batch.arguments, indexes, batch.directory, batch.provider)
     if finding.kind == "leftover dependencies":
         return "the configuration no longer has the dependency"
+    if (finding.step, finding.kind) == ("destroy", "error") and "has unknown values in" in finding.detail:
+        return "a provider with an unknown configuration destroys nothing"
+    if (is_imported(finding.subject, batch) and is_untargeted(finding.subject, batch.options(finding.step))
+            and (finding.kind == "dependencies" or finding.detail.startswith("Terraform delete, pravoc none"))):
+        return "an object does not record what its import id refers to"
     if finding.kind != "action":
         return None
     if finding.detail.startswith("Terraform delete, pravoc none; it warns: not destroying"):
