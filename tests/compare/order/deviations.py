@@ -21,7 +21,7 @@ def reason(finding, answers, batch):
     batch = Batch(batch.arguments, indexes, batch.directory, batch.provider)
     if finding.kind == "leftover dependencies":
         return "the configuration no longer has the dependency"
-    if (finding.step, finding.kind) == ("destroy", "error") and "has unknown values in" in finding.detail:
+    if (finding.step, finding.kind) == ("destroy", "error") and "has unknown values in" in finding.subject:
         return "a provider with an unknown configuration destroys nothing"
     if (is_imported(finding.subject, batch) and is_untargeted(finding.subject, batch.options(finding.step))
             and (finding.kind == "dependencies" or finding.detail.startswith("Terraform delete, pravoc none"))):
