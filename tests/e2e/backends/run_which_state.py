@@ -154,6 +154,23 @@ class WhichState(WorkingDirectory):
         self.ok("init -force-copy")
         self.assertEqual((self.project.state_text(), self.ok("output -raw v")), ("", "one"))
 
+    def test_advice_repeats_the_arguments(self):
+        self.ok("apply -auto-approve -state=production")
+        self.ok("apply -auto-approve")
+        self.backend("local", {"path": "staging"})
+        advice = self.refused("state-in-the-way", "init -migrate-state -backend-config=path=production")
+        for option in ("-reconfigure", "-force-copy"):
+            self.assertIn(f"`pravoc init {option} -backend-config=...`", " ".join(advice.split()))
+            self.call(f"init {option} -backend-config=...", 1)
+        self.ok("init -force-copy -backend-config=path=production")
+        self.assertFalse((self.path / "staging").exists())
+
+    def test_a_late_migration_names_the_state_that_it_leaves(self):
+        self.ok("apply -auto-approve")
+        self.use(HTTP)
+        for option in ("-reconfigure", "-migrate-state", "-force-copy"):
+            self.assertIn("[state-left-behind]", self.call(f"init {option}", 0).stderr)
+
     def test_damaged_record_of_a_local_backend(self):
         self.backend("local", {})
         self.ok("init -backend-config=path=live")

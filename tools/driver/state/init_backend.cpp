@@ -2,8 +2,10 @@
 
 #include <algorithm>
 #include <filesystem>
+#include <utility>
 
 #include <fmt/format.h>
+#include <re2/re2.h>
 
 #include "ir/diagnostics/commands.h"
 #include "ir/diagnostics/install.h"
@@ -158,7 +160,10 @@ class BackendChange {
   // Migrates, or makes sure that no state is left behind unnoticed. False after an error.
   bool run() {
     if (options_.reconfigure) return leave_default_place();
-    if (target_.is_recorded_place) return true;
+    if (target_.is_recorded_place) {
+      if (wants_migration()) warn_of_local_states("the backend is unchanged, so nothing was migrated");
+      return true;
+    }
     if (record_ || local_record_) return leave_recorded_place();
     return check_record_readable(c_, c_.diags) && leave_default_place();
   }
@@ -195,9 +200,15 @@ class BackendChange {
     const bool is_first = !record_ && !local_record_;
     if (options_.force_copy ? is_first : options_.ask != nullptr) return migrate(from, /*is_implicit=*/true);
     if (!options_.reconfigure) return refuse(from, abandoned.front());
-    for (const std::string& name : abandoned)
-      c_.diags.emit({}, diag::StateLeftBehind, place_name(from, name), "`-reconfigure` does not migrate a local state");
+    warn_of_local_states("`-reconfigure` does not migrate a local state");
     return true;
+  }
+
+  void warn_of_local_states(std::string_view reason) {
+    StatePlace from = default_place(c_);
+    from.cipher = target_.place.cipher;
+    for (const std::string& name : abandoned_workspaces(from, target_.place))
+      c_.diags.emit({}, diag::StateLeftBehind, place_name(from, name), reason);
   }
 
   bool refuse(const StatePlace& from, const std::string& workspace) {
@@ -289,6 +300,16 @@ InitializedBackend settle_backend(Compilation& c, const BackendInitOptions& opti
   return out;
 }
 
+// Without the arguments, an advised command would use another state, and might overwrite it. They may be secret.
+void repeat_arguments_in_advice(Diagnostics& diags) {
+  const Diagnostics reported = std::exchange(diags, Diagnostics());
+  for (Diagnostic diagnostic : reported.all()) {
+    if (RE2::GlobalReplace(&diagnostic.help, "`(pravoc init[^`]*)`", R"(`\1 -backend-config=...`)") > 0)
+      diagnostic.help += "; pass the same `-backend-config` options as now, because they select the state";
+    diags.add(std::move(diagnostic));
+  }
+}
+
 }  // namespace
 
 InitializedBackend initialize_backend(Compilation& c, const BackendInitOptions& options) {
@@ -298,6 +319,7 @@ InitializedBackend initialize_backend(Compilation& c, const BackendInitOptions& 
   };
   const std::string before = recorded();
   InitializedBackend out = settle_backend(c, options);
+  if (!options.arguments.empty()) repeat_arguments_in_advice(c.diags);
   out.was_recorded = !before.empty();
   if (const std::string after = recorded(); out.state && !after.empty() && (after != before || options.reconfigure)) {
     const std::optional<RemoteRecord> record = read_remote_record(c);
