@@ -95,7 +95,10 @@ void name_deviations(std::vector<Difference>& differences, const DeviationEviden
 std::string_view documented_refusal(std::string_view messages) {
   constexpr std::string_view kPreflight =
       "only pravoc makes pre-flight checks; -preflight=warn compares the plans anyway";
+  constexpr std::string_view kMarks = "pravoc marks more values as sensitive, so the peer may accept this output";
   static constexpr std::pair<std::string_view, std::string_view> kRefusals[] = {
+      {"sensitive-in-output", kMarks},
+      {"sensitive-output-value", kMarks},
       {"already-exists", kPreflight},
       {"does-not-exist", kPreflight},
       {"dialect-in-doubt", "pravoc refuses a `removed` block on which Terraform and OpenTofu disagree"},
