@@ -243,8 +243,10 @@ class OrderBuilder {
   }
 
   void find_instances_behind_providers() {
-    std::vector<NodeIndex> todo(program_order_.configs.size());
-    for (ConfigIndex config = 0; config < todo.size(); ++config) todo[config] = program_order_.inputs_of(config);
+    std::vector<NodeIndex> todo;
+    for (uint32_t m = 0; m < program_order_.modules.size(); ++m)
+      for (const ProviderInfo& provider : program_order_.modules.body(m).providers)
+        todo.push_back(graph_.prerequisite(m, provider.inst));
     for (std::vector<bool> seen(graph_.size()); !todo.empty();) {
       const NodeIndex n = todo.back();
       todo.pop_back();
