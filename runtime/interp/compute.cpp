@@ -160,7 +160,7 @@ std::optional<Value> Interpreter::Machine::despite_fault(const Inst& inst, const
 }
 
 Result<Value> Interpreter::Machine::meta(ModuleInstance& module, std::string_view name) {
-  if (name == "path.module") return Value::string(module.body().directory);
+  if (name == "path.module") return Value::string((module.home != nullptr ? *module.home : module.body()).directory);
   if (name == "path.root") return Value::string(in_.options_.root_directory);
   if (name == "caller") return in_.caller_ != nullptr ? *in_.caller_ : Value::unknown();
   if (name == "path.cwd") return Value::string(in_.options_.working_directory);

@@ -66,7 +66,8 @@ struct ModuleInstance {
   uint32_t row = 0;                  // of the call's domain
   const BodyLayout* layout = nullptr;
   ModulePathRef path;
-  uint32_t static_module = 0;  // of the static module tree, see passes/analysis/static_modules.h
+  const ModuleBody* home = nullptr;  // if set, `path.module` is its directory and not that of body()
+  uint32_t static_module = 0;        // of the static module tree, see passes/analysis/static_modules.h
 
   std::vector<Slot> top;
   std::vector<DomainState> domains;                    // by DomainIndex
