@@ -60,8 +60,8 @@ Expansion enabled_domain(const Value& v) {
   return out;
 }
 
-// `lists`: the elements of a list or tuple count, too, as those of `import` blocks do.
-Expansion for_each_domain(const Value& v, bool lists) {
+// An `import` block makes no instance keys, so it also takes a list, a tuple, or a set of any type.
+Expansion for_each_domain(const Value& v, bool imports) {
   if (any(v.marks() & MarkSet::Ephemeral))
     return refusal("it is an ephemeral value, and the number of instances must be the same in every phase");
   if (any(v.marks() & MarkSet::Sensitive))
@@ -73,6 +73,9 @@ Expansion for_each_domain(const Value& v, bool lists) {
   out.domain.kind = Domain::Kind::ForEach;
   if (v.kind() == ValueKind::Map || v.kind() == ValueKind::Object) {
     out.domain.keys = v.keys();
+  } else if (imports && v.is_compound() &&
+             (v.kind() != ValueKind::Set || (v.type().element().kind() != TypeKind::String && v.is_wholly_known()))) {
+    out.domain.kind = Domain::Kind::Count;
   } else if (v.kind() == ValueKind::Set) {
     std::vector<Str> keys;
     keys.reserve(v.length());
@@ -86,9 +89,6 @@ Expansion for_each_domain(const Value& v, bool lists) {
     PRAVOC_CHECK(
         std::is_sorted(keys.begin(), keys.end(), [](const Str& x, const Str& y) { return x.view() < y.view(); }));
     out.domain.keys = KeySet(std::move(keys));
-  } else if (lists && (v.kind() == ValueKind::List || v.kind() == ValueKind::Tuple)) {
-    // Its elements are `each.value` all the same.
-    out.domain.kind = Domain::Kind::Count;
   } else {
     return refusal(fmt::format("a map, an object or a set of strings is required, not {}", v.type().friendly_name()));
   }
@@ -151,11 +151,9 @@ void Interpreter::Machine::step_expand() {
 
   const bool count = body.inst(id).kind == OpKind::ExpandCount;
   const Value& v = value(module, operand, 0);
-  // Only imports go through lists: what neither a resource nor a call repeats.
-  const bool list = v.kind() == ValueKind::List || v.kind() == ValueKind::Tuple;
   const BodyLayout::Repeated repeated = module.layout->repeated(id);
   const bool makes_instances = repeated.resource != kNoIndex || repeated.call != kNoIndex;
-  const bool import = list && !makes_instances && std::ranges::count(body.providers, id, &ProviderInfo::expand) == 0;
+  const bool import = !makes_instances && std::ranges::count(body.providers, id, &ProviderInfo::expand) == 0;
   const bool enabled = is_enabled_switch(body, id);
   Expansion expansion = enabled ? enabled_domain(v) : count ? count_domain(v) : for_each_domain(v, import);
   if (expansion.refused.empty()) {

@@ -38,6 +38,7 @@ uint32_t Domain::find(const InstanceKey& key) const {
 }
 
 Value Domain::key_value(uint32_t row) const {
+  if (kind == Kind::Count && source.kind() == ValueKind::Set) return source.element(row);
   if (open) return Value::unknown(kind == Kind::Count ? Type::number() : Type::string());
   return key(row).to_value();
 }
