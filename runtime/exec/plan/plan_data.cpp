@@ -55,7 +55,7 @@ std::optional<bool> PlanWalk::opens_at_apply(TaskId id) {
 
 // A data source that the apply reads. One in a check is read there again, so that the check sees what the apply made.
 void PlanWalk::add_read(TaskId id, const InstanceAddress& where, ActionReason reason, Value after) {
-  if (on_demand_ || (options_.mode == PlanMode::RefreshOnly && reason == ActionReason::ReadBecauseCheckNested)) return;
+  if (on_demand_ || only_looks_) return;
   const Task& task = tasks_[id];
   const Schema& type = *schema(task.module->body().resources[task.item]);
   InstanceChange change;
