@@ -387,7 +387,7 @@ class DependencyGraph::Builder {
     if (!by_block_ || body.inst(id).kind != OpKind::At) return false;
     const Inst& base = body.inst(body.operand(id, 0));
     const std::optional<InstanceKey> key =
-        base.kind == OpKind::Resource ? literal_instance_key(body, id) : std::nullopt;
+        base.kind == OpKind::Resource || base.kind == OpKind::Data ? literal_instance_key(body, id) : std::nullopt;
     if (key) out.push_back(instance(g_.resource(m, base.payload), *key));
     return key.has_value();
   }
