@@ -1,4 +1,5 @@
 // `replace_triggered_by`: whether what it names changes in this plan.
+#include "ir/diagnostics/dialect.h"
 #include "ir/diagnostics/load.h"
 #include "ir/diagnostics/lower.h"
 #include "ir/diagnostics/runtime.h"
@@ -152,6 +153,11 @@ bool PlanWalk::trigger_changes(ModuleInstance& module, uint32_t row, InstId use,
     if (key && domain_of(module, resource).key(r) != *key) continue;
     bool acts = change.action == Action::Update || is_replace(change.action);
     if (!acts) continue;
+    if (!instances_.group(module, resource).rows[r].changed) {
+      if (!paths_ && !with_sensitive_of(change.before, change.after).equals_raw(change.before))
+        diags_.emit(body.range(use), diag::MarkOnTrigger, change.address.to_string());
+      continue;
+    }
     if (path.empty()) return true;
     const std::optional<Value> before = watched_part(change.before, path);
     const std::optional<Value> after = watched_part(change.after, path);

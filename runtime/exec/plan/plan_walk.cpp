@@ -456,7 +456,7 @@ void PlanWalk::planned(TaskId id, const InstanceAddress& where, const StateInsta
   of_module.resize(module.body().resources.size());
   std::vector<uint32_t>& rows = of_module[task.item];
   rows.resize(instances_.group(module, task.item).rows.size(), UINT32_MAX);
-  if (changed) rows[task.row] = static_cast<uint32_t>(plan_.changes.size());
+  if (change.action != Action::NoOp) rows[task.row] = static_cast<uint32_t>(plan_.changes.size());
   preflight_.add(change, node(module, task.item), config);
   if (actions_ && changed) actions_->planned(task, change);
   if (is_destroy(change.action)) check_destroy(change, node(module, task.item));

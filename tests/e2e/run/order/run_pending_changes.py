@@ -79,6 +79,7 @@ class Marks(OrderCase):
         self.apply()
         self.write(thing("a", 'input = sensitive("x")') + users)
         self.assertEqual(self.planned(), {"a": "update"})
+        self.assertIn("[mark-on-trigger]", self.apply().stderr)
 
 
 PendingInTerraform = with_terraform(Pending)
