@@ -170,6 +170,9 @@ class WhichState(WorkingDirectory):
         self.use(HTTP)
         for option in ("-reconfigure", "-migrate-state", "-force-copy"):
             self.assertIn("[state-left-behind]", self.call(f"init {option}", 0).stderr)
+        self.assertIn("[state-left-behind]", self.call("plan", 0).stderr)
+        self.ok("state push terraform.tfstate")
+        self.assertEqual(self.call("plan -detailed-exitcode", 0).stderr, "")
 
     def test_damaged_record_of_a_local_backend(self):
         self.backend("local", {})
