@@ -165,6 +165,13 @@ class WhichState(WorkingDirectory):
         self.ok("init -force-copy -backend-config=path=production")
         self.assertFalse((self.path / "staging").exists())
 
+    def test_an_edited_block_asks_for_the_earlier_arguments(self):
+        self.backend("gcs", GCS.settings(self.name))
+        self.ok("init -backend-config=prefix=production")
+        self.backend("gcs", GCS.settings(self.name + "-staging"))
+        self.assertIn("had `-backend-config`", self.refused("backend-changed", "init"))
+        self.ok("init -backend-config=prefix=production")
+
     def test_a_late_migration_names_the_state_that_it_leaves(self):
         self.ok("apply -auto-approve")
         self.use(HTTP)

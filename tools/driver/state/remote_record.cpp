@@ -123,6 +123,10 @@ RemoteRecord make_remote_record(const remote::BackendKind& kind, const Value& se
   return record;
 }
 
+bool has_settings_beyond_block(const RemoteRecord& record) {
+  return block_checksum(record.type, record.config, record.config) != record.hash;
+}
+
 bool is_record_of(const RemoteRecord& record, const remote::BackendKind& kind, const Value& block) {
   if (record.type != kind.name) return false;
   if (block_checksum(kind.name, block, record.config) == record.hash) return true;

@@ -29,5 +29,7 @@ bool is_record_of(const RemoteRecord& record, const remote::BackendKind& kind, c
 
 // False after a diagnostic.
 bool write_remote_record(const Compilation& compilation, const RemoteRecord& record, Diagnostics& diags);
+// Whether the `init` that wrote it had `-backend-config`.
+bool has_settings_beyond_block(const RemoteRecord& record);
 
 }  // namespace pravo::driver
