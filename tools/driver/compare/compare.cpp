@@ -170,6 +170,8 @@ class RootComparer {
     }
     for (const auto& [operation, verb] : operations)
       if (!graph->operations.contains(operation)) {
+        if (&side == &peer_ && !request_.targets.empty())
+          out_.deviation = "a targeted apply of Terraform can skip a planned operation; pravoc performs all of them";
         give_up(fmt::format("{}'s graph lacks the {} of `{}`", side.name, verb, operation.object));
         return std::nullopt;
       }
