@@ -46,16 +46,6 @@ class Reads(OrderCase):
             for mode in ("-destroy", "-refresh-only"):
                 self.fails_with("Refused by the guard", "plan", mode, "-var=good=false")
 
-    def test_the_advice_on_a_mark_keeps_terraform_from_replacing(self):
-        others = thing("a", 'input = sensitive("s")') + thing(
-            "c", block("lifecycle", "replace_triggered_by = [terraform_data.b]"))
-        self.start(others + thing("b", "input = terraform_data.a.output"))
-        self.terraform("apply", "-auto-approve")
-        self.assertIn("[mark-on-trigger]", self.pravoc("plan").stderr)
-        self.write(others + thing("b", "input = sensitive(terraform_data.a.output)"))
-        self.assertIn("0 destroyed", self.apply().stdout)
-        self.terraform("plan", "-detailed-exitcode")
-
     def test_a_mark_that_terraform_lacks_replaces_nothing(self):
         self.start(block('resource "tls_private_key" "a"', 'algorithm = "ED25519"') +
                    block('resource "tls_cert_request" "a"', "private_key_pem = tls_private_key.a.private_key_pem",
@@ -65,6 +55,18 @@ class Reads(OrderCase):
                    thing("server", "triggers_replace = data.terraform_remote_state.r.outputs"))
         self.terraform("apply", "-auto-approve")
         self.assertLessEqual(set(self.planned()), {"tls_cert_request.a"})
+
+
+class BothPrograms(OrderCase):
+    def test_the_advice_on_a_mark_keeps_terraform_from_replacing(self):
+        others = thing("a", 'input = sensitive("s")') + thing(
+            "c", block("lifecycle", "replace_triggered_by = [terraform_data.b]"))
+        self.start(others + thing("b", "input = terraform_data.a.output"))
+        self.terraform("apply", "-auto-approve")
+        self.assertIn("[mark-on-trigger]", self.pravoc("plan").stderr)
+        self.write(others + thing("b", "input = sensitive(terraform_data.a.output)"))
+        self.assertIn("0 destroyed", self.apply().stdout)
+        self.terraform("plan", "-detailed-exitcode")
 
 
 ReadsInTerraform = with_terraform(Reads)
