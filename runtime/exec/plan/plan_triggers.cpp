@@ -63,6 +63,13 @@ bool PlanWalk::triggered(TaskId id, const ResourceInfo& info, bool& waits, bool&
       if (domain != nullptr && domain->rows == 0) continue;
     }
     const InstId subject = subject_of_trigger(task.module->body(), use);
+    if (const OpKind kind = task.module->body().inst(subject).kind;
+        !paths_ && kind != OpKind::Resource && kind != OpKind::Data && kind != OpKind::At && kind != OpKind::Collect) {
+      diags_.emit(task.module->body().range(use), diag::InvalidTrigger, "a computed value has no planned change")
+          .help("name the resource, or a `terraform_data` that has the value as its `input`");
+      failed = true;
+      return false;
+    }
     const Evaluated value = interpreter_.evaluate(*task.module, subject, task.row);
     if (value.failed() && is_being_removed(*task.module, task.row, subject)) continue;
     if (!settle(id, value, failed)) {
