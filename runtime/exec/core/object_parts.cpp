@@ -163,6 +163,13 @@ Value not_read_yet(const SchemaBlock& block, const Value& config) {
 std::optional<std::vector<Str>> computed_attributes(const SchemaBlock& block, const Value& config,
                                                     const Value& planned) {
   if (!config.is_wholly_known() || any(config.marks() | planned.marks())) return std::nullopt;
+  // A saved plan has the shortest text of a double, such as a result of `pow`, which reads back as another fraction.
+  bool is_exact = true;
+  config.walk([&](std::span<const PathStep>, const Value& part) {
+    is_exact &= part.kind() != ValueKind::Number || part.as_number().precision() >= Number::kIntPrecision;
+    return is_exact;
+  });
+  if (!is_exact) return std::nullopt;
   std::vector<Str> computed;
   for (size_t i = 0; i < config.length(); ++i) {
     if (config.element(i).equals_raw(planned.element(i))) continue;
