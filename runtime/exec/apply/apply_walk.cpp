@@ -392,6 +392,7 @@ void ApplyWalk::run_managed(TaskId id, Planned& planned) {
   if (change.action == Action::CreateThenDelete) {
     Destroy& destroy = destroys_[planned.node->replaced];
     destroy.deposed = set_aside(change.address);
+    recorded(change.address)->deposed.at(destroy.deposed).create_before_destroy = true;
   }
   auto input = std::make_shared<ApplyInput>();
   input->type = context_.program.text(info.type);
