@@ -1,6 +1,7 @@
 #include "frontend/terraform/query/find_secrets.h"
 
 #include <algorithm>
+#include <set>
 
 #include "frontend/hcl/parse.h"
 #include "frontend/terraform/load/file_names.h"
@@ -25,8 +26,10 @@ bool names_credential(std::string_view argument) {
 
 class SecretFinder {
  public:
-  SecretFinder(const SourceManager& sources, const hcl::SyntaxTree& tree, std::vector<SourceRange>& out)
-      : sources_(sources), tree_(tree), out_(out) {}
+  // Adds to `marked` the variables that the file declares as secret.
+  SecretFinder(const SourceManager& sources, const hcl::SyntaxTree& tree, std::set<std::string>& marked,
+               std::vector<SourceRange>& out)
+      : sources_(sources), tree_(tree), marked_(marked), out_(out) {}
 
   void run() {
     for (uint32_t i = 0; i < tree_.child_count(tree_.root); ++i) {
@@ -72,14 +75,14 @@ class SecretFinder {
   }
 
   void variable(const std::string& label, NodeId body) {
-    bool secret = is_passphrase(label);
     for (uint32_t i = 0; i < tree_.child_count(body); ++i) {
       NodeId item = tree_.child(body, i);
       if (tree_.kind(item) != NodeKind::Attribute && tree_.kind(item) != NodeKind::ObjectItem) continue;
       std::string key = name(tree_.child(item, 0));
-      secret |=
-          (key == "sensitive" || key == "ephemeral") && sources_.text(tree_.range(tree_.child(item, 1))) == "true";
+      if ((key == "sensitive" || key == "ephemeral") && sources_.text(tree_.range(tree_.child(item, 1))) != "false")
+        marked_.insert(label);
     }
+    const bool secret = is_passphrase(label) || marked_.contains(label);
     for (uint32_t i = 0; secret && i < tree_.child_count(body); ++i) {
       NodeId item = tree_.child(body, i);
       if ((tree_.kind(item) == NodeKind::Attribute || tree_.kind(item) == NodeKind::ObjectItem) &&
@@ -133,8 +136,31 @@ class SecretFinder {
 
   const SourceManager& sources_;
   const hcl::SyntaxTree& tree_;
+  std::set<std::string>& marked_;
   std::vector<SourceRange>& out_;
 };
+
+hcl::SyntaxTree parse_in_its_syntax(const SourceManager& sources, FileId file, Diagnostics& diags) {
+  return sources.name(file).ends_with(".json") ? hcl::parse_json(sources, file, diags)
+                                               : hcl::parse_native(sources, file, diags);
+}
+
+// With an override file, the mark of a variable and its default can be in different files.
+std::set<std::string> variables_marked_elsewhere(const SourceManager& sources, FileId file) {
+  const auto directory_of = [](std::string_view path) { return path.substr(0, path.rfind('/') + 1); };
+  const std::string_view own = sources.name(file);
+  std::set<std::string> marked;
+  for (uint32_t i = 0; i < sources.size(); ++i) {
+    const std::string_view other = sources.name(FileId(i));
+    if (other == own || directory_of(other) != directory_of(own) || !load::is_configuration_name(other) ||
+        !(load::is_override_name(own) || load::is_override_name(other)))
+      continue;
+    Diagnostics reported_before;
+    const hcl::SyntaxTree tree = parse_in_its_syntax(sources, FileId(i), reported_before);
+    if (std::vector<SourceRange> unused; tree.root.valid()) SecretFinder(sources, tree, marked, unused).run();
+  }
+  return marked;
+}
 
 // An argument with a syntax error may be missing from the tree, and it is that line which an excerpt shows.
 // So the values of passphrases, of key providers and of a backend's credentials are found in the text.
@@ -200,9 +226,9 @@ std::vector<SourceRange> find_secrets(const SourceManager& sources, FileId file,
   const std::string_view name = sources.name(file);
   if (!load::is_configuration_name(name) && !name.ends_with("pravoc.hcl")) return out;
   Diagnostics reported_before;
-  tree = name.ends_with(".json") ? hcl::parse_json(sources, file, reported_before)
-                                 : hcl::parse_native(sources, file, reported_before);
-  if (tree.root.valid()) SecretFinder(sources, tree, out).run();
+  tree = parse_in_its_syntax(sources, file, reported_before);
+  std::set<std::string> marked = variables_marked_elsewhere(sources, file);
+  if (tree.root.valid()) SecretFinder(sources, tree, marked, out).run();
   if (reported_before.has_errors()) add_unparsed_secrets(sources.text(file), file, out);
   std::sort(out.begin(), out.end(), [](const auto& a, const auto& b) { return a.begin < b.begin; });
   return out;
