@@ -171,6 +171,13 @@ class WhichState(WorkingDirectory):
         self.backend("gcs", GCS.settings(self.name + "-staging"))
         self.assertIn("had `-backend-config`", self.refused("backend-changed", "init"))
         self.ok("init -backend-config=prefix=production")
+        self.project.remove("backend.tf")
+        self.assertNotIn("-backend-config", self.refused("backend-changed", "init"))
+        self.backend("local", {})
+        self.ok("init -reconfigure -backend-config=path=production")
+        self.backend("local", {"workspace_dir": "states"})
+        for command in ("init", "plan"):
+            self.assertIn("had `-backend-config`", self.refused("backend-changed", command))
 
     def test_a_late_migration_names_the_state_that_it_leaves(self):
         self.ok("apply -auto-approve")

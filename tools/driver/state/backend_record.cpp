@@ -41,7 +41,7 @@ Json argument(const Compilation& compilation, const load::Backend& backend, std:
 
 // A value as Terraform's checksum has it: in quotes as Go writes them, or `~` for null.
 std::string checksum_text(const Json& value) {
-  if (value.is_null()) return "~";
+  if (!value.is_string()) return "~";
   std::string out = "\"";
   for (char c : value.get<std::string>()) {
     if (c == '"' || c == '\\') out += '\\';
@@ -53,15 +53,19 @@ std::string checksum_text(const Json& value) {
   return out + '"';
 }
 
+uLong local_checksum(const Json& path, const Json& workspace_directory) {
+  const std::string text =
+      fmt::format("<{};<{};{};>;>", checksum_text("local"), checksum_text(path), checksum_text(workspace_directory));
+  return ::crc32(0, reinterpret_cast<const Bytef*>(text.data()), static_cast<uInt>(text.size()));
+}
+
 // The record as this configuration has it; null where it has no block for the local backend.
 Json record_of(const Compilation& compilation) {
   const std::optional<load::Backend>& backend = compilation.terraform().root().backend;
   if (!backend || backend->type != "local") return nullptr;
   Json path = argument(compilation, *backend, "path");
   Json workspace_directory = argument(compilation, *backend, "workspace_dir");
-  const std::string text =
-      fmt::format("<{};<{};{};>;>", checksum_text("local"), checksum_text(path), checksum_text(workspace_directory));
-  const auto hash = ::crc32(0, reinterpret_cast<const Bytef*>(text.data()), static_cast<uInt>(text.size()));
+  const uLong hash = local_checksum(path, workspace_directory);
   // The checksum is that of the block alone.
   const load::BackendArguments& given = compilation.backend_arguments;
   if (given.path) path = *given.path;
@@ -90,9 +94,22 @@ load::LocalBackend place_of(const Json& record) {
   return out;
 }
 
+bool was_initialized_with_arguments(const Compilation& compilation) {
+  if (const std::optional<RemoteRecord> remote = read_remote_record(compilation))
+    return has_settings_beyond_block(*remote);
+  Json record = read_record(compilation);
+  Json config = record["config"];
+  return config.is_object() &&
+         record["hash"] != local_checksum(config.value("path", Json()), config.value("workspace_dir", Json()));
+}
+
 }  // namespace
 
-void advise_on_backend_change(const Compilation& compilation, Diagnostics::Builder report) {
+void advise_on_backend_change(const Compilation& compilation, Diagnostics::Builder report, bool may_lack_arguments) {
+  if (may_lack_arguments && was_initialized_with_arguments(compilation))
+    report.help(
+        "the last `init` had `-backend-config`, which may select the state: pass those options to `init` again. Only "
+        "if the block now has all settings, use `-migrate-state` to move the state, or `-reconfigure` to leave it");
   // A first backend is no other environment.
   if (read_record(compilation).is_null())
     report.help(
@@ -150,7 +167,8 @@ std::optional<load::LocalBackend> settled_backend(const Compilation& compilation
   const load::Module& root = compilation.terraform().root();
   const SourceRange range = root.backend ? root.backend->header : SourceRange();
   auto refuse = [&](std::string_view before, std::string_view now) {
-    advise_on_backend_change(compilation, diags.emit(range, diag::BackendChanged, printable(before), printable(now)));
+    advise_on_backend_change(compilation, diags.emit(range, diag::BackendChanged, printable(before), printable(now)),
+                             range.valid());
     return std::nullopt;
   };
   const Json record = read_record(compilation);

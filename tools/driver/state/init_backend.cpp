@@ -220,11 +220,7 @@ class BackendChange {
 
   bool refuse(const std::string& before, const std::string& now) {
     auto report = c_.diags.emit(range_, diag::BackendChanged, before, now);
-    advise_on_backend_change(c_, report);
-    if (record_ && options_.arguments.empty() && has_settings_beyond_block(*record_))
-      report.help(
-          "the last `init` had `-backend-config`, which may select the state: pass those options again. Only if the "
-          "block now has all settings, add `-migrate-state` to move the state, or `-reconfigure` to leave it");
+    advise_on_backend_change(c_, report, range_.valid() && options_.arguments.empty());
     if (!target_.changed.empty()) report.note({}, fmt::format("changed: {}", fmt::join(target_.changed, ", ")));
     return false;
   }
