@@ -217,7 +217,7 @@ void expand(StrBuilder& out, std::string_view replacement, const Pattern& patter
     }
     replacement.remove_prefix(braces ? end + 1 : end);
     size_t number = 0;
-    bool numeric = true;
+    bool numeric = name.size() == 1 || name[0] != '0';  // as in Go, `$01` is a name
     for (char c : name) {
       if (c < '0' || c > '9' || number >= 100'000'000) {
         numeric = false;
