@@ -73,7 +73,7 @@ void validate_local_settings(const Value& config, provider::Messages& out) {
 }
 
 std::string local_state_path(const Value& config, std::string_view workspace) {
-  if (workspace == kDefaultWorkspace) {
+  if (workspace == kDefaultWorkspace || workspace.empty()) {
     const std::string path = setting_text(config, "path");
     return path.empty() ? "terraform.tfstate" : path;
   }
