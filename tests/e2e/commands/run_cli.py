@@ -126,6 +126,9 @@ def arguments_of_the_environment():
         pathlib.Path(root, "main.tf").write_text('variable "v" {}\noutput "o" {\n  value = var.v\n}\n')
         answer = run("plan", cwd=root, env={"TF_CLI_ARGS_plan": "-no-color -var 'v=two words'"})
         expect("TF_CLI_ARGS_plan", answer.returncode == 0 and '"two words"' in answer.stdout, answer)
+        for value in ("a;b", "'a;b'", '"a;b"', r"a\;b"):
+            answer = run("plan", cwd=root, env={"TF_CLI_ARGS": f"-var=v={value}"})
+            expect(value, '"a;b"' in answer.stdout and ("unquoted" in answer.stderr) == (value == "a;b"), answer)
         answer = run("plan", "-var=v=typed", cwd=root, env={"TF_CLI_ARGS": "-var=v=env", "TF_CLI_ARGS_apply": "-bad"})
         expect("what is typed comes last", answer.returncode == 0 and '"typed"' in answer.stdout, answer)
 

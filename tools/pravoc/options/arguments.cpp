@@ -7,6 +7,9 @@
 
 #include <llvm/Support/CommandLine.h>
 #include <llvm/Support/StringSaver.h>
+#include <re2/re2.h>
+
+#include "tools/pravoc/terminal/terminal.h"
 
 namespace pravo::cli {
 
@@ -24,6 +27,10 @@ const CLI::Option* find_option(const CLI::App* command, std::string_view word) {
   for (; command != nullptr; command = command->get_parent())
     if (const CLI::Option* option = command->get_option_no_throw((name.size() == 1 ? "-" : "--") + name)) return option;
   return nullptr;
+}
+
+bool has_unquoted_operator(const char* text) {
+  return RE2::PartialMatch(text, R"((?s)^(?:\\.|'[^']*'|"(?:\\.|[^"\\])*"|[^\\'"])*[;&|<>])");
 }
 
 }  // namespace
@@ -56,6 +63,10 @@ std::optional<std::string> insert_environment_arguments(const CLI::App& app, std
     // The tokenizer refuses nothing, but an open quote takes in a word that is put behind it.
     llvm::cl::TokenizeGNUCommandLine(std::string(text) + " end", saver, words);
     if (std::string_view(words.pop_back_val()) != "end") return name;
+    if (has_unquoted_operator(text))
+      print_note(name +
+                 " has an unquoted `;`, `&`, `|`, `<` or `>`. Terraform drops the text from there on, and "
+                 "pravoc uses it; quote or remove it, so that both plan the same");
   }
   arguments.insert(arguments.begin() + static_cast<ptrdiff_t>(named.end), words.begin(), words.end());
   return std::nullopt;
