@@ -179,6 +179,12 @@ class WhichState(WorkingDirectory):
         for command in ("init", "plan"):
             self.assertIn("had `-backend-config`", self.refused("backend-changed", command))
 
+    def test_a_local_backend_without_init_and_state(self):
+        self.backend("local", {})
+        self.assertIn("[backend-not-initialized]", self.call("plan", 0).stderr)
+        self.ok("init -backend-config=path=production")
+        self.assertEqual(self.call("plan", 0).stderr, "")
+
     def test_a_late_migration_names_the_state_that_it_leaves(self):
         self.ok("apply -auto-approve")
         self.use(HTTP)

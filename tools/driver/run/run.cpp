@@ -8,7 +8,6 @@
 #include "ir/diagnostics/encryption.h"
 #include "ir/diagnostics/load.h"
 #include "ir/diagnostics/lower.h"
-#include "ir/diagnostics/remote.h"
 #include "ir/diagnostics/runtime.h"
 #include "runtime/exec/apply/account_check.h"
 #include "runtime/exec/plan/shared_secrets.h"
@@ -26,9 +25,7 @@
 #include "tools/driver/run/incremental_plan.h"
 #include "tools/driver/run/specification_relevance.h"
 #include "tools/driver/state/backend_record.h"
-#include "tools/driver/state/migrate_states.h"
 #include "tools/driver/state/missing_workspace.h"
-#include "tools/driver/state/remote_backend.h"
 
 namespace pravo::driver {
 
@@ -285,12 +282,8 @@ std::optional<runtime::State> Run::read_state(runtime::Recovery recovery) {
   std::optional<runtime::State> state = state_->read(diags, recovery, &unconfirmed_);
   if (state && !state_->found() && place_ && place_->remote && workspace_tag_.empty())
     check_workspace_exists(*place_, workspace_, diags);
-  if (state && !state_->found() && place_ && settings_.state_path.empty()) {
-    StatePlace local = default_place(*compilation_);
-    local.cipher = place_->cipher;
-    if (std::ranges::count(abandoned_workspaces(local, *place_), workspace_) > 0)
-      diags.emit({}, diag::StateLeftBehind, place_name(local, workspace_), "the backend has no state");
-  }
+  if (state && !state_->found() && place_ && settings_.state_path.empty())
+    warn_if_state_is_elsewhere(*compilation_, *place_, workspace_, diags);
   if (state && runtime::has_store_attributes(*state)) state_has_stores_ = true;
   if (state && compilation_->is_specification() && !check_tags(*state)) return std::nullopt;
   return state;

@@ -12,6 +12,7 @@
 #include "ir/base/text_encoding.h"
 #include "ir/diagnostics/commands.h"
 #include "ir/diagnostics/install.h"
+#include "ir/diagnostics/remote.h"
 #include "ir/diagnostics/runtime.h"
 #include "ir/value/convert.h"
 #include "runtime/install/modules.h"
@@ -20,6 +21,7 @@
 #include "runtime/support/visible.h"
 #include "tools/driver/compile/workspaces.h"
 #include "tools/driver/state/migrate_states.h"
+#include "tools/driver/state/remote_backend.h"
 #include "tools/driver/state/remote_record.h"
 
 namespace pravo::driver {
@@ -129,6 +131,25 @@ void advise_on_backend_change(const Compilation& compilation, Diagnostics::Build
       fmt::format("first {}; only if the backend is meant to change, run `pravoc init -migrate-state` to copy "
                   "the state, or `pravoc init -reconfigure` to continue without it",
                   fmt::join(first, ", and ")));
+}
+
+void warn_if_state_is_elsewhere(const Compilation& compilation, const StatePlace& place, const std::string& workspace,
+                                Diagnostics& diags) {
+  StatePlace local = default_place(compilation);
+  local.cipher = place.cipher;
+  if (std::ranges::count(abandoned_workspaces(local, place), workspace) > 0)
+    diags.emit({}, diag::StateLeftBehind, place_name(local, workspace), "the backend has no state");
+  // Terraform refuses this, but released scripts use a local backend without `init`.
+  if (!has_terraform_blocks(compilation) || place.remote || !compilation.terraform().root().backend ||
+      !read_record(compilation).is_null())
+    return;
+  Diagnostics uninitialized;
+  uninitialized
+      .emit(compilation.terraform().root().backend->header, diag::BackendNotInitialized, "local",
+            "is not initialized and has no state, so a plan creates every object")
+      .help("run `pravoc init`, with any `-backend-config` that selects the state");
+  uninitialized.set_severity(Severity::Warning);
+  diags.append(std::move(uninitialized));
 }
 
 load::LocalBackend configured_backend(const Compilation& compilation, Diagnostics& diags) {

@@ -10,6 +10,8 @@
 
 namespace pravo::driver {
 
+struct StatePlace;
+
 // Where the states are, for a configuration that keeps them in `configured`: as it says, or as `init` was told where
 // the block leaves that open, or where there is no configuration any more. Nothing, after a diagnostic, when they have
 // been somewhere else so far.
@@ -34,5 +36,9 @@ bool check_record_readable(const Compilation& compilation, Diagnostics& diags);
 // Records what the configuration says now, once settled_backend() has agreed. What `init` was told beyond the block
 // stays, unless `reconfigure`. A configuration without a backend block has no record.
 void record_backend(const Compilation& compilation, bool reconfigure, Diagnostics& diags);
+
+// For a run that found no state, and so would create every object.
+void warn_if_state_is_elsewhere(const Compilation& compilation, const StatePlace& place, const std::string& workspace,
+                                Diagnostics& diags);
 
 }  // namespace pravo::driver
