@@ -103,6 +103,11 @@ class Equal(CompareCase):
         self.assertIn("workspace does not exist", self.compare(code=1, TF_WORKSPACE="life")["reason"])
         self.assertFalse((self.project.path / "terraform.tfstate.d/life").exists())
 
+    def test_a_mistyped_state_is_not_compared(self):
+        self.applied(data("a"))
+        self.assertIn("-state does not exist", self.compare("-state=typo", code=1)["reason"])
+        self.compare("-state=terraform.tfstate")
+
     def test_several_roots(self):
         self.project.write({"a/main.tf": data("a"), "b/main.tf": 'module "m" { source = "../modules/m" }\n',
                             "modules/m/main.tf": data("m"), "modules/unused/main.tf": 'variable "v" {}\n'})

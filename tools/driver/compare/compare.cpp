@@ -91,6 +91,12 @@ class RootComparer {
   bool check_directory() {
     if (std::error_code ignored; !std::filesystem::is_directory(out_.directory, ignored))
       return give_up("there is no such directory");
+    for (const std::string& option : request_.shared_options)
+      if (std::error_code ignored;
+          option.starts_with("-state=") &&
+          !std::filesystem::exists(std::filesystem::path(out_.directory) / option.substr(option.find('=') + 1),
+                                   ignored))
+        return give_up("the file of -state does not exist");
     return !driver::is_specification_directory(out_.directory) || give_up("only pravoc can plan a specification");
   }
 
