@@ -108,6 +108,18 @@ class Equal(CompareCase):
         self.assertIn("-state does not exist", self.compare("-state=typo", code=1)["reason"])
         self.compare("-state=terraform.tfstate")
 
+    def test_a_state_that_was_left_behind_is_not_compared(self):
+        self.applied(data("a"))
+        self.project.write("backend.tf", 'terraform {\n  backend "local" { path = "new" }\n}\n')
+        self.project.run("init", "-reconfigure")
+        self.assertIn("lacks the state", self.compare(code=1)["reason"])
+
+    def test_terragrunt_units_are_named(self):
+        self.project.write({"m/main.tf": data("a"), "a/terragrunt.hcl": 'terraform { source = "../m" }',
+                            "b/terragrunt.hcl": "", "b/main.tf": data("b")})
+        self.project.says(f"compare -with={TERRAFORM} ./...", "a: not compared", "b: not compared", "terragrunt run",
+                          "3 roots: 1 equal", code=1)
+
     def test_several_roots(self):
         self.project.write({"a/main.tf": data("a"), "b/main.tf": 'module "m" { source = "../modules/m" }\n',
                             "modules/m/main.tf": data("m"), "modules/unused/main.tf": 'variable "v" {}\n'})

@@ -47,7 +47,7 @@ class RootComparer {
   RootComparison run() {
     // pravoc plans first: it refuses the backends on which the peer would start a remote run.
     if (check_directory() && find_peer() && check_workspace() &&
-        plan(ours_, request_.own_options, out_.pravoc_seconds) && check_addresses() &&
+        plan(ours_, request_.own_options, out_.pravoc_seconds) && check_coverage() &&
         plan(peer_, {}, out_.peer_seconds)) {
       out_.objects = peer_.changes.objects.size();
       out_.outputs = peer_.changes.outputs.size();
@@ -91,6 +91,10 @@ class RootComparer {
   bool check_directory() {
     if (std::error_code ignored; !std::filesystem::is_directory(out_.directory, ignored))
       return give_up("there is no such directory");
+    // Terragrunt starts its program without a directory argument, beside the module's files.
+    if (std::error_code ignored; std::filesystem::exists(out_.directory + "/terragrunt.hcl", ignored) &&
+                                 (out_.directory != "." || !driver::has_sources(out_.directory)))
+      return give_up("only Terragrunt has this unit's inputs and backend; run `terragrunt run -- compare` there");
     for (const std::string& option : request_.shared_options)
       if (std::error_code ignored;
           option.starts_with("-state=") &&
@@ -146,10 +150,11 @@ class RootComparer {
   }
 
   // Two plans that leave out what was asked for would be equal, and prove nothing.
-  bool check_addresses() {
-    if (!RE2::PartialMatch(ours_.messages, R"(\[(target|replace)-unmatched\])")) return true;
+  bool check_coverage() {
+    const bool lacks_state = ours_.messages.find("[state-left-behind]") != std::string::npos;
+    if (!lacks_state && !RE2::PartialMatch(ours_.messages, R"(\[(target|replace)-unmatched\])")) return true;
     out_.detail = ours_.messages;
-    return give_up("an address of -target or -replace matches nothing");
+    return give_up(lacks_state ? "the backend lacks the state" : "an address of -target or -replace matches nothing");
   }
 
   // Reading a plan needs variables if module sources or the encryption use them. Older releases refuse them.

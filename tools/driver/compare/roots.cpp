@@ -52,6 +52,16 @@ ComparedRoots select_roots(const std::vector<std::string>& arguments) {
     else if (!called.contains(std::filesystem::canonical(directory, ignored)))
       (without_plan.contains(directory) ? out.left_out : out.roots).push_back(directory);
   }
+  // They cannot be compared from here, which the result must say.
+  for (const std::string& name : candidates.hcl_files) {
+    const std::filesystem::path file = std::filesystem::path(".") / name;
+    const auto is_unit = [&](const std::string& root) {
+      std::error_code ignored;
+      return std::filesystem::equivalent(root, file.parent_path(), ignored);
+    };
+    if (file.filename() == "terragrunt.hcl" && std::ranges::none_of(out.roots, is_unit))
+      out.roots.push_back(file.parent_path().lexically_normal());
+  }
   if (out.roots.empty()) out.error = "no root module found; name its directory without `/...`";
   return out;
 }
