@@ -46,7 +46,8 @@ std::string describe_peer_errors(std::string_view errors, std::string_view progr
     return errors.find(fmt::format("{}{}", prefix, text)) != std::string::npos;
   };
   for (const std::string_view title : kTitlesOfInit)
-    if (has("Error: ", title)) return fmt::format("{}; run `{} init` first\n", title, program);
+    if (has("Error: ", title))
+      return fmt::format("{}; run `{} init` first, in a copy if another program wrote the lock file\n", title, program);
   for (const std::string& argument : arguments)
     if (const std::string name = argument.substr(0, argument.find('='));
         has("flag provided but not defined: ", name + '\n'))
