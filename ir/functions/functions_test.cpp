@@ -236,7 +236,7 @@ TEST_CASE("the null of an ephemeral object does not tell its type") {
 }
 
 TEST_CASE("bombs are refused in bounded time and memory") {
-  CHECK(kind_of("range(1000000000)") == EvalErrorKind::Limit);
+  CHECK(kind_of("range(1000000000)") == EvalErrorKind::Value);
   CHECK(kind_of("indent(1000000000, \"a\\nb\\nc\")") == EvalErrorKind::Limit);
   CHECK(kind_of("format(\"%2000000d\", 1)") == EvalErrorKind::Limit);
   CHECK(kind_of("setproduct(range(1000), range(1000), range(1000), range(1000))") == EvalErrorKind::Limit);

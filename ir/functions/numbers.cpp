@@ -101,8 +101,7 @@ Result<Value> run_Range(const Call& call, const Type&) {
     return Value::list(Type::number(), std::move(values));
   }
   for (Number n = start; (down ? n.compare(end) > 0 : n.compare(end) < 0) && n != end;) {
-    if (values.size() >= kMaxRange)
-      return call.fault(-1, fmt::format("the range has more than {} numbers", kMaxRange), {}, EvalErrorKind::Limit);
+    if (values.size() >= kMaxRange) return call.fault(-1, fmt::format("the range has more than {} numbers", kMaxRange));
     values.push_back(Value::number(n));
     std::optional<Number> next = Number::add(n, step);
     if (!next) return call.fault(2, "the next number in the range cannot be represented");

@@ -226,6 +226,9 @@ class YamlReader {
     }
     if (tag == "int" || tag == "float") {
       std::optional<Number> number = plain_number(text);
+      if (!number && is_yaml_float(text))
+        return call_.fault(0, "a number is too large; quote it if it is text", fmt::format("line {}", event.line()),
+                           EvalErrorKind::Limit);
       if (!number) return failed(event.line(), "a number is malformed or too large");
       return Weighed{Value::number(std::move(*number))};
     }

@@ -273,7 +273,7 @@ Result<Value> Interpreter::Machine::call(const Operands& operands) {
                              ? in_.options_.call_file_function(operands.module, operands.id, *function, args, of_loops)
                              : call_function(*function, args, in_.host_);
   if (refused)
-    return fail(EvalErrorKind::Refused,
+    return fail(EvalErrorKind::Limit,
                 "a template with an ephemeral input cannot call a provider function; call it in the module");
   if (!result.ok()) {
     // Elements of an expanded list have no place of their own.

@@ -274,7 +274,9 @@ FaultIndex Interpreter::Machine::add_fault(const ModuleInstance& module, InstId 
   const std::string text = frame_.in_marked_loop() ? withheld(body.inst(inst).kind, error).text() : error.text();
   Diagnostic fault = make_diagnostic(range, module.path->text(), diag::EvaluationFailed, text);
   fault.cause = failure_cause(in_.program_, body.inst(inst), error);
-  return add_fault(std::move(fault));
+  const FaultIndex index = add_fault(std::move(fault));
+  in_.faults_[index].hit_limit = error.kind == EvalErrorKind::Limit;
+  return index;
 }
 
 FaultIndex Interpreter::Machine::add_fault(Diagnostic diagnostic) {
@@ -298,6 +300,7 @@ FaultIndex Interpreter::Machine::join_faults(FaultIndex a, FaultIndex b) {
   fault.causes = {a, b};
   // What an operation's failure has a part in cannot be judged by itself.
   fault.silent = in_.faults_[a].silent || in_.faults_[b].silent;
+  fault.hit_limit = in_.faults_[a].hit_limit || in_.faults_[b].hit_limit;
   return add_fault(std::move(fault));
 }
 

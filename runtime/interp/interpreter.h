@@ -87,6 +87,9 @@ struct Fault {
   std::vector<FaultIndex> causes;        // of a value that several faults keep from being computed
   bool silent = false;                   // the cause was reported elsewhere (an operation failed)
   bool reported = false;
+  bool hit_limit = false;  // Terraform may have a value here, so a fallback would silently give another one
+
+  bool is_catchable() const { return !silent && !hit_limit; }
 };
 
 // The result of asking for a value.

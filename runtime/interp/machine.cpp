@@ -414,7 +414,7 @@ void Interpreter::Machine::step_lazy() {
   // An argument that failed because an operation did is no fault of the expression: nothing can be said.
   for (uint32_t i = 0; i < a.cursor; ++i) {
     Found found = demand(*a.module, body.operand(id, i), a.row);
-    if (found.state == Slot::State::Fault && in_.faults_[found.fault].silent) return finish_fault(found.fault);
+    if (found.state == Slot::State::Fault && !in_.faults_[found.fault].is_catchable()) return finish_fault(found.fault);
   }
   finish(lazy_call(body.inst(id), argument));
 }

@@ -193,7 +193,7 @@ Slot Interpreter::Machine::run_lazy(Frame& frame, InstId id) {
     Slot::State state = part_state(frame, body.operand(id, i), fault);
     if (state == Slot::State::Pending) return pending();
     if (state == Slot::State::Ready && !expands) break;
-    if (state == Slot::State::Fault && in_.faults_[fault].silent) return faulty(fault);
+    if (state == Slot::State::Fault && !in_.faults_[fault].is_catchable()) return faulty(fault);
   }
   auto argument = [&](size_t i) -> Result<Value> {
     FaultIndex fault = kNoIndex;
