@@ -165,6 +165,10 @@ void Interpreter::assume_domain(ModuleInstance& module, InstId expand, Domain do
   state.state = Slot::State::Ready;
 }
 
+void Interpreter::assume_value(ModuleInstance& module, InstId inst, Value value) {
+  machine_->slot(module, inst, 0) = {std::move(value), Slot::State::Ready};
+}
+
 const Value* Interpreter::computed(ModuleInstance& module, InstId inst, uint32_t row) {
   const BodyLayout& layout = *module.layout;
   const DomainIndex domain = layout.domain(inst);

@@ -184,6 +184,8 @@ class Interpreter {
   ModuleInstance& detached_module(ModuleId target, ModulePathRef path);
   // Takes an expansion to have these instances, whatever its value is.
   void assume_domain(ModuleInstance& module, InstId expand, Domain domain);
+  // The same for the value of an instruction without a domain.
+  void assume_value(ModuleInstance& module, InstId inst, Value value);
 
   // A value that was computed already; null: it was not, or it failed. Also while others are being computed.
   const Value* computed(ModuleInstance& module, InstId inst, uint32_t row = 0);

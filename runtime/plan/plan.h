@@ -98,6 +98,9 @@ struct Plan {
   std::map<std::string, PlannedExpansion> expansions;
   // Outputs of called modules that have a value, known or not, by the module's address. A destroy needs none.
   std::map<std::string, std::set<std::string>> module_outputs;
+  // The known values among them that the apply could compute differently, by module address and instruction. They may
+  // be secret, so a saved plan has none.
+  std::map<std::pair<std::string, InstId>, Value> promised_outputs;
   std::vector<PlannedFile> files;
   std::vector<PlanWarning> warnings;
   // Of a specification with drift: the attributes that the changes refer to. No path has more than one step.

@@ -100,6 +100,11 @@ void ApplyWalk::run_data(TaskId id, Planned& planned) {
 
 // --- outputs
 
+const Value* ApplyWalk::promised_output(const ModuleInstance& module, InstId output) const {
+  const auto found = plan_.promised_outputs.find({module.path->text(), output});
+  return found == plan_.promised_outputs.end() ? nullptr : &found->second;
+}
+
 void ApplyWalk::run_output(TaskId id) {
   Task task = tasks_[id];
   ModuleInstance& module = *task.module;

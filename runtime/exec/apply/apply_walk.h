@@ -73,6 +73,7 @@ class ApplyWalk : public Walk {
   void run_instance(TaskId task) override;
   void found_domain(const std::string& address, Domain& domain) override;
   void run_output(TaskId task) override;
+  const Value* promised_output(const ModuleInstance& module, InstId output) const override;
   void run_other(TaskId task) override;
   bool configuring(ConfigIndex config, const EvaluatedProvider& evaluated) override {
     return requires_known(config, evaluated);

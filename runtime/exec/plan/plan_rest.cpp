@@ -255,6 +255,9 @@ void PlanWalk::add_drift(const InstanceAddress& where, const StateResource& reso
 
 void PlanWalk::found_module_output(const ModuleInstance& module, const OutputInfo& info, const Value& value) {
   if (!value.is_null()) plan_.module_outputs[module.path->text()].emplace(context_.program.text(info.name));
+  if (!graph_.is_invariant(module.static_module, info.inst) && value.is_wholly_known() &&
+      !any((value.deep_marks() | module.body().inst(info.inst).marks) & MarkSet::Ephemeral))
+    plan_.promised_outputs[{module.path->text(), info.inst}] = value;
 }
 
 void PlanWalk::run_output(TaskId id) {

@@ -66,6 +66,8 @@ class Walk : public EffectSource, public TaskRunner, protected InstanceSteps, pr
   virtual void run_output(TaskId task) = 0;
   virtual void found_module_output(const ModuleInstance& /*module*/, const OutputInfo& /*info*/,
                                    const Value& /*value*/) {}
+  // What the plan has found for such an output; null if it must be evaluated.
+  virtual const Value* promised_output(const ModuleInstance& /*module*/, InstId /*output*/) const { return nullptr; }
   virtual void run_other(TaskId task) = 0;
   // Now and then while others work.
   virtual void idle() {}

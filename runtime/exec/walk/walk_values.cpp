@@ -85,6 +85,9 @@ bool Walk::evaluate_named(TaskId task, InstId value, bool& failed) {
     ephemerals_.set_opens(Ephemerals::Opens::Never);
   else if (!passes_conditions(task, conditions_.check_output(*t.module, t.item), failed))
     return false;
+  // As in Terraform. A set whose unknown parts are filled in may have another order, which would fail the apply.
+  if (const Value* promised = t.kind == TaskKind::Output ? promised_output(*t.module, value) : nullptr)
+    if (!ephemerals_.are_in(*t.module, value)) interpreter_.assume_value(*t.module, value, *promised);
   const Evaluated result =
       t.kind == TaskKind::Local ? interpreter_.attempt(*t.module, value) : interpreter_.evaluate(*t.module, value);
   if (!settle(task, result, failed)) return false;
