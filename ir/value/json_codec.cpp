@@ -215,7 +215,7 @@ class Decoder {
     std::string_view digits;
     if (!reader_.read_number(digits)) return malformed("malformed number");
     std::optional<Number> parsed = Number::parse(digits);
-    if (!parsed) return fail(EvalErrorKind::Limit, "number out of range");
+    if (!parsed) return fail(EvalErrorKind::Limit, malformed("number out of range")->message);
     return Value::number(std::move(*parsed));
   }
 
