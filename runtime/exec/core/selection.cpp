@@ -201,8 +201,12 @@ void Selection::add(std::vector<NodeIndex> needed) {
 
 void Selection::select_values(std::vector<NodeIndex> included) {
   std::vector<NodeIndex> left_out;
-  for (NodeIndex n = 0; n < graph_.size() && graph_[n].is_resource(); ++n)
+  std::vector<NodeIndex> creating_first;
+  for (NodeIndex n = 0; n < graph_.size() && graph_[n].is_resource(); ++n) {
     (includes(n) ? included : left_out).push_back(n);
+    if (includes(n) && graph_.info(n).create_before_destroy) creating_first.push_back(n);
+  }
+  created_first_ = reached_from(graph_, std::move(creating_first), Toward::Dependencies);
   const std::vector<bool> incomplete = reached_from(graph_, std::move(left_out), Toward::Dependents);
   outputs_.clear();
   for (const OutputInfo& output : modules_.body(0).outputs) {

@@ -38,6 +38,10 @@ class Selection {
   bool evaluates(NodeIndex node) const { return !active() || (node != kNoNode && evaluated_[node]); }
   // False for an instance of a module that the options leave out as a whole.
   bool includes(const ModulePathRef& module) const;
+  // As in Terraform, a resource inherits `create_before_destroy` only from dependents that are part of the run.
+  bool creates_before_destroy(NodeIndex resource) const {
+    return graph_.create_before_destroy(resource) && (!active() || created_first_[resource]);
+  }
   // An object of the state that no configuration stands for; `resource` may be kNoNode.
   bool includes_orphan(NodeIndex resource, const InstanceAddress& instance) const;
 
@@ -76,6 +80,7 @@ class Selection {
   bool has_nested_targets_ = false;  // one lies in a module that another names, perhaps by another key
   std::vector<Part> nodes_;
   std::vector<bool> outputs_;
+  std::vector<bool> created_first_;                   // by node
   std::optional<std::set<InstanceAddress>> planned_;  // after follow_plan()
   std::vector<bool> evaluated_;                       // by node
   std::unordered_set<std::string>

@@ -309,7 +309,7 @@ void PlanWalk::plan_managed(TaskId id, const ResourceInfo& info, const Schema& t
   input->options.ignore = info.ignore_changes;
   input->options.ignore_all = info.ignore_all_changes;
   input->options.guard = reporter_.guard_for(info.provider_address, config);
-  input->options.create_before_destroy = graph_.create_before_destroy(node(module, task.item));
+  input->options.create_before_destroy = selection_.creates_before_destroy(node(module, task.item));
   if (to_replace_.contains(where)) input->options.replace = ActionReason::ReplaceByRequest;
   if (trigger) input->options.replace = ActionReason::ReplaceByTriggers;
   auto output = std::make_shared<PlanOutput>();

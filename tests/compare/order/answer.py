@@ -14,7 +14,6 @@ def owners(text):
 class Answer(Expected):
     builds: dict = dataclasses.field(default_factory=dict)  # by folder, the reads that precede its reader
     stopped: dict = dataclasses.field(default_factory=dict)  # its keys: what does not start when the ids are spoiled
-    creating_first: dict = dataclasses.field(default_factory=dict)  # its keys: what would, were there no -target
     leftovers: dict = dataclasses.field(default_factory=dict)  # dependencies that only the old version had
 
     def restricted(self, indexes):

@@ -95,9 +95,7 @@ class Batch:
 
     def ask_step(self, step, terraform):
         graph = plan_graph(terraform) if step == "create" else None
-        untargeted = expect_plan(terraform, []).actions if step == "edit" and self.options(step) else {}
         answer = Answer(**vars(expect_plan(terraform, self.options(step), graph)))
-        answer.creating_first = {address: [] for address, action in untargeted.items() if action == "create+delete"}
         started = self.spoiled_apply(terraform).started if graph else ()
         if self.arguments.keep:
             kept = self.arguments.keep / f"{self.number}-{step}-terraform/apply.dot"

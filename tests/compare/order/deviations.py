@@ -15,7 +15,7 @@ def is_imported(address, batch):
     return re.search(rf"to = {re.escape(address)}$", "".join(batch.files("edit").values()), re.MULTILINE)
 
 
-def reason(finding, answers, batch):
+def reason(finding, batch):
     if not (indexes := sorted(owners(finding.subject))):
         return None
     batch = Batch(batch.arguments, indexes, batch.directory, batch.provider)
@@ -33,9 +33,6 @@ def reason(finding, answers, batch):
     if (finding.step == "edit" and finding.detail.startswith("Terraform delete, pravoc none")
             and finding.subject.startswith("module.") and is_untargeted(finding.subject, batch.options("edit"))):
         return "what was removed from a module is destroyed only as a target"
-    if (finding.detail.startswith("Terraform delete+create, pravoc create+delete")
-            and finding.subject in answers[finding.step].creating_first):
-        return "with -target, a replacement has the same order as without"
     return None
 
 
@@ -56,7 +53,7 @@ def at_old_endpoint(batch, pravoc, answers):
 def separate(batch, pravoc, answers):
     """The faults, and the intended differences. With other actions, the order of that step is not comparable."""
     findings = batch.report.findings
-    intended = {finding: why for finding in findings if (why := reason(finding, answers, batch))}
+    intended = {finding: why for finding in findings if (why := reason(finding, batch))}
     steps = {(finding.step, *owners(finding.subject)) for finding in intended if finding.kind == "action"}
     intended |= dict.fromkeys(at_old_endpoint(batch, pravoc, answers), "an object is destroyed at its old endpoint")
     return [finding for finding in findings if finding not in intended

@@ -66,8 +66,6 @@ std::string_view action_deviation(const Difference& d, const PlannedChange& peer
         (d.address.starts_with("module.") || d.address.ends_with(')')))
       return "pravoc leaves untargeted objects for a plan that includes them";
   }
-  if (!evidence.targets.empty() && d.peer == "delete, create" && d.pravoc == "create, delete")
-    return "with -target, pravoc inherits `create_before_destroy` from untargeted dependents too";
   return {};
 }
 
