@@ -119,6 +119,11 @@ class Equal(CompareCase):
                             "b/terragrunt.hcl": "", "b/main.tf": data("b")})
         self.project.says(f"compare -with={TERRAFORM} ./...", "a: not compared", "b: not compared", "terragrunt run",
                           "3 roots: 1 equal", code=1)
+        command = ("compare", f"-with={TERRAFORM}")
+        self.assertIn("terragrunt run", self.project.run(*command, cwd="b", code=1).stdout)
+        through = self.project.run("run", "--", *command, cwd="b", program=peers.program("terragrunt"),
+                                   TG_TF_PATH=str(self.project.link("terraform")))
+        self.assertIn(": equal", through.stdout + through.stderr)
 
     def test_several_roots(self):
         self.project.write({"a/main.tf": data("a"), "b/main.tf": 'module "m" { source = "../modules/m" }\n',

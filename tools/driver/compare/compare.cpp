@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <filesystem>
+#include <fstream>
 #include <utility>
 
 #include <fmt/format.h>
@@ -32,6 +33,17 @@ Environment child_environment() {
         (name.starts_with("TF_CLI_ARGS") && name != "TF_CLI_ARGS_plan"))
       hidden.emplace_back(name);
   return Environment().without(hidden);
+}
+
+// It sets no variable that would tell. A version manager may stand between the two.
+bool is_started_by_terragrunt() {
+  std::string name;
+  for (std::string process = "self"; !name.starts_with("terragrunt");) {
+    std::string status;
+    std::getline(std::ifstream("/proc/" + process + "/stat"), status);
+    if (!RE2::PartialMatch(status, R"(\((.*)\) . (\d+))", &name, &process)) return false;
+  }
+  return true;
 }
 
 // A step that returns false has set the reason.
@@ -91,9 +103,8 @@ class RootComparer {
   bool check_directory() {
     if (std::error_code ignored; !std::filesystem::is_directory(out_.directory, ignored))
       return give_up("there is no such directory");
-    // Terragrunt starts its program without a directory argument, beside the module's files.
     if (std::error_code ignored; std::filesystem::exists(out_.directory + "/terragrunt.hcl", ignored) &&
-                                 (out_.directory != "." || !driver::has_sources(out_.directory)))
+                                 (out_.directory != "." || !is_started_by_terragrunt()))
       return give_up("only Terragrunt has this unit's inputs and backend; run `terragrunt run -- compare` there");
     for (const std::string& option : request_.shared_options)
       if (std::error_code ignored;
