@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-# ctest-labels: terraform
+# ctest-labels: terraform services
 """`pravoc compare` with the real peers. To make a difference, the peer plans an edited twin of the root."""
 import json
 import pathlib
@@ -121,9 +121,10 @@ class Equal(CompareCase):
                           "3 roots: 1 equal", code=1)
         command = ("compare", f"-with={TERRAFORM}")
         self.assertIn("terragrunt run", self.project.run(*command, cwd="b", code=1).stdout)
-        through = self.project.run("run", "--", *command, cwd="b", program=peers.program("terragrunt"),
-                                   TG_TF_PATH=str(self.project.link("terraform")))
-        self.assertIn(": equal", through.stdout + through.stderr)
+        if terragrunt := peers.optional("terragrunt"):
+            through = self.project.run("run", "--", *command, cwd="b", program=terragrunt,
+                                       TG_TF_PATH=str(self.project.link("terraform")))
+            self.assertIn(": equal", through.stdout + through.stderr)
 
     def test_several_roots(self):
         self.project.write({"a/main.tf": data("a"), "b/main.tf": 'module "m" { source = "../modules/m" }\n',
