@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <map>
+#include <tuple>
 
 #include <llvm/ADT/StringMap.h>
 
@@ -9,10 +10,10 @@
 
 namespace pravo::runtime {
 
-void merge_dependencies(std::span<const DependencyMerge> objects, OnCycle on_cycle) {
+void merge_dependencies(std::span<const DependencyMerge> objects) {
   auto is_current = [&](const DependencyMerge& merge) {
     // A recorded dependency that is no longer configured may contradict another resource's new one.
-    if (!merge.configured) return on_cycle == OnCycle::KeepRecorded;
+    if (!merge.configured) return !merge.is_unchanged;
     return merge.object->dependencies && *merge.object->dependencies == *merge.configured;
   };
   if (std::ranges::all_of(objects, is_current)) return;
@@ -21,10 +22,10 @@ void merge_dependencies(std::span<const DependencyMerge> objects, OnCycle on_cyc
   auto vertex = [&](std::string_view name) { return vertices.try_emplace(name, vertices.size()).first->second; };
   std::vector<RankedEdge> edges;
   std::vector<Str> targets;  // by edge
-  auto add_edges = [&](uint32_t from, const DependencyList& list, bool wins) {
+  auto add_edges = [&](uint32_t from, const DependencyList& list, uint8_t rank) {
     if (!list) return;
     for (const Str& name : *list) {
-      edges.push_back({from, vertex(name.view()), uint8_t(wins ? 0 : 1)});
+      edges.push_back({from, vertex(name.view()), rank});
       targets.push_back(name);
     }
   };
@@ -34,15 +35,15 @@ void merge_dependencies(std::span<const DependencyMerge> objects, OnCycle on_cyc
     size_t end_edge = 0;
     std::vector<InstanceObject*> objects;
   };
-  std::map<std::pair<uint32_t, DependencyList>, Shared> lists;
+  std::map<std::tuple<uint32_t, DependencyList, bool>, Shared> lists;
   for (const DependencyMerge& merge : objects) {
     const uint32_t from = vertex(merge.resource);
-    Shared& shared = lists[{from, merge.object->dependencies}];
+    Shared& shared = lists[{from, merge.object->dependencies, merge.is_unchanged}];
     shared.objects.push_back(merge.object);
     if (shared.objects.size() > 1) continue;
     shared.first_edge = edges.size();
-    add_edges(from, merge.object->dependencies, on_cycle == OnCycle::KeepRecorded);
-    add_edges(from, merge.configured, on_cycle == OnCycle::KeepConfigured);
+    add_edges(from, merge.object->dependencies, merge.is_unchanged ? 2 : 0);
+    add_edges(from, merge.configured, 1);
     shared.end_edge = edges.size();
   }
 

@@ -13,12 +13,11 @@ struct DependencyMerge {
   std::string resource;  // without instance keys
   InstanceObject* object = nullptr;
   DependencyList configured;
+  bool is_unchanged = false;  // it is known to match its configuration, and so uses nothing else
 };
 
-// Which dependencies stay where the two together form a cycle.
-enum class OnCycle : uint8_t { KeepRecorded, KeepConfigured };
-
-void merge_dependencies(std::span<const DependencyMerge> objects, OnCycle on_cycle);
+// Where the two together form a cycle, the recorded dependencies stay, except those of unchanged objects.
+void merge_dependencies(std::span<const DependencyMerge> objects);
 
 // A recorded dependency that the configuration no longer has; null if there is none.
 const Str* dropped_dependency(const DependencyList& recorded, const DependencyList& configured);

@@ -335,7 +335,9 @@ void PlanWalk::refresh_metadata(const InstanceAddress& where, const std::string&
     if (unchanged && dropped_dependency(object.dependencies, configured) == nullptr)
       object.dependencies = std::move(configured);
     else if (configured || object.dependencies)
-      (unchanged ? drops_ : merges_).push_back({resource.address.static_text(), &object, std::move(configured)});
+      (unchanged ? drops_ : merges_)
+          .push_back({resource.address.static_text(), &object, std::move(configured),
+                      pre_destroy_.unchanged.contains(&object)});
   };
   if (paths_)
     dependency_updates_.emplace_back(update);
@@ -348,7 +350,7 @@ void PlanWalk::finish_prior() {
   drop_dependencies(plan_.prior, std::move(drops_), merges_);
   // Providers answer in any order, which must not decide where a cycle is broken.
   std::ranges::stable_sort(merges_, {}, &DependencyMerge::resource);
-  merge_dependencies(merges_, options_.mode == PlanMode::Destroy ? OnCycle::KeepConfigured : OnCycle::KeepRecorded);
+  merge_dependencies(merges_);
   // Data sources are read anew each time: what the configuration no longer reads is forgotten.
   std::vector<InstanceAddress> data;
   plan_.prior.for_each([&](const StateResource& resource) {

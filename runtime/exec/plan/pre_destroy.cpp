@@ -256,6 +256,7 @@ class PreDestroyWalk : public Walk {
       reporter_.ended(subject.address, {}, Observer::Operation::Refresh, id_of(current), subject.since, !output.failed);
     if (!accept(subject, output.messages, output.failed, current)) return;
     if (was_read && !current.is_null()) record_refresh(subject, *record, current, output.refreshed);
+    if (record != nullptr && record->dependencies && output.action == Action::NoOp) out_.unchanged.insert(record);
     const Value planned = with_ignored_marks(with_sensitive_of(output.planned, subject.config), current, subject.info);
     finish(subject.task, with_open_echoes(block, with_schema_marks(block, planned)), output.action != Action::NoOp);
   }

@@ -15,6 +15,7 @@ namespace pravo::runtime {
 // What the plan of the destroy need not do again.
 struct PreDestroy {
   llvm::DenseSet<const InstanceObject*> refreshed;  // of the prior state
+  llvm::DenseSet<const InstanceObject*> unchanged;  // an ordinary plan would leave them alone
   std::set<InstanceAddress> read;                   // data sources
   std::shared_ptr<SharedProviders> providers;
 };

@@ -103,6 +103,13 @@ class References(OrderCase):
 
 
 class Cycles(OrderCase):
+    def test_a_destroy_follows_the_state_past_an_unapplied_reversal(self):
+        for refresh in ("-refresh=true", "-refresh=false"):
+            self.start(thing("a") + thing("b", "input = terraform_data.a.id"))
+            self.apply()
+            self.write(thing("a", "input = terraform_data.b.id") + thing("b"))
+            self.assert_before(self.events("-destroy", refresh), "delete b", "delete a")
+
     def test_modules_that_name_each_other_by_key_are_ordered_by_their_outputs(self):
         module = 'variable "peer" {}\n' + thing("own", runs("true")) + thing("link", "input = var.peer")
         self.start({"main.tf": "".join(call(name, "count = 1", f"peer = module.{other}[count.index].id", source="m")
