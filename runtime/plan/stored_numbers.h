@@ -11,4 +11,7 @@ namespace pravo::runtime {
 // Terraform calls its built-in provider without that protocol, so `terraform_data` keeps the sign.
 Value with_stored_numbers(const Value& value, bool keeps_negative_zero = false);
 
+// Terraform's plan keeps a fraction that fits a double as one, so an output has its shortest text.
+Value with_planned_fractions(const Value& value);
+
 }  // namespace pravo::runtime

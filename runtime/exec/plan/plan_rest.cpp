@@ -283,6 +283,9 @@ void PlanWalk::run_output(TaskId id) {
   OutputChange change;
   change.name = name;
   auto before = plan_.prior.outputs.find(name);
+  // An output that was unknown at plan is recorded with all digits.
+  if (!paths_ && (before == plan_.prior.outputs.end() || !before->second.value.without_deep_marks().equals_raw(after)))
+    after = with_planned_fractions(after);
   bool was_sensitive = false;
   if (before != plan_.prior.outputs.end()) {
     change.before = before->second.value.without_deep_marks();
