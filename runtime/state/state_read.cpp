@@ -405,7 +405,7 @@ std::optional<State> parse_state(std::string_view text, std::string_view name, D
                                  const AddressSyntax& syntax) {
   State state;
   state.addresses = &syntax;
-  if (text.find_first_not_of(" \t\r\n") == std::string_view::npos) return state;
+  if (text.empty()) return state;
   state.one_line = text.starts_with(R"({"version":4,"terraform_version":")");
   StateParser parser(text);
   bool good = parser.run(state);
@@ -420,7 +420,8 @@ std::optional<State> parse_state(std::string_view text, std::string_view name, D
     auto report = diags.emit({}, diag::StateDamaged, name, parser.error());
     if (const auto fault = find_json_fault(text, parser.offset()))
       report.help(std::string(text_fault_remedy(*fault)));
-    else if (text[text.find_first_not_of(" \t\r\n")] != '{')
+    else if (const size_t first = text.find_first_not_of(" \t\r\n");
+             first == std::string_view::npos || text[first] != '{')
       report.help("the file does not start with a JSON object; check that the path is correct");
     return std::nullopt;
   }
