@@ -254,7 +254,7 @@ TEST_CASE("what a state says") {
 
 TEST_CASE("damaged, truncated and newer states are refused") {
   CHECK(errors_of("") == "");
-  CHECK(errors_of("  \n") == "");
+  CHECK(errors_of("  \n").starts_with("state-damaged"));
   CHECK(errors_of(R"({"version":5,"anything":{"new":1}})")
             .starts_with("state-version: `terraform.tfstate` has state format version 5"));
   CHECK(errors_of(R"({"version":3,"modules":[]})").starts_with("state-version"));
