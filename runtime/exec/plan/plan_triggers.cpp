@@ -50,6 +50,24 @@ InstId switch_of_trigger(const ModuleBody& body, InstId use) {
   return is_enabled_switch(body, expand) ? expand : InstId();
 }
 
+// Whether a configuration reads the marked `output` of a `terraform_data`, outside of `sensitive()`.
+bool has_mark_that_terraform_loses(Interpreter& interpreter, InstanceTable& instances, ValueRef config) {
+  bool found = false;
+  ValueTracer tracer(interpreter);
+  tracer.trace(config, {}, [&](const ValueTracer::Step& source) {
+    const ValueRef& object = source.value;
+    const ResourceInfo* info = resource_of(object.module->body(), object.inst);
+    if (info == nullptr || interpreter.program().text(info->type) != "terraform_data" ||
+        (!source.part.attribute().empty() && source.part.attribute() != "output"))
+      return;
+    for (uint32_t user = source.user; user != ValueTracer::kNoUser; user = tracer.step(user).user)
+      if (tracer.step(user).value.instruction().kind == OpKind::MarkAdd) return;
+    const std::vector<Row>& rows = instances.group(*object.module, object.instruction().payload).rows;
+    found |= object.row < rows.size() && any(rows[object.row].value.deep_marks());
+  });
+  return found;
+}
+
 }  // namespace
 
 bool PlanWalk::triggered(TaskId id, const ResourceInfo& info, bool& waits, bool& failed) {
@@ -158,13 +176,13 @@ bool PlanWalk::trigger_changes(ModuleInstance& module, uint32_t row, InstId use,
     if (rows[r] == UINT32_MAX) continue;
     const InstanceChange& change = plan_.changes[rows[r]];
     if (key && domain_of(module, resource).key(r) != *key) continue;
-    bool acts = change.action == Action::Update || is_replace(change.action);
-    if (!acts) continue;
-    if (!instances_.group(module, resource).rows[r].changed) {
-      if (!paths_ && !with_sensitive_of(change.before, change.after).equals_raw(change.before))
-        diags_.emit(body.range(use), diag::MarkOnTrigger, change.address.to_string());
-      continue;
-    }
+    const bool changes_value = instances_.group(module, resource).rows[r].changed;
+    if (!paths_ && any(change.after.deep_marks()) &&
+        (changes_value
+             ? has_mark_that_terraform_loses(interpreter_, instances_, config_of_instance(module, resource, r))
+             : !with_sensitive_of(change.before, change.after).equals_raw(change.before)))
+      diags_.emit(body.range(use), diag::MarkOnTrigger, change.address.to_string());
+    if (!changes_value || (change.action != Action::Update && !is_replace(change.action))) continue;
     if (path.empty()) return true;
     const std::optional<Value> before = watched_part(change.before, path);
     const std::optional<Value> after = watched_part(change.after, path);

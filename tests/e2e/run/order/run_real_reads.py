@@ -62,11 +62,14 @@ class BothPrograms(OrderCase):
         others = thing("a", 'input = sensitive("s")') + thing(
             "c", block("lifecycle", "replace_triggered_by = [terraform_data.b]"))
         self.start(others + thing("b", "input = terraform_data.a.output"))
+        self.assertIn("[mark-on-trigger]", self.pravoc("plan").stderr)
         self.terraform("apply", "-auto-approve")
+        self.assertIn("[mark-on-trigger]", self.pravoc("plan", "-replace=terraform_data.a").stderr)
         self.assertIn("[mark-on-trigger]", self.pravoc("plan").stderr)
         self.write(others + thing("b", "input = sensitive(terraform_data.a.output)"))
         self.assertIn("0 destroyed", self.apply().stdout)
         self.terraform("plan", "-detailed-exitcode")
+        self.assertEqual(self.pravoc("plan", "-replace=terraform_data.a").stderr, "")
 
 
 ReadsInTerraform = with_terraform(Reads)
