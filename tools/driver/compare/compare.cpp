@@ -105,7 +105,9 @@ class RootComparer {
       return give_up("there is no such directory");
     if (std::error_code ignored; std::filesystem::exists(out_.directory + "/terragrunt.hcl", ignored) &&
                                  (out_.directory != "." || !is_started_by_terragrunt()))
-      return give_up("only Terragrunt has this unit's inputs and backend; run `terragrunt run -- compare` there");
+      return give_up(
+          "only Terragrunt has this unit's inputs and backend; run `terragrunt run -- compare` there, "
+          "with TG_TF_PATH set to a link to pravoc named `terraform`");
     for (const std::string& option : request_.shared_options)
       if (std::error_code ignored;
           option.starts_with("-state=") &&
