@@ -177,7 +177,8 @@ bool PlanWalk::trigger_changes(ModuleInstance& module, uint32_t row, InstId use,
     const InstanceChange& change = plan_.changes[rows[r]];
     if (key && domain_of(module, resource).key(r) != *key) continue;
     const bool changes_value = instances_.group(module, resource).rows[r].changed;
-    if (!paths_ && any(change.after.deep_marks()) &&
+    // Without a key, every instance of the watching resource would find the same.
+    if (!paths_ && (key || row == 0) && any(change.after.deep_marks()) &&
         (changes_value
              ? has_mark_that_terraform_loses(interpreter_, instances_, config_of_instance(module, resource, r))
              : !with_sensitive_of(change.before, change.after).equals_raw(change.before)))
