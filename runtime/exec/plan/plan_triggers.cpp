@@ -18,10 +18,12 @@ InstId subject_of_trigger(const ModuleBody& body, InstId use) {
   return at;
 }
 
-// The part of a value at a path; unknown if something on the way is. Nothing if it is absent.
-std::optional<Value> watched_part(const Value& value, const Path& path) {
+// The part of a value at a path; unknown if something on the way is. Nothing if it is absent. Terraform also finds
+// nothing in an unknown value without a type.
+std::optional<Value> watched_part(const Value& value, const Path& path, bool as_terraform) {
   const Value* part = &value;
   for (const PathStep& step : path) {
+    if (part->is_unknown() && as_terraform && part->type().is_dynamic()) return std::nullopt;
     if (part->is_unknown()) break;
     part = follow_path(*part, {&step, 1});
     if (part == nullptr) return std::nullopt;
@@ -185,8 +187,8 @@ bool PlanWalk::trigger_changes(ModuleInstance& module, uint32_t row, InstId use,
       diags_.emit(body.range(use), diag::MarkOnTrigger, change.address.to_string());
     if (!changes_value || (change.action != Action::Update && !is_replace(change.action))) continue;
     if (path.empty()) return true;
-    const std::optional<Value> before = watched_part(change.before, path);
-    const std::optional<Value> after = watched_part(change.after, path);
+    const std::optional<Value> before = watched_part(change.before, path, !paths_);
+    const std::optional<Value> after = watched_part(change.after, path, !paths_);
     if (before && after ? before->equals_raw(*after) : !before && !after) continue;
     const bool misses_before = !paths_ && is_spelt_for_other_type(change.before, path);
     const bool misses_after =
