@@ -61,7 +61,7 @@ class RootComparer {
     if (check_directory() && find_peer() && check_workspace() &&
         plan(ours_, request_.own_options, out_.pravoc_seconds) && check_coverage() &&
         plan(peer_, {}, out_.peer_seconds)) {
-      out_.objects = peer_.changes.objects.size();
+      out_.objects = (peer_.changes.objects.empty() ? peer_.changes.drift : peer_.changes.objects).size();
       out_.outputs = peer_.changes.outputs.size();
       out_.differences = change_differences(peer_.changes, ours_.changes);
       name_deviations(out_.differences, {peer_.changes, ours_.changes, ours_.messages, request_.targets});
@@ -107,7 +107,8 @@ class RootComparer {
                                  (out_.directory != "." || !is_started_by_terragrunt()))
       return give_up(
           "only Terragrunt has this unit's inputs and backend; run `terragrunt run -- compare` there, "
-          "with TG_TF_PATH set to a link to pravoc named `terraform`");
+          "with TG_TF_PATH set to a link to pravoc named `terraform`, and `compare` in the commands of its "
+          "`extra_arguments`");
     for (const std::string& option : request_.shared_options)
       if (std::error_code ignored;
           option.starts_with("-state=") &&
