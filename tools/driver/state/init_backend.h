@@ -16,8 +16,8 @@ struct BackendInitOptions : MigrateOptions {
 
 struct InitializedBackend {
   std::optional<runtime::State> state;  // of the current workspace; nothing after an error
-  size_t copied = 0;
-  size_t retired = 0;  // local states that became backups
+  std::vector<std::string> copied;      // the names of the sources
+  size_t retired = 0;                   // local states that became backups
   bool valid_arguments = true;
   bool was_recorded = false;  // the directory had a backend already
   std::string configured;     // the type of the backend, if its record is new or has changed

@@ -249,7 +249,7 @@ bool StateMigration::copy(Transfer& transfer, StateManager& source, State& state
   if (arrived != true) return false;
   transfer.arrived_serial = serial;
   transfer.is_copied = true;
-  ++copied_;
+  copied_.push_back(place_name(from_, transfer.source));
   return true;
 }
 

@@ -30,7 +30,7 @@ class StateMigration {
   // Once the destination is recorded: turns the files of an implicit source into backups.
   void retire_sources();
 
-  size_t copied() const { return copied_; }
+  const std::vector<std::string>& copied() const { return copied_; }  // the names of the sources
   size_t retired() const { return retired_; }
 
  private:
@@ -57,7 +57,7 @@ class StateMigration {
   const MigrateOptions& options_;
   Diagnostics& diags_;
   std::vector<Transfer> transfers_;
-  size_t copied_ = 0;
+  std::vector<std::string> copied_;
   size_t retired_ = 0;
 };
 

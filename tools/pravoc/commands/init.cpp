@@ -89,16 +89,18 @@ bool generate_packages(driver::Compilation& compilation, provider::Registry& pro
 }
 
 std::string copied_text(const driver::InitializedBackend& backend) {
-  std::string_view advice = backend.retired > 0 ? "the source is now a backup"
-                                                : "the source was kept, so delete it once you have checked the copy";
+  std::string advice = backend.retired > 0
+                           ? "the source is now a backup"
+                           : fmt::format("the source was kept, so delete `{}` once you have checked the copy",
+                                         fmt::join(backend.copied, "`, `"));
   if (!backend.state) advice = "the migration is incomplete, and the source is still in use";
-  return fmt::format("Copied {} state{}; {}.", backend.copied, backend.copied == 1 ? "" : "s", advice);
+  return fmt::format("Copied {} state{}; {}.", backend.copied.size(), backend.copied.size() == 1 ? "" : "s", advice);
 }
 
 void report_backend(const driver::InitializedBackend& backend, const InitOptions& options, InstallUi& ui) {
   if (!backend.configured.empty() && backend.was_recorded && (options.migrate || options.force_copy))
     ui.step("backend_reconfigure", "Backend configuration changed!");
-  if (backend.copied > 0)
+  if (!backend.copied.empty())
     ui.say(copied_text(backend));
   else if (backend.retired > 0)
     ui.say("The backend has the local state already; the local file is now a backup.");
