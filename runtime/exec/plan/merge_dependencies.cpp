@@ -10,10 +10,11 @@
 
 namespace pravo::runtime {
 
-void merge_dependencies(std::span<const DependencyMerge> objects) {
+void merge_dependencies(std::span<const DependencyMerge> objects, bool for_destroy) {
+  enum Rank : uint8_t { Certain, OnlyRecorded, OnlyConfigured, Obsolete };
   auto is_current = [&](const DependencyMerge& merge) {
     // A recorded dependency that is no longer configured may contradict another resource's new one.
-    if (!merge.configured) return !merge.is_unchanged;
+    if (!merge.configured) return !for_destroy;
     return merge.object->dependencies && *merge.object->dependencies == *merge.configured;
   };
   if (std::ranges::all_of(objects, is_current)) return;
@@ -22,10 +23,10 @@ void merge_dependencies(std::span<const DependencyMerge> objects) {
   auto vertex = [&](std::string_view name) { return vertices.try_emplace(name, vertices.size()).first->second; };
   std::vector<RankedEdge> edges;
   std::vector<Str> targets;  // by edge
-  auto add_edges = [&](uint32_t from, const DependencyList& list, uint8_t rank) {
+  auto add_edges = [&](uint32_t from, const DependencyList& list, const auto& rank_of) {
     if (!list) return;
     for (const Str& name : *list) {
-      edges.push_back({from, vertex(name.view()), rank});
+      edges.push_back({from, vertex(name.view()), rank_of(name)});
       targets.push_back(name);
     }
   };
@@ -42,8 +43,13 @@ void merge_dependencies(std::span<const DependencyMerge> objects) {
     shared.objects.push_back(merge.object);
     if (shared.objects.size() > 1) continue;
     shared.first_edge = edges.size();
-    add_edges(from, merge.object->dependencies, merge.is_unchanged ? 2 : 0);
-    add_edges(from, merge.configured, 1);
+    add_edges(from, merge.object->dependencies, [&](const Str& name) {
+      if (!for_destroy ||
+          (merge.configured && std::ranges::binary_search(*merge.configured, name.view(), {}, &Str::view)))
+        return Certain;
+      return merge.is_unchanged ? Obsolete : OnlyRecorded;
+    });
+    add_edges(from, merge.configured, [](const Str&) { return OnlyConfigured; });
     shared.end_edge = edges.size();
   }
 

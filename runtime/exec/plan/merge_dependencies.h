@@ -16,8 +16,9 @@ struct DependencyMerge {
   bool is_unchanged = false;  // it is known to match its configuration, and so uses nothing else
 };
 
-// Where the two together form a cycle, the recorded dependencies stay, except those of unchanged objects.
-void merge_dependencies(std::span<const DependencyMerge> objects);
+// Where the two together form a cycle, the recorded dependencies stay, except those of unchanged objects. For a
+// destroy, the configuration also decides between recorded ones.
+void merge_dependencies(std::span<const DependencyMerge> objects, bool for_destroy);
 
 // A recorded dependency that the configuration no longer has; null if there is none.
 const Str* dropped_dependency(const DependencyList& recorded, const DependencyList& configured);

@@ -353,7 +353,7 @@ void PlanWalk::finish_prior() {
   drop_dependencies(plan_.prior, std::move(drops_), merges_);
   // Providers answer in any order, which must not decide where a cycle is broken.
   std::ranges::stable_sort(merges_, {}, &DependencyMerge::resource);
-  merge_dependencies(merges_);
+  merge_dependencies(merges_, options_.mode == PlanMode::Destroy);
   // Data sources are read anew each time: what the configuration no longer reads is forgotten.
   std::vector<InstanceAddress> data;
   plan_.prior.for_each([&](const StateResource& resource) {

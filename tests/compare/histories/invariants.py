@@ -87,8 +87,9 @@ def dependents_are_destroyed_first(run):
     configured, deleted = run.step.configuration.edges(), run.planned("delete")
     destroying = "-destroy" in run.step.options
     consistent = not has_cycle(configured | run.earlier_edges)
-    # Where old and new dependencies contradict each other, `destroy` follows the new ones and `apply` the old ones.
-    edges = set(configured) if consistent or destroying else set()
+    # Where old and new dependencies contradict each other, the old ones count. `destroy` drops those that are
+    # neither configured nor used any more.
+    edges = set(configured) if consistent else configured & run.earlier_edges if destroying else set()
     old_ones_count = consistent or (run.converged and not destroying)
     if old_ones_count and run.converged:
         edges |= run.earlier_edges
@@ -98,7 +99,7 @@ def dependents_are_destroyed_first(run):
                if c["change"]["before"] and (address in wanted or run.converged and "refactor" not in run.step.edits)}
     for dependent, dependency in itertools.permutations(deleted, 2):
         by_edge = tuple(run.step.configuration.node(run.label(name)) for name in (dependent, dependency)) in edges
-        by_id = old_ones_count and dependency in referenced_ids(run.before.objects[dependent])
+        by_id = (consistent or run.converged) and dependency in referenced_ids(run.before.objects[dependent])
         if by_id or (by_edge and {dependent, dependency} <= current):
             hold(run.precedes(("delete", dependent), ("delete", dependency)), "dependents are destroyed first",
                  f"{run.label(dependent)} ({dependent}) depends on {run.label(dependency)} ({dependency})")
