@@ -30,6 +30,13 @@ enum class JsonStrings : uint8_t {
 SyntaxTree parse_json(const SourceManager& sources, FileId file, Diagnostics& diags,
                       JsonStrings strings = JsonStrings::Templates);
 
+// Parses a file as JSON if its name ends in `.json`, and as native syntax otherwise.
+inline SyntaxTree parse_file(const SourceManager& sources, FileId file, Diagnostics& diags,
+                             JsonStrings strings = JsonStrings::Templates) {
+  return sources.name(file).ends_with(".json") ? parse_json(sources, file, diags, strings)
+                                               : parse_native(sources, file, diags);
+}
+
 // Parses one native expression that is the whole file (console, -var, tests).
 SyntaxTree parse_expression(const SourceManager& sources, FileId file, Diagnostics& diags);
 

@@ -56,8 +56,7 @@ void read_file_of_arguments(const std::string& path, bool local, SourceManager& 
   std::optional<FileId> file = add_file(read_file(path), path, true, sources, diags);
   if (!file) return;
   Diagnostics faults;
-  hcl::SyntaxTree tree = path.ends_with(".json") ? hcl::parse_json(sources, *file, faults, hcl::JsonStrings::Literal)
-                                                 : hcl::parse_native(sources, *file, faults);
+  hcl::SyntaxTree tree = hcl::parse_file(sources, *file, faults, hcl::JsonStrings::Literal);
   append_without_text(diags, faults, sources);
   if (faults.has_errors() || !tree.root.valid()) return;
   FileContext context{sources, names, diags, tree};

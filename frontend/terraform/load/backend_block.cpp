@@ -19,8 +19,7 @@ void add_backend_file(BackendBlock& block, FileText text, const std::string& nam
   const std::optional<FileId> file = add_file(std::move(text), name, true, sources, diags);
   if (!file) return;
   Diagnostics faults;
-  hcl::SyntaxTree tree = name.ends_with(".json") ? hcl::parse_json(sources, *file, faults, hcl::JsonStrings::Literal)
-                                                 : hcl::parse_native(sources, *file, faults);
+  hcl::SyntaxTree tree = hcl::parse_file(sources, *file, faults, hcl::JsonStrings::Literal);
   append_without_text(diags, faults, sources);
   if (faults.has_errors() || !tree.root.valid()) return;
   FileContext context{sources, names, diags, tree};

@@ -52,7 +52,7 @@ void decode(SourceManager& sources, Names& names, Diagnostics& diags, Configurat
             std::string_view text, bool json, bool override_file) {
   FileId file = sources.add(json ? "main.tf.json" : "main.tf", std::string(text));
   hcl::SyntaxTree& tree = configuration.trees.emplace_back();
-  tree = json ? hcl::parse_json(sources, file, diags) : hcl::parse_native(sources, file, diags);
+  tree = hcl::parse_file(sources, file, diags);
   FileContext context{sources, names, diags, tree, override_file};
   Module& root = configuration.root();
   if (!override_file) {

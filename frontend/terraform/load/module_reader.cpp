@@ -70,9 +70,7 @@ class ModuleReader {
   void add_files(AddedFiles& added, std::vector<ParsedFile>& parsed, size_t& primaries) {
     for (AddedFiles::File& file : added.files) {
       file.id = sources_.add(join_path(module_.directory, "(generated) " + file.name), file.text);
-      hcl::SyntaxTree& tree = configuration_.trees.emplace_back(file.name.ends_with(".json")
-                                                                    ? hcl::parse_json(sources_, file.id, diags_)
-                                                                    : hcl::parse_native(sources_, file.id, diags_));
+      hcl::SyntaxTree& tree = configuration_.trees.emplace_back(hcl::parse_file(sources_, file.id, diags_));
       if (is_override_name(file.name)) {
         parsed.push_back({file.id, &tree});
         continue;

@@ -140,11 +140,6 @@ class SecretFinder {
   std::vector<SourceRange>& out_;
 };
 
-hcl::SyntaxTree parse_in_its_syntax(const SourceManager& sources, FileId file, Diagnostics& diags) {
-  return sources.name(file).ends_with(".json") ? hcl::parse_json(sources, file, diags)
-                                               : hcl::parse_native(sources, file, diags);
-}
-
 // With an override file, the mark of a variable and its default can be in different files.
 std::set<std::string> variables_marked_elsewhere(const SourceManager& sources, FileId file) {
   const auto directory_of = [](std::string_view path) { return path.substr(0, path.rfind('/') + 1); };
@@ -156,7 +151,7 @@ std::set<std::string> variables_marked_elsewhere(const SourceManager& sources, F
         !(load::is_override_name(own) || load::is_override_name(other)))
       continue;
     Diagnostics reported_before;
-    const hcl::SyntaxTree tree = parse_in_its_syntax(sources, FileId(i), reported_before);
+    const hcl::SyntaxTree tree = hcl::parse_file(sources, FileId(i), reported_before);
     if (std::vector<SourceRange> unused; tree.root.valid()) SecretFinder(sources, tree, marked, unused).run();
   }
   return marked;
@@ -226,7 +221,7 @@ std::vector<SourceRange> find_secrets(const SourceManager& sources, FileId file,
   const std::string_view name = sources.name(file);
   if (!load::is_configuration_name(name) && !name.ends_with("pravoc.hcl")) return out;
   Diagnostics reported_before;
-  tree = parse_in_its_syntax(sources, file, reported_before);
+  tree = hcl::parse_file(sources, file, reported_before);
   std::set<std::string> marked = variables_marked_elsewhere(sources, file);
   if (tree.root.valid()) SecretFinder(sources, tree, marked, out).run();
   if (reported_before.has_errors()) add_unparsed_secrets(sources.text(file), file, out);

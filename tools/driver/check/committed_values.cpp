@@ -70,9 +70,7 @@ void add_variable_files(const std::string& root, const std::string& inner, std::
 
 void report_in_file(SourceManager& sources, FileId file, Diagnostics& diags) {
   Diagnostics syntax_errors;
-  const bool is_json = sources.name(file).ends_with(".json");
-  const hcl::SyntaxTree tree = is_json ? hcl::parse_json(sources, file, syntax_errors, hcl::JsonStrings::Literal)
-                                       : hcl::parse_native(sources, file, syntax_errors);
+  const hcl::SyntaxTree tree = hcl::parse_file(sources, file, syntax_errors, hcl::JsonStrings::Literal);
   query::report_hard_coded_secrets(sources, tree, diags);
 }
 

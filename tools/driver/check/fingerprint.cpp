@@ -126,10 +126,8 @@ class AnchorFinder {
     file_ = file;
     if (sources_.name(file).ends_with(".cue"))
       tokens_ = cue::tokenize(sources_, file, cue::Extent::Whole, reported_before);
-    else if (sources_.name(file).ends_with(".json"))
-      tree_ = hcl::parse_json(sources_, file, reported_before, hcl::JsonStrings::Literal);
     else
-      tree_ = hcl::parse_native(sources_, file, reported_before);
+      tree_ = hcl::parse_file(sources_, file, reported_before, hcl::JsonStrings::Literal);
   }
 
   const SourceManager& sources_;

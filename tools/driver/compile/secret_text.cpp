@@ -49,8 +49,7 @@ std::vector<SourceRange> SecretText::masked_ranges(SourceRange within) {
   const bool json = name.ends_with(".json") && (load::is_configuration_name(name) || load::is_test_name(name));
   if (json || load::is_configuration_name(name) || name.ends_with(".hcl")) {
     if (Diagnostics ignored; !tree_.root || tree_.file != within.file)
-      tree_ =
-          json ? hcl::parse_json(sources_, within.file, ignored) : hcl::parse_native(sources_, within.file, ignored);
+      tree_ = hcl::parse_file(sources_, within.file, ignored);
     query::add_likely_secrets(sources_, tree_, within, out);
   }
   query::add_url_credentials(sources_, within, out);
@@ -109,8 +108,7 @@ const std::vector<std::string_view>& SecretText::hard_coded() {
     const std::string_view name = sources_.name(file);
     if (!load::is_configuration_name(name) && name.find(".tfvars") == std::string_view::npos) continue;
     Diagnostics ignored;
-    const hcl::SyntaxTree tree =
-        name.ends_with(".json") ? hcl::parse_json(sources_, file, ignored) : hcl::parse_native(sources_, file, ignored);
+    const hcl::SyntaxTree tree = hcl::parse_file(sources_, file, ignored);
     for (const query::HardCodedSecret& secret : query::find_hard_coded_secrets(sources_, tree, {file, 0, UINT32_MAX}))
       hard_coded_->push_back(sources_.text(secret.range));
   }
