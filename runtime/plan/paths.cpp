@@ -86,6 +86,17 @@ Value keep_prior(const Value& prior, const Value& config, std::span<const PathSt
   return Value::map(config.type().element(), config.keys(), std::move(values));
 }
 
+// Whether `path` leads into an unknown value, which may turn out to have anything there. No path leads into a set.
+bool leads_into_unknown(const Value& value, std::span<const PathStep> path) {
+  const Value* at = &value;
+  for (const PathStep& step : path) {
+    if (at->is_unknown()) return !at->has_type(TypeKind::Set);
+    at = follow_path(*at, {&step, 1});
+    if (at == nullptr) break;
+  }
+  return false;
+}
+
 using AttributeTest = bool (*)(const SchemaAttribute&);
 
 // Whether a path ends at, or passes through, an attribute that satisfies `test`.
@@ -138,7 +149,8 @@ std::vector<Path> effective_replace_paths(const SchemaBlock& schema, std::span<c
   std::vector<Path> out;
   if (prior.is_null()) return out;
   for (const Path& path : requires_replace) {
-    if (passes_through(schema, path, [](const SchemaAttribute& attribute) { return attribute.write_only; })) {
+    if (leads_into_unknown(planned, path) ||
+        passes_through(schema, path, [](const SchemaAttribute& attribute) { return attribute.write_only; })) {
       out.push_back(path);
       continue;
     }
