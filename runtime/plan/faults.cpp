@@ -214,14 +214,30 @@ class CompatibilityFaults : public FaultList {
     return true;
   }
 
-  // Whether two elements of sets may be the same one.
-  static bool may_be(const Value& planned, const Value& actual) {
-    CompatibilityFaults inner;
-    inner.value(planned, actual, false);
-    return inner.faults_.empty();
+  // Whether each element of either set may be one of the other. `block` is their schema, if they are blocks.
+  static bool sets_correspond(const Value& planned, const Value& actual, const SchemaBlock* block) {
+    const auto may_be = [&](const Value& p, const Value& a) {
+      CompatibilityFaults inner;
+      if (block != nullptr)
+        inner.object(*block, p, a);
+      else
+        inner.value(p, a, false);
+      return inner.faults_.empty();
+    };
+    const auto is_kept = [&](const Value& p) {
+      return std::ranges::any_of(actual.elements(), [&](const Value& a) { return may_be(p, a); });
+    };
+    const auto was_planned = [&](const Value& a) {
+      return std::ranges::any_of(planned.elements(), [&](const Value& p) { return may_be(p, a); });
+    };
+    // Elements that were unknown may have become equal, so there may be fewer, never more.
+    return actual.length() <= planned.length() && std::ranges::all_of(planned.elements(), is_kept) &&
+           std::ranges::all_of(actual.elements(), was_planned);
   }
 
   void value(const Value& planned, const Value& actual, bool sensitive) {
+    // Terraform takes a null without a type as no promise, and providers are tested against that.
+    if (planned.is_null() && planned.has_type(TypeKind::Dynamic)) return;
     if (planned.is_unknown()) {
       if (!fits(planned, actual)) add("the new value contradicts what was known about it during plan");
       return;
@@ -266,17 +282,7 @@ class CompatibilityFaults : public FaultList {
         }
         return true;
       case ValueKind::Set:
-        // Elements that were unknown may have become equal, so there may be fewer, never more.
-        if (actual.length() > planned.length()) return false;
-        return std::all_of(planned.elements().begin(), planned.elements().end(),
-                           [&](const Value& p) {
-                             return std::any_of(actual.elements().begin(), actual.elements().end(),
-                                                [&](const Value& a) { return may_be(p, a); });
-                           }) &&
-               std::all_of(actual.elements().begin(), actual.elements().end(), [&](const Value& a) {
-                 return std::any_of(planned.elements().begin(), planned.elements().end(),
-                                    [&](const Value& p) { return may_be(p, a); });
-               });
+        return sets_correspond(planned, actual, nullptr);
       case ValueKind::Null:
       case ValueKind::Unknown:
       case ValueKind::Bool:
@@ -293,12 +299,10 @@ class CompatibilityFaults : public FaultList {
       object(schema.block, planned, actual);
       return;
     }
-    if (planned.is_null() || actual.is_null() || actual.is_unknown()) {
-      if (!planned.equals_raw(actual)) add("its blocks differ from the plan");
-      return;
-    }
+    // As in Terraform: providers confuse null with no blocks, and the legacy SDK computes blocks.
+    if (!planned.is_compound() || !actual.is_compound()) return;
     if (schema.nesting == NestingMode::Set) {
-      if (!inside(planned, actual)) add("its blocks differ from the plan");
+      if (!sets_correspond(planned, actual, &schema.block)) add("its blocks differ from the plan");
       return;
     }
     bool keyed = schema.nesting == NestingMode::Map;
