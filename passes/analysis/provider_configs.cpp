@@ -18,6 +18,16 @@ std::pair<std::string, std::string_view> split_name(std::string_view name) {
   return {provider_of_shorthand(name.substr(0, dot)), alias};
 }
 
+// The caller's name for the configuration that it passes to a module as this one, or null.
+const std::string* passed_name(const StaticModules& modules, uint32_t module, std::string_view address,
+                               std::string_view alias) {
+  if (modules[module].parent == UINT32_MAX) return nullptr;
+  const std::string* passed = nullptr;
+  for (const auto& [inner, outer] : modules.body(modules[module].parent).calls[modules[module].call].providers)
+    if (const auto name = split_name(inner); name.first == address && name.second == alias) passed = &outer;
+  return passed;
+}
+
 bool is_empty(const ModuleBody& body, const ProviderInfo& info) {
   const Inst& config = body.inst(body.operand(info.inst, 0));
   return config.kind == OpKind::Object && config.operand_count == 0 && !info.expand.valid();
@@ -111,12 +121,7 @@ ConfigIndex ProviderConfigs::resolve(uint32_t m, std::string address, std::strin
   while (true) {
     const ModuleBody& body = modules_.body(m);
     const StaticModule& module = modules_[m];
-    const std::pair<std::string, std::string>* passed = nullptr;
-    if (module.parent != UINT32_MAX)
-      for (const auto& entry : modules_.body(module.parent).calls[module.call].providers) {
-        auto [inner, inner_alias] = split_name(entry.first);
-        if (inner_alias == alias && inner == address) passed = &entry;
-      }
+    const std::string* passed = passed_name(modules_, m, address, alias);
     for (const ProviderInfo& info : body.providers) {
       std::string_view its_alias = info.alias.valid() ? program.text(info.alias) : std::string_view();
       if (its_alias != alias || info.address != address) continue;
@@ -130,7 +135,7 @@ ConfigIndex ProviderConfigs::resolve(uint32_t m, std::string address, std::strin
       return add({address, ProviderConfigAddress{{}, address, {}}.to_string(), 0, InstId()});
     }
     if (passed != nullptr) {
-      auto [outer, outer_alias] = split_name(passed->second);
+      auto [outer, outer_alias] = split_name(*passed);
       address = std::move(outer);
       alias = outer_alias;
     } else if (!alias.empty()) {
@@ -155,6 +160,8 @@ ConfigIndex ProviderConfigs::find(std::string_view name) {
   for (uint32_t m = 0; m < modules_.size(); ++m) {
     if (modules_[m].address != wanted->module) continue;
     ConfigIndex found = resolve(m, wanted->provider, wanted->alias);
+    // The caller may pass one in place of the module's former block. One that is merely inherited does not count.
+    if (passed_name(modules_, m, wanted->provider, wanted->alias) != nullptr) return found;
     return found != kNoConfig && configs_[found].name == name ? found : kNoConfig;
   }
   return kNoConfig;
