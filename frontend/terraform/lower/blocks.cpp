@@ -38,6 +38,12 @@ bool has_placeholder(const SchemaBlock& parent, const SchemaNestedBlock& nested)
          parent.block(nested.name) == nullptr;
 }
 
+bool may_be_taken_for_blocks(const SchemaAttribute& attribute) {
+  const Type& type = attribute.type;
+  return attribute.nested == nullptr && (type.kind() == TypeKind::List || type.kind() == TypeKind::Set) &&
+         type.element().kind() == TypeKind::Object && !type.has_dynamic();
+}
+
 }  // namespace
 
 // Whether a value is certainly not null, by the look of it.
@@ -117,6 +123,9 @@ void BodyLowering::add_attribute(BodyBuild& build, const load::Attribute& attrib
     // Where the schema takes any value there is nothing to look at, nor to name.
     if (const Type& wanted = constraint_type(*known); !wanted.is_dynamic())
       want_constraint(value, {wanted, {}}, fmt::format("`{}`", name));
+    // A run fills in the attributes that blocks omit. The objects of an argument must have them all.
+    if (may_be_taken_for_blocks(*known) && !null)
+      value = {add(OpKind::Convert, builder_.type(known->type), {value}, value.range), value.range};
   }
   build.names.push_back(attribute.name.id);
   build.values.push_back(value);
