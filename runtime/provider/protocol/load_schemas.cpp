@@ -1,4 +1,6 @@
 // A provider's schemas: from the cache, or from the provider itself.
+#include <algorithm>
+
 #include <fmt/format.h>
 #include <tfplugin6.pb.h>
 
@@ -50,6 +52,11 @@ std::shared_ptr<const SchemaStore> to_store(const Response& response, const Iden
   return SchemaStore::make(facts, std::move(parts));
 }
 
+// The legacy SDK reports a required argument as optional while the environment variable with its default is set.
+bool may_depend_on_environment(const ProviderSchema& schema) {
+  return std::ranges::any_of(schema.provider.attributes, &SchemaAttribute::required);
+}
+
 }  // namespace
 
 Plugin::Plugin(PluginOptions options) : options_(std::move(options)) {}
@@ -71,7 +78,7 @@ void Plugin::load_locked() {
   std::string fault;
   FileCache cache(options_.cache_directory, kSchemas, options_.executable);
   if (std::shared_ptr<const SchemaStore> cached = cache.read_schemas())
-    if (open(std::move(cached), fault)) return;
+    if (open(std::move(cached), fault) && !may_depend_on_environment(*schema_)) return;
 
   std::unique_ptr<PluginSession> session = open_session(faults_);
   std::string answer;
