@@ -11,6 +11,7 @@
 
 #include <llvm/ADT/DenseMap.h>
 #include <llvm/ADT/DenseSet.h>
+#include <llvm/ADT/STLExtras.h>
 
 namespace pravo::load {
 
@@ -100,7 +101,7 @@ class ProviderCheck {
                   fmt::format("required as `{}` here", text(first->second->local_name.id)));
         continue;
       }
-      warn_of_implied_block(i, required);
+      check_implied_block(i, required);
     }
   }
 
@@ -110,13 +111,22 @@ class ProviderCheck {
     return address.substr(std::string_view("hashicorp/").size());
   }
 
-  void warn_of_implied_block(uint32_t i, const RequiredProvider& required) {
+  void check_implied_block(uint32_t i, const RequiredProvider& required) {
     std::string_view implied = default_name(required);
     if (implied.empty() || implied == text(required.local_name.id)) return;
     NameId name = names_.find(implied);
     if (!name.valid()) return;
     auto at = declared_[i].blocks.find(name.index);
     if (at == declared_[i].blocks.end()) return;
+    // Terraform ignores the settings of such a block, so either choice could reach the wrong account.
+    const auto has_settings = [&](const auto& block) { return block.first.first == name.index; };
+    if (declared_[i].required.count(name.index) == 0 && llvm::any_of(declared_[i].configured, has_settings)) {
+      diags_.emit(at->second->header, diag::DuplicateDeclaration, "provider", short_provider_address(required.source))
+          .note(required.range, fmt::format("required as `{}` here", text(required.local_name.id)))
+          .help(fmt::format("Terraform ignores the settings of this block; remove it, or name it `{}` to use them",
+                            text(required.local_name.id)));
+      return;
+    }
     diags_
         .emit(required.range, diag::DuplicateRequirement, short_provider_address(required.source),
               text(required.local_name.id))
