@@ -44,6 +44,28 @@ def check_without_configuration(base):
     place.expect_no_plugin("without configuration")
 
 
+def check_schema_of_environment(base):
+    """An argument that was required when the schemas were cached may have a default from the environment now."""
+    place = Place(base, "environment", configuration='provider "fake" {}\nresource "fake_object" "a" {}')
+    for usage, code in (("required", 1), ("optional", 0)):
+        schemas = {"provider": {"block": {"attributes": {"name": {"type": "string", usage: True}}}},
+                   "resource_schemas": {"fake_object": {"block": {}}}}
+        file = place.path / f"{usage}.json"
+        file.write_text(json.dumps({"format_version": "1.0",
+                                    "provider_schemas": {"registry.terraform.io/hashicorp/fake": schemas}}))
+        answer = place.run("validate", FAKE_SCHEMAS=str(file))
+        expect(f"the argument is {usage}", answer.returncode == code == answer.stderr.count("[missing-argument]"), answer)
+
+
+def check_block_of_other_name(base):
+    """Terraform ignores a block whose name is not the required one, so its settings may be for another account."""
+    place = Place(base, "other-name", configuration=CONFIGURATION.replace("fake = {", "cloud = {"))
+    for name, code in (("fake", 1), ("cloud", 0)):
+        (place.path / "provider.tf").write_text(f'provider "{name}" {{ name = "east" }}')
+        answer = place.run("plan")
+        expect(f"a block named {name}", answer.returncode == code == answer.stderr.count("[duplicate-declaration]"), answer)
+
+
 def expect_lost(place, what, said, lost):
     """What may have been left behind is told, now and by the next runs, until somebody has looked."""
     expect(f"{what}: what it may have left behind", said.count("[possibly-created]") == int(lost)
@@ -241,6 +263,8 @@ def body(base):
     check_fault(base, "other-plan", "bug in the provider", objects=[])
     check_fault(base, "other-result", "bug in the provider", recorded=["another"])
     check_fault(base, "unknown-result", "still contains unknown values")
+    check_schema_of_environment(base)
+    check_block_of_other_name(base)
     check_meta(base)
     check_warnings(base)
     check_known_arguments(base)
