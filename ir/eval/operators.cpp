@@ -46,7 +46,7 @@ Result<Value> operand(std::string_view symbol, int operands, const Value& given,
   if (converted && !converted->is_null()) return converted;
   std::string place = fmt::format("{} operand of `{}`", operands == 1 ? "the" : "an", symbol);
   auto error = operand_fault(place, given, type, index);
-  if (!converted && converted.error().kind == EvalErrorKind::Value) error->kind = EvalErrorKind::Value;
+  if (!converted && converted.error().kind != EvalErrorKind::Type) error->kind = converted.error().kind;
   return error;
 }
 

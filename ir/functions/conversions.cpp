@@ -22,7 +22,7 @@ Result<Value> convert_to(const Call& call, const Type& type) {
     return call.wrong_type(
         0, fmt::format("cannot convert this {} to {}", call[0].type().friendly_name(), type.friendly_constraint()));
   std::string detail = call[0].kind() == ValueKind::String ? quoted(call[0].as_string()) : std::string();
-  return call.fault(0, error.text(), std::move(detail));
+  return call.fault(0, error.text(), std::move(detail), error.kind);
 }
 
 // As Terraform, which leaves the element type of an unknown result open although it could be told.
@@ -54,7 +54,10 @@ Result<Value> run_Convert(const Call& call, const Type&) {
   PRAVO_TRY(wanted, constraint(call));
   // As in Terraform, a mismatch is reported only once the value is known.
   if (call[0].is_unknown()) return Value::unknown(wanted.type.without_optional());
-  Result<Value> converted = convert_with_defaults(call[0], wanted);
+  // Unlike for a variable, Terraform converts before it applies the defaults, so a list keeps the order of a set.
+  Result<Value> converted = convert(call[0], wanted.type);
+  const bool converts_first = converted.ok() && call.host.dialect() != Dialect::OpenTofu;
+  converted = convert_with_defaults(converts_first ? *converted : call[0], wanted);
   if (converted) return converted;
   // A path goes by keys, which may be as secret as the call.
   const EvalError& error = converted.error();

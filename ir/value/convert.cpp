@@ -6,6 +6,7 @@
 #include <fmt/format.h>
 
 #include "ir/base/check.h"
+#include "ir/base/yaml_text.h"
 #include "ir/value/misfit.h"
 #include "ir/value/type_shape.h"
 #include "ir/value/value_node.h"
@@ -177,6 +178,8 @@ class Converter {
     std::string_view text = v.as_string();
     if (to.kind() == TypeKind::Number) {
       if (std::optional<Number> number = Number::parse(text)) return Value::number(std::move(*number));
+      // A well-formed number, which Terraform has a value for.
+      if (is_yaml_float(text)) return error(EvalErrorKind::Limit, "the number is out of range");
       return error(EvalErrorKind::Value,
                    secret_from_ == SIZE_MAX ? "a number is required, but this is a string" : "a number is required");
     }
@@ -339,7 +342,7 @@ class Converter {
       path_.push_back(PathStep::attribute(to.keys().str(i)));
       PRAVO_TRY(converted, run(*have, to.elements()[i]));
       path_.pop_back();
-      values.push_back(std::move(converted));
+      values.push_back(converted.is_null() ? converted.without_marks(MarkSet::Sensitive) : std::move(converted));
     }
     return Value::object(to.keys(), std::move(values));
   }
@@ -440,6 +443,9 @@ Result<Value> convert(const Value& value, const Type& target) {
     case ValueKind::Object:
       break;
   }
+  // Nulls lose their marks in a conversion, but not if the whole value needs none.
+  if (any(value.deep_marks()) && target.has_optional() && has_exact_type(value, target.without_optional()))
+    return value;
   return Converter(value, false).run(value, target);
 }
 

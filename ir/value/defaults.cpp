@@ -2,6 +2,7 @@
 #include <algorithm>
 
 #include "ir/value/convert.h"
+#include "ir/value/value_node.h"
 
 namespace pravo {
 
@@ -23,7 +24,6 @@ Value apply_to_elements(const Value& v, const Defaults& defaults) {
       if (index == i) inner = &child;
     elements.push_back(inner == nullptr ? v.element(i) : apply(v.element(i), *inner));
   }
-  // Filling may have made elements of different types; the conversion that follows makes them one again.
   return Value::tuple(std::move(elements));
 }
 
@@ -37,6 +37,8 @@ Value apply_to_entries(const Value& v, const Defaults& defaults) {
   }
   for (const auto& [name, value] : defaults.values) {
     const Value* have = v.find(name);
+    // Whether it turns out to be null or not, the result is not.
+    if (have != nullptr && have->is_unknown() && !value.is_null()) entries.emplace_back(name, have->refine_not_null());
     if (have != nullptr && !have->is_null()) continue;
     const Defaults* inner = named(defaults.attributes, name);
     Value filled = inner == nullptr ? value : apply(value, *inner);
@@ -46,16 +48,29 @@ Value apply_to_entries(const Value& v, const Defaults& defaults) {
   return Value::object(std::move(entries));
 }
 
+// Makes a filled tuple or object the kind of collection that it was, if its elements still have a common type. So a set
+// is sorted and deduplicated with its defaults, and the defaults in a map take the type of its elements.
+Value restore_collection(Value filled, ValueKind kind) {
+  if (kind == ValueKind::Tuple || kind == ValueKind::Object || filled.length() == 0) return filled;
+  Result<std::vector<Value>> elements = unify_values(filled.elements(), /*safe=*/false);
+  if (!elements) return filled;
+  const Type type = elements->front().type();
+  if (type.is_dynamic() || !std::ranges::all_of(*elements, [&](const Value& e) { return has_exact_type(e, type); }))
+    return filled;
+  if (kind == ValueKind::Map) return Value::map(type, filled.keys(), *std::move(elements));
+  return kind == ValueKind::Set ? Value::set(type, *std::move(elements)) : Value::list(type, *std::move(elements));
+}
+
 Value apply(const Value& v, const Defaults& defaults) {
   if (v.is_unknown() || v.is_null() || defaults.empty()) return v;
   switch (v.kind()) {
     case ValueKind::List:
     case ValueKind::Set:
     case ValueKind::Tuple:
-      return apply_to_elements(v, defaults).with_marks(v.marks());
+      return restore_collection(apply_to_elements(v, defaults), v.kind()).with_marks(v.marks());
     case ValueKind::Map:
     case ValueKind::Object:
-      return apply_to_entries(v, defaults).with_marks(v.marks());
+      return restore_collection(apply_to_entries(v, defaults), v.kind()).with_marks(v.marks());
     case ValueKind::Null:
     case ValueKind::Unknown:
     case ValueKind::Bool:
