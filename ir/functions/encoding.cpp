@@ -10,6 +10,7 @@
 #include "ir/functions/call.h"
 #include "ir/functions/gzip.h"
 #include "ir/value/json_codec.h"
+#include "ir/value/json_reader.h"
 
 namespace pravo::functions {
 
@@ -157,6 +158,14 @@ Result<Value> run_Jsondecode(const Call& call, const Type&) {
   Result<Value> value = decode_json(call.text(0));
   if (value) return value;
   if (value.error().kind == EvalErrorKind::Limit) return value;
+  // Terraform takes an extra closing bracket for the end of the text.
+  if (JsonReader reader(call.text(0)); reader.skip_value()) {
+    const size_t end = reader.text().find_first_not_of(" \t\r\n", reader.offset());
+    if (end != std::string_view::npos && (reader.text()[end] == ']' || reader.text()[end] == '}')) {
+      value = decode_json(reader.text().substr(0, end));
+      if (value) return value;
+    }
+  }
   return call.fault(0, "this is not valid JSON", value.error().message, value.error().kind);
 }
 

@@ -191,21 +191,21 @@ std::optional<std::string> yaml_timestamp(std::string_view text) {
   if (at == text.size()) return to_rfc3339(t);
   bool zoned = text[at] == 'T' || text[at] == 't';
   if (!zoned && text[at] != ' ') return std::nullopt;
-  ++at;
+  at = zoned ? at + 1 : std::min(text.find_first_not_of(' ', at), text.size());
   int64_t hour = number(1, 2, 0, 23);
   ok = ok && take(':');
   int64_t minute = number(1, 2, 0, 59);
   ok = ok && take(':');
   int64_t second = number(1, 2, 0, 59);
-  if (ok && at + 1 < text.size() && text[at] == '.' && text[at + 1] >= '0' && text[at + 1] <= '9')
+  if (ok && at + 1 < text.size() && (text[at] == '.' || text[at] == ',') && text[at + 1] >= '0' && text[at + 1] <= '9')
     for (++at; at < text.size() && text[at] >= '0' && text[at] <= '9'; ++at) {
     }
   if (zoned && ok && !take('Z')) {
     bool west = take('-');
     ok = west || take('+');
-    int64_t hours = number(2, 2, 0, 23);
+    int64_t hours = number(2, 2, 0, 24);
     ok = ok && take(':');
-    t.offset = (hours * 60 + number(2, 2, 0, 59)) * 60 * (west ? -1 : 1);
+    t.offset = (hours * 60 + number(2, 2, 0, 60)) * 60 * (west ? -1 : 1);
   }
   if (!ok || at != text.size()) return std::nullopt;
   t.seconds += hour * 3600 + minute * 60 + second - t.offset;

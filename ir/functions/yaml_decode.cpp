@@ -12,6 +12,7 @@
 #include "ir/functions/misreading.h"
 #include "ir/functions/timestamps.h"
 #include "ir/functions/yaml_event.h"
+#include "ir/value/convert.h"
 
 namespace pravo::functions {
 
@@ -95,6 +96,11 @@ class YamlReader {
     auto event = std::make_unique<YamlEvent>();
     if (!parser_.next(*event)) {
       std::string_view why = parser_.problem();
+      // Terraform's older parser accepts these, so `try` must not hide the error.
+      if (why == "found unexpected ':'" ||
+          (why == "found unknown escape character" && parser_.text().find("\\'") != std::string_view::npos))
+        return call_.fault(0, "this is not valid YAML", fmt::format("line {}: {}", parser_.problem_line(), why),
+                           EvalErrorKind::Limit);
       if (const std::optional<Misreading> misreading = find_yaml_misreading(parser_.text()))
         return failed(parser_.problem_line(), fmt::format("{} ({})", why, misreading->cause));
       return failed(parser_.problem_line(), why);
@@ -166,10 +172,10 @@ class YamlReader {
         const std::span<const Value> mappings = merged.value.kind() == ValueKind::Tuple
                                                     ? merged.value.elements()
                                                     : std::span<const Value>(&merged.value, 1);
-        // The first of a sequence takes precedence, and the last entry with a key wins.
-        for (auto mapping = mappings.rbegin(); mapping != mappings.rend(); ++mapping) {
-          if (mapping->kind() != ValueKind::Object) return failed(key->line(), "`<<` requires a mapping");
-          for (size_t i = 0; i < mapping->length(); ++i) entries.emplace_back(mapping->key(i), mapping->element(i));
+        // The last entry with a key wins. Against the specification, OpenTofu applies that within a sequence too.
+        for (const Value& mapping : mappings) {
+          if (mapping.kind() != ValueKind::Object) return failed(key->line(), "`<<` requires a mapping");
+          for (size_t i = 0; i < mapping.length(); ++i) entries.emplace_back(mapping.key(i), mapping.element(i));
         }
         weight += merged.weight;
         continue;
@@ -192,11 +198,18 @@ class YamlReader {
     return v.as_str();
   }
 
+  // Terraform resolves a block scalar like a plain one, and converts the result back to a string.
   Result<Weighed> parse_scalar(const YamlEvent& event) {
+    PRAVO_TRY(resolved, resolve_scalar(event));
+    if (event.is_plain() || !event.tag().empty()) return resolved;
+    PRAVO_TRY(text, convert(resolved.value, Type::string()));
+    return Weighed{std::move(text)};
+  }
+
+  Result<Weighed> resolve_scalar(const YamlEvent& event) {
     std::string_view text = event.scalar();
     std::string_view tag = event.tag();
     auto string = [&] { return Weighed{Value::string(text)}; };
-    if (tag.empty() && !event.is_plain()) return string();
     if (!tag.empty()) {
       if (!tag.starts_with(kYamlTagPrefix)) return failed(event.line(), "unknown tag");
       tag.remove_prefix(kYamlTagPrefix.size());
