@@ -154,6 +154,18 @@ std::string unescape(std::string_view raw, TemplateForm form) {
   return form == TemplateForm::Quoted ? unescape_quoted(raw) : unescape_plain(raw);
 }
 
+// How much of a unit's end a strip marker removes. If one character stands between a `$` or `%` and the line ending,
+// Terraform's scanner makes that ending a token of its own, and the marker reaches no further.
+size_t strippable_space(std::string_view unit, TemplateForm form) {
+  const size_t space = trailing_space(unit);
+  if (form == TemplateForm::Quoted || space < 2) return space;
+  const std::string_view text = unit.substr(0, unit.size() - space);
+  const size_t signs = text.size() - (text.find_last_not_of("$%") + 1);
+  const std::string_view rest = unit.substr(text.size() + 1);
+  const bool follows_sign = unit[text.size()] == '\r' ? signs == 1 : signs > 0;
+  return follows_sign && (rest == "\n" || rest == "\r\n") ? rest.size() : space;
+}
+
 // Calls `visit(unit)` for each unit of a literal, after strip markers. An empty unit is one, too.
 template <class Visit>
 void for_each_unit(std::string_view text, TemplateForm form, bool strip_left, bool strip_right, Visit visit) {
@@ -166,7 +178,7 @@ void for_each_unit(std::string_view text, TemplateForm form, bool strip_left, bo
     }
     std::string_view unit = text.substr(at, end - at);
     if (strip_left && at == 0) unit.remove_prefix(leading_space(unit));
-    if (strip_right && end == text.size()) unit.remove_suffix(trailing_space(unit));
+    if (strip_right && end == text.size()) unit.remove_suffix(strippable_space(unit, form));
     visit(unit);
     at = end;
   } while (at < text.size());

@@ -34,8 +34,10 @@ constexpr std::array<functions::ResultType, kCount> typed_functions() {
 constexpr std::array<functions::ResultType, kCount> kResultType = typed_functions();
 
 // Functions whose result may be null, so that nothing is said of an unknown one.
-bool result_may_be_null(FunctionId id) {
+bool result_may_be_null(FunctionId id, Dialect dialect) {
   switch (id) {
+    case FunctionId::Templatestring:
+      return dialect == Dialect::OpenTofu;
     case FunctionId::Assumeequal:
     case FunctionId::Assumelistlength:
     case FunctionId::Assumelistlengthmax:
@@ -57,7 +59,6 @@ bool result_may_be_null(FunctionId id) {
     case FunctionId::One:
     case FunctionId::Sensitive:
     case FunctionId::Templatefile:
-    case FunctionId::Templatestring:
     case FunctionId::Tobool:
     case FunctionId::Tolist:
     case FunctionId::Tomap:
@@ -66,12 +67,6 @@ bool result_may_be_null(FunctionId id) {
     case FunctionId::Tostring:
     case FunctionId::Yamldecode:
     case FunctionId::Yamlencode:
-    case FunctionId::Filemd5:
-    case FunctionId::Filesha1:
-    case FunctionId::Filesha256:
-    case FunctionId::Filesha512:
-    case FunctionId::Filebase64sha256:
-    case FunctionId::Filebase64sha512:
     case FunctionId::Strcontains:
       return true;
     default:
@@ -340,7 +335,7 @@ Result<Value> call_function(FunctionId id, std::span<const Value> given, EvalHos
     if (!picks_a_part(info.marks) && !host.spend(arguments.empty() ? 1 : steps_to_make(value, arguments[0])))
       return too_many_steps();
   }
-  if (value.is_unknown() && !result_may_be_null(id)) value = value.refine_not_null();
+  if (value.is_unknown() && !result_may_be_null(id, host.dialect())) value = value.refine_not_null();
   return std::move(value).with_marks(marks);
 }
 

@@ -266,7 +266,15 @@ Result<Value> run_Matchkeys(const Call& call, const Type& result) {
   PRAVO_TRY(search, call.converted(2, call[2], *common));
   if (search.length() == 0) return Value::list(result.element(), {});
   if (!values.is_wholly_known() || !keys.is_wholly_known()) return Value::unknown(result);
-  if (!search.is_wholly_known()) return Value::list(result.element(), {});  // as Terraform has it
+  // As Terraform has it, the first comparison that is unknown makes the result empty.
+  for (size_t i = 0; !search.is_wholly_known() && i < keys.length(); ++i) {
+    if (!call.host.spend(search.length() / kComparedPerStep)) return too_many_steps();
+    for (const Value& v : search.elements()) {
+      const Value same = equals(keys.element(i), v);
+      if (same.is_unknown()) return Value::list(result.element(), {});
+      if (same.as_bool()) break;
+    }
+  }
   ValueSet wanted;
   for (const Value& v : search.elements()) wanted.insert(&v);
   std::vector<Value> out;

@@ -199,7 +199,8 @@ Result<Value> run_Merge(const Call& call, const Type& result) {
     const Value& v = call[i];
     if (v.is_null()) continue;
     marks |= v.marks();
-    // type_Merge stops looking at an argument whose type is not known.
+    // type_Merge stops looking at an untyped null. After one, Terraform accepts an empty list too.
+    if (v.is_compound() && v.length() == 0) continue;
     if (v.kind() != ValueKind::Map && v.kind() != ValueKind::Object)
       return call.wrong_type(static_cast<int>(i), "a map or object is required");
   }

@@ -143,15 +143,28 @@ class Pattern {
 
   // The next match at or after `from`; groups()[0] is the whole.
   bool match(std::string_view text, size_t from) {
-    return regex_->Match(piece(text), from, text.size(), re2::RE2::UNANCHORED, groups_.data(),
-                         static_cast<int>(groups_.size()));
+    while (regex_->Match(piece(text), from, text.size(), re2::RE2::UNANCHORED, groups_.data(),
+                         static_cast<int>(groups_.size()))) {
+      // RE2 finds `\B` between the bytes of a character too.
+      const size_t at = begin(text);
+      if (at == text.size() || (static_cast<unsigned char>(text[at]) & 0xC0) != 0x80) return true;
+      from = at + 1;
+    }
+    return false;
   }
   std::span<const re2::StringPiece> groups() const { return groups_; }
   size_t begin(std::string_view text) const { return static_cast<size_t>(groups_[0].data() - text.data()); }
   size_t end(std::string_view text) const { return begin(text) + groups_[0].size(); }
 
   const std::map<int, std::string>& names() const { return regex_->CapturingGroupNames(); }
-  const std::map<std::string, int>& numbers() const { return regex_->NamedCapturingGroups(); }
+  // Several groups may have one name; the first that took part in the match counts.
+  std::string_view named_group(std::string_view name) const {
+    for (const auto& [number, candidate] : names()) {
+      const re2::StringPiece group = groups_[static_cast<size_t>(number)];
+      if (candidate == name && group.data() != nullptr) return view(group);
+    }
+    return {};
+  }
 
  private:
   std::unique_ptr<re2::RE2> regex_;
@@ -225,12 +238,10 @@ void expand(StrBuilder& out, std::string_view replacement, const Pattern& patter
       }
       number = number * 10 + static_cast<size_t>(c - '0');
     }
-    if (!numeric) {
-      auto it = pattern.numbers().find(std::string(name));
-      if (it == pattern.numbers().end()) continue;
-      number = static_cast<size_t>(it->second);
-    }
-    if (number < pattern.groups().size()) out += view(pattern.groups()[number]);
+    if (!numeric)
+      out += pattern.named_group(name);
+    else if (number < pattern.groups().size())
+      out += view(pattern.groups()[number]);
   }
 }
 

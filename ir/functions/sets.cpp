@@ -47,7 +47,7 @@ Result<Value> run_Coalesce(const Call& call, const Type& result) {
     // What cannot be had in the common type is passed over, as Terraform does.
     if (!v) continue;
     if (v->is_unknown()) return Value::unknown(result);
-    if (v->is_null() || (v->kind() == ValueKind::String && v->as_string().empty())) continue;
+    if (v->is_null() || (result.kind() == TypeKind::String && v->as_string().empty())) continue;
     return v;
   }
   return call.fault(-1, "every argument is null, an empty string, or not convertible to the common type");
