@@ -18,14 +18,43 @@ InstId subject_of_trigger(const ModuleBody& body, InstId use) {
   return at;
 }
 
-// The part of a value at a path; unknown if something on the way is. Nothing if it is absent. Terraform also finds
-// nothing in an unknown value without a type.
+// Whether an unknown value of this type may have a part at the path. Terraform finds nothing in a dynamic type.
+bool has_path(const Type& whole, std::span<const PathStep> path) {
+  const Type* type = &whole;
+  for (const PathStep& step : path) {
+    const bool is_index = step.kind == PathStep::Kind::Index;
+    if (type->kind() == (is_index ? TypeKind::List : TypeKind::Map)) {
+      if (step.kind == PathStep::Kind::Attribute) return false;
+      type = &type->element();
+      continue;
+    }
+    if (step.kind == PathStep::Kind::Key || type->kind() != (is_index ? TypeKind::Tuple : TypeKind::Object))
+      return false;
+    const size_t position = is_index ? step.index : type->find(step.name.view());
+    if (position >= type->elements().size()) return false;
+    type = &type->elements()[position];
+  }
+  return true;
+}
+
+// Unlike an expression, a trigger can name a member of a set. Null if it is absent.
+const Value* member_of_set(const Value& set, const PathStep& step) {
+  if (step.kind == PathStep::Kind::Attribute) return nullptr;
+  for (const Value& member : set.elements())
+    if (step.kind == PathStep::Kind::Key
+            ? member.kind() == ValueKind::String && member.as_string() == step.name.view()
+            : member.kind() == ValueKind::Number && member.as_number().to_int64() == static_cast<int64_t>(step.index))
+      return &member;
+  return nullptr;
+}
+
+// The part of a value at a path; unknown if something on the way is. Nothing if it is absent.
 std::optional<Value> watched_part(const Value& value, const Path& path, bool as_terraform) {
   const Value* part = &value;
-  for (const PathStep& step : path) {
-    if (part->is_unknown() && as_terraform && part->type().is_dynamic()) return std::nullopt;
+  for (std::span<const PathStep> rest = path; !rest.empty(); rest = rest.subspan(1)) {
+    if (part->is_unknown() && as_terraform && !has_path(part->type(), rest)) return std::nullopt;
     if (part->is_unknown()) break;
-    part = follow_path(*part, {&step, 1});
+    part = part->kind() == ValueKind::Set ? member_of_set(*part, rest.front()) : follow_path(*part, rest.first(1));
     if (part == nullptr) return std::nullopt;
   }
   return part->without_deep_marks();
@@ -35,7 +64,7 @@ std::optional<Value> watched_part(const Value& value, const Path& path, bool as_
 bool is_spelt_for_other_type(const Value& value, const Path& path) {
   const Value* part = &value;
   for (const PathStep& step : path) {
-    if (part == nullptr || !part->is_compound()) break;
+    if (part == nullptr || !part->is_compound() || part->kind() == ValueKind::Set) break;
     const PathStep::Kind fitting = part->kind() == ValueKind::Object ? PathStep::Kind::Attribute
                                    : part->kind() == ValueKind::Map  ? PathStep::Kind::Key
                                                                      : PathStep::Kind::Index;
