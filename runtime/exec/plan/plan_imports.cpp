@@ -223,16 +223,22 @@ void PlanWalk::check_imports() {
   for (Import& import : imports_) {
     // What the other blocks of a partial plan refer to has not been evaluated.
     const std::string resource = passes::without_keys(address_prefix_of(*import.module) + import.target->to);
-    if (selection_.active() && (paths_ || selection_.named().touching(resource).empty() == selection_.has_targets() ||
-                                graph_.find(resource) != kNoNode))
+    const NodeIndex declared = graph_.find(resource);
+    if (selection_.active() &&
+        (paths_ || (declared != kNoNode ? !selection_.includes(declared)
+                                        : selection_.named().touching(resource).empty() == selection_.has_targets())))
       continue;
     bool failed = false;
     if (!find_import_targets(kNoTask, import, failed)) continue;
     for (const auto& [text, row] : import.targets) {
       if (there.contains(text)) continue;
       InstanceAddress target = *context_.program.addresses->parse_instance(text);
-      // An instance that was imported earlier may be removed while the block is still there.
-      if (plan_.prior.find(target) != nullptr && graph_.find(resource) != kNoNode) continue;
+      if (selection_.active() && find_in_walk(interpreter_, graph_, target).instance.module != nullptr) continue;
+      // An instance that was imported earlier may be removed while the block is still there. A key of another kind
+      // means a change of `count` or `for_each` that would destroy the object.
+      if (plan_.prior.find(target) != nullptr && declared != kNoNode &&
+          (paths_ || target.key.kind == key_kind(modules_.body(graph_[declared].module), graph_.info(declared).expand)))
+        continue;
       ImportKey key;
       if (!options_.generate_config || !can_generate(target))
         report_undeclared(import.target->range, target);
