@@ -151,7 +151,7 @@ void ApplyWalk::record_refresh() {
     // What is made of things that are not there is known once they are made: until then the last value stays.
     if (change.action != Action::Delete && !change.after.is_wholly_known()) continue;
     changed_ = true;
-    if (change.action == Action::Delete) {
+    if (change.action == Action::Delete || change.after.is_null()) {
       result_.state.outputs.erase(change.name);
       continue;
     }
