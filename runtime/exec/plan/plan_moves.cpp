@@ -105,54 +105,6 @@ bool PlanWalk::check_selected_moves() {
   return false;
 }
 
-// What moves away has to be gone from the configuration, too: it would make another object in its place. Of single
-// instances that is known once `count` and `for_each` are.
-void PlanWalk::check_moved_away() {
-  if (moves_.empty() || options_.mode == PlanMode::Destroy) return;
-  std::unordered_map<std::string, ModuleInstance*> modules;
-  std::unordered_map<uint32_t, std::vector<const ModuleInstance*>> instances_of;  // by static module
-  for (size_t m = 0; m < interpreter_.module_count(); ++m) {
-    ModuleInstance& module = interpreter_.module(static_cast<uint32_t>(m));
-    modules.emplace(module.path->text(), &module);
-    instances_of[module.static_module].push_back(&module);
-  }
-  for (const passes::MoveStatement& statement : moves_) {
-    const passes::MoveEnd& from = statement.from;
-    // The module with the block may have many instances; one that still has the object is enough.
-    const bool there = std::ranges::any_of(instances_of[statement.module], [&](const ModuleInstance* scope) {
-      std::vector<ModulePath::Step> steps = scope->path->steps();
-      const size_t around = from.modules.size() - (from.is_resource ? 0 : 1);
-      for (size_t i = statement.depth; i < around; ++i) steps.push_back({from.modules[i].name, *from.modules[i].key});
-      auto found = modules.find(ModulePath(steps).text());
-      if (found == modules.end()) return false;
-      if (from.is_resource) return declares(*found->second, from);
-      if (!from.modules.back().key) return declares_call(*found->second, from.modules.back().name);
-      steps.push_back({from.modules.back().name, *from.modules.back().key});
-      return modules.contains(ModulePath(std::move(steps)).text());
-    });
-    if (!there) continue;
-    auto report = diags_.emit(statement.range, diag::MovedInstanceDeclared, from.text(), statement.to.text());
-    if (statement.is_whole()) report.help("remove the declaration, or the `moved` block");
-  }
-}
-
-bool PlanWalk::declares_call(const ModuleInstance& module, std::string_view name) const {
-  const std::vector<ModuleCallInfo>& calls = module.body().calls;
-  return std::any_of(calls.begin(), calls.end(),
-                     [&](const ModuleCallInfo& call) { return context_.program.text(call.name) == name; });
-}
-
-// A resource, or the instance of it that `end` names.
-bool PlanWalk::declares(ModuleInstance& module, const passes::MoveEnd& end) {
-  if (paths_) return graph_.find(end.name) != kNoNode;
-  const NodeIndex n = graph_.find(end.static_text());
-  if (n == kNoNode || !end.key) return n != kNoNode;
-  const size_t rows = instances_.group(module, graph_[n].resource).rows.size();
-  const InstId expand = graph_.info(n).expand;
-  if (rows == 0 || !expand.valid()) return rows > 0 && end.key->is_none();
-  return module.domains[module.layout->domain_of_expand(expand)].domain.find(*end.key) < rows;
-}
-
 // The address that the state had an object at before this run; empty where it has not moved.
 std::string PlanWalk::previous_address(const InstanceAddress& now) const {
   if ((moved_.previous.empty() && !paths_) || options_.mode == PlanMode::Destroy) return {};

@@ -10,6 +10,7 @@
 #include "runtime/exec/actions/action_planner.h"
 #include "runtime/exec/core/object_parts.h"
 #include "runtime/exec/plan/causes.h"
+#include "runtime/exec/plan/move_sources.h"
 #include "runtime/exec/providers/destroy_providers.h"
 #include "runtime/mocks/object_origin.h"
 #include "runtime/plan/rules.h"
@@ -66,7 +67,7 @@ bool PlanWalk::make() {
   }
   // The clean-up of a test must get past the failures that the test has provoked.
   if (on_demand_ && options_.refresh && object_count_ > 0 && context_.test == nullptr) {
-    pre_destroy_ = evaluate_before_destroy(context_, providers_.registry(), moved_, plan_, diags_);
+    pre_destroy_ = evaluate_before_destroy(context_, providers_.registry(), moves_, moved_, plan_, diags_);
     shared_providers_ = pre_destroy_.providers;
     for (InstanceChange& drift : plan_.drift) drift.previous_address = previous_address(drift.address);
   }
@@ -100,8 +101,10 @@ bool PlanWalk::make() {
     return !interrupted_ && !context_.stopping();
   }
   if (!diags_.has_errors() && !interrupted_) {
-    if (!on_demand_) find_named_instances();
-    check_moved_away();
+    if (!on_demand_) {
+      find_named_instances();
+      check_move_sources(moves_, interpreter_, graph_, instances_, diags_);
+    }
     check_provider_changes();
     check_imports();
   }

@@ -120,9 +120,6 @@ class PlanWalk : public Walk {
   // --- plan_moves.cpp
   bool move_objects();
   bool check_selected_moves();
-  void check_moved_away();
-  bool declares_call(const ModuleInstance& module, std::string_view name) const;
-  bool declares(ModuleInstance& module, const passes::MoveEnd& end);
   std::string previous_address(const InstanceAddress& now) const;
   bool set_source_type(const InstanceAddress& address, RefreshInput& input) const;
   bool is_kept(const ResourceAddress& address);

@@ -2,6 +2,7 @@
 
 #include <utility>
 
+#include "runtime/exec/plan/move_sources.h"
 #include "runtime/exec/plan/pending_changes.h"
 #include "runtime/exec/plan/plan_parts.h"
 
@@ -38,8 +39,10 @@ class PreDestroyWalk : public Walk {
     shared_providers_ = out_.providers = std::make_shared<SharedProviders>();
   }
 
-  PreDestroy evaluate() && {
+  PreDestroy evaluate(std::span<const passes::MoveStatement> moves) && {
     run();
+    if (!diags_.has_errors() && !context_.stopping())
+      check_move_sources(moves, interpreter_, graph_, instances_, diags_);
     end();
     for (auto& [address, record] : set_aside_)
       plan_.prior.find(address.resource)->find(address.key)->current = std::move(record);
@@ -285,10 +288,11 @@ class PreDestroyWalk : public Walk {
 
 }  // namespace
 
-PreDestroy evaluate_before_destroy(const RunContext& context, provider::Registry& providers, const MoveRecord& moved,
-                                   Plan& plan, Diagnostics& diags) {
+PreDestroy evaluate_before_destroy(const RunContext& context, provider::Registry& providers,
+                                   std::span<const passes::MoveStatement> moves, const MoveRecord& moved, Plan& plan,
+                                   Diagnostics& diags) {
   Diagnostics found;
-  PreDestroy out = PreDestroyWalk(context, providers, moved, plan, found).evaluate();
+  PreDestroy out = PreDestroyWalk(context, providers, moved, plan, found).evaluate(moves);
   for (const Diagnostic& diagnostic : found.all()) {
     auto added = diags.add(diagnostic);
     if (diagnostic.severity == Severity::Error)

@@ -21,7 +21,8 @@ struct PreDestroy {
 };
 
 // Records what it reads in the prior state and the drift of `plan`. It removes no managed object, and plans no change.
-PreDestroy evaluate_before_destroy(const RunContext& context, provider::Registry& providers, const MoveRecord& moved,
-                                   Plan& plan, Diagnostics& diags);
+PreDestroy evaluate_before_destroy(const RunContext& context, provider::Registry& providers,
+                                   std::span<const passes::MoveStatement> moves, const MoveRecord& moved, Plan& plan,
+                                   Diagnostics& diags);
 
 }  // namespace pravo::runtime
