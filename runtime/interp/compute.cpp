@@ -335,8 +335,9 @@ Result<Value> Interpreter::Machine::template_provider_call(const ModuleBody& mod
       fmt::format("provider::{}{}", provider_shorthand(address), name.substr(end)), arguments);
 }
 
-Interpreter::Machine::Row Interpreter::Machine::find_row(const ModuleInstance& module, InstId base,
-                                                         const Domain& domain, const Value& key) {
+Interpreter::Machine::Row Interpreter::Machine::find_row(ModuleInstance& module, InstId at, const Domain& domain,
+                                                         const Value& key) {
+  const InstId base = module.body().operand(at, 0);
   Row out{Row::State::Error};
   if (key.is_unknown() || domain.open) {
     out.state = Row::State::Rowless;
@@ -344,7 +345,7 @@ Interpreter::Machine::Row Interpreter::Machine::find_row(const ModuleInstance& m
   }
   // Only `enabled` gives such a domain, and its key means nothing.
   if (domain.kind == Domain::Kind::Single) {
-    if (domain.rows > 0) return {Row::State::Found};
+    if (domain.rows > 0 && !misses_object(module, at, domain, 0)) return {Row::State::Found};
     if (module.body().inst(base).kind != OpKind::ModuleOut) return {Row::State::Disabled};
     out.error.kind = EvalErrorKind::Null;
     out.error.message = "the module call is disabled, so it is null and has no outputs";
@@ -378,7 +379,7 @@ Interpreter::Machine::Row Interpreter::Machine::find_row(const ModuleInstance& m
     wanted = InstanceKey::named(converted->as_str());
   }
   if (usable) out.row = domain.find(wanted);
-  if (!usable || out.row == kNoIndex) {
+  if (!usable || out.row == kNoIndex || misses_object(module, at, domain, out.row)) {
     if (const EffectSource::Surplus* surplus = surplus_of(module, base);
         surplus != nullptr && surplus->contains(wanted))
       return {Row::State::Rowless, 0, surplus->at(wanted)};

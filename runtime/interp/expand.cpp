@@ -98,6 +98,14 @@ Expansion for_each_domain(const Value& v, bool imports) {
   return out;
 }
 
+bool is_recorded(OpKind kind) { return kind == OpKind::Resource || kind == OpKind::Data; }
+
+// Whether an expression only refers to such a value.
+bool is_defined_elsewhere(OpKind kind) {
+  return is_effect(kind) || kind == OpKind::Local || kind == OpKind::Variable || kind == OpKind::ModuleOut ||
+         kind == OpKind::ModuleInstance || kind == OpKind::Key || kind == OpKind::Each;
+}
+
 }  // namespace
 
 std::string Interpreter::address_of_expand(const ModuleInstance& module, InstId expand) const {
@@ -217,7 +225,7 @@ void Interpreter::Machine::step_at() {
   Activation& b = stack_.back();
   const Value& key_value = value(module, key, b.row);
   const Domain& domain = module.domains[module.layout->domain_of_expand(expand)].domain;
-  Row row = find_row(module, base, domain, key_value);
+  Row row = find_row(module, b.inst, domain, key_value);
   switch (row.state) {
     case Row::State::Error:
       return finish_fault(add_fault(module, b.inst, row.error));
@@ -248,7 +256,43 @@ Value Interpreter::Machine::disabled_value(const ModuleInstance& module, InstId 
 
 const EffectSource::Surplus* Interpreter::Machine::surplus_of(const ModuleInstance& module, InstId base) {
   const Inst& inst = module.body().inst(base);
-  return inst.kind == OpKind::Resource ? in_.effects_.surplus(module, inst.payload) : nullptr;
+  return is_recorded(inst.kind) ? in_.effects_.surplus(module, inst.payload) : nullptr;
+}
+
+// Terraform fails on every such reference. One without a fallback stays unknown here, so that a refresh can record that
+// the object was deleted.
+bool Interpreter::Machine::misses_object(ModuleInstance& module, InstId at, const Domain& domain, uint32_t row) {
+  const InstId base = module.body().operand(at, 0);
+  const Inst& inst = module.body().inst(base);
+  if (!is_recorded(inst.kind) || !in_.effects_.absent(module, inst.payload, row) || !is_caught(module.body(), at))
+    return false;
+  if (domain.kind != Domain::Kind::Count) return true;
+  // A gap before a later index is unknown.
+  while (row < domain.rows && in_.effects_.absent(module, inst.payload, row)) ++row;
+  return row == domain.rows && surplus_of(module, base) == nullptr;
+}
+
+bool Interpreter::Machine::is_caught(const ModuleBody& body, InstId id) {
+  std::vector<bool>& caught = caught_[&body];
+  if (id.index < caught.size()) return caught[id.index];
+  caught.assign(body.insts.size(), false);
+  std::vector<InstId> todo;
+  for (InstId call(0); call.index < caught.size(); ++call.index) {
+    const Inst& inst = body.inst(call);
+    if (inst.kind != OpKind::Call || !in_.is_lazy(inst)) continue;
+    for (uint32_t i = 0; i < inst.operand_count; ++i)
+      if (i + 1 < inst.operand_count || in_.function(inst) == FunctionId::Can) todo.push_back(body.operand(call, i));
+  }
+  while (!todo.empty()) {
+    const InstId part = todo.back();
+    todo.pop_back();
+    if (caught[part.index] || is_defined_elsewhere(body.inst(part).kind)) continue;
+    caught[part.index] = true;
+    for_each_dependency(body, part, [&](InstId inner, DependencyKind kind) {
+      if (kind == DependencyKind::Operand || kind == DependencyKind::Region) todo.push_back(inner);
+    });
+  }
+  return caught[id.index];
 }
 
 void Interpreter::Machine::step_collect() {
@@ -297,7 +341,7 @@ void Interpreter::Machine::step_collect() {
   std::vector<Value> values;
   values.reserve(domain.rows);
   const bool keyed = domain.kind == Domain::Kind::ForEach;
-  const bool lasting = body.inst(base).kind == OpKind::Resource || body.inst(base).kind == OpKind::Data;
+  const bool lasting = is_recorded(body.inst(base).kind);
   auto absent = [&](uint32_t row) {
     return (keyed ? is_effect(body.inst(base).kind) : lasting) &&
            in_.effects_.absent(module, body.inst(base).payload, row);

@@ -186,7 +186,11 @@ class Interpreter::Machine {
     Value value = Value::unknown();  // if Rowless: the key is unknown, or names a surplus object
     EvalError error{};
   };
-  Row find_row(const ModuleInstance& module, InstId base, const Domain& domain, const Value& key);
+  Row find_row(ModuleInstance& module, InstId at, const Domain& domain, const Value& key);
+  // Whether the reference `at` fails because the configured instance has no object in this run.
+  bool misses_object(ModuleInstance& module, InstId at, const Domain& domain, uint32_t row);
+  // Whether a `try` or `can` in the same expression catches the errors of an instruction.
+  bool is_caught(const ModuleBody& body, InstId id);
   const EffectSource::Surplus* surplus_of(const ModuleInstance& module, InstId base);
   // Like an empty collection, the null of a disabled block waits for what the block needs.
   bool awaits_disabled(ModuleInstance& module, InstId base);
@@ -260,6 +264,7 @@ class Interpreter::Machine {
   CallMemo calls_;
   ConversionMemo conversions_;
   TypeRedactor types_;
+  llvm::DenseMap<const ModuleBody*, std::vector<bool>> caught_;  // by instruction
 };
 
 }  // namespace pravo::runtime

@@ -227,7 +227,7 @@ Slot Interpreter::Machine::run_at(Frame& frame, InstId id) {
   if (domain.state == Slot::State::Fault) return faulty(domain.detail);
   PRAVOC_CHECK(domain.state == Slot::State::Ready);
   const Value& key_value = part_value(frame, key);
-  Row row = find_row(module, base, domain.domain, key_value);
+  Row row = find_row(module, id, domain.domain, key_value);
   if (row.state == Row::State::Error) return faulty(add_fault(module, id, row.error));
   if (row.state == Row::State::Rowless) return ready(row.value.with_marks(key_value.marks()));
   if (row.state == Row::State::Disabled)

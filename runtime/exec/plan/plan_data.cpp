@@ -25,13 +25,8 @@ std::optional<bool> PlanWalk::dependency_pending(TaskId task, bool conditions) {
     // Its provider cannot be asked before this read is done.
     if (graph_.depends_on(order_.inputs_of(config_of_recorded(resource->address, resource->provider)), reader))
       return true;
-    Probe& probe = probes_[&*instance->current];
-    if (probe.done == kNoEvent) {
-      probe.done = scheduler_.new_event();
-      Orphan orphan{{resource->address, instance->key}, {}, resource, &*instance->current};
-      orphan.is_probe = true;
-      start_deletion(std::move(orphan));
-    }
+    start_probe(*resource, *instance);
+    const Probe& probe = probes_[&*instance->current];
     if (!scheduler_.signaled(probe.done)) {
       scheduler_.wait(task, {&probe.done, 1});
       return std::nullopt;
@@ -127,6 +122,8 @@ void PlanWalk::plan_data(TaskId id, const ResourceInfo& info, const Schema& type
       return give_up();
     Value value = with_credential_marks(info, not_read_yet(type.block, config));
     add_read(id, where, reason, value);
+    // A refresh has no apply that could read it.
+    if (only_looks_ && !options_.import && !paths_) instances_.mark_absent(module, task.item, task.row);
     if (incremental_) incremental_->changes(id, config);
     if (!holds_postconditions(id, info, value)) return give_up();
     return finish_row(module, task.item, task.row, std::move(value), true);

@@ -155,6 +155,8 @@ bool PlanWalk::lacks_instance(TaskId id, const Value& config, bool possibly) {
     for (uint32_t at = step.user; !possibly && at != ValueTracer::kNoUser; at = tracer.step(at).user) {
       const ValueRef user = tracer.step(at).value;
       const OpKind kind = user.instruction().kind;
+      // A `try` has taken its fallback.
+      if (const auto result = tracer.peek(user); kind == OpKind::Call && result && result->is_wholly_known()) return;
       if (kind == OpKind::Collect ||
           (kind == OpKind::At && !tracer.peek({user.module, user.module->body().operand(user.inst, 1), user.row})))
         return;

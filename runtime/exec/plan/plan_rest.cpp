@@ -94,6 +94,33 @@ void PlanWalk::start_deletion(Orphan orphan) {
   tasks_.add(TaskKind::Other, nullptr, static_cast<uint32_t>(orphans_.size() - 1), kPlansDeletion, UINT32_MAX);
 }
 
+void PlanWalk::start_probe(const StateResource& resource, const StateInstance& instance) {
+  Probe& probe = probes_[&*instance.current];
+  if (probe.done != kNoEvent) return;
+  probe.done = scheduler_.new_event();
+  Orphan orphan{{resource.address, instance.key}, {}, &resource, &*instance.current};
+  orphan.is_probe = true;
+  start_deletion(std::move(orphan));
+}
+
+// Expressions see these objects, so they are read before the dependents of their resource.
+void PlanWalk::found_surplus(ModuleInstance& module, uint32_t resource, Surplus& objects) {
+  const NodeIndex n = node(module, resource);
+  const StateResource& recorded = *recorded_resource({TaskKind::Instance, &module, resource});
+  for (const StateInstance& instance : recorded.instances) {
+    if (!objects.contains(instance.key) || !is_selected({recorded.address, instance.key})) continue;
+    completion_.add_work(n, 1);
+    probes_[&*instance.current].on_read = [this, n, &objects, key = instance.key](const Value& current) {
+      if (current.is_null())
+        objects.erase(key);
+      else
+        objects[key] = current;
+      completion_.finish_work(n);
+    };
+    start_probe(recorded, instance);
+  }
+}
+
 ActionReason PlanWalk::orphan_reason(const ResourceAddress& where, const InstanceKey& key, bool has_module) {
   NodeIndex n = graph_.find(where.static_text());
   if (n == kNoNode || paths_)
@@ -205,8 +232,10 @@ void PlanWalk::plan_deletion(TaskId id) {
         if (errors || output->failed || output->refreshed.failed) return;
         if (output->refresh_ignored) diags_.emit({}, diag::RefreshIgnored, text).address(text);
         if (o.is_probe) {
-          probes_[o.object].read = std::move(output->refreshed);
-          return scheduler_.signal(probes_[o.object].done);
+          Probe& probe = probes_[o.object];
+          probe.read = std::move(output->refreshed);
+          if (probe.on_read) probe.on_read(before);
+          return scheduler_.signal(probe.done);
         }
         const bool drifted = !output->refreshed.recorded.equals_raw(output->refreshed.current);
         if (drifted || is_drift(o.address))

@@ -56,6 +56,7 @@ class PlanWalk : public Walk {
   bool configuring(ConfigIndex index, const EvaluatedProvider& evaluated) override;
   void run_output(TaskId task) override;
   void found_module_output(const ModuleInstance& module, const OutputInfo& info, const Value& value) override;
+  void found_surplus(ModuleInstance& module, uint32_t resource, Surplus& objects) override;
   void run_other(TaskId task) override;
   void completed(NodeIndex resource) override { pending_.completed(resource); }
   std::optional<bool> opens_at_apply(TaskId task) override;
@@ -186,6 +187,8 @@ class PlanWalk : public Walk {
   void add_orphans(const StateResource& resource, const StateInstance& instance, ActionReason reason);
   void add_orphan(Orphan orphan);
   void start_deletion(Orphan orphan);
+  // Reads an object ahead of its deletion, once. The result is in `probes_`.
+  void start_probe(const StateResource& resource, const StateInstance& instance);
   void plan_deletion(TaskId task);
   // Whether an object that is as it was recorded is told all the same: because it has moved, and nothing else will.
   bool is_drift(const InstanceAddress& address) const {
@@ -207,6 +210,7 @@ class PlanWalk : public Walk {
   struct Probe {
     EventId done = kNoEvent;
     RefreshOutput read;
+    std::function<void(const Value&)> on_read;  // may be empty
   };
   std::unordered_map<const InstanceObject*, Probe> probes_;
   std::optional<std::unordered_set<std::string>> used_outside_;  // by the names of dependency_scope.h

@@ -291,6 +291,8 @@ void Walk::run_expand_resource(TaskId id) {
     completion_.fail(n);
   } else {
     open_group(*task.module, task.item, domain->rows);
+    if (only_looks_ && info.mode == ResourceMode::Managed && surplus(*task.module, task.item) != nullptr)
+      found_surplus(*task.module, task.item, surplus_.at({task.module->index, task.item}));
   }
   completion_.finish_work(n);
 }
@@ -391,7 +393,8 @@ const Walk::Surplus* Walk::surplus(const ModuleInstance& module, uint32_t resour
   const auto [at, added] = surplus_.try_emplace({module.index, resource});
   if (added) {
     at->second = recorded_.unconfigured(module, resource, [&](const InstanceAddress& where) {
-      return only_looks_ || !selection_.includes(node(module, resource), where);
+      return (only_looks_ && where.resource.mode == ResourceMode::Managed) ||
+             (selection_.active() && !selection_.includes(node(module, resource), where));
     });
     for (const auto& [key, object] : at->second) reporter_.secrets().add(object);
   }

@@ -85,6 +85,9 @@ class Walk : public EffectSource, public TaskRunner, protected InstanceSteps, pr
   virtual void found_instance(ModuleInstance& module, uint32_t resource, uint32_t row);
   // The same of an ephemeral resource, which is opened when it is needed.
   virtual void found_ephemeral(ModuleInstance& module, uint32_t resource, uint32_t row);
+  // In a refresh: the objects of a repeated resource whose keys are no longer configured. They may be updated until the
+  // resource is complete.
+  virtual void found_surplus(ModuleInstance& /*module*/, uint32_t /*resource*/, Surplus& /*objects*/) {}
 
   // --- the walk
   void run();  // until nothing is left; reports what is stuck

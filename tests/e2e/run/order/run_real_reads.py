@@ -1,6 +1,7 @@
 #!/usr/bin/env python3
 # ctest-labels: terraform
 """With real providers: files that a data source writes are read after it, and a takeover or refresh changes nothing."""
+import json
 import unittest
 
 from both import OrderCase, block, call, condition, reader, thing, with_terraform
@@ -36,6 +37,17 @@ class Reads(OrderCase):
         self.apply("-var=mode=0644")
         self.pravoc("plan", "-var=mode=private", code=1)
         self.apply("-refresh-only", "-var=mode=private")
+
+    def test_outputs_of_a_refresh_omit_deleted_objects(self):
+        self.start('variable "keys" {}\n' +
+                   block('resource "local_file" "a"', 'for_each = toset(split(",", var.keys))', "filename = each.key",
+                         'content = "there"') +
+                   block('output "o"', 'value = [keys(local_file.a), try(local_file.a["a"].content, "none")]'))
+        self.apply("-var=keys=a,b,c,d")
+        self.remove("a")
+        self.remove("d")
+        self.apply("-refresh-only", "-var=keys=a,b")
+        self.assertEqual(json.loads(self.pravoc("output", "-json", "o").stdout), [["b", "c"], "none"])
 
     def test_the_condition_of_an_ephemeral_resource_stops_a_destroy_and_a_refresh(self):
         for kind in ("precondition", "postcondition"):
