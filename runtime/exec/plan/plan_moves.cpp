@@ -6,6 +6,7 @@
 
 #include <fmt/format.h>
 
+#include "ir/base/dialect.h"
 #include "ir/diagnostics/runtime.h"
 #include "runtime/exec/plan/group_moves.h"
 #include "runtime/exec/plan/implied_module_moves.h"
@@ -54,6 +55,28 @@ std::map<std::string, std::string> new_paths_of_unconfirmed(const std::vector<Im
   return out;
 }
 
+// A `moved` block into a resource of another provider converts the object, even if both types have the same name.
+void note_moves_between_providers(std::span<const passes::MoveStatement> moves, const DependencyGraph& graph,
+                                  const State& state, MoveRecord& moved) {
+  if (moved.previous.empty()) return;
+  std::set<std::string> destinations;
+  for (const passes::MoveStatement& move : moves)
+    if (move.to.is_resource) destinations.insert(move.to.static_text());
+  state.for_each([&](const StateResource& resource) {
+    const std::string block = resource.address.static_text();
+    const NodeIndex node = destinations.contains(block) ? graph.find(block) : kNoNode;
+    if (node == kNoNode || resource.address.mode != ResourceMode::Managed) return;
+    const std::optional<ProviderConfigAddress> recorded = ProviderConfigAddress::parse(resource.provider);
+    const std::string& configured = graph.info(node).provider_address;
+    if (!recorded || recorded->provider == configured || in_other_registry(recorded->provider) == configured) return;
+    for (const StateInstance& instance : resource.instances) {
+      const std::string address = InstanceAddress{resource.address, instance.key}.to_string();
+      if (moved.previous.contains(address))
+        moved.retyped.try_emplace(address, SourceType{resource.address.type, resource.provider});
+    }
+  });
+}
+
 }  // namespace
 
 bool PlanWalk::move_objects() {
@@ -70,6 +93,7 @@ bool PlanWalk::move_objects() {
   if (paths_) expand_group_moves(moves_, graph_, plan_.prior, options_.unconfirmed);
   if (paths_) paths_->resolve_moves(moves_);
   moved_ = apply_moves(plan_.prior, moves_, repetition);
+  if (!paths_) note_moves_between_providers(moves_, graph_, plan_.prior, moved_);
   if (options_.unconfirmed != nullptr)
     plan_.unconfirmed_moves = paths_ ? new_paths_of_unconfirmed(*options_.unconfirmed, moves_)
                                      : moves_of_unconfirmed(*options_.unconfirmed, moves_, repetition);

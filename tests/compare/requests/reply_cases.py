@@ -111,6 +111,9 @@ CASES = {
     "failed-create-first": Case(box(), box('name = "fails"', FIRST), code=1, replaces=("name",), old_schema=True),
     "failed-replace": Case(box(), box('name = "fails"'), code=1, replaces=("name",)),
     "other-source": Case(REGIONS + PAIR, FORK + REGIONS + NAMED),
+    "other-source-moved": Case(box(), FORK + box(name="b") + MOVED, code=1),
+    "other-source-moved-module": Case(
+        module("", box()), module("count = 1", FORK + box(), "moved {\nfrom = module.m\nto = module.m[0]\n}")),
     "other-source-in-module": Case("", module("", box(), FORK)),
     "other-alias-replace": Case(
         REGIONS + box("provider = box.west"), REGIONS + box('name = "x"', FIRST), replaces=("name",)),
