@@ -4,10 +4,7 @@
 #include <cctype>
 #include <cstdlib>
 #include <string_view>
-
-#include <llvm/Support/CommandLine.h>
-#include <llvm/Support/StringSaver.h>
-#include <re2/re2.h>
+#include <utility>
 
 #include "tools/pravoc/terminal/terminal.h"
 
@@ -29,8 +26,37 @@ const CLI::Option* find_option(const CLI::App* command, std::string_view word) {
   return nullptr;
 }
 
-bool has_unquoted_operator(const char* text) {
-  return RE2::PartialMatch(text, R"((?s)^(?:\\.|'[^']*'|"(?:\\.|[^"\\])*"|[^\\'"])*[;&|<>])");
+struct ShellWords {
+  std::vector<std::string> words;
+  bool has_operator = false;  // outside quotes
+};
+
+// Nothing if a quote or an escape is left open. Unlike in a shell, a backslash in double quotes escapes any character.
+std::optional<ShellWords> split_shell_words(std::string_view text) {
+  ShellWords out;
+  char quote = 0;
+  bool in_word = false;
+  for (size_t i = 0; i < text.size(); ++i) {
+    const char c = text[i];
+    if (quote == 0 && std::string_view(" \t\r\n").find(c) != std::string_view::npos) {
+      in_word = false;
+      continue;
+    }
+    if (!std::exchange(in_word, true)) out.words.emplace_back();
+    if (c == '\\' && quote != '\'') {
+      if (++i == text.size()) return std::nullopt;
+      out.words.back() += text[i];
+    } else if (c == quote) {
+      quote = 0;
+    } else if (quote == 0 && (c == '\'' || c == '"')) {
+      quote = c;
+    } else {
+      out.has_operator |= quote == 0 && std::string_view(";&|<>").find(c) != std::string_view::npos;
+      out.words.back() += c;
+    }
+  }
+  if (quote != 0) return std::nullopt;
+  return out;
 }
 
 }  // namespace
@@ -53,17 +79,15 @@ std::optional<std::string> insert_environment_arguments(const CLI::App& app, std
   std::string suffix = named.words;
   for (char& c : suffix)
     if (c == ' ' || c == '-') c = '_';
-  llvm::BumpPtrAllocator memory;
-  llvm::StringSaver saver(memory);
-  llvm::SmallVector<const char*, 8> words;
+  std::vector<std::string> words;
   // As in Terraform, the general one comes later, and so wins.
   for (const std::string& name : {"TF_CLI_ARGS_" + suffix, std::string("TF_CLI_ARGS")}) {
     const char* text = std::getenv(name.c_str());
     if (text == nullptr) continue;
-    // The tokenizer refuses nothing, but an open quote takes in a word that is put behind it.
-    llvm::cl::TokenizeGNUCommandLine(std::string(text) + " end", saver, words);
-    if (std::string_view(words.pop_back_val()) != "end") return name;
-    if (has_unquoted_operator(text))
+    const std::optional<ShellWords> split = split_shell_words(text);
+    if (!split) return name;
+    words.insert(words.end(), split->words.begin(), split->words.end());
+    if (split->has_operator)
       print_note(name +
                  " has an unquoted `;`, `&`, `|`, `<` or `>`. Terraform drops the text from there on, and "
                  "pravoc uses it; quote or remove it, so that both plan the same");
