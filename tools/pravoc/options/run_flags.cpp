@@ -149,6 +149,9 @@ void add_run_flags(CLI::App& command, RunCommand kind, RunOptions& options) {
         ->type_name("FILE");
     command.add_flag("--detailed-exitcode", options.detailed_exitcode,
                      "Exit with 0 if there are no changes, 1 on error, and 2 if there are changes");
+    // A plan writes no state, but scripts pass it the options of their apply.
+    add_output_flags();
+    for (const char* name : {"--state-out", "--backup"}) command.get_option(name)->group("");
     return;
   }
   if (!destroy)
