@@ -21,6 +21,7 @@ class StateParser {
   explicit StateParser(std::string_view text) : text_(text), reader_(text) {}
 
   bool run(State& state) {
+    is_terraform_ = state.addresses == &terraform_addresses();
     bool good = read_members(reader_, [&](std::string_view key) {
       if (key == "version")
         version_ = read_count(reader_);
@@ -168,9 +169,9 @@ class StateParser {
       if (key == "index_key") {
         read_index(instance_key);
       } else if (key == "status") {
-        object.tainted = read_optional_text(reader_) == "tainted";
+        object.tainted = read_tainted();
       } else if (key == "deposed") {
-        deposed = read_optional_text(reader_);
+        deposed = read_deposed_key();
       } else if (key == "provider") {
         read_provider_instance(object, provider);
       } else if (key == "schema_version") {
@@ -210,6 +211,21 @@ class StateParser {
       return;
     }
     objects.emplace_back(std::move(deposed), std::pair(std::move(instance_key), std::move(object)));
+  }
+
+  bool read_tainted() {
+    const std::string status = read_optional_text(reader_);
+    if (!status.empty() && status != "tainted") reader_.fail("`status` is neither empty nor `tainted`");
+    return !status.empty();
+  }
+
+  // A deposed object is destroyed, so an edit such as "false" must not pass for a key.
+  std::string read_deposed_key() {
+    constexpr size_t kKeyLength = 8;
+    std::string key = read_optional_text(reader_);
+    if (is_terraform_ && !key.empty() && key.size() != kKeyLength)
+      reader_.fail("`deposed` is not a key of eight characters");
+    return key;
   }
 
   // All objects of a resource must name the same `block`.
@@ -286,6 +302,13 @@ class StateParser {
     reader_.fail("malformed path of a sensitive attribute");
   }
 
+  // A dependency is on all instances of a resource, even if an edited state names one.
+  std::string without_keys(const std::string& dependency) const {
+    if (!is_terraform_ || dependency.find('[') == std::string::npos) return dependency;
+    const std::optional<InstanceAddress> address = InstanceAddress::parse(dependency);
+    return address ? address->resource.static_text() : dependency;
+  }
+
   // Instances of a resource mostly have the same dependencies, and all share the strings.
   void read_dependencies(InstanceObject& object) {
     if (reader_.peek() == JsonReader::Token::Null) {
@@ -303,7 +326,7 @@ class StateParser {
     read_elements(list, [&] {
       std::string name = read_text(list);
       auto [at, added] = strings_.try_emplace(std::move(name));
-      if (added) at->second = Str(at->first);
+      if (added) at->second = Str(without_keys(at->first));
       names.push_back(at->second);
     });
     if (list.failed()) {
@@ -367,6 +390,7 @@ class StateParser {
 
   std::string_view text_;
   JsonReader reader_;
+  bool is_terraform_ = true;
   uint64_t version_ = 0;
   std::string compact_;
   std::unordered_map<std::string, ModulePathRef> modules_;
