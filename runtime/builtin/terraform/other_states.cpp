@@ -69,6 +69,8 @@ void validate_local_settings(const Value& config, provider::Messages& out) {
           location_error("config", kInvalidSettings, fmt::format("the `local` backend has no argument `{}`", name)));
     else if (!value.is_null() && !value.is_unknown() && value.kind() != ValueKind::String)
       out.push_back(location_error("config", kInvalidSettings, fmt::format("`{}` must be a string", name)));
+    else if (value.kind() == ValueKind::String && value.as_string().empty())
+      out.push_back(location_error("config", kInvalidSettings, fmt::format("`{}` must not be empty", name)));
   }
 }
 
@@ -192,7 +194,7 @@ std::optional<OtherState> OtherStates::decode(const std::string& name, std::stri
       return OtherState{std::nullopt, name, std::move(*outputs), std::nullopt};
     return failed_read({}, kUnreadableState, diags.all().front().message);
   }
-  if (state->lineage.empty()) return std::nullopt;
+  if (state->lineage.empty() && state->empty()) return std::nullopt;
   OtherState out{std::nullopt, name, std::move(state->outputs), std::nullopt};
   if (!of_specification) return out;
   const auto files = runtime::split_bundle(without_byte_order_mark(*text));
