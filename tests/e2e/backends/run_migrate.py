@@ -161,7 +161,8 @@ class Migration(WorkingDirectory):
         self.ok("state rm b")
         (self.path / "pravoc.hcl").unlink()
         self.refused("backend-changed", "plan")
-        self.project.says("init -migrate-state", "[state-in-the-way]", "the destination is an older version", code=1)
+        self.project.says("init -migrate-state", "[state-in-the-way]", "the destination is an older version",
+                          "help: run `pravoc init -force-copy`", code=1)
         self.ok("init -force-copy")
         self.assertEqual((self.ok("state list"), self.ok("output -raw v")), ("a\n", value))
 

@@ -107,15 +107,16 @@ bool was_initialized_with_arguments(const Compilation& compilation) {
 
 }  // namespace
 
-void advise_on_backend_change(const Compilation& compilation, Diagnostics::Builder report, bool may_lack_arguments) {
+void advise_on_backend_change(const Compilation& compilation, Diagnostics::Builder report, bool may_lack_arguments,
+                              InitAdvice advice) {
   if (may_lack_arguments && was_initialized_with_arguments(compilation))
     report.help(
         "the last `init` had `-backend-config`, which may select the state: pass those options to `init` again. Only "
         "if the block now has all settings, use `-migrate-state` to move the state, or `-reconfigure` to leave it");
+  const std::string copy_or_leave =
+      advice.help("run {} to copy the state, or {} to continue without it", "-migrate-state", "-reconfigure");
   // A first backend is no other environment.
-  if (read_record(compilation).is_null())
-    report.help(
-        "run `pravoc init -migrate-state` to copy the state, or `pravoc init -reconfigure` to continue without it");
+  if (read_record(compilation).is_null()) report.help(copy_or_leave);
   if (!compilation.is_terraform()) return;
   const load::Module& root = compilation.terraform().root();
   std::vector<std::string> first;
@@ -128,9 +129,7 @@ void advise_on_backend_change(const Compilation& compilation, Diagnostics::Build
     first.emplace_back("pass the backend's variables the same values as to `init`, with `-var` or `-var-file`");
   if (first.empty()) return;
   report.help(
-      fmt::format("first {}; only if the backend is meant to change, run `pravoc init -migrate-state` to copy "
-                  "the state, or `pravoc init -reconfigure` to continue without it",
-                  fmt::join(first, ", and ")));
+      fmt::format("first {}; only if the backend is meant to change, {}", fmt::join(first, ", and "), copy_or_leave));
 }
 
 void warn_if_state_is_elsewhere(const Compilation& compilation, const StatePlace& place, const std::string& workspace,
@@ -169,7 +168,7 @@ bool is_record_current(const Compilation& compilation) {
          own["hash"] == record.value("hash", Json());
 }
 
-bool check_record_readable(const Compilation& compilation, Diagnostics& diags) {
+bool check_record_readable(const Compilation& compilation, Diagnostics& diags, InitAdvice advice) {
   const std::string path = backend_record_path(compilation);
   if (std::error_code ignored; !std::filesystem::exists(path, ignored)) return true;
   runtime::FileError error;
@@ -179,7 +178,7 @@ bool check_record_readable(const Compilation& compilation, Diagnostics& diags) {
     diags.emit({}, diag::StateDamaged, path, text_fault_cause(*fault)).help(std::string(text_fault_remedy(*fault)));
   else
     diags.emit({}, diag::StateDamaged, path, error.code != 0 ? error.what : "it is not JSON")
-        .help("run `pravoc init -reconfigure` to record the backend again, without migrating any state");
+        .help(advice.help("run {} to record the backend again, without migrating any state", "-reconfigure"));
   return false;
 }
 

@@ -5,7 +5,6 @@
 #include <utility>
 
 #include <fmt/format.h>
-#include <re2/re2.h>
 
 #include "ir/diagnostics/commands.h"
 #include "ir/diagnostics/install.h"
@@ -165,7 +164,7 @@ class BackendChange {
       return true;
     }
     if (record_ || local_record_) return leave_recorded_place();
-    return check_record_readable(c_, c_.diags) && leave_default_place();
+    return check_record_readable(c_, c_.diags, options_.advice()) && leave_default_place();
   }
 
   std::optional<StateMigration>& migration() { return migration_; }
@@ -220,7 +219,9 @@ class BackendChange {
 
   bool refuse(const std::string& before, const std::string& now) {
     auto report = c_.diags.emit(range_, diag::BackendChanged, before, now);
-    advise_on_backend_change(c_, report, range_.valid() && options_.arguments.empty());
+    report.help(options_.advice().help("run {} to switch to another environment, or {} to move this one's state",
+                                       "-reconfigure", "-migrate-state"));
+    advise_on_backend_change(c_, report, range_.valid() && options_.arguments.empty(), options_.advice());
     if (!target_.changed.empty()) report.note({}, fmt::format("changed: {}", fmt::join(target_.changed, ", ")));
     return false;
   }
@@ -300,16 +301,6 @@ InitializedBackend settle_backend(Compilation& c, const BackendInitOptions& opti
   return out;
 }
 
-// Without the arguments, an advised command would use another state, and might overwrite it. They may be secret.
-void repeat_arguments_in_advice(Diagnostics& diags) {
-  const Diagnostics reported = std::exchange(diags, Diagnostics());
-  for (Diagnostic diagnostic : reported.all()) {
-    if (RE2::GlobalReplace(&diagnostic.help, "`(pravoc init[^`]*)`", R"(`\1 -backend-config=...`)") > 0)
-      diagnostic.help += "; pass the same `-backend-config` options as now, because they select the state";
-    diags.add(std::move(diagnostic));
-  }
-}
-
 }  // namespace
 
 InitializedBackend initialize_backend(Compilation& c, const BackendInitOptions& options) {
@@ -319,7 +310,6 @@ InitializedBackend initialize_backend(Compilation& c, const BackendInitOptions& 
   };
   const std::string before = recorded();
   InitializedBackend out = settle_backend(c, options);
-  if (!options.arguments.empty()) repeat_arguments_in_advice(c.diags);
   out.was_recorded = !before.empty();
   if (const std::string after = recorded(); out.state && !after.empty() && (after != before || options.reconfigure)) {
     const std::optional<RemoteRecord> record = read_remote_record(c);

@@ -10,7 +10,6 @@
 namespace pravo::driver {
 
 struct BackendInitOptions : MigrateOptions {
-  std::vector<std::string> arguments;  // of -backend-config
   bool migrate = false;
 };
 

@@ -71,6 +71,15 @@ std::string relation_of(const State& state, const State& there) {
   return fmt::format("{} (source: {}; destination: {})", relation, summary_of(state), summary_of(there));
 }
 
+// The option that loses nothing comes first.
+std::string advice_on_conflict(const State& state, const State& there, InitAdvice advice) {
+  if (is_successor(state, there))
+    return advice.help("run {} to update the destination, or {} to go back to its older version", "-force-copy",
+                       "-reconfigure");
+  return advice.help("run {} to use the state at the destination, or {} to overwrite it", "-reconfigure",
+                     "-force-copy");
+}
+
 // A group that shares the state keeps its access.
 void copy_permissions(const std::string& from, const std::string& to) {
   std::error_code error;
@@ -138,7 +147,10 @@ bool StateMigration::confirm(bool has_several) {
   const std::optional<std::string> answer = options_.ask({question, details});
   if (answer == "yes") return true;
   if (answer != "no" || has_several) {
-    diags_.emit({}, diag::MigrationCancelled);
+    diags_.emit({}, diag::MigrationCancelled)
+        .help(options_.advice().help(
+            "to copy, repeat the command and type `yes`; to use the new backend without copying, run {}",
+            "-reconfigure -input=false"));
     return false;
   }
   if (is_implicit_) leave_behind("default", "the copy was declined");
@@ -233,7 +245,8 @@ bool StateMigration::copy(Transfer& transfer, StateManager& source, State& state
       leave_behind(transfer.source, "the new backend has a different state");
     else
       diags_.emit({}, diag::StateInTheWay, printable(target.write_path()), printable(source.read_path()))
-          .note({}, relation_of(state, *there));
+          .note({}, relation_of(state, *there))
+          .help(advice_on_conflict(state, *there, options_.advice()));
     return options_.reconfigure;
   }
   // Terraform takes a lower serial of the same lineage for an older state.

@@ -7,16 +7,20 @@
 #include <vector>
 
 #include "frontend/inputs.h"
+#include "tools/driver/state/init_advice.h"
 #include "tools/driver/state/state_place.h"
 
 namespace pravo::driver {
 
 struct MigrateOptions {
   StateOptions state;
-  bool force_copy = false;   // another state at the destination is overwritten, and kept as a dated backup
-  bool reconfigure = false;  // `force_copy` then overwrites nothing
-  frontend::InputAsker ask;  // empty without a terminal
+  std::vector<std::string> arguments;  // of -backend-config
+  bool force_copy = false;             // another state at the destination is overwritten, and kept as a dated backup
+  bool reconfigure = false;            // `force_copy` then overwrites nothing
+  frontend::InputAsker ask;            // empty without a terminal
   const std::atomic<int>* stop = nullptr;
+
+  InitAdvice advice() const { return {!arguments.empty()}; }
 };
 
 class StateMigration {

@@ -28,7 +28,7 @@ bool ask_for_workspace(const std::vector<std::string>& names, const std::string&
     diags.emit({}, diag::WorkspaceOverridden, workspace);
     return false;
   }
-  diags.emit({}, diag::WorkspaceMissing, workspace).help("run `pravoc init` again, and type one of the numbers");
+  diags.emit({}, diag::WorkspaceMissing, workspace).help("repeat the command, and type one of the numbers");
   return false;
 }
 
