@@ -201,20 +201,26 @@ class ValueReader {
   void evaluate(const std::string& name, const Given& given) {
     const Variable* variable = find(name);
     if (variable == nullptr) return report_undeclared(name, given);
-    const bool is_explicit = given.origin == VariableOrigin::VarOption || given.origin == VariableOrigin::VarFile;
-    if (!is_explicit && options_.statics != nullptr)
-      if (const auto planned = options_.statics->planned.find(name); planned != options_.statics->planned.end())
-        return evaluate_superseded(*variable, name, given, planned->second);
-    evaluate(variable, name, given);
+    if (options_.statics == nullptr || !options_.statics->planned.contains(name))
+      evaluate(variable, name, given);
+    else if (given.origin == VariableOrigin::VarOption || given.origin == VariableOrigin::VarFile)
+      evaluate_effective(*variable, name, given);
+    else
+      evaluate_superseded(*variable, name, given, options_.statics->planned.at(name));
+  }
+
+  // For the comparison with a saved plan: a null that asks for the default gives that default.
+  void evaluate_effective(const Variable& variable, const std::string& name, const Given& given) {
+    evaluate(&variable, name, given);
+    const bool means_default = !diags_.has_errors() && !values_.contains(variable.name.id) && variable.default_constant;
+    if (means_default) accept(variable, *variable.default_constant, {}, {}, given.origin);
   }
 
   // A saved plan overrides the environment and the automatic files, so an invalid value there is no error.
   void evaluate_superseded(const Variable& variable, const std::string& name, const Given& given,
                            const Value& planned) {
     Diagnostics earlier = std::exchange(diags_, {});
-    evaluate(&variable, name, given);
-    const bool means_default = !diags_.has_errors() && !values_.contains(variable.name.id) && variable.default_constant;
-    if (means_default) accept(variable, *variable.default_constant, {}, {}, given.origin);
+    evaluate_effective(variable, name, given);
     diags_ = std::move(earlier);
     if (is_static_ || given.origin != VariableOrigin::Environment) return;
     const auto now = values_.find(variable.name.id);
