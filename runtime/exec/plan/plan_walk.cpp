@@ -49,7 +49,8 @@ bool PlanWalk::make() {
   if (paths_) paths_->settle_paths(moved_);
   if (options_.import) {
     const StateInstance* there = plan_.prior.find(options_.import->address);
-    if (there != nullptr && there->current) {
+    // A deposed object may be the one to import, and the next apply would destroy it.
+    if (there != nullptr && !there->empty()) {
       diags_.emit({}, diag::AlreadyManaged, options_.import->address.to_string());
       return true;
     }
