@@ -373,7 +373,7 @@ class Folder {
     if (files_ == nullptr) return std::nullopt;
     std::string_view name = program_.text(NameId(inst.payload));
     if (name == "path.module") return Value::string(body_.directory);
-    if (name == "path.root") return Value::string(".");
+    if (name == "path.root") return Value::string(program_.body(ModuleId(0)).directory);
     return std::nullopt;
   }
 

@@ -66,7 +66,7 @@ class DecodedFiles {
       } else if (inst.kind == OpKind::Meta && program_.text(NameId(inst.payload)) == "path.module") {
         path += body_.directory;
       } else if (inst.kind == OpKind::Meta && program_.text(NameId(inst.payload)) == "path.root") {
-        path += '.';
+        path += program_.body(ModuleId(0)).directory;
       } else {
         return false;
       }

@@ -3,6 +3,7 @@
 #include <cerrno>
 #include <climits>
 #include <cstdlib>
+#include <filesystem>
 #include <memory>
 #include <unordered_map>
 
@@ -69,7 +70,7 @@ class Loader {
           .help("installed modules cannot be located; run `pravoc init` to recreate the file");
     auto root = real_path(options_.directory);
     if (!root) diags_.emit({}, diag::DirectoryUnreadable, options_.directory, system_error(errno));
-    add_module(root.value_or(options_.directory), options_.directory, ".", "");
+    add_module(root.value_or(options_.directory), options_.directory, root_directory(), "");
     if (!root) return std::move(configuration_);
     load_modules();
     if (options_.tests) load_tests();
@@ -82,6 +83,14 @@ class Loader {
     std::string path;
     std::string calls;
   };
+
+  // `path.root`: relative to the working directory, which is another one only with `import -config`.
+  std::string root_directory() const {
+    if (init_directory_ == options_.directory) return ".";
+    std::error_code error;
+    const std::string relative = std::filesystem::relative(options_.directory, init_directory_, error);
+    return error || relative.empty() ? options_.directory : relative;
+  }
 
   // A queue: what a module calls comes after it, and after what its siblings before call.
   void read_queued_modules() {

@@ -60,7 +60,8 @@ class ValueReader {
 
   void gather(const std::vector<VarArgument>& arguments) {
     read_environment();
-    read_default_files(".", configuration_.root_tfvars);
+    const bool is_in_root = configuration_.modules.empty() || configuration_.root().directory == ".";
+    read_default_files(".", is_in_root ? configuration_.root_tfvars : list_directory(working_directory()).tfvars);
     for (const VarArgument& argument : arguments) {
       if (argument.is_file)
         read_file_of_values(text_of(argument), argument.text, VariableOrigin::VarFile);
@@ -101,9 +102,22 @@ class ValueReader {
 
   // --- files
 
-  // Of a directory that is relative to the root module's.
+  // It is the root module's, except with `import -config`.
+  const std::string& working_directory() const {
+    return options_.init_directory.empty() ? options_.directory : options_.init_directory;
+  }
+
+  // OpenTofu goes by the contents if the name does not tell, as that of a pipe.
+  bool is_json(std::string_view name, std::string_view text) const {
+    if (name.ends_with(".json")) return true;
+    const size_t first = text.find_first_not_of(" \t\r\n");
+    return configuration_.dialect.is_opentofu() && !name.ends_with(".tfvars") && first != std::string_view::npos &&
+           text[first] == '{';
+  }
+
+  // Of a directory that is relative to the working directory.
   void read_default_files(std::string_view relative, const std::vector<std::string>& automatic) {
-    const std::string directory = join_path(options_.directory, relative);
+    const std::string directory = join_path(working_directory(), relative);
     for (std::string_view name : {"terraform.tfvars", "terraform.tfvars.json"}) {
       std::string path = join_path(directory, name);
       if (file_kind(path) != FileKind::Missing)
@@ -122,7 +136,7 @@ class ValueReader {
   }
 
   void read_file_of_values(FileText text, std::string shown, VariableOrigin origin) {
-    bool json = shown.ends_with(".json");
+    const bool json = is_json(shown, text.text);
     auto added = add_file(std::move(text), std::move(shown), true, sources_, diags_);
     if (!added) return;
     FileId file = *added;

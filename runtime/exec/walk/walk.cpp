@@ -55,7 +55,7 @@ InterpreterOptions interpreter_options(const RunContext& context, bool applying)
   for (const RootVariable& variable : context.variables) options.inputs.push_back({variable.name, variable.value});
   options.workspace = context.workspace;
   // The root of a test's run may be a module in another directory.
-  options.root_directory = context.test == nullptr ? "." : context.program.body(ModuleId(0)).directory;
+  options.root_directory = context.program.body(ModuleId(0)).directory;
   options.working_directory = original_directory(context.environment);
   options.applying = applying;
   options.required_provider = context.required_provider;

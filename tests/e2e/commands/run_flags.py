@@ -255,7 +255,18 @@ def empty_and_repeated(root):
     expect("an empty value takes no other option", run("state", "list", cwd=path).stdout == "terraform_data.b\n", answer)
 
 
+def json_without_extension(root):
+    path = pathlib.Path(root, "json-values")
+    path.mkdir()
+    (path / "main.tf").write_text('variable "x" {}\noutput "x" { value = var.x }\n')
+    for dialect, name, is_json in (("opentofu", "v", True), ("opentofu", "v.tfvars", False), ("terraform", "v", False)):
+        (path / name).write_text(' {"x": "given"}')
+        answer = run("plan", f"-dialect={dialect}", f"-var-file={name}", cwd=path)
+        expect(f"JSON in `{name}` for {dialect}", ('x = "given"' in answer.stdout) == is_json, answer)
+
+
 def everything(root):
+    json_without_extension(root)
     empty_and_repeated(root)
     contradictions(root)
     flags_of_scripts(root)

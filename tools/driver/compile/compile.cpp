@@ -32,6 +32,11 @@ std::string display_prefix(std::string directory) {
   return directory + "/";
 }
 
+// Where relative paths start. With `import -config`, a root module is elsewhere.
+const std::string& base_directory(const CompileOptions& options, const Compilation& c) {
+  return c.is_specification() || options.init_directory.empty() ? options.directory : options.init_directory;
+}
+
 // A saved plan keeps its dialect, whatever has become of the evidence.
 void settle_dialect(CompileOptions& options, Compilation& c) {
   if (options.dialect.reason.empty())
@@ -97,7 +102,7 @@ void check_inputs(Compilation& c, const CompileOptions& options) {
 }
 
 void run_passes(Compilation& c, const CompileOptions& options, bool runs_next) {
-  SourceFiles files(options.directory, options.environment, c.program->dialect);
+  SourceFiles files(base_directory(options, c), options.environment, c.program->dialect);
   if (options.files_may_come) files.skip_encrypted_files();
   passes::CheckOptions checks;
   const std::unique_ptr<SchemaSource> schemas =
@@ -135,13 +140,13 @@ std::unique_ptr<Compilation> load_sources(const CompileOptions& given) {
   auto result = std::make_unique<Compilation>();
   if (!options.read_variables) result->variable_arguments = options.variables;
   options.statics = static_inputs(*result, options);
-  result->prefix = display_prefix(options.directory);
   result->environment = options.environment;
   result->tags = options.tags;
   if (options.language == &frontend::terraform_frontend()) settle_dialect(options, *result);
   result->configuration = options.language == nullptr
                               ? load_directory(options, *result)
                               : options.language->load(options, result->sources, result->names, result->diags);
+  result->prefix = display_prefix(base_directory(options, *result));
   return result;
 }
 

@@ -44,7 +44,8 @@ std::shared_ptr<const frontend::StaticInputs> static_inputs(Compilation& compila
   } else {
     inputs->workspace = current_workspace(options.environment);
   }
-  inputs->evaluate = [&compilation, directory = options.directory](const load::Expr& expression, const Value& roots) {
+  const std::string directory = options.init_directory.empty() ? options.directory : options.init_directory;
+  inputs->evaluate = [&compilation, directory](const load::Expr& expression, const Value& roots) {
     return evaluate_static(compilation, directory, expression, roots);
   };
   return inputs;

@@ -40,6 +40,11 @@ void drop_missing_resource_arguments(Compilation& c) {
   c.diags = std::move(kept);
 }
 
+// `import -config` names a root module, but its relative paths still start at the working directory.
+std::string directory_of_paths(const Compilation& compilation, const RunSettings& settings) {
+  return compilation.is_specification() ? settings.directory : ".";
+}
+
 // As the backend spells it, since a plan may be applied in another checkout.
 std::string local_state_of(const std::optional<StatePlace>& place, const std::string& workspace) {
   if (!place || place->remote) return "";
@@ -77,7 +82,7 @@ runtime::RunContext make_context(const Compilation& compilation, const std::stri
   if (compilation.is_terraform())
     context.required_provider = required_provider_lookup(compilation.terraform(), compilation.names);
   context.environment = compilation.environment;
-  context.directory = settings.directory;
+  context.directory = directory_of_paths(compilation, settings);
   context.workspace = workspace;
   context.source_digest = source_digest(compilation);
   context.parallelism = settings.parallelism == 0 ? RunSettings().parallelism : settings.parallelism;
@@ -104,7 +109,7 @@ CompileOptions Run::compile_options() const {
 
 Run::Run(RunSettings settings, RunHost host)
     : settings_(std::move(settings)), host_(std::move(host)), compilation_(load_sources(compile_options())) {
-  providers_.emplace(start_providers(*compilation_, {.directory = settings_.directory,
+  providers_.emplace(start_providers(*compilation_, {.directory = directory_of_paths(*compilation_, settings_),
                                                      .compiler = &templates_,
                                                      .stop = host_.stop,
                                                      .log = host_.log,
