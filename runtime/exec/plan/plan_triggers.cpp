@@ -216,6 +216,12 @@ bool PlanWalk::trigger_changes(ModuleInstance& module, uint32_t row, InstId use,
       diags_.emit(body.range(use), diag::MarkOnTrigger, change.address.to_string());
     if (!changes_value || (change.action != Action::Update && !is_replace(change.action))) continue;
     if (path.empty()) return true;
+    if (!paths_ && path.front().kind != PathStep::Kind::Attribute) {
+      failed = true;
+      diags_.emit(body.range(use), diag::InvalidTrigger, "an attribute of the resource is named in brackets")
+          .help("write `.name` instead of `[\"name\"]`");
+      return false;
+    }
     const std::optional<Value> before = watched_part(change.before, path, !paths_);
     const std::optional<Value> after = watched_part(change.after, path, !paths_);
     if (before && after ? before->equals_raw(*after) : !before && !after) continue;
