@@ -1,12 +1,14 @@
 // The destroys of an apply: their tasks, and how each object is destroyed.
 #include <utility>
 
+#include <set>
 #include "ir/diagnostics/lower.h"
 #include "ir/diagnostics/runtime.h"
 #include "runtime/exec/actions/action_invoker.h"
 #include "runtime/exec/apply/apply_walk.h"
 #include "runtime/exec/core/object_parts.h"
 #include "runtime/mocks/test_doubles.h"
+#include "runtime/state/inherit_dependencies.h"
 
 namespace pravo::runtime {
 
@@ -184,6 +186,45 @@ void ApplyWalk::finish_destroy(TaskId id, bool good) {
   }
   providers_.release(destroy.node->provider);
   stage_gates_->finish_operation(destroy.node->stage, good);
+}
+
+// An object stays in the state until its dependents are destroyed. Otherwise, reverting a change that failed would
+// create it a second time.
+void ApplyWalk::forget_objects(bool destroys_pending) {
+  std::vector<const InstanceChange*> due;
+  for (const InstanceChange& change : plan_.changes)
+    if (change.action == Action::Forget && recorded_object(change.address, change.deposed) != nullptr)
+      due.push_back(&change);
+  if (due.empty()) return;
+  std::set<std::string_view> in_use;
+  const auto add_dependencies = [&](const InstanceObject& object) {
+    if (!object.dependencies) return;
+    for (const Str& name : *object.dependencies) in_use.insert(name.view());
+  };
+  for (const InstanceChange& change : plan_.changes) {
+    if (!destroys_pending || (change.action != Action::Delete && !is_replace(change.action))) continue;
+    const StateInstance* instance = recorded(change.address);
+    if (instance == nullptr) continue;
+    if (instance->current) add_dependencies(*instance->current);
+    for (const auto& [key, object] : instance->deposed) add_dependencies(object);
+  }
+  std::erase_if(due,
+                [&](const InstanceChange* change) { return in_use.contains(change->address.resource.static_text()); });
+
+  std::vector<InstanceAddress> forgotten;
+  for (const InstanceChange* change : due)
+    if (change->deposed.empty()) forgotten.push_back(change->address);
+  inherit_dependencies(result_.state, forgotten);
+  for (const InstanceChange* change : due) {
+    StateInstance& instance = *recorded(change->address);
+    if (change->deposed.empty())
+      instance.current.reset();
+    else
+      instance.deposed.erase(change->deposed);
+    result_.state.prune(change->address);
+    changed_ = true;
+    ++result_.forgotten;
+  }
 }
 
 }  // namespace pravo::runtime

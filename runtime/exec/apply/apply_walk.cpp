@@ -9,7 +9,6 @@
 #include "ir/diagnostics/runtime.h"
 #include "runtime/exec/actions/action_invoker.h"
 #include "runtime/exec/core/object_parts.h"
-#include "runtime/state/inherit_dependencies.h"
 
 namespace pravo::runtime {
 
@@ -58,7 +57,7 @@ void ApplyWalk::apply() {
   if (changes && changed_ && !writer_.write_now(result_.state, diags_)) return;
   for (const InstanceChange& change : plan_.changes)
     if (change.is_import()) ++result_.imported;
-  forget_objects();
+  forget_objects(/*destroys_pending=*/true);
   take_plan();
   if (plan_.mode == PlanMode::Destroy) {
     begin();
@@ -92,30 +91,11 @@ void ApplyWalk::apply() {
   end();
   if (context_.stopping()) result_.interrupted = true;
   if (result_.interrupted) diags_.emit({}, diag::Interrupted);
+  forget_objects(/*destroys_pending=*/result_.interrupted || diags_.has_errors());
   result_.state.compact();
   writer_.set_outcome(diags_.has_errors(), fmt::format("{} added, {} changed, {} destroyed", result_.added,
                                                        result_.changed, result_.destroyed));
   writer_.finish(result_.state, changed_, diags_);
-}
-
-// What `removed` blocks let go. No provider is asked.
-void ApplyWalk::forget_objects() {
-  std::vector<InstanceAddress> forgotten;
-  for (const InstanceChange& change : plan_.changes)
-    if (change.action == Action::Forget && change.deposed.empty()) forgotten.push_back(change.address);
-  inherit_dependencies(result_.state, forgotten);
-  for (const InstanceChange& change : plan_.changes) {
-    if (change.action != Action::Forget) continue;
-    StateInstance* instance = recorded(change.address);
-    if (instance == nullptr) continue;
-    if (change.deposed.empty())
-      instance->current.reset();
-    else
-      instance->deposed.erase(change.deposed);
-    result_.state.prune(change.address);
-    changed_ = true;
-    ++result_.forgotten;
-  }
 }
 
 void ApplyWalk::take_plan() {

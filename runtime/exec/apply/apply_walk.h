@@ -81,7 +81,7 @@ class ApplyWalk : public Walk {
   void settled() override;
   void begin() override;
 
-  void forget_objects();
+  void forget_objects(bool destroys_pending);
   void take_plan();
   void record_refresh();
   void add_destroy_tasks();
