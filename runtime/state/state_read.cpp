@@ -1,6 +1,8 @@
+#include <algorithm>
 #include <unordered_map>
 
 #include <fmt/format.h>
+#include <llvm/ADT/StringRef.h>
 
 #include "ir/base/encoding.h"
 #include "ir/base/text_encoding.h"
@@ -22,7 +24,7 @@ class StateParser {
 
   bool run(State& state) {
     is_terraform_ = state.addresses == &terraform_addresses();
-    bool good = read_members(reader_, [&](std::string_view key) {
+    bool good = read_fields([&](std::string_view key) {
       if (key == "version")
         version_ = read_count(reader_);
       else if (key == "terraform_version")
@@ -49,6 +51,16 @@ class StateParser {
   size_t offset() const { return reader_.offset(); }
 
  private:
+  // Go matches field names in any case. Skipping an edited "Resources" would plan to create everything again.
+  template <class F>
+  bool read_fields(F&& field) {
+    return read_members(reader_, [&](std::string_view name) {
+      const bool has_capital = std::ranges::any_of(name, [](char c) { return c >= 'A' && c <= 'Z'; });
+      const std::string lowered = has_capital ? llvm::StringRef(name).lower() : std::string();
+      field(has_capital ? std::string_view(lowered) : name);
+    });
+  }
+
   // An array, or null for none.
   template <class F>
   void read_list(F&& element) {
@@ -67,7 +79,7 @@ class StateParser {
       std::string_view value;
       std::string_view type;
       StateOutput output;
-      bool read = read_members(reader_, [&](std::string_view key) {
+      bool read = read_fields([&](std::string_view key) {
         if (key == "value")
           value = read_raw(reader_, text_);
         else if (key == "type")
@@ -99,7 +111,7 @@ class StateParser {
     std::string provider;
     std::string of_objects;
     std::vector<std::pair<std::string, std::pair<InstanceKey, InstanceObject>>> objects;
-    bool read = read_members(reader_, [&](std::string_view key) {
+    bool read = read_fields([&](std::string_view key) {
       if (key == "module")
         module = read_optional_text(reader_);
       else if (key == "mode")
@@ -165,7 +177,7 @@ class StateParser {
     InstanceKey instance_key;
     InstanceObject object;
     bool has_attributes = false;
-    read_members(reader_, [&](std::string_view key) {
+    read_fields([&](std::string_view key) {
       if (key == "index_key") {
         read_index(instance_key);
       } else if (key == "status") {
@@ -265,7 +277,7 @@ class StateParser {
     read_elements(reader_, [&] {
       std::string type;
       std::string_view raw;
-      read_members(reader_, [&](std::string_view key) {
+      read_fields([&](std::string_view key) {
         if (key == "type")
           type = read_text(reader_);
         else if (key == "value")
@@ -342,7 +354,7 @@ class StateParser {
   void read_check(State& state) {
     CheckRecord record;
     bool known = true;
-    bool read = read_members(reader_, [&](std::string_view key) {
+    bool read = read_fields([&](std::string_view key) {
       if (key == "object_kind") {
         std::string kind = read_text(reader_);
         if (kind == "resource")
