@@ -60,7 +60,7 @@ Expansion enabled_domain(const Value& v) {
   return out;
 }
 
-// An `import` block makes no instance keys, so it also takes a list, a tuple, a set of any type, or a typed null.
+// An `import` block makes no instance keys, so it also takes a list, a tuple, a set of any type, or null.
 Expansion for_each_domain(const Value& v, bool imports) {
   if (any(v.marks() & MarkSet::Ephemeral))
     return refusal("it is an ephemeral value, and the number of instances must be the same in every phase");
@@ -68,7 +68,7 @@ Expansion for_each_domain(const Value& v, bool imports) {
     return refusal("it is a sensitive value, and instance keys are displayed and stored");
   if (v.is_unknown())
     return not_known("it depends on values that are known only after apply, so its keys cannot be planned");
-  if (v.is_null() && imports && !v.has_type(TypeKind::Dynamic)) return for_each_domain(Value::empty_object(), imports);
+  if (v.is_null() && imports) return for_each_domain(Value::empty_object(), imports);
   if (v.is_null()) return refusal("it is null");
   Expansion out;
   out.domain.kind = Domain::Kind::ForEach;
