@@ -1,7 +1,7 @@
 // The destroys of an apply: their tasks, and how each object is destroyed.
+#include <set>
 #include <utility>
 
-#include <set>
 #include "ir/diagnostics/lower.h"
 #include "ir/diagnostics/runtime.h"
 #include "runtime/exec/actions/action_invoker.h"
