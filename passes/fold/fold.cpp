@@ -103,7 +103,7 @@ class Folder {
   void check_repetition(InstId expand) {
     InstId operand = body_.operand(expand, 0);
     std::optional<Value> value = value_of(operand);
-    if (!value) return;
+    if (!value || (value->is_null() && std::ranges::count(body_.imports, expand, &ImportInfo::for_each) > 0)) return;
     const bool count = body_.inst(expand).kind == OpKind::ExpandCount;
     const bool enabled = is_enabled_switch(body_, expand);
     std::string_view wrong = enabled ? wrong_enabled(*value) : count ? wrong_count(*value) : wrong_keys(*value);
