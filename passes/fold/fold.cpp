@@ -1,5 +1,6 @@
 #include "passes/fold/fold.h"
 
+#include <algorithm>
 #include <optional>
 #include <set>
 #include <vector>
@@ -103,7 +104,10 @@ class Folder {
   void check_repetition(InstId expand) {
     InstId operand = body_.operand(expand, 0);
     std::optional<Value> value = value_of(operand);
-    if (!value || (value->is_null() && std::ranges::count(body_.imports, expand, &ImportInfo::for_each) > 0)) return;
+    const auto repeats = [&](const ImportInfo& import) {
+      return import.for_each.valid() && body_.use_range(import.for_each, 0) == body_.use_range(expand, 0);
+    };
+    if (!value || (value->is_null() && std::ranges::any_of(body_.imports, repeats))) return;
     const bool count = body_.inst(expand).kind == OpKind::ExpandCount;
     const bool enabled = is_enabled_switch(body_, expand);
     std::string_view wrong = enabled ? wrong_enabled(*value) : count ? wrong_count(*value) : wrong_keys(*value);
