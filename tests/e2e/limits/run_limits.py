@@ -83,7 +83,7 @@ EXPRESSIONS = [
     ("1e1000000000", "too large or too small"),
     ("9" * 1000000, "too large or too small"),
     (f"parseint({MEGA10}, 10)", "not a whole number"),
-    (f"tonumber({MEGA10})", "a number is required"),
+    (f"tonumber({MEGA10})", "the number is out of range"),
     ("pow(2.5, 300) * 1e19000 * 1e19000", "too large"),
     ('timeadd("2020-01-01T00:00:00Z", "1000000000000000000000h")', "a duration"),
     # Work
