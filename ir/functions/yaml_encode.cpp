@@ -140,10 +140,12 @@ class YamlWriter {
   void write_quoted(std::string_view text, int indent, bool fold) {
     write_indicator("\"", true, false);
     bool spaces = false;
+    // Terraform escapes every character of a string that starts with a byte order mark.
+    const bool escapes_all = text.starts_with("\xEF\xBB\xBF");
     for (size_t at = 0; at < text.size();) {
       CodePoint c = decode_utf8(text, at);
       std::string_view raw = text.substr(at, c.length);
-      if (!is_yaml_printable(c.value) || is_yaml_break(c.value) || c.value == '"' || c.value == '\\') {
+      if (escapes_all || !is_yaml_printable(c.value) || is_yaml_break(c.value) || c.value == '"' || c.value == '\\') {
         put_all(yaml_escape(c.value));
         spaces = false;
       } else if (c.value == ' ') {
