@@ -1,6 +1,7 @@
 // Values as source text.
 #include <fmt/format.h>
 
+#include "ir/base/unicode.h"
 #include "ir/program/address.h"
 #include "ir/value/quoted.h"
 #include "runtime/builtin/terraform/provider.h"
@@ -10,14 +11,28 @@ namespace pravo::builtin {
 namespace {
 
 bool is_identifier(std::string_view text) {
-  if (text.empty()) return false;
-  for (size_t i = 0; i < text.size(); ++i) {
-    char c = text[i];
-    bool letter = (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || c == '_';
-    bool inner = (c >= '0' && c <= '9') || c == '-';
-    if (!letter && !(inner && i > 0)) return false;
+  // Combining marks are part of the cluster of their letter.
+  for (size_t at = 0; at < text.size(); at = next_grapheme(text, at)) {
+    const int32_t c = decode_utf8(text, at).value;
+    if (!is_letter(c) && c != '_' && (at == 0 || (!is_decimal_digit(c) && c != '-'))) return false;
   }
-  return true;
+  return !text.empty();
+}
+
+// Unlike an address, source text escapes every character that is not printable.
+std::string string_literal(std::string_view text) {
+  std::string quoted;
+  append_quoted(quoted, text);
+  std::string out;
+  for (size_t at = 0; at < quoted.size();) {
+    const CodePoint c = decode_utf8(quoted, at);
+    if (is_print(c.value))
+      out.append(quoted, at, c.length);
+    else
+      out += c.value < 0x10000 ? fmt::format("\\u{:04x}", c.value) : fmt::format("\\U{:08x}", c.value);
+    at += c.length;
+  }
+  return out;
 }
 
 // Lines without indentation; layout() adds it.
@@ -45,7 +60,7 @@ class Source {
         text(value.as_number().to_string());
         return;
       case ValueKind::String:
-        append_quoted(lines_.back().text, value.as_string());
+        text(string_literal(value.as_string()));
         return;
       case ValueKind::List:
       case ValueKind::Set:
@@ -69,7 +84,7 @@ class Source {
           if (is_identifier(value.key(i).view()) && !(quote_for_ && value.key(i).view() == "for"))
             name = value.key(i).view();
           else
-            append_quoted(name, value.key(i).view());
+            name = string_literal(value.key(i).view());
           attribute(name, value.element(i));
         }
         lines_.emplace_back();
@@ -134,8 +149,9 @@ class Source {
     size_t widest = 0;
     size_t first = line;
     while (first > 0 && aligned(first - 1)) --first;
-    for (size_t i = first; i < lines_.size() && aligned(i); ++i) widest = std::max(widest, lines_[i].name.size());
-    return widest - lines_[line].name.size();
+    for (size_t i = first; i < lines_.size() && aligned(i); ++i)
+      widest = std::max(widest, count_graphemes(lines_[i].name));
+    return widest - count_graphemes(lines_[line].name);
   }
 
   std::vector<Line> lines_;
