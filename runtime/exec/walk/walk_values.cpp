@@ -55,7 +55,7 @@ void Walk::add_value_tasks(ModuleInstance& module) {
     else if (selection_.includes_output(o))
       tasks_.add(TaskKind::Output, &module, o, 0, UINT32_MAX);
   }
-  for (uint32_t c = 0; !selection_.active() && kind_ != WalkKind::PreDestroy && c < body.checks.size(); ++c)
+  for (uint32_t c = 0; !selection_.active() && c < body.checks.size(); ++c)
     tasks_.add(TaskKind::Check, &module, c, 0, UINT32_MAX);
 }
 
