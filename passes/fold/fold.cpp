@@ -105,7 +105,8 @@ class Folder {
     InstId operand = body_.operand(expand, 0);
     std::optional<Value> value = value_of(operand);
     const auto repeats = [&](const ImportInfo& import) {
-      return import.for_each.valid() && body_.use_range(import.for_each, 0) == body_.use_range(expand, 0);
+      return import.for_each.valid() && body_.inst(import.for_each).kind == OpKind::Use &&
+             body_.use_range(import.for_each, 0) == body_.use_range(expand, 0);
     };
     if (!value || (value->is_null() && std::ranges::any_of(body_.imports, repeats))) return;
     const bool count = body_.inst(expand).kind == OpKind::ExpandCount;
