@@ -2,6 +2,7 @@
 
 #include <utility>
 
+#include "ir/diagnostics/runtime.h"
 #include "runtime/exec/plan/move_sources.h"
 #include "runtime/exec/plan/pending_changes.h"
 #include "runtime/exec/plan/plan_parts.h"
@@ -294,6 +295,8 @@ PreDestroy evaluate_before_destroy(const RunContext& context, provider::Registry
   Diagnostics found;
   PreDestroy out = PreDestroyWalk(context, providers, moved, plan, found).evaluate(moves);
   for (const Diagnostic& diagnostic : found.all()) {
+    // A false assertion says nothing about a destroy. Only one that cannot be evaluated stops it.
+    if (diagnostic.kind == diag::CheckFailed.kind) continue;
     auto added = diags.add(diagnostic);
     if (diagnostic.severity == Severity::Error)
       added.note(
