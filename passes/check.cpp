@@ -14,7 +14,9 @@
 #include "passes/fold/misread_files.h"
 #include "passes/leaks/indexed_outputs.h"
 #include "passes/leaks/mark_check.h"
+#include "passes/leaks/uncertain_errors.h"
 #include "passes/lint/advise.h"
+#include "passes/lint/constant_comparisons.h"
 #include "passes/lint/deprecations.h"
 #include "passes/lint/stored_secrets.h"
 #include "passes/lint/unused.h"
@@ -74,6 +76,7 @@ CheckFacts check(const Program& program, const SourceManager& sources, Diagnosti
     const Diagnostic& d = values.all()[i];
     if (d.severity != Severity::Error || !refused.contains({d.range.file.index, d.range.begin})) diags.add(d);
   }
+  if (!options.runs_next) report_constant_comparisons(program, diags);
   if (options.deprecations) report_deprecations(program, options.schemas, *options.deprecations, diags);
   if (options.stored_secrets) {
     StoredSecrets secrets = find_stored_secrets(program, options.exact_schemas);
@@ -86,6 +89,9 @@ CheckFacts check(const Program& program, const SourceManager& sources, Diagnosti
     report_indexed_outputs(program, facts->marks, options.schemas, sources, diags);
   }
   if (options.decoded_files != nullptr) report_misread_files(program, *options.decoded_files, diags);
+  // A proof fails for whatever may be shown.
+  if (!options.runs_next && options.proof == nullptr)
+    tag_uncertain_errors(program, facts->marks.modules, options.schemas, before, diags);
   if (options.proof != nullptr) *options.proof = prove(program, facts->marks, options.schemas, diags, options.outside);
   return std::move(*facts);
 }

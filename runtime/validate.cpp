@@ -139,13 +139,23 @@ class Validation {
     // A test may replace any of them. Those that remain are validated when they are configured.
     if (context_.test != nullptr) used.clear();
     for (ConfigIndex config : used) add_provider(configs_[config]);
-    const bool finished = ask_all();
-    for (const Question& question : questions_)
-      if (!question.answer.empty())
-        report_messages(
-            {program_, *question.body, question.written, question.place, question.address}, question.answer,
-            [&](std::string& text) { SecretFilter(question.secrets).hide(text); }, false, diags_);
-    return finished;
+    return ask_and_report();
+  }
+
+  bool run(std::span<const EvaluatedInstance> instances) {
+    for (const EvaluatedInstance& one : instances) {
+      const ResourceInfo& info = *one.info;
+      provider::Provider* provider = this->provider(info.provider_address, info.range);
+      const Schema* schema = provider == nullptr ? nullptr : resource_schema(providers_, program_, info);
+      if (schema == nullptr) continue;
+      Question question;
+      question.mode = info.mode;
+      question.type = program_.text(info.type);
+      question.address = one.address.to_string();
+      add_question(std::move(question), *provider, schema->block, one.config, *one.body,
+                   one.body->operand(info.inst, 0), info.range);
+    }
+    return ask_and_report();
   }
 
   void run_without_providers(bool only_provisioners) {
@@ -162,6 +172,16 @@ class Validation {
   }
 
  private:
+  bool ask_and_report() {
+    const bool finished = ask_all();
+    for (const Question& question : questions_)
+      if (!question.answer.empty())
+        report_messages(
+            {program_, *question.body, question.written, question.place, question.address}, question.answer,
+            [&](std::string& text) { SecretFilter(question.secrets).hide(text); }, false, diags_);
+    return finished;
+  }
+
   InterpreterOptions options() const {
     InterpreterOptions out = interpreter_options(context_, /*applying=*/false);
     out.for_any_input = true;
@@ -374,6 +394,12 @@ class Validation {
 bool validate(const RunContext& context, provider::Registry& providers, EvalHost& files, Diagnostics& diags) {
   load_schemas(provider_addresses(context.program), providers);
   return Validation(context, providers, files, diags, /*unchecked=*/false).run();
+}
+
+bool validate_instances(const RunContext& context, provider::Registry& providers,
+                        std::span<const EvaluatedInstance> instances, Diagnostics& diags) {
+  RefusingHost no_files;
+  return Validation(context, providers, no_files, diags, /*unchecked=*/false).run(instances);
 }
 
 bool validate_before_plan(const RunContext& context, provider::Registry& providers, const PlanOptions& options,

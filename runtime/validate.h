@@ -3,6 +3,7 @@
 #pragma once
 
 #include "ir/diagnostics/diagnostics.h"
+#include "runtime/interp/evaluated_instance.h"
 #include "runtime/provider/provider.h"
 #include "runtime/run.h"
 
@@ -16,6 +17,10 @@ bool validate(const RunContext& context, provider::Registry& providers, EvalHost
 // The same for a program that was lowered with LowerOptions::for_any_input and has not been through the passes. It also
 // reports the types and marks that `terraform validate` rejects.
 bool validate_unchecked(const RunContext& context, provider::Registry& providers, EvalHost& files, Diagnostics& diags);
+
+// Asks in the same way about configurations that are evaluated already.
+bool validate_instances(const RunContext& context, provider::Registry& providers,
+                        std::span<const EvaluatedInstance> instances, Diagnostics& diags);
 
 // Evaluates in that way what the plan will not: provisioners, whose errors would otherwise come after their object was
 // replaced, and everything for a plan that skips parts of the configuration. No provider is asked. False: errors.

@@ -60,7 +60,8 @@ class Lexer {
   };
   enum class ForState : uint8_t { None, Names, Rest };  // `for` seen; `in` seen
 
-  enum class Layout : uint8_t { Unknown, Indented, Flat };  // the first line inside, against the line that opened it
+  // By the first line inside. One that is not indented makes a frame Flat if a later line closes it, else Unclosed.
+  enum class Layout : uint8_t { Unknown, Indented, Flat, Unclosed };
 
   struct Frame {
     FrameKind kind;
@@ -147,7 +148,8 @@ class Lexer {
   uint32_t indentation_at(uint32_t offset);
   // Whether the `}` at `p`, which `outer` could take, was rather meant for a bracket inside of it.
   bool is_mistyped_closer(const Frame& outer, const char* p);
-  bool is_indented(Frame& frame);
+  Layout layout_of(Frame& frame);
+  bool has_flat_closer(const Frame& frame, size_t line) const;
   bool is_dollar_group(const Frame& frame) const;
   std::string_view frame_name(const Frame& frame) const;
   std::string_view token_text(size_t token) const;

@@ -146,7 +146,9 @@ bool Lexer::close_by_layout(size_t token, const char*& p) {
     if (frame.opener >= token) continue;
     if (frame.kind == FrameKind::Quote || frame.kind == FrameKind::Heredoc || errors_->full()) break;
     bool over = closer ? frame.indentation > indentation : frame.indentation >= indentation;
-    if (!over || !is_indented(frame)) break;
+    if (!over || layout_of(frame) == Layout::Flat) break;
+    // An argument below a top-level block is more likely unindented than outside all blocks.
+    if (frame.layout == Layout::Unclosed && target == 1 && frame.kind == FrameKind::Block && *p == '=') break;
   }
   if (target + 1 == frames_.size()) return false;
   // A `}` that stands under nothing says nothing.
@@ -368,16 +370,37 @@ bool Lexer::is_mistyped_closer(const Frame& outer, const char* p) {
   return indentation > outer.indentation || (text_[next] == '}' && indentation == outer.indentation);
 }
 
-// Whether the lines inside of the frame are indented, as far as they have been read.
-bool Lexer::is_indented(Frame& frame) {
+// Whether the lines from offset `line` on close the frame, without those that are indented further than its opener.
+bool Lexer::has_flat_closer(const Frame& frame, size_t line) const {
+  const char opener = text_[out_->span(frame.opener).end - 1];
+  const char closer = opener == '(' ? ')' : opener == '[' ? ']' : '}';
+  for (size_t open = 1; line < text_.size();) {
+    const std::string_view text = text_.substr(line, text_.find('\n', line) - line);
+    line += text.size() + 1;
+    const size_t indentation = text.find_first_not_of(" \t");
+    if (indentation > frame.indentation || text[indentation] == '#' || text[indentation] == '/') continue;
+    if (indentation < frame.indentation && text[indentation] == '}') return false;
+    for (const char c : text) {
+      if (c == opener) ++open;
+      if (c == closer && --open == 0) return true;
+    }
+  }
+  return false;
+}
+
+// Unknown until a line inside the frame has been read.
+Lexer::Layout Lexer::layout_of(Frame& frame) {
   for (size_t i = frame.opener + 1; frame.layout == Layout::Unknown && i < out_->size(); ++i) {
     if (out_->kind(i) == TokenKind::Newline || !starts_line(i)) continue;
     uint32_t at = out_->span(i).begin;
     uint32_t line = at;
     while (line > 0 && text_[line - 1] != '\n') --line;
-    frame.layout = at - line > frame.indentation ? Layout::Indented : Layout::Flat;
+    if (at - line > frame.indentation)
+      frame.layout = Layout::Indented;
+    else
+      frame.layout = has_flat_closer(frame, line) ? Layout::Flat : Layout::Unclosed;
   }
-  return frame.layout != Layout::Flat;
+  return frame.layout;
 }
 
 // A `${` outside of a string, which is taken for a parenthesis.

@@ -282,6 +282,24 @@ TEST_CASE("the layout tells where a brace is missing") {
   CHECK(names(list) == "a b d e f ");
 }
 
+TEST_CASE("a bracket that was just opened does not swallow what follows") {
+  for (const std::string_view text : {
+           "a {\n  \nb {\n  c = 1\n}\nd {}\n",
+           "a {\nb = 1\nc {\n}\n# }\nd {}\n",
+           "a {\n  b {\n  c = 1\n}\nd {\n}\n",
+           "a {\n  b = {\n  c = 1\n}\nd {\n}\n",
+           "a {\n  b = f({\n  c {\n  }\n}\nd {\n}\n",
+           "a {\nb {\n}\n}\nc {\nd {\n}\n",
+       }) {
+    CAPTURE(text);
+    const Parsed parsed{std::string(text)};
+    CHECK(parsed.diags.all().size() == 1);
+    CHECK(names(parsed) == "a b c d ");
+    const SyntaxTree& tree = parsed.tree;
+    CHECK(parsed.sources.text(tree.range(tree.child(tree.root, tree.child_count(tree.root) - 1))).starts_with("d"));
+  }
+}
+
 TEST_CASE("several faults in one file are all reported, and the rest is kept") {
   Parsed parsed(R"(resource "a" "b" {
   c = "d

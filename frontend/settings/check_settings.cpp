@@ -20,7 +20,11 @@ namespace pravo::settings {
 namespace {
 
 constexpr load::ArgumentRow kCheckSettingsArguments[] = {{"conventions"}, {"exclude"}, {"severity"}};
-constexpr load::BodySchema kCheckSettingsBody{"the `check` block", kCheckSettingsArguments};
+constexpr std::string_view kEnvironmentLabel[] = {"name"};
+constexpr load::BlockRow kCheckSettingsBlocks[] = {{"environment", kEnvironmentLabel}};
+constexpr load::BodySchema kCheckSettingsBody{"the `check` block", kCheckSettingsArguments, kCheckSettingsBlocks};
+constexpr load::ArgumentRow kEnvironmentArguments[] = {{"var_files"}, {"workspace"}};
+constexpr load::BodySchema kEnvironmentBody{"an `environment` block", kEnvironmentArguments};
 
 constexpr std::pair<std::string_view, std::optional<Severity>> kSeverityNames[] = {
     {"error", Severity::Error}, {"warning", Severity::Warning}, {"note", Severity::Note}, {"off", std::nullopt}};
@@ -92,6 +96,36 @@ void read_severity_map(load::FileContext& context, load::Expr map, CheckSettings
   }
 }
 
+void read_environment_block(load::FileContext& context, const load::RawBlock& raw, CheckSettings& out) {
+  Diagnostics& diags = context.diags;
+  EnvironmentSetting environment{std::string(context.names.text(raw.labels[0].id)), {}, {}, raw.header};
+  if (environment.name.empty())
+    diags.emit(raw.header, diag::InvalidCheckSetting, "the name of the environment is empty");
+  if (const auto first = std::ranges::find(out.environments, environment.name, &EnvironmentSetting::name);
+      first != out.environments.end())
+    diags.emit(raw.header, diag::DuplicateDeclaration, "environment", environment.name)
+        .note(first->header, "first declared here");
+  const load::Content content = load::read_body(context, raw.body, kEnvironmentBody);
+  if (const load::Expr workspace = content.value("workspace")) {
+    const std::optional<std::string> name = load::constant_string(context.sources, workspace, diags);
+    if (name && name->empty()) diags.emit(workspace.range(), diag::InvalidCheckSetting, "`workspace` is empty");
+    environment.workspace = name.value_or("");
+  }
+  const hcl::SyntaxTree& tree = context.tree;
+  const load::Expr list = content.value("var_files");
+  if (list && tree.kind(list.node) != hcl::NodeKind::Tuple) {
+    diags.emit(list.range(), diag::InvalidCheckSetting, "`var_files` must be a list of paths");
+    return;
+  }
+  for (uint32_t i = 0; list && i < tree.child_count(list.node); ++i) {
+    const load::Expr element{&tree, tree.child(list.node, i)};
+    if (const std::optional<std::string> path = load::constant_string(context.sources, element, diags))
+      environment.var_files.emplace_back(*path, element.range());
+  }
+  out.environments.push_back(std::move(environment));
+  out.for_root.emplace_back("environment", raw.header);
+}
+
 }  // namespace
 
 bool CheckSettings::excludes(std::string_view path) const {
@@ -128,6 +162,7 @@ CheckSettings read_check_settings(const SourceManager& sources, FileId file, Nam
       out.conventions = load::constant_bool(sources, flag, diags);
     if (const load::Expr list = content.value("exclude")) read_exclude_patterns(context, list, out);
     if (const load::Expr map = content.value("severity")) read_severity_map(context, map, out);
+    for (const load::RawBlock& block : content.blocks) read_environment_block(context, block, out);
   }
   if (count_errors() > errors) return {};
   return out;

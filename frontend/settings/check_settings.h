@@ -1,4 +1,4 @@
-// The `check` block of `pravoc.hcl`: severities, excluded paths and optional rules.
+// The `check` block of `pravoc.hcl`: severities, excluded paths, optional rules and environments.
 #pragma once
 
 #include <map>
@@ -13,10 +13,18 @@
 
 namespace pravo::settings {
 
+struct EnvironmentSetting {
+  std::string name;
+  std::vector<std::pair<std::string, SourceRange>> var_files;  // relative to the settings file
+  std::string workspace;                                       // may be empty
+  SourceRange header;
+};
+
 struct CheckSettings {
   std::map<std::string, std::optional<Severity>, std::less<>> severities;  // by id; nothing: "off"
   std::vector<std::string> exclude;
   std::optional<bool> conventions;
+  std::vector<EnvironmentSetting> environments;
   // The other settings of the file, which apply only to a root in the same directory.
   std::vector<std::pair<std::string_view, SourceRange>> for_root;
 

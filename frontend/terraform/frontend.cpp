@@ -6,6 +6,7 @@
 #include <fmt/format.h>
 
 #include "frontend/hcl/parse.h"
+#include "frontend/terraform/load/repeated_keys.h"
 #include "frontend/terraform/load/store_block.h"
 #include "frontend/terraform/load/variables.h"
 #include "frontend/terraform/lower/encryption_uses.h"
@@ -172,7 +173,7 @@ class TerraformConfiguration : public Configuration {
   Program lower(const LowerOptions& options, Diagnostics& diags) override {
     Program program = lower::lower(blocks_, sources_, names_, diags, options);
     lower::add_encryption_uses(blocks_.root(), options_.environment, sources_, names_, program, diags);
-    if (!options.runs_next) report_own_secrets(diags);
+    if (!options.runs_next) lint_own_files(diags);
     return program;
   }
 
@@ -236,13 +237,16 @@ class TerraformConfiguration : public Configuration {
   }
 
  private:
-  void report_own_secrets(Diagnostics& diags) const {
+  void lint_own_files(Diagnostics& diags) const {
     std::unordered_set<uint32_t> own;
     for (const load::Module& module : blocks_.modules)
       if (&module == &blocks_.root() || module.directory.find(".terraform/modules/") == std::string::npos)
         for (const FileId file : module.files) own.insert(file.index);
-    for (const hcl::SyntaxTree& tree : blocks_.trees)
-      if (own.contains(tree.file.index)) query::report_hard_coded_secrets(sources_, tree, diags);
+    for (const hcl::SyntaxTree& tree : blocks_.trees) {
+      if (!own.contains(tree.file.index)) continue;
+      query::report_hard_coded_secrets(sources_, tree, diags);
+      load::report_repeated_keys(sources_, tree, diags);
+    }
   }
 
   // A released tree is parsed again: few files have a diagnostic.

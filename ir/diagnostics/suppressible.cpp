@@ -4,6 +4,8 @@
 
 #include <fmt/format.h>
 
+#include "ir/diagnostics/uncertain.h"
+
 namespace pravo {
 
 bool is_suppressible(const DiagnosticRow& row) {
@@ -11,7 +13,9 @@ bool is_suppressible(const DiagnosticRow& row) {
   return row.severity != Severity::Error || row.has(diag::kWarningInCheck);
 }
 
-bool is_sometimes_warning(const DiagnosticRow& row) { return row.has(diag::kSometimesWarning); }
+bool is_sometimes_warning(const DiagnosticRow& row) {
+  return row.has(diag::kSometimesWarning) || may_be_uncertain(DiagnosticKind(&row));
+}
 
 bool is_suppressible(DiagnosticKind kind, Severity severity) {
   return is_suppressible(kind.row()) || (severity != Severity::Error && is_sometimes_warning(kind.row()));

@@ -30,17 +30,6 @@ bool has_any_of(const Value& text, std::string_view characters) {
   return text.kind() != ValueKind::String || text.as_string().find_first_of(characters) != std::string_view::npos;
 }
 
-// Whether a part may yet turn out to be of another type. What must be of one type is refused then, although it may fit.
-bool has_open_type(const Value& value) {
-  if (!value.type().has_dynamic()) return false;
-  bool open = false;
-  value.walk([&](std::span<const PathStep>, const Value& part) {
-    open = open || (part.is_unknown() && part.type().has_dynamic());
-    return !open;
-  });
-  return open;
-}
-
 // Whether it converts its arguments or their elements to a common type.
 bool unifies_types(const FunctionInfo& info) {
   return info.id == FunctionId::Coalesce || info.id == FunctionId::Setproduct || info.id == FunctionId::Convert ||
@@ -60,6 +49,16 @@ bool has_few_small_parts(const Value& value, size_t& parts) {
 }
 
 }  // namespace
+
+bool has_open_type(const Value& value) {
+  if (!value.type().has_dynamic()) return false;
+  bool open = false;
+  value.walk([&](std::span<const PathStep>, const Value& part) {
+    open = open || (part.is_unknown() && part.type().has_dynamic());
+    return !open;
+  });
+  return open;
+}
 
 bool is_small(const Value& value) {
   if (value.kind() == ValueKind::Number || value.kind() == ValueKind::Bool) return true;
@@ -105,7 +104,8 @@ ModuleConstants::Outcome ModuleConstants::settle(InstId id, Result<Value> result
     if (is_small(*result)) return {std::move(*result), nullptr, id};
     return {Value::unknown().with_marks(result->deep_marks()), nullptr, id};
   }
-  bool refused = result.error().kind == EvalErrorKind::Refused || result.error().kind == EvalErrorKind::Host;
+  bool refused = result.error().kind == EvalErrorKind::Refused ||
+                 (result.error().kind == EvalErrorKind::Host && files_ == nullptr);
   if (refused) return {Value::unknown(), nullptr, id};
   if (std::ranges::any_of(loops_, [](const Loop& loop) { return any(loop.over->marks); }))
     result = withheld(body_.inst(id).kind, result.error());
@@ -192,8 +192,9 @@ ModuleConstants::Outcome ModuleConstants::compute(InstId id) {
       return !has_value(inst) ? Outcome{} : loop(id);
     case OpKind::Splat:
       return !has_value(inst) ? Outcome{} : splat(id);
-    case OpKind::Env:
     case OpKind::Meta:
+      return settle(id, meta(inst));
+    case OpKind::Env:
     case OpKind::Unknown:
     case OpKind::Blocks:
     case OpKind::Yield:
@@ -208,6 +209,12 @@ ModuleConstants::Outcome ModuleConstants::compute(InstId id) {
       return {};
   }
   PRAVOC_UNREACHABLE();
+}
+
+Value ModuleConstants::meta(const Inst& inst) const {
+  const std::string_view name = files_ == nullptr ? "" : program_.text(NameId(inst.payload));
+  if (name == "path.module") return Value::string(body_.directory);
+  return name == "path.root" ? Value::string(program_.body(ModuleId(0)).directory) : Value::unknown();
 }
 
 // A variable is what the call gives it, or its default. A value that does not fit is reported elsewhere.
@@ -327,8 +334,11 @@ Result<Value> ModuleConstants::call_with(const Inst& inst, std::vector<Value> op
     if (last.is_null() || !last.is_compound()) return Value::unknown();
     for (const Value& element : last.elements()) operands.push_back(element.with_marks(last.marks()));
   }
-  if (function_info(function).purity != Purity::Pure || may_amplify(function, operands)) return Value::unknown();
-  PRAVO_TRY(result, call_as_named(program_.text(NameId(inst.payload)), function, operands, host_));
+  const Purity purity = function_info(function).purity;
+  const bool reads = files_ != nullptr && (purity == Purity::Files || purity == Purity::Template);
+  if ((purity != Purity::Pure && !reads) || may_amplify(function, operands)) return Value::unknown();
+  PRAVO_TRY(result, call_as_named(program_.text(NameId(inst.payload)), function, operands,
+                                  files_ != nullptr ? *files_ : host_));
   const bool open = unifies_types(function_info(function)) && std::ranges::any_of(operands, has_open_type);
   return open ? unified_with_open_type(result) : result;
 }

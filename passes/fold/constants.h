@@ -50,6 +50,11 @@ class ModuleConstants {
   // Of an instruction that is in no region and over no domain, or in those that are bound.
   const Outcome& evaluate(InstId id);
 
+  // From now on `path.module`, `path.root` and the files that `files` reads are constants. It may be null.
+  void read_files(EvalHost* files) { files_ = files; }
+  void assume(InstId id, Value value) { outcomes_.insert_or_assign(id, Outcome{std::move(value), nullptr, id}); }
+  void forget(InstId id) { outcomes_.erase(id); }
+
   // Looks at one element: until release(), evaluate() also answers for what is in the region of this loop, or over the
   // domain of this expansion. Elements are bound from the outside in; `over` has to outlive that.
   void bind(InstId owner, const Iteration& over, size_t index);
@@ -71,6 +76,7 @@ class ModuleConstants {
   void forget_domains();
   Result<Value> call_with(const Inst& inst, std::vector<Value> operands);
   Value variable(InstId id);
+  Value meta(const Inst& inst) const;
   Outcome lazy(InstId id);
   Outcome element(InstId id);
   Outcome cond(InstId id);
@@ -89,9 +95,12 @@ class ModuleConstants {
   std::vector<Loop> loops_;
   std::vector<InstId> over_domains_;  // those of `outcomes_` that are over a domain
   RefusingHost host_;
+  EvalHost* files_ = nullptr;
   uint32_t depth_ = 0;
 };
 
+// Whether a part may yet turn out to be of another type. What must be of one type is refused then, although it may fit.
+bool has_open_type(const Value& value);
 // Whether a value is small enough to compute with: a configuration may double a value a hundred times.
 bool is_small(const Value& value);
 // Whether a call may have a result that is much larger than its arguments.

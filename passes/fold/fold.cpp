@@ -11,9 +11,6 @@
 #include "ir/eval/operators.h"
 #include "ir/functions/failure_cause.h"
 #include "ir/functions/functions.h"
-#include "ir/functions/strict_calls.h"
-#include "ir/ops/convert_op.h"
-#include "ir/ops/plain_ops.h"
 #include "ir/program/walk.h"
 #include "ir/value/convert.h"
 #include "ir/value/quoted.h"
@@ -31,11 +28,14 @@ class Folder {
         body_(program.body(module)),
         reported_(known),
         diags_(diags),
-        progress_(body_.insts.size(), kNew),
+        progress_(body_.insts.size(), Progress::New),
         files_(files),
         runs_next_(runs_next),
         budget_{loop_steps},
-        loops_(program, module, budget_) {}
+        loops_(program, module, budget_),
+        values_(program, module, unlimited_) {
+    values_.read_files(files);
+  }
 
   void run() {
     for (InstId id : top_insts(body_))
@@ -150,37 +150,33 @@ class Folder {
     stack_.push_back(root);
     while (!stack_.empty()) {
       InstId id = stack_.back();
-      uint32_t& progress = progress_[id.index];
-      if (progress != kNew) {
+      Progress& progress = progress_[id.index];
+      if (progress != Progress::New) {
         stack_.pop_back();
-        if (progress == kOpen) finish(id);
+        if (progress == Progress::Open) finish(id);
         continue;
       }
-      progress = kOpen;
+      progress = Progress::Open;
       const uint32_t certain = certain_operands(id);
       for (uint32_t operand : body_.operand_indexes(id).first(certain)) {
         const Inst& inst = body_.inst(InstId(operand));
-        if (inst.kind != OpKind::Const && progress_[operand] == kNew && !inst.domain.valid())
+        if (inst.kind != OpKind::Const && progress_[operand] == Progress::New && !inst.domain.valid())
           stack_.push_back(InstId(operand));
       }
     }
     std::optional<Value> result;
     if (const Value* value = known(root)) result = *value;
-    for (InstId id : made_) progress_[id.index] = kDone;
+    for (InstId id : made_) {
+      progress_[id.index] = Progress::Done;
+      values_.forget(id);
+    }
     made_.clear();
-    values_.clear();
     return result;
   }
 
   void finish(InstId id) {
-    progress_[id.index] = kDone;
-    std::optional<Value> value = evaluate(id);
-    if (!value) return;
-    const bool local = body_.inst(id).kind == OpKind::Local;
-    std::vector<Value>& values = local ? locals_ : values_;
-    progress_[id.index] = kFirstValue + static_cast<uint32_t>(values.size()) * 2 + (local ? 1 : 0);
-    values.push_back(std::move(*value));
-    if (!local) made_.push_back(id);
+    progress_[id.index] = evaluate(id) ? Progress::Known : Progress::Done;
+    if (body_.inst(id).kind != OpKind::Local) made_.push_back(id);
   }
 
   // How many of the first operands are evaluated whenever the instruction is.
@@ -241,51 +237,46 @@ class Folder {
   }
 
   // The value of an operand that is known here, or null.
-  const Value* known(InstId id) const {
+  const Value* known(InstId id) {
     if (body_.inst(id).kind == OpKind::Const) return is_small(body_.constant(id)) ? &body_.constant(id) : nullptr;
-    const uint32_t progress = progress_[id.index];
-    if (progress < kFirstValue) return nullptr;
-    const uint32_t at = progress - kFirstValue;
-    return &(at % 2 == 1 ? locals_ : values_)[at / 2];
+    return progress_[id.index] == Progress::Known ? &values_.evaluate(id).value : nullptr;
   }
-  const Value& operand(InstId id, uint32_t n) const { return *known(body_.operand(id, n)); }
 
-  // The value where all operands are known and computing it is neither refused nor fails; a failure is reported.
-  std::optional<Value> evaluate(InstId id) {
+  // Whether all operands are known, and so is the result. A failure is reported.
+  bool evaluate(InstId id) {
     const Inst& inst = body_.inst(id);
-    if (inst.kind == OpKind::Const) return std::nullopt;
-    if (inst.kind == OpKind::Meta) return meta(inst);
     if (inst.kind == OpKind::ForList || inst.kind == OpKind::ForObject || inst.kind == OpKind::Splat) return loop(id);
     if (inst.kind == OpKind::At) check_instance(id);
     if (inst.kind == OpKind::At || inst.kind == OpKind::Attr) check_disabled(id);
-    const uint32_t certain = certain_operands(id);
-    // `[]`, `{}` and `max()` need nothing to be known.
-    const bool empty = inst.operand_count == 0 &&
-                       (inst.kind == OpKind::Tuple || inst.kind == OpKind::Object || inst.kind == OpKind::Call);
-    if (certain == 0 && !empty) return std::nullopt;
     if (inst.kind == OpKind::Index) check_index(id);
-    if (!foldable(inst)) return std::nullopt;
-    for (uint32_t operand : body_.operand_indexes(id).first(certain))
-      if (known(InstId(operand)) == nullptr) return is_template(inst) ? render(id) : std::nullopt;
-    if (inst.kind == OpKind::Local) return operand(id, 0);
-    Result<Value> result = compute(id);
-    if (!result.ok()) {
-      fail(id, result.error());
-      return std::nullopt;
+    if (inst.kind == OpKind::Cond) check_choice(id);
+    if (!foldable(id)) return false;
+    for (uint32_t operand : body_.operand_indexes(id)) {
+      if (known(InstId(operand)) != nullptr) continue;
+      if (is_template(inst)) render(id);
+      return false;
     }
-    if (!result->is_known() || !is_small(*result)) return std::nullopt;
-    return std::move(*result);
+    const ModuleConstants::Outcome& outcome = values_.evaluate(id);
+    for (uint32_t operand : body_.operand_indexes(id))
+      if (body_.inst(InstId(operand)).kind == OpKind::Const) values_.forget(InstId(operand));
+    if (outcome.failed()) fail(id, *outcome.error);
+    return outcome.value.is_known();
   }
 
   // What a loop gives is known where what it goes over is.
-  std::optional<Value> loop(InstId id) {
+  bool loop(InstId id) {
     const ModuleConstants::Outcome outcome = loops_.evaluate(id);
-    if (!outcome.failed())
-      return outcome.value.is_wholly_known() && is_small(outcome.value) ? std::optional(outcome.value) : std::nullopt;
     // What fails outside of it is reported there.
     const Region& region = body_.region(RegionId(body_.inst(id).payload));
-    if (outcome.at == id || (!(outcome.at < region.begin) && outcome.at < region.end)) fail(outcome.at, *outcome.error);
-    return std::nullopt;
+    if (outcome.failed() && (outcome.at == id || (!(outcome.at < region.begin) && outcome.at < region.end)))
+      fail(outcome.at, *outcome.error);
+    values_.assume(id, outcome.value);
+    return outcome.value.is_wholly_known();
+  }
+
+  void check_choice(InstId id) {
+    if (const Value* condition = known(body_.operand(id, 0)))
+      if (const Result<Choice> choice = choose(*condition); !choice.ok()) fail(id, choice.error());
   }
 
   // `a[0]` where `a` certainly has no instance of this key.
@@ -363,37 +354,30 @@ class Folder {
     if (!result.ok()) fail(id, result.error());
   }
 
-  bool foldable(const Inst& inst) const {
-    if (inst.kind != OpKind::Call) return true;
-    std::string_view name = program_.text(NameId(inst.payload));
-    auto function = find_function(name);
-    return function && (inst.flags & kExpandLast) == 0 && computable(function_info(*function).purity);
-  }
-
-  bool computable(Purity purity) const {
-    return purity == Purity::Pure || (files_ != nullptr && (purity == Purity::Files || purity == Purity::Template));
-  }
-
-  // Where the module's files are, for functions that read them.
-  std::optional<Value> meta(const Inst& inst) const {
-    if (files_ == nullptr) return std::nullopt;
-    std::string_view name = program_.text(NameId(inst.payload));
-    if (name == "path.module") return Value::string(body_.directory);
-    if (name == "path.root") return Value::string(program_.body(ModuleId(0)).directory);
-    return std::nullopt;
+  // An error here also stops destroys and targeted plans, which pass with one behind a conditional or `%{for}`.
+  bool foldable(InstId id) {
+    const Inst& inst = body_.inst(id);
+    if (inst.kind == OpKind::Meta) return inst.operand_count == 0;
+    if (inst.kind == OpKind::Cond || inst.kind == OpKind::TemplateJoin || inst.kind == OpKind::ModuleArg) return false;
+    if (inst.kind == OpKind::Call && (inst.flags & kExpandLast) != 0) return false;
+    // `[]`, `{}` and `max()` need nothing to be known.
+    if (inst.operand_count == 0)
+      return inst.kind == OpKind::Tuple || inst.kind == OpKind::Object || inst.kind == OpKind::Call;
+    return certain_operands(id) > 0;
   }
 
   bool is_template(const Inst& inst) const {
-    return inst.kind == OpKind::Call && inst.operand_count == 2 &&
-           function_info(*find_function(program_.text(NameId(inst.payload)))).purity == Purity::Template;
+    if (files_ == nullptr || inst.kind != OpKind::Call || inst.operand_count != 2) return false;
+    const std::optional<FunctionId> function = find_function(program_.text(NameId(inst.payload)));
+    return function && function_info(*function).purity == Purity::Template;
   }
 
   // A template whose variables are named here, although their values are not known: what is wrong whatever they are.
-  std::optional<Value> render(InstId id) {
+  void render(InstId id) {
     const Value* text = known(body_.operand(id, 0));
     InstId variables = body_.operand(id, 1);
     const Inst& inst = body_.inst(variables);
-    if (text == nullptr || inst.kind != OpKind::Object) return std::nullopt;
+    if (text == nullptr || inst.kind != OpKind::Object) return;
     std::vector<std::pair<Str, Value>> entries;
     for (uint32_t n = 0; n < inst.operand_count; ++n) {
       const Value* value = known(body_.operand(variables, n));
@@ -402,79 +386,8 @@ class Folder {
     }
     Value arguments[] = {*text, Value::object(std::move(entries))};
     Result<Value> result =
-        call_function(*find_function(program_.text(NameId(body_.inst(id).payload))), arguments, host());
+        call_function(*find_function(program_.text(NameId(body_.inst(id).payload))), arguments, *files_);
     if (!result.ok()) fail(id, result.error());
-    return std::nullopt;
-  }
-
-  EvalHost& host() { return files_ != nullptr ? *files_ : refusing_; }
-
-  Result<Value> compute(InstId id) {
-    const Inst& inst = body_.inst(id);
-    auto all = [&] {
-      std::vector<Value> values;
-      values.reserve(inst.operand_count);
-      for (uint32_t n = 0; n < inst.operand_count; ++n) values.push_back(operand(id, n));
-      return values;
-    };
-    switch (inst.kind) {
-      case OpKind::Binary:
-        if (known(body_.operand(id, 1)) == nullptr) return Value::unknown();
-        return binary(static_cast<BinaryOp>(inst.payload), operand(id, 0), operand(id, 1));
-      case PRAVO_OPS_IN(Plain):
-        // A certain failure also stops destroys and targeted plans, which have always passed with one behind `%{for}`.
-        if (inst.kind == OpKind::TemplateJoin) return Value::unknown();
-        return evaluate_plain_op(program_, inst, all());
-      case OpKind::Index:
-        return index(operand(id, 0), operand(id, 1));
-      case OpKind::Attr:
-        return attribute(operand(id, 0), program_.text(NameId(inst.payload)));
-      case OpKind::Convert:
-        return evaluate_convert_op(program_, inst, operand(id, 0), inst.operand_count > 1 ? &operand(id, 1) : nullptr);
-      case OpKind::Tuple:
-        return make_tuple(all());
-      case OpKind::Object: {
-        std::vector<std::pair<Str, Value>> entries;
-        std::span<const NameId> names = body_.fields(id);
-        for (uint32_t n = 0; n < inst.operand_count; ++n)
-          entries.emplace_back(Str(program_.text(names[n])), operand(id, n));
-        return Value::object(std::move(entries));
-      }
-      case OpKind::ObjectKeyed: {
-        std::vector<std::pair<Value, Value>> entries;
-        for (uint32_t n = 0; n + 1 < inst.operand_count; n += 2)
-          entries.emplace_back(operand(id, n), operand(id, n + 1));
-        return make_object(std::move(entries));
-      }
-      case OpKind::Call: {
-        const FunctionId function = *find_function(program_.text(NameId(inst.payload)));
-        const std::vector<Value> arguments = all();
-        if (may_amplify(function, arguments)) return Value::unknown();
-        return call_as_named(program_.text(NameId(inst.payload)), function, arguments, host());
-      }
-      case OpKind::MarkAdd:
-        return operand(id, 0).with_marks(inst.marks);
-      case OpKind::MarkRemove:
-        return operand(id, 0).without_marks(inst.marks);
-      case OpKind::Cond: {
-        Result<Choice> choice = choose(operand(id, 0));
-        if (!choice.ok()) return choice.take_error();
-        return Value::unknown();
-      }
-      case OpKind::Blocks:
-      case OpKind::Splat:
-      case OpKind::ForList:
-      case OpKind::ForObject:
-      case PRAVO_OPS_IN(Effect):
-      case PRAVO_OPS_IN(Data):
-      case OpKind::Local:
-      case OpKind::Yield:
-      case PRAVO_OPS_IN(Repeat):
-      case PRAVO_OPS_IN(Module):
-      case PRAVO_OPS_IN(Sink):
-        return Value::unknown();
-    }
-    PRAVOC_UNREACHABLE();
   }
 
   void fail(InstId id, const EvalError& error) {
@@ -498,27 +411,22 @@ class Folder {
     return function_info(*find_function(program_.text(NameId(inst.payload)))).purity != Purity::Pure;
   }
 
-  // What is known of an instruction: not looked at, waiting for its operands, looked at, or where its value lies: an
-  // index in `values_` or, if odd, in `locals_`.
-  static constexpr uint32_t kNew = 0;
-  static constexpr uint32_t kOpen = 1;
-  static constexpr uint32_t kDone = 2;
-  static constexpr uint32_t kFirstValue = 4;
+  // Open: it waits for its operands. Known: `values_` has its value.
+  enum class Progress : uint8_t { New, Open, Done, Known };
 
   const Program& program_;
   const ModuleBody& body_;
   const std::set<std::pair<uint32_t, uint32_t>>& reported_;  // file and begin of errors
   Diagnostics& diags_;
-  std::vector<uint32_t> progress_;  // by InstId
-  std::vector<Value> locals_;
-  std::vector<Value> values_;  // of the expression that is being looked at
-  std::vector<InstId> made_;   // whose values these are
+  std::vector<Progress> progress_;  // by InstId
+  std::vector<InstId> made_;        // the parts of the expression that is being looked at
   std::vector<InstId> stack_;
   EvalHost* files_;
   bool runs_next_;
-  RefusingHost refusing_;
   ConstantBudget budget_;
   ModuleConstants loops_;  // and what else is not computed step by step
+  ConstantBudget unlimited_{UINT64_MAX};
+  ModuleConstants values_;  // is asked only for instructions with known operands
 };
 
 // Bodies that certainly have an instance: the root, and what a body that has one calls without expansion.

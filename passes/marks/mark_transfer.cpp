@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "ir/program/null_comparison.h"
+#include "ir/program/walk.h"
 #include "passes/marks/mark_reach.h"
 
 namespace pravo::passes {
@@ -20,6 +21,34 @@ bool has_set(const Type& type) {
 
 bool is_applying(const Program& program, const Inst& meta) {
   return program.text(NameId(meta.payload)) == "terraform.applying";
+}
+
+// Whether a value is an object or null, although its type may be unknown for lack of a schema.
+bool is_one_object(const Program& program, const ModuleBody& start, InstId value) {
+  constexpr unsigned kMaxSteps = 32;
+  std::vector<std::pair<const ModuleBody*, InstId>> stack{{&start, value}};
+  for (unsigned steps = 0; !stack.empty() && steps < kMaxSteps; ++steps) {
+    const auto [body, id] = stack.back();
+    stack.pop_back();
+    const Inst& inst = body->inst(id);
+    if (inst.kind == OpKind::Local || inst.kind == OpKind::At) {
+      stack.emplace_back(body, body->operand(id, 0));
+    } else if (inst.kind == OpKind::Cond) {
+      for (uint32_t arm = 0; arm < 2; ++arm)
+        stack.emplace_back(body, body->operand(body->region(RegionId(inst.payload + arm)).yield, 0));
+    } else if (inst.kind == OpKind::ModuleOut) {
+      const ModuleId target = call_of(*body, body->operand(id, 0))->target;
+      if (!target.valid()) return false;
+      const ModuleBody& called = program.body(target);
+      const auto output = std::ranges::find(called.outputs, NameId(inst.payload), &OutputInfo::name);
+      if (output == called.outputs.end()) return false;
+      stack.emplace_back(&called, called.operand(output->inst, 0));
+    } else if (resource_of(*body, id) == nullptr && inst.kind != OpKind::Object && inst.kind != OpKind::ObjectKeyed &&
+               inst.kind != OpKind::ForObject && !(inst.kind == OpKind::Const && body->constant(id).is_null())) {
+      return false;
+    }
+  }
+  return stack.empty();
 }
 
 // Has to agree with BodyMarks::transfer(): a source that is missing here would leave its uses unchecked.
@@ -208,7 +237,8 @@ MarkTreeId BodyMarks::each(InstId owner) {
   MarkTreeId source = operand_tree(owner, 0);
   if (inst.kind != OpKind::Splat || is_sequence(body_.operand(owner, 0))) return trees_.raw_any_child(source);
   // A splat of anything but a sequence has that as its one element.
-  if (type_of(body_.operand(owner, 0)).is_dynamic()) return trees_.join(trees_.raw_any_child(source), source);
+  if (type_of(body_.operand(owner, 0)).is_dynamic() && !is_one_object(program_, body_, body_.operand(owner, 0)))
+    return trees_.join(trees_.raw_any_child(source), source);
   return source;
 }
 

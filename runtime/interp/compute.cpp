@@ -8,6 +8,7 @@
 #include "ir/program/null_comparison.h"
 #include "ir/schema/builtin_schemas.h"
 #include "ir/value/type_shape.h"
+#include "passes/fold/constants.h"
 #include "runtime/interp/machine.h"
 
 namespace pravo::runtime {
@@ -64,7 +65,8 @@ Result<Value> Interpreter::Machine::compute(const Operands& operands) {
     case OpKind::Call: {
       Result<Value> result = redacted(call(operands), operands.values);
       // What the host does not look at may be anything.
-      const bool unseen = in_.options_.for_any_input && !result.ok() && result.error().kind == EvalErrorKind::Refused;
+      const bool unseen = (in_.options_.for_any_input || in_.options_.partial) && !result.ok() &&
+                          result.error().kind == EvalErrorKind::Refused;
       return unseen ? Result<Value>(Value::unknown()) : std::move(result);
     }
     case OpKind::ProviderCall:
@@ -143,6 +145,17 @@ Result<Value> Interpreter::Machine::compute(const Operands& operands) {
   PRAVOC_UNREACHABLE();
 }
 
+bool Interpreter::Machine::may_yet_fit(const EvalError& error, ValueRefs operands) const {
+  return in_.options_.partial && error.kind == EvalErrorKind::Type &&
+         std::ranges::any_of(operands, [](const Value* operand) { return passes::has_open_type(*operand); });
+}
+
+Value Interpreter::Machine::unknown_like(ValueRefs operands) {
+  MarkSet marks = MarkSet::None;
+  for (const Value* operand : operands) marks |= operand->marks();
+  return Value::unknown().with_marks(marks);
+}
+
 bool Interpreter::Machine::is_logical(const Inst& inst) {
   const auto kind = static_cast<BinaryOp>(inst.payload);
   return inst.kind == OpKind::Binary && (kind == BinaryOp::And || kind == BinaryOp::Or);
@@ -155,7 +168,7 @@ std::optional<Value> Interpreter::Machine::despite_fault(const Inst& inst, const
   const Value failed = Value::unknown();
   Result<Value> result =
       binary(static_cast<BinaryOp>(inst.payload), left != nullptr ? *left : failed, right != nullptr ? *right : failed);
-  const bool waits = left != nullptr && left->is_unknown();
+  const bool waits = left != nullptr ? left->is_unknown() : in_.options_.partial && right->is_unknown();
   if (!result.ok() || (result->is_unknown() && !waits)) return std::nullopt;
   return *std::move(result);
 }
@@ -165,7 +178,9 @@ Result<Value> Interpreter::Machine::meta(ModuleInstance& module, std::string_vie
   if (name == "path.root") return Value::string(in_.options_.root_directory);
   if (name == "caller") return in_.caller_ != nullptr ? *in_.caller_ : Value::unknown();
   if (name == "path.cwd") return Value::string(in_.options_.working_directory);
-  if (name == "terraform.workspace") return Value::string(in_.options_.workspace);
+  if (name == "terraform.workspace")
+    return in_.options_.workspace.empty() ? Value::unknown(Type::string()).refine_not_null()
+                                          : Value::string(in_.options_.workspace);
   if (name == "terraform.applying") return Value::boolean(in_.options_.applying).with_marks(MarkSet::Ephemeral);
   return fail(EvalErrorKind::Missing, fmt::format("`{}` is not defined", name));
 }

@@ -76,6 +76,9 @@ void Interpreter::Machine::step_variable() {
   if (not_nullable && given->is_null() && !is_default) return refuse("it must not be null");
   const ModuleCallInfo* called_by = module.parent == nullptr ? nullptr : &module.parent->body().calls[module.call];
   Result<Value> converted = conversions_.convert(called_by, info, *given);
+  const Value* const sources[] = {&*given};
+  if (!converted.ok() && info.type.type.has_dynamic() && may_yet_fit(converted.error(), sources))
+    converted = unknown_like(sources);
   if (!converted.ok()) return refuse(converted.error().text());
   types_.redact(*converted, *given);
   // What the type has no place for is gone, and its marks with it.

@@ -166,6 +166,11 @@ void Interpreter::Machine::step_expand() {
   const bool import = !makes_instances && std::ranges::count(body.providers, id, &ProviderInfo::expand) == 0;
   const bool enabled = is_enabled_switch(body, id);
   Expansion expansion = enabled ? enabled_domain(v) : count ? count_domain(v) : for_each_domain(v, import);
+  if (expansion.unknown && in_.options_.partial) {
+    expansion = {};
+    expansion.domain.rows = 0;
+    expansion.domain.open = true;
+  }
   if (expansion.refused.empty()) {
     const ModuleId target = repeated.call == kNoIndex ? ModuleId() : body.calls[repeated.call].target;
     if (makes_instances && !in_.instance_budget_.take(in_.program_, expansion.domain.rows, target))

@@ -120,13 +120,16 @@ struct KeySetOrder {
 };
 
 struct InterpreterOptions {
-  std::vector<RootInput> inputs;  // variables without one have their default, or are null
-  std::string workspace = "default";
-  std::string root_directory = ".";  // path.root
-  std::string working_directory;     // path.cwd
-  bool applying = false;             // terraform.applying
-  bool for_any_input = false;        // variables, instances and outputs of modules are unknown: what holds for all
-  bool inputs_as_given = false;      // no conversion and no check of marks: the variables of a template
+  std::vector<RootInput> inputs;      // variables without one have their default, or are null
+  std::string workspace = "default";  // empty: unknown
+  std::string root_directory = ".";   // path.root
+  std::string working_directory;      // path.cwd
+  bool applying = false;              // terraform.applying
+  bool for_any_input = false;         // variables, instances and outputs of modules are unknown: what holds for all
+  bool inputs_as_given = false;       // no conversion and no check of marks: the variables of a template
+  // Values that a plan knows may be unknown, also in their types, and nothing fails because of that. An expansion of
+  // unknown size is open and has no row. Evaluation ends when the host has no steps left.
+  bool partial = false;
   MarkOracle* oracle = nullptr;
   // Above 0, loops end, and nothing that was computed since is of use; may be null.
   const std::atomic<int>* stop = nullptr;

@@ -258,7 +258,7 @@ void Interpreter::Machine::wait_for(uint32_t what) {
 bool Interpreter::Machine::step() {
   const EvalHost::Budget budget(in_.host_);
   interruption_.begin_step();
-  if (interruption_.cuts_step()) return false;
+  if (interruption_.cuts_step() || (in_.options_.partial && !in_.host_.spend(1))) return false;
   dispatch();
   interruption_.end_step();
   return true;
@@ -379,6 +379,7 @@ void Interpreter::Machine::step_operands() {
   Result<Value> result = compute({*a.module, a.row, a.inst, inst, values});
   if (interruption_.cuts_step()) return;
   const bool ready = result.ok();
+  if (in_.options_.partial && ready && inst.kind == OpKind::Template) in_.host_.spend(steps_to_read(*result));
   finish(std::move(result));
   if (ready && !inst.domain.valid()) release_operands(a);
 }

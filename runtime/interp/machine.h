@@ -162,6 +162,7 @@ class Interpreter::Machine {
   std::optional<Value> despite_fault(const Inst& inst, const Value* left, const Value* right, FaultIndex fault) const;
   Result<Value> call(const Operands& operands);
   Result<Value> redacted(Result<Value> result, ValueRefs sources) {
+    if (!result.ok() && may_yet_fit(result.error(), sources)) return unknown_like(sources);
     if (result.ok()) types_.redact(*result, sources);
     return result;
   }
@@ -211,6 +212,9 @@ class Interpreter::Machine {
   void assign(Frame& frame, InstId id, Slot result);
   Slot run_nested(Frame& frame, InstId id);
   Slot run_at(Frame& frame, InstId id);
+  // In a partial evaluation: whether the error may come from a type that only a plan knows.
+  bool may_yet_fit(const EvalError& error, ValueRefs operands) const;
+  static Value unknown_like(ValueRefs operands);
   Slot run_lazy(Frame& frame, InstId id);
   Value stand_in(const Frame& frame, const Operands& operands);
   Slot run_cond(Frame& frame, InstId owner, const Value& condition);

@@ -335,6 +335,13 @@ Slot Interpreter::Machine::run_cond(Frame& frame, InstId owner, const Value& con
   const Value* both[] = {&arms[0].value, &arms[1].value};
   Result<Value> result = redacted(conditional(*choice, arms[0].value, arms[1].value), both);
   if (failed) return faulty(taken.detail, result.ok() ? std::move(result).value() : of_either_arm());
+  // The type of the other arm may convert the result, as from `[]` to a set.
+  const auto is_untyped = [](const Slot& arm) {
+    return arm.state == Slot::State::Ready && arm.value.is_unknown() && arm.value.has_type(TypeKind::Dynamic);
+  };
+  if (in_.options_.partial && result.ok() && !result->is_null() && !result->has_type(TypeKind::String) &&
+      std::ranges::any_of(arms, is_untyped))
+    result = Value::unknown().with_marks(result->marks());
   if (result.ok() && !in_.host_.spend(steps_to_make(*result, taken.value))) result = too_many_steps();
   if (result.ok()) return ready(std::move(result).value());
   FaultIndex fault = add_fault(*frame.module, owner, result.error());

@@ -16,6 +16,7 @@ namespace pravo::preflight {
 namespace {
 
 using passes::ModuleConstants;
+using runtime::EvaluatedInstance;
 
 constexpr size_t kMostInstances = 100'000;
 
@@ -77,6 +78,12 @@ class DuplicateSearch {
     visit(std::make_shared<ModuleConstants>(program_, ModuleId(0), budget_), 0, program_.addresses->root());
   }
 
+  void add(const EvaluatedInstance& instance) {
+    if (const TypeRules* rules = instance.provider == passes::kNoConfig ? nullptr : rules_of(*instance.info))
+      claim(*instance.body, *instance.info, *rules, instance.provider, instance.address,
+            [&](InstId /*argument*/, std::string_view name) { return *instance.config.find(name); });
+  }
+
  private:
   struct Claimant {
     InstanceAddress address;
@@ -118,7 +125,8 @@ class DuplicateSearch {
                                     std::string(program_.text(info.name))};
       for_each_instance(*constants, info.expand, [&](InstanceKey key) {
         ++instances_;
-        claim(*constants, info, *rules, configs_->of_resource(module, r), {address, std::move(key)});
+        claim(body, info, *rules, configs_->of_resource(module, r), {address, std::move(key)},
+              [&](InstId argument, std::string_view /*name*/) { return constants->evaluate(argument).value; });
       });
     }
     for (uint32_t c = 0; c < body.calls.size(); ++c) {
@@ -132,27 +140,26 @@ class DuplicateSearch {
     }
   }
 
-  void claim(ModuleConstants& constants, const ResourceInfo& info, const TypeRules& rules, passes::ConfigIndex config,
-             const InstanceAddress& address) {
-    const ModuleBody& body = constants.body();
+  void claim(const ModuleBody& body, const ResourceInfo& info, const TypeRules& rules, passes::ConfigIndex config,
+             const InstanceAddress& address, llvm::function_ref<Value(InstId, std::string_view)> evaluate) {
     const BoundRule& rule = *rules.unique();
     const InstId written = body.operand(info.inst, 0);
     if (body.inst(written).kind != OpKind::Object) return;
     const std::span<const NameId> fields = body.fields(written);
     const auto is_target = [&](uint32_t i) { return program_.text(fields[i]) == rule.target->path[0]; };
+    const auto argument = [&](uint32_t i) { return evaluate(body.operand(written, i), program_.text(fields[i])); };
     SourceRange range = info.range;
     Value target;
     for (uint32_t i = 0; i < fields.size(); ++i) {
       if (!is_target(i)) continue;
-      target = constants.evaluate(body.operand(written, i)).value;
+      target = argument(i);
       if (body.use_range(written, i).valid()) range = body.use_range(written, i);
     }
     // Most names depend on a variable or a resource, and then the other arguments do not matter.
     if (target.is_unknown()) return;
     std::vector<std::pair<Str, Value>> arguments = unset_arguments(*rule.rule);
     for (uint32_t i = 0; i < fields.size(); ++i)
-      arguments.emplace_back(Str(program_.text(fields[i])),
-                             is_target(i) ? target : constants.evaluate(body.operand(written, i)).value);
+      arguments.emplace_back(Str(program_.text(fields[i])), is_target(i) ? target : argument(i));
     Subject subject{&rules, Value::object(std::move(arguments))};
     if (rules.schema != nullptr) mark_sensitive_arguments(rules.schema->block, subject.planned);
     const std::optional<Claim> claim = claim_of(rule, subject).claim;
@@ -208,6 +215,15 @@ void report_constant_duplicates(const PreflightSettings& settings, const Program
                                 const Refactorings& refactorings, SchemaSource& schemas, Diagnostics& diags) {
   DuplicateSearch search(settings, program, refactorings, schemas, diags);
   if (settings.mode != PreflightMode::Off && search.has_candidates()) search.run();
+}
+
+std::function<void(const EvaluatedInstance&)> duplicate_reporter(const PreflightSettings& settings,
+                                                                 const Program& program,
+                                                                 const Refactorings& refactorings,
+                                                                 SchemaSource& schemas, Diagnostics& diags) {
+  auto search = std::make_shared<DuplicateSearch>(settings, program, refactorings, schemas, diags);
+  if (settings.mode == PreflightMode::Off || !search->has_candidates()) return {};
+  return [search](const EvaluatedInstance& instance) { search->add(instance); };
 }
 
 std::vector<std::pair<SourceRange, std::string>> list_constant_claims(const PreflightSettings& settings,

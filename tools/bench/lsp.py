@@ -12,9 +12,10 @@ the median for a keystroke in a local value that every resource uses.
 With directories, it types into the files of these repositories instead, and writes nothing to them: it opens a random
 file, types an argument into one of its blocks, or a new resource, and closes it. `CPU` is the time of the server alone,
 which other load on the machine changes less. `rest` is the longest wait, after the last keystroke in a file, for the
-findings of its other roots.
+checks that were left for a pause. In a second run, each keystroke also waits for completion and for the file's hints.
 """
 import argparse
+import itertools
 import json
 import os
 import pathlib
@@ -32,7 +33,7 @@ HERE = pathlib.Path(__file__).resolve().parent
 sys.path.append(str(HERE.parents[1] / "tests/support"))
 sys.dont_write_bytecode = True
 import report  # noqa: E402
-from lsp_client import Client, write_files  # noqa: E402
+from lsp_client import CAPABILITIES, Client, write_files  # noqa: E402
 
 PER_FILE, FILES_PER_MODULE, VARIABLES, OPEN_FILES = 20, 10, 40, 20
 # Each with an argument that names it.
@@ -46,6 +47,7 @@ locals {
 }
 """
 BLOCK = re.compile(r"^(resource|data|module|locals)\b[^\n]*\{\n.*?\n\}", re.M | re.S)
+WITH_HINTS = {**CAPABILITIES, "workspace": {"inlayHint": {"refreshSupport": True}}}
 Figures = dict[str, float]
 
 
@@ -178,38 +180,48 @@ def repository_edit(text: str, rng: random.Random) -> tuple[int, str]:
     return at, f"\n  {'typed' if kind == 'locals' else 'description'} = {value}"
 
 
-def measure_repository(directory: pathlib.Path, options: argparse.Namespace) -> Figures:
-    rng = random.Random(4)
-    names = [str(path.relative_to(directory)) for path in sorted(directory.glob(options.glob))
+def editable_files(directory: pathlib.Path, pattern: str) -> list[str]:
+    names = [str(path.relative_to(directory)) for path in sorted(directory.glob(pattern))
              if ".terraform" not in path.parts and path.is_file() and BLOCK.search(path.read_text(errors="replace"))]
     if not names:
-        sys.exit(f"error: {directory} has no file to type into")
+        sys.exit(f"error: {directory}/{pattern} has no file to type into")
+    return names
+
+
+def measure_repository(directory: pathlib.Path, queries: bool, options: argparse.Namespace) -> Figures:
+    rng = random.Random(4)
+    groups = itertools.cycle([editable_files(directory, pattern) for pattern in options.glob or ["**/*.tf"]])
     times: list[float] = []
     cpu: list[float] = []
     rest = 0.0
-    with Client(directory) as client:
+    with Client(directory, capabilities=WITH_HINTS) as client:
         while len(times) < options.edits:
-            name = rng.choice(names)
+            name = rng.choice(next(groups))
             client.open(name)
             client.settle()
+            if queries:
+                client.ask("inlayHint", name, range=client.range(name))
             at, typed = repository_edit(client.texts[name], rng)
             for offset, character in enumerate(typed, at):
                 start, used = time.perf_counter(), cpu_milliseconds(client.process.pid)
                 client.edit(name, offset, offset, character)
                 client.wait_for_version(name)
+                if queries:
+                    client.ask("completion", name, offset + 1)
+                    client.ask("inlayHint", name, range=client.range(name))
                 times.append((time.perf_counter() - start) * 1000)
                 cpu.append(cpu_milliseconds(client.process.pid) - used)
             start = time.perf_counter()
             client.settle()
             rest = max(rest, (time.perf_counter() - start) * 1000)
             if options.verbose:
-                print(f"{name}: {typed.split()[0]}, median {statistics.median(cpu[-len(typed):]):.1f} ms of CPU")
+                print(f"{name}: {typed!r}, ms of CPU:", *(f"{one:.0f}" for one in cpu[-len(typed):]))
             client.close(name)
     return percentiles(times) | {f"cpu_{key}": value for key, value in percentiles(cpu).items()} | {"rest": rest}
 
 
 def print_repositories(results: dict[str, Figures]) -> None:
-    print("\ntimes of a keystroke in ms (aim: p95 <= 30)\n")
+    print("\ntimes of a keystroke in ms (aim: p95 <= 30, with queries 60)\n")
     report.print_table(["repository", "median", "p95", "worst", "CPU: median", "p95", "worst", "rest"],
                        [[name, *(f"{value:.1f}" for value in one.values())] for name, one in results.items()])
 
@@ -234,14 +246,16 @@ def main() -> None:
     parser.add_argument("--edits", type=int, default=1000, help="keystrokes (default 1,000)")
     parser.add_argument("--repeats", type=int, default=9, help="runs of `check` (default 9)")
     parser.add_argument("--json", metavar="FILE", help="also write the figures there")
-    parser.add_argument("--glob", default="**/*.tf", help="the files of a repository to type into (default **/*.tf)")
+    parser.add_argument("--glob", action="append",
+                        help="the files of a repository to type into (default **/*.tf); several take turns")
     parser.add_argument("-v", "--verbose", action="store_true", help="print a line for each file of a repository")
     options = parser.parse_args()
     if min(options.files, options.edits, options.repeats) < 1:
         parser.error("--files, --edits and --repeats must be positive")
     os.environ["PRAVOC"] = options.pravoc = os.path.abspath(options.pravoc)
     if options.repositories:
-        results = {path.resolve().name: measure_repository(path.resolve(), options) for path in options.repositories}
+        results = {path.resolve().name + suffix: measure_repository(path.resolve(), queries, options)
+                   for path in options.repositories for suffix, queries in (("", False), (" with queries", True))}
         print_repositories(results)
     else:
         results = {shape: measure(shape, options) for shape in options.shapes}

@@ -14,7 +14,9 @@
 #include "frontend/terraform/load/files.h"
 #include "frontend/terraform/load/literal.h"
 #include "frontend/terraform/load/parse_files.h"
+#include "frontend/terraform/load/repeated_keys.h"
 #include "frontend/terraform/load/static_expr.h"
+#include "frontend/terraform/load/surplus_attributes.h"
 #include "frontend/terraform/load/test_inputs.h"
 #include "frontend/terraform/load/typeexpr.h"
 #include "ir/base/unicode.h"
@@ -146,6 +148,7 @@ class ValueReader {
                 : hcl::parse_native(sources_, file, faults);
     append_without_text(diags_, faults, sources_);
     if (!tree.root.valid()) return;
+    if (!is_static_ && !faults.has_errors()) report_repeated_keys(sources_, tree, diags_);
     if (json)
       read_json_values(tree, origin);
     else
@@ -246,6 +249,7 @@ class ValueReader {
     if (given.expr) {
       auto value = evaluate_constant(sources_, given.expr, diags_, Quote::No);
       if (value) accept(*variable, *value, given.expr, given.expr.range(), given.origin);
+      if (value && !is_static_) check_misspelt_attributes(given.expr, *variable, sources_, names_, diags_);
       return;
     }
     // Of a primitive type text is the value, else it is an expression.

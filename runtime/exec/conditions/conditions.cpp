@@ -14,12 +14,6 @@ namespace pravo::runtime {
 
 namespace {
 
-struct Verdict {
-  CheckStatus status = CheckStatus::Unknown;
-  std::string message;  // of a condition that does not hold
-  std::string invalid;  // of one that is neither true nor false: what it is
-};
-
 bool is_false(const Value& condition) {
   if (condition.is_unknown()) return false;
   Result<Value> flag = convert(condition.without_marks(), Type::boolean());
@@ -38,9 +32,10 @@ std::string failure_message(const Evaluated& message) {
   return std::string(text.empty() ? "the condition is false" : text);
 }
 
-// No marked value gets into the strings of the result.
-Verdict judge(const Evaluated& condition, const Evaluated* message) {
-  Verdict out;
+}  // namespace
+
+ConditionVerdict judge_condition(const Evaluated& condition, const Evaluated* message) {
+  ConditionVerdict out;
   if (condition.failed()) {
     out.status = CheckStatus::Error;
     return out;
@@ -68,8 +63,6 @@ Verdict judge(const Evaluated& condition, const Evaluated* message) {
   return out;
 }
 
-}  // namespace
-
 Conditions::Subject Conditions::instance_subject(ModuleInstance& module, uint32_t resource, uint32_t row) {
   return {CheckKind::Resource,
           order_.graph.address(order_.graph.resource(module.static_module, resource)),
@@ -90,7 +83,7 @@ std::optional<Diagnostic> Conditions::validated(ModuleInstance& module, uint32_t
                                                 const Evaluated& value, const Evaluated* message) {
   const ModuleBody& body = module.body();
   const Subject subject = named_subject(CheckKind::Variable, module, NameKind::Variable, body.variables[variable].name);
-  Verdict verdict = judge(value, message);
+  ConditionVerdict verdict = judge_condition(value, message);
   record(subject, verdict.status, verdict.message);
   SourceRange range = body.use_range(condition, 0);
   if (verdict.status == CheckStatus::Fail) {
@@ -162,11 +155,12 @@ Conditions::Outcome Conditions::check_one(const Subject& subject, InstId conditi
   if (value.pending() || message.pending()) return Outcome::Pending;
 
   const bool assertion = kind == ConditionKind::Assert;
-  Verdict verdict = judge(value, &message);
+  ConditionVerdict verdict = judge_condition(value, &message);
   // An assertion whose data source could not be read fails. After other errors its result is unknown.
   if (assertion && value.failed() && interpreter_.fault_message(value.fault).empty())
-    verdict = diags_.has_errors() ? Verdict{CheckStatus::Unknown, {}, {}}
-                                  : Verdict{CheckStatus::Fail, "cannot read the data that the check depends on", {}};
+    verdict = diags_.has_errors()
+                  ? ConditionVerdict{CheckStatus::Unknown, {}, {}}
+                  : ConditionVerdict{CheckStatus::Fail, "cannot read the data that the check depends on", {}};
   // A condition on an instance that failed was never evaluated.
   const bool skipped = !assertion && value.failed() && interpreter_.fault(value.fault).silent;
   record(subject, skipped ? CheckStatus::Unknown : verdict.status, verdict.message);

@@ -19,6 +19,15 @@ inline bool is_postcondition(const ModuleBody& body, InstId condition) {
   return static_cast<ConditionKind>(body.inst(condition).flags) == ConditionKind::Postcondition;
 }
 
+struct ConditionVerdict {
+  CheckStatus status = CheckStatus::Unknown;
+  std::string message;  // of a condition that does not hold
+  std::string invalid;  // of one that is neither true nor false: what it is
+};
+
+// `message` is needed if the condition is false. No marked value gets into the strings of the result.
+ConditionVerdict judge_condition(const Evaluated& condition, const Evaluated* message);
+
 class Conditions : public ValidationSink {
  public:
   // Pending: a value is not there yet, and Interpreter::waiting() says which. An unknown condition passes.

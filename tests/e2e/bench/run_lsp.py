@@ -10,7 +10,7 @@ def body(directory):
                  ["module", "modules", "layered"])
     typed = figures_of("lsp.py", directory, "--edits", "40", str(peers.SOURCE / "tools/demo"))
     expect_equal("a repository has its figures", [name for name, one in typed.items() if min(one.values()) > 0],
-                 ["demo"])
+                 ["demo", "demo with queries"])
 
 
 if __name__ == "__main__":

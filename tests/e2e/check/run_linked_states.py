@@ -81,6 +81,24 @@ class LinkedStates(Case):
                             "app/main.tf": reader(f"{OUTPUTS}.a")})
         self.assertEqual(self.findings("./...", code=1), [])
 
+    def test_a_sensitive_setting_is_no_secret(self):
+        sources = "".join(f'variable "{name}" {{ sensitive = true }}\n'
+                          for name in ("account_id", "db", "password", "redis_url"))
+        sources += 'data "aws_ssm_parameter" "username" { name = "n" }\n'
+        sources += 'data "aws_ssm_parameter" "token" { name = "n" }\n'
+        for name, value, is_secret in [
+                ("group", '"sns/${var.account_id}"', False), ("admin", "var.db.username", False),
+                ("admin", "data.aws_ssm_parameter.username.value", False),
+                ("admin", "data.aws_ssm_parameter.token.value", True), ("admin", "var.db.password", True),
+                ("both", '"${var.account_id}:${var.password}"', True), ("cache", "var.redis_url", True),
+                ("both", '"${var.db.username}:${var.db.password}"', True),
+                ("both", '"${var.db.password}:${var.db.username}"', True), ("api_token", "var.account_id", True)]:
+            with self.subTest(name=name, value=value):
+                output = f'output "{name}" {{\n  value = {value}\n  sensitive = true\n}}\n'
+                self.project.write({"net/main.tf": backend() + sources + output,
+                                    "app/main.tf": reader(f"{OUTPUTS}.{name}")})
+                self.assertEqual([d["code"] for d in self.findings()], [SECRET] if is_secret else [])
+
     def test_the_path_of_a_secret(self):
         self.project.write({"net/main.tf": backend() + PASSWORD,
                             "app/main.tf": backend('bucket = "b"\nkey = "app"') + reader(f'"x${{{OUTPUTS}.login}}"'),

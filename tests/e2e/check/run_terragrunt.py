@@ -89,13 +89,20 @@ def unknown_text(top):
                  "local.text"):
         repository = estate(top, "locals {\n  text = \"${local.text}${local.text}\"\n}\n" + generate(text),
                             {MODULE: module})
-        expect_equal(text, codes(repository),
-                     ["warning possibly-generated", "warning provider-not-configured", "warning unused-local"])
+        expect_equal(text, codes(repository), ["warning possibly-generated", "warning unused-local"])
         repository.run("check", "-fix", "./...")
         expect_equal("what it may use is not removed", repository.read(MODULE), module)
         expect_equal("no command runs", list(repository.path.rglob("ran")), [])
     repository.write(MODULE, "# pravoc:ignore-file possibly-generated\n" + USE)
     expect_equal("it can be suppressed", codes(repository), [])
+
+    aliased = 'resource "aws_vpc" "a" {\n  provider = aws.east\n}\n'
+    provider = 'provider "aws" {\n  alias = "east"\n}\n'
+    root = generate(heredoc('%{ if get_env("A") == "" }\n' + provider + "%{ endif }\n"))
+    files = {MODULE: "", "modules/cache/main.tf": aliased, UNIT: INCLUDE + source("../../../modules//cache")}
+    expect_equal("a conditional alias, for a library", codes(estate(top, root, files)), [])
+    repository = estate(top, generate(heredoc(provider.replace("east", "west"))), {MODULE: aliased})
+    expect_equal("a known text lacks the alias", codes(repository), ["error provider-not-configured"])
 
     repository = estate(top, generate(heredoc('locals {\n  stage = "${get_env("S")}"\n}\n')),
                         {MODULE: 'output "size" {\n  value = { prod = 1 }[local.stage]\n}\n'})

@@ -36,7 +36,7 @@ def only_a_warning(project, code):
     expect(f"{code}: a warning", severities == ["warning"] and report["warning_count"] >= 1, answer)
     answer = project.run("validate", "-no-color")
     expect(f"{code}: text", "some validation warnings" in answer.stdout, answer)
-    project.says("check", f"[{code}]", code=1)
+    project.says("check", f"[{code}]", code=1 if code.startswith("ephemeral-") else 0)
 
 
 def commands(root):
@@ -76,6 +76,11 @@ def beside_terraform(root):
         differs = (name in ours) != (name in theirs)
         expect(f"{name}: the verdict", differs == validate_cases.is_argued(name, text),
                f"{text}pravoc: {ours.get(name)}\nTerraform rejects it: {name in theirs}")
+    checked = project.json("check", "-json", code=1)["diagnostics"]
+    relaxed = {d["range"]["filename"] for d in checked if "a plan fails" in json.dumps(d)}
+    relaxed -= {d["range"]["filename"] for d in checked if d["severity"] == "error"}
+    expect("`check` relaxes nothing that Terraform rejects", relaxed and not relaxed & theirs,
+           "".join(name + cases[name] for name in sorted(relaxed & theirs)))
     print(f"{len(cases)} cases, of which Terraform rejects {len(theirs)}")
 
 

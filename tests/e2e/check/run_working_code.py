@@ -188,6 +188,8 @@ def everything(root):
     for name, (text, message) in DORMANT.items():
         one = Directory(root, name, text)
         one.fails(message, "plan", "-var=on=true")
+        if not PEER:
+            one.ends_with(one.run("validate", code=None).returncode, "check")
         one.succeeds("apply", "-auto-approve")
         one.succeeds("destroy", "-auto-approve")
     for name, (text, value) in WORKING.items():
@@ -214,7 +216,8 @@ def everything(root):
     one.fails("[ephemeral-in-resource]", "plan")
 
     if not PEER:
-        Directory(root, "check is stricter", DORMANT["attribute in a loop"][0]).fails("[no-such-attribute]", "check")
+        one = Directory(root, "check warns", DORMANT["attribute in a loop"][0])
+        one.fails("[no-such-attribute]", "check", "-strict")
         unknown = block('resource "unheard_of" "x"', "password = terraform.applying")
         Directory(root, "without a schema", unknown).fails("are assumed to be write-only", "check")
 

@@ -200,7 +200,7 @@ def marks(root):
     body = ("ids: {for k in _items {(k): $random.#Resource.random_password & {length: 12}}}\n"
             "o: pravo.#Output & {value: [for s in ids {s.%s}]}")
     estate(root, "marks", body % "length").says("apply -auto-approve", "12")
-    estate(root, "marks", body % "result").says("check", "sensitive-in-output", code=1)
+    estate(root, "marks", body % "result").says("check -strict", "sensitive-in-output", code=1)
     secret = ('hidden: $local.#Data.local_sensitive_file & {filename: "items.json"}\n'
               "ids: {for k in json.Unmarshal(hidden.content) {(k): FILE(k)}}")
     for command in ("check", "plan"):

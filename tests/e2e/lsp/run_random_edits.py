@@ -3,7 +3,9 @@
 
     run_random_edits.py [--seed N] [--seeds COUNT] [--edits COUNT] [DIR...]
 
-With directories, it edits copies of them instead of generated workspaces.
+Most comparisons are made before the full check that follows a pause, so that they test the slices. With directories,
+it edits copies of them instead of generated workspaces. Their roots may be too large for slices, so until the full
+check it only requires that each new error is one that `check` reports.
 """
 import argparse
 import json
@@ -22,6 +24,10 @@ from lsp_client import Client, write_files
 
 LEVELS = {"error": 1, "warning": 2, "note": 3}
 MOST_OPEN_FILES = 16
+EDITS_PER_PAUSE = 10
+ROWS = [row for path in (pathlib.Path(__file__).resolve().parents[3] / "ir/diagnostics").glob("*.def")
+        for row in re.sub(r"(?m)^//.*", "", path.read_text()).split("\nPRAVO_DIAG(")[1:]]
+AFTER_PAUSE = {row.split('"')[1] for row in ROWS if "kWholeRoot" in row and "Error" not in row.split('"')[2]}
 
 
 def plain(message, directory):
@@ -63,7 +69,7 @@ def server_findings(client):
         return (name, *(range_[side][key] for side in ("start", "end") for key in ("line", "character")))
 
     findings = []
-    for name, diagnostics in client.settle().items():
+    for name, diagnostics in client.diagnostics.items():
         for one in diagnostics:
             message, _, help_ = one["message"].partition("\nhelp: ")
             related = [(place(client.name(info["location"]["uri"]), info["location"]["range"]),
@@ -81,6 +87,7 @@ class Session:
         self.undo = []  # the careless edits that are not yet taken back
         self.added = []
         self.codes = set()
+        self.shown = set()  # the files and ids of the last comparison
 
     def set_text(self, name, text):
         old = self.client.texts[name]
@@ -133,7 +140,11 @@ class Session:
         self.undo.append((name, text))
         return self.set_text(name, new)
 
-    def differences(self):
+    def differences(self, paused, exact):
+        if paused:
+            self.client.settle()
+        else:
+            self.client.ask("documentSymbol", min(self.client.texts))
         found, expected = server_findings(self.client), check_findings(self.mirror)
         self.codes |= {finding[1] for finding in expected}
         # `check` puts a finding without a location at its root, and the server at an open document.
@@ -142,6 +153,12 @@ class Session:
             if same:
                 found.remove(same[0])
                 expected.remove(finding)
+        shown, self.shown = self.shown, {(one[0][0], one[1]) for one in found}
+        if not paused and not exact:
+            return [f"only the server: {one}" for one in found if one[2] == LEVELS["error"]
+                    and (one[0][0], one[1]) not in shown and not any(one[:3] == other[:3] for other in expected)]
+        if not paused:
+            found, expected = ([one for one in side if one[1] not in AFTER_PAUSE] for side in (found, expected))
         if sorted(found) == sorted(expected):
             return []
         return ([f"only the server: {one}" for one in found if found.count(one) > expected.count(one)] +
@@ -157,7 +174,7 @@ def documents_to_open(rng, directory):
     return sorted({*first.values(), *rng.sample(names, min(len(names), MOST_OPEN_FILES))})
 
 
-def run_session(label, seed, edits, fill):
+def run_session(label, seed, edits, fill, exact=True):
     """`fill(rng, directory)` writes the workspace and returns its generators. Returns the ids that were seen."""
     rng = random.Random(seed)
     with tempfile.TemporaryDirectory() as temporary:
@@ -171,7 +188,7 @@ def run_session(label, seed, edits, fill):
             before = dict(client.texts)
             for step in range(edits + 1):
                 try:
-                    differences = session.differences()
+                    differences = session.differences(step % EDITS_PER_PAUSE == 0, exact)
                 except AssertionError as error:
                     differences = [str(error)]
                 if differences:
@@ -213,7 +230,7 @@ def main():
                 for path, _, _ in os.walk(directory):
                     os.chmod(path, 0o755)
                 return {}
-            codes |= run_session(source, seed, options.edits, fill_copy)
+            codes |= run_session(source, seed, options.edits, fill_copy, exact=False)
         if not options.directories:
             codes |= run_session("modules", seed, options.edits, fill_terraform)
             codes |= run_session("specifications", seed, options.edits // 4, fill_specification)

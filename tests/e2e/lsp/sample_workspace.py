@@ -119,11 +119,11 @@ output "url" {
 
 
 class WorkspaceTest(unittest.TestCase):
-    def start(self, files, folders=(".",)):
+    def start(self, files, folders=(".",), capabilities=None):
         directory = tempfile.TemporaryDirectory()
         self.addCleanup(directory.cleanup)
         self.directory = pathlib.Path(directory.name)
         write_files(self.directory, files)
-        self.client = Client(self.directory, folders)
+        self.client = Client(self.directory, folders, capabilities)
         self.addCleanup(self.client.__exit__, None)
         return self.client

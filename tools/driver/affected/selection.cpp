@@ -81,7 +81,7 @@ Selection select_directories(const std::vector<Scope>& scopes, const Repository&
     }
     std::vector<std::string> found;
     if (scope.recursive)
-      found = driver::find_roots({scope.directory + "/..."}).directories;
+      found = driver::find_source_directories({scope.directory + "/..."}).directories;
     else if (is_configuration_directory(scope.directory))
       found = {scope.directory};
     const auto is_selected = [&](const std::string& directory) { return scope.selects(directory); };

@@ -8,10 +8,12 @@
 #include "tools/driver/check/library.h"
 #include "tools/driver/check/merge_variants.h"
 #include "tools/driver/check/partial_checkout.h"
+#include "tools/driver/check/relax_uncertain.h"
 #include "tools/driver/check/schemas.h"
 #include "tools/driver/check/suppress.h"
 #include "tools/driver/check/test_names.h"
 #include "tools/driver/check/uninstalled_modules.h"
+#include "tools/driver/check/value_check.h"
 #include "tools/driver/compile/preflight.h"
 
 namespace pravo::driver {
@@ -47,7 +49,9 @@ void check_specification(CheckedRoot& root, const RootOptions& options) {
   compile_options.read_variables = false;
   for (Compilation* variant : root.compilations()) {
     compile_loaded(*variant, compile_options);
-    check_preflight(*variant, options.directory);
+    relax_uncertain_errors(*variant);
+    if (const auto rules = check_preflight(*variant, options.directory))
+      check_with_values(root, *variant, options, *rules);
   }
   merge_variants(root, options.prove);
   root.suppressed = apply_suppressions(*root.compilation, options.directory);
@@ -93,6 +97,7 @@ std::unique_ptr<CheckedRoot> load_root(const RootOptions& options) {
 
 void check_loaded_root(CheckedRoot& root, const RootOptions& options) {
   Compilation& compilation = *root.compilation;
+  if (options.ask_providers) add_installed_providers(root);
   if (compilation.is_specification()) return check_specification(root, options);
   const CompileOptions compile_options = root_compile_options(options, root);
   // These two read syntax, which the compilation releases.
@@ -100,10 +105,15 @@ void check_loaded_root(CheckedRoot& root, const RootOptions& options) {
     check_conventions(compilation);
     check_test_names(compilation, &root.schemas);
   }
-  compile_loaded(compilation, compile_options, [&] { root.terragrunt.excuse_errors(compilation); });
+  compile_loaded(compilation, compile_options, [&] {
+    root.terragrunt.excuse_errors(compilation);
+    relax_dormant_errors(compilation);
+  });
   if (root.library) relax_root_errors(compilation, options.as_module);
+  relax_uncertain_errors(compilation);
   relax_encrypted_files(compilation.diags);
-  check_preflight(compilation, options.directory);
+  if (const auto rules = check_preflight(compilation, options.directory); rules && options.whole_root)
+    check_with_values(root, compilation, options, *rules);
   // An editor checks slices, which have no place for a finding in a file that is not loaded.
   if (!options.keep_syntax && is_readable_terraform(compilation))
     report_committed_values(compilation, options.directory);

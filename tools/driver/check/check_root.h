@@ -12,6 +12,10 @@
 #include "tools/driver/check/terragrunt_files.h"
 #include "tools/driver/compile/compile.h"
 
+namespace pravo::provider {
+class Registry;
+}  // namespace pravo::provider
+
 namespace pravo::driver {
 
 // The base class has the directory, the file system and the caches, and reaches the front end unchanged.
@@ -21,9 +25,11 @@ struct RootOptions : frontend::LoadOptions {
   std::vector<frontend::VarArgument> variables;        // -var and -var-file, in order
   std::vector<std::shared_ptr<SchemaSource>> schemas;  // take precedence over those that `init` has saved
   bool prove = false;
-  bool shares_tags = false;  // other roots get the same -t, so this one takes only the tags that it declares
-  bool as_module = false;    // the directory is a library, whatever it looks like
-  bool keep_syntax = false;  // for queries on the result
+  bool ask_providers = false;  // the installed ones validate each instance
+  bool shares_tags = false;    // other roots get the same -t, so this one takes only the tags that it declares
+  bool as_module = false;      // the directory is a library, whatever it looks like
+  bool keep_syntax = false;    // for queries on the result
+  bool whole_root = true;      // false: the editor needs no findings of evaluation, as for a slice
   FixDetail fixes = FixDetail::Edits;
   std::set<std::string> rotate;  // see MigrationOptions
 };
@@ -32,6 +38,7 @@ inline constexpr std::string_view kPartsWithErrors = "the parts that have errors
 
 struct CheckedRoot {
   std::string directory;
+  std::shared_ptr<provider::Registry> providers;  // null unless they are asked
   provider::SchemaSources schemas;
   std::unique_ptr<Compilation> compilation;  // its diagnostics are the result
   bool library = false;                      // checked as a module, not as a root

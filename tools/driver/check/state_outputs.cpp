@@ -20,6 +20,21 @@ namespace {
 // Many outputs are declared sensitive out of caution, so without a known origin the name has to say that it is one.
 bool is_named_like_secret(std::string_view name) { return names_credential(name) || name == "secret"; }
 
+// Account ids and user names are often declared sensitive, or kept beside a password. A provider's own declaration is
+// trusted, and a URL may contain a password.
+bool is_sensitive_setting(const passes::SecretSource& source) {
+  std::string_view name = source.member;
+  if (name.empty() || name == source.attribute) {
+    name = source.name;
+    if (source.attribute == "value")
+      name = name.substr(0, name.rfind('.'));
+    else if (!source.attribute.empty() && !source.attribute.ends_with("username"))
+      return false;
+    name.remove_prefix(name.rfind('.') + 1);
+  }
+  return names_setting(name) && !name.ends_with("url") && !name.ends_with("uri");
+}
+
 bool may_hide_outputs(const Diagnostic& diagnostic) {
   return diagnostic.severity == Severity::Error && diagnostic.kind != diag::UnsupportedVersion.kind &&
          diagnostic.kind != diag::ProviderNotConfigured.kind;
@@ -42,7 +57,9 @@ class ExportedSecrets {
     const std::vector<passes::SecretSource> sources =
         explainer_.sources(passes::kAnyCall, ModuleId(0), body.operand(output.inst, 0), passes::Demand::anywhere(),
                            MarkSet::Sensitive, kMostSources, passes::Tracing::Values);
-    const auto source = std::ranges::find_if(sources, [](const auto& one) { return !one.read_back && !one.possible; });
+    const auto source = std::ranges::find_if(sources, [&](const auto& one) {
+      return !one.read_back && !one.possible && (is_named_like_secret(name) || !is_sensitive_setting(one));
+    });
     if (source == sources.end()) {
       if (!any(body.inst(output.inst).marks & MarkSet::Sensitive) || !is_named_like_secret(name)) return std::nullopt;
       return ExportedSecret{"a sensitive value",

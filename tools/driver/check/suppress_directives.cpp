@@ -14,6 +14,7 @@
 #include "ir/base/trim.h"
 #include "ir/diagnostics/commands.h"
 #include "ir/diagnostics/load.h"
+#include "ir/diagnostics/mistakes.h"
 #include "ir/diagnostics/passes.h"
 #include "ir/diagnostics/suppressible.h"
 #include "ir/value/json_reader.h"
@@ -39,6 +40,8 @@ constexpr std::pair<std::string_view, DiagnosticKind> kTflintEquivalents[] = {
     {"terraform_module_version", diag::MissingModuleVersion.kind},
     {"terraform_module_pinned_source", diag::UnpinnedModuleSource.kind},
     {"terraform_typed_variables", diag::UntypedVariable.kind},
+    {"terraform_map_duplicate_keys", diag::RepeatedKey.kind},
+    {"terraform_empty_list_equality", diag::ConstantComparison.kind},
 };
 
 // `rules` follows the annotation's keyword. As in tflint, the list ends at the next comment character.

@@ -110,23 +110,21 @@ bool TerragruntFiles::mentions(const std::string& address) const {
 }
 
 void TerragruntFiles::excuse_errors(Compilation& compilation) const {
-  if ((added_.files.empty() && !incomplete_) || !compilation.diags.has_errors()) return;
+  if (added_.files.empty() && !incomplete_) return;
   const std::vector<FileId>& own_files = compilation.terraform().root().files;
   Diagnostics kept;
   for (Diagnostic d : compilation.diags.all()) {
     const bool is_error = d.severity == Severity::Error;
     if (is_error && origin_of(d.range) != nullptr) continue;
-    if (is_error && incomplete_ && std::ranges::count(own_files, d.range.file) > 0) {
-      if (is_undeclared_name(d.kind)) {
+    if (incomplete_ && std::ranges::count(own_files, d.range.file) > 0) {
+      if (is_error && is_undeclared_name(d.kind)) {
         auto report = kept.emit(d.range, diag::PossiblyGenerated, d.message);
         // It may name what was meant.
         if (!d.help.empty()) report.note({}, "if it does not: " + d.help);
         continue;
       }
-      if (d.kind == diag::ProviderNotConfigured.kind) {
-        d.severity = Severity::Warning;
-        d.notes.push_back({{}, "Terragrunt may add it, in a file whose text is not known without running it"});
-      }
+      // Provider blocks are what Terragrunt usually generates, so even a warning would mostly be false.
+      if (d.kind == diag::ProviderNotConfigured.kind) continue;
     }
     kept.add(std::move(d));
   }

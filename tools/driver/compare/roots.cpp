@@ -22,7 +22,7 @@ bool has_state(const std::string& directory, const driver::Compilation& compilat
 }  // namespace
 
 ComparedRoots select_roots(const std::vector<std::string>& arguments) {
-  const driver::RootCandidates candidates = driver::find_roots(arguments);
+  const driver::RootCandidates candidates = driver::find_source_directories(arguments);
   if (!candidates.error.empty()) return {{}, {}, candidates.error};
   if (!candidates.from_pattern) return {candidates.directories, {}, {}};
   std::set<std::string> certain(arguments.begin(), arguments.end());

@@ -28,12 +28,12 @@ bool has_settings_file(const std::string& path) {
 
 // All built-in rules, for a process that checks many roots. Null for the first, for which decoding only the rules of
 // its resource types is faster.
-const PreflightSettings* shared_catalogues() {
+std::shared_ptr<const PreflightSettings> shared_catalogues() {
   static std::atomic<bool> first{true};
   if (first.exchange(false)) return nullptr;
   static Names names;
-  static const PreflightSettings kCatalogues = settings::load_catalogues(names);
-  return &kCatalogues;
+  static const auto kCatalogues = std::make_shared<const PreflightSettings>(settings::load_catalogues(names));
+  return kCatalogues;
 }
 
 std::optional<FileId> add_settings_file(Compilation& c, const std::string& directory) {
@@ -102,16 +102,16 @@ settings::PlanSettings load_plan_settings(Compilation& compilation, const std::s
   return settings::read_plan_settings(compilation.sources, id, compilation.names, compilation.diags);
 }
 
-void check_preflight(Compilation& compilation, const std::string& directory) {
-  if (!compilation.program) return;
+std::shared_ptr<const PreflightSettings> check_preflight(Compilation& compilation, const std::string& directory) {
+  if (!compilation.program) return nullptr;
   const size_t before = compilation.diags.all().size();
-  const PreflightSettings* shared =
-      has_settings_file(settings_path(compilation, directory)) ? nullptr : shared_catalogues();
-  const PreflightSettings own = shared == nullptr ? load_preflight(compilation, directory) : PreflightSettings();
+  auto rules = has_settings_file(settings_path(compilation, directory)) ? nullptr : shared_catalogues();
+  if (rules == nullptr) rules = std::make_shared<const PreflightSettings>(load_preflight(compilation, directory));
   if (!compilation.diags.has_errors())
-    preflight::report_constant_duplicates(shared == nullptr ? own : *shared, *compilation.program,
-                                          compilation.refactorings, *compilation.schemas, compilation.diags);
+    preflight::report_constant_duplicates(*rules, *compilation.program, compilation.refactorings, *compilation.schemas,
+                                          compilation.diags);
   if (compilation.diags.all().size() > before) compilation.diags.sort(compilation.sources);
+  return rules;
 }
 
 }  // namespace pravo::driver

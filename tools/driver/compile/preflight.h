@@ -19,8 +19,9 @@ PreflightSettings load_preflight_for_run(Compilation& compilation, const std::st
 void add_rules_for_state(Compilation& compilation, const std::string& directory, const runtime::State& state,
                          PreflightSettings& loaded);
 
-// What `check` can say without providers: invalid rules, and resources that claim one object.
-void check_preflight(Compilation& compilation, const std::string& directory);
+// What `check` can say without providers: invalid rules, and resources that claim one object. Returns the rules;
+// null without a program.
+std::shared_ptr<const PreflightSettings> check_preflight(Compilation& compilation, const std::string& directory);
 
 // The `plan` block of the same file.
 settings::PlanSettings load_plan_settings(Compilation& compilation, const std::string& directory);

@@ -135,6 +135,8 @@ void add_check_command(CLI::App& app, Session& session) {
                     "Check the directories as modules that another configuration calls, not as root modules");
   command->add_flag("--prove", options->root.prove,
                     "List every location that each secret can reach, and the parties trusted with it");
+  command->add_flag("--providers", options->root.ask_providers,
+                    "Let the installed providers validate each instance; needs `init`, but no credentials");
   command->add_flag("--strict", options->strict, "Exit with an error if there are warnings");
   command
       ->add_option("--schemas", options->schema_files,

@@ -62,7 +62,8 @@ std::optional<editor::TextEdit> ignore_comment(std::string_view text, const driv
   constexpr int kMaxLines = 500;
   const std::string& path = finding.location.path;
   const size_t offset = finding.location.begin.byte;
-  if (path.empty() || path.ends_with(".json") || offset > text.size() || !is_suppressible(finding.kind.row()))
+  if (path.empty() || path.ends_with(".json") || offset > text.size() ||
+      !is_suppressible(finding.kind, finding.severity))
     return std::nullopt;
   const size_t first = text.size() - without_byte_order_mark(text).size();
   const std::string_view id = finding.kind.row().id;

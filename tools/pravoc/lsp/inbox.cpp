@@ -51,8 +51,9 @@ void Inbox::push(Message message) {
   request_may_interrupt_ |= job.message.kind == Message::Kind::Notification;
   if (supersedes_analysis(job.message)) {
     interrupt_for(job);
-    // Editors ask for hints after each keystroke. They take a full compilation, which would delay the diagnostics.
-    if (current_ != nullptr && current_->message.method == "textDocument/inlayHint")
+    // Editors ask for these unprompted. They may take full checks, which would delay the diagnostics.
+    if (current_ != nullptr &&
+        (current_->message.method == "textDocument/inlayHint" || current_->message.method == "textDocument/codeAction"))
       cancel_job(*current_, ErrorCode::ContentModified);
   } else if (job.message.kind == Message::Kind::Request && !waits_for_analysis(job.message)) {
     interrupt_once_for(job);
@@ -66,10 +67,14 @@ void Inbox::close() {
   changed_.notify_one();
 }
 
-std::shared_ptr<Job> Inbox::take(bool wait) {
+std::shared_ptr<Job> Inbox::take(std::optional<std::chrono::steady_clock::time_point> deadline) {
   std::unique_lock lock(mutex_);
   current_ = nullptr;
-  if (wait) changed_.wait(lock, [this] { return closed_ || !waiting_.empty(); });
+  const auto is_ready = [this] { return closed_ || !waiting_.empty(); };
+  if (deadline)
+    changed_.wait_until(lock, *deadline, is_ready);
+  else
+    changed_.wait(lock, is_ready);
   if (waiting_.empty()) return nullptr;
   current_ = std::move(waiting_.front());
   waiting_.pop_front();

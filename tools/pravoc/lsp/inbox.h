@@ -2,10 +2,12 @@
 // ahead of the messages that wait.
 #pragma once
 
+#include <chrono>
 #include <condition_variable>
 #include <deque>
 #include <memory>
 #include <mutex>
+#include <optional>
 
 #include "ir/base/isolation.h"
 #include "tools/pravoc/lsp/json_rpc.h"
@@ -28,8 +30,8 @@ class Inbox {
   // No message follows.
   void close();
 
-  // Null if no message waits and either `wait` is false or the inbox is closed.
-  std::shared_ptr<Job> take(bool wait);
+  // Waits for a message. Null if the deadline has passed, or the inbox is closed.
+  std::shared_ptr<Job> take(std::optional<std::chrono::steady_clock::time_point> deadline);
   // Set while a message waits that makes an analysis obsolete, or should be answered before it.
   const CancelFlag& interrupted() const { return interrupted_; }
 

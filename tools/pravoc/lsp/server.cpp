@@ -1,5 +1,6 @@
 #include "tools/pravoc/lsp/server.h"
 
+#include <chrono>
 #include <map>
 #include <optional>
 #include <set>
@@ -19,16 +20,19 @@ namespace {
 
 enum class LogLevel : uint8_t { Error = 1, Warning = 2 };
 
+// Longer than the gap between two keystrokes of a word.
+constexpr std::chrono::milliseconds kTypingPause{300};
+
 class LanguageServer {
  public:
   LanguageServer(Inbox& inbox, const std::function<void(const std::string&)>& send) : inbox_(inbox), send_(send) {}
 
   int run() {
     while (true) {
-      const bool has_work = stale_ && phase_ == Phase::Running;
-      const std::shared_ptr<Job> job = inbox_.take(!has_work);
-      if (job == nullptr && has_work)
-        analyze(inbox_.interrupted());
+      const std::optional<Clock::time_point> next = next_work();
+      const std::shared_ptr<Job> job = inbox_.take(next);
+      if (job == nullptr && next)
+        work();
       else if (job == nullptr || job->message.method == "exit")
         return phase_ == Phase::ShutDown ? 0 : 1;
       else
@@ -38,6 +42,24 @@ class LanguageServer {
 
  private:
   enum class Phase : uint8_t { Starting, Running, ShutDown };
+  using Clock = std::chrono::steady_clock;
+
+  std::optional<Clock::time_point> next_work() const {
+    if (phase_ != Phase::Running) return std::nullopt;
+    return stale_ ? Clock::now() : pause_;
+  }
+
+  // One step, so that requests are answered in between.
+  void work() {
+    const CancelFlag& cancel = inbox_.interrupted();
+    if (stale_) return analyze(cancel, driver::Pace::Keystroke);
+    analyze(cancel, driver::Pace::Pause);
+    if (cancel || workspace_.renew_snapshot(&cancel)) return;
+    // Marks flow between files, and the hints that were sent during typing may lack the latest edits.
+    if (std::exchange(hints_stale_, false) && shows_hints_ && client_.refreshes_hints)
+      request("workspace/inlayHint/refresh", {});
+    if (!partial_) pause_.reset();
+  }
 
   void handle(Job& job) {
     const Message& message = job.message;
@@ -83,8 +105,10 @@ class LanguageServer {
     const bool cancellable = request.method != "initialize" && request.method != "shutdown";
     const auto is_cancelled = [&] { return cancellable && job.cancelled; };
     // Code actions need the findings of this very text.
-    if (waits_for_analysis(request) && !is_cancelled())
-      analyze(request.method == "textDocument/codeAction" ? job.cancelled : inbox_.interrupted());
+    if (request.method == "textDocument/codeAction" && !is_cancelled())
+      analyze(job.cancelled, driver::Pace::Complete);
+    else if (waits_for_analysis(request) && !is_cancelled() && stale_)
+      analyze(inbox_.interrupted(), driver::Pace::Keystroke);
     std::string response;
     std::optional<RpcError> error;
     if (!is_cancelled())
@@ -162,31 +186,27 @@ class LanguageServer {
       for (const std::string& path : added) workspace_.add_folder(path);
     }
     stale_ |= workspace_.revision() != revision || !touched_.empty();
+    hints_stale_ |= stale_;
   }
 
   void note_disk_change(const std::string& path) {
     if (path.find("/.git/") != std::string::npos) return;
     workspace_.changed_on_disk(path);
-    hints_stale_ = true;
   }
 
-  // A module may have hundreds of roots. The typist gets the findings of a few at once, and the rest in a pause.
-  void analyze(const CancelFlag& cancel) {
-    constexpr size_t kRootsAtOnce = 4;
-    if (!touched_.empty()) analyze_roots(cancel, kRootsAtOnce);
-    if (!cancel) analyze_roots(cancel, SIZE_MAX);
-  }
-
-  void analyze_roots(const CancelFlag& cancel, size_t most_edited) {
-    if (!stale_ || phase_ != Phase::Running) return;
-    stale_ = false;
+  void analyze(const CancelFlag& cancel, driver::Pace pace) {
+    if (!(stale_ || partial_) || phase_ != Phase::Running) return;
+    const bool changed = std::exchange(stale_, false);
+    partial_ = false;
     guarded([&] {
-      const driver::WorkspaceAnalysis analysis = workspace_.analyze(&cancel, most_edited);
+      const driver::WorkspaceAnalysis analysis = workspace_.analyze(&cancel, pace);
       for (const std::string& failure : analysis.failures) log(LogLevel::Error, failure);
       for (const auto& entry : analysis.changed) unpublished_.insert(entry.first);
-      stale_ = analysis.cancelled || analysis.partial;
+      stale_ = changed && analysis.cancelled;
+      partial_ = analysis.partial;
       if (!analysis.cancelled) publish_changes();
     });
+    if (changed) pause_ = Clock::now() + kTypingPause;
   }
 
   // An edited document is published even if its findings are the same, and last: that tells the client that this
@@ -196,9 +216,6 @@ class LanguageServer {
     for (const std::string& name : std::exchange(unpublished_, {}))
       if (!touched_.contains(name)) publish(locator, name);
     for (const std::string& name : std::exchange(touched_, {})) publish(locator, name);
-    // Marks flow between files, and an editor asks again only about the file that it has changed.
-    if (std::exchange(hints_stale_, false) && shows_hints_ && client_.refreshes_hints)
-      request("workspace/inlayHint/refresh", {});
   }
 
   void publish(Locator& locator, const std::string& name) {
@@ -236,10 +253,12 @@ class LanguageServer {
   Languages languages_ = make_languages(workspace_);
   std::vector<editor::Queries*> abandoned_;
 
-  bool stale_ = false;                            // something has changed since the last complete analysis
+  bool stale_ = false;                            // something has changed since the last analysis
   std::set<std::string> touched_;                 // documents that were opened, edited or closed since then
   std::set<std::string> unpublished_;             // files whose findings have changed since then
   std::map<std::string, std::string> published_;  // the URI under which the client has a file's diagnostics
+  bool partial_ = false;                          // full checks are due
+  std::optional<Clock::time_point> pause_;        // when they start, unless something changes first
   bool shows_hints_ = false;
   bool hints_stale_ = false;
   int64_t last_id_ = 0;

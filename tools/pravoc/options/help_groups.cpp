@@ -24,7 +24,7 @@ constexpr HelpGroup kRunOptionGroups[] = {
     {"Other options", ""},
 };
 constexpr HelpGroup kCheckOptionGroups[] = {
-    {"Main options", "strict prove as-module var var-file t"},
+    {"Main options", "strict prove providers as-module var var-file t"},
     {"Output options", "format json compact all baseline update-baseline"},
     {"Fix options", "fix diff rotate"},
     {"Other options", ""},

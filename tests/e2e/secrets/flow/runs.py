@@ -56,7 +56,8 @@ def check(program, root, names):
                             stdin=subprocess.DEVNULL, env=ENVIRONMENT)
     found = {name: [] for name in names}
     for diagnostic in json.loads(answer.stdout)["diagnostics"]:
-        if diagnostic["severity"] != "error":
+        possible = diagnostic.get("code", "").startswith("sensitive-in-") and diagnostic["code"] != "sensitive-in-message"
+        if diagnostic["severity"] != "error" and not possible and "a plan fails only" not in json.dumps(diagnostic):
             continue
         place = diagnostic.get("range", {"filename": "", "start": {"line": 0}})
         name, _, file = place["filename"].partition("/")

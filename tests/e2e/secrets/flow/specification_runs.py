@@ -50,9 +50,10 @@ class Directory:
         return answer
 
     def errors(self):
-        """The ids of the errors of `check`."""
+        """The ids of the errors of `check`, and of outputs that may be sensitive."""
         diagnostics = json.loads(self.run("check", "-json", "-schemas=../schemas.json").stdout)["diagnostics"]
-        return [found["code"] for found in diagnostics if found["severity"] == "error"]
+        return [found["code"] for found in diagnostics
+                if found["severity"] == "error" or found["code"] == "sensitive-in-output"]
 
     def succeeds(self, *arguments):
         answer = self.run(*arguments)

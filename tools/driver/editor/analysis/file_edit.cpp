@@ -88,6 +88,7 @@ class FileEdit {
   }
 
   void note_change(Symbol& symbol, const Versions& versions) {
+    changes_.edited.insert(&symbol);
     const bool in_place = versions.before.size() == 1 && versions.after.size() == 1 && symbol.declarations.size() == 1;
     const bool same_interface = in_place && versions.before[0]->interface_hash == versions.after[0]->interface_hash;
     const bool described = symbol.kind == ItemKind::Variable || symbol.kind == ItemKind::Output;
@@ -153,7 +154,7 @@ class FileEdit {
         bool outdated = false;
         for_each_location(finding,
                           [&](const FindingLocation& at) { outdated |= at.path == before_.path && !moved(at); });
-        if (outdated) recheck_owner(finding);
+        if (outdated && !waits_for_full_check(finding.kind)) recheck_owner(finding);
         if (outdated) touched.insert(entry.first);
         return outdated;
       });

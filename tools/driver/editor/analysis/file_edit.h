@@ -11,7 +11,7 @@
 namespace pravo::driver::incremental {
 
 struct EditOutcome {
-  bool needs_full_check = false;  // the graph and the findings are then of no use
+  bool needs_full_check = false;  // no slice can make the findings exact
   bool declarations_changed = false;
 };
 

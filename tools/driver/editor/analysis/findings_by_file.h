@@ -16,6 +16,11 @@ namespace pravo::driver {
 // By resolved path. The empty path has those without a location.
 using FindingsByFile = std::map<std::string, std::vector<Finding>>;
 
+// A slice cannot judge such a warning, so it stays as the last full check left it.
+inline bool waits_for_full_check(DiagnosticKind kind) {
+  return kind.has(diag::kWholeRoot) && kind.row().severity != Severity::Error;
+}
+
 template <class AnyFinding, class Visit>
 void for_each_location(AnyFinding& finding, Visit visit) {
   visit(finding.location);

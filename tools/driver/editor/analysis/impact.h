@@ -11,6 +11,7 @@ namespace pravo::driver::incremental {
 
 // The edits since the findings were last up to date.
 struct Changes {
+  SymbolSet edited;                   // whose own text has changed
   SymbolSet redeclared;               // added, removed, or changed in a way that every user sees
   SymbolSet rewritten;                // changed in a way that the readers of its value see
   SymbolSet recheck;                  // changed in a way that nobody else sees

@@ -10,8 +10,10 @@
 #include "ir/base/isolation.h"
 #include "ir/diagnostics/lower.h"
 #include "tools/driver/check/finding_classes.h"
+#include "tools/driver/compile/follow_ups.h"
 #include "tools/driver/editor/analysis/analysis_cache.h"
 #include "tools/driver/editor/analysis/file_edit.h"
+#include "tools/driver/editor/analysis/pace.h"
 #include "tools/driver/editor/analysis/slice_file_system.h"
 
 namespace pravo::driver::incremental {
@@ -25,11 +27,28 @@ bool is_test_source(std::string_view name) {
 // An empty range at the start of a file stands for its whole module.
 bool is_located(SourceRange range) { return range.valid() && range.end > 0; }
 
+void insert_findings(std::vector<Finding> added, FindingsByFile& findings, std::set<std::string>& touched) {
+  for (Finding& finding : added) {
+    std::vector<Finding>& list = findings[*touched.insert(finding.location.path).first];
+    const uint32_t begin = finding.location.begin.byte;
+    const auto at =
+        std::ranges::partition_point(list, [&](const Finding& other) { return other.location.begin.byte <= begin; });
+    list.insert(at, std::move(finding));
+  }
+}
+
+// Whether the declarations that a symbol names suffice to load and lower it.
+bool can_be_previewed(const Symbol& symbol) {
+  return symbol.kind != ItemKind::Call && symbol.kind != ItemKind::Settings && symbol.kind != ItemKind::Refactoring &&
+         std::ranges::none_of(symbol.declarations, [](const Item* item) { return item->file->incomplete; });
+}
+
 }  // namespace
 
 struct IncrementalCheck::CheckedSlice {
   Impact impact;
   Slice slice;
+  llvm::IntrusiveRefCntPtr<CachingFileSystem> files{};
   ObservedCheck check{};
   FileTable table{};
   std::vector<Finding> findings{};  // the trusted ones
@@ -59,15 +78,17 @@ std::unique_ptr<IncrementalCheck> IncrementalCheck::start(const RootOptions& opt
                                                           DocumentFileSystem& files,
                                                           std::unique_ptr<IncrementalCheck> previous) {
   const Compilation& compilation = *check.root->compilation;
-  if (!compilation.facts || !compilation.is_terraform() || check.needs_full_check ||
-      compilation.configuration->has_test_modules() || compilation.terraform().has_static_evaluation)
+  if (!compilation.facts || !compilation.is_terraform() || compilation.configuration->has_test_modules() ||
+      compilation.terraform().has_static_evaluation)
     return nullptr;
   auto out = std::make_unique<IncrementalCheck>();
   out->options_ = options;
   FileTable table(compilation.sources.size());
-  if (!out->build_graph(compilation, files, previous.get(), table) || !out->adopt(check, table, files)) return nullptr;
+  if (!out->build_graph(compilation, files, previous.get(), table)) return nullptr;
+  out->exact_ = out->adopt(check, table, files) && !check.needs_full_check;
   // Slices check no tests, and reuse the schemas that the full check has opened.
   out->options_.tests = false;
+  out->options_.whole_root = false;
   out->options_.dialect = compilation.dialect;
   out->options_.schemas = {std::make_shared<provider::SchemaSources>(std::move(check.root->schemas))};
   return out;
@@ -79,7 +100,8 @@ bool IncrementalCheck::build_graph(const Compilation& compilation, DocumentFileS
   for (const load::Module& module : modules) {
     ModuleSymbols& symbols = graph_.add_module(load::join_path(options_.directory, module.directory));
     for (const FileId id : module.files) {
-      cancellation_point();
+      // `previous` is being taken apart, and the next keystroke needs one of the two.
+      if (previous == nullptr) cancellation_point();
       const std::string_view text = compilation.sources.text(id);
       std::string loader_path = load::join_path(options_.directory, compilation.sources.name(id));
       const std::string& path = files.resolve(loader_path);
@@ -120,6 +142,7 @@ bool IncrementalCheck::adopt(const ObservedCheck& check, const FileTable& table,
     listed_variable_files_.push_back(load::join_path(options_.directory, name));
 
   for (const Diagnostic& diagnostic : compilation.diags.all()) {
+    if (waits_for_full_check(diagnostic.kind)) continue;
     const SourceRange range = diagnostic.range;
     if (!is_located(range)) return false;
     if (table[range.file.index] == nullptr && !sources.secret(range.file) && !is_test_source(sources.name(range.file)))
@@ -163,14 +186,21 @@ bool IncrementalCheck::edit(const std::string& path, const std::string& text, Fi
   if (file->outline->text() == text) return true;
   const EditOutcome outcome = apply_edit(graph_, *file, make_outline(path, text), changes_, findings, touched);
   // Tests name declarations, and an undeclared name is compared with all the declared ones.
-  if (outcome.needs_full_check || (outcome.declarations_changed && has_tests_)) return false;
+  if (outcome.needs_full_check || (outcome.declarations_changed && has_tests_)) exact_ = false;
   if (outcome.declarations_changed)
     for (const auto& entry : errors_in_symbols_) changes_.recheck.insert(entry.first);
   return true;
 }
 
-bool IncrementalCheck::update(const DocumentTexts& documents, FindingsByFile& findings,
-                              std::set<std::string>& touched) {
+std::optional<size_t> IncrementalCheck::update(const DocumentTexts& documents, FindingsByFile& findings,
+                                               std::set<std::string>& touched) {
+  const std::optional<size_t> bytes = exact_ ? check_impact(documents, findings, touched) : std::nullopt;
+  exact_ = bytes.has_value();
+  return bytes;
+}
+
+std::optional<size_t> IncrementalCheck::check_impact(const DocumentTexts& documents, FindingsByFile& findings,
+                                                     std::set<std::string>& touched) {
   // A larger slice saves too little. Small roots are sliced all the same, so that every user exercises this code.
   constexpr size_t kAlwaysSliced = 400;
   constexpr int kMaxRounds = 4;
@@ -178,21 +208,23 @@ bool IncrementalCheck::update(const DocumentTexts& documents, FindingsByFile& fi
   for (int round = 0; round < kMaxRounds; ++round) {
     std::optional<Impact> impact = find_impact(graph_, changes_, options.limit);
     std::optional<Slice> slice = impact ? select_slice(graph_, *impact, options) : std::nullopt;
-    if (!slice) return false;
+    if (!slice) break;
+    const size_t bytes = slice->source_bytes();
+    if (bytes > kKeystrokeBytes) break;
     CheckedSlice checked{std::move(*impact), std::move(*slice)};
     if (!checked.slice.files.empty()) check_slice(documents, checked);
-    if (!checked.usable || (checked.slice.files.empty() && changes_.values)) return false;
+    if (!checked.usable || (checked.slice.files.empty() && changes_.values)) break;
     if (learn_marks(checked) || learn_missing_users(checked, options)) continue;
 
     const bool hid_advice = hides_advice();
-    if (!replace_errors(checked) || !replace_claims(checked)) return false;
+    if (!replace_errors(checked) || !replace_claims(checked)) break;
     replace_findings(checked, findings, touched);
     if (hid_advice != hides_advice())
       for (const auto& [path, list] : findings) touched.insert(path);
     finish(checked);
-    return true;
+    return bytes;
   }
-  return false;
+  return std::nullopt;
 }
 
 void IncrementalCheck::prepare_slice(Compilation& compilation, const SliceFileSystem& files, const Slice& slice) const {
@@ -216,20 +248,26 @@ bool IncrementalCheck::is_trusted(const CheckedSlice& slice, Owner owner) {
                                  : slice.impact.files.contains(owner.file);
 }
 
-void IncrementalCheck::check_slice(const DocumentTexts& documents, CheckedSlice& out) {
-  const auto below = llvm::makeIntrusiveRefCnt<CachingFileSystem>(documents);
-  SliceFileSystem files(below, graph_, out.slice, listed_variable_files_);
+void IncrementalCheck::compile_slice(const DocumentTexts& documents, CheckedSlice& out) {
+  out.files = llvm::makeIntrusiveRefCnt<CachingFileSystem>(documents);
+  SliceFileSystem files(out.files, graph_, out.slice, listed_variable_files_);
   const load::ScopedFileSystem scope(&files);
   out.check = observe_check(options_, [&](Compilation& loaded) { prepare_slice(loaded, files, out.slice); });
-  const Compilation& compilation = *out.check.root->compilation;
-  const SourceManager& sources = compilation.sources;
+  const SourceManager& sources = out.check.root->compilation->sources;
   for (uint32_t i = 0; i < sources.size(); ++i)
     out.table.push_back(files.file(load::join_path(options_.directory, sources.name(FileId(i)))));
+}
+
+void IncrementalCheck::check_slice(const DocumentTexts& documents, CheckedSlice& out) {
+  compile_slice(documents, out);
+  const Compilation& compilation = *out.check.root->compilation;
+  const SourceManager& sources = compilation.sources;
   out.usable = compilation.facts && !out.check.needs_full_check && out.check.root->library == library_ &&
                !compilation.terraform().has_static_evaluation && !has_provider_error(out.check, out.table);
 
-  RootFindings builder(compilation, options_.directory, *below);
+  RootFindings builder(compilation, options_.directory, *out.files);
   for (const Diagnostic& diagnostic : compilation.diags.all()) {
+    if (waits_for_full_check(diagnostic.kind)) continue;
     const Owner owner = owner_of(out.table, diagnostic.range);
     if (!is_located(diagnostic.range) || (owner.file == nullptr && !sources.secret(diagnostic.range.file))) {
       out.usable = false;
@@ -313,18 +351,13 @@ void IncrementalCheck::replace_findings(CheckedSlice& slice, FindingsByFile& fin
     const ModuleFile* file = graph_.file(path);
     const size_t removed = std::erase_if(list->second, [&](const Finding& finding) {
       if (file == nullptr) return true;
+      if (waits_for_full_check(finding.kind)) return false;
       const Owner owner{file, SymbolGraph::symbol_at(*file, finding.location.begin.byte)};
       return is_unused_declaration(finding.kind) ? slice.impact.usage.contains(owner.symbol) : is_trusted(slice, owner);
     });
     if (removed > 0) touched.insert(path);
   }
-  for (Finding& finding : slice.findings) {
-    std::vector<Finding>& list = findings[*touched.insert(finding.location.path).first];
-    const uint32_t begin = finding.location.begin.byte;
-    list.insert(std::partition_point(list.begin(), list.end(),
-                                     [&](const Finding& other) { return other.location.begin.byte <= begin; }),
-                std::move(finding));
-  }
+  insert_findings(std::move(slice.findings), findings, touched);
 }
 
 void IncrementalCheck::finish(const CheckedSlice& slice) {
@@ -346,6 +379,65 @@ void IncrementalCheck::finish(const CheckedSlice& slice) {
       if (symbol->declared()) changes_.usage.insert(symbol);
   }
   graph_.collect_garbage();
+}
+
+// --- when no slice suffices
+
+// The graph does not follow a new or changed `source`, so a slice has the wrong part of that module.
+bool IncrementalCheck::has_known_callees(const CheckedSlice& slice) const {
+  const std::deque<load::Module>& modules = slice.check.root->compilation->terraform().modules;
+  const auto is_known = [&](const load::ModuleCall& call) {
+    if (call.status != load::ModuleStatus::Loaded) return true;
+    const Symbol* symbol = owner_of(slice.table, call.header).symbol;
+    return symbol != nullptr && symbol->callee != nullptr &&
+           symbol->callee->loader_path == load::join_path(options_.directory, modules[call.target].directory);
+  };
+  return std::ranges::all_of(modules,
+                             [&](const load::Module& module) { return std::ranges::all_of(module.calls, is_known); });
+}
+
+void IncrementalCheck::check_preview(const DocumentTexts& documents, CheckedSlice& out) {
+  compile_slice(documents, out);
+  const Compilation& compilation = *out.check.root->compilation;
+  const bool complete = compilation.facts && has_known_callees(out);
+  const auto is_certain = [&](const Diagnostic& diagnostic) {
+    if (diagnostic.severity != Severity::Error || !is_located(diagnostic.range)) return false;
+    const Owner owner = owner_of(out.table, diagnostic.range);
+    if (owner.file == nullptr) return changes_.values && compilation.sources.secret(diagnostic.range.file);
+    if (is_syntax_error(diagnostic.kind) && out.impact.files.contains(owner.file)) return true;
+    return complete && out.impact.checked.contains(owner.symbol) &&
+           std::ranges::any_of(compilation.early_errors, [&](const Diagnostic& early) {
+             return early.kind == diagnostic.kind && early.range == diagnostic.range;
+           });
+  };
+  RootFindings builder(compilation, options_.directory, *out.files);
+  for (const Diagnostic& diagnostic : compilation.diags.all())
+    if (is_certain(diagnostic)) out.findings.push_back(builder.make(diagnostic));
+}
+
+void IncrementalCheck::preview(const DocumentTexts& documents, FindingsByFile& findings,
+                               std::set<std::string>& touched) {
+  CheckedSlice checked;
+  for (Symbol* symbol : changes_.edited)
+    if (can_be_previewed(*symbol)) checked.impact.checked.insert(symbol);
+  for (const ModuleFile* file : changes_.files)
+    if (file->outline->has_syntax_errors) checked.impact.files.insert(file);
+  checked.slice = *select_slice(
+      graph_, checked.impact,
+      {.limit = SIZE_MAX, .values_changed = changes_.values, .with_all_users = SymbolSet(), .shallow = true});
+  if (!checked.slice.files.empty()) check_preview(documents, checked);
+
+  for (auto& entry : findings) {
+    const ModuleFile* file = graph_.file(entry.first);
+    const size_t removed = std::erase_if(entry.second, [&](const Finding& finding) {
+      if (file == nullptr) return changes_.values && variable_files_.contains(entry.first);
+      if (is_syntax_error(finding.kind) && changes_.files.contains(file)) return true;
+      return finding.severity == Severity::Error &&
+             checked.impact.checked.contains(SymbolGraph::symbol_at(*file, finding.location.begin.byte));
+    });
+    if (removed > 0) touched.insert(entry.first);
+  }
+  insert_findings(std::move(checked.findings), findings, touched);
 }
 
 }  // namespace pravo::driver::incremental

@@ -1,9 +1,10 @@
 // Keeps the findings of a root in the Terraform language up to date by checking only the slice that edits can affect.
-// Wherever that cannot be shown to equal a full check, it gives up.
+// Wherever that cannot be shown to equal a full check, or would take too long, it can only preview the edited text.
 #pragma once
 
 #include <map>
 #include <memory>
+#include <optional>
 #include <set>
 #include <string>
 #include <vector>
@@ -26,10 +27,15 @@ class IncrementalCheck {
   static std::unique_ptr<IncrementalCheck> start(const RootOptions& options, ObservedCheck check,
                                                  DocumentFileSystem& files, std::unique_ptr<IncrementalCheck> previous);
 
-  // These add the files whose findings may have changed to `touched`. False: a full check is needed, and this object is
-  // of no further use. Only update() may be cancelled, and then called again.
+  // The next three add the files whose findings may have changed to `touched`. All but edit() may be cancelled.
+
+  // False if the file is neither part of a module nor a variable file.
   bool edit(const std::string& path, const std::string& text, FindingsByFile& findings, std::set<std::string>& touched);
-  bool update(const DocumentTexts& documents, FindingsByFile& findings, std::set<std::string>& touched);
+  // Returns the size of the slice in bytes. Nothing if no slice suffices; then none will for later edits either.
+  std::optional<size_t> update(const DocumentTexts& documents, FindingsByFile& findings,
+                               std::set<std::string>& touched);
+  // After update() has failed: renews the syntax errors, and the errors of loading and lowering in the edited symbols.
+  void preview(const DocumentTexts& documents, FindingsByFile& findings, std::set<std::string>& touched);
 
   // After an early error `check` gives no advice. The findings keep it, for when the error is repaired.
   bool hides_advice() const { return other_errors_ > 0 || !errors_in_symbols_.empty() || !errors_in_files_.empty(); }
@@ -52,7 +58,12 @@ class IncrementalCheck {
                    FileTable& table);
   bool adopt(const ObservedCheck& check, const FileTable& table, DocumentFileSystem& files);
   void prepare_slice(Compilation& compilation, const SliceFileSystem& files, const Slice& slice) const;
+  std::optional<size_t> check_impact(const DocumentTexts& documents, FindingsByFile& findings,
+                                     std::set<std::string>& touched);
+  void compile_slice(const DocumentTexts& documents, CheckedSlice& out);
   void check_slice(const DocumentTexts& documents, CheckedSlice& out);
+  bool has_known_callees(const CheckedSlice& slice) const;
+  void check_preview(const DocumentTexts& documents, CheckedSlice& out);
   bool learn_marks(const CheckedSlice& slice);
   bool learn_missing_users(const CheckedSlice& slice, SliceOptions& options);
   bool replace_errors(const CheckedSlice& slice);
@@ -64,6 +75,7 @@ class IncrementalCheck {
   RootOptions options_;
   SymbolGraph graph_;
   Changes changes_;
+  bool exact_ = false;  // a slice can still make the findings equal to those of a full check
   bool library_ = false;
   bool has_tests_ = false;
   std::vector<frontend::ProviderRequirement> constraints_;  // of all modules

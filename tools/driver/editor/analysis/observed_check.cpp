@@ -7,13 +7,16 @@
 #include "passes/lint/secret_origins.h"
 #include "runtime/preflight/constant_duplicates.h"
 #include "tools/driver/compile/preflight.h"
+#include "tools/driver/editor/analysis/findings_by_file.h"
 
 namespace pravo::driver::incremental {
 
 namespace {
 
 void note_errors(const Compilation& compilation, ObservedCheck& out) {
-  const auto is_whole_root = [](const Diagnostic& diagnostic) { return diagnostic.kind.has(diag::kWholeRoot); };
+  const auto is_whole_root = [](const Diagnostic& diagnostic) {
+    return diagnostic.kind.has(diag::kWholeRoot) && !waits_for_full_check(diagnostic.kind);
+  };
   for (const Diagnostic& error : compilation.early_errors) out.early_errors.push_back(error.range);
   // An early error counts even if it was dropped as the consequence of another.
   out.needs_full_check = std::ranges::any_of(compilation.early_errors, is_whole_root) ||
@@ -61,10 +64,17 @@ ObservedCheck observe_check(RootOptions options, llvm::function_ref<void(Compila
   cancellation_point();
   check_loaded_root(*out.root, options);
   if (!terraform || !compilation.facts) return out;
+  cancellation_point();
   note_errors(compilation, out);
   note_marks(compilation, out);
   if (out.early_errors.empty()) note_claims(compilation, options.directory, out);
   return out;
+}
+
+size_t source_bytes(const Compilation& compilation) {
+  size_t bytes = 0;
+  for (uint32_t i = 0; i < compilation.sources.size(); ++i) bytes += compilation.sources.text(FileId(i)).size();
+  return bytes;
 }
 
 }  // namespace pravo::driver::incremental

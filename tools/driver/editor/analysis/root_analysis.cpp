@@ -5,6 +5,7 @@
 #include <llvm/Support/BuryPointer.h>
 
 #include "frontend/terraform/load/file_system.h"
+#include "ir/base/isolation.h"
 #include "tools/driver/editor/analysis/analysis_cache.h"
 #include "tools/driver/editor/analysis/incremental_check.h"
 
@@ -14,20 +15,34 @@ RootAnalysis::RootAnalysis(AnalysisTarget target) : target_(std::move(target)) {
 RootAnalysis::~RootAnalysis() = default;
 
 void RootAnalysis::edited(const std::string& path) {
-  if (failed_) stale_ = true;
-  if (inputs_.files.contains(path)) edited_.insert(path);
+  if (failed_) invalidate();
+  if (!inputs_.files.contains(path)) return;
+  edited_.insert(path);
+  due_ = Due::Now;
 }
 
-void RootAnalysis::replaced(const std::string& path) {
-  if (failed_ || inputs_.may_depend_on(path)) stale_ = true;
+void RootAnalysis::replaced(const std::string& path, bool same_text) {
+  if (!failed_ && !inputs_.may_depend_on(path)) return;
+  // The disk may have changed without a notification, so even the same text is checked again.
+  if (same_text && !failed_ && bytes_ > kKeystrokeBytes && inputs_.files.contains(path) && !edited_.contains(path))
+    check_in_pause();
+  else
+    invalidate();
 }
 
-bool RootAnalysis::update(const DocumentTexts& documents, std::set<std::string>& touched) {
-  const bool sliced = !stale_ && incremental_ != nullptr && check_incrementally(documents, touched);
-  if (!sliced) check_in_full(documents, touched);
+void RootAnalysis::invalidate() {
+  stale_ = true;
+  due_ = Due::Now;
+}
+
+CheckEffort RootAnalysis::update(Pace pace, const DocumentTexts& documents, std::set<std::string>& touched) {
+  const std::optional<CheckEffort> partial =
+      pace == Pace::Keystroke ? check_incrementally(documents, touched) : std::nullopt;
+  const CheckEffort effort = partial ? *partial : check_in_full(documents, touched);
+  due_ = partial ? Due::InPause : Due::No;
   edited_.clear();
   stale_ = failed_ = false;
-  return sliced;
+  return effort;
 }
 
 void RootAnalysis::give_up(std::set<std::string>& touched) {
@@ -36,19 +51,26 @@ void RootAnalysis::give_up(std::set<std::string>& touched) {
   llvm::BuryPointer(std::make_unique<FindingsByFile>(std::exchange(findings_, {})));
   touched.insert(inputs_.files.begin(), inputs_.files.end());
   edited_.clear();
+  due_ = Due::No;
   stale_ = false;
   failed_ = true;
 }
 
-bool RootAnalysis::check_incrementally(const DocumentTexts& documents, std::set<std::string>& touched) {
+std::optional<CheckEffort> RootAnalysis::check_incrementally(const DocumentTexts& documents,
+                                                             std::set<std::string>& touched) {
+  if (stale_ || incremental_ == nullptr) return std::nullopt;
   for (const std::string& path : edited_)
-    if (!incremental_->edit(path, *documents.at(path), findings_, touched)) return false;
-  return incremental_->update(documents, findings_, touched);
+    if (!incremental_->edit(path, *documents.at(path), findings_, touched)) return std::nullopt;
+  if (const std::optional<size_t> bytes = incremental_->update(documents, findings_, touched))
+    return CheckEffort{CheckEffort::Kind::Slice, *bytes};
+  if (bytes_ <= kKeystrokeBytes) return std::nullopt;
+  incremental_->preview(documents, findings_, touched);
+  // The preview of another root would find the same.
+  return CheckEffort{CheckEffort::Kind::Preview, kKeystrokeBytes};
 }
 
-void RootAnalysis::check_in_full(const DocumentTexts& documents, std::set<std::string>& touched) {
-  // In case it is cancelled.
-  stale_ = true;
+// A cancellation leaves `incremental_` usable for the keystroke that caused it.
+CheckEffort RootAnalysis::check_in_full(const DocumentTexts& documents, std::set<std::string>& touched) {
   CachingFileSystem files(documents);
   const load::ScopedFileSystem scope(&files);
   RootOptions options;
@@ -61,6 +83,7 @@ void RootAnalysis::check_in_full(const DocumentTexts& documents, std::set<std::s
   FindingsByFile found;
   RootFindings builder(*check.root->compilation, target_.root, files);
   for (const Diagnostic& diagnostic : check.root->compilation->diags.all()) {
+    cancellation_point();
     Finding finding = builder.make(diagnostic);
     found[finding.location.path].push_back(std::move(finding));
   }
@@ -68,7 +91,9 @@ void RootAnalysis::check_in_full(const DocumentTexts& documents, std::set<std::s
   findings_ = std::move(found);
   add_files_with_findings(touched);
   inputs_ = files.accesses();
+  bytes_ = incremental::source_bytes(*check.root->compilation);
   incremental_ = incremental::IncrementalCheck::start(options, std::move(check), files, std::move(incremental_));
+  return {CheckEffort::Kind::Full, bytes_};
 }
 
 std::vector<Finding> RootAnalysis::findings(const std::string& path) const {

@@ -1,13 +1,16 @@
 // The findings of one root, kept up to date with the editor's text.
 #pragma once
 
+#include <algorithm>
 #include <memory>
+#include <optional>
 #include <set>
 #include <string>
 #include <vector>
 
 #include "tools/driver/check/documents.h"
 #include "tools/driver/editor/analysis/findings_by_file.h"
+#include "tools/driver/editor/analysis/pace.h"
 
 namespace pravo::driver {
 
@@ -18,9 +21,16 @@ class IncrementalCheck;
 struct AnalysisTarget {
   std::string root;
   std::string var_file;  // not empty: as with `-var-file`, and only the findings in that file count
+  bool operator==(const AnalysisTarget&) const = default;
   bool operator<(const AnalysisTarget& other) const {
     return root != other.root ? root < other.root : var_file < other.var_file;
   }
+};
+
+struct CheckEffort {
+  enum class Kind : uint8_t { Full, Slice, Preview };
+  Kind kind;
+  size_t bytes;  // what it counts towards kKeystrokeBytes
 };
 
 class RootAnalysis {
@@ -32,16 +42,19 @@ class RootAnalysis {
 
   // The text of an open document has changed.
   void edited(const std::string& path);
-  // A document was opened or closed.
-  void replaced(const std::string& path);
+  // A document was opened or closed. `same_text`: it equals the file on disk.
+  void replaced(const std::string& path, bool same_text);
   // Anything may have changed.
-  void invalidate() { stale_ = true; }
-  bool is_current() const { return !stale_ && edited_.empty(); }
+  void invalidate();
+  // Something may have changed that only a full check reads.
+  void check_in_pause() { due_ = std::max(due_, Due::InPause); }
+  // Leaves the changes so far to the full check.
+  void postpone() { due_ = std::min(due_, Due::InPause); }
+  bool is_due(Pace pace) const { return due_ >= (pace == Pace::Keystroke ? Due::Now : Due::InPause); }
   const std::set<std::string>& edited_files() const { return edited_; }
 
-  // Adds the files whose findings may have changed, and returns whether a slice sufficed. May be cancelled and called
-  // again.
-  bool update(const DocumentTexts& documents, std::set<std::string>& touched);
+  // Adds the files whose findings may have changed. May be cancelled and called again.
+  CheckEffort update(Pace pace, const DocumentTexts& documents, std::set<std::string>& touched);
   // After an internal error in update(): no findings, until the next change.
   void give_up(std::set<std::string>& touched);
 
@@ -50,15 +63,19 @@ class RootAnalysis {
   void add_files_with_findings(std::set<std::string>& out) const;
 
  private:
-  void check_in_full(const DocumentTexts& documents, std::set<std::string>& touched);
-  bool check_incrementally(const DocumentTexts& documents, std::set<std::string>& touched);
+  enum class Due : uint8_t { No, InPause, Now };
+
+  CheckEffort check_in_full(const DocumentTexts& documents, std::set<std::string>& touched);
+  std::optional<CheckEffort> check_incrementally(const DocumentTexts& documents, std::set<std::string>& touched);
 
   AnalysisTarget target_;
   FindingsByFile findings_;
   FileAccesses inputs_;
   std::unique_ptr<incremental::IncrementalCheck> incremental_;  // null: every change needs a full check
   std::set<std::string> edited_;
-  bool stale_ = true;
+  size_t bytes_ = 0;  // of the sources of the last full check
+  Due due_ = Due::Now;
+  bool stale_ = true;  // `incremental_` has missed a change
   bool failed_ = false;
 };
 

@@ -14,6 +14,7 @@
 #include "frontend/terraform/load/module_reader.h"
 #include "ir/base/module_source.h"
 #include "tools/driver/check/check_root.h"
+#include "tools/driver/check/find_roots.h"
 #include "tools/driver/check/suppress.h"
 #include "tools/driver/check/used_directories.h"
 #include "tools/driver/compile/language.h"
@@ -190,6 +191,9 @@ void RootIndex::link() {
   included.insert(included.end(), extra_.begin(), extra_.end());
   drop_excluded(included, {});
   candidates_ = {included.begin(), included.end()};
+  std::erase_if(included, [&](const std::string& path) { return scan(path).reads.empty(); });
+  const std::set<std::string> shared = shared_file_directories(included);
+  for (const std::string& path : shared) candidates_.erase(path);
   used_.clear();
   readers_.clear();
   std::set<std::string> reached = candidates_;
@@ -208,6 +212,7 @@ void RootIndex::link() {
   }
   // An excluded directory is no caller, but its open documents are checked.
   for (const std::string& path : extra_) scan(*reached.insert(path).first);
+  reached.insert(shared.begin(), shared.end());
   std::erase_if(scanned_, [&](const auto& entry) { return !reached.contains(entry.first); });
 }
 

@@ -158,13 +158,15 @@ class SliceSelector {
     ModuleSymbols& module = *symbol.module;
     add_module(module);
     if (symbol.callee != nullptr) add_module(*symbol.callee);
-    if (symbol.kind == ItemKind::Variable) for_each_argument(symbol, [&](Symbol& argument) { add(&argument); });
+    if (symbol.kind == ItemKind::Variable && !options_.shallow)
+      for_each_argument(symbol, [&](Symbol& argument) { add(&argument); });
     if (symbol.kind == ItemKind::Argument) add(variable_of_argument(symbol));
     for (const Item* item : symbol.declarations) {
       const ModuleFile& file = *graph_.file(item->file->path);
       out_.files.insert(&file);
       if (item->file->has_syntax_errors) add_file(file, Extent::Types);
       if (item->parent != nullptr) add(&module.at(item->parent->key));
+      if (options_.shallow && !impact_.checked.contains(&symbol)) continue;
       for (const Use& use : item->uses) {
         Symbol* target = module.find(use.key);
         if (target == nullptr || (extent == Extent::Header && !use.in_header)) continue;
@@ -202,6 +204,20 @@ class SliceSelector {
 };
 
 }  // namespace
+
+size_t Slice::source_bytes() const {
+  const auto length = [](Span span) { return span.end - span.begin; };
+  size_t bytes = 0;
+  for (const auto& entry : symbols) {
+    for (const Item* item : entry.first->declarations) {
+      bytes += length(item->range);
+      for (uint32_t i = 1; i <= item->part_count; ++i) bytes -= length(item[i].range);
+      if (entry.second == Extent::Header)
+        for (const Span part : item->body) bytes -= length(part);
+    }
+  }
+  return bytes;
+}
 
 std::optional<Slice> select_slice(SymbolGraph& graph, const Impact& impact, const SliceOptions& options) {
   return SliceSelector(graph, impact, options).run();

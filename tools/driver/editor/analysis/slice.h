@@ -26,6 +26,7 @@ struct Slice {
   bool has_root_variables = false;  // all of them, so that the findings in variable files are exact
 
   Extent extent(Symbol& symbol) const { return symbols.lookup(&symbol); }
+  size_t source_bytes() const;
 };
 
 struct SliceOptions {
@@ -33,6 +34,7 @@ struct SliceOptions {
   bool has_variable_files = false;  // they are checked if a root variable is
   bool values_changed = false;      // then they are checked anyway
   SymbolSet with_all_users;         // otherwise one user stands for all
+  bool shallow = false;             // only what the checked symbols name, and not what that depends on
 };
 
 // Nothing if it would exceed the limit.

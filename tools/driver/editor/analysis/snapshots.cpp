@@ -7,8 +7,15 @@
 #include "frontend/terraform/load/files.h"
 #include "tools/driver/check/check_root.h"
 #include "tools/driver/editor/analysis/analysis_cache.h"
+#include "tools/driver/editor/analysis/observed_check.h"
 
 namespace pravo::driver {
+
+namespace {
+
+constexpr size_t kMaxSnapshots = 4;
+
+}  // namespace
 
 std::optional<FileId> Snapshot::find(const std::string& path) const {
   auto at = std::ranges::find(paths, path);
@@ -17,20 +24,37 @@ std::optional<FileId> Snapshot::find(const std::string& path) const {
   return FileId(static_cast<uint32_t>(at - paths.begin()));
 }
 
-void SnapshotCache::changed(const std::string& path) {
-  for (Entry& entry : entries_)
-    if (entry.inputs.may_depend_on(path)) entry.current = nullptr;
+void SnapshotCache::edited(const std::string& path) {
+  for (Entry& entry : entries_) entry.outdated |= entry.inputs.may_depend_on(path);
+  drop_small_outdated();
 }
 
-void SnapshotCache::invalidate() {
-  for (Entry& entry : entries_) entry.current = nullptr;
+void SnapshotCache::outdate() {
+  for (Entry& entry : entries_) entry.outdated = true;
+  drop_small_outdated();
 }
 
-std::shared_ptr<const Snapshot> SnapshotCache::find(const std::string& root) {
+// A query can afford to compile these again.
+void SnapshotCache::drop_small_outdated() {
+  entries_.remove_if([](const Entry& entry) {
+    return entry.outdated && incremental::source_bytes(*entry.snapshot->compilation) <= kKeystrokeBytes / 2;
+  });
+}
+
+void SnapshotCache::replaced(const std::string& path) {
+  entries_.remove_if([&](const Entry& entry) { return entry.inputs.may_depend_on(path); });
+}
+
+std::optional<std::string> SnapshotCache::outdated_root() const {
+  const auto at = std::ranges::find_if(entries_, &Entry::outdated);
+  return at == entries_.end() ? std::nullopt : std::optional(at->root);
+}
+
+std::shared_ptr<const Snapshot> SnapshotCache::find(const std::string& root, Freshness freshness) {
   const auto at = std::ranges::find(entries_, root, &Entry::root);
   if (at == entries_.end()) return nullptr;
   entries_.splice(entries_.begin(), entries_, at);
-  return at->current;
+  return at->outdated && freshness == Freshness::Current ? nullptr : at->snapshot;
 }
 
 std::shared_ptr<const Snapshot> SnapshotCache::compile(const std::string& root, const DocumentTexts& documents,
@@ -40,6 +64,7 @@ std::shared_ptr<const Snapshot> SnapshotCache::compile(const std::string& root, 
   RootOptions options;
   options.directory = root;
   options.keep_syntax = true;
+  options.whole_root = false;
   const std::shared_ptr<CheckedRoot> checked = check_root(options);
 
   auto snapshot = std::make_shared<Snapshot>();
@@ -51,12 +76,9 @@ std::shared_ptr<const Snapshot> SnapshotCache::compile(const std::string& root, 
     snapshot->paths.push_back(files.accesses().files.contains(path) ? editor_path(path) : std::string());
   }
 
-  constexpr size_t kMaxRoots = 4;
-  auto at = std::ranges::find(entries_, root, &Entry::root);
-  if (at == entries_.end()) at = entries_.insert(entries_.begin(), Entry{root, nullptr, {}});
-  at->current = snapshot;
-  at->inputs = files.accesses();
-  if (entries_.size() > kMaxRoots) entries_.pop_back();
+  entries_.remove_if([&](const Entry& entry) { return entry.root == root; });
+  entries_.push_front({root, snapshot, files.accesses()});
+  if (entries_.size() > kMaxSnapshots) entries_.pop_back();
   return snapshot;
 }
 

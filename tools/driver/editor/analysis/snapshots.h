@@ -3,6 +3,7 @@
 
 #include <list>
 #include <memory>
+#include <optional>
 #include <string>
 
 #include <llvm/ADT/STLFunctionalExtras.h>
@@ -17,20 +18,29 @@ class SnapshotCache {
  public:
   using EditorPath = llvm::function_ref<std::string(const std::string& resolved)>;
 
-  void changed(const std::string& path);
-  void invalidate();
+  // After these two, the snapshots of large roots are still recent.
+  void edited(const std::string& path);
+  void outdate();
+  // After these two they are gone.
+  void replaced(const std::string& path);
+  void invalidate() { entries_.clear(); }
 
-  // Null unless it is current.
-  std::shared_ptr<const Snapshot> find(const std::string& root);
+  // Null unless there is one that is fresh enough.
+  std::shared_ptr<const Snapshot> find(const std::string& root, Freshness freshness);
+  std::optional<std::string> outdated_root() const;
   std::shared_ptr<const Snapshot> compile(const std::string& root, const DocumentTexts& documents,
                                           EditorPath editor_path);
 
  private:
   struct Entry {
     std::string root;
-    std::shared_ptr<const Snapshot> current;
+    std::shared_ptr<const Snapshot> snapshot;
     FileAccesses inputs;
+    bool outdated = false;
   };
+
+  void drop_small_outdated();
+
   std::list<Entry> entries_;  // most recently used first
 };
 

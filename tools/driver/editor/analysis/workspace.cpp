@@ -32,6 +32,12 @@ std::vector<std::string> home_directories(const std::string& path) {
   return tfindex::owner_candidates(load::join_path(resolved_path(parent_directory(path)), tfindex::file_name(path)));
 }
 
+bool equals_disk(const std::string& path, const std::string& text) {
+  if (load::file_kind(path) != load::FileKind::Regular) return false;
+  const load::FileText file = load::read_file(path);
+  return file.error.empty() && file.text == text;
+}
+
 }  // namespace
 
 class Workspace::State {
@@ -52,14 +58,17 @@ class Workspace::State {
   }
 
   // The document was opened or closed, which also shows or hides the file on disk.
-  void replaced(const std::string& resolved) {
+  void replaced(const std::string& resolved, bool same_text) {
     std::set<std::string> homes;
     for (const auto& [path, document] : documents) homes.insert(document.homes.begin(), document.homes.end());
     index.set_extra_directories(std::move(homes));
     cache->real_paths.clear();
     index.changed(resolved);
-    snapshots.changed(resolved);
-    for (auto& [target, analysis] : analyses) analysis.replaced(resolved);
+    if (same_text)
+      snapshots.edited(resolved);
+    else
+      snapshots.replaced(resolved);
+    for (auto& [target, analysis] : analyses) analysis.replaced(resolved, same_text);
     ++revision;
   }
 
@@ -153,6 +162,50 @@ class Workspace::State {
       at = analyses.erase(at);
     }
     for (const AnalysisTarget& target : wanted) analyses.try_emplace(target, target);
+  }
+
+  bool is_first_target(const AnalysisTarget& target) const {
+    return std::ranges::any_of(documents, [&](const auto& entry) {
+      const std::vector<AnalysisTarget>& targets = entry.second.targets;
+      return !targets.empty() && targets.front() == target;
+    });
+  }
+
+  // False if it was cancelled. A module may have hundreds of roots, so a keystroke checks only the first few.
+  bool check_roots(Pace pace, const CancelFlag* cancel) {
+    constexpr size_t kRootsPerKeystroke = 4;
+    size_t edited = 0;
+    size_t bytes = 0;
+    for (auto& entry : analyses) {
+      RootAnalysis& analysis = entry.second;
+      if (!analysis.is_due(pace)) continue;
+      if (pace == Pace::Pause && bytes >= kKeystrokeBytes) break;
+      touched.insert(analysis.edited_files().begin(), analysis.edited_files().end());
+      if (!analysis.edited_files().empty()) ++edited;
+      if (pace == Pace::Keystroke && (edited > kRootsPerKeystroke || bytes >= kKeystrokeBytes) &&
+          !is_first_target(entry.first)) {
+        analysis.postpone();
+        continue;
+      }
+      const auto update = [&] {
+        const CheckEffort effort = analysis.update(pace, texts, touched);
+        bytes += effort.bytes;
+        ++(effort.kind == CheckEffort::Kind::Full    ? counts.full
+           : effort.kind == CheckEffort::Kind::Slice ? counts.sliced
+                                                     : counts.previewed);
+      };
+      if (!isolate(editor_path(entry.first.root), cancel, update, [&] { analysis.give_up(touched); })) return false;
+    }
+    return true;
+  }
+
+  std::shared_ptr<const Snapshot> compile_snapshot(const std::string& root, const CancelFlag* cancel) {
+    std::shared_ptr<const Snapshot> out;
+    const auto to_editor = [&](const std::string& path) { return editor_path(path); };
+    isolate(
+        editor_path(root), cancel, [&] { out = snapshots.compile(root, texts, to_editor); },
+        [&] { snapshots.invalidate(); });
+    return out;
   }
 
   // Findings without a location go to the first open document of their root.
@@ -249,8 +302,9 @@ void Workspace::open(const std::string& path, std::string text) {
   const std::string resolved = resolved_path(path);
   state_->may_rename(resolved);
   state_->documents[path] = {resolved, home_directories(path), {}};
+  const bool same_text = !state_->texts.contains(resolved) && equals_disk(resolved, text);
   state_->texts[resolved] = std::make_shared<const std::string>(std::move(text));
-  state_->replaced(resolved);
+  state_->replaced(resolved, same_text);
   state_->index.edited(resolved, state_->texts[resolved]);
 }
 
@@ -260,7 +314,7 @@ void Workspace::change(const std::string& path, std::string text) {
   const std::string& resolved = document->second.resolved;
   const SharedText& shared = state_->texts[resolved] = std::make_shared<const std::string>(std::move(text));
   state_->index.edited(resolved, shared);
-  state_->snapshots.changed(resolved);
+  state_->snapshots.edited(resolved);
   for (auto& [target, analysis] : state_->analyses) analysis.edited(resolved);
   ++state_->revision;
 }
@@ -271,21 +325,27 @@ void Workspace::close(const std::string& path) {
   const std::string resolved = document->second.resolved;
   state_->may_rename(resolved);
   state_->documents.erase(document);
+  const bool same_text = equals_disk(resolved, *state_->texts.at(resolved));
   if (std::ranges::none_of(state_->documents, [&](const auto& other) { return other.second.resolved == resolved; }))
     state_->texts.erase(resolved);
-  state_->replaced(resolved);
+  state_->replaced(resolved, same_text);
 }
 
 // Functions such as file() and the schema cache read past the overlay, so no root can be ruled out.
 void Workspace::changed_on_disk(const std::string& path) {
   const std::string resolved = load::join_path(resolved_path(parent_directory(path)), path.substr(path.rfind('/') + 1));
   state_->index.changed(resolved);
-  if (const auto open = state_->texts.find(resolved); open != state_->texts.end())
-    state_->index.edited(resolved, open->second);
   state_->cache->real_paths.clear();
+  ++state_->revision;
+  // The loader has seen the text of a saved document already, so the next keystroke need not wait for full checks.
+  if (const auto open = state_->texts.find(resolved); open != state_->texts.end()) {
+    state_->index.edited(resolved, open->second);
+    state_->snapshots.outdate();
+    for (auto& [target, analysis] : state_->analyses) analysis.check_in_pause();
+    return;
+  }
   state_->snapshots.invalidate();
   for (auto& [target, analysis] : state_->analyses) analysis.invalidate();
-  ++state_->revision;
 }
 
 bool Workspace::is_open(const std::string& path) const { return state_->documents.contains(path); }
@@ -311,25 +371,13 @@ uint64_t Workspace::revision() const { return state_->revision; }
 
 CheckCounts Workspace::check_counts() const { return state_->counts; }
 
-WorkspaceAnalysis Workspace::analyze(const CancelFlag* cancel, size_t most_edited) {
+WorkspaceAnalysis Workspace::analyze(const CancelFlag* cancel, Pace pace) {
   State& state = *state_;
   WorkspaceAnalysis out;
   out.cancelled = !state.update_index(cancel);
   if (!out.cancelled) state.choose_targets();
-  size_t edited = 0;
-  for (auto at = state.analyses.begin(); !out.cancelled && at != state.analyses.end(); ++at) {
-    RootAnalysis& analysis = at->second;
-    if (analysis.is_current()) continue;
-    state.touched.insert(analysis.edited_files().begin(), analysis.edited_files().end());
-    if (!analysis.edited_files().empty() && ++edited > most_edited) {
-      out.partial = true;
-      continue;
-    }
-    out.cancelled = !state.isolate(
-        state.editor_path(at->first.root), cancel,
-        [&] { ++(analysis.update(state.texts, state.touched) ? state.counts.sliced : state.counts.full); },
-        [&] { analysis.give_up(state.touched); });
-  }
+  out.cancelled = out.cancelled || !state.check_roots(pace, cancel);
+  out.partial = std::ranges::any_of(state.analyses, [](const auto& entry) { return entry.second.is_due(Pace::Pause); });
   // The roots that were not reached have positions in an older text.
   if (!out.cancelled) state.publish(out);
   out.failures = std::exchange(state.failures, {});
@@ -392,14 +440,16 @@ std::vector<std::string> Workspace::source_files() {
   return state_->editor_paths(state_->index.source_files());
 }
 
-std::shared_ptr<const Snapshot> Workspace::snapshot(const std::string& root, const CancelFlag* cancel) {
+std::shared_ptr<const Snapshot> Workspace::snapshot(const std::string& root, Freshness freshness) {
   const std::string resolved = resolved_path(root);
-  std::shared_ptr<const Snapshot> out = state_->snapshots.find(resolved);
-  if (out != nullptr) return out;
-  const auto editor_path = [&](const std::string& path) { return state_->editor_path(path); };
-  state_->isolate(
-      root, cancel, [&] { out = state_->snapshots.compile(resolved, state_->texts, editor_path); }, [] {});
-  return out;
+  const std::shared_ptr<const Snapshot> known = state_->snapshots.find(resolved, freshness);
+  return known != nullptr ? known : state_->compile_snapshot(resolved, nullptr);
+}
+
+bool Workspace::renew_snapshot(const CancelFlag* cancel) {
+  const std::optional<std::string> root = state_->snapshots.outdated_root();
+  if (root) state_->compile_snapshot(*root, cancel);
+  return root.has_value();
 }
 
 void Workspace::with_documents(llvm::function_ref<void()> work) const {

@@ -2,6 +2,7 @@
 // (docs/internals/language-server.md). It knows no protocol. Paths are absolute and normalised.
 #pragma once
 
+#include <any>
 #include <cstdint>
 #include <map>
 #include <memory>
@@ -13,6 +14,7 @@
 
 #include "ir/base/isolation.h"
 #include "tools/driver/check/finding.h"
+#include "tools/driver/editor/analysis/pace.h"
 
 namespace pravo::driver {
 
@@ -23,9 +25,15 @@ struct Snapshot {
   std::string root;                          // the directory
   std::shared_ptr<Compilation> compilation;  // never null; keeps its `schemas` alive
   std::vector<std::string> paths;            // by FileId; empty for a source that is no file
+  mutable std::any query_cache;              // what queries derive from the compilation
 
   std::optional<FileId> find(const std::string& path) const;
   const std::string& path(FileId file) const { return paths[file.index]; }
+};
+
+enum class Freshness : uint8_t {
+  Current,
+  Recent,  // for a large root, the text may be that before the latest edits
 };
 
 struct WorkspaceAnalysis {
@@ -35,13 +43,14 @@ struct WorkspaceAnalysis {
   // Internal errors, one sentence each. Such a root has no findings until it is edited again.
   std::vector<std::string> failures;
   bool cancelled = false;  // the next call continues
-  bool partial = false;    // the same, but `changed` is filled
+  bool partial = false;    // full checks are left for a pause
 };
 
 // How often a root was checked in each way.
 struct CheckCounts {
   uint64_t full = 0;
   uint64_t sliced = 0;
+  uint64_t previewed = 0;
 };
 
 // One thread at a time may call it; another may set a CancelFlag. No internal error of an analysis leaves it, provided
@@ -72,9 +81,9 @@ class Workspace {
   // Grows with every change above.
   uint64_t revision() const;
 
-  // Checks the roots of the open documents that have changed since the last call. Of those with an edited file it
-  // checks at most `most_edited`; until a later call, the others have no findings in the edited files.
-  WorkspaceAnalysis analyze(const CancelFlag* cancel = nullptr, size_t most_edited = SIZE_MAX);
+  // Checks the roots of the open documents that have changed since the last call. Those that it leaves to a later call
+  // have no findings in the edited files.
+  WorkspaceAnalysis analyze(const CancelFlag* cancel = nullptr, Pace pace = Pace::Complete);
   CheckCounts check_counts() const;
   // What analyze() last returned for the file.
   const std::vector<Finding>& findings(const std::string& path) const;
@@ -91,7 +100,9 @@ class Workspace {
 
   // The current text of the root, compiled in full on the first call after a change. Null after a cancellation or an
   // internal error, which the next analyze() reports. Only the most recently used snapshots are kept.
-  std::shared_ptr<const Snapshot> snapshot(const std::string& root, const CancelFlag* cancel = nullptr);
+  std::shared_ptr<const Snapshot> snapshot(const std::string& root, Freshness freshness = Freshness::Current);
+  // Compiles one of the snapshots that are only recent. False if there was none.
+  bool renew_snapshot(const CancelFlag* cancel);
 
   // Runs `work` so that load::read_file(), load::list_directory() and compile() see the open documents.
   void with_documents(llvm::function_ref<void()> work) const;

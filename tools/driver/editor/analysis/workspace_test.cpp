@@ -37,14 +37,19 @@ class EditorSession {
     workspace.analyze();
   }
 
-  // Returns whether a slice sufficed. A new workspace must have the same findings.
-  bool replace(const std::string& name, std::string_view old_text, std::string_view new_text) {
+  void type(const std::string& name, std::string_view old_text, std::string_view new_text) {
     if (!workspace.is_open(path(name))) open(name);
     std::string text = *workspace.text(path(name));
     REQUIRE(text.find(old_text) != std::string::npos);
     workspace.change(path(name), text.replace(text.find(old_text), old_text.size(), new_text));
-    const uint64_t full = workspace.check_counts().full;
-    CHECK(workspace.analyze().failures.empty());
+  }
+
+  // Returns whether a slice sufficed. A new workspace must have the same findings.
+  bool replace(const std::string& name, std::string_view old_text, std::string_view new_text) {
+    type(name, old_text, new_text);
+    const CheckCounts before = workspace.check_counts();
+    CHECK(workspace.analyze(nullptr, Pace::Keystroke).failures.empty());
+    if (workspace.check_counts().previewed != before.previewed) CHECK(workspace.analyze().failures.empty());
 
     Workspace fresh;
     fresh.add_folder(directory_.path);
@@ -56,11 +61,11 @@ class EditorSession {
       const std::vector<Finding>& expected = fresh.findings(file);
       CHECK_MESSAGE(std::is_permutation(found.begin(), found.end(), expected.begin(), expected.end()), file);
     }
-    return workspace.check_counts().full == full;
+    return workspace.check_counts().full == before.full;
   }
 
   Ids ids(const std::string& name) {
-    workspace.analyze();
+    workspace.analyze(nullptr, Pace::Keystroke);
     Ids out;
     for (const Finding& finding : workspace.findings(path(name))) out.push_back(diagnostic_id(finding.kind));
     return out;
@@ -215,6 +220,49 @@ TEST_CASE("edits with distant effects check the whole root") {
   CHECK(editor.ids("output.tf") == Ids{"sensitive-in-output"});
   CHECK(!editor.replace("main.tf", "sensitive(0)", "terraform_data.r599.id"));
   CHECK(editor.ids("f0.tf") == Ids{"reference-cycle"});
+}
+
+TEST_CASE("no keystroke checks all of a large root") {
+  EditorSession editor(long_chain());
+  editor.type("main.tf", "team = \"a\"", "team = (");
+  CHECK(std::ranges::count(editor.ids("main.tf"), "unclosed-bracket") == 1);
+  const CancelFlag cancel = true;
+  CHECK(editor.workspace.analyze(&cancel, Pace::Pause).cancelled);
+  editor.workspace.changed_on_disk(editor.path("main.tf"));
+  editor.workspace.open(editor.path("f1.tf"), *editor.workspace.text(editor.path("f1.tf")));
+  editor.type("main.tf", "team = (", "team = var.spar");
+  CHECK(editor.ids("main.tf") == Ids{"unused-variable", "undeclared-variable"});
+  editor.type("main.tf", "var.spar", "sensitive(var.spare)");
+  CHECK(editor.ids("main.tf") == Ids{"unused-variable"});
+  CHECK(editor.workspace.check_counts().full == 1);
+
+  CHECK(!editor.workspace.analyze(nullptr, Pace::Pause).partial);
+  CHECK(editor.ids("main.tf").empty());
+  CHECK(editor.ids("output.tf") == Ids{"sensitive-in-output"});
+}
+
+TEST_CASE("a warning about the whole root comes and goes in a pause") {
+  EditorSession editor({{"a.tf", "resource \"terraform_data\" \"a\" {}\nlocals {\n  key = \"k\"\n}\n"},
+                        {"b.tf", "resource \"terraform_data\" \"b\" {\n  for_each = toset([local.key])\n}\n"}});
+  editor.type("a.tf", "\"k\"", "terraform_data.a.id");
+  CHECK(editor.ids("b.tf").empty());
+  editor.workspace.analyze(nullptr, Pace::Pause);
+  CHECK(editor.replace("b.tf", "resource", "\nresource"));
+  CHECK(editor.ids("b.tf") == Ids{"instances-unknown"});
+  editor.type("a.tf", "terraform_data.a.id", "\"k\"");
+  editor.workspace.analyze(nullptr, Pace::Pause);
+  CHECK(editor.ids("b.tf").empty());
+}
+
+TEST_CASE("the snapshot of a large root stays recent until it is renewed") {
+  EditorSession editor(long_chain());
+  const std::string root = editor.workspace.roots().front();
+  const std::shared_ptr<const Snapshot> first = editor.workspace.snapshot(root);
+  editor.type("main.tf", "n = 0", "n = 1");
+  CHECK(editor.workspace.snapshot(root, Freshness::Recent).get() == first.get());
+  CHECK(editor.workspace.renew_snapshot(nullptr));
+  CHECK(editor.workspace.snapshot(root, Freshness::Recent).get() != first.get());
+  CHECK(!editor.workspace.renew_snapshot(nullptr));
 }
 
 }  // namespace

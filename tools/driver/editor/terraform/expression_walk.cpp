@@ -142,7 +142,10 @@ Shape ExpressionWalk::iterate(const Shape& collection, NodeId node) {
   if (!collection.is_collection()) escape(collection, node);
   Shape item = resolver_.element(collection);
   // The compiler marks the result of a loop over a marked collection, not the values within the loop.
-  if (Facts* facts = resolver_.facts()) item.secret |= any(facts->marks(document_, document_.span(node)).whole);
+  if (Facts* facts = resolver_.facts()) {
+    const ValueMarks marks = facts->marks(document_, document_.span(node));
+    item.secret |= marks.pending || any(marks.whole);
+  }
   return item;
 }
 

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <map>
 #include <optional>
+#include <tuple>
 #include <utility>
 
 #include <fmt/format.h>
@@ -12,7 +13,6 @@
 #include "tools/driver/check/schemas.h"
 #include "tools/driver/compile/assumed_schemas.h"
 #include "tools/driver/compile/compile.h"
-#include "tools/driver/editor/analysis/workspace.h"
 #include "tools/driver/editor/known_schemas.h"
 
 namespace pravo::driver::editor::terraform {
@@ -91,14 +91,16 @@ Type without_attribute_names(const Type& type) {
   return with_parts(type, [](size_t, const Type& part) { return without_attribute_names(part); });
 }
 
+struct Facts::Found {
+  ModuleId module;
+  InstId inst;
+};
+
+// Kept in its snapshot, so that the queries of many keystrokes share it.
 class Facts::Root {
  public:
-  struct Found {
-    ModuleId module;
-    InstId inst;
-  };
-
-  explicit Root(std::shared_ptr<const Snapshot> compiled) : snapshot(std::move(compiled)) {
+  explicit Root(const Snapshot& compiled) : snapshot(&compiled) {
+    index_ranges();
     Compilation& compilation = *snapshot->compilation;
     // The marks were inferred with these.
     if (compilation.schemas != nullptr)
@@ -109,16 +111,9 @@ class Facts::Root {
   const Program& program() const { return *snapshot->compilation->program; }
   passes::MarkFacts& marks() const { return snapshot->compilation->facts->marks; }
 
-  std::optional<Found> find(const Document& document, Span span) {
-    const auto file = snapshot->find(document.path);
-    if (!file) return std::nullopt;
-    if (by_range_.empty()) index_ranges();
-    const uint32_t shift = document.inserted.end - document.inserted.begin;
-    auto original = [&](uint32_t offset) { return offset >= document.inserted.end ? offset - shift : offset; };
-    for (std::optional<Span> at = span; at; at = unwrapped(document, *at))
-      if (auto it = by_range_.find(key({*file, original(at->begin), original(at->end)})); it != by_range_.end())
-        return it->second;
-    return std::nullopt;
+  std::optional<Found> find(SourceRange range) const {
+    const auto at = by_range_.find(key(range));
+    return at == by_range_.end() ? std::nullopt : std::optional(at->second);
   }
 
   // The chains of calls that lead from the root to a module.
@@ -137,11 +132,19 @@ class Facts::Root {
     return explainer->concrete(chain, marks().at(value.module, value.inst));
   }
 
-  std::shared_ptr<const Snapshot> snapshot;
+  const std::vector<passes::SecretSource>& sources(passes::ContextId chain, Found value, MarkSet mark) {
+    const SourcesKey wanted{chain, value.module.index, value.inst.index, mark};
+    if (const auto known = sources_.find(wanted); known != sources_.end()) return known->second;
+    return sources_[wanted] =
+               explainer->sources(chain, value.module, value.inst, passes::Demand::anywhere(), mark, kMaxOrigins);
+  }
+
+  const Snapshot* snapshot;
   std::unique_ptr<SchemaSource> schemas;
   std::optional<passes::Explainer> explainer;
 
  private:
+  using SourcesKey = std::tuple<passes::ContextId, uint32_t, uint32_t, MarkSet>;
   using Key = std::pair<uint32_t, uint64_t>;
   static Key key(SourceRange range) { return {range.file.index, uint64_t{range.begin} << 32 | range.end}; }
 
@@ -160,9 +163,11 @@ class Facts::Root {
 
   llvm::DenseMap<Key, Found> by_range_;
   std::map<uint32_t, std::vector<passes::ContextId>> chains_;
+  std::map<SourcesKey, std::vector<passes::SecretSource>> sources_;
 };
 
-Facts::Facts(Project& project, std::string path) : project_(project), path_(std::move(path)) {}
+Facts::Facts(Project& project, std::string path, Freshness freshness)
+    : project_(project), path_(std::move(path)), freshness_(freshness) {}
 Facts::~Facts() = default;
 
 const std::vector<std::string>& Facts::directories() {
@@ -176,12 +181,35 @@ const std::vector<std::string>& Facts::directories() {
 
 // Null if it has no program.
 Facts::Root* Facts::root(size_t index) {
-  while (roots_.size() <= index) {
-    auto snapshot = project_.workspace().snapshot(directories()[roots_.size()]);
-    roots_.push_back(snapshot && snapshot->compilation->program ? std::make_unique<Root>(std::move(snapshot))
-                                                                : nullptr);
+  while (snapshots_.size() <= index)
+    snapshots_.push_back(project_.workspace().snapshot(directories()[snapshots_.size()], freshness_));
+  const Snapshot* snapshot = snapshots_[index].get();
+  if (snapshot == nullptr || !snapshot->compilation->program) return nullptr;
+  if (!snapshot->query_cache.has_value()) snapshot->query_cache = std::make_shared<Root>(*snapshot);
+  return std::any_cast<std::shared_ptr<Root>&>(snapshot->query_cache).get();
+}
+
+// Nothing if the span was edited after the root was compiled. An invalid range if the root lacks the file.
+std::optional<SourceRange> Facts::compiled_range(const Root& compiled, const Document& document, Span span) {
+  const std::optional<FileId> file = compiled.snapshot->find(document.path);
+  if (!file) return SourceRange();
+  const uint32_t shift = document.inserted.end - document.inserted.begin;
+  const auto original = [&](uint32_t offset) { return offset >= document.inserted.end ? offset - shift : offset; };
+  const auto [at, fresh] = differences_.try_emplace({&compiled, *file});
+  if (fresh && freshness_ == Freshness::Recent) {
+    const std::string_view now = project_.document(document.path).text();
+    if (const std::string_view then = compiled.snapshot->compilation->sources.text(*file); now != then)
+      at->second.emplace(now, then);
   }
-  return roots_[index].get();
+  const SourceRange range{*file, original(span.begin), original(span.end)};
+  return at->second ? at->second->moved(*file, range.begin, range.end) : range;
+}
+
+std::optional<Facts::Found> Facts::find(const Root& compiled, const Document& document, Span span) {
+  for (std::optional<Span> at = span; at; at = unwrapped(document, *at))
+    if (const std::optional<SourceRange> range = compiled_range(compiled, document, *at); range && range->valid())
+      if (const std::optional<Found> found = compiled.find(*range)) return found;
+  return std::nullopt;
 }
 
 const ProviderSchema* Facts::provider(const std::string& address) {
@@ -197,14 +225,14 @@ const ProviderSchema* Facts::provider(const std::string& address) {
 
 Type Facts::type(const Document& document, Span span) {
   Root* first = directories().empty() ? nullptr : root(0);
-  const auto value = first ? first->find(document, span) : std::nullopt;
+  const auto value = first ? find(*first, document, span) : std::nullopt;
   if (!value) return {};
   const TypeId id = first->program().body(value->module).inst(value->inst).type;
   Type result = id.valid() ? first->program().type(id) : Type();
   if (!first->explainer) return without_attribute_names(result);
   for (size_t i = 0; i < directories().size() && !result.is_dynamic() && !result.is_primitive(); ++i) {
     Root* compiled = root(i);
-    const auto same = compiled && compiled->explainer ? compiled->find(document, span) : std::nullopt;
+    const auto same = compiled && compiled->explainer ? find(*compiled, document, span) : std::nullopt;
     if (!same) continue;
     for (const passes::ContextId chain : compiled->chains(same->module))
       result = without_marked_names(result, compiled->marks().trees, compiled->tree(chain, *same),
@@ -217,7 +245,8 @@ ValueMarks Facts::marks(const Document& document, Span span) {
   ValueMarks result;
   for (size_t i = 0; i < directories().size(); ++i) {
     Root* compiled = root(i);
-    const auto value = compiled && compiled->explainer ? compiled->find(document, span) : std::nullopt;
+    const auto value = compiled && compiled->explainer ? find(*compiled, document, span) : std::nullopt;
+    result.pending |= !value && compiled != nullptr && !compiled_range(*compiled, document, span);
     if (!value) continue;
     for (const passes::ContextId chain : compiled->chains(value->module)) {
       const passes::MarkNode& node = compiled->marks().trees[compiled->tree(chain, *value)];
@@ -232,7 +261,7 @@ MarkOrigins Facts::origins(const Document& document, Span span, MarkSet mark) {
   MarkOrigins result;
   for (size_t i = 0; i < directories().size(); ++i) {
     Root* compiled = root(i);
-    const auto value = compiled && compiled->explainer ? compiled->find(document, span) : std::nullopt;
+    const auto value = compiled && compiled->explainer ? find(*compiled, document, span) : std::nullopt;
     if (!value) continue;
     const Compilation& compilation = *compiled->snapshot->compilation;
     for (const passes::ContextId chain : compiled->chains(value->module)) {
@@ -241,8 +270,7 @@ MarkOrigins Facts::origins(const Document& document, Span span, MarkSet mark) {
       for (const passes::Demand& part : passes::find_places(compiled->marks().trees, tree, mark, kMaxOrigins))
         if (const passes::Demand shown = without_marked_keys(part, compiled->marks().trees, tree); !shown.path.empty())
           add_origin(result.parts, passes::place_text(shown, compilation.names));
-      for (const passes::SecretSource& source : compiled->explainer->sources(
-               chain, value->module, value->inst, passes::Demand::anywhere(), mark, kMaxOrigins)) {
+      for (const passes::SecretSource& source : compiled->sources(chain, *value, mark)) {
         const SourceRange range =
             source.trace.empty() ? compiled->program().body(source.module).range(source.inst) : source.trace[0].range;
         if (!range.valid()) continue;

@@ -2,6 +2,7 @@
 // only when something is asked.
 #pragma once
 
+#include <map>
 #include <memory>
 #include <optional>
 #include <string>
@@ -11,6 +12,8 @@
 #include "ir/schema/schema.h"
 #include "ir/value/marks.h"
 #include "ir/value/type.h"
+#include "tools/driver/editor/analysis/findings_by_file.h"
+#include "tools/driver/editor/analysis/workspace.h"
 #include "tools/driver/editor/terraform/project.h"
 
 namespace pravo::driver::editor::terraform {
@@ -18,6 +21,7 @@ namespace pravo::driver::editor::terraform {
 struct ValueMarks {
   MarkSet whole = MarkSet::None;
   MarkSet anywhere = MarkSet::None;
+  bool pending = false;  // the text is newer than a snapshot, so it may have any mark
 };
 
 struct MarkOrigins {
@@ -32,8 +36,8 @@ Type without_attribute_names(const Type& type);
 // the calls of the module.
 class Facts {
  public:
-  // `path` selects the roots.
-  Facts(Project& project, std::string path);
+  // `path` selects the roots. With Freshness::Recent, nothing may be known about text that was just edited.
+  Facts(Project& project, std::string path, Freshness freshness);
   Facts(const Facts&) = delete;
   Facts& operator=(const Facts&) = delete;
   ~Facts();
@@ -46,13 +50,19 @@ class Facts {
 
  private:
   class Root;
+  struct Found;
   const std::vector<std::string>& directories();
   Root* root(size_t index);
+  std::optional<SourceRange> compiled_range(const Root& compiled, const Document& document, Span span);
+  std::optional<Found> find(const Root& compiled, const Document& document, Span span);
 
   Project& project_;
   std::string path_;
+  Freshness freshness_;
   std::optional<std::vector<std::string>> directories_;
-  std::vector<std::unique_ptr<Root>> roots_;
+  std::vector<std::shared_ptr<const Snapshot>> snapshots_;
+  // From the editor's text of a file to that of a snapshot; nothing if they are equal.
+  std::map<std::pair<const Root*, FileId>, std::optional<TextDifference>> differences_;
   std::vector<std::unique_ptr<SchemaSource>> schemas_;
 };
 

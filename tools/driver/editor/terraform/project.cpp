@@ -51,7 +51,6 @@ void Project::begin_request(const std::string& path) {
   spellings_.clear();
   consumers_.clear();
   installed_.clear();
-  scan_.reset();
   all_.reset();
 }
 
@@ -205,6 +204,7 @@ const Module* Project::callee(const Module& caller, const std::string& call) {
   if (const Module* local = local_callee(caller, call)) return local;
   if (caller.find(Declared::Call, call) == nullptr) return nullptr;
   auto installed_by = [&](const std::string& directory) -> const Module* {
+    if (std::error_code error; !std::filesystem::exists(tfindex::data_directory_of(directory), error)) return nullptr;
     const Module& root = module(directory);
     find_installed(root);
     const auto at = installed_[&root].find({&caller, call});
@@ -212,15 +212,14 @@ const Module* Project::callee(const Module& caller, const std::string& call) {
   };
   const std::string own_root = tfindex::installing_root(caller.directory).value_or(caller.directory);
   if (const Module* found = own_root.empty() ? nullptr : installed_by(own_root)) return found;
-  for (const std::string& root : scan().initialised)
+  for (const std::string& root : workspace_.roots_of(caller.files.front()->path))
     if (const Module* found = installed_by(root)) return found;
   return nullptr;
 }
 
 // The disk is listed anew each time: a client may not report changes, and a rename must see every caller.
-const Project::Scan& Project::scan() {
-  if (scan_) return *scan_;
-  Scan result;
+std::vector<std::string> Project::source_directories() const {
+  std::vector<std::string> result;
   std::vector<std::string> queue;
   queue.reserve(folders_.size());
   for (const auto& folder : folders_) queue.push_back(folder.first);
@@ -238,14 +237,10 @@ const Project::Scan& Project::scan() {
           (is_installed || !tfindex::installing_root(entry.path().native())))
         queue.push_back(entry.path().string());
     });
-    if (!has_sources) continue;
-    result.directories.push_back(directory);
-    if (std::error_code error; std::filesystem::exists(tfindex::data_directory_of(directory), error))
-      result.initialised.push_back(directory);
+    if (has_sources) result.push_back(directory);
   }
-  std::sort(result.directories.begin(), result.directories.end());
-  std::sort(result.initialised.begin(), result.initialised.end());
-  return scan_.emplace(std::move(result));
+  std::sort(result.begin(), result.end());
+  return result;
 }
 
 const Modules& Project::all_modules() {
@@ -255,7 +250,7 @@ const Modules& Project::all_modules() {
   auto add = [&](const Module* found) {
     if (found != nullptr && seen.insert(found).second) result.push_back(found);
   };
-  for (const std::string& directory : scan().directories) add(&module(directory));
+  for (const std::string& directory : source_directories()) add(&module(directory));
   for (const auto& open : open_) add(&module(open.first));
   for (size_t i = 0; i < result.size(); ++i) {
     const Module& caller = *result[i];

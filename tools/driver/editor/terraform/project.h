@@ -90,17 +90,13 @@ class Project {
     T value;
     uint64_t request = 0;  // the last that has validated it
   };
-  struct Scan {
-    std::vector<std::string> directories;
-    std::vector<std::string> initialised;  // those with a data directory
-  };
 
   std::shared_ptr<const Document> load(const std::string& path);
   std::string canonical(const std::string& directory) const;
   bool prefers_tofu_files(const std::string& directory) const;
   void list(Module& module, std::vector<std::string>& configuration);
   const Module* local_module(const Module& base, const std::optional<Word>& source);
-  const Scan& scan();
+  std::vector<std::string> source_directories() const;
   void find_installed(const Module& root);
 
   Workspace& workspace_;
@@ -116,7 +112,6 @@ class Project {
   std::map<std::string, const Module*> spellings_;
   std::map<std::string, Modules> consumers_;
   std::map<const Module*, std::map<std::pair<const Module*, std::string>, const Module*>> installed_;  // by root
-  std::optional<Scan> scan_;
   std::optional<Modules> all_;
 };
 

@@ -13,12 +13,13 @@ namespace pravo::driver::editor {
 
 namespace {
 
-// The state of one query about a file.
+// The state of one query about a file. Those that editors send on each keystroke make do with recent facts.
 struct TerraformRequest {
-  TerraformRequest(terraform::Project& project, const std::string& path, uint32_t wanted = 0)
+  TerraformRequest(terraform::Project& project, const std::string& path, uint32_t wanted,
+                   Freshness freshness = Freshness::Current)
       : document(begin(project, path)),
         offset(std::min(wanted, static_cast<uint32_t>(document.text().size()))),
-        facts(project, path),
+        facts(project, path, freshness),
         resolver(project, &facts) {}
 
   static const terraform::Document& begin(terraform::Project& project, const std::string& path) {
@@ -47,12 +48,12 @@ class TerraformQueries final : public Queries {
   }
 
   Completions complete(const std::string& path, uint32_t offset) override {
-    TerraformRequest request(project_, path, offset);
+    TerraformRequest request(project_, path, offset, Freshness::Recent);
     return terraform::complete(request.resolver, request.document, request.offset);
   }
 
   std::optional<SignatureHelp> signature_help(const std::string& path, uint32_t offset) override {
-    TerraformRequest request(project_, path, offset);
+    TerraformRequest request(project_, path, offset, Freshness::Recent);
     return terraform::signature_help(request.resolver, request.document, request.offset);
   }
 
@@ -76,7 +77,7 @@ class TerraformQueries final : public Queries {
   }
 
   std::vector<InlayHint> inlay_hints(const std::string& path, Span span) override {
-    TerraformRequest request(project_, path);
+    TerraformRequest request(project_, path, 0, Freshness::Recent);
     return terraform::inlay_hints(request.resolver, request.document, span);
   }
 

@@ -1,0 +1,17 @@
+// The configuration of a resource instance, as far as it is known without a plan.
+#pragma once
+
+#include "passes/analysis/provider_configs.h"
+
+namespace pravo::runtime {
+
+struct EvaluatedInstance {
+  const ModuleBody* body = nullptr;
+  const ResourceInfo* info = nullptr;
+  InstanceAddress address;
+  Value config;  // as it is written, with marks
+  // kNoConfig if it is one of several instances of a provider, or if this stands for any instance of its block.
+  passes::ConfigIndex provider = passes::kNoConfig;
+};
+
+}  // namespace pravo::runtime

@@ -1,0 +1,352 @@
+#include "runtime/partial/partial_evaluation.h"
+
+#include <algorithm>
+#include <set>
+#include <tuple>
+
+#include "ir/base/isolation.h"
+#include "ir/diagnostics/passes.h"
+#include "ir/diagnostics/runtime.h"
+#include "ir/program/walk.h"
+#include "passes/analysis/resource_schemas.h"
+#include "passes/analysis/slice.h"
+#include "runtime/exec/conditions/conditions.h"
+#include "runtime/exec/core/instance_table.h"
+#include "runtime/exec/core/provider_words.h"
+#include "runtime/partial/table_lookups.h"
+#include "runtime/plan/object_parts.h"
+#include "runtime/plan/rules.h"
+#include "runtime/support/diagnose.h"
+
+namespace pravo::runtime {
+
+namespace {
+
+// The budget of one pass, in the steps of EvalHost. The price of a slot bounds the memory.
+constexpr uint64_t kPartialSteps = 10'000'000;
+constexpr uint64_t kPartialStepsPerInstruction = 50;
+constexpr uint64_t kStepsPerSlot = 10;
+constexpr uint64_t kSlotsPerInstance = 20;
+
+}  // namespace
+
+class UnknownObjects : public EffectSource {
+ public:
+  explicit UnknownObjects(const Program& program) : program_(program) {}
+
+  EffectResult instance(ModuleInstance& module, uint32_t resource, uint32_t /*row*/) override {
+    const TypeId type = module.body().inst(module.body().resources[resource].inst).type;
+    return {EffectResult::State::Ready, type.valid() ? Value::unknown(program_.type(type)) : Value::unknown(), 0};
+  }
+  EffectResult all_instances(ModuleInstance& /*module*/, uint32_t /*resource*/) override {
+    return {EffectResult::State::Ready, {}, 0};
+  }
+  Result<Value> call_provider_function(std::string_view /*name*/, std::span<const Value> /*arguments*/) override {
+    return Value::unknown();
+  }
+
+ private:
+  const Program& program_;
+};
+
+class PartialEvaluation::Pass final : private ValidationSink {
+ public:
+  Pass(PartialEvaluation& shared, InterpreterOptions options, const Visitor& visit)
+      : shared_(shared),
+        program_(shared.modules_.program()),
+        visit_(visit),
+        for_any_input_(options.for_any_input),
+        budget_(shared.files_),
+        objects_(program_),
+        interpreter_(program_, objects_, shared.files_, completed(std::move(options))) {
+    uint64_t steps = kPartialSteps;
+    for (const auto& body : program_.bodies) steps += kPartialStepsPerInstruction * body->insts.size();
+    shared.files_.spend(kMaxSteps - std::min(steps, kMaxSteps));
+  }
+
+  Outcome over_instances() {
+    // Evaluation adds modules, each after its caller.
+    for (uint32_t m = 0; m < interpreter_.module_count() && has_budget(); ++m) visit_module(interpreter_.module(m));
+    for (uint32_t m = 0; m < interpreter_.module_count(); ++m) visit_providers(interpreter_.module(m));
+    for (Diagnostic& failure : failing_table_lookups(interpreter_)) add(std::move(failure));
+    return finish();
+  }
+
+  Outcome over_remaining_blocks() {
+    std::vector<ModulePathRef> paths;
+    std::set<uint32_t> bodies;
+    for (uint32_t m = 0; m < shared_.modules_.size() && has_budget(); ++m) {
+      const passes::StaticModule& module = shared_.modules_[m];
+      const auto name = [&] { return program_.text(shared_.modules_.body(module.parent).calls[module.call].name); };
+      paths.push_back(m == 0 ? program_.addresses->root()
+                             : std::make_shared<const ModulePath>(paths[module.parent]->child(name(), {})));
+      if (bodies.insert(module.body.index).second && has_remaining_blocks(program_.body(module.body)))
+        visit_module(interpreter_.detached_module(module.body, paths.back()));
+    }
+    return finish();
+  }
+
+ private:
+  using Place = std::tuple<uint32_t, uint32_t, uint32_t>;
+  static Place place_of(SourceRange range) { return {range.file.index, range.begin, range.end}; }
+
+  InterpreterOptions completed(InterpreterOptions options) {
+    options.partial = true;
+    options.root_directory = program_.body(ModuleId(0)).directory;
+    options.working_directory = shared_.directory_;
+    options.validations = this;
+    options.on_domain = std::bind_front(&Pass::pay_for_rows, this);
+    options.call_file_function = std::bind_front(&Pass::call_with_file, this);
+    options.on_expanded = [this](ModuleInstance& parent, uint32_t call) {
+      for (ModuleInstance* child : parent.children[call]) {
+        child->static_module = shared_.modules_[parent.static_module].children[call];
+        shared_.files_.spend(kStepsPerSlot * (kSlotsPerInstance + child->top.size()));
+      }
+    };
+    return options;
+  }
+
+  // One huge block must not keep the others from being checked, so it is taken to have an unknown size.
+  void pay_for_rows(ModuleInstance& module, InstId expand, Domain& domain) {
+    const BodyLayout& layout = *module.layout;
+    const uint64_t per_slot = kStepsPerSlot * domain.rows;
+    const uint64_t own = per_slot * (kSlotsPerInstance + layout.domain_columns(layout.domain_of_expand(expand)));
+    const uint32_t call = layout.repeated(expand).call;
+    const ModuleId target = call == kNoIndex ? ModuleId() : module.body().calls[call].target;
+    if (own + (target.valid() ? per_slot * program_.body(target).insts.size() : 0) <= shared_.files_.steps_left() / 2) {
+      shared_.files_.spend(own);
+      return;
+    }
+    domain.rows = 0;
+    domain.open = true;
+    outcome_.complete = false;
+  }
+
+  Result<Value> call_with_file(const ModuleInstance& module, InstId call, FunctionId function,
+                               std::span<const Value> arguments, MarkSet /*of_loops*/) {
+    Result<Value> result = call_function(function, arguments, shared_.files_);
+    if (!result.ok() && result.error().kind == EvalErrorKind::Missing && result.error().argument == 0)
+      missing_files_.insert(place_of(module.body().use_range(call, 0)));
+    return result;
+  }
+
+  bool has_budget() const { return shared_.files_.steps_left() > 0; }
+
+  Outcome finish() {
+    outcome_.complete = outcome_.complete && has_budget();
+    return std::move(outcome_);
+  }
+
+  bool has_remaining_blocks(const ModuleBody& body) const {
+    const auto remains = [&](const auto& block) { return !shared_.instantiated_.contains(&block); };
+    return passes::is_own_code(body) &&
+           (remains(body) || std::ranges::any_of(body.resources, remains) || std::ranges::any_of(body.calls, remains));
+  }
+
+  uint32_t rows_of(ModuleInstance& module, const void* block, InstId expand) {
+    cancellation_point();
+    if (!has_budget() || (for_any_input_ && shared_.instantiated_.contains(block))) return 0;
+    if (for_any_input_ && expand.valid())
+      holds(module, interpreter_.evaluate(module, module.body().operand(expand, 0)));
+    Evaluated result;
+    const Domain* domain = interpreter_.expand(module, expand, result);
+    if (!holds(module, result) || domain == nullptr || domain->rows == 0) return 0;
+    shared_.instantiated_.insert(block);
+    return domain->rows;
+  }
+
+  // A failure is reported for the first value that needs it, so shared values come before their users.
+  void visit_module(ModuleInstance& module) {
+    const ModuleBody& body = module.body();
+    const bool has_values = rows_of(module, &body, {}) > 0;
+    for (uint32_t c = 0; c < body.calls.size(); ++c) visit_call(module, c);
+    if (has_values)
+      for (const InstId id : top_insts(body))
+        if (const Inst& inst = body.inst(id);
+            (inst.kind == OpKind::Variable || inst.kind == OpKind::Local) && !inst.domain.valid())
+          holds(module, interpreter_.attempt(module, id));
+    for (uint32_t r = 0; r < body.resources.size(); ++r) visit_resource(module, r);
+    if (!has_values) return;
+    for (const OutputInfo& output : body.outputs) {
+      const auto address = [&] { return address_of(program_, NameKind::Output, output.name); };
+      if (meets(module, 0, output.preconditions, address, {}))
+        holds(module, interpreter_.evaluate(module, output.inst));
+    }
+    for (const ImportInfo& import : body.imports)
+      if (import.id.valid()) visit_rows(module, &import, body.inst(import.id).domain, import.id);
+  }
+
+  // A plan evaluates only the providers that an instance uses.
+  void visit_providers(ModuleInstance& module) {
+    for (const ProviderInfo& provider : module.body().providers)
+      if (used_providers_.contains({module.static_module, provider.inst.index}))
+        visit_rows(module, &provider, provider.expand, module.body().operand(provider.inst, 0));
+  }
+
+  void visit_rows(ModuleInstance& module, const void* block, InstId expand, InstId value) {
+    const uint32_t rows = rows_of(module, block, expand);
+    for (uint32_t row = 0; row < rows; ++row) holds(module, interpreter_.evaluate(module, value, row));
+  }
+
+  void visit_call(ModuleInstance& module, uint32_t index) {
+    const ModuleCallInfo& call = module.body().calls[index];
+    const uint32_t rows = rows_of(module, &call, call.expand);
+    for (uint32_t row = 0; row < rows && has_budget(); ++row)
+      for (const auto& [name, argument] : call.args) {
+        const Evaluated value = interpreter_.evaluate(module, argument, row);
+        if (!value.failed()) continue;
+        const std::string address =
+            module.path->child(program_.text(call.name), key_of(module, call.expand, row)).text();
+        report(module, value.fault, address, module.body().use_range(argument, 0));
+      }
+    if (rows > 0 && !for_any_input_) interpreter_.expand_call(module, index);
+  }
+
+  InstanceKey key_of(ModuleInstance& module, InstId expand, uint32_t row) {
+    return for_any_input_ ? InstanceKey::none() : interpreter_.key_of(module, expand, row);
+  }
+
+  void visit_resource(ModuleInstance& module, uint32_t index) {
+    const ModuleBody& body = module.body();
+    const ResourceInfo& info = body.resources[index];
+    // A plan need not evaluate these, or goes on if they fail.
+    if (info.mode == ResourceMode::Action || info.mode == ResourceMode::List || info.in_check) return;
+    const uint32_t rows = rows_of(module, &info, info.expand);
+    if (rows == 0) return;
+    EvaluatedInstance instance{&body, &info, {}, {}, provider_of(module, index)};
+    instance.address.resource = {module.path, info.mode, std::string(program_.text(info.type)),
+                                 std::string(program_.text(info.name))};
+    const auto address = [&] { return instance.address.to_string(); };
+    const SchemaBlock* schema = passes::find_schema(program_, info, shared_.schemas_);
+    for (uint32_t row = 0; row < rows && has_budget(); ++row) {
+      if (!for_any_input_ && info.expand.valid()) instance.address = instance_address(interpreter_, module, index, row);
+      if (!info.conditions.empty() && !meets(module, row, info.conditions, address, address())) continue;
+      Evaluated config = interpreter_.evaluate(module, body.operand(info.inst, 0), row);
+      if (config.failed()) report(module, config.fault, address());
+      instance.config = std::move(config.value);
+      if (config.ready() && has_budget() && (schema == nullptr || fits(module, *schema, instance)) && visit_)
+        visit_(instance);
+    }
+  }
+
+  passes::ConfigIndex provider_of(const ModuleInstance& module, uint32_t resource) {
+    const passes::ProviderConfigs& configs = shared_.configs_;
+    const passes::ConfigIndex index =
+        for_any_input_ ? passes::kNoConfig : configs.of_resource(module.static_module, resource);
+    if (index == passes::kNoConfig) return index;
+    used_providers_.emplace(configs[index].module, configs[index].inst.index);
+    return configs[index].needs_key() ? passes::kNoConfig : index;
+  }
+
+  bool fits(const ModuleInstance& module, const SchemaBlock& schema, const EvaluatedInstance& instance) {
+    if (!shared_.files_.spend(steps_to_read(instance.config))) return false;
+    provider::Messages messages;
+    const Value coerced = coerce_config(schema, instance.config, messages);
+    if (!provider::has_errors(messages)) return true;
+    const Value secrets[] = {instance.config, with_private_marks(schema, coerced)};
+    const std::string address = instance.address.to_string();
+    Diagnostics found;
+    report_messages(
+        {program_, module.body(), module.body().operand(instance.info->inst, 0), instance.info->range, address},
+        messages, [&](std::string& text) { SecretFilter(secret_texts(secrets)).hide(text); }, false, found);
+    for (const Diagnostic& d : found.all())
+      if (d.severity == Severity::Error) add(d);
+    return false;
+  }
+
+  // `owner` names the block in messages.
+  bool meets(ModuleInstance& module, uint32_t row, std::span<const InstId> conditions,
+             llvm::function_ref<std::string()> owner, const std::string& instance) {
+    const ModuleBody& body = module.body();
+    return std::ranges::all_of(conditions, [&](InstId condition) {
+      const Evaluated value = interpreter_.evaluate(module, body.operand(condition, 0), row);
+      if (value.failed()) {
+        report(module, value.fault, instance);
+        return false;
+      }
+      // A block that must never have an instance may have a constant condition.
+      if (for_any_input_ || value.value.is_unknown()) return true;
+      const Evaluated message = interpreter_.evaluate(module, body.operand(condition, 1), row);
+      const ConditionVerdict verdict = judge_condition(value, &message);
+      if (verdict.status == CheckStatus::Pass) return true;
+      const SourceRange range = body.use_range(condition, 0);
+      const std::string address = instance.empty() ? module.path->text() : instance;
+      const auto kind = static_cast<ConditionKind>(body.inst(condition).flags);
+      add(verdict.invalid.empty() ? make_diagnostic(range, address, diag::ConditionFailed, condition_kind_text(kind),
+                                                    owner(), verdict.message)
+                                  : make_diagnostic(range, address, diag::ConditionInvalid, owner(), verdict.invalid));
+      return false;
+    });
+  }
+
+  std::optional<Diagnostic> validated(ModuleInstance& module, uint32_t variable, InstId condition,
+                                      const Evaluated& value, const Evaluated* message) override {
+    const ConditionVerdict verdict = judge_condition(value, message);
+    if (verdict.status != CheckStatus::Fail && verdict.invalid.empty()) return std::nullopt;
+    const NameId name = module.body().variables[variable].name;
+    const std::string owner = address_of(program_, NameKind::Variable, name);
+    const SourceRange rule = module.body().use_range(condition, 0);
+    Diagnostic refused =
+        verdict.invalid.empty()
+            ? make_diagnostic(rule, module.path->text(), diag::ValidationFailed, owner, verdict.message)
+            : make_diagnostic(rule, module.path->text(), diag::ConditionInvalid, owner, verdict.invalid);
+    if (module.parent == nullptr) return refused;
+    const ModuleBody& caller = module.parent->body();
+    const InstId argument = module.parent->layout->argument(caller.calls[module.call], name);
+    refused.range = argument.valid() ? caller.use_range(argument, 0) : caller.calls[module.call].range;
+    refused.notes.push_back({rule, "the validation rule is declared here"});
+    return refused;
+  }
+
+  bool holds(const ModuleInstance& module, const Evaluated& value) {
+    if (value.failed()) report(module, value.fault, {});
+    return value.ready();
+  }
+
+  // Failures that only name `module` are attributed to `instance`, unless they are outside a valid `within`.
+  void report(const ModuleInstance& module, FaultIndex fault, const std::string& instance, SourceRange within = {}) {
+    Diagnostics found;
+    interpreter_.report(fault, found);
+    for (Diagnostic d : found.all()) {
+      const bool inside = !within.valid() ||
+                          (d.range.file == within.file && d.range.begin >= within.begin && d.range.end <= within.end);
+      if (!instance.empty() && inside && d.address == module.path->text()) d.address = instance;
+      add(std::move(d));
+    }
+  }
+
+  // Once the budget is used up, everything fails.
+  void add(Diagnostic failure) {
+    if (missing_files_.contains(place_of(failure.range))) failure.kind = diag::MissingFile.kind;
+    if (has_budget() && reported_.insert(place_of(failure.range)).second) outcome_.failures.add(std::move(failure));
+  }
+
+  PartialEvaluation& shared_;
+  const Program& program_;
+  const Visitor& visit_;
+  const bool for_any_input_;
+  const EvalHost::Budget budget_;
+  UnknownObjects objects_;
+  Interpreter interpreter_;
+  std::set<std::pair<uint32_t, uint32_t>> used_providers_;  // static module and instruction
+  std::set<Place> missing_files_;
+  std::set<Place> reported_;
+  Outcome outcome_;
+};
+
+PartialEvaluation::Outcome PartialEvaluation::with_values(std::vector<RootInput> inputs, std::string workspace,
+                                                          const Visitor& visit) {
+  InterpreterOptions options;
+  options.inputs = std::move(inputs);
+  options.workspace = std::move(workspace);
+  return Pass(*this, std::move(options), visit).over_instances();
+}
+
+PartialEvaluation::Outcome PartialEvaluation::remaining_blocks(const Visitor& visit) {
+  InterpreterOptions options;
+  options.for_any_input = true;
+  options.workspace.clear();
+  return Pass(*this, std::move(options), visit).over_remaining_blocks();
+}
+
+}  // namespace pravo::runtime

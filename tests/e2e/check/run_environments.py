@@ -1,0 +1,183 @@
+#!/usr/bin/env python3
+# ctest-labels: core terraform
+"""`check` evaluates instances with each set of values, and with -providers lets the providers validate them."""
+import json
+import os
+import pathlib
+import re
+import unittest
+
+import peers
+from project_case import ProjectCase, block, needs
+
+DISABLED = """variable "on" { type = bool }
+resource "terraform_data" "a" { count = var.on ? 1 : 0 }
+output "o" { value = terraform_data.a[0].id }
+"""
+CANARY = "canary-8d1f0c"
+
+
+def data(*lines, name="a"):
+    return block(f'resource "terraform_data" "{name}"', *lines)
+
+
+def environments(**values):
+    listed = [block(f'environment "{name}"', f'var_files = ["env/{name}.tfvars"]') for name in values]
+    return {"pravoc.hcl": block("check", *listed)} | {f"env/{name}.tfvars": text for name, text in values.items()}
+
+
+class Checked(ProjectCase):
+    def findings(self, *arguments, **options):
+        found = self.json("check", "-json", *arguments, **options)["diagnostics"]
+        return [d for d in found if not d["code"].startswith(("unused-", "secret-", "hard-coded-"))]
+
+    def finds(self, id_, text, *arguments, **options):
+        found = self.findings(*arguments, **options)
+        self.assertEqual([d["code"] for d in found], [id_], found)
+        self.assertIn(text, found[0]["summary"])
+        return found[0]
+
+
+class Instances(Checked):
+    FAILING = {
+        "with `terraform.tfvars`": {"main.tf": DISABLED, "terraform.tfvars": "on = false"},
+        "`disk`": {"main.tf": 'variable "env" {}\nlocals { s = { dev = { disk = 2 }, prod = {} } }\n'
+                              'output "o" { value = local.s[var.env].disk }', "a.auto.tfvars": 'env = "prod"'},
+        "no entry of the table has an attribute `szie`": {
+            "main.tf": 'locals { s = jsondecode(file("${path.module}/s.json")) }\n'
+                       'output "o" { value = local.s[terraform.workspace].szie }',
+            "s.json": '{"default":{"size":1,"x":1},"prod":{"size":2}}'},
+        "in `terraform_data.a[2]`": {"main.tf": data("count = 4", 'input = ["a", "b"][count.index]')},
+        'in `terraform_data.a["b"]`': {
+            "main.tf": data("for_each = { a = { disk = 1 }, b = {} }", "input = each.value.disk")},
+        "with the default values": {
+            "main.tf": 'variable "on" { default = true }\n' + data(
+                "count = var.on ? 1 : 0", 'input = templatefile("t.tpl", { a = 1 })'), "t.tpl": "${a} ${b}"},
+        "Too large": {
+            "main.tf": block('module "m"', 'source = "./m"', "count = 3", "n = count.index"),
+            "m/main.tf": block('variable "n"', block("validation", "condition = var.n < 2",
+                                                     'error_message = "Too large"'))},
+    }
+
+    def test_the_plan_confirms_each_warning(self):
+        for text, files in self.FAILING.items():
+            with self.subTest(text):
+                self.fresh_directory()
+                self.write(files)
+                self.finds("plan-would-fail", text)
+                self.pravoc("check", "-strict", code=1)
+                self.pravoc("init")
+                self.pravoc("plan", code=1)
+
+    def test_what_only_a_plan_knows_fails_nothing(self):
+        for text in (
+                DISABLED,
+                'output "o" { value = { prod = 1 }[terraform.workspace] }',
+                'output "o" { value = try({ a = { x = 1 }, b = {} }[terraform.workspace].y, 0) }',
+                'variable "env" {}\nvariable "l" { default = [] }\noutput "o" { value = var.l[0] }',
+                'variable "s" {}\nvariable "on" { default = false }\n' + data("for_each = var.on ? var.s : []"),
+                'variable "s" {}\nvariable "on" { default = false }\n' + data("count = var.on ? 1 : 0") + data(
+                    "for_each = { for k in var.s : k => k if var.on }", "input = terraform_data.a[0].id", name="b")):
+            with self.subTest(text):
+                self.write("main.tf", text)
+                self.assertEqual(self.findings(), [])
+
+    def test_a_block_of_unknown_size(self):
+        self.write({"main.tf": 'variable "n" {}\n' + data("count = var.n", 'input = templatefile("t.tpl", {})'),
+                    "t.tpl": "${a}"})
+        self.finds("plan-would-fail", "in any instance of `terraform_data.a`")
+
+    def test_a_file_may_yet_be_built(self):
+        self.write("main.tf", data("count = 1", 'input = filemd5("${count.index}.zip")'))
+        self.finds("missing-file", "in `terraform_data.a[0]`")
+
+    def test_equal_names(self):
+        self.write("main.tf", 'variable "env" { default = "dev" }\n' + block(
+            'resource "aws_iam_role" "a"', "count = 2", "name = var.env", 'assume_role_policy = "{}"'))
+        self.finds("same-unique-name", "aws_iam_role.a[1]")
+
+    def test_a_failure_in_an_installed_module_is_at_its_call(self):
+        record = {"Key": "m", "Source": "git::https://example.com/m.git", "Dir": ".terraform/modules/m"}
+        self.write({"main.tf": block('module "m"', f'source = "{record["Source"]}"', "on = false"),
+                    ".terraform/modules/m/main.tf": DISABLED,
+                    ".terraform/modules/modules.json": json.dumps({"Modules": [record]})})
+        self.assertEqual(self.finds("plan-would-fail", "in `module.m`")["range"]["filename"], "main.tf")
+
+    def test_the_budget(self):
+        self.write("main.tf", data("count = 900000") + data("count = 2", "input = [1][count.index]", name="b"))
+        self.assertEqual({d["code"] for d in self.findings()}, {"evaluation-incomplete", "plan-would-fail"})
+        loops = "[for a in range(999) : length([for b in range(999) : length([for c in range(999) : a + b + c])])]"
+        self.write("main.tf", data("count = 2", f"input = [count.index, {loops}]"))
+        self.finds("evaluation-incomplete", "budget", "-strict")
+
+    def test_no_message_has_a_secret(self):
+        for expression in ("tonumber(var.s)", "{ a = 1 }[var.s]", "file(var.s)", "[for x in [var.s] : x + 1]",
+                           "{ for x in [1, 2] : var.s => x }", "jsondecode(var.s)"):
+            self.write({"main.tf": 'variable "s" { sensitive = true }\n' + data(f"input = {expression}")})
+            output = self.out("check", "-json", TF_VAR_s=CANARY)
+            self.assertIn("with `TF_VAR_*`", output)
+            self.assertNotIn(CANARY, output)
+
+
+class Environments(Checked):
+    def test_the_guide(self):
+        page = pathlib.Path(os.environ["PRAVO_SOURCE_DIR"], "docs/guide/environments.md").read_text()
+        self.write({name: text for text, name in re.findall(r"```hcl\n(# (\S+)\n.*?)```", page, re.S)})
+        result = self.pravoc("check", "-compact")
+        self.assertIn(re.search(r"-compact\n(.*)", page)[1], result.stdout + result.stderr)
+
+    def test_one_finding_names_all_that_fail(self):
+        files = {"main.tf": DISABLED} | environments(a="on = false", b="on = true", c="on = false")
+        self.write({f"live/{name}": text for name, text in files.items()})
+        self.finds("plan-would-fail", "(with environment `a`; also with environment `c`)", "./...")
+        self.assertEqual(self.findings("-var", "on=true", "live"), [])
+        self.write("live/main.tf", DISABLED.replace("output", "# pravoc:ignore plan-would-fail\noutput"))
+        self.assertEqual(self.findings("-strict", "live"), [])
+
+    def test_workspaces(self):
+        self.write("main.tf", 'output "o" { value = { dev = 1 }[terraform.workspace] }')
+        self.finds("plan-would-fail", "workspace `prod`", TF_WORKSPACE="prod")
+        self.write("pravoc.hcl", block("check", block('environment "live"', 'workspace = "prod"')))
+        self.finds("plan-would-fail", "environment `live`")
+
+    def test_a_value_that_one_lacks(self):
+        self.write({"main.tf": DISABLED} | environments(dev="on = true", prod=""))
+        self.finds("environment-lacks-value", "`prod` has no value for `var.on`")
+
+    def test_bad_settings(self):
+        self.write({"main.tf": DISABLED, "bad.tfvars": "on = []"})
+        for line, id_, file in (('var_files = ["gone.tfvars"]', "file-unreadable", "pravoc.hcl"),
+                                ('var_files = ["bad.tfvars"]', "invalid-variable-value", "bad.tfvars"),
+                                ('var_files = "bad.tfvars"', "invalid-check-setting", "pravoc.hcl"),
+                                ('workspace = ""', "invalid-check-setting", "pravoc.hcl")):
+            self.write("pravoc.hcl", block("check", block('environment "a"', line)))
+            self.assertEqual(self.finds(id_, "", code=1)["range"]["filename"], file)
+
+    def test_a_missing_provider_is_an_error(self):
+        self.write("main.tf", 'resource "acme_thing" "a" {}')
+        self.finds("provider-missing", "acme", "-providers", code=1)
+
+
+@needs("terraform-1.15")
+class Providers(Checked):
+    def test_each_environment_is_validated(self):
+        self.environment |= peers.environment("tls")
+        files = environments(dev='keys = ["RSA"]', prod='keys = ["RSA", "DSA"]') | {
+            "main.tf": 'variable "keys" { type = set(string) }\n' + block(
+                'resource "tls_private_key" "a"', "for_each = var.keys", "algorithm = each.key")}
+        self.write({f"live/{name}": text for name, text in files.items()})
+        self.terraform("init", cwd="live")
+        self.assertEqual(self.findings("./..."), [])
+        self.finds("provider-rejects", '`tls_private_key.a["DSA"]`, with environment `prod`)', "-providers", "./...")
+        self.terraform("validate", cwd="live")
+        self.terraform("plan", "-var-file=env/prod.tfvars", cwd="live", code=1)
+
+    def test_a_rejected_secret_is_redacted(self):
+        self.environment |= peers.environment("tls")
+        self.write("main.tf", 'variable "s" { sensitive = true }\nresource "tls_private_key" "a" { algorithm = var.s }')
+        self.pravoc("init")
+        self.assertNotIn(CANARY, str(self.finds("provider-rejects", "algorithm", "-providers", TF_VAR_s=CANARY)))
+
+
+if __name__ == "__main__":
+    unittest.main()

@@ -1,0 +1,207 @@
+#include "tools/driver/check/value_check.h"
+
+#include <algorithm>
+#include <map>
+#include <tuple>
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include "ir/diagnostics/evaluation.h"
+#include "ir/diagnostics/passes.h"
+#include "ir/diagnostics/runtime.h"
+#include "passes/analysis/slice.h"
+#include "passes/order/dependencies.h"
+#include "runtime/partial/partial_evaluation.h"
+#include "runtime/plugins.h"
+#include "runtime/preflight/constant_duplicates.h"
+#include "runtime/validate.h"
+#include "tools/driver/check/value_sets.h"
+#include "tools/driver/compile/source_files.h"
+#include "tools/driver/install/start_providers.h"
+
+namespace pravo::driver {
+
+namespace {
+
+using runtime::PartialEvaluation;
+
+// One finding for each place, with its first instance and all sets of values that fail there.
+class ValueFindings {
+ public:
+  explicit ValueFindings(Compilation& compilation) : c_(compilation) {
+    for (const Diagnostic& d : c_.diags.all()) {
+      if (diagnostic_severity(d.kind) != Severity::Error && !d.kind.has(diag::kFailsPlan | diag::kPlanOnly)) continue;
+      explained_.emplace(d.range.file.index, d.range);
+      if (d.kind == diag::ValidationFailed.kind)
+        for (const DiagnosticNote& rule : d.notes) explained_.emplace(rule.range.file.index, rule.range);
+    }
+  }
+
+  // `values` is empty for a failure with any values.
+  void add(DiagnosticKind kind, const Diagnostic& failure, const std::string& values) {
+    const SourceRange at = failure.range;
+    if (is_explained(at)) return;
+    // A provider may have several complaints about a block, and no place for them.
+    const std::string distinction = kind == diag::ProviderRejects.kind ? failure.subject : "";
+    Entry& entry = entries_.try_emplace({at.file.index, at.begin, distinction}, Entry{kind, failure, {}}).first->second;
+    if (!values.empty() && std::ranges::count(entry.values, values) == 0) entry.values.push_back(values);
+  }
+
+  void report() {
+    for (auto& [place, entry] : entries_) {
+      Diagnostic& d = entry.failure;
+      // A build step may create the file before the plan.
+      if (d.kind != diag::MissingFile.kind) d.kind = entry.kind;
+      d.severity = Severity::Warning;
+      d.cause = DiagnosticCause::Unspecified;
+      d.message += fmt::format(" ({})", circumstances(entry));
+      move_to_own_code(d);
+      c_.diags.add(std::move(d));
+    }
+  }
+
+ private:
+  struct Entry {
+    DiagnosticKind kind;
+    Diagnostic failure;
+    std::vector<std::string> values;
+  };
+
+  // The static checks have the better messages. For `a.b`, evaluation may point at `a` and lowering at `.b`.
+  bool is_explained(SourceRange range) const {
+    const auto [first, last] = explained_.equal_range(range.file.index);
+    return std::any_of(first, last, [&](const auto& other) {
+      return other.second.begin <= range.end && range.begin <= other.second.end;
+    });
+  }
+
+  static std::string circumstances(const Entry& entry) {
+    const std::string& address = entry.failure.address;
+    if (entry.values.empty())
+      return address.empty() ? "with any values" : fmt::format("in any instance of `{}`", address);
+    const bool is_named = address.empty() || entry.failure.message.find('`' + address + '`') != std::string::npos;
+    std::string text =
+        fmt::format("{}with {}", is_named ? "" : fmt::format("in `{}`, ", address), entry.values.front());
+    if (entry.values.size() > 1)
+      text += fmt::format("; also with {}", fmt::join(std::span(entry.values).subspan(1), ", "));
+    return text;
+  }
+
+  // In an installed module there is nothing to edit, and no place for a suppression.
+  void move_to_own_code(Diagnostic& d) const {
+    if (!d.range.valid() || c_.sources.name(d.range.file).find(".terraform/modules/") == std::string_view::npos) return;
+    const Program& program = *c_.program;
+    d.notes.push_back({d.range, "it fails here"});
+    std::string rest = passes::without_keys(d.address) + '.';
+    for (const ModuleBody* body = &program.body(ModuleId(0)); passes::is_own_code(*body);) {
+      const auto prefix = [&](const ModuleCallInfo& call) {
+        return address_of(program, NameKind::ModuleCall, call.name) + '.';
+      };
+      const auto call =
+          std::ranges::find_if(body->calls, [&](const auto& one) { return rest.starts_with(prefix(one)); });
+      if (call == body->calls.end() || !call->target.valid()) return;
+      rest.erase(0, prefix(*call).size());
+      d.range = call->range;
+      body = &program.body(call->target);
+    }
+  }
+
+  Compilation& c_;
+  std::multimap<uint32_t, SourceRange> explained_;  // by file
+  std::map<std::tuple<uint32_t, uint32_t, std::string>, Entry> entries_;
+};
+
+class ValueCheck {
+ public:
+  ValueCheck(CheckedRoot& root, Compilation& compilation)
+      : root_(root),
+        c_(compilation),
+        files_(root.directory, c_.environment, c_.program->dialect),
+        evaluation_(*c_.program, &root.schemas, files_,
+                    Environment({}, c_.environment.resolve(root.directory)).absolute_directory()),
+        findings_(c_) {
+    files_.skip_encrypted_files();
+  }
+
+  void evaluate(const ValueSet& set, const PreflightSettings& rules) {
+    std::vector<runtime::RootInput> inputs;
+    inputs.reserve(set.values.size());
+    for (const auto& [name, value] : set.values) inputs.push_back({name, value});
+    Diagnostics duplicates;
+    const auto claim = preflight::duplicate_reporter(rules, *c_.program, c_.refactorings, root_.schemas, duplicates);
+    const auto visit = [&](const runtime::EvaluatedInstance& instance) {
+      if (claim) claim(instance);
+      keep_for_provider(instance);
+    };
+    take(evaluation_.with_values(std::move(inputs), set.workspace, visit), set.description);
+    for (const Diagnostic& d : duplicates.all()) findings_.add(diag::SameUniqueName.kind, d, set.description);
+  }
+
+  void finish() {
+    take(evaluation_.remaining_blocks(std::bind_front(&ValueCheck::keep_for_provider, this)), "");
+    findings_.report();
+    if (!complete_) c_.diags.emit({}, diag::EvaluationIncomplete, root_.directory);
+  }
+
+ private:
+  void keep_for_provider(const runtime::EvaluatedInstance& instance) {
+    if (root_.providers != nullptr) instances_.push_back(instance);
+  }
+
+  void take(const PartialEvaluation::Outcome& outcome, const std::string& values) {
+    complete_ = complete_ && outcome.complete;
+    for (const Diagnostic& d : outcome.failures.all()) findings_.add(diag::PlanWouldFail.kind, d, values);
+    if (instances_.empty()) return;
+    Diagnostics answers;
+    runtime::validate_instances(runtime::RunContext(*c_.program), *root_.providers, std::exchange(instances_, {}),
+                                answers);
+    for (const Diagnostic& d : answers.all()) {
+      if (d.severity != Severity::Error) continue;
+      // Without an address, the provider could not be asked.
+      if (!d.address.empty())
+        findings_.add(diag::ProviderRejects.kind, d, values);
+      else if (unavailable_.insert(d.message).second)
+        c_.diags.add(d);
+    }
+  }
+
+  CheckedRoot& root_;
+  Compilation& c_;
+  SourceFiles files_;
+  PartialEvaluation evaluation_;
+  ValueFindings findings_;
+  std::vector<runtime::EvaluatedInstance> instances_;
+  std::set<std::string> unavailable_;
+  bool complete_ = true;
+};
+
+}  // namespace
+
+void add_installed_providers(CheckedRoot& root) {
+  Compilation& c = *root.compilation;
+  if (!c.configuration->readable()) return;
+  // Providers run in the root's directory, and the compilation still has to read its ephemeral inputs.
+  const std::vector<const char*> entries = c.environment.without(c.configuration->ephemeral_environment()).entries();
+  const Environment own = c.environment;
+  c.environment = Environment({entries.begin(), entries.end()}, own.resolve(root.directory));
+  root.providers = std::make_shared<provider::Registry>(start_providers(c));
+  c.environment = own;
+  root.schemas.add(runtime::live_schemas(*root.providers));
+}
+
+void check_with_values(CheckedRoot& root, Compilation& compilation, const RootOptions& options,
+                       const PreflightSettings& rules) {
+  const size_t before = compilation.diags.all().size();
+  // The front end of a specification has evaluated all that is known.
+  const bool evaluates = root.providers != nullptr || (compilation.is_terraform() && !compilation.diags.has_errors());
+  const std::vector<ValueSet> sets = read_value_sets(compilation, options, root.library);
+  if (evaluates) {
+    ValueCheck check(root, compilation);
+    for (const ValueSet& set : sets) check.evaluate(set, rules);
+    check.finish();
+  }
+  if (compilation.diags.all().size() > before) compilation.diags.sort(compilation.sources);
+}
+
+}  // namespace pravo::driver

@@ -1,0 +1,140 @@
+#include "tools/driver/check/value_sets.h"
+
+#include <algorithm>
+#include <set>
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include "frontend/settings/check_settings.h"
+#include "frontend/settings/preflight_settings.h"
+#include "frontend/terraform/load/files.h"
+#include "ir/diagnostics/commands.h"
+#include "ir/diagnostics/evaluation.h"
+#include "ir/diagnostics/load.h"
+#include "tools/driver/check/partial_checkout.h"
+
+namespace pravo::driver {
+
+namespace {
+
+using settings::EnvironmentSetting;
+using EnvironmentInputs = std::pair<const EnvironmentSetting*, frontend::Inputs>;
+
+std::vector<EnvironmentSetting> listed_environments(Compilation& c) {
+  Diagnostics reported_later;  // by LintSettings
+  for (uint32_t i = 0; i < c.sources.size(); ++i)
+    if (c.sources.name(FileId(i)) == settings::kSettingsFileName)
+      return settings::read_check_settings(c.sources, FileId(i), c.names, reported_later, reported_later).environments;
+  return {};
+}
+
+const Value* declared_default(const ModuleBody& root, const VariableInfo& variable) {
+  if ((root.inst(variable.inst).flags & kHasDefault) == 0) return nullptr;
+  const InstId given = root.operand(variable.inst, 0);
+  return root.inst(given).kind == OpKind::Const ? &root.constant(given) : nullptr;
+}
+
+bool is_empty_default(const Value& value) {
+  return value.is_null() || (value.kind() == ValueKind::String && value.as_string().empty()) ||
+         (value.is_compound() && std::ranges::all_of(value.elements(), is_empty_default));
+}
+
+// If `others_follow`, a run gets further values from elsewhere, and an empty default only holds the place of one.
+std::map<NameId, Value> values_or_unknowns(const Compilation& c, const frontend::Inputs& inputs, bool others_follow) {
+  const ModuleBody& root = c.program->body(ModuleId(0));
+  std::map<NameId, Value> values;
+  for (const VariableInfo& variable : root.variables) {
+    const MarkSet marks = root.inst(variable.inst).marks;
+    const auto given = inputs.find(variable.name);
+    const Value* fallback = declared_default(root, variable);
+    // A check hands no ephemeral value to a provider.
+    const bool withheld = any(marks & MarkSet::Ephemeral) || c.is_specification();
+    if (!withheld && given != inputs.end())
+      values.emplace(variable.name, given->second.value);
+    else if (withheld || fallback == nullptr || ((others_follow || any(marks)) && is_empty_default(*fallback)))
+      values.emplace(variable.name, Value::unknown(variable.type.type.without_optional()).with_marks(marks));
+  }
+  return values;
+}
+
+std::string describe_inputs(const Compilation& c) {
+  std::set<std::string> origins;
+  for (const auto& [name, input] : c.inputs)
+    origins.insert(input.origin == frontend::VariableOrigin::Environment ? "`TF_VAR_*`"
+                   : input.origin == frontend::VariableOrigin::VarOption || !input.range.valid()
+                       ? "`-var`"
+                       : fmt::format("`{}`", c.sources.name(input.range.file)));
+  return origins.empty() ? "the default values" : fmt::format("{}", fmt::join(origins, " and "));
+}
+
+std::optional<frontend::Inputs> read_environment_inputs(Compilation& c, const RootOptions& options,
+                                                        const EnvironmentSetting& environment) {
+  Diagnostics found;
+  std::vector<frontend::VarArgument> arguments;
+  for (const auto& [path, range] : environment.var_files) {
+    load::FileText file = load::read_file(c.environment.resolve(load::join_path(options.directory, path)));
+    if (file.error.empty())
+      *arguments.emplace_back(frontend::VarArgument{true, path}).piped = std::move(file.text);
+    else
+      found.emit(range, diag::FileUnreadable, path, file.error);
+  }
+  std::ranges::remove_copy_if(options.variables, std::back_inserter(arguments), &frontend::VarArgument::is_file);
+  frontend::Inputs inputs = c.configuration->read_inputs(arguments, nullptr, found);
+  const bool usable = !found.has_errors();
+  relax_encrypted_files(found);
+  c.diags.append(std::move(found));
+  return usable ? std::optional(std::move(inputs)) : std::nullopt;
+}
+
+// A required variable that no environment sets comes from elsewhere, and so may a secret.
+void report_lacking_values(Compilation& c, const std::vector<EnvironmentInputs>& all) {
+  const ModuleBody& root = c.program->body(ModuleId(0));
+  for (const VariableInfo& variable : root.variables) {
+    const auto sets = [&](const EnvironmentInputs& one) { return one.second.contains(variable.name); };
+    const auto setter = std::ranges::find_if(all, sets);
+    const Inst& inst = root.inst(variable.inst);
+    if (setter == all.end() || (inst.flags & kHasDefault) != 0 || any(inst.marks)) continue;
+    for (const EnvironmentInputs& one : all)
+      if (!sets(one))
+        c.diags
+            .emit(variable.range, diag::EnvironmentLacksValue, one.first->name,
+                  address_of(*c.program, NameKind::Variable, variable.name), setter->first->name)
+            .note(one.first->header, "the environment is declared here");
+  }
+}
+
+}  // namespace
+
+std::vector<ValueSet> read_value_sets(Compilation& c, const RootOptions& options, bool library) {
+  std::vector<EnvironmentSetting> environments = listed_environments(c);
+  if (c.is_specification())
+    for (const EnvironmentSetting& environment : std::exchange(environments, {}))
+      c.diags.emit(environment.header, diag::NotForSpecification, "an `environment` block",
+                   "remove it; `check` tries each value of a tag that lists its values");
+  const std::string workspace = c.environment.get("TF_WORKSPACE");
+  const bool has_file = std::ranges::any_of(options.variables, &frontend::VarArgument::is_file);
+  std::vector<ValueSet> sets;
+  if (environments.empty() || has_file) {
+    const ModuleBody& root = c.program->body(ModuleId(0));
+    const bool lacks_value = std::ranges::any_of(root.variables, [&](const VariableInfo& variable) {
+      return declared_default(root, variable) == nullptr && !c.inputs.contains(variable.name);
+    });
+    const bool others_follow = !has_file && (library || lacks_value || !c.unit_directories.empty());
+    std::string description = c.tags.empty() ? describe_inputs(c) : fmt::format("`-t {}`", fmt::join(c.tags, " -t "));
+    if (!workspace.empty()) description += fmt::format(" in workspace `{}`", workspace);
+    sets.push_back({std::move(description), values_or_unknowns(c, c.inputs, others_follow), workspace});
+  }
+  std::vector<EnvironmentInputs> all;
+  for (const EnvironmentSetting& environment : environments) {
+    std::optional<frontend::Inputs> inputs = read_environment_inputs(c, options, environment);
+    if (!inputs) continue;
+    sets.push_back({fmt::format("environment `{}`", environment.name), values_or_unknowns(c, *inputs, false),
+                    environment.workspace});
+    all.emplace_back(&environment, std::move(*inputs));
+  }
+  report_lacking_values(c, all);
+  return sets;
+}
+
+}  // namespace pravo::driver

@@ -1,0 +1,20 @@
+// The sets of values with which `check` evaluates a root (docs/guide/environments.md).
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "tools/driver/check/check_root.h"
+
+namespace pravo::driver {
+
+struct ValueSet {
+  std::string description;         // continues "with ..."
+  std::map<NameId, Value> values;  // the other variables have their defaults
+  std::string workspace;           // empty: unknown
+};
+
+// After check_preflight(), which loads `pravoc.hcl`. An environment whose files have errors is reported and left out.
+std::vector<ValueSet> read_value_sets(Compilation& compilation, const RootOptions& options, bool library);
+
+}  // namespace pravo::driver
