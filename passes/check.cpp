@@ -14,7 +14,6 @@
 #include "passes/fold/misread_files.h"
 #include "passes/leaks/indexed_outputs.h"
 #include "passes/leaks/mark_check.h"
-#include "passes/leaks/uncertain_errors.h"
 #include "passes/lint/advise.h"
 #include "passes/lint/constant_comparisons.h"
 #include "passes/lint/deprecations.h"
@@ -89,9 +88,6 @@ CheckFacts check(const Program& program, const SourceManager& sources, Diagnosti
     report_indexed_outputs(program, facts->marks, options.schemas, sources, diags);
   }
   if (options.decoded_files != nullptr) report_misread_files(program, *options.decoded_files, diags);
-  // A proof fails for whatever may be shown.
-  if (!options.runs_next && options.proof == nullptr)
-    tag_uncertain_errors(program, facts->marks.modules, options.schemas, before, diags);
   if (options.proof != nullptr) *options.proof = prove(program, facts->marks, options.schemas, diags, options.outside);
   return std::move(*facts);
 }

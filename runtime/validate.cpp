@@ -9,6 +9,7 @@
 
 #include "ir/diagnostics/runtime.h"
 #include "ir/program/walk.h"
+#include "passes/analysis/resource_schemas.h"
 #include "runtime/exec/core/order.h"
 #include "runtime/exec/core/provider_functions.h"
 #include "runtime/exec/core/provider_words.h"
@@ -41,8 +42,11 @@ class NothingYet : public EffectSource {
     return untyped(module.body().resources[resource]);
   }
   Result<Value> call_provider_function(std::string_view name, std::span<const Value> arguments) override {
+    if (offline_) return Value::unknown();
     return runtime::call_provider_function(providers_, name, arguments);
   }
+
+  void skip_provider_functions() { offline_ = true; }
 
  private:
   Value untyped(const ResourceInfo& info) const {
@@ -53,6 +57,7 @@ class NothingYet : public EffectSource {
   const Program& program_;
   provider::Registry& providers_;
   const bool unchecked_;  // no pass has checked the types and marks of results
+  bool offline_ = false;
 };
 
 // A question to a provider, and what it says.
@@ -158,7 +163,12 @@ class Validation {
     return ask_and_report();
   }
 
-  void run_without_providers(bool only_provisioners) {
+  void run_offline(SchemaSource* schemas) {
+    effects_.skip_provider_functions();
+    run_without_providers(/*only_provisioners=*/false, schemas);
+  }
+
+  void run_without_providers(bool only_provisioners, SchemaSource* schemas = nullptr) {
     std::set<uint32_t> bodies;
     for (uint32_t m = 0; m < modules_.size(); ++m) {
       const ModuleBody& body = modules_.body(m);
@@ -167,7 +177,12 @@ class Validation {
       check_with(check_provisioners, instance);
       if (only_provisioners) continue;
       evaluate_values(instance);
-      for (const ResourceInfo& info : body.resources) value(instance, body.operand(info.inst, 0));
+      if (unchecked_) check_with(check_sinks, instance);
+      for (const ResourceInfo& info : body.resources) {
+        const std::optional<Value> config = value(instance, body.operand(info.inst, 0));
+        const SchemaBlock* schema = unchecked_ ? passes::find_schema(program_, info, schemas) : nullptr;
+        if (config && schema != nullptr) check_arguments(instance, info, *schema, *config);
+      }
     }
   }
 
@@ -256,6 +271,16 @@ class Validation {
     return provider::has_errors(messages) ? nullptr : found;
   }
 
+  void check_arguments(ModuleInstance& instance, const ResourceInfo& info, const SchemaBlock& schema,
+                       const Value& config) {
+    const ModuleBody& body = instance.body();
+    Diagnostics found;
+    check_argument_types(
+        program_, body, body.operand(info.inst, 0), schema, [&](InstId id) { return value(instance, id); }, found);
+    check_stored_arguments(program_, body, info, schema, config, found);
+    for (const Diagnostic& d : found.all()) add(d);
+  }
+
   void add_resource(uint32_t module, ModuleInstance& instance, const ResourceInfo& info) {
     const ModuleBody& body = instance.body();
     const InstId written = body.operand(info.inst, 0);
@@ -271,13 +296,7 @@ class Validation {
     const std::string_view type = program_.text(info.type);
     const Schema* schema = table.find(type);
     if (schema == nullptr) return;  // said when names were resolved
-    if (unchecked_) {
-      Diagnostics found;
-      check_argument_types(
-          program_, body, written, schema->block, [&](InstId id) { return value(instance, id); }, found);
-      check_stored_arguments(program_, body, info, schema->block, *config, found);
-      for (const Diagnostic& d : found.all()) add(d);
-    }
+    if (unchecked_) check_arguments(instance, info, schema->block, *config);
     Question question;
     question.mode = info.mode;
     question.used = configs_.of_resource(module, static_cast<uint32_t>(&info - body.resources.data()));
@@ -394,6 +413,14 @@ class Validation {
 bool validate(const RunContext& context, provider::Registry& providers, EvalHost& files, Diagnostics& diags) {
   load_schemas(provider_addresses(context.program), providers);
   return Validation(context, providers, files, diags, /*unchecked=*/false).run();
+}
+
+void validate_unchecked_offline(const Program& program, SchemaSource* schemas, Diagnostics& diags) {
+  RunContext context(program);
+  context.workspace.clear();
+  provider::Registry no_providers;
+  RefusingHost no_files;
+  Validation(context, no_providers, no_files, diags, /*unchecked=*/true).run_offline(schemas);
 }
 
 bool validate_instances(const RunContext& context, provider::Registry& providers,

@@ -18,6 +18,9 @@ bool validate(const RunContext& context, provider::Registry& providers, EvalHost
 // reports the types and marks that `terraform validate` rejects.
 bool validate_unchecked(const RunContext& context, provider::Registry& providers, EvalHost& files, Diagnostics& diags);
 
+// The part of that which needs no provider and no file. `schemas` may be null.
+void validate_unchecked_offline(const Program& program, SchemaSource* schemas, Diagnostics& diags);
+
 // Asks in the same way about configurations that are evaluated already.
 bool validate_instances(const RunContext& context, provider::Registry& providers,
                         std::span<const EvaluatedInstance> instances, Diagnostics& diags);

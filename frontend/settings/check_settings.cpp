@@ -13,6 +13,7 @@
 #include "ir/diagnostics/commands.h"
 #include "ir/diagnostics/load.h"
 #include "ir/diagnostics/suppressible.h"
+#include "ir/diagnostics/uncertain.h"
 #include "ir/functions/glob.h"
 
 namespace pravo::settings {
@@ -76,7 +77,7 @@ void read_severity_entry(load::FileContext& context, load::Expr key, load::Expr 
   const auto* found = std::ranges::find_if(kSeverityNames, [&](const auto& entry) { return entry.first == *name; });
   if (found == std::end(kSeverityNames))
     diags.emit(value.range(), diag::InvalidCheckSetting, R"(a severity must be "error", "warning", "note" or "off")");
-  else if (found->second != Severity::Error && !is_suppressible(*row))
+  else if (found->second != Severity::Error && !is_suppressible(*row) && !may_be_uncertain(DiagnosticKind(row)))
     diags.emit(value.range(), diag::InvalidCheckSetting,
                fmt::format("`{}` stops a plan, so its severity cannot be lowered", id));
   else if (!out.severities.emplace(id, found->second).second)

@@ -304,7 +304,9 @@ bool AlwaysSensitive::of_call(InstId id, Question question) {
   const std::optional<FunctionId> function = find_function(program_.text(NameId(inst.payload)));
   if (!function || inst.operand_count == 0) return false;
   const FunctionInfo& info = function_info(*function);
-  if ((inst.flags & kExpandLast) != 0 && info.marks != MarkTransfer::Union) return false;
+  // An empty list that is expanded loses its mark. In a specification, such a call joins the rounds of a comprehension.
+  if ((inst.flags & kExpandLast) != 0 && info.marks != MarkTransfer::Union)
+    return !traits_of(program_).ir_mirrors_source && of_any_operand(id, question.whole(false));
   const InstId first = body.operand(id, 0);
   const InstId last = body.operand(id, inst.operand_count - 1);
   // For functions that keep every element, but move it.

@@ -4,7 +4,7 @@
 #include <utility>
 #include <vector>
 
-#include "ir/diagnostics/uncertain.h"
+#include "ir/diagnostics/lower.h"
 #include "ir/program/walk.h"
 #include "passes/leaks/always_sensitive.h"
 
@@ -59,32 +59,33 @@ void drop_evaluated_attributes(const ModuleBody& body, ModuleId module, AlwaysSe
 
 }  // namespace
 
-void tag_uncertain_errors(const Program& program, const ModuleIndex& modules, SchemaSource* schemas, size_t first,
-                          Diagnostics& diags) {
+std::vector<Diagnostic> uncertain_errors(const Program& program, SchemaSource* schemas,
+                                         std::vector<Diagnostic> errors) {
+  // The passes report the other kinds only for code that every run evaluates.
+  std::erase_if(errors, [](const Diagnostic& d) {
+    return !d.kind.has(diag::kSensitiveLeak) && d.kind != diag::NoAttributes.kind &&
+           d.kind != diag::NoSuchAttribute.kind;
+  });
+  if (errors.empty()) return {};
+  std::set<FileId> files;
+  for (const auto& body : program.bodies)
+    for (const InstId id : top_insts(*body)) files.insert(body->range(id).file);
   DoubtedPlaces exposures;
   DoubtedPlaces attributes;
-  const auto places_of = [&](size_t i) -> DoubtedPlaces* {
-    const Diagnostic& d = diags.all()[i];
-    if (i < first || d.severity != Severity::Error || !may_be_uncertain(d.kind)) return nullptr;
-    return d.kind.has(diag::kSensitiveLeak) ? &exposures : &attributes;
+  const auto places_of = [&](const Diagnostic& d) -> DoubtedPlaces& {
+    return d.kind.has(diag::kSensitiveLeak) ? exposures : attributes;
   };
-  for (size_t i = first; i < diags.all().size(); ++i)
-    if (DoubtedPlaces* places = places_of(i)) places->insert(doubted_place(diags.all()[i].range));
-  if (exposures.empty() && attributes.empty()) return;
+  for (const Diagnostic& d : errors)
+    if (d.range.valid() && files.contains(d.range.file)) places_of(d).insert(doubted_place(d.range));
 
+  const ModuleIndex modules = index_modules(program);
   AlwaysSensitive always(program, modules, schemas);
   for (const ModuleId module : modules.bottom_up) {
     if (!exposures.empty()) drop_proved_exposures(program.body(module), module, always, exposures);
     if (!attributes.empty()) drop_evaluated_attributes(program.body(module), module, always, attributes);
   }
-  Diagnostics tagged;
-  for (size_t i = 0; i < diags.all().size(); ++i) {
-    Diagnostic d = diags.all()[i];
-    if (const DoubtedPlaces* places = places_of(i); places != nullptr && places->contains(doubted_place(d.range)))
-      d.subject = kUncertain;
-    tagged.add(std::move(d));
-  }
-  diags = std::move(tagged);
+  std::erase_if(errors, [&](const Diagnostic& d) { return !places_of(d).contains(doubted_place(d.range)); });
+  return errors;
 }
 
 }  // namespace pravo::passes

@@ -1,16 +1,15 @@
-// Finds the errors of the passes that a run may not have (ir/diagnostics/uncertain.h).
+// Finds the errors of the passes that a run may not have (docs/decisions/certain-errors.md).
 #pragma once
 
-#include <cstddef>
+#include <vector>
 
 #include "ir/diagnostics/diagnostics.h"
+#include "ir/program/program.h"
 #include "ir/schema/schema.h"
-#include "passes/analysis/module_index.h"
 
 namespace pravo::passes {
 
-// Sets their subject. The diagnostics before `first` are those of earlier phases. `schemas` may be null.
-void tag_uncertain_errors(const Program& program, const ModuleIndex& modules, SchemaSource* schemas, size_t first,
-                          Diagnostics& diags);
+// Those of `errors` that are about `program` and cannot be proved for every run. `schemas` may be null.
+std::vector<Diagnostic> uncertain_errors(const Program& program, SchemaSource* schemas, std::vector<Diagnostic> errors);
 
 }  // namespace pravo::passes

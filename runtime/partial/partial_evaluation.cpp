@@ -167,13 +167,19 @@ class PartialEvaluation::Pass final : private ValidationSink {
           holds(module, interpreter_.attempt(module, id));
     for (uint32_t r = 0; r < body.resources.size(); ++r) visit_resource(module, r);
     if (!has_values) return;
-    for (const OutputInfo& output : body.outputs) {
-      const auto address = [&] { return address_of(program_, NameKind::Output, output.name); };
-      if (meets(module, 0, output.preconditions, address, {}))
-        holds(module, interpreter_.evaluate(module, output.inst));
-    }
+    for (const OutputInfo& output : body.outputs) visit_output(module, output);
     for (const ImportInfo& import : body.imports)
       if (import.id.valid()) visit_rows(module, &import, body.inst(import.id).domain, import.id);
+  }
+
+  void visit_output(ModuleInstance& module, const OutputInfo& output) {
+    const ModuleBody& body = module.body();
+    const auto address = [&] { return address_of(program_, NameKind::Output, output.name); };
+    if (!meets(module, 0, output.preconditions, address, {})) return;
+    const Evaluated result = interpreter_.evaluate(module, output.inst);
+    if (holds(module, result) && body.root && !any(body.inst(output.inst).marks) &&
+        any(result.value.deep_marks() & MarkSet::Sensitive) && result.value.is_wholly_known())
+      add(make_diagnostic(body.use_range(output.inst, 0), "", diag::SensitiveOutputValue, program_.text(output.name)));
   }
 
   // A plan evaluates only the providers that an instance uses.

@@ -38,12 +38,10 @@
 #include "frontend/terraform/lower/shared.h"
 #include "frontend/terraform/lower/text_constants.h"
 #include "ir/diagnostics/lower.h"
-#include "ir/diagnostics/uncertain.h"
 #include "ir/program/builder.h"
 
 #include <llvm/ADT/DenseMap.h>
 #include <llvm/ADT/SmallVector.h>
-#include <llvm/Support/SaveAndRestore.h>
 
 namespace pravo::lower {
 
@@ -119,7 +117,7 @@ class BodyLowering {
   Ref unary(hcl::NodeId n);
   Ref binary(hcl::NodeId n);
   Ref conditional(hcl::NodeId n);
-  Ref conditional_arm(Ref owner, hcl::NodeId arm, bool taken);
+  Ref conditional_arm(Ref owner, hcl::NodeId arm);
   Ref for_expression(hcl::NodeId n);
   Ref splat(hcl::NodeId n);
   Ref splat_item(hcl::NodeId n);
@@ -206,8 +204,7 @@ class BodyLowering {
   template <class Row, class... Args>
   Diagnostics::Builder report(SourceRange range, Row row, const Args&... args) {
     deferred_ = false;
-    const bool uncertain = std::exchange(uncertain_operand_, false) || skippable_ > 0 || lenient_ > 0;
-    if (latent_ == 0) return report_certain(range, row, args...).subject(std::string(uncertain ? kUncertain : ""));
+    if (latent_ == 0) return report_certain(range, row, args...);
     if (shared_.runs_next) return defer(range, row, args...);
     auto text = [&](std::string_view format) {
       return fmt::vformat(fmt::string_view(format.data(), format.size()), fmt::make_format_args(args...));
@@ -255,19 +252,6 @@ class BodyLowering {
   // Stands for the expression that was just reported: an unknown, or what raises the error where it was deferred.
   Ref failed_expression(SourceRange range, std::span<const Ref> operands = {});
 
-  // --- uncertain.cpp
-  // Whether a run may be free of an error against this operand's type, and `terraform validate` is.
-  bool is_uncertain_operand(InstId id) const;
-  bool may_have_no_instance() const;
-  // Whether an expansion, or the collection of its instances, is never empty.
-  bool has_rows(InstId id) const;
-  // Whether a condition has this value whatever the inputs are.
-  bool is_always(Ref condition, bool value) const;
-  // Until the result is destroyed, and unless `certain`, what is lowered may never be evaluated.
-  [[nodiscard]] llvm::SaveAndRestore<unsigned> skippable_unless(bool certain) {
-    return {skippable_, skippable_ + (certain ? 0 : 1)};
-  }
-
   // --- inference.cpp
   TypeId type_of(Ref ref) const { return body_.inst(ref.id).type; }
   // The type of the elements of a collection whose own type says nothing; any where nothing is known.
@@ -282,12 +266,8 @@ class BodyLowering {
   // Whether it is an attribute of a resource, or of one of those, by the resource's own name: these are looked up in
   // the schema whether or not they are evaluated.
   bool is_resource_path(InstId id) const;
-  // If so, report() must follow.
-  bool reports_types(Ref base) {
-    if (evaluated_ || lenient_ > 0 || tested_ > 0 || (arms_ > 0 && !declared(base.id)) || left_to_run(base))
-      return false;
-    uncertain_operand_ = is_uncertain_operand(base.id);
-    return true;
+  bool reports_types(Ref base) const {
+    return !evaluated_ && lenient_ == 0 && tested_ == 0 && (arms_ == 0 || declared(base.id)) && !left_to_run(base);
   }
   TypeId attribute_type(Ref base, std::string_view name, SourceRange step, bool* fault);
   std::string attributes_of(Ref base, std::string_view asked, std::span<const std::string_view> names) const;
@@ -298,7 +278,7 @@ class BodyLowering {
   // Why the value can never be converted to the constraint.
   std::optional<std::string> misfit(Ref value, const TypeConstraint& wanted);
   void want_constraint(Ref value, const TypeConstraint& wanted, std::string_view what);
-  Value abstract_value(InstId id, unsigned depth, bool only_certain = false) const;
+  Value abstract_value(InstId id, unsigned depth) const;
 
   // --- blocks.cpp
   // What the object of a body is made from, while its arguments and blocks are read.
@@ -461,14 +441,12 @@ class BodyLowering {
     TypeId type;
   };
   std::vector<SplatItem> splats_;
-  bool evaluated_ = false;          // what is added is evaluated at once, which finds faults of types as they are
-  unsigned lenient_ = 0;            // inside try() and can(): what fails there is no fault
-  unsigned arms_ = 0;               // inside an arm of a conditional
-  unsigned tested_ = 0;             // inside an arm of one whose condition asks whether something fails
-  unsigned latent_ = 0;             // inside the content of a dynamic block that may make no block
-  unsigned guarded_ = 0;            // inside an arm, the body of a loop or splat, or an operand of `&&` or `||`
-  unsigned skippable_ = 0;          // inside one of those that literals do not show to be evaluated
-  bool uncertain_operand_ = false;  // of the next report
+  bool evaluated_ = false;  // what is added is evaluated at once, which finds faults of types as they are
+  unsigned lenient_ = 0;    // inside try() and can(): what fails there is no fault
+  unsigned arms_ = 0;       // inside an arm of a conditional
+  unsigned tested_ = 0;     // inside an arm of one whose condition asks whether something fails
+  unsigned latent_ = 0;     // inside the content of a dynamic block that may make no block
+  unsigned guarded_ = 0;    // inside an arm, the body of a loop or splat, or an operand of `&&` or `||`
   bool in_provisioner_ = false;
   bool may_be_block_ = false;  // without a schema, a JSON object may be a nested block
   bool in_provider_ = false;

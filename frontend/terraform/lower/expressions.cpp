@@ -287,11 +287,7 @@ Ref BodyLowering::binary(NodeId n) {
     const unsigned guards = logical ? 1 : 0;
     arms_ += guards;
     tested_ += guards * tests;
-    Ref right;
-    {
-      const auto skippable = skippable_unless(!logical || is_always(left, kind == BinaryOp::And));
-      right = expression(tree_->child(at, 1));
-    }
+    Ref right = expression(tree_->child(at, 1));
     tested_ -= guards * tests;
     arms_ -= guards;
     guarded_ -= guards;
@@ -308,8 +304,7 @@ Ref BodyLowering::binary(NodeId n) {
   return left;
 }
 
-Ref BodyLowering::conditional_arm(Ref owner, NodeId arm, bool taken) {
-  const auto skippable = skippable_unless(taken);
+Ref BodyLowering::conditional_arm(Ref owner, NodeId arm) {
   RegionId region = builder_.open_region(owner.id);
   ++arms_;
   ++guarded_;
@@ -328,8 +323,8 @@ Ref BodyLowering::conditional(NodeId n) {
   const bool tests = tests_for_faults(tree_->child(n, 0));
   tested_ += tests ? 1 : 0;
   Ref arms[2];
-  arms[0] = conditional_arm(result, tree_->child(n, 1), is_always(condition, true));
-  arms[1] = conditional_arm(result, tree_->child(n, 2), is_always(condition, false));
+  arms[0] = conditional_arm(result, tree_->child(n, 1));
+  arms[1] = conditional_arm(result, tree_->child(n, 2));
   tested_ -= tests ? 1 : 0;
 
   auto is_null = [&](Ref arm) { return body_.inst(arm.id).kind == OpKind::Const && body_.constant(arm.id).is_null(); };
@@ -349,7 +344,6 @@ Ref BodyLowering::conditional(NodeId n) {
       const Type& second = types_.get(type_of(arms[1]));
       std::string one = described(first);
       std::string other = described(second);
-      uncertain_operand_ = is_uncertain_operand(arms[0].id) || is_uncertain_operand(arms[1].id);
       report(both, diag::InconsistentArms,
              one == other ? type_difference(first, second) : fmt::format("{} and {}", one, other));
     }
@@ -385,9 +379,6 @@ Ref BodyLowering::for_expression(NodeId n) {
   auto child = static_cast<uint32_t>(next) + 1;
   Refs yielded;
   ++guarded_;
-  const auto skippable = skippable_unless(has_elements(source.id));
-  const unsigned filtered = tree_->has(n, hcl::kHasCondition) ? 1 : 0;
-  skippable_ += filtered;
   if (object) {
     Ref key = expression(tree_->child(n, child++));
     want(key, types_.string, "the key of an object");
@@ -395,7 +386,6 @@ Ref BodyLowering::for_expression(NodeId n) {
   }
   Ref value = expression(tree_->child(n, child++));
   yielded.push_back(value);
-  skippable_ -= filtered;
   if (tree_->has(n, hcl::kHasCondition)) {
     Ref condition = expression(tree_->child(n, child));
     want(condition, types_.boolean, "the condition of a `for` expression");
@@ -416,8 +406,6 @@ Ref BodyLowering::splat(NodeId n) {
   if (static_cast<hcl::SplatForm>(tree_->op(n)) == hcl::SplatForm::Full) body_.inst(result.id).flags |= kSplatFull;
   RegionId region = builder_.open_region(result.id);
   splats_.push_back({result.id, item});
-  // Terraform evaluates it once to find the type of an empty or unknown list.
-  const auto skippable = skippable_unless(type_of(source) != types_.any || has_rows(source.id));
   ++guarded_;
   Ref value = expression(tree_->child(n, 1));
   --guarded_;

@@ -213,7 +213,7 @@ void BodyLowering::want(Ref operand, TypeId wanted, std::string_view what) {
 }
 
 // What is known of a value before anything is evaluated: constants are there, all else is an unknown of its type.
-Value BodyLowering::abstract_value(InstId id, unsigned depth, bool only_certain) const {
+Value BodyLowering::abstract_value(InstId id, unsigned depth) const {
   constexpr unsigned kMaxAbstractDepth = 32;
   const Inst& inst = body_.inst(id);
   if (depth < kMaxAbstractDepth) {
@@ -222,19 +222,17 @@ Value BodyLowering::abstract_value(InstId id, unsigned depth, bool only_certain)
       std::vector<Value> elements;
       elements.reserve(inst.operand_count);
       for (uint32_t i = 0; i < inst.operand_count; ++i)
-        elements.push_back(abstract_value(body_.operand(id, i), depth + 1, only_certain));
+        elements.push_back(abstract_value(body_.operand(id, i), depth + 1));
       return Value::tuple(std::move(elements));
     }
     if (inst.kind == OpKind::Object) {
       std::vector<std::pair<Str, Value>> fields;
       fields.reserve(inst.operand_count);
       for (uint32_t i = 0; i < inst.operand_count; ++i)
-        fields.emplace_back(Str(text(body_.fields(id)[i])),
-                            abstract_value(body_.operand(id, i), depth + 1, only_certain));
+        fields.emplace_back(Str(text(body_.fields(id)[i])), abstract_value(body_.operand(id, i), depth + 1));
       return Value::object(std::move(fields));
     }
   }
-  if (only_certain && is_uncertain_operand(id)) return Value::unknown();
   return Value::unknown(types_.get(inst.type));
 }
 
@@ -242,8 +240,6 @@ std::optional<std::string> BodyLowering::misfit(Ref value, const TypeConstraint&
   if (wanted.type.is_dynamic() || type_of(value) == types_.any) return std::nullopt;
   Result<Value> converted = convert_with_defaults(abstract_value(value.id, 0), wanted);
   if (converted.ok() || !reports_types(value)) return std::nullopt;
-  // Another part of a literal may be the one at fault.
-  uncertain_operand_ = uncertain_operand_ && convert_with_defaults(abstract_value(value.id, 0, true), wanted).ok();
   // No type and no constant here is secret: they are the source's own.
   return converted.error().text();
 }

@@ -111,7 +111,6 @@ void BodyLowering::lower_expansion(InstId expand, load::Expr count, load::Expr f
     }
     if (!fits && reports_types(value)) {
       const TypeKind kind = types_.get(type).kind();
-      uncertain_operand_ |= kind == TypeKind::Set && !has_elements(value.id);
       auto builder = report(value.range, diag::ForEachType, types_.get(type).friendly_name());
       if (kind == TypeKind::List || kind == TypeKind::Tuple)
         builder.help("use `toset()` to convert a list of strings to a set");

@@ -227,8 +227,6 @@ BodyLowering::Resolved BodyLowering::resolve_module(NodeId root, const Steps& st
     const std::string_view output = output_as_key ? std::string_view(*output_as_key) : step_name(steps[used]);
     value = find_sorted(call.outs, shared_.names.find(output));
     if (!value.valid()) {
-      uncertain_operand_ =
-          !late && expanded && may_have_no_instance() && type_in_validate(module_.calls[*index], shared_).is_dynamic();
       if (late) {
         // Reading it fails when it is evaluated, which `try` and `can` may be there for.
         SourceRange range = reference_range(root, steps, used + 1);

@@ -91,15 +91,11 @@ Ref BodyLowering::template_if(NodeId n) {
   tested_ += tests ? 1 : 0;
   ++arms_;
   ++guarded_;
-  const auto arm = [&](uint32_t child, bool taken_if) {
-    const auto skippable = skippable_unless(is_always(condition, taken_if));
-    return template_parts(tree_->child(n, child));
-  };
   RegionId then_region = builder_.open_region(result.id);
-  Ref then_text = arm(1, true);
+  Ref then_text = template_parts(tree_->child(n, 1));
   close_region(then_region, {then_text}, then_text.range);
   RegionId else_region = builder_.open_region(result.id);
-  Ref else_text = tree_->child_count(n) > 2 ? arm(2, false) : text_constant("", range);
+  Ref else_text = tree_->child_count(n) > 2 ? template_parts(tree_->child(n, 2)) : text_constant("", range);
   close_region(else_region, {else_text}, else_text.range);
   --guarded_;
   --arms_;
@@ -117,7 +113,6 @@ Ref BodyLowering::template_for(NodeId n) {
   size_t bound = bindings_.size();
   size_t next = 0;
   push_for_bindings(n, list.id, step, &next);
-  const auto skippable = skippable_unless(has_elements(source.id));
   ++guarded_;
   Ref value = template_parts(tree_->child(n, source_child + 1));
   --guarded_;

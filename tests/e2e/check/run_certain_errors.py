@@ -95,6 +95,17 @@ class CertainErrors(Case):
         self.project.run("check", "-baseline=b.json", "-update-baseline")
         self.project.run("check", "-baseline=b.json", "-strict")
 
+    def test_values_that_fail_make_it_an_error(self):
+        kind, text = UNCERTAIN[1]
+        self.project.write({"pravoc.hcl": f'check {{\n  severity = {{ {kind} = "off" }}\n}}\n',
+                            "prod.tfvars": "apps = { web = { public = true, accounts = [] } }"})
+        self.assertEqual(self.severities(text, kind, 0), set())
+        found = self.project.json("check", "-json", "-var-file=prod.tfvars", code=1)["diagnostics"]
+        [error] = [d for d in found if d["range"]["filename"] == "main.tf"]
+        self.assertEqual(error["code"], kind)
+        self.assertIn('in `terraform_data.a["web"]`, with `prod.tfvars`', error["summary"])
+        self.project.run("plan", "-var-file=prod.tfvars", code=1)
+
     def test_a_warning_hides_no_advice(self):
         text = "locals {\n  used = 1\n  spare = 2\n}\n" + output("var.on ? list(local.used) : []")
         self.assertEqual(self.severities(text, "unused-local", 0), {"warning"})

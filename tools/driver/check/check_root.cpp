@@ -49,7 +49,7 @@ void check_specification(CheckedRoot& root, const RootOptions& options) {
   compile_options.read_variables = false;
   for (Compilation* variant : root.compilations()) {
     compile_loaded(*variant, compile_options);
-    relax_uncertain_errors(*variant);
+    relax_uncertain_errors(*variant, options.directory);
     if (const auto rules = check_preflight(*variant, options.directory))
       check_with_values(root, *variant, options, *rules);
   }
@@ -110,7 +110,7 @@ void check_loaded_root(CheckedRoot& root, const RootOptions& options) {
     relax_dormant_errors(compilation);
   });
   if (root.library) relax_root_errors(compilation, options.as_module);
-  relax_uncertain_errors(compilation);
+  relax_uncertain_errors(compilation, options.directory);
   relax_encrypted_files(compilation.diags);
   if (const auto rules = check_preflight(compilation, options.directory); rules && options.whole_root)
     check_with_values(root, compilation, options, *rules);

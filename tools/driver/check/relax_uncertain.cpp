@@ -2,10 +2,16 @@
 
 #include <algorithm>
 #include <set>
+#include <tuple>
 #include <utility>
 
 #include "ir/diagnostics/passes.h"
 #include "ir/diagnostics/uncertain.h"
+#include "passes/leaks/uncertain_errors.h"
+#include "runtime/partial/partial_evaluation.h"
+#include "runtime/validate.h"
+#include "tools/driver/compile/assumed_schemas.h"
+#include "tools/driver/compile/error_ranges.h"
 
 namespace pravo::driver {
 
@@ -17,47 +23,110 @@ const char* why_uncertain(DiagnosticKind kind) {
                                         : "a plan fails only if its values make it evaluate this";
 }
 
-// `before_run` is what lowering reports to a plan.
-void relax_unless_refused(Diagnostics& diags, const Diagnostics& before_run) {
-  std::set<std::pair<FileId, uint32_t>> refused;
-  for (const Diagnostic& d : before_run.all())
-    if (d.severity == Severity::Error) refused.emplace(d.range.file, d.range.begin);
+class DiagnosticSet {
+ public:
+  explicit DiagnosticSet(std::span<const Diagnostic> members) {
+    for (const Diagnostic& d : members) keys_.emplace(d.kind, d.range.file, d.range.begin);
+  }
+  bool contains(const Diagnostic& d) const { return keys_.contains({d.kind, d.range.file, d.range.begin}); }
+
+ private:
+  std::set<std::tuple<DiagnosticKind, FileId, uint32_t>> keys_;
+};
+
+std::vector<Diagnostic> errors_in_doubt(const Diagnostics& diags, std::span<const Diagnostic> except = {}) {
+  const DiagnosticSet excepted(except);
+  std::vector<Diagnostic> errors;
+  for (const Diagnostic& d : diags.all())
+    if (d.severity == Severity::Error && d.range.valid() && may_be_uncertain(d.kind) && !excepted.contains(d))
+      errors.push_back(d);
+  return errors;
+}
+
+void make_warnings(Diagnostics& diags, std::span<const Diagnostic> errors) {
+  if (errors.empty()) return;
+  const DiagnosticSet uncertain(errors);
   Diagnostics relaxed;
   for (Diagnostic d : diags.all()) {
-    if (is_uncertain_error(d)) {
-      d.subject.clear();
-      if (!refused.contains({d.range.file, d.range.begin})) {
-        d.severity = Severity::Warning;
-        d.notes.push_back({{}, why_uncertain(d.kind)});
-      }
+    if (d.severity == Severity::Error && uncertain.contains(d)) {
+      d.severity = Severity::Warning;
+      d.notes.push_back({{}, why_uncertain(d.kind)});
     }
     relaxed.add(std::move(d));
   }
   diags = std::move(relaxed);
 }
 
-}  // namespace
-
-void relax_dormant_errors(Compilation& compilation) {
-  if (std::ranges::none_of(compilation.diags.all(), is_uncertain_error)) return;
-  Diagnostics before_run;
-  Refactorings refactorings;
-  Program program = compilation.configuration->lower(
-      {.schemas = compilation.schemas, .refactorings = &refactorings, .runs_next = true}, before_run);
-  relax_unless_refused(compilation.diags, before_run);
-  if (compilation.diags.has_errors()) return;
-  // The first program has an unknown for each faulty expression, which hides the secrets that flow through it.
-  compilation.program.emplace(std::move(program));
-  compilation.refactorings = std::move(refactorings);
+// Adds what fails whatever the variables and the workspace are.
+void add_certain_failures(const Program& program, const Compilation& c, Diagnostics& failures) {
+  std::vector<runtime::RootInput> inputs;
+  for (const VariableInfo& variable : program.body(ModuleId(0)).variables)
+    inputs.push_back({variable.name, Value::unknown(variable.type.type.without_optional())});
+  RefusingHost no_files;
+  runtime::PartialEvaluation evaluation(program, c.schemas, no_files, c.environment.absolute_directory());
+  failures.append(evaluation.with_values(std::move(inputs), "", {}).failures);
 }
 
-void relax_uncertain_errors(Compilation& compilation) {
-  if (std::ranges::none_of(compilation.diags.all(), is_uncertain_error)) return;
-  Diagnostics before_run;
-  if (compilation.configuration->has_test_modules())
-    compilation.configuration->lower_tests({.schemas = compilation.schemas, .runs_next = true}, before_run,
-                                           [](const Program&) {});
-  relax_unless_refused(compilation.diags, before_run);
+// `lower(options, diags, visit)` lowers the code of `errors` again, with type errors left to evaluation. An error stays
+// one if `terraform validate` or every plan fails at its place.
+template <class Lower>
+void relax_unconfirmed(Compilation& c, std::vector<Diagnostic> errors, const Lower& lower) {
+  Diagnostics failures;
+  const auto remain = [&] {
+    const ErrorRanges confirmed(failures);
+    std::erase_if(errors, [&](const Diagnostic& d) { return confirmed.overlap(d.range); });
+    return !errors.empty();
+  };
+  if (remain())
+    lower({.schemas = c.schemas, .runs_next = true}, failures, [&](const Program& program) {
+      if (remain()) add_certain_failures(program, c, failures);
+    });
+  if (remain())
+    lower({.schemas = c.schemas, .runs_next = true, .for_any_input = true}, failures,
+          [&](const Program& program) { runtime::validate_unchecked_offline(program, c.schemas, failures); });
+  if (remain()) make_warnings(c.diags, errors);
+}
+
+void relax_in_test_modules(Compilation& c, std::vector<Diagnostic>& settled) {
+  Diagnostics lowered;
+  c.configuration->lower_tests({.schemas = c.schemas}, lowered, [&](const Program& /*program*/) {});
+  relax_unconfirmed(c, errors_in_doubt(lowered, settled),
+                    [&](const frontend::LowerOptions& options, Diagnostics& diags, const auto& visit) {
+                      c.configuration->lower_tests(options, diags, visit);
+                    });
+  settled.insert(settled.end(), lowered.all().begin(), lowered.all().end());
+}
+
+}  // namespace
+
+bool depends_on_values(const Diagnostic& d) {
+  // Unknown values spread marks, so evaluation proves no other leak.
+  return (!d.kind.has(diag::kSensitiveLeak) || d.kind == diag::SensitiveInOutput.kind) &&
+         std::ranges::count(d.notes, why_uncertain(d.kind), &DiagnosticNote::message) > 0;
+}
+
+void relax_dormant_errors(Compilation& c) {
+  if (!c.diags.has_errors()) return;
+  relax_unconfirmed(c, errors_in_doubt(c.diags),
+                    [&](const frontend::LowerOptions& options, Diagnostics& diags, const auto& visit) {
+                      visit(c.configuration->lower(options, diags));
+                    });
+  if (c.diags.has_errors()) return;
+  // The first program has an unknown for each faulty expression, which hides the secrets that flow through it.
+  Diagnostics reported;
+  c.refactorings = {};
+  c.program.emplace(
+      c.configuration->lower({.schemas = c.schemas, .refactorings = &c.refactorings, .runs_next = true}, reported));
+}
+
+void relax_uncertain_errors(Compilation& c, const std::string& directory) {
+  std::vector<Diagnostic> settled = c.early_errors;
+  if (!c.program || errors_in_doubt(c.diags, settled).empty()) return;
+  if (c.configuration->has_test_modules()) relax_in_test_modules(c, settled);
+  // A proof fails for whatever may be shown.
+  if (c.proof) return;
+  const std::unique_ptr<SchemaSource> schemas = with_builtin_schemas(*c.schemas, c, directory);
+  make_warnings(c.diags, passes::uncertain_errors(*c.program, schemas.get(), errors_in_doubt(c.diags, settled)));
 }
 
 }  // namespace pravo::driver

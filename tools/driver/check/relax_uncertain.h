@@ -6,8 +6,11 @@
 namespace pravo::driver {
 
 // Between lowering and the passes, which give no advice after an error. May replace the program.
-void relax_dormant_errors(Compilation& compilation);
+void relax_dormant_errors(Compilation& c);
 // After the passes.
-void relax_uncertain_errors(Compilation& compilation);
+void relax_uncertain_errors(Compilation& c, const std::string& directory);
+
+// Whether it was relaxed, and is an error again if the values of the root fail there.
+bool depends_on_values(const Diagnostic& d);
 
 }  // namespace pravo::driver

@@ -16,7 +16,9 @@
 #include "runtime/plugins.h"
 #include "runtime/preflight/constant_duplicates.h"
 #include "runtime/validate.h"
+#include "tools/driver/check/relax_uncertain.h"
 #include "tools/driver/check/value_sets.h"
+#include "tools/driver/compile/error_ranges.h"
 #include "tools/driver/compile/source_files.h"
 #include "tools/driver/install/start_providers.h"
 
@@ -30,7 +32,9 @@ using runtime::PartialEvaluation;
 class ValueFindings {
  public:
   explicit ValueFindings(Compilation& compilation) : c_(compilation) {
-    for (const Diagnostic& d : c_.diags.all()) {
+    for (size_t i = 0; i < c_.diags.all().size(); ++i) {
+      const Diagnostic& d = c_.diags.all()[i];
+      if (depends_on_values(d)) relaxed_.push_back(i);
       if (diagnostic_severity(d.kind) != Severity::Error && !d.kind.has(diag::kFailsPlan | diag::kPlanOnly)) continue;
       explained_.emplace(d.range.file.index, d.range);
       if (d.kind == diag::ValidationFailed.kind)
@@ -41,14 +45,25 @@ class ValueFindings {
   // `values` is empty for a failure with any values.
   void add(DiagnosticKind kind, const Diagnostic& failure, const std::string& values) {
     const SourceRange at = failure.range;
-    if (is_explained(at)) return;
+    // The passes report every such output, unless the module is no root.
+    if (is_explained(at) || failure.kind == diag::SensitiveOutputValue.kind) return;
     // A provider may have several complaints about a block, and no place for them.
     const std::string distinction = kind == diag::ProviderRejects.kind ? failure.subject : "";
-    Entry& entry = entries_.try_emplace({at.file.index, at.begin, distinction}, Entry{kind, failure, {}}).first->second;
-    if (!values.empty() && std::ranges::count(entry.values, values) == 0) entry.values.push_back(values);
+    entries_.try_emplace({at.file.index, at.begin, distinction}, Entry{kind, failure, {}}).first->second.add(values);
+  }
+
+  // A relaxed error is certain for the values that fail at its place.
+  void confirm(const Diagnostic& failure, const std::string& values) {
+    for (const size_t i : relaxed_) {
+      const Diagnostic& d = c_.diags.all()[i];
+      if (is_same_place(d.range, failure.range) &&
+          d.kind.has(diag::kSensitiveLeak) == (failure.kind == diag::SensitiveOutputValue.kind))
+        confirmed_.try_emplace(i, Entry{d.kind, failure, {}}).first->second.add(values);
+    }
   }
 
   void report() {
+    if (!confirmed_.empty()) restore_errors();
     for (auto& [place, entry] : entries_) {
       Diagnostic& d = entry.failure;
       // A build step may create the file before the plan.
@@ -66,14 +81,29 @@ class ValueFindings {
     DiagnosticKind kind;
     Diagnostic failure;
     std::vector<std::string> values;
+
+    void add(const std::string& set) {
+      if (!set.empty() && std::ranges::count(values, set) == 0) values.push_back(set);
+    }
   };
 
-  // The static checks have the better messages. For `a.b`, evaluation may point at `a` and lowering at `.b`.
+  void restore_errors() {
+    Diagnostics judged;
+    for (size_t i = 0; i < c_.diags.all().size(); ++i) {
+      Diagnostic d = c_.diags.all()[i];
+      if (const auto entry = confirmed_.find(i); entry != confirmed_.end()) {
+        d.severity = Severity::Error;
+        d.message += fmt::format(" ({})", circumstances(entry->second));
+      }
+      judged.add(std::move(d));
+    }
+    c_.diags = std::move(judged);
+  }
+
+  // The static checks have the better messages.
   bool is_explained(SourceRange range) const {
     const auto [first, last] = explained_.equal_range(range.file.index);
-    return std::any_of(first, last, [&](const auto& other) {
-      return other.second.begin <= range.end && range.begin <= other.second.end;
-    });
+    return std::any_of(first, last, [&](const auto& other) { return is_same_place(other.second, range); });
   }
 
   static std::string circumstances(const Entry& entry) {
@@ -110,6 +140,8 @@ class ValueFindings {
   Compilation& c_;
   std::multimap<uint32_t, SourceRange> explained_;  // by file
   std::map<std::tuple<uint32_t, uint32_t, std::string>, Entry> entries_;
+  std::vector<size_t> relaxed_;        // indexes of diagnostics
+  std::map<size_t, Entry> confirmed_;  // by the same
 };
 
 class ValueCheck {
@@ -134,7 +166,10 @@ class ValueCheck {
       if (claim) claim(instance);
       keep_for_provider(instance);
     };
-    take(evaluation_.with_values(std::move(inputs), set.workspace, visit), set.description);
+    const PartialEvaluation::Outcome outcome = evaluation_.with_values(std::move(inputs), set.workspace, visit);
+    take(outcome, set.description);
+    if (set.complete)
+      for (const Diagnostic& d : outcome.failures.all()) findings_.confirm(d, set.description);
     for (const Diagnostic& d : duplicates.all()) findings_.add(diag::SameUniqueName.kind, d, set.description);
   }
 

@@ -123,7 +123,7 @@ std::vector<ValueSet> read_value_sets(Compilation& c, const RootOptions& options
     const bool others_follow = !has_file && (library || lacks_value || !c.unit_directories.empty());
     std::string description = c.tags.empty() ? describe_inputs(c) : fmt::format("`-t {}`", fmt::join(c.tags, " -t "));
     if (!workspace.empty()) description += fmt::format(" in workspace `{}`", workspace);
-    sets.push_back({std::move(description), values_or_unknowns(c, c.inputs, others_follow), workspace});
+    sets.push_back({std::move(description), values_or_unknowns(c, c.inputs, others_follow), workspace, !others_follow});
   }
   std::vector<EnvironmentInputs> all;
   for (const EnvironmentSetting& environment : environments) {

@@ -12,6 +12,7 @@ struct ValueSet {
   std::string description;         // continues "with ..."
   std::map<NameId, Value> values;  // the other variables have their defaults
   std::string workspace;           // empty: unknown
+  bool complete = true;            // false: a run gets further values from elsewhere
 };
 
 // After check_preflight(), which loads `pravoc.hcl`. An environment whose files have errors is reported and left out.

@@ -1,11 +1,10 @@
 #include "tools/driver/compile/validation.h"
 
 #include <algorithm>
-#include <map>
-#include <vector>
 
 #include "ir/diagnostics/lower.h"
 #include "runtime/validate.h"
+#include "tools/driver/compile/error_ranges.h"
 #include "tools/driver/compile/source_files.h"
 #include "tools/driver/compile/workspaces.h"
 
@@ -24,25 +23,6 @@ bool needs_confirmation(const Diagnostic& d) {
   return d.severity == Severity::Error && d.range.valid() &&
          (d.kind.has(diag::kEphemeralLeak | diag::kSensitiveLeak) || std::ranges::count(kLoweringKinds, d.kind) > 0);
 }
-
-class ErrorRanges {
- public:
-  explicit ErrorRanges(const Diagnostics& diags) {
-    for (const Diagnostic& d : diags.all())
-      if (d.severity == Severity::Error && d.range.valid()) by_file_[d.range.file.index].push_back(d.range);
-  }
-
-  // Also if they only touch: for `a.b`, evaluation points at `a` and lowering at `.b`.
-  bool overlap(SourceRange range) const {
-    const auto file = range.valid() ? by_file_.find(range.file.index) : by_file_.end();
-    return file != by_file_.end() && std::ranges::any_of(file->second, [&](SourceRange error) {
-             return error.begin <= range.end && range.begin <= error.end;
-           });
-  }
-
- private:
-  std::map<uint32_t, std::vector<SourceRange>> by_file_;
-};
 
 bool ask_providers(decltype(runtime::validate)& validate, const Program& program, const Environment& environment,
                    const ValidationHost& host, Diagnostics& diags) {
@@ -87,7 +67,7 @@ bool confirm_errors(Compilation& c, const ValidationHost& host) {
       d.notes.push_back({{},
                          d.kind.has(diag::kEphemeralLeak)
                              ? "this is an error in `pravoc check`, and `plan` refuses the configuration"
-                             : "this is an error in `pravoc check`"});
+                             : "this is an error in `pravoc check` if it fails every plan"});
     }
     judged.add(std::move(d));
   }

@@ -6,6 +6,7 @@
 #include "ir/schema/schema_index.h"
 #include "passes/lint/secret_origins.h"
 #include "runtime/preflight/constant_duplicates.h"
+#include "tools/driver/check/relax_uncertain.h"
 #include "tools/driver/compile/preflight.h"
 #include "tools/driver/editor/analysis/findings_by_file.h"
 
@@ -15,7 +16,8 @@ namespace {
 
 void note_errors(const Compilation& compilation, ObservedCheck& out) {
   const auto is_whole_root = [](const Diagnostic& diagnostic) {
-    return diagnostic.kind.has(diag::kWholeRoot) && !waits_for_full_check(diagnostic.kind);
+    return (diagnostic.kind.has(diag::kWholeRoot) && !waits_for_full_check(diagnostic.kind)) ||
+           depends_on_values(diagnostic);
   };
   for (const Diagnostic& error : compilation.early_errors) out.early_errors.push_back(error.range);
   // An early error counts even if it was dropped as the consequence of another.
