@@ -5,6 +5,7 @@
 
 #include <fmt/format.h>
 
+#include "ir/base/isolation.h"
 #include "ir/program/walk.h"
 #include "passes/analysis/slice.h"
 #include "passes/marks/mark_reach.h"
@@ -213,6 +214,7 @@ MarkFacts propagate_included(const Program& program, SchemaSource* schemas, bool
   facts.tables.resize(program.bodies.size());
   facts.outputs.resize(program.bodies.size());
   for (ModuleId module : facts.modules.bottom_up) {
+    cancellation_point();
     BodyMarks(program, schemas, module, included[module.index], facts).run();
     const ModuleBody& body = program.body(module);
     for (const OutputInfo& output : body.outputs)
