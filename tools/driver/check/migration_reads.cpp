@@ -7,7 +7,6 @@
 #include <utility>
 
 #include "frontend/terraform/edit/parsed_files.h"
-#include "ir/base/secret_literals.h"
 #include "ir/base/secret_names.h"
 
 namespace pravo::driver {
@@ -176,8 +175,8 @@ class ReadSearch {
       if (!name) visit(key, beside(demand));
       ValueDemand inner = is_whole && pairs.size() > 1 ? part_of(demand) : of_element(demand);
       if (name && inner.steps.empty() && may_name_secret(*name)) inner.secrecy = Secrecy::Whole;
-      out_.has_literal_setting |=
-          inner.secrecy != Secrecy::Whole && tfindex::references_in(argument_, value).empty() && !uses_loop(value);
+      if (!out_.has_literal_setting && inner.secrecy != Secrecy::Whole)
+        out_.has_literal_setting = tfindex::references_in(argument_, value).empty() && !uses_loop(value);
       visit(value, inner);
     }
   }
@@ -217,7 +216,7 @@ ExpressionReads find_reads(const tfindex::Item& argument, NodeId expression, con
 }
 
 bool may_name_secret(std::string_view name) {
-  return looks_secret(name, "") || names_credential(name) || name.ends_with("secrets") || name.ends_with("tokens");
+  return is_masked_name(name) || name.ends_with("secrets") || name.ends_with("tokens");
 }
 
 }  // namespace pravo::driver

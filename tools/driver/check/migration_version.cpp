@@ -68,16 +68,22 @@ bool is_instance_key(const tfindex::Reference& reference) {
 
 std::string literals_in(const Item& argument) { return fmt::format("the literals in `{}`", argument.name.text); }
 
+// The reads of one argument often lead to the same large tables.
+using KnownReads = std::map<std::tuple<const Item*, Secrecy, ValueSteps>, ExpressionReads>;
+
 class ProvenanceSearch {
  public:
-  ProvenanceSearch(ProgramSyntax& modules, const SecretBlocks& blocks) : modules_(modules), blocks_(blocks) {}
+  ProvenanceSearch(ProgramSyntax& modules, const SecretBlocks& blocks, KnownReads& known)
+      : modules_(modules), blocks_(blocks), known_(known) {}
 
   Provenance run(ModuleId start, const ExpressionRead& first) {
     follow(start, first);
     while (!waiting_.empty()) {
       const auto [module, argument, secrecy, steps] = waiting_.back();
       waiting_.pop_back();
-      const ExpressionReads found = find_reads(*argument, argument->value, {secrecy, steps});
+      const auto [entry, is_new] = known_.try_emplace({argument, secrecy, steps});
+      if (is_new) entry->second = find_reads(*argument, argument->value, {secrecy, steps});
+      const ExpressionReads& found = entry->second;
       out_.has_secret |= found.has_secret_literal;
       if (found.has_literal_setting) out_.input = literals_in(*argument);
       if (found.has_secret_literal) out_.input = "a literal secret";
@@ -184,6 +190,7 @@ class ProvenanceSearch {
 
   ProgramSyntax& modules_;
   const SecretBlocks& blocks_;
+  KnownReads& known_;
   std::set<Pending> seen_;
   std::vector<Pending> waiting_;
   std::map<std::pair<std::string, ValueSteps>, bool> root_variables_;  // whether it is the migrated secret
@@ -276,8 +283,8 @@ class VersionPlanner {
     return value;
   }
 
-  Provenance provenance(const ExpressionRead& read) const {
-    return ProvenanceSearch(modules_, blocks_).run(request_.module, read);
+  Provenance provenance(const ExpressionRead& read) {
+    return ProvenanceSearch(modules_, blocks_, known_reads_).run(request_.module, read);
   }
 
   void add_reads(const Item& argument, NodeId value, const ValueDemand& demand) {
@@ -341,6 +348,7 @@ class VersionPlanner {
   std::string first_digested_;     // as an address, since a key may be a secret
   std::set<std::string> hidden_;
   std::set<std::pair<const Item*, ValueSteps>> expanded_;
+  KnownReads known_reads_;
   VersionPlan out_;
 };
 
