@@ -8,8 +8,11 @@
 #include "frontend/terraform/load/json_blocks.h"
 #include "ir/diagnostics/load.h"
 #include "ir/diagnostics/lower.h"
+#include "ir/program/deferred_error.h"
 
 #include <llvm/ADT/DenseSet.h>
+#include <llvm/ADT/STLExtras.h>
+#include <llvm/Support/SaveAndRestore.h>
 
 namespace pravo::lower {
 
@@ -82,6 +85,27 @@ Ref BodyLowering::lower_body(const load::Body& written, const SchemaBlock* schem
   return object;
 }
 
+// A run that generates the block evaluates the added attribute, and fails.
+template <class Row, class... Args>
+Diagnostics::Builder BodyLowering::report_against_schema(BodyBuild& build, SourceRange range, Row row,
+                                                         const Args&... args) {
+  if (!unvalidated_) return report_certain(range, row, args...);
+  auto builder = report(range, row, args...);
+  if (deferred_ && !llvm::is_contained(build.names, name(kDeferredError))) {
+    build.names.push_back(name(kDeferredError));
+    build.values.push_back(failed_expression(range));
+  }
+  deferred_ = false;
+  return builder;
+}
+
+// Terraform stops validating the blocks of a type at the first that is unknown.
+bool BodyLowering::follows_unknown_block(const BodyBuild& build, NameId type) const {
+  const auto found = build.group_ids.find(type.index);
+  return found != build.group_ids.end() &&
+         (latent_ > 0 || llvm::is_contained(build.groups[found->second].spread, true));
+}
+
 void BodyLowering::add_attribute(BodyBuild& build, const load::Attribute& attribute) {
   std::string_view name = text(attribute.name.id);
   const SchemaAttribute* known = nullptr;
@@ -89,14 +113,15 @@ void BodyLowering::add_attribute(BodyBuild& build, const load::Attribute& attrib
     known = build.schema->attribute(name);
     if (known == nullptr) {
       if (build.schema->block(name) != nullptr) {
-        report_certain(attribute.name.range, diag::ArgumentIsBlock, name);
+        report_against_schema(build, attribute.name.range, diag::ArgumentIsBlock, name);
       } else {
         std::vector<std::string_view> names;
         for (const SchemaAttribute& a : build.schema->attributes)
           if (!a.computed_only()) names.push_back(a.name);
         for (const SchemaNestedBlock& b : build.schema->blocks) names.push_back(b.name);
         if (build.subject.resource) names.insert(names.end(), std::begin(kMetaArguments), std::end(kMetaArguments));
-        auto built = report_certain(attribute.name.range, diag::UnknownArgument, name, shown(build.subject));
+        auto built =
+            report_against_schema(build, attribute.name.range, diag::UnknownArgument, name, shown(build.subject));
         if (build.subject.resource && is_one_of(kMetaBlocks, name)) {
           built.help(help_for_meta_block(name));
         } else {
@@ -115,11 +140,13 @@ void BodyLowering::add_attribute(BodyBuild& build, const load::Attribute& attrib
     const bool null = body_.inst(value.id).kind == OpKind::Const && body_.constant(value.id).is_null();
     if (known->computed_only()) {
       // Null is no value. In a block that may not be there providers look at it only then.
-      if (!null && (latent_ == 0 || is_something(value.id))) report_certain(value.range, diag::ReadOnlyArgument, name);
+      if (!null && (latent_ == 0 || is_something(value.id)))
+        report_against_schema(build, value.range, diag::ReadOnlyArgument, name);
       discard(value);
       return;
     }
-    if (known->required && null) report_certain(value.range, diag::MissingArgument, name, shown(build.subject));
+    if (known->required && null)
+      report_against_schema(build, value.range, diag::MissingArgument, name, shown(build.subject));
     // Where the schema takes any value there is nothing to look at, nor to name.
     if (const Type& wanted = constraint_type(*known); !wanted.is_dynamic())
       want_constraint(value, {wanted, {}}, fmt::format("`{}`", name));
@@ -140,13 +167,13 @@ const SchemaNestedBlock* BodyLowering::nested_schema(BodyBuild& build, const loa
   if (nested != nullptr && (build.body.find(type.id) == nullptr || build.schema->block(name) != nullptr)) return nested;
   *fault = true;
   if (build.schema->attribute(name) != nullptr) {
-    report_certain(type.range, diag::BlockIsArgument, name);
+    report_against_schema(build, type.range, diag::BlockIsArgument, name);
     return nullptr;
   }
   std::vector<std::string_view> names;
   for (const SchemaNestedBlock& b : build.schema->blocks) names.push_back(b.name);
   if (build.subject.resource) names.insert(names.end(), std::begin(kMetaBlocks), std::end(kMetaBlocks));
-  auto built = report_certain(type.range, diag::UnknownBlock, name, shown(build.subject));
+  auto built = report_against_schema(build, type.range, diag::UnknownBlock, name, shown(build.subject));
   build.misspelt.push_back(suggest(built, type.range, name, names));
   return nullptr;
 }
@@ -177,6 +204,8 @@ void BodyLowering::add_block(BodyBuild& build, const load::Block& block) {
       fault = true;
     }
   }
+  const llvm::SaveAndRestore<bool> unvalidated(
+      unvalidated_, unvalidated_ || (latent_ > 0 && follows_unknown_block(build, block.type.id)));
   Ref value = lower_body(block.body, schema == nullptr ? nullptr : &schema->block, {"block", block.type.id},
                          build.context, build.user);
   if (fault) return;
@@ -248,6 +277,8 @@ void BodyLowering::add_dynamic(BodyBuild& build, const load::Block& block) {
   Ref list{add(keyed ? OpKind::ForObject : OpKind::ForList, types_.any, {source}, block.header), block.header};
   RegionId region = builder_.open_region(list.id);
   const bool latent = !has_elements(source.id);
+  const llvm::SaveAndRestore<bool> unvalidated(
+      unvalidated_, unvalidated_ || ((latent || latent_ > 0) && follows_unknown_block(build, type.id)));
   latent_ += latent ? 1 : 0;
   bindings_.push_back({Binding::Kind::Iterator, iterator, list.id, step.key, step.value});
   Refs yielded;
@@ -291,7 +322,7 @@ void BodyLowering::check_repeated(const BodyBuild& build, const BlockGroup& grou
   }
 }
 
-void BodyLowering::check_missing(const BodyBuild& build) {
+void BodyLowering::check_missing(BodyBuild& build) {
   // What stands there under another name is not missing.
   auto misspelt = [&](std::string_view name) {
     return std::find(build.misspelt.begin(), build.misspelt.end(), name) != build.misspelt.end();
@@ -301,7 +332,7 @@ void BodyLowering::check_missing(const BodyBuild& build) {
     NameId id = shared_.names.find(attribute.name);
     if (id.valid() && (build.body.find(id) != nullptr || build.group_ids.count(id.index) != 0)) continue;
     if (misspelt(attribute.name)) continue;
-    report_certain(build.body.range, diag::MissingArgument, attribute.name, shown(build.subject));
+    report_against_schema(build, build.body.range, diag::MissingArgument, attribute.name, shown(build.subject));
   }
   for (const SchemaNestedBlock& nested : build.schema->blocks) {
     size_t count = 0;
@@ -319,9 +350,12 @@ void BodyLowering::check_missing(const BodyBuild& build) {
     }
     if (open || (count == 0 && misspelt(nested.name))) continue;
     if (count < nested.min_items)
-      report_certain(build.body.range, diag::BlockCount, nested.name, "at least", nested.min_items, count);
-    else if (nested.max_items != 0 && count > nested.max_items)
-      report_certain(last, diag::BlockCount, nested.name, "at most", nested.max_items, count);
+      report_against_schema(build, build.body.range, diag::BlockCount, nested.name, "at least", nested.min_items,
+                            count);
+    // Only the provider checks the maximum, and only of blocks that are generated.
+    const llvm::SaveAndRestore<bool> unvalidated(unvalidated_, latent_ > 0);
+    if (nested.max_items != 0 && count > nested.max_items)
+      report_against_schema(build, last, diag::BlockCount, nested.name, "at most", nested.max_items, count);
   }
 }
 

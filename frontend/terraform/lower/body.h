@@ -322,7 +322,10 @@ class BodyLowering {
   const SchemaNestedBlock* nested_schema(BodyBuild& build, const load::Name& type, bool* fault);
   Ref finish_body(BodyBuild& build);
   Ref finish_group(const BlockGroup& group, SourceRange range);
-  void check_missing(const BodyBuild& build);
+  void check_missing(BodyBuild& build);
+  template <class Row, class... Args>
+  Diagnostics::Builder report_against_schema(BodyBuild& build, SourceRange range, Row row, const Args&... args);
+  bool follows_unknown_block(const BodyBuild& build, NameId type) const;
   void check_repeated(const BodyBuild& build, const BlockGroup& group);
 
   // --- resources.cpp
@@ -448,6 +451,7 @@ class BodyLowering {
   unsigned latent_ = 0;     // inside the content of a dynamic block that may make no block
   unsigned guarded_ = 0;    // inside an arm, the body of a loop or splat, or an operand of `&&` or `||`
   bool in_provisioner_ = false;
+  bool unvalidated_ = false;   // inside latent content that `terraform validate` does not compare with its schema
   bool may_be_block_ = false;  // without a schema, a JSON object may be a nested block
   bool in_provider_ = false;
   TestPlace test_place_ = TestPlace::None;

@@ -106,6 +106,24 @@ class CertainErrors(Case):
         self.assertIn('in `terraform_data.a["web"]`, with `prod.tfvars`', error["summary"])
         self.project.run("plan", "-var-file=prod.tfvars", code=1)
 
+    def test_a_block_that_terraform_does_not_validate(self):
+        def request(*subjects):
+            return ('resource "tls_private_key" "k" { algorithm = "ED25519" }\nresource "tls_cert_request" "r" {\n'
+                    "private_key_pem = tls_private_key.k.private_key_pem\n" + "".join(
+                        f'dynamic "subject" {{\nfor_each = {over}\ncontent {{\n{line}\n}}\n}}\n'
+                        for over, line in subjects) + "}\n")
+
+        self.project.write({"main.tf": request(), "common.tf": COMMON})
+        self.project.run("init")
+        for fault, kind in (('colour = "a"', "unknown-argument"), ("colour {}", "unknown-block")):
+            good, bad = ("var.apps", 'country = "a"'), ("var.on ? [1] : []", fault)
+            self.assertEqual(self.severities(request(bad, good), kind, 1), {"error"})
+            self.assertEqual(self.severities(request(good, bad), "latent-fault", 0), {"warning"})
+            self.project.run("plan")
+            self.project.says("plan -var=on=true", "`colour` is not", code=1)
+            self.project.write("main.tf", request(good, ('split(",", tls_private_key.k.id)', fault)))
+            self.project.says("plan", "`colour` is not", code=1)
+
     def test_a_warning_hides_no_advice(self):
         text = "locals {\n  used = 1\n  spare = 2\n}\n" + output("var.on ? list(local.used) : []")
         self.assertEqual(self.severities(text, "unused-local", 0), {"warning"})
