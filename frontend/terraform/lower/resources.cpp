@@ -33,8 +33,8 @@ void BodyLowering::lower_providers() {
     context.each = body_.providers[i].expand;
     const ProviderSchema* known = shared_.provider_schema(body_.providers[i].address);
     const SchemaBlock* schema = known == nullptr || !known->configurable ? nullptr : &known->provider;
-    // A configuration is evaluated only if an object needs it. A default one is needed as soon as a resource is added.
-    used_provider_ = !(shared_.runs_next || provider.alias.valid()) || is_provider_used(provider);
+    // A configuration is evaluated only if an object needs it.
+    used_provider_ = is_provider_used(provider);
     const unsigned unused = used_provider_ ? 0 : 1;
     latent_ += unused;
     in_provider_ = true;

@@ -48,6 +48,7 @@ UNCERTAIN = [
     (ATTRIBUTE, resource("for_each = var.apps", "input = each.value.publik")),
     (ATTRIBUTE, output("[for app in var.apps : app.publik]")),
     (ATTRIBUTE, resource("input = { a = 1 }") + output("var.on ? terraform_data.a.output.b : 1")),
+    ("latent-fault", 'provider "tls" {\n  proxy {\n    url = var.absent\n  }\n}\n'),
     ("unknown-function", output('var.on ? list("a") : []')),
 ] + [(OUTPUT, output(value)) for value in (
     "random_password.some[*].result", "try(random_password.some[0].result, null)", "[for a in var.apps : var.secret]",
