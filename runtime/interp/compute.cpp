@@ -20,6 +20,23 @@ bool reads_files(FunctionId function) {
   return purity == Purity::Files || purity == Purity::Template;
 }
 
+// The message of a schema error that lowering has left to the run, or null. `written` is as for placeholder_block().
+const Value* deferred_schema_error(const Program& program, const ModuleBody& body, InstId written) {
+  if (body.inst(written).kind == OpKind::ForList)
+    written = body.operand(body.regions[body.inst(written).payload].yield, 0);
+  const Inst& inst = body.inst(written);
+  if (inst.kind != OpKind::Object && inst.kind != OpKind::Blocks) return nullptr;
+  for (uint32_t i = 0; i < inst.operand_count; ++i) {
+    const InstId part = body.operand(written, i);
+    if (inst.kind == OpKind::Object && program.text(body.fields(written)[i]) == kDeferredError &&
+        body.inst(part).kind == OpKind::Call && body.inst(part).payload == body.fields(written)[i].index)
+      return &body.constant(body.operand(part, 0));
+    if (inst.kind == OpKind::Blocks || body.inst(part).kind == OpKind::Blocks)
+      if (const Value* message = deferred_schema_error(program, body, part)) return message;
+  }
+  return nullptr;
+}
+
 // One block with an unknown value for each argument that is written. `written` is a body, or a `dynamic` block's loop.
 Value placeholder_block(const Program& program, const ModuleBody& body, InstId written) {
   if (body.inst(written).kind == OpKind::ForList)
@@ -207,6 +224,10 @@ Result<Value> Interpreter::Machine::build_blocks(const Operands& operands) {
       continue;
     }
     if (v.is_unknown() || v.is_null()) {
+      // The apply would find it too late, perhaps after it has destroyed the object to replace it.
+      if (!in_.options_.for_any_input && !in_.options_.partial)
+        if (const Value* message = deferred_schema_error(in_.program_, body, body.operand(operands.id, i)))
+          return fail(EvalErrorKind::Call, std::string(message->as_string()));
       marks |= v.marks();
       if ((operands.inst.flags & kPlaceholder) != 0)
         blocks.push_back(placeholder_block(in_.program_, body, body.operand(operands.id, i)));

@@ -115,7 +115,7 @@ class CertainErrors(Case):
                         for over, line in subjects) + "}\n")
 
         self.project.write({"main.tf": request(), "common.tf": COMMON})
-        self.project.run("init")
+        self.project.run("init", PRAVO_OWN_PROVIDERS="random,tls")
         for fault, kind in (('colour = "a"', "unknown-argument"), ("colour {}", "unknown-block")):
             good, bad = ("var.apps", 'country = "a"'), ("var.on ? [1] : []", fault)
             self.assertEqual(self.severities(request(bad, good), kind, 1), {"error"})
