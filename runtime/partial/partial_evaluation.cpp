@@ -80,8 +80,10 @@ class PartialEvaluation::Pass final : private ValidationSink {
       const auto name = [&] { return program_.text(shared_.modules_.body(module.parent).calls[module.call].name); };
       paths.push_back(m == 0 ? program_.addresses->root()
                              : std::make_shared<const ModulePath>(paths[module.parent]->child(name(), {})));
-      if (bodies.insert(module.body.index).second && has_remaining_blocks(program_.body(module.body)))
-        visit_module(interpreter_.detached_module(module.body, paths.back()));
+      const ModuleBody& body = program_.body(module.body);
+      if (!bodies.insert(module.body.index).second || !passes::is_own_code(body)) continue;
+      for (Diagnostic& failure : indexes_of_single_resources(program_, body)) add(std::move(failure));
+      if (has_remaining_blocks(body)) visit_module(interpreter_.detached_module(module.body, paths.back()));
     }
     return finish();
   }
@@ -139,8 +141,7 @@ class PartialEvaluation::Pass final : private ValidationSink {
 
   bool has_remaining_blocks(const ModuleBody& body) const {
     const auto remains = [&](const auto& block) { return !shared_.instantiated_.contains(&block); };
-    return passes::is_own_code(body) &&
-           (remains(body) || std::ranges::any_of(body.resources, remains) || std::ranges::any_of(body.calls, remains));
+    return remains(body) || std::ranges::any_of(body.resources, remains) || std::ranges::any_of(body.calls, remains);
   }
 
   uint32_t rows_of(ModuleInstance& module, const void* block, InstId expand) {

@@ -87,4 +87,22 @@ std::vector<Diagnostic> failing_table_lookups(Interpreter& interpreter) {
   return failures;
 }
 
+std::vector<Diagnostic> indexes_of_single_resources(const Program& program, const ModuleBody& body) {
+  std::vector<bool> guarded;
+  std::vector<Diagnostic> failures;
+  for (const InstId id : top_insts(body)) {
+    if (body.inst(id).kind != OpKind::Index) continue;
+    const ResourceInfo* resource = resource_of(body, body.operand(id, 0));
+    const TypeId key = body.inst(body.operand(id, 1)).type;
+    if (resource == nullptr || resource->expand.valid() || !key.valid() || program.type(key).kind() != TypeKind::Number)
+      continue;
+    if (guarded.empty()) guarded = guarded_instructions(program, body);
+    if (!guarded[id.index])
+      failures.push_back(make_diagnostic(
+          body.use_range(id, 1), "", diag::EvaluationFailed,
+          fmt::format("`{}` has no `count`, so it cannot be indexed", resource_address(program, *resource))));
+  }
+  return failures;
+}
+
 }  // namespace pravo::runtime

@@ -1,5 +1,4 @@
-// Finds `local.settings[terraform.workspace].szie`: an attribute that no entry of a known table has, so that the
-// lookup fails whatever its unknown key is.
+// Finds lookups that fail whatever their unknown key is, outside conditionals, loops, `try` and `can`.
 #pragma once
 
 #include <vector>
@@ -8,7 +7,10 @@
 
 namespace pravo::runtime {
 
-// In the root module, outside conditionals, loops, `try` and `can`.
+// `local.settings[terraform.workspace].szie` in the root module: an attribute that no entry of a known table has.
 std::vector<Diagnostic> failing_table_lookups(Interpreter& interpreter);
+
+// `aws_vpc.main[count.index]`, where that resource has no `count`.
+std::vector<Diagnostic> indexes_of_single_resources(const Program& program, const ModuleBody& body);
 
 }  // namespace pravo::runtime

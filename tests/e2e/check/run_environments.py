@@ -87,6 +87,13 @@ class Instances(Checked):
                     "t.tpl": "${a}"})
         self.finds("plan-would-fail", "in any instance of `terraform_data.a`")
 
+    def test_an_index_of_a_single_resource(self):
+        for count, text in (("var.n", "`terraform_data.b` has no `count`"), ("1", "in `terraform_data.a[0]`")):
+            self.write("main.tf", 'variable "n" {}\n' + data(name="b") + data(
+                f"count = {count}", "input = terraform_data.b[count.index].id"))
+            self.finds("plan-would-fail", text)
+            self.pravoc("plan", "-var=n=1", code=1)
+
     def test_a_file_may_yet_be_built(self):
         self.write("main.tf", data("count = 1", 'input = filemd5("${count.index}.zip")'))
         self.finds("missing-file", "in `terraform_data.a[0]`")

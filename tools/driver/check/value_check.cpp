@@ -109,7 +109,7 @@ class ValueFindings {
   static std::string circumstances(const Entry& entry) {
     const std::string& address = entry.failure.address;
     if (entry.values.empty())
-      return address.empty() ? "with any values" : fmt::format("in any instance of `{}`", address);
+      return address.empty() ? "whenever it is evaluated" : fmt::format("in any instance of `{}`", address);
     const bool is_named = address.empty() || entry.failure.message.find('`' + address + '`') != std::string::npos;
     std::string text =
         fmt::format("{}with {}", is_named ? "" : fmt::format("in `{}`, ", address), entry.values.front());
