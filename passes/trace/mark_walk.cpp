@@ -102,7 +102,8 @@ void MarkWalk::source(std::string name, SourceRange range, std::string what, boo
   found.variable = body().inst(current_.inst).kind == OpKind::Variable;
   found.output = body().inst(current_.inst).kind == OpKind::ModuleOut;
   found.possible = possible;
-  found.trace = trace(index_, range, std::move(what));
+  // Nothing shows these, and in a chain of resources each has one for every resource before it.
+  if (!read_back) found.trace = trace(index_, range, std::move(what));
   found_.push_back(std::move(found));
 }
 
