@@ -54,7 +54,10 @@ class Trace {
   size_t count_in(uintptr_t base, size_t size) const {
     const auto own = reinterpret_cast<uintptr_t>(buffer_.data());
     size_t found = 0;
-    for (size_t i = 0; i + masked_.size() <= size; ++i) {
+    const std::string_view read(buffer_.data(), size);
+    const auto first = static_cast<char>(masked_[0] ^ kMask);
+    for (size_t i = read.find(first); i != std::string_view::npos && i + masked_.size() <= size;
+         i = read.find(first, i + 1)) {
       size_t same = 0;
       while (same < masked_.size() && static_cast<char>(buffer_[i + same] ^ kMask) == masked_[same]) ++same;
       const bool is_own = base + i >= own && base + i < own + buffer_.size();
