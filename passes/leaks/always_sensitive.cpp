@@ -27,10 +27,23 @@ std::optional<AlwaysSensitive::Step> AlwaysSensitive::Question::take_step() {
   return step;
 }
 
-AlwaysSensitive::AlwaysSensitive(const Program& program, const ModuleIndex& modules, SchemaSource* schemas)
-    : program_(program), modules_(modules), schemas_(schemas), has_instance_(program.bodies.size()) {
+AlwaysSensitive::AlwaysSensitive(const Program& program, const ModuleIndex& modules, SchemaSource* schemas,
+                                 const std::map<NameId, Value>* inputs)
+    : program_(program),
+      modules_(modules),
+      schemas_(schemas),
+      constants_(program.bodies.size()),
+      has_instance_(program.bodies.size()) {
   for (const ModuleId module : llvm::reverse(modules.bottom_up)) {
-    if (program.body(module).root) has_instance_[module.index] = true;
+    const bool is_root = program.body(module).root;
+    if (is_root) has_instance_[module.index] = true;
+    constants_[module.index] = std::make_shared<ModuleConstants>(program, module, budget_, is_root ? inputs : nullptr);
+    if (modules[module].callers.size() == 1) {
+      const auto& [caller, row] = modules[module].callers.front();
+      if (const ModuleCallInfo& only = program.body(caller).calls[row.index];
+          !only.expand.valid() && constants_[caller.index] != nullptr)
+        constants_[module.index] = std::make_shared<ModuleConstants>(constants_[caller.index], only);
+    }
     for (const ModuleCallInfo& call : program.body(module).calls)
       if (call.target.valid() && has_instance(module, call.expand)) has_instance_[call.target.index] = true;
   }
@@ -50,8 +63,8 @@ bool AlwaysSensitive::proves(ModuleId module, InstId value, bool anywhere) {
 Value AlwaysSensitive::constant(ModuleId module, InstId id) {
   const ModuleBody& body = program_.body(module);
   if (body.inst(id).kind == OpKind::Const) return body.constant(id);
-  if (body.inst(id).domain.valid()) return Value::unknown();
-  const auto& outcome = constants_.try_emplace(module, program_, module, budget_).first->second.evaluate(id);
+  if (body.inst(id).domain.valid() || constants_[module.index] == nullptr) return Value::unknown();
+  const auto& outcome = constants_[module.index]->evaluate(id);
   return outcome.failed() ? Value::unknown() : outcome.value.without_marks();
 }
 

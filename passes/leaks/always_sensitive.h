@@ -3,6 +3,7 @@
 
 #include <cstdint>
 #include <map>
+#include <memory>
 #include <optional>
 #include <string>
 #include <vector>
@@ -16,8 +17,9 @@ namespace pravo::passes {
 // A bounded backward search for one unconditional path from a source.
 class AlwaysSensitive {
  public:
-  // `schemas` may be null.
-  AlwaysSensitive(const Program& program, const ModuleIndex& modules, SchemaSource* schemas);
+  // `inputs` limits the proof to the runs with these root variables. Both pointers may be null.
+  AlwaysSensitive(const Program& program, const ModuleIndex& modules, SchemaSource* schemas,
+                  const std::map<NameId, Value>* inputs);
 
   // `anywhere`: a sensitive part is enough. In a called module, one call that always has an instance is enough.
   bool proves(ModuleId module, InstId value, bool anywhere);
@@ -69,8 +71,8 @@ class AlwaysSensitive {
   const ModuleIndex& modules_;
   SchemaSource* schemas_;
   ConstantBudget budget_{100'000};
-  std::map<ModuleId, ModuleConstants> constants_;
-  std::vector<bool> has_instance_;  // by module
+  std::vector<std::shared_ptr<ModuleConstants>> constants_;  // by module
+  std::vector<bool> has_instance_;                           // by module
   unsigned steps_left_ = 0;
   unsigned depth_ = 0;
 };

@@ -59,8 +59,8 @@ void drop_evaluated_attributes(const ModuleBody& body, ModuleId module, AlwaysSe
 
 }  // namespace
 
-std::vector<Diagnostic> uncertain_errors(const Program& program, SchemaSource* schemas,
-                                         std::vector<Diagnostic> errors) {
+std::vector<Diagnostic> uncertain_errors(const Program& program, SchemaSource* schemas, std::vector<Diagnostic> errors,
+                                         const std::map<NameId, Value>* inputs) {
   // The passes report the other kinds only for code that every run evaluates.
   std::erase_if(errors, [](const Diagnostic& d) {
     return !d.kind.has(diag::kSensitiveLeak) && d.kind != diag::NoAttributes.kind &&
@@ -79,7 +79,7 @@ std::vector<Diagnostic> uncertain_errors(const Program& program, SchemaSource* s
     if (d.range.valid() && files.contains(d.range.file)) places_of(d).insert(doubted_place(d.range));
 
   const ModuleIndex modules = index_modules(program);
-  AlwaysSensitive always(program, modules, schemas);
+  AlwaysSensitive always(program, modules, schemas, inputs);
   for (const ModuleId module : modules.bottom_up) {
     if (!exposures.empty()) drop_proved_exposures(program.body(module), module, always, exposures);
     if (!attributes.empty()) drop_evaluated_attributes(program.body(module), module, always, attributes);

@@ -107,6 +107,15 @@ class CertainErrors(Case):
         self.assertIn('in `terraform_data.a["web"]`, with `prod.tfvars`', error["summary"])
         self.project.run("plan", "-var-file=prod.tfvars", code=1)
 
+    def test_values_that_leak_make_it_an_error(self):
+        keys = resource('for_each = toset([[var.secret, "b"][var.on ? 0 : 1]])')
+        unset = 'variable "unset" { sensitive = true }\n' + output("[for k in var.on ? [1] : [] : var.unset]")
+        for kind, text in ((OUTPUT, output("one(random_password.some[*].result)")), (FOR_EACH, keys), (OUTPUT, unset)):
+            with self.subTest(text=text):
+                self.assertEqual(self.severities(text, kind, 0), {"warning"})
+                self.project.says("check -compact -var=on=true", f"with `-var`) [{kind}]", code=1)
+                self.project.says("plan -var=on=true", "sensitive", code=1, TF_VAR_unset="a")
+
     def test_a_block_that_terraform_does_not_validate(self):
         def request(*subjects):
             return ('resource "tls_private_key" "k" { algorithm = "ED25519" }\nresource "tls_cert_request" "r" {\n'

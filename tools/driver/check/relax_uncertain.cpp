@@ -10,6 +10,7 @@
 #include "passes/leaks/uncertain_errors.h"
 #include "runtime/partial/partial_evaluation.h"
 #include "runtime/validate.h"
+#include "tools/driver/check/value_sets.h"
 #include "tools/driver/compile/assumed_schemas.h"
 #include "tools/driver/compile/error_ranges.h"
 
@@ -100,9 +101,27 @@ void relax_in_test_modules(Compilation& c, std::vector<Diagnostic>& settled) {
 }  // namespace
 
 bool depends_on_values(const Diagnostic& d) {
-  // Unknown values spread marks, so evaluation proves no other leak.
-  return (!d.kind.has(diag::kSensitiveLeak) || d.kind == diag::SensitiveInOutput.kind) &&
+  return d.kind != diag::SensitiveInDynamicBlock.kind &&
          std::ranges::count(d.notes, why_uncertain(d.kind), &DiagnosticNote::message) > 0;
+}
+
+std::vector<size_t> leaks_with_inputs(const Compilation& c, const std::string& directory,
+                                      std::map<NameId, Value> inputs) {
+  std::vector<size_t> indexes;
+  std::vector<Diagnostic> leaks;
+  for (size_t i = 0; i < c.diags.all().size(); ++i)
+    if (const Diagnostic& d = c.diags.all()[i]; d.kind.has(diag::kSensitiveLeak) && depends_on_values(d)) {
+      indexes.push_back(i);
+      leaks.push_back(d);
+    }
+  if (leaks.empty()) return {};
+  const ModuleBody& root = c.program->body(ModuleId(0));
+  for (const VariableInfo& variable : root.variables)
+    if (const Value* fallback = declared_default(root, variable)) inputs.try_emplace(variable.name, *fallback);
+  const std::unique_ptr<SchemaSource> schemas = with_builtin_schemas(*c.schemas, c, directory);
+  const DiagnosticSet unproved(passes::uncertain_errors(*c.program, schemas.get(), std::move(leaks), &inputs));
+  std::erase_if(indexes, [&](size_t i) { return unproved.contains(c.diags.all()[i]); });
+  return indexes;
 }
 
 void relax_dormant_errors(Compilation& c) {

@@ -56,10 +56,15 @@ class ValueFindings {
   void confirm(const Diagnostic& failure, const std::string& values) {
     for (const size_t i : relaxed_) {
       const Diagnostic& d = c_.diags.all()[i];
+      // Unknown values spread marks, so that other failures prove no leak.
       if (is_same_place(d.range, failure.range) &&
           d.kind.has(diag::kSensitiveLeak) == (failure.kind == diag::SensitiveOutputValue.kind))
-        confirmed_.try_emplace(i, Entry{d.kind, failure, {}}).first->second.add(values);
+        confirm(i, failure, values);
     }
+  }
+
+  void confirm(size_t relaxed, const Diagnostic& failure, const std::string& values) {
+    confirmed_.try_emplace(relaxed, Entry{failure.kind, failure, {}}).first->second.add(values);
   }
 
   void report() {
@@ -168,9 +173,11 @@ class ValueCheck {
     };
     const PartialEvaluation::Outcome outcome = evaluation_.with_values(std::move(inputs), set.workspace, visit);
     take(outcome, set.description);
-    if (set.complete)
-      for (const Diagnostic& d : outcome.failures.all()) findings_.confirm(d, set.description);
     for (const Diagnostic& d : duplicates.all()) findings_.add(diag::SameUniqueName.kind, d, set.description);
+    if (!set.complete) return;
+    for (const Diagnostic& d : outcome.failures.all()) findings_.confirm(d, set.description);
+    for (const size_t i : leaks_with_inputs(c_, root_.directory, set.values))
+      findings_.confirm(i, c_.diags.all()[i], set.description);
   }
 
   void finish() {

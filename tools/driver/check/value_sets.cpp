@@ -29,12 +29,6 @@ std::vector<EnvironmentSetting> listed_environments(Compilation& c) {
   return {};
 }
 
-const Value* declared_default(const ModuleBody& root, const VariableInfo& variable) {
-  if ((root.inst(variable.inst).flags & kHasDefault) == 0) return nullptr;
-  const InstId given = root.operand(variable.inst, 0);
-  return root.inst(given).kind == OpKind::Const ? &root.constant(given) : nullptr;
-}
-
 bool is_empty_default(const Value& value) {
   return value.is_null() || (value.kind() == ValueKind::String && value.as_string().empty()) ||
          (value.is_compound() && std::ranges::all_of(value.elements(), is_empty_default));
@@ -106,6 +100,12 @@ void report_lacking_values(Compilation& c, const std::vector<EnvironmentInputs>&
 
 }  // namespace
 
+const Value* declared_default(const ModuleBody& root, const VariableInfo& variable) {
+  if ((root.inst(variable.inst).flags & kHasDefault) == 0) return nullptr;
+  const InstId given = root.operand(variable.inst, 0);
+  return root.inst(given).kind == OpKind::Const ? &root.constant(given) : nullptr;
+}
+
 std::vector<ValueSet> read_value_sets(Compilation& c, const RootOptions& options, bool library) {
   std::vector<EnvironmentSetting> environments = listed_environments(c);
   if (c.is_specification())
@@ -118,7 +118,9 @@ std::vector<ValueSet> read_value_sets(Compilation& c, const RootOptions& options
   if (environments.empty() || has_file) {
     const ModuleBody& root = c.program->body(ModuleId(0));
     const bool lacks_value = std::ranges::any_of(root.variables, [&](const VariableInfo& variable) {
-      return declared_default(root, variable) == nullptr && !c.inputs.contains(variable.name);
+      // A secret comes from the environment, and does not suggest that another file follows.
+      return declared_default(root, variable) == nullptr && !any(root.inst(variable.inst).marks) &&
+             !c.inputs.contains(variable.name);
     });
     const bool others_follow = !has_file && (library || lacks_value || !c.unit_directories.empty());
     std::string description = c.tags.empty() ? describe_inputs(c) : fmt::format("`-t {}`", fmt::join(c.tags, " -t "));

@@ -15,6 +15,9 @@ struct ValueSet {
   bool complete = true;            // false: a run gets further values from elsewhere
 };
 
+// Null if it has none.
+const Value* declared_default(const ModuleBody& root, const VariableInfo& variable);
+
 // After check_preflight(), which loads `pravoc.hcl`. An environment whose files have errors is reported and left out.
 std::vector<ValueSet> read_value_sets(Compilation& compilation, const RootOptions& options, bool library);
 
