@@ -15,6 +15,38 @@ namespace {
 constexpr unsigned kLongestLookup = 16;
 constexpr size_t kLargestTable = 100;
 
+// By InstId: whether it is a part of one of these expressions.
+std::vector<bool> parts_of(const ModuleBody& body, std::vector<InstId> todo) {
+  std::vector<bool> found(body.insts.size());
+  while (!todo.empty()) {
+    const InstId id = todo.back();
+    todo.pop_back();
+    const OpKind kind = body.inst(id).kind;
+    const bool is_named =
+        kind == OpKind::Local || op_info(kind).payload == PayloadKind::Resource || kind == OpKind::ModuleOut;
+    if (found[id.index] || is_named) continue;
+    found[id.index] = true;
+    for (const uint32_t operand : body.operand_indexes(id)) todo.emplace_back(operand);
+  }
+  return found;
+}
+
+// By InstId: whether the root certainly evaluates it. An expression of a repeated block may be over no domain.
+std::vector<bool> evaluated_instructions(Interpreter& interpreter) {
+  const ModuleBody& body = interpreter.root().body();
+  std::vector<InstId> expressions;
+  for (const InstId id : top_insts(body)) {
+    const Inst& inst = body.inst(id);
+    if (inst.kind != OpKind::Local && inst.kind != OpKind::Output && inst.kind != OpKind::ModuleArg &&
+        inst.kind != OpKind::Resource && inst.kind != OpKind::Data && !is_expand(inst.kind))
+      continue;
+    Evaluated ignored;
+    const Domain* domain = interpreter.expand(interpreter.root(), inst.domain, ignored);
+    if (domain != nullptr && domain->rows > 0) expressions.push_back(body.operand(id, 0));
+  }
+  return parts_of(body, std::move(expressions));
+}
+
 // By InstId: whether `try`, `can`, `&&` or `||` may hide its failure.
 std::vector<bool> guarded_instructions(const Program& program, const ModuleBody& body) {
   std::vector<InstId> todo;
@@ -27,17 +59,7 @@ std::vector<bool> guarded_instructions(const Program& program, const ModuleBody&
     if (function.ends_with("try") || function.ends_with("can") || is(BinaryOp::And) || is(BinaryOp::Or))
       todo.push_back(id);
   }
-  std::vector<bool> guarded(body.insts.size());
-  while (!todo.empty()) {
-    const InstId id = todo.back();
-    todo.pop_back();
-    const OpKind kind = body.inst(id).kind;
-    const bool is_named = kind == OpKind::Local || op_info(kind).payload == PayloadKind::Resource;
-    if (guarded[id.index] || is_named) continue;
-    guarded[id.index] = true;
-    for (const uint32_t operand : body.operand_indexes(id)) todo.emplace_back(operand);
-  }
-  return guarded;
+  return parts_of(body, std::move(todo));
 }
 
 std::vector<Value> attributes_of_entries(const std::vector<Value>& entries, std::string_view name) {
@@ -71,6 +93,7 @@ std::vector<Diagnostic> failing_table_lookups(Interpreter& interpreter) {
   const Program& program = interpreter.program();
   const ModuleBody& body = interpreter.root().body();
   std::vector<bool> guarded;
+  std::vector<bool> evaluated;
   std::vector<Diagnostic> failures;
   for (const InstId id : top_insts(body)) {
     if (body.inst(id).kind != OpKind::Attr) continue;
@@ -80,7 +103,8 @@ std::vector<Diagnostic> failing_table_lookups(Interpreter& interpreter) {
         std::ranges::any_of(entries, [&](const Value& entry) { return attribute(entry, name).ok(); }))
       continue;
     if (guarded.empty()) guarded = guarded_instructions(program, body);
-    if (!guarded[id.index])
+    if (evaluated.empty()) evaluated = evaluated_instructions(interpreter);
+    if (evaluated[id.index] && !guarded[id.index])
       failures.push_back(make_diagnostic(body.range(id), "", diag::EvaluationFailed,
                                          fmt::format("no entry of the table has an attribute `{}`", name)));
   }

@@ -49,6 +49,8 @@ UNCERTAIN = [
     (ATTRIBUTE, output("[for app in var.apps : app.publik]")),
     (ATTRIBUTE, resource("input = { a = 1 }") + output("var.on ? terraform_data.a.output.b : 1")),
     ("latent-fault", 'provider "tls" {\n  proxy {\n    url = var.absent\n  }\n}\n'),
+    (ATTRIBUTE, "locals { t = { default = { a = 1 }, prod = { a = 2 } } }\n" + resource(
+        "count = can(local.t[terraform.workspace].b) ? 1 : 0", "input = local.t[terraform.workspace].b")),
     ("unknown-function", output('var.on ? list("a") : []')),
 ] + [(OUTPUT, output(value)) for value in (
     "random_password.some[*].result", "try(random_password.some[0].result, null)", "[for a in var.apps : var.secret]",
