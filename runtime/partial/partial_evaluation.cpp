@@ -1,10 +1,14 @@
 #include "runtime/partial/partial_evaluation.h"
 
 #include <algorithm>
+#include <map>
 #include <set>
 #include <tuple>
 
+#include <llvm/ADT/STLExtras.h>
+
 #include "ir/base/isolation.h"
+#include "ir/diagnostics/load.h"
 #include "ir/diagnostics/passes.h"
 #include "ir/diagnostics/runtime.h"
 #include "ir/program/walk.h"
@@ -65,6 +69,9 @@ class PartialEvaluation::Pass final : private ValidationSink {
   }
 
   Outcome over_instances() {
+    for (const ImportInfo& import : program_.body(ModuleId(0)).imports)
+      if (const auto target = InstanceAddress::parse(import.to); target && !import.for_each.valid())
+        imports_.emplace(target->resource, std::pair(target->key, &import));
     // Evaluation adds modules, each after its caller.
     for (uint32_t m = 0; m < interpreter_.module_count() && has_budget(); ++m) visit_module(interpreter_.module(m));
     for (uint32_t m = 0; m < interpreter_.module_count(); ++m) visit_providers(interpreter_.module(m));
@@ -169,6 +176,10 @@ class PartialEvaluation::Pass final : private ValidationSink {
     for (uint32_t r = 0; r < body.resources.size(); ++r) visit_resource(module, r);
     if (!has_values) return;
     for (const OutputInfo& output : body.outputs) visit_output(module, output);
+    for (const InstId id : top_insts(body))
+      if (const Inst& inst = body.inst(id);
+          inst.kind == OpKind::Condition && static_cast<ConditionKind>(inst.flags) == ConditionKind::Assert)
+        holds(module, interpreter_.evaluate(module, body.operand(id, 0)));
     for (const ImportInfo& import : body.imports)
       if (import.id.valid()) visit_rows(module, &import, body.inst(import.id).domain, import.id);
   }
@@ -219,10 +230,11 @@ class PartialEvaluation::Pass final : private ValidationSink {
     // A plan need not evaluate these, or goes on if they fail.
     if (info.mode == ResourceMode::Action || info.mode == ResourceMode::List || info.in_check) return;
     const uint32_t rows = rows_of(module, &info, info.expand);
-    if (rows == 0) return;
-    EvaluatedInstance instance{&body, &info, {}, {}, provider_of(module, index)};
+    if (rows == 0 && imports_.empty()) return;
+    EvaluatedInstance instance{&body, &info, {}, {}, rows == 0 ? passes::kNoConfig : provider_of(module, index)};
     instance.address.resource = {module.path, info.mode, std::string(program_.text(info.type)),
                                  std::string(program_.text(info.name))};
+    visit_imports(module, info, instance.address.resource);
     const auto address = [&] { return instance.address.to_string(); };
     const SchemaBlock* schema = passes::find_schema(program_, info, shared_.schemas_);
     for (uint32_t row = 0; row < rows && has_budget(); ++row) {
@@ -230,9 +242,30 @@ class PartialEvaluation::Pass final : private ValidationSink {
       if (!info.conditions.empty() && !meets(module, row, info.conditions, address, address())) continue;
       Evaluated config = interpreter_.evaluate(module, body.operand(info.inst, 0), row);
       if (config.failed()) report(module, config.fault, address());
+      for (const InstId trigger : info.replace_triggered_by) visit_trigger(module, trigger, row, address());
       instance.config = std::move(config.value);
       if (config.ready() && has_budget() && (schema == nullptr || fits(module, *schema, instance)) && visit_)
         visit_(instance);
+    }
+  }
+
+  // Only the instance must exist: a trigger does not evaluate its attributes.
+  void visit_trigger(ModuleInstance& module, InstId id, uint32_t row, const std::string& instance) {
+    const ModuleBody& body = module.body();
+    id = body.operand(id, 0);
+    while (body.inst(id).kind == OpKind::Attr || body.inst(id).kind == OpKind::Index) id = body.operand(id, 0);
+    if (body.inst(id).kind != OpKind::At) return;
+    if (const Evaluated value = interpreter_.evaluate(module, id, row); value.failed())
+      report(module, value.fault, instance);
+  }
+
+  void visit_imports(ModuleInstance& module, const ResourceInfo& info, const ResourceAddress& resource) {
+    for (const auto& [target, import] : llvm::make_second_range(llvm::make_range(imports_.equal_range(resource)))) {
+      Evaluated ignored;
+      const Domain* domain = interpreter_.expand(module, info.expand, ignored);
+      if (info.expand.valid() && !is_enabled_switch(module.body(), info.expand) && domain != nullptr && !domain->open &&
+          domain->find(target) == kNoIndex)
+        add(make_diagnostic(import->range, "", diag::ImportTargetMissing, import->to));
     }
   }
 
@@ -335,7 +368,8 @@ class PartialEvaluation::Pass final : private ValidationSink {
   const EvalHost::Budget budget_;
   UnknownObjects objects_;
   Interpreter interpreter_;
-  std::set<std::pair<uint32_t, uint32_t>> used_providers_;  // static module and instruction
+  std::set<std::pair<uint32_t, uint32_t>> used_providers_;                             // static module and instruction
+  std::multimap<ResourceAddress, std::pair<InstanceKey, const ImportInfo*>> imports_;  // with constant targets
   std::set<Place> missing_files_;
   std::set<Place> reported_;
   Outcome outcome_;

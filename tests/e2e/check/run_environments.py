@@ -14,6 +14,7 @@ DISABLED = """variable "on" { type = bool }
 resource "terraform_data" "a" { count = var.on ? 1 : 0 }
 output "o" { value = terraform_data.a[0].id }
 """
+NONE = 'variable "n" { default = 0 }\nresource "terraform_data" "a" { count = var.n }\n'
 CANARY = "canary-8d1f0c"
 
 
@@ -53,6 +54,11 @@ class Instances(Checked):
         "with the default values": {
             "main.tf": 'variable "on" { default = true }\n' + data(
                 "count = var.on ? 1 : 0", 'input = templatefile("t.tpl", { a = 1 })'), "t.tpl": "${a} ${b}"},
+        "`[0]` (in `terraform_data.b`": {"main.tf": NONE + data(
+            block("lifecycle", "replace_triggered_by = [terraform_data.a[0].id]"), name="b")},
+        "import target": {"main.tf": NONE + block("import", "to = terraform_data.a[0]", 'id = "x"')},
+        "no instance `[1]`": {"main.tf": NONE + block('check "c"', block(
+            "assert", 'condition = terraform_data.a[1].id != ""', 'error_message = "no"'))},
         "Too large": {
             "main.tf": block('module "m"', 'source = "./m"', "count = 3", "n = count.index"),
             "m/main.tf": block('variable "n"', block("validation", "condition = var.n < 2",
