@@ -149,6 +149,11 @@ class Validation {
 
   bool run(std::span<const EvaluatedInstance> instances) {
     for (const EvaluatedInstance& one : instances) {
+      if (const ProviderInfo* block = one.provider_block) {
+        add_provider(block->address, fmt::format("provider[\"{}\"]", block->address), *one.body, block->inst,
+                     [&] { return one.config; });
+        continue;
+      }
       const ResourceInfo& info = *one.info;
       provider::Provider* provider = this->provider(info.provider_address, info.range);
       const Schema* schema = provider == nullptr ? nullptr : resource_schema(providers_, program_, info);
@@ -306,19 +311,24 @@ class Validation {
   }
 
   void add_provider(const ProviderConfig& config) {
-    // One that says nothing has nothing to be refused.
     if (!config.inst.valid()) return;
     const ModuleBody& body = modules_.body(config.module);
-    const InstId written = body.operand(config.inst, 0);
+    add_provider(config.address, config.name, body, config.inst,
+                 [&] { return value(instance_of(config.module), body.operand(config.inst, 0)); });
+  }
+
+  void add_provider(const std::string& address, const std::string& name, const ModuleBody& body, InstId inst,
+                    llvm::function_ref<std::optional<Value>()> evaluate) {
+    const InstId written = body.operand(inst, 0);
+    // One that says nothing has nothing to be refused.
     if (body.inst(written).operand_count == 0) return;
-    provider::Provider* provider = this->provider(config.address, body.range(config.inst));
+    provider::Provider* provider = this->provider(address, body.range(inst));
     if (provider == nullptr || !provider->schema().configurable) return;
-    std::optional<Value> value = this->value(instance_of(config.module), written);
+    const std::optional<Value> value = evaluate();
     if (!value) return;
     Question question;
-    question.address = config.name;
-    add_question(std::move(question), *provider, provider->schema().provider, *value, body, written,
-                 body.range(config.inst));
+    question.address = name;
+    add_question(std::move(question), *provider, provider->schema().provider, *value, body, written, body.range(inst));
   }
 
   void add_question(Question question, provider::Provider& provider, const SchemaBlock& schema, const Value& config,

@@ -1,4 +1,4 @@
-// The configuration of a resource instance, as far as it is known without a plan.
+// The configuration of a resource instance or a provider, as far as it is known without a plan.
 #pragma once
 
 #include "passes/analysis/provider_configs.h"
@@ -12,6 +12,7 @@ struct EvaluatedInstance {
   Value config;  // as it is written, with marks
   // kNoConfig if it is one of several instances of a provider, or if this stands for any instance of its block.
   passes::ConfigIndex provider = passes::kNoConfig;
+  const ProviderInfo* provider_block = nullptr;  // instead of `info` and `address`
 };
 
 }  // namespace pravo::runtime

@@ -196,9 +196,15 @@ class PartialEvaluation::Pass final : private ValidationSink {
 
   // A plan evaluates only the providers that an instance uses.
   void visit_providers(ModuleInstance& module) {
-    for (const ProviderInfo& provider : module.body().providers)
-      if (used_providers_.contains({module.static_module, provider.inst.index}))
-        visit_rows(module, &provider, provider.expand, module.body().operand(provider.inst, 0));
+    const ModuleBody& body = module.body();
+    for (const ProviderInfo& provider : body.providers) {
+      if (!used_providers_.contains({module.static_module, provider.inst.index})) continue;
+      const uint32_t rows = rows_of(module, &provider, provider.expand);
+      for (uint32_t row = 0; row < rows; ++row)
+        if (const Evaluated config = interpreter_.evaluate(module, body.operand(provider.inst, 0), row);
+            holds(module, config) && visit_)
+          visit_({&body, nullptr, {}, config.value, passes::kNoConfig, &provider});
+    }
   }
 
   void visit_rows(ModuleInstance& module, const void* block, InstId expand, InstId value) {

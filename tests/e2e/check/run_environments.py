@@ -185,6 +185,14 @@ class Providers(Checked):
         self.terraform("validate", cwd="live")
         self.terraform("plan", "-var-file=env/prod.tfvars", cwd="live", code=1)
 
+    def test_a_provider_block(self):
+        self.environment |= peers.environment("tls")
+        self.write("main.tf", block('provider "tls"', block("proxy", 'username = "a"')) +
+                   'resource "tls_private_key" "a" { algorithm = "RSA" }')
+        self.pravoc("init")
+        self.finds("provider-rejects", "Invalid Attribute Combination", "-providers")
+        self.terraform("plan", code=1)
+
     def test_a_rejected_secret_is_redacted(self):
         self.environment |= peers.environment("tls")
         self.write("main.tf", 'variable "s" { sensitive = true }\nresource "tls_private_key" "a" { algorithm = var.s }')

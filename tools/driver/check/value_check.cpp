@@ -168,7 +168,7 @@ class ValueCheck {
     Diagnostics duplicates;
     const auto claim = preflight::duplicate_reporter(rules, *c_.program, c_.refactorings, root_.schemas, duplicates);
     const auto visit = [&](const runtime::EvaluatedInstance& instance) {
-      if (claim) claim(instance);
+      if (claim && instance.info != nullptr) claim(instance);
       keep_for_provider(instance);
     };
     const PartialEvaluation::Outcome outcome = evaluation_.with_values(std::move(inputs), set.workspace, visit);
