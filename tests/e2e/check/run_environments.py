@@ -153,6 +153,12 @@ class Environments(Checked):
         self.write("pravoc.hcl", block("check", block('environment "live"', 'workspace = "prod"')))
         self.finds("plan-would-fail", "environment `live`")
 
+    def test_a_placeholder_that_all_override(self):
+        self.write({"main.tf": DISABLED, "terraform.tfvars": 'on = "TODO"'} | environments(a="on = true"))
+        self.assertEqual(self.findings(), [])
+        self.write(environments(a="on = true", b="", c=""))
+        self.finds("invalid-variable-value", "`var.on`", code=1)
+
     def test_a_value_that_one_lacks(self):
         self.write({"main.tf": DISABLED} | environments(dev="on = true", prod=""))
         self.finds("environment-lacks-value", "`prod` has no value for `var.on`")

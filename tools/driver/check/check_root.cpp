@@ -14,6 +14,7 @@
 #include "tools/driver/check/test_names.h"
 #include "tools/driver/check/uninstalled_modules.h"
 #include "tools/driver/check/value_check.h"
+#include "tools/driver/check/value_sets.h"
 #include "tools/driver/compile/preflight.h"
 
 namespace pravo::driver {
@@ -99,7 +100,8 @@ void check_loaded_root(CheckedRoot& root, const RootOptions& options) {
   Compilation& compilation = *root.compilation;
   if (options.ask_providers) add_installed_providers(root);
   if (compilation.is_specification()) return check_specification(root, options);
-  const CompileOptions compile_options = root_compile_options(options, root);
+  CompileOptions compile_options = root_compile_options(options, root);
+  compile_options.read_variables = !has_only_environments(options);
   // These two read syntax, which the compilation releases.
   if (is_readable_terraform(compilation)) {
     check_conventions(compilation);
@@ -109,6 +111,9 @@ void check_loaded_root(CheckedRoot& root, const RootOptions& options) {
     root.terragrunt.excuse_errors(compilation);
     relax_dormant_errors(compilation);
   });
+  // Each environment reports the faults of the values that it does not override.
+  if (Diagnostics ignored; !compile_options.read_variables && compilation.program)
+    compilation.inputs = compilation.configuration->read_inputs(options.variables, nullptr, ignored);
   if (root.library) relax_root_errors(compilation, options.as_module);
   relax_uncertain_errors(compilation, options.directory);
   relax_encrypted_files(compilation.diags);

@@ -106,6 +106,18 @@ const Value* declared_default(const ModuleBody& root, const VariableInfo& variab
   return root.inst(given).kind == OpKind::Const ? &root.constant(given) : nullptr;
 }
 
+bool has_only_environments(const RootOptions& options) {
+  if (std::ranges::any_of(options.variables, &frontend::VarArgument::is_file)) return false;
+  load::FileText file =
+      load::read_file(options.environment.resolve(load::join_path(options.directory, settings::kSettingsFileName)));
+  if (!file.error.empty()) return false;
+  SourceManager sources;
+  Names names;
+  Diagnostics reported_later;
+  const FileId id = sources.add(std::string(settings::kSettingsFileName), std::move(file.text));
+  return !settings::read_check_settings(sources, id, names, reported_later, reported_later).environments.empty();
+}
+
 std::vector<ValueSet> read_value_sets(Compilation& c, const RootOptions& options, bool library) {
   std::vector<EnvironmentSetting> environments = listed_environments(c);
   if (c.is_specification())

@@ -18,6 +18,9 @@ struct ValueSet {
 // Null if it has none.
 const Value* declared_default(const ModuleBody& root, const VariableInfo& variable);
 
+// Whether the automatic variable files count only as a part of the listed environments.
+bool has_only_environments(const RootOptions& options);
+
 // After check_preflight(), which loads `pravoc.hcl`. An environment whose files have errors is reported and left out.
 std::vector<ValueSet> read_value_sets(Compilation& compilation, const RootOptions& options, bool library);
 
