@@ -1,6 +1,7 @@
 #!/usr/bin/env python3
 # ctest-labels: core terraform
 """`check` evaluates instances with each set of values, and with -providers lets the providers validate them."""
+import itertools
 import json
 import os
 import pathlib
@@ -122,6 +123,20 @@ class Instances(Checked):
         loops = "[for a in range(999) : length([for b in range(999) : length([for c in range(999) : a + b + c])])]"
         self.write("main.tf", data("count = 2", f"input = [count.index, {loops}]"))
         self.finds("evaluation-incomplete", "budget", "-strict")
+
+    def test_no_message_has_what_is_named_like_a_secret(self):
+        secret = "hunter2Xk29fjQ"
+        sources = {"var.db_password": "variable db_password {}", "var.db.token": "variable db {}",
+                   "local.password": f'locals {{ password = "{secret}" }}'}
+        uses = ("input = tonumber(%s)", "input = { a = 1 }[%s]", block("lifecycle", block(
+            "precondition", "condition = count.index > 0", 'error_message = "bad ${%s}"')))
+        for (name, declaration), use in itertools.product(sources.items(), uses):
+            with self.subTest(name=name, use=use):
+                self.write({"main.tf": declaration + "\n" + data("count = 1", use % name),
+                            "terraform.tfvars": f'db = {{ token = "{secret}" }}' * (name == "var.db.token")})
+                output = self.out("check", "-json", TF_VAR_db_password=secret)
+                self.assertIn("plan-would-fail", output)
+                self.assertNotIn(secret, output)
 
     def test_no_message_has_a_secret(self):
         for expression in ("tonumber(var.s)", "{ a = 1 }[var.s]", "file(var.s)", "[for x in [var.s] : x + 1]",

@@ -15,6 +15,7 @@
 #include "runtime/partial/partial_evaluation.h"
 #include "runtime/plugins.h"
 #include "runtime/preflight/constant_duplicates.h"
+#include "runtime/redact/secret_filter.h"
 #include "runtime/validate.h"
 #include "tools/driver/check/relax_uncertain.h"
 #include "tools/driver/check/value_sets.h"
@@ -67,7 +68,11 @@ class ValueFindings {
     confirmed_.try_emplace(relaxed, Entry{failure.kind, failure, {}}).first->second.add(values);
   }
 
+  void hide(std::span<const Str> secrets) { secrets_.insert(secrets_.end(), secrets.begin(), secrets.end()); }
+
   void report() {
+    if (entries_.empty() && confirmed_.empty()) return;
+    redact();
     if (!confirmed_.empty()) restore_errors();
     for (auto& [place, entry] : entries_) {
       Diagnostic& d = entry.failure;
@@ -91,6 +96,19 @@ class ValueFindings {
       if (!set.empty() && std::ranges::count(values, set) == 0) values.push_back(set);
     }
   };
+
+  void redact() {
+    // A short value, or a short piece of one, is more likely a word of the message or a part of an address.
+    runtime::SecretFilter filter(runtime::SecretFilter::Sizes{.whole = 6, .piece = 7});
+    filter.add(secrets_);
+    const auto redact_entry = [&](Entry& entry) {
+      Diagnostic& d = entry.failure;
+      for (std::string* text : {&d.message, &d.help, &d.subject, &d.address}) filter.hide(*text, "...");
+      for (DiagnosticNote& note : d.notes) filter.hide(note.message, "...");
+    };
+    for (auto& [place, entry] : entries_) redact_entry(entry);
+    for (auto& [index, entry] : confirmed_) redact_entry(entry);
+  }
 
   void restore_errors() {
     Diagnostics judged;
@@ -145,6 +163,7 @@ class ValueFindings {
   Compilation& c_;
   std::multimap<uint32_t, SourceRange> explained_;  // by file
   std::map<std::tuple<uint32_t, uint32_t, std::string>, Entry> entries_;
+  std::vector<Str> secrets_;
   std::vector<size_t> relaxed_;        // indexes of diagnostics
   std::map<size_t, Entry> confirmed_;  // by the same
 };
@@ -165,6 +184,7 @@ class ValueCheck {
     std::vector<runtime::RootInput> inputs;
     inputs.reserve(set.values.size());
     for (const auto& [name, value] : set.values) inputs.push_back({name, value});
+    findings_.hide(likely_secrets(*c_.program, set));
     Diagnostics duplicates;
     const auto claim = preflight::duplicate_reporter(rules, *c_.program, c_.refactorings, root_.schemas, duplicates);
     const auto visit = [&](const runtime::EvaluatedInstance& instance) {

@@ -10,6 +10,7 @@
 #include "frontend/terraform/query/find_secrets.h"
 #include "frontend/terraform/query/hard_coded_secrets.h"
 #include "frontend/terraform/query/likely_secrets.h"
+#include "ir/diagnostics/evaluation.h"
 #include "ir/diagnostics/lower.h"
 #include "ir/diagnostics/passes.h"
 #include "tools/driver/compile/compile.h"
@@ -29,7 +30,8 @@ void hide_text(std::string_view text, std::string& message) {
 
 // The others quote names, and are not worth parsing every file again.
 bool quotes_values(DiagnosticKind kind) {
-  return kind == diag::CertainFailure.kind || kind == diag::LatentFault.kind || kind == diag::MissingFile.kind;
+  return kind == diag::CertainFailure.kind || kind == diag::LatentFault.kind || kind == diag::MissingFile.kind ||
+         kind == diag::PlanWouldFail.kind || kind == diag::ProviderRejects.kind || kind == diag::SameUniqueName.kind;
 }
 
 }  // namespace
@@ -136,6 +138,8 @@ void SecretText::hide_quoted_values(std::string& message) {
     if (reveals) message.replace(open + 1, close - open - 1, "...");
     open = message.find('`', message.find('`', open + 1) + 1);
   }
+  // Providers and validations quote in their own ways.
+  for (const std::string_view secret : hard_coded()) hide_text(secret, message);
 }
 
 std::string SecretText::shown(std::string text) {
