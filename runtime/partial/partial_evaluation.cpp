@@ -32,6 +32,14 @@ constexpr uint64_t kPartialStepsPerInstruction = 50;
 constexpr uint64_t kStepsPerSlot = 10;
 constexpr uint64_t kSlotsPerInstance = 20;
 
+// A key that is unknown or marked gives a text that is no address.
+std::string import_key_text(const Value& key) {
+  if (any(key.marks())) return "[?]";
+  if (key.kind() == ValueKind::String) return InstanceKey::named(key.as_str()).to_string();
+  const int64_t index = key.kind() == ValueKind::Number ? key.as_number().to_int64().value_or(-1) : -1;
+  return index < 0 ? "[?]" : InstanceKey::at(static_cast<uint64_t>(index)).to_string();
+}
+
 }  // namespace
 
 class UnknownObjects : public EffectSource {
@@ -69,9 +77,8 @@ class PartialEvaluation::Pass final : private ValidationSink {
   }
 
   Outcome over_instances() {
-    for (const ImportInfo& import : program_.body(ModuleId(0)).imports)
-      if (const auto target = InstanceAddress::parse(import.to); target && !import.for_each.valid())
-        imports_.emplace(target->resource, std::pair(target->key, &import));
+    if (!shared_.refactorings_.modules.empty())
+      for (const ImportTarget& import : shared_.refactorings_.modules.front().imports) add_import_targets(import);
     // Evaluation adds modules, each after its caller.
     for (uint32_t m = 0; m < interpreter_.module_count() && has_budget(); ++m) visit_module(interpreter_.module(m));
     for (uint32_t m = 0; m < interpreter_.module_count(); ++m) visit_providers(interpreter_.module(m));
@@ -181,7 +188,7 @@ class PartialEvaluation::Pass final : private ValidationSink {
           inst.kind == OpKind::Condition && static_cast<ConditionKind>(inst.flags) == ConditionKind::Assert)
         holds(module, interpreter_.evaluate(module, body.operand(id, 0)));
     for (const ImportInfo& import : body.imports)
-      if (import.id.valid()) visit_rows(module, &import, body.inst(import.id).domain, import.id);
+      if (import.id.valid()) visit_import_id(module, import);
   }
 
   void visit_output(ModuleInstance& module, const OutputInfo& output) {
@@ -207,9 +214,15 @@ class PartialEvaluation::Pass final : private ValidationSink {
     }
   }
 
-  void visit_rows(ModuleInstance& module, const void* block, InstId expand, InstId value) {
-    const uint32_t rows = rows_of(module, block, expand);
-    for (uint32_t row = 0; row < rows; ++row) holds(module, interpreter_.evaluate(module, value, row));
+  void visit_import_id(ModuleInstance& module, const ImportInfo& import) {
+    const uint32_t rows = rows_of(module, &import, module.body().inst(import.id).domain);
+    for (uint32_t row = 0; row < rows; ++row) {
+      const Evaluated id = interpreter_.evaluate(module, module.body().operand(import.id, 0), row);
+      if (holds(module, id) &&
+          (id.value.is_null() || (id.value.kind() == ValueKind::String && id.value.as_string().empty())))
+        add(make_diagnostic(module.body().use_range(import.id, 0), "", diag::EvaluationFailed,
+                            "the import id is null or empty"));
+    }
   }
 
   void visit_call(ModuleInstance& module, uint32_t index) {
@@ -265,13 +278,30 @@ class PartialEvaluation::Pass final : private ValidationSink {
       report(module, value.fault, instance);
   }
 
+  void add_import_targets(const ImportTarget& import) {
+    ModuleInstance& root = interpreter_.root();
+    const uint32_t rows = rows_of(root, &import, import.expand);
+    for (uint32_t row = 0; row < rows; ++row) {
+      llvm::StringRef rest = import.to;
+      std::string text;
+      for (const InstId id : import.keys) {
+        const Evaluated key = interpreter_.evaluate(root, id, row);
+        const auto [before, after] = rest.split("[*]");
+        text += before.str() + (holds(root, key) ? import_key_text(key.value) : "[?]");
+        rest = after;
+      }
+      if (const auto target = InstanceAddress::parse(text + rest.str()))
+        imports_.emplace(target->resource, std::pair(*target, import.range));
+    }
+  }
+
   void visit_imports(ModuleInstance& module, const ResourceInfo& info, const ResourceAddress& resource) {
-    for (const auto& [target, import] : llvm::make_second_range(llvm::make_range(imports_.equal_range(resource)))) {
+    for (const auto& [target, range] : llvm::make_second_range(llvm::make_range(imports_.equal_range(resource)))) {
       Evaluated ignored;
       const Domain* domain = interpreter_.expand(module, info.expand, ignored);
       if (info.expand.valid() && !is_enabled_switch(module.body(), info.expand) && domain != nullptr && !domain->open &&
-          domain->find(target) == kNoIndex)
-        add(make_diagnostic(import->range, "", diag::ImportTargetMissing, import->to));
+          domain->find(target.key) == kNoIndex)
+        add(make_diagnostic(range, "", diag::ImportTargetMissing, target.to_string()));
     }
   }
 
@@ -374,8 +404,8 @@ class PartialEvaluation::Pass final : private ValidationSink {
   const EvalHost::Budget budget_;
   UnknownObjects objects_;
   Interpreter interpreter_;
-  std::set<std::pair<uint32_t, uint32_t>> used_providers_;                             // static module and instruction
-  std::multimap<ResourceAddress, std::pair<InstanceKey, const ImportInfo*>> imports_;  // with constant targets
+  std::set<std::pair<uint32_t, uint32_t>> used_providers_;  // static module and instruction
+  std::multimap<ResourceAddress, std::pair<InstanceAddress, SourceRange>> imports_;
   std::set<Place> missing_files_;
   std::set<Place> reported_;
   Outcome outcome_;

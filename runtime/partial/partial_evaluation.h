@@ -8,6 +8,7 @@
 #include <unordered_set>
 #include <vector>
 
+#include "ir/program/refactoring.h"
 #include "ir/schema/schema.h"
 #include "runtime/interp/evaluated_instance.h"
 #include "runtime/interp/interpreter.h"
@@ -23,8 +24,14 @@ class PartialEvaluation {
   };
 
   // `schemas` must be those of the installed providers, and may be null. `directory` is the root's, and absolute.
-  PartialEvaluation(const Program& program, SchemaSource* schemas, EvalHost& files, std::string directory)
-      : modules_(program), configs_(modules_), schemas_(schemas), files_(files), directory_(std::move(directory)) {}
+  PartialEvaluation(const Program& program, const Refactorings& refactorings, SchemaSource* schemas, EvalHost& files,
+                    std::string directory)
+      : modules_(program),
+        configs_(modules_),
+        refactorings_(refactorings),
+        schemas_(schemas),
+        files_(files),
+        directory_(std::move(directory)) {}
 
   // Evaluates the instances that certainly exist. A variable without an input has its default, and an empty
   // `workspace` is unknown. `visit` gets each configuration that does not fail, and may be empty.
@@ -37,6 +44,7 @@ class PartialEvaluation {
 
   passes::StaticModules modules_;
   passes::ProviderConfigs configs_;
+  const Refactorings& refactorings_;
   SchemaSource* schemas_;
   EvalHost& files_;
   std::string directory_;

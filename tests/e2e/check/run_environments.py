@@ -60,6 +60,10 @@ class Instances(Checked):
         "import target": {"main.tf": NONE + block("import", "to = terraform_data.a[0]", 'id = "x"')},
         "no instance `[1]`": {"main.tf": NONE + block('check "c"', block(
             "assert", 'condition = terraform_data.a[1].id != ""', 'error_message = "no"'))},
+        "`terraform_data.a[7]` is not": {"main.tf": NONE + block(
+            "import", "for_each = { a = 7 }", "to = terraform_data.a[each.value]", "id = each.key")},
+        "null or empty": {"main.tf": 'variable "id" { default = "" }\n' + data() + block(
+            "import", "to = terraform_data.a", "id = var.id")},
         "Too large": {
             "main.tf": block('module "m"', 'source = "./m"', "count = 3", "n = count.index"),
             "m/main.tf": block('variable "n"', block("validation", "condition = var.n < 2",

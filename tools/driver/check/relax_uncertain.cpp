@@ -64,7 +64,8 @@ void add_certain_failures(const Program& program, const Compilation& c, Diagnost
   for (const VariableInfo& variable : program.body(ModuleId(0)).variables)
     inputs.push_back({variable.name, Value::unknown(variable.type.type.without_optional())});
   RefusingHost no_files;
-  runtime::PartialEvaluation evaluation(program, c.schemas, no_files, c.environment.absolute_directory());
+  const Refactorings none;
+  runtime::PartialEvaluation evaluation(program, none, c.schemas, no_files, c.environment.absolute_directory());
   failures.append(evaluation.with_values(std::move(inputs), "", {}).failures);
 }
 

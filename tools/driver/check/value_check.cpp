@@ -174,7 +174,7 @@ class ValueCheck {
       : root_(root),
         c_(compilation),
         files_(root.directory, c_.environment, c_.program->dialect),
-        evaluation_(*c_.program, &root.schemas, files_,
+        evaluation_(*c_.program, c_.refactorings, &root.schemas, files_,
                     Environment({}, c_.environment.resolve(root.directory)).absolute_directory()),
         findings_(c_) {
     files_.skip_encrypted_files();
