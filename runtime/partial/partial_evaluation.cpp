@@ -9,6 +9,7 @@
 
 #include "ir/base/isolation.h"
 #include "ir/diagnostics/load.h"
+#include "ir/diagnostics/mistakes.h"
 #include "ir/diagnostics/passes.h"
 #include "ir/diagnostics/runtime.h"
 #include "ir/program/walk.h"
@@ -17,6 +18,7 @@
 #include "runtime/exec/conditions/conditions.h"
 #include "runtime/exec/core/instance_table.h"
 #include "runtime/exec/core/provider_words.h"
+#include "runtime/partial/misspelt_values.h"
 #include "runtime/partial/table_lookups.h"
 #include "runtime/plan/object_parts.h"
 #include "runtime/plan/rules.h"
@@ -231,12 +233,29 @@ class PartialEvaluation::Pass final : private ValidationSink {
     for (uint32_t row = 0; row < rows && has_budget(); ++row)
       for (const auto& [name, argument] : call.args) {
         const Evaluated value = interpreter_.evaluate(module, argument, row);
+        if (value.ready()) look_for_misspelling(module, call, argument, row, value.value);
         if (!value.failed()) continue;
         const std::string address =
             module.path->child(program_.text(call.name), key_of(module, call.expand, row)).text();
         report(module, value.fault, address, module.body().use_range(argument, 0));
       }
     if (rows > 0 && !for_any_input_) interpreter_.expand_call(module, index);
+  }
+
+  void look_for_misspelling(ModuleInstance& module, const ModuleCallInfo& call, InstId argument, uint32_t row,
+                            const Value& value) {
+    if (for_any_input_ || !value.is_compound() || !call.target.valid() || !passes::is_own_code(module.body())) return;
+    const auto& variables = program_.body(call.target).variables;
+    const auto variable =
+        std::ranges::find(variables, NameId(module.body().inst(argument).payload), &VariableInfo::name);
+    if (variable == variables.end() || !variable->type.type.has_optional() ||
+        !shared_.files_.spend(steps_to_read(value)))
+      return;
+    const std::string_view meant = misspelt_optional_attribute(program_, value, variable->type.type);
+    if (meant.empty()) return;
+    const std::string address = module.path->child(program_.text(call.name), key_of(module, call.expand, row)).text();
+    outcome_.mistakes.add(make_diagnostic(module.body().use_range(argument, 0), address, diag::MisspeltAttribute,
+                                          program_.text(variable->name), meant));
   }
 
   InstanceKey key_of(ModuleInstance& module, InstId expand, uint32_t row) {

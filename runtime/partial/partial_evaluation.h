@@ -20,6 +20,7 @@ class PartialEvaluation {
   using Visitor = std::function<void(const EvaluatedInstance&)>;
   struct Outcome {
     Diagnostics failures;  // the errors of a plan, each with the address of its instance or module
+    Diagnostics mistakes;  // that a plan accepts
     bool complete = true;  // false: the budget was used up
   };
 

@@ -178,6 +178,13 @@ class Environments(Checked):
         self.write(environments(a="on = true", b="", c=""))
         self.finds("invalid-variable-value", "`var.on`", code=1)
 
+    def test_a_misspelling_behind_an_untyped_variable(self):
+        self.write({"main.tf": 'variable "all" {}\n' + block(
+            'module "m"', 'source = "./m"', "for_each = var.all", "disks = each.value"),
+            "m/main.tf": 'variable "disks" { type = list(object({ encrypted = optional(bool) })) }'} | environments(
+                dev="all = { a = [{ comment = 1 }] }", prod="all = { a = [{ encrpyted = true }] }"))
+        self.finds("misspelt-attribute", '`encrypted` is not set (in `module.m["a"]`, with environment `prod`)')
+
     def test_a_value_that_one_lacks(self):
         self.write({"main.tf": DISABLED} | environments(dev="on = true", prod=""))
         self.finds("environment-lacks-value", "`prod` has no value for `var.on`")

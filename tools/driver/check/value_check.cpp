@@ -2,12 +2,15 @@
 
 #include <algorithm>
 #include <map>
+#include <set>
 #include <tuple>
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
 #include "ir/diagnostics/evaluation.h"
+#include "ir/diagnostics/load.h"
+#include "ir/diagnostics/mistakes.h"
 #include "ir/diagnostics/passes.h"
 #include "ir/diagnostics/runtime.h"
 #include "passes/analysis/slice.h"
@@ -36,6 +39,7 @@ class ValueFindings {
     for (size_t i = 0; i < c_.diags.all().size(); ++i) {
       const Diagnostic& d = c_.diags.all()[i];
       if (depends_on_values(d)) relaxed_.push_back(i);
+      if (d.kind == diag::MisspeltAttribute.kind || d.kind == diag::SurplusAttribute.kind) misspellings_.insert(d.help);
       if (diagnostic_severity(d.kind) != Severity::Error && !d.kind.has(diag::kFailsPlan | diag::kPlanOnly)) continue;
       explained_.emplace(d.range.file.index, d.range);
       if (d.kind == diag::ValidationFailed.kind)
@@ -49,8 +53,18 @@ class ValueFindings {
     // The passes report every such output, unless the module is no root.
     if (is_explained(at) || failure.kind == diag::SensitiveOutputValue.kind) return;
     // A provider may have several complaints about a block, and no place for them.
-    const std::string distinction = kind == diag::ProviderRejects.kind ? failure.subject : "";
+    const std::string distinction = kind == diag::ProviderRejects.kind     ? failure.subject
+                                    : kind == diag::MisspeltAttribute.kind ? failure.help
+                                                                           : "";
     entries_.try_emplace({at.file.index, at.begin, distinction}, Entry{kind, failure, {}}).first->second.add(values);
+  }
+
+  // Where the front end has found it, its finding points at the key.
+  void add_misspelling(Diagnostic mistake, const std::string& values) {
+    if (misspellings_.contains(mistake.help)) return;
+    constexpr std::string_view kAtKey = "this attribute";
+    mistake.message.replace(mistake.message.find(kAtKey), kAtKey.size(), "an attribute of this value");
+    add(mistake.kind, mistake, values);
   }
 
   // A relaxed error is certain for the values that fail at its place.
@@ -163,6 +177,7 @@ class ValueFindings {
   Compilation& c_;
   std::multimap<uint32_t, SourceRange> explained_;  // by file
   std::map<std::tuple<uint32_t, uint32_t, std::string>, Entry> entries_;
+  std::set<std::string> misspellings_;  // by their help, which names what was meant
   std::vector<Str> secrets_;
   std::vector<size_t> relaxed_;        // indexes of diagnostics
   std::map<size_t, Entry> confirmed_;  // by the same
@@ -214,6 +229,7 @@ class ValueCheck {
   void take(const PartialEvaluation::Outcome& outcome, const std::string& values) {
     complete_ = complete_ && outcome.complete;
     for (const Diagnostic& d : outcome.failures.all()) findings_.add(diag::PlanWouldFail.kind, d, values);
+    for (const Diagnostic& d : outcome.mistakes.all()) findings_.add_misspelling(d, values);
     if (instances_.empty()) return;
     Diagnostics answers;
     runtime::validate_instances(runtime::RunContext(*c_.program), *root_.providers, std::exchange(instances_, {}),
