@@ -81,7 +81,8 @@ void check_comparison(const Program& program, const ModuleBody& body, InstId id,
                            kind_with_article(written));
   if (program.type(body.inst(value).type).is_collection() && body.inst(literal).kind != OpKind::Const &&
       body.inst(literal).operand_count == 0)
-    report.help(op == BinaryOp::Equal ? "write `length(...) == 0`" : "write `length(...) > 0`");
+    report.help(op == BinaryOp::Equal ? "write `length(...) == 0`, after a test for null if it may be null"
+                                      : "write `length(...) > 0`, after a test for null if it may be null");
 }
 
 }  // namespace
