@@ -3,6 +3,7 @@
 #include <vector>
 
 #include "ir/diagnostics/diagnostics.h"
+#include "ir/value/convert.h"
 
 namespace pravo::runtime {
 
@@ -13,7 +14,9 @@ std::string_view meant_optional_attribute(std::string_view key, const Value& obj
   declared.reserve(type.keys().size());
   for (size_t i = 0; i < type.keys().size(); ++i) declared.push_back(type.keys()[i]);
   const std::string_view meant = closest_name(key, declared);
-  return !meant.empty() && type.is_optional(type.find(meant)) && object.find(meant) == nullptr ? meant : "";
+  if (meant.empty() || object.find(meant) != nullptr) return {};
+  const size_t at = type.find(meant);
+  return type.is_optional(at) && convert(object.find(key)->without_deep_marks(), type.elements()[at]).ok() ? meant : "";
 }
 
 }  // namespace

@@ -182,7 +182,7 @@ class Environments(Checked):
         self.write({"main.tf": 'variable "all" {}\n' + block(
             'module "m"', 'source = "./m"', "for_each = var.all", "disks = each.value"),
             "m/main.tf": 'variable "disks" { type = list(object({ encrypted = optional(bool) })) }'} | environments(
-                dev="all = { a = [{ comment = 1 }] }", prod="all = { a = [{ encrpyted = true }] }"))
+                dev="all = { a = [{ comment = 1, encrypter = [] }] }", prod="all = { a = [{ encrpyted = true }] }"))
         self.finds("misspelt-attribute", '`encrypted` is not set (in `module.m["a"]`, with environment `prod`)')
 
     def test_a_value_that_one_lacks(self):
