@@ -145,6 +145,9 @@ class PartialEvaluation::Pass final : private ValidationSink {
     Result<Value> result = call_function(function, arguments, shared_.files_);
     if (!result.ok() && result.error().kind == EvalErrorKind::Missing && result.error().argument == 0)
       missing_files_.insert(place_of(module.body().use_range(call, 0)));
+    if (function == FunctionId::File && result.ok() && result->kind() == ValueKind::String &&
+        arguments[0].kind() == ValueKind::String)
+      shared_.read_files_.try_emplace(std::string(arguments[0].as_string()), result->as_str());
     return result;
   }
 

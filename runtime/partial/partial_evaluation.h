@@ -3,6 +3,7 @@
 #pragma once
 
 #include <functional>
+#include <map>
 #include <memory>
 #include <string>
 #include <unordered_set>
@@ -40,6 +41,9 @@ class PartialEvaluation {
   // Evaluates the blocks that have had no instance so far, with unknown variables, as `terraform validate` does.
   Outcome remaining_blocks(const Visitor& visit);
 
+  // The results of `file` so far, by path.
+  const std::map<std::string, Str>& read_files() const { return read_files_; }
+
  private:
   class Pass;
 
@@ -49,6 +53,7 @@ class PartialEvaluation {
   SchemaSource* schemas_;
   EvalHost& files_;
   std::string directory_;
+  std::map<std::string, Str> read_files_;
   std::unordered_set<const void*> instantiated_;  // bodies, resources and calls
 };
 

@@ -142,6 +142,19 @@ class Instances(Checked):
                 self.assertIn("plan-would-fail", output)
                 self.assertNotIn(secret, output)
 
+    def test_no_message_has_a_secret_from_a_file(self):
+        for name, text, value in (
+                ("s.yaml", "frontend:\n  password: %s\n", "yamldecode(%s).frontend.password"),
+                ("s.yaml", "- name: DB_PASSWORD\n  value: %s\n", "jsonencode(yamldecode(%s)[0].value)"),
+                ("secrets.json", '{"frontend":"%s","b":1}', "jsondecode(%s).frontend"),
+                ("s.json", '{"url":"pg://a:%s@b"}', "jsondecode(%s).url"),
+                (".env", "A=1\nDB_PASSWORD=%s\n", "%s"), ("s.txt", "%s\n", "trimspace(%s)")):
+            with self.subTest(text):
+                read = value % f'file("{name}")'
+                self.write({name: text % "swordfish", "main.tf": data(
+                    f"for_each = {{ frontend = {read} }}", "input = tonumber(each.value)")})
+                self.assertNotIn("swordf", str(self.finds("plan-would-fail", 'terraform_data.a["frontend"]')))
+
     def test_no_message_has_a_secret(self):
         for expression in ("tonumber(var.s)", "{ a = 1 }[var.s]", "file(var.s)", "[for x in [var.s] : x + 1]",
                            "{ for x in [1, 2] : var.s => x }", "jsondecode(var.s)"):

@@ -21,6 +21,7 @@
 #include "runtime/redact/secret_filter.h"
 #include "runtime/validate.h"
 #include "tools/driver/check/relax_uncertain.h"
+#include "tools/driver/check/undeclared_secrets.h"
 #include "tools/driver/check/value_sets.h"
 #include "tools/driver/compile/error_ranges.h"
 #include "tools/driver/compile/source_files.h"
@@ -82,11 +83,10 @@ class ValueFindings {
     confirmed_.try_emplace(relaxed, Entry{failure.kind, failure, {}}).first->second.add(values);
   }
 
-  void hide(std::span<const Str> secrets) { secrets_.insert(secrets_.end(), secrets.begin(), secrets.end()); }
+  bool empty() const { return entries_.empty() && confirmed_.empty(); }
 
-  void report() {
-    if (entries_.empty() && confirmed_.empty()) return;
-    redact();
+  void report(std::span<const Str> secrets) {
+    redact(secrets);
     if (!confirmed_.empty()) restore_errors();
     for (auto& [place, entry] : entries_) {
       Diagnostic& d = entry.failure;
@@ -111,10 +111,10 @@ class ValueFindings {
     }
   };
 
-  void redact() {
+  void redact(std::span<const Str> secrets) {
     // A short value, or a short piece of one, is more likely a word of the message or a part of an address.
     runtime::SecretFilter filter(runtime::SecretFilter::Sizes{.whole = 6, .piece = 7});
-    filter.add(secrets_);
+    filter.add(secrets);
     const auto redact_entry = [&](Entry& entry) {
       Diagnostic& d = entry.failure;
       for (std::string* text : {&d.message, &d.help, &d.subject, &d.address}) filter.hide(*text, "...");
@@ -178,9 +178,8 @@ class ValueFindings {
   std::multimap<uint32_t, SourceRange> explained_;  // by file
   std::map<std::tuple<uint32_t, uint32_t, std::string>, Entry> entries_;
   std::set<std::string> misspellings_;  // by their help, which names what was meant
-  std::vector<Str> secrets_;
-  std::vector<size_t> relaxed_;        // indexes of diagnostics
-  std::map<size_t, Entry> confirmed_;  // by the same
+  std::vector<size_t> relaxed_;         // indexes of diagnostics
+  std::map<size_t, Entry> confirmed_;   // by the same
 };
 
 class ValueCheck {
@@ -199,7 +198,6 @@ class ValueCheck {
     std::vector<runtime::RootInput> inputs;
     inputs.reserve(set.values.size());
     for (const auto& [name, value] : set.values) inputs.push_back({name, value});
-    findings_.hide(likely_secrets(*c_.program, set));
     Diagnostics duplicates;
     const auto claim = preflight::duplicate_reporter(rules, *c_.program, c_.refactorings, root_.schemas, duplicates);
     const auto visit = [&](const runtime::EvaluatedInstance& instance) {
@@ -215,13 +213,21 @@ class ValueCheck {
       findings_.confirm(i, c_.diags.all()[i], set.description);
   }
 
-  void finish() {
+  void finish(std::span<const ValueSet> sets) {
     take(evaluation_.remaining_blocks(std::bind_front(&ValueCheck::keep_for_provider, this)), "");
-    findings_.report();
+    if (!findings_.empty()) findings_.report(undeclared_secrets(sets));
     if (!complete_) c_.diags.emit({}, diag::EvaluationIncomplete, root_.directory);
   }
 
  private:
+  std::vector<Str> undeclared_secrets(std::span<const ValueSet> sets) const {
+    std::vector<Str> secrets;
+    for (const ValueSet& set : sets)
+      for (const auto& [name, value] : set.values) add_secrets_of_value(c_.program->text(name), value, secrets);
+    for (const auto& [path, text] : evaluation_.read_files()) add_secrets_of_file(path, text.view(), secrets);
+    return secrets;
+  }
+
   void keep_for_provider(const runtime::EvaluatedInstance& instance) {
     if (root_.providers != nullptr) instances_.push_back(instance);
   }
@@ -277,7 +283,7 @@ void check_with_values(CheckedRoot& root, Compilation& compilation, const RootOp
   if (evaluates) {
     ValueCheck check(root, compilation);
     for (const ValueSet& set : sets) check.evaluate(set, rules);
-    check.finish();
+    check.finish(sets);
   }
   if (compilation.diags.all().size() > before) compilation.diags.sort(compilation.sources);
 }

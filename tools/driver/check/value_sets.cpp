@@ -12,7 +12,6 @@
 #include "ir/diagnostics/commands.h"
 #include "ir/diagnostics/evaluation.h"
 #include "ir/diagnostics/load.h"
-#include "tools/driver/check/migration_reads.h"
 #include "tools/driver/check/partial_checkout.h"
 
 namespace pravo::driver {
@@ -83,14 +82,6 @@ std::optional<frontend::Inputs> read_environment_inputs(Compilation& c, const Ro
   return usable ? std::optional(std::move(inputs)) : std::nullopt;
 }
 
-void add_likely_secrets(const Value& value, bool is_secret, std::vector<Str>& out) {
-  if (is_secret && value.kind() == ValueKind::String) out.push_back(value.as_str());
-  if (!value.is_compound()) return;
-  const bool has_keys = value.has_type(TypeKind::Object) || value.has_type(TypeKind::Map);
-  for (size_t i = 0; i < value.length(); ++i)
-    add_likely_secrets(value.element(i), is_secret || (has_keys && may_name_secret(value.keys()[i])), out);
-}
-
 // A required variable that no environment sets comes from elsewhere, and so may a secret.
 void report_lacking_values(Compilation& c, const std::vector<EnvironmentInputs>& all) {
   const ModuleBody& root = c.program->body(ModuleId(0));
@@ -114,12 +105,6 @@ const Value* declared_default(const ModuleBody& root, const VariableInfo& variab
   if ((root.inst(variable.inst).flags & kHasDefault) == 0) return nullptr;
   const InstId given = root.operand(variable.inst, 0);
   return root.inst(given).kind == OpKind::Const ? &root.constant(given) : nullptr;
-}
-
-std::vector<Str> likely_secrets(const Program& program, const ValueSet& set) {
-  std::vector<Str> texts;
-  for (const auto& [name, value] : set.values) add_likely_secrets(value, may_name_secret(program.text(name)), texts);
-  return texts;
 }
 
 bool has_only_environments(const RootOptions& options) {

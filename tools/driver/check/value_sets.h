@@ -18,9 +18,6 @@ struct ValueSet {
 // Null if it has none.
 const Value* declared_default(const ModuleBody& root, const VariableInfo& variable);
 
-// The strings in variables and attributes that are named like a secret, whether or not they are declared sensitive.
-std::vector<Str> likely_secrets(const Program& program, const ValueSet& set);
-
 // Whether the automatic variable files count only as a part of the listed environments.
 bool has_only_environments(const RootOptions& options);
 
