@@ -50,6 +50,14 @@ def submodules(top):
     repository.says("check", "module-directory-missing", code=1)
 
 
+def downloaded_packages(top):
+    inside = CALL % "./.terraform/modules/all/db" + variables("name")
+    repository = Repository(top, {"main.tf": 'module "all" { source = "git::https://example.com/a.git" }\n' + inside})
+    repository.says("check", "module `all` is not installed [module-directory-missing]")
+    repository.write(inside)
+    repository.says("check", "module-directory-missing", code=1)
+
+
 def git_crypt(top):
     repository = Repository(top, {"main.tf": variables("spare"), "terraform.tfvars": ENCRYPTED})
     expect_equal("a variable file", [code for code, _, _ in repository.findings()],
@@ -71,7 +79,7 @@ def git_crypt(top):
 
 
 def body(top):
-    for part in (version_pins, submodules, git_crypt):
+    for part in (version_pins, submodules, downloaded_packages, git_crypt):
         part(top)
 
 

@@ -35,6 +35,16 @@ std::string absent_submodule(const std::string& path, const std::string& top) {
   return {};
 }
 
+// The call whose package holds `path` and is not downloaded yet; else empty.
+std::string absent_package(const std::string& path, const load::Module& root) {
+  const std::string installed = load::join_path(root.canonical, ".terraform/modules") + '/';
+  if (!path.starts_with(installed)) return {};
+  const std::string name = llvm::StringRef(path).drop_front(installed.size()).split('/').first.str();
+  const bool awaits_init =
+      std::ranges::count(root.calls, load::ModuleStatus::NotInstalled, &load::ModuleCall::status) > 0;
+  return awaits_init && load::file_kind(installed + name) == load::FileKind::Missing ? name : "";
+}
+
 // What loading has said because the called directory is missing or empty.
 bool is_about_absent_module(const Diagnostic& d, const load::ModuleCall& call) {
   if (d.kind == diag::ModuleDirectoryMissing.kind) return d.range == call.source_range;
@@ -57,15 +67,18 @@ void relax_missing_submodules(Compilation& compilation) {
       if (call.status != load::ModuleStatus::Broken && !is_empty) continue;
       const ModuleSource source = parse_module_source(call.source);
       if (!source.is_local()) continue;
-      const std::string submodule =
-          absent_submodule(load::join_path(module.canonical, source.path), estate::repository_top(module.canonical));
-      if (submodule.empty()) continue;
+      const std::string path = load::join_path(module.canonical, source.path);
+      const std::string package = absent_package(path, compilation.terraform().root());
+      const std::string submodule = absent_submodule(path, estate::repository_top(module.canonical));
+      if (package.empty() && submodule.empty()) continue;
       call.status = load::ModuleStatus::NotInstalled;
       call.target = UINT32_MAX;
       Diagnostics kept;
       kept.emit(call.source_range, diag::ModuleDirectoryMissing, load::join_path(module.directory, source.path),
-                fmt::format("the Git submodule `{}` is not checked out", submodule))
-          .help("run `git submodule update --init`; until then the module is not checked and its outputs are unknown");
+                package.empty() ? fmt::format("the Git submodule `{}` is not checked out", submodule)
+                                : fmt::format("module `{}` is not installed", package))
+          .help(fmt::format("run `{}`; until then the module is not checked and its outputs are unknown",
+                            package.empty() ? "git submodule update --init" : "pravoc init"));
       kept.set_severity(Severity::Warning);
       for (const Diagnostic& d : compilation.diags.all())
         if (!is_about_absent_module(d, call)) kept.add(d);
