@@ -155,6 +155,11 @@ class Instances(Checked):
                     f"for_each = {{ frontend = {read} }}", "input = tonumber(each.value)")})
                 self.assertNotIn("swordf", str(self.finds("plan-would-fail", 'terraform_data.a["frontend"]')))
 
+    def test_no_message_has_a_passphrase(self):
+        self.write({".env": "A=1\nDB_PASSWORD=zebra mango\n",
+                    "main.tf": data("count = 1", 'input = tonumber(split("=", file(".env"))[count.index + 2])')})
+        self.assertNotRegex(str(self.finds("plan-would-fail", "a number is required")), "zebra|mango")
+
     def test_no_message_has_a_secret(self):
         for expression in ("tonumber(var.s)", "{ a = 1 }[var.s]", "file(var.s)", "[for x in [var.s] : x + 1]",
                            "{ for x in [1, 2] : var.s => x }", "jsondecode(var.s)"):

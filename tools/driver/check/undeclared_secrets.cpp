@@ -49,9 +49,13 @@ void add_secrets_of_file(std::string_view path, std::string_view text, std::vect
         word.back() == ':' || text.substr(static_cast<size_t>(word.end() - text.data())).starts_with("\":");
     if (is_key || !(hides_all || is_random_or_login_url(word))) continue;
     out.emplace_back(std::string_view(word));
-    // The value of `NAME=value` may be too short to be found as a piece.
-    if (word.contains('=')) out.emplace_back(std::string_view(word.split('=').second));
   }
+  if (!hides_all) return;
+  // A passphrase may consist of short words.
+  for (const llvm::StringRef line : words_between(text, "\r\n"))
+    if (const size_t at = line.find_first_of("=:");
+        at != llvm::StringRef::npos && !line.contains('{') && line.ltrim().front() != '#')
+      out.emplace_back(std::string_view(line.drop_front(at + 1).trim(" \t\"',")));
 }
 
 }  // namespace pravo::driver
