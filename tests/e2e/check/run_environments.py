@@ -121,6 +121,10 @@ class Instances(Checked):
                     ".terraform/modules/modules.json": json.dumps({"Modules": [record]})})
         self.assertEqual(self.finds("plan-would-fail", "in `module.m`")["range"]["filename"], "main.tf")
 
+    def test_many_failures_are_all_listed(self):
+        self.write("main.tf", "".join(data("count = 2", "input = [1][count.index]", name=f"a{i}") for i in range(12)))
+        self.assertEqual(self.pravoc("check").stderr.count("[plan-would-fail]"), 12)
+
     def test_the_budget(self):
         self.write("main.tf", data("count = 900000") + data("count = 2", "input = [1][count.index]", name="b"))
         self.assertEqual({d["code"] for d in self.findings()}, {"evaluation-incomplete", "plan-would-fail"})

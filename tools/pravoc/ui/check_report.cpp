@@ -10,6 +10,7 @@
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
 
+#include "ir/diagnostics/evaluation.h"
 #include "ir/schema/builtin_schemas.h"
 #include "tools/driver/check/finding_builder.h"
 #include "tools/driver/check/finding_classes.h"
@@ -37,7 +38,9 @@ FindingsByKind frequent_findings(const std::vector<driver::Finding>& findings) {
   constexpr size_t kMostListed = 10;
   FindingsByKind out;
   for (const driver::Finding& finding : findings)
-    if (driver::importance(finding) >= driver::Importance::Other) out[finding.kind].push_back(&finding);
+    if (driver::importance(finding) >= driver::Importance::Other && finding.kind != diag::PlanWouldFail.kind &&
+        finding.kind != diag::ProviderRejects.kind)
+      out[finding.kind].push_back(&finding);
   std::erase_if(out, [](const FindingsByKind::value_type& kind) {
     return kind.second.size() <= kMostListed &&
            driver::importance(*kind.second.front()) != driver::Importance::SecretWithoutRemedy;
