@@ -268,8 +268,8 @@ class PartialEvaluation::Pass final : private ValidationSink {
   void visit_resource(ModuleInstance& module, uint32_t index) {
     const ModuleBody& body = module.body();
     const ResourceInfo& info = body.resources[index];
-    // A plan need not evaluate these, or goes on if they fail.
-    if (info.mode == ResourceMode::Action || info.mode == ResourceMode::List || info.in_check) return;
+    // A plan need not evaluate these.
+    if (info.mode == ResourceMode::Action || info.mode == ResourceMode::List) return;
     const uint32_t rows = rows_of(module, &info, info.expand);
     if (rows == 0 && imports_.empty()) return;
     EvaluatedInstance instance{&body, &info, {}, {}, rows == 0 ? passes::kNoConfig : provider_of(module, index)};

@@ -64,6 +64,9 @@ class Instances(Checked):
             "import", "for_each = { a = 7 }", "to = terraform_data.a[each.value]", "id = each.key")},
         "null or empty": {"main.tf": 'variable "id" { default = "" }\n' + data() + block(
             "import", "to = terraform_data.a", "id = var.id")},
+        "no instance `[2]`": {"main.tf": NONE + block(
+            'check "c"', block('data "terraform_remote_state" "s"', "backend = terraform_data.a[2].id"),
+            block("assert", "condition = var.n == 0", 'error_message = "no"'))},
         "Too large": {
             "main.tf": block('module "m"', 'source = "./m"', "count = 3", "n = count.index"),
             "m/main.tf": block('variable "n"', block("validation", "condition = var.n < 2",
