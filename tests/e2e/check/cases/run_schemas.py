@@ -16,6 +16,7 @@ behind the name say more:
     provider   the provider itself refuses the configuration, so `check` finds nothing
     strict     Terraform accepts what `check` refuses, or finds it only at plan; a line `--- because` argues it
     structure  with `strict`: no plan accepts it, so `validate` refuses it too
+    dormant    a missing attribute in code that may not run, of which both commands warn
 """
 import concurrent.futures
 import json
@@ -132,6 +133,9 @@ class Suite:
             what = f"{self.file.name}: {case.name}: {command}"
             shown = f"terraform: {case.answer}\n  pravoc:    {places(answer)}"
             expect(f"{what} knows the provider", "unknown_providers" not in answer, shown)
+            if "dormant" in case.words:
+                warned = [d["severity"] for d in answer["diagnostics"] if d["code"] == "no-such-attribute"]
+                expect(f"{what} warns of it", warned == ["warning"], answer)
             if "strict" in case.words and (command == "check" or "structure" in case.words):
                 expect(f"{what} refuses it", found, shown)
             elif "provider" in case.words and command == "check":
