@@ -139,7 +139,7 @@ Result<Value> Interpreter::Machine::compute(const Operands& operands) {
         return fail(EvalErrorKind::Type, "`each.value` is only available with `for_each`");
       Value element = domain.each_value(operands.row);
       types_.redact(element, domain.source);
-      return element;
+      return std::move(element).with_marks(domain.marks);
     }
     case OpKind::Variable:
     case OpKind::Splat:

@@ -74,6 +74,7 @@ void Interpreter::Machine::step_variable() {
     }
   }
   if (not_nullable && given->is_null() && !is_default) return refuse("it must not be null");
+  if (in_.options_.mark_value) given = in_.options_.mark_value(body, stack_.back().inst, {}, *given);
   const ModuleCallInfo* called_by = module.parent == nullptr ? nullptr : &module.parent->body().calls[module.call];
   Result<Value> converted = conversions_.convert(called_by, info, *given);
   const Value* const sources[] = {&*given};

@@ -160,7 +160,9 @@ void Interpreter::Machine::step_expand() {
   if (finish_if_blocked()) return;
 
   const bool count = body.inst(id).kind == OpKind::ExpandCount;
-  const Value& v = value(module, operand, 0);
+  const MarkSet hidden =
+      in_.options_.mark_value ? value(module, operand, 0).marks() & MarkSet::Sensitive : MarkSet::None;
+  const Value v = value(module, operand, 0).without_marks(hidden);
   const BodyLayout::Repeated repeated = module.layout->repeated(id);
   const bool makes_instances = repeated.resource != kNoIndex || repeated.call != kNoIndex;
   const bool import = !makes_instances && std::ranges::count(body.providers, id, &ProviderInfo::expand) == 0;
@@ -204,6 +206,7 @@ void Interpreter::Machine::step_expand() {
   }
   stack_.pop_back();
   DomainState& state = module.domains[module.layout->domain_of_expand(id)];
+  if (!count) expansion.domain.marks = hidden;
   if (in_.options_.on_domain) in_.options_.on_domain(module, id, expansion.domain);
   state.domain = std::move(expansion.domain);
   state.rows.resize(state.domain.rows);
@@ -381,6 +384,7 @@ void Interpreter::Machine::step_collect() {
   // Instances of a declared type form a list or a map.
   if (const TypeId type = body.inst(stack_.back().inst).type; all.ok() && type.valid())
     all = convert(*all, in_.program_.type(type));
+  if (all.ok()) all = all->with_marks(domain.marks);
   finish(std::move(all));
 }
 

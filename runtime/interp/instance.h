@@ -38,6 +38,8 @@ struct Domain {
   KeySet keys;        // ForEach
   Value source;       // ForEach: the map, object or set; its elements are in the order of `keys`
   bool open = false;  // how many there are is not known: the one row stands for any, and its key is unknown
+  // Of the collection, see InterpreterOptions::mark_value. Addresses do not show marked keys.
+  MarkSet marks = MarkSet::None;
 
   InstanceKey key(uint32_t row) const;
   // The row of a key, or kNoIndex.

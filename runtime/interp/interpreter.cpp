@@ -17,7 +17,7 @@ InstanceKey Domain::key(uint32_t row) const {
     case Kind::Count:
       return InstanceKey::at(row);
     case Kind::ForEach:
-      return InstanceKey::named(keys.str(row));
+      return InstanceKey::named(any(marks) ? Str("...") : keys.str(row));
   }
   PRAVOC_UNREACHABLE();
 }
@@ -38,9 +38,9 @@ uint32_t Domain::find(const InstanceKey& key) const {
 }
 
 Value Domain::key_value(uint32_t row) const {
-  if (kind == Kind::Count && source.kind() == ValueKind::Set) return source.element(row);
+  if (kind == Kind::Count && source.kind() == ValueKind::Set) return source.element(row).with_marks(marks);
   if (open) return Value::unknown(kind == Kind::Count ? Type::number() : Type::string());
-  return key(row).to_value();
+  return kind == Kind::ForEach ? Value::string(keys.str(row)).with_marks(marks) : key(row).to_value();
 }
 
 Interpreter::Interpreter(const Program& program, EffectSource& effects, EvalHost& host, InterpreterOptions options)

@@ -119,6 +119,9 @@ struct KeySetOrder {
   std::vector<uint32_t> operands;
 };
 
+// Returns the value of an instruction with further marks. A variable has no operands.
+using ValueMarker = std::function<Value(const ModuleBody&, InstId, ValueRefs operands, const Value&)>;
+
 struct InterpreterOptions {
   std::vector<RootInput> inputs;      // variables without one have their default, or are null
   std::string workspace = "default";  // empty: unknown
@@ -131,6 +134,8 @@ struct InterpreterOptions {
   // unknown size is open and has no row. Evaluation ends when the host has no steps left.
   bool partial = false;
   MarkOracle* oracle = nullptr;
+  // For an evaluation that only words messages. A sensitive collection then expands like any other. May be empty.
+  ValueMarker mark_value;
   // Above 0, loops end, and nothing that was computed since is of use; may be null.
   const std::atomic<int>* stop = nullptr;
   // What was reported where the program has `unknown` in place of a value, or null. Who needs that value fails.

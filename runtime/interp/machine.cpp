@@ -376,7 +376,7 @@ void Interpreter::Machine::step_operands() {
   llvm::SmallVector<const Value*, 8> values;
   if (inst.kind != OpKind::Key && inst.kind != OpKind::Each)
     for (uint32_t i = 0; i < count; ++i) values.push_back(&value(*a.module, InstId(operands[i]), a.row));
-  Result<Value> result = compute({*a.module, a.row, a.inst, inst, values});
+  Result<Value> result = compute_and_mark({*a.module, a.row, a.inst, inst, values});
   if (interruption_.cuts_step()) return;
   const bool ready = result.ok();
   if (in_.options_.partial && ready && inst.kind == OpKind::Template) in_.host_.spend(steps_to_read(*result));

@@ -157,6 +157,12 @@ class Interpreter::Machine {
     uint32_t count() const { return static_cast<uint32_t>(values.size()); }
   };
   Result<Value> compute(const Operands& operands);
+  Result<Value> compute_and_mark(const Operands& operands) {
+    Result<Value> result = compute(operands);
+    if (in_.options_.mark_value && result.ok()) [[unlikely]]
+      *result = in_.options_.mark_value(operands.module.body(), operands.id, operands.values, *result);
+    return result;
+  }
   static bool is_logical(const Inst& inst);
   // The value of `&&` or `||` with one operand that failed (null), where that does not count.
   std::optional<Value> despite_fault(const Inst& inst, const Value* left, const Value* right, FaultIndex fault) const;

@@ -70,7 +70,7 @@ void Interpreter::Machine::assign(Frame& frame, InstId id, Slot result) {
 }
 
 [[gnu::always_inline]] inline void Interpreter::Machine::run_operation(Frame& frame, const Operands& operands) {
-  Result<Value> result = compute(operands);
+  Result<Value> result = compute_and_mark(operands);
   if (!result.ok() || !in_.host_.spend(steps_of(operands.inst.kind, operands, *result))) [[unlikely]] {
     const FaultIndex fault = add_fault(*frame.module, operands.id, result.ok() ? *too_many_steps() : result.error());
     return assign(frame, operands.id, faulty(fault, stand_in(frame, operands)));
@@ -166,7 +166,8 @@ void Interpreter::Machine::run_instruction(Frame& frame, InstId id) {
   if (fault != kNoIndex) return assign(frame, id, faulty(fault, stand_in(frame, operands)));
   if (frame.all_ready && !element && !frame.loops.empty()) {
     frame.links[id.index - frame.first] = {&inst, static_cast<uint32_t>(frame.linked.size())};
-    if (inst.kind == OpKind::Attr) frame.links[id.index - frame.first].name = in_.program_.text(NameId(inst.payload));
+    if (inst.kind == OpKind::Attr && !in_.options_.mark_value)
+      frame.links[id.index - frame.first].name = in_.program_.text(NameId(inst.payload));
     frame.linked.insert(frame.linked.end(), values.begin(), values.end());
   }
   run_operation(frame, operands);

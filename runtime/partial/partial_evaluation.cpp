@@ -113,6 +113,7 @@ class PartialEvaluation::Pass final : private ValidationSink {
     options.root_directory = program_.body(ModuleId(0)).directory;
     options.working_directory = shared_.directory_;
     options.validations = this;
+    options.mark_value = shared_.marker_;
     options.on_domain = std::bind_front(&Pass::pay_for_rows, this);
     options.call_file_function = std::bind_front(&Pass::call_with_file, this);
     options.on_expanded = [this](ModuleInstance& parent, uint32_t call) {
@@ -145,9 +146,6 @@ class PartialEvaluation::Pass final : private ValidationSink {
     Result<Value> result = call_function(function, arguments, shared_.files_);
     if (!result.ok() && result.error().kind == EvalErrorKind::Missing && result.error().argument == 0)
       missing_files_.insert(place_of(module.body().use_range(call, 0)));
-    if (function == FunctionId::File && result.ok() && result->kind() == ValueKind::String &&
-        arguments[0].kind() == ValueKind::String)
-      shared_.read_files_.try_emplace(std::string(arguments[0].as_string()), result->as_str());
     return result;
   }
 

@@ -3,7 +3,6 @@
 #pragma once
 
 #include <functional>
-#include <map>
 #include <memory>
 #include <string>
 #include <unordered_set>
@@ -41,8 +40,8 @@ class PartialEvaluation {
   // Evaluates the blocks that have had no instance so far, with unknown variables, as `terraform validate` does.
   Outcome remaining_blocks(const Visitor& visit);
 
-  // The results of `file` so far, by path.
-  const std::map<std::string, Str>& read_files() const { return read_files_; }
+  // See InterpreterOptions::mark_value.
+  void mark_values(ValueMarker marker) { marker_ = std::move(marker); }
 
  private:
   class Pass;
@@ -53,7 +52,7 @@ class PartialEvaluation {
   SchemaSource* schemas_;
   EvalHost& files_;
   std::string directory_;
-  std::map<std::string, Str> read_files_;
+  ValueMarker marker_;
   std::unordered_set<const void*> instantiated_;  // bodies, resources and calls
 };
 

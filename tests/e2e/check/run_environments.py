@@ -149,6 +149,26 @@ class Instances(Checked):
                 self.assertIn("plan-would-fail", output)
                 self.assertNotIn(secret, output)
 
+    def test_no_message_has_what_is_computed_from_a_likely_secret(self):
+        changes = ("%s", "upper(%s)", 'replace(%s, "r", "-r-")', "substr(%s, 1, 5)", "base64encode(%s)",
+                   'join("", [for c in split("", %s) : c])', "jsondecode(jsonencode({ a = %s })).a")
+        uses = ("count = 1\ninput = tonumber(%s)", "count = 1\ninput = file(%s)", "count = 1\ninput = { a = 1 }[%s]",
+                "for_each = toset([%s])\ninput = tonumber(each.key)",
+                "for_each = { (%s) = 1 }\ninput = tonumber(each.value[0])")
+        cases = list(itertools.product(changes, uses))
+        self.write({"main.tf": 'variable "plain" {}\n' + block('module "m"', 'source = "./m"', "password = var.plain"),
+                    "m/main.tf": 'variable "password" {}\n' + "".join(
+                        data(*(use % (change % "var.password")).split("\n"), name=f"a{i}")
+                        for i, (change, use) in enumerate(cases))})
+        first, second = (self.findings(TF_VAR_plain=secret) for secret in ("swordfish", "marmalade"))
+        self.assertEqual(len(first), len(cases))
+        self.assertEqual(first, second)
+
+    def test_a_value_beside_a_secret_is_shown(self):
+        self.write({"s.yaml": "db:\n  password: swordfish\n  disk: large\n", "main.tf": data(
+            'for_each = yamldecode(file("s.yaml"))', "input = [each.value.password, tonumber(each.value.disk)]")})
+        self.assertIn("large", self.finds("plan-would-fail", 'terraform_data.a["db"]')["summary"])
+
     def test_no_message_has_a_secret_from_a_file(self):
         for name, text, value in (
                 ("s.yaml", "frontend:\n  password: %s\n", "yamldecode(%s).frontend.password"),

@@ -1,0 +1,168 @@
+#include "tools/driver/check/value_findings.h"
+
+#include <algorithm>
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include "ir/diagnostics/evaluation.h"
+#include "ir/diagnostics/load.h"
+#include "ir/diagnostics/mistakes.h"
+#include "ir/diagnostics/passes.h"
+#include "ir/diagnostics/runtime.h"
+#include "passes/analysis/slice.h"
+#include "passes/order/dependencies.h"
+#include "tools/driver/check/relax_uncertain.h"
+#include "tools/driver/compile/error_ranges.h"
+
+namespace pravo::driver {
+
+void ValueFindings::Entry::add(const std::string& set) {
+  if (!set.empty() && std::ranges::count(values, set) == 0) values.push_back(set);
+}
+
+std::string ValueFindings::Entry::circumstances() const {
+  const std::string& address = failure.address;
+  if (values.empty())
+    return address.empty() ? "whenever it is evaluated" : fmt::format("in any instance of `{}`", address);
+  const bool is_named = address.empty() || failure.message.find('`' + address + '`') != std::string::npos;
+  std::string text = fmt::format("{}with {}", is_named ? "" : fmt::format("in `{}`, ", address), values.front());
+  if (values.size() > 1) text += fmt::format("; also with {}", fmt::join(std::span(values).subspan(1), ", "));
+  return text;
+}
+
+void ValueFindings::Entry::withhold() {
+  failure.message = kind == diag::SameUniqueName.kind      ? "another instance has the same unique name"
+                    : kind == diag::ProviderRejects.kind   ? "the provider rejects a value"
+                    : kind == diag::MisspeltAttribute.kind ? "an attribute of this value is misspelt"
+                                                           : "the evaluation fails";
+  failure.message += "; details are not shown, because a value may be a secret";
+  failure.address = passes::without_keys(failure.address);
+  failure.subject.clear();
+  failure.help.clear();
+  failure.notes.clear();
+}
+
+ValueFindings::ValueFindings(Compilation& compilation) : c_(compilation) {
+  for (size_t i = 0; i < c_.diags.all().size(); ++i) {
+    const Diagnostic& d = c_.diags.all()[i];
+    if (depends_on_values(d)) relaxed_.push_back(i);
+    if (d.kind == diag::MisspeltAttribute.kind || d.kind == diag::SurplusAttribute.kind) misspellings_.insert(d.help);
+    if (diagnostic_severity(d.kind) != Severity::Error && !d.kind.has(diag::kFailsPlan | diag::kPlanOnly)) continue;
+    explained_.emplace(d.range.file.index, d.range);
+    if (d.kind == diag::ValidationFailed.kind)
+      for (const DiagnosticNote& rule : d.notes) explained_.emplace(rule.range.file.index, rule.range);
+  }
+}
+
+void ValueFindings::add(DiagnosticKind kind, const Diagnostic& failure, const std::string& values) {
+  const SourceRange at = failure.range;
+  // The passes report every such output, unless the module is no root.
+  if (is_explained(at) || failure.kind == diag::SensitiveOutputValue.kind) return;
+  // A provider may have several complaints about a block, and no place for them.
+  const std::string distinction = kind == diag::ProviderRejects.kind     ? failure.subject
+                                  : kind == diag::MisspeltAttribute.kind ? failure.help
+                                                                         : "";
+  entries_.try_emplace({at.file.index, at.begin, distinction}, Entry{kind, failure, {}}).first->second.add(values);
+}
+
+void ValueFindings::add_misspelling(Diagnostic mistake, const std::string& values) {
+  // Where the front end has found it, its finding points at the key.
+  if (misspellings_.contains(mistake.help)) return;
+  constexpr std::string_view kAtKey = "this attribute";
+  mistake.message.replace(mistake.message.find(kAtKey), kAtKey.size(), "an attribute of this value");
+  add(mistake.kind, mistake, values);
+}
+
+void ValueFindings::confirm(const Diagnostic& failure, const std::string& values) {
+  for (const size_t i : relaxed_) {
+    const Diagnostic& d = c_.diags.all()[i];
+    // Unknown values spread marks, so that other failures prove no leak.
+    if (is_same_place(d.range, failure.range) &&
+        d.kind.has(diag::kSensitiveLeak) == (failure.kind == diag::SensitiveOutputValue.kind))
+      confirm(i, failure, values);
+  }
+}
+
+void ValueFindings::confirm(size_t relaxed, const Diagnostic& failure, const std::string& values) {
+  confirmed_.try_emplace(relaxed, Entry{failure.kind, failure, {}}).first->second.add(values);
+}
+
+bool ValueFindings::has(DiagnosticKind kind) const {
+  return std::ranges::any_of(entries_, [&](const auto& entry) { return entry.second.kind == kind; });
+}
+
+void ValueFindings::reword(ValueFindings redacted) {
+  for (auto& [key, entry] : entries_) {
+    const auto& [file, begin, distinction] = key;
+    auto other = redacted.entries_.find(key);
+    // The distinction may be redacted too.
+    if (other == redacted.entries_.end()) other = redacted.entries_.lower_bound({file, begin, ""});
+    if (other != redacted.entries_.end() && other->second.kind == entry.kind &&
+        other->second.failure.range == entry.failure.range) {
+      entry.failure = std::move(other->second.failure);
+      redacted.entries_.erase(other);
+    } else {
+      entry.withhold();
+    }
+  }
+  for (auto& [index, entry] : confirmed_) {
+    if (const auto other = redacted.confirmed_.find(index); other != redacted.confirmed_.end())
+      entry.failure = std::move(other->second.failure);
+    else
+      entry.withhold();
+  }
+}
+
+void ValueFindings::report() {
+  if (!confirmed_.empty()) restore_errors();
+  for (auto& [place, entry] : entries_) {
+    Diagnostic& d = entry.failure;
+    // A build step may create the file before the plan.
+    if (d.kind != diag::MissingFile.kind) d.kind = entry.kind;
+    d.severity = Severity::Warning;
+    d.cause = DiagnosticCause::Unspecified;
+    d.message += fmt::format(" ({})", entry.circumstances());
+    move_to_own_code(d);
+    c_.diags.add(std::move(d));
+  }
+}
+
+void ValueFindings::restore_errors() {
+  Diagnostics judged;
+  for (size_t i = 0; i < c_.diags.all().size(); ++i) {
+    Diagnostic d = c_.diags.all()[i];
+    if (const auto entry = confirmed_.find(i); entry != confirmed_.end()) {
+      d.severity = Severity::Error;
+      d.message += fmt::format(" ({})", entry->second.circumstances());
+    }
+    judged.add(std::move(d));
+  }
+  c_.diags = std::move(judged);
+}
+
+// The static checks have the better messages.
+bool ValueFindings::is_explained(SourceRange range) const {
+  const auto [first, last] = explained_.equal_range(range.file.index);
+  return std::any_of(first, last, [&](const auto& other) { return is_same_place(other.second, range); });
+}
+
+// In an installed module there is nothing to edit, and no place for a suppression.
+void ValueFindings::move_to_own_code(Diagnostic& d) const {
+  if (!d.range.valid() || c_.sources.name(d.range.file).find(".terraform/modules/") == std::string_view::npos) return;
+  const Program& program = *c_.program;
+  d.notes.push_back({d.range, "it fails here"});
+  std::string rest = passes::without_keys(d.address) + '.';
+  for (const ModuleBody* body = &program.body(ModuleId(0)); passes::is_own_code(*body);) {
+    const auto prefix = [&](const ModuleCallInfo& call) {
+      return address_of(program, NameKind::ModuleCall, call.name) + '.';
+    };
+    const auto call = std::ranges::find_if(body->calls, [&](const auto& one) { return rest.starts_with(prefix(one)); });
+    if (call == body->calls.end() || !call->target.valid()) return;
+    rest.erase(0, prefix(*call).size());
+    d.range = call->range;
+    body = &program.body(call->target);
+  }
+}
+
+}  // namespace pravo::driver

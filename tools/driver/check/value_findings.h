@@ -1,0 +1,59 @@
+// Collects what the evaluation of a root finds: one finding for each place, with its first instance and all sets of
+// values that fail there.
+#pragma once
+
+#include <map>
+#include <set>
+#include <string>
+#include <tuple>
+#include <vector>
+
+#include "tools/driver/compile/compile.h"
+
+namespace pravo::driver {
+
+class ValueFindings {
+ public:
+  // The diagnostics of `compilation` must not change before report().
+  explicit ValueFindings(Compilation& compilation);
+
+  // `values` is empty for a failure with any values.
+  void add(DiagnosticKind kind, const Diagnostic& failure, const std::string& values);
+  void add_misspelling(Diagnostic mistake, const std::string& values);
+  // A relaxed error is certain for the values that fail at its place.
+  void confirm(const Diagnostic& failure, const std::string& values);
+  // `relaxed` is the index of a diagnostic.
+  void confirm(size_t relaxed, const Diagnostic& failure, const std::string& values);
+
+  bool empty() const { return entries_.empty() && confirmed_.empty(); }
+  bool has(DiagnosticKind kind) const;
+
+  // Takes all texts from `redacted`, the findings of the same evaluation with more marks. What it lacks gets a message
+  // without values.
+  void reword(ValueFindings redacted);
+  void report();
+
+ private:
+  struct Entry {
+    DiagnosticKind kind;
+    Diagnostic failure;
+    std::vector<std::string> values;
+
+    void add(const std::string& set);
+    std::string circumstances() const;
+    void withhold();
+  };
+
+  void restore_errors();
+  bool is_explained(SourceRange range) const;
+  void move_to_own_code(Diagnostic& d) const;
+
+  Compilation& c_;
+  std::multimap<uint32_t, SourceRange> explained_;  // by file
+  std::map<std::tuple<uint32_t, uint32_t, std::string>, Entry> entries_;
+  std::set<std::string> misspellings_;  // by their help, which names what was meant
+  std::vector<size_t> relaxed_;         // indexes of diagnostics
+  std::map<size_t, Entry> confirmed_;   // by the same
+};
+
+}  // namespace pravo::driver
