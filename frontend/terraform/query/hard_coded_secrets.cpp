@@ -191,7 +191,8 @@ class HardCodedFinder {
   static bool may_name_credential(StringRef name) {
     constexpr auto kParts =
         std::to_array<std::string_view>({"pass", "pw", "key", "secret", "token", "cred", "psk", "string"});
-    return llvm::any_of(kParts, [&](std::string_view part) { return name.contains_insensitive(part); });
+    const std::string lower = name.lower();
+    return llvm::any_of(kParts, [&](std::string_view part) { return lower.find(part) != std::string::npos; });
   }
 
   // A script, a URL or a document. What reaches the end of a part goes on in an interpolation.

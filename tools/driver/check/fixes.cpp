@@ -91,10 +91,11 @@ bool fix_deletes_comment(const SourceManager& sources, const Diagnostic& diagnos
   });
 }
 
-void attach_fixes(Compilation& compilation, FixDetail detail, const MigrationOptions& options) {
+void attach_fixes(Compilation& compilation, FixDetail detail, MigrationOptions options) {
   if (detail == FixDetail::None || !compilation.configuration->readable() || !compilation.is_terraform()) return;
   edit::ParsedFiles files(compilation.sources, compilation.prefix);
   edit::UnusedLocals locals(files);
+  options.explains = detail == FixDetail::Explained;
   const MigrationsByFinding migrations = reported_migrations(compilation, files, options);
   if (detail == FixDetail::Migrations && migrations.empty()) return;
   Diagnostics fixed;

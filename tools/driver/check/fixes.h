@@ -42,11 +42,12 @@ enum class FixDetail : uint8_t {
 struct MigrationOptions {
   std::set<std::string> rotate;  // the resources of the root module whose secrets may get new values
   bool is_library = false;       // so its callers are not known
+  bool explains = true;          // attach_fixes() sets it
 };
 
 // Adds the fixes that need both the syntax and the analysis to the diagnostics of a finished compilation. Call it
 // after suppression. It does not need `keep_syntax`. The edits of one diagnostic can span files, and several
 // diagnostics can carry the same edits.
-void attach_fixes(Compilation& compilation, FixDetail detail, const MigrationOptions& options);
+void attach_fixes(Compilation& compilation, FixDetail detail, MigrationOptions options);
 
 }  // namespace pravo::driver

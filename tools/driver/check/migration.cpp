@@ -124,17 +124,20 @@ class GroupMigrator {
     }
     std::vector<SourceRange> accepted;
     for (const SecretOrigin* origin : group_.origins) {
+      if (draft_.is_abandoned()) return;
       check_uses(*origin);
       check_consumers_agree(*origin);
       migrate_origin(*origin);
       for (const SecretUse& use : origin->uses) accepted.push_back(use.range);
     }
+    if (draft_.is_abandoned()) return;
     VersionRequest version;
     version.is_generated = std::ranges::any_of(group_.origins, is_generator);
     version.is_shared = arguments_.size() > 1;
     if (version.is_shared) version.counter = shared_counter();
     for (const ReplaceableArgument* argument : arguments_)
       migrate_argument(modules_, blocks_, *argument, version, draft_);
+    if (draft_.is_abandoned()) return;
     if (arguments_.empty()) draft_.caveats.insert("An ephemeral resource is opened again in every plan and apply.");
     for (const std::string& rejected : rejected_ephemeral_uses(modules_, ephemeral_, accepted))
       draft_.obstacles.insert(rejected);
@@ -317,6 +320,7 @@ class MigrationPlanner {
     SecretMigration out;
     for (const passes::StoredSecret* finding : group.findings) out.findings.push_back(finding->range);
     MigrationDraft draft;
+    draft.explains = options_.explains;
     if (has_errors_) draft.refuse("the configuration has errors, which may hide uses of the secret");
     if (!std::ranges::all_of(out.findings, is_reported))
       draft.refuse("another finding about the same secret is suppressed");
@@ -343,6 +347,7 @@ class MigrationPlanner {
     GroupMigrator(modules_, group, draft).run();
     if (options_.is_library && group.findings.front()->argument)
       draft.refuse_version("this module is checked without its callers, which could no longer change the secret");
+    if (draft.is_abandoned()) return;
     refuse_generated_files(draft);
     releases_.meet_needs(draft);
   }

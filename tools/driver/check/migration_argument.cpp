@@ -68,6 +68,7 @@ class ArgumentMigrator {
     check_block(*block, *row);
     check_dependents(*block, *row);
     check_callers();
+    if (draft_.is_abandoned()) return;
 
     request.module = argument_.module;
     request.argument = stored;

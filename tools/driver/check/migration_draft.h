@@ -1,4 +1,4 @@
-// A migration of `secret-in-state` while it is planned. Every step runs, so that all obstacles are found.
+// A migration of `secret-in-state` while it is planned.
 #pragma once
 
 #include <map>
@@ -31,6 +31,9 @@ struct MigrationDraft {
   size_t version_obstacles = 0;  // how many of those are from refuse_version()
   Sentences caveats;
   std::map<std::string, ReleaseNeed> needs;  // the highest for each provider address
+  bool explains = true;                      // false: nobody reads the obstacles, so the first one decides
+
+  bool is_abandoned() const { return !explains && !obstacles.empty(); }
 
   template <class... Args>
   void refuse(fmt::format_string<Args...> format, Args&&... args) {

@@ -303,6 +303,7 @@ class VersionPlanner {
   }
 
   void add_read(const ExpressionRead& read) {
+    if (draft_.is_abandoned()) return;
     const Provenance from = provenance(read);
     if (!from.unknown.empty()) return refuse_input(from.unknown);
     const std::string text(read.text);

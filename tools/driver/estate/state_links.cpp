@@ -146,7 +146,7 @@ bool is_spelt_out(const Shape::Texts& read, const Shape::Texts& written) {
 bool is_evidently_written(const StateAddress& read, const StateAddress& written) {
   constexpr std::string_view kPlaces[] = {"bucket", "container_name", "organization", "storage_account_name"};
   constexpr std::string_view kCommonNames[] = {"state", "terraform", "terraform.tfstate", "terraform/state", "tfstate"};
-  if (read.backend != written.backend || read.settings.empty() || !may_be_same(read, written)) return false;
+  if (read.backend != written.backend || read.settings.empty()) return false;
   bool same_place = true;
   bool common_name = false;
   for (const auto& [name, texts] : read.settings) {
@@ -159,7 +159,7 @@ bool is_evidently_written(const StateAddress& read, const StateAddress& written)
     else
       common_name |= std::ranges::count(kCommonNames, *texts.begin()) > 0;
   }
-  return same_place || !common_name;
+  return (same_place || !common_name) && may_be_same(read, written);
 }
 
 bool is_state_reader(std::string_view type) {
@@ -242,10 +242,13 @@ StateWriters find_writers(const StateAddress& read, const std::vector<StateAddre
 }
 
 std::optional<size_t> find_evident_writer(const StateAddress& read, const std::vector<StateAddress>& written) {
-  StateWriters writers = find_writers(read, written);
-  if (!writers.certain)
-    std::erase_if(writers.indexes, [&](size_t i) { return !is_evidently_written(read, written[i]); });
-  return writers.indexes.size() == 1 ? std::optional(writers.indexes[0]) : std::nullopt;
+  for (const auto is_writer : {is_surely_written, is_evidently_written}) {
+    std::vector<size_t> writers;
+    for (size_t i = 0; i < written.size(); ++i)
+      if (is_writer(read, written[i])) writers.push_back(i);
+    if (!writers.empty()) return writers.size() == 1 ? std::optional(writers[0]) : std::nullopt;
+  }
+  return std::nullopt;
 }
 
 bool reads_states(const Program& program) {
