@@ -36,11 +36,12 @@ std::string without_instance_keys(std::string_view address) {
 }  // namespace
 
 PlanEvaluator::PlanEvaluator(const Program& program, const ModuleIndex& modules, SchemaSource* schemas,
-                             PlanSituation situation)
+                             PlanSituation situation, const std::map<NameId, Value>* inputs)
     : program_(program),
       modules_(modules),
       schemas_(schemas),
       situation_(situation),
+      inputs_(inputs),
       values_(planning_budget(program),
               [this](const PlannedNode& instance, std::string_view name) { return attribute(instance, name); }) {
   scopes_.emplace_back().place.body = &program.body(ModuleId(0));
@@ -223,12 +224,14 @@ Planned PlanEvaluator::call(uint32_t scope, InstId id, std::vector<Planned> argu
 }
 
 Planned PlanEvaluator::variable(uint32_t scope, InstId id) {
-  if (scope == 0) return {};
+  if (scope == 0 && inputs_ == nullptr) return {};
   const ModuleBody& body = body_of(scope);
   const Scope& place = scopes_[scope].place;
   const VariableInfo& info = *variable_of(body, id);
   const bool not_nullable = (body.inst(id).flags & kNotNullable) != 0;
-  const InstId argument = find_argument(*place.call, info.name);
+  if (scope == 0 && inputs_->contains(info.name))
+    return inputs_->at(info.name).is_wholly_known() ? values_.constant(inputs_->at(info.name)) : Planned();
+  const InstId argument = scope == 0 ? InstId() : find_argument(*place.call, info.name);
   Planned value = argument.valid() ? evaluate(place.parent, argument) : Planned();
   const bool is_null = value.constant() != nullptr && value.constant()->is_null();
   if (!argument.valid() || (is_null && not_nullable))

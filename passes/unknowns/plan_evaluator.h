@@ -1,4 +1,4 @@
-// Evaluates a program as a plan would, without providers, state or the values of root variables.
+// Evaluates a program as a plan would, without providers or a state.
 //
 // Each instruction is evaluated at most once for each chain of module calls, and only on demand. The instances of a
 // block are not told apart: `each` is what holds for all of them. A collection whose size is open, such as the
@@ -7,6 +7,7 @@
 
 #include <cstdint>
 #include <deque>
+#include <map>
 #include <optional>
 #include <set>
 #include <string>
@@ -36,7 +37,9 @@ class PlanEvaluator {
     const ModuleCallInfo* call = nullptr;  // null: the root
   };
 
-  PlanEvaluator(const Program& program, const ModuleIndex& modules, SchemaSource* schemas, PlanSituation situation);
+  // Without `inputs`, root variables are open. Otherwise those that it lacks have their defaults.
+  PlanEvaluator(const Program& program, const ModuleIndex& modules, SchemaSource* schemas, PlanSituation situation,
+                const std::map<NameId, Value>* inputs = nullptr);
 
   const Program& program() const { return program_; }
   PlannedValues& values() { return values_; }
@@ -95,6 +98,7 @@ class PlanEvaluator {
   const ModuleIndex& modules_;
   SchemaSource* schemas_;
   PlanSituation situation_;
+  const std::map<NameId, Value>* inputs_;
   PlannedValues values_;
   std::deque<ScopeState> scopes_;
   std::set<std::string> imported_;  // addresses without keys

@@ -218,6 +218,12 @@ class DeferredReplacements {
 
 }  // namespace
 
+void report_unknown_expansions(const Program& program, const ModuleIndex& modules, SchemaSource* schemas,
+                               const std::map<NameId, Value>& inputs, Diagnostics& diags) {
+  PlanEvaluator first(program, modules, schemas, PlanSituation::First, &inputs);
+  UnknownExpansions(first, diags).run();
+}
+
 void report_unknown_values(const Program& program, const ModuleIndex& modules, SchemaSource* schemas,
                            Diagnostics& diags) {
   {

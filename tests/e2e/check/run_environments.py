@@ -234,6 +234,14 @@ class Environments(Checked):
         self.write({"main.tf": DISABLED} | environments(dev="on = true", prod=""))
         self.finds("environment-lacks-value", "`prod` has no value for `var.on`")
 
+    def test_instances_that_are_unknown_in_one(self):
+        self.write({"main.tf": 'variable "on" { type = bool }\n' + data() + data(
+            "for_each = toset(var.on ? [terraform_data.a.id] : [])", name="b")} | environments(
+                dev="on = false", prod="on = true"))
+        self.finds("instances-unknown", "(with environment `prod`)")
+        self.pravoc("plan", "-var-file=env/prod.tfvars", code=1)
+        self.pravoc("plan", "-var-file=env/dev.tfvars")
+
     def test_bad_settings(self):
         self.write({"main.tf": DISABLED, "bad.tfvars": "on = []"})
         for line, id_, file in (('var_files = ["gone.tfvars"]', "file-unreadable", "pravoc.hcl"),

@@ -3,6 +3,7 @@
 #include <set>
 
 #include "ir/diagnostics/evaluation.h"
+#include "passes/unknowns/unknown_values.h"
 #include "runtime/partial/partial_evaluation.h"
 #include "runtime/plugins.h"
 #include "runtime/preflight/constant_duplicates.h"
@@ -62,6 +63,11 @@ class ValueCheck {
     const PartialEvaluation::Outcome outcome = evaluation_.with_values(std::move(inputs), set.workspace, visit);
     take(outcome, set.description);
     for (const Diagnostic& d : duplicates.all()) findings_.add(diag::SameUniqueName.kind, d, set.description);
+    if (set.is_chosen && c_.facts) {
+      Diagnostics unknown;
+      passes::report_unknown_expansions(*c_.program, c_.facts->marks.modules, c_.schemas, set.values, unknown);
+      for (const Diagnostic& d : unknown.all()) findings_.add(d.kind, d, set.description);
+    }
     if (!set.complete) return;
     for (const Diagnostic& d : outcome.failures.all()) findings_.confirm(d, set.description);
     for (const size_t i : leaks_with_inputs(c_, root_.directory, set.values))

@@ -6,6 +6,7 @@
 #include <fmt/ranges.h>
 
 #include "ir/diagnostics/evaluation.h"
+#include "ir/diagnostics/flow.h"
 #include "ir/diagnostics/load.h"
 #include "ir/diagnostics/mistakes.h"
 #include "ir/diagnostics/passes.h"
@@ -48,6 +49,7 @@ ValueFindings::ValueFindings(Compilation& compilation) : c_(compilation) {
     const Diagnostic& d = c_.diags.all()[i];
     if (depends_on_values(d)) relaxed_.push_back(i);
     if (d.kind == diag::MisspeltAttribute.kind || d.kind == diag::SurplusAttribute.kind) misspellings_.insert(d.help);
+    if (d.kind == diag::InstancesUnknown.kind) explained_.emplace(d.range.file.index, d.range);
     if (diagnostic_severity(d.kind) != Severity::Error && !d.kind.has(diag::kFailsPlan | diag::kPlanOnly)) continue;
     explained_.emplace(d.range.file.index, d.range);
     if (d.kind == diag::ValidationFailed.kind)

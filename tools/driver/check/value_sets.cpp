@@ -138,14 +138,15 @@ std::vector<ValueSet> read_value_sets(Compilation& c, const RootOptions& options
     const bool others_follow = !has_file && (library || lacks_value || !c.unit_directories.empty());
     std::string description = c.tags.empty() ? describe_inputs(c) : fmt::format("`-t {}`", fmt::join(c.tags, " -t "));
     if (!workspace.empty()) description += fmt::format(" in workspace `{}`", workspace);
-    sets.push_back({std::move(description), values_or_unknowns(c, c.inputs, others_follow), workspace, !others_follow});
+    sets.push_back(
+        {std::move(description), values_or_unknowns(c, c.inputs, others_follow), workspace, !others_follow, has_file});
   }
   std::vector<EnvironmentInputs> all;
   for (const EnvironmentSetting& environment : environments) {
     std::optional<frontend::Inputs> inputs = read_environment_inputs(c, options, environment);
     if (!inputs) continue;
     sets.push_back({fmt::format("environment `{}`", environment.name), values_or_unknowns(c, *inputs, false),
-                    environment.workspace});
+                    environment.workspace, true, true});
     all.emplace_back(&environment, std::move(*inputs));
   }
   report_lacking_values(c, all);

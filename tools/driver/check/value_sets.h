@@ -13,6 +13,7 @@ struct ValueSet {
   std::map<NameId, Value> values;  // the other variables have their defaults
   std::string workspace;           // empty: unknown
   bool complete = true;            // false: a run gets further values from elsewhere
+  bool is_chosen = false;          // by an `environment` block or `-var-file`
 };
 
 // Null if it has none.
