@@ -234,6 +234,11 @@ class Environments(Checked):
         self.write({"main.tf": DISABLED} | environments(dev="on = true", prod=""))
         self.finds("environment-lacks-value", "`prod` has no value for `var.on`")
 
+    def test_a_value_that_a_variable_file_lacks(self):
+        self.write({"main.tf": DISABLED + 'variable "region" {}', "env/dev.tfvars": "on = true", "env/prod.tfvars": ""})
+        self.finds("environment-lacks-value", "`var.on`, which `env/dev.tfvars` sets", "-var-file=env/prod.tfvars")
+        self.assertEqual(self.findings("-var-file=env/prod.tfvars", TF_VAR_on="true"), [])
+
     def test_instances_that_are_unknown_in_one(self):
         self.write({"main.tf": 'variable "on" { type = bool }\n' + data() + data(
             "for_each = toset(var.on ? [terraform_data.a.id] : [])", name="b")} | environments(

@@ -1,6 +1,7 @@
 #include "tools/driver/check/value_sets.h"
 
 #include <algorithm>
+#include <filesystem>
 #include <set>
 
 #include <fmt/format.h>
@@ -12,6 +13,7 @@
 #include "ir/diagnostics/commands.h"
 #include "ir/diagnostics/evaluation.h"
 #include "ir/diagnostics/load.h"
+#include "runtime/support/visible.h"
 #include "tools/driver/check/partial_checkout.h"
 
 namespace pravo::driver {
@@ -82,14 +84,56 @@ std::optional<frontend::Inputs> read_environment_inputs(Compilation& c, const Ro
   return usable ? std::optional(std::move(inputs)) : std::nullopt;
 }
 
-// A required variable that no environment sets comes from elsewhere, and so may a secret.
+// A secret may come from elsewhere.
+bool needs_value_from_file(const ModuleBody& root, const VariableInfo& variable) {
+  const Inst& inst = root.inst(variable.inst);
+  return (inst.flags & kHasDefault) == 0 && !any(inst.marks);
+}
+
+// Sorted, and with the directory of `path` in front.
+std::set<std::string> variable_files_beside(const std::string& path, const RootOptions& options) {
+  const std::filesystem::path directory = std::filesystem::path(path).parent_path();
+  std::set<std::string> files;
+  std::error_code error;
+  for (std::filesystem::directory_iterator it(options.environment.resolve((directory / ".").string()), error), end;
+       !error && it != end; it.increment(error))
+    if (const std::string name = it->path().filename();
+        (name.ends_with(".tfvars") || name.ends_with(".tfvars.json")) && it->is_regular_file(error))
+      files.insert(directory / name);
+  return files;
+}
+
+// The files beside those of `-var-file` stand for the other environments.
+void report_values_of_other_files(Compilation& c, const RootOptions& options) {
+  const ModuleBody& root = c.program->body(ModuleId(0));
+  std::vector<const VariableInfo*> lacking;
+  for (const VariableInfo& variable : root.variables)
+    if (needs_value_from_file(root, variable) && !c.inputs.contains(variable.name)) lacking.push_back(&variable);
+  for (const frontend::VarArgument& given : options.variables) {
+    if (!given.is_file) continue;
+    for (const std::string& path : variable_files_beside(given.text, options)) {
+      if (lacking.empty()) return;
+      Diagnostics ignored;
+      const frontend::Inputs other = c.configuration->read_inputs({{true, path}}, nullptr, ignored);
+      std::erase_if(lacking, [&](const VariableInfo* variable) {
+        if (!other.contains(variable->name)) return false;
+        c.diags
+            .emit(variable->range, diag::EnvironmentLacksValue, printable(given.text),
+                  address_of(*c.program, NameKind::Variable, variable->name), printable(path))
+            .help("set it in a file of `-var-file`, or give the variable a default");
+        return true;
+      });
+    }
+  }
+}
+
+// A required variable that no environment sets comes from elsewhere.
 void report_lacking_values(Compilation& c, const std::vector<EnvironmentInputs>& all) {
   const ModuleBody& root = c.program->body(ModuleId(0));
   for (const VariableInfo& variable : root.variables) {
     const auto sets = [&](const EnvironmentInputs& one) { return one.second.contains(variable.name); };
     const auto setter = std::ranges::find_if(all, sets);
-    const Inst& inst = root.inst(variable.inst);
-    if (setter == all.end() || (inst.flags & kHasDefault) != 0 || any(inst.marks)) continue;
+    if (setter == all.end() || !needs_value_from_file(root, variable)) continue;
     for (const EnvironmentInputs& one : all)
       if (!sets(one))
         c.diags
@@ -140,6 +184,7 @@ std::vector<ValueSet> read_value_sets(Compilation& c, const RootOptions& options
     if (!workspace.empty()) description += fmt::format(" in workspace `{}`", workspace);
     sets.push_back(
         {std::move(description), values_or_unknowns(c, c.inputs, others_follow), workspace, !others_follow, has_file});
+    if (has_file) report_values_of_other_files(c, options);
   }
   std::vector<EnvironmentInputs> all;
   for (const EnvironmentSetting& environment : environments) {
