@@ -256,6 +256,12 @@ class Environments(Checked):
             self.write("pravoc.hcl", block("check", block('environment "a"', line)))
             self.assertEqual(self.finds(id_, "", code=1)["range"]["filename"], file)
 
+    def test_a_dependency_cycle_is_not_evaluated(self):
+        for id_, values in (("self-reference", ["a = true ? local.a : {}"]),
+                            ("reference-cycle", ["a = [for x in [1] : local.b]", "b = [for x in [1] : local.a]"])):
+            self.write({"main.tf": block("locals", *values) + data("input = local.a")})
+            self.assertEqual([d["code"] for d in self.findings("-providers", code=1)], [id_])
+
     def test_a_missing_provider_is_an_error(self):
         self.write("main.tf", 'resource "acme_thing" "a" {}')
         self.finds("provider-missing", "acme", "-providers", code=1)

@@ -1,8 +1,10 @@
 #include "tools/driver/check/value_check.h"
 
+#include <algorithm>
 #include <set>
 
 #include "ir/diagnostics/evaluation.h"
+#include "ir/diagnostics/lower.h"
 #include "passes/unknowns/unknown_values.h"
 #include "runtime/partial/partial_evaluation.h"
 #include "runtime/plugins.h"
@@ -20,6 +22,9 @@ namespace pravo::driver {
 namespace {
 
 using runtime::PartialEvaluation;
+
+// The interpreter requires a program without any.
+bool is_cycle(const Diagnostic& d) { return d.kind == diag::ReferenceCycle.kind || d.kind == diag::SelfReference.kind; }
 
 // One evaluation of a root, with each set of values.
 class ValueCheck {
@@ -125,7 +130,8 @@ void check_with_values(CheckedRoot& root, Compilation& compilation, const RootOp
                        const PreflightSettings& rules) {
   const size_t before = compilation.diags.all().size();
   // The front end of a specification has evaluated all that is known.
-  const bool evaluates = root.providers != nullptr || (compilation.is_terraform() && !compilation.diags.has_errors());
+  const bool evaluates = root.providers != nullptr ? std::ranges::none_of(compilation.diags.all(), is_cycle)
+                                                   : compilation.is_terraform() && !compilation.diags.has_errors();
   const std::vector<ValueSet> sets = read_value_sets(compilation, options, root.library);
   if (evaluates) {
     auto [findings, obstacles] = ValueCheck(root, compilation, root.providers.get(), {}).run(sets, rules);
