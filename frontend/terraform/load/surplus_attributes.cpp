@@ -164,7 +164,9 @@ class SurplusSearch {
       return;
     auto report = in_place ? diags_.emit(key.range(), diag::SurplusAttribute, *name, variable)
                            : diags_.emit(key.range(), diag::MisspeltAttribute, variable, meant);
-    report.note(variable_->type_expr.range(), "the type is declared here");
+    // The values of an environment are read after the syntax is released.
+    const bool has_syntax = variable_->type_expr && variable_->type_expr.tree->root;
+    report.note(has_syntax ? variable_->type_expr.range() : variable_->header, "the type is declared here");
     if (!meant.empty()) report.help(fmt::format("did you mean `{}`?", meant));
   }
 

@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <deque>
+#include <filesystem>
 #include <unordered_map>
 #include <utility>
 
@@ -66,7 +67,7 @@ class ValueReader {
     read_default_files(".", is_in_root ? configuration_.root_tfvars : list_directory(working_directory()).tfvars);
     for (const VarArgument& argument : arguments) {
       if (argument.is_file)
-        read_file_of_values(text_of(argument), argument.text, VariableOrigin::VarFile);
+        read_file_of_values(text_of(argument), name_in_root(argument.text), VariableOrigin::VarFile);
       else
         read_option(argument.text);
     }
@@ -127,6 +128,13 @@ class ValueReader {
     }
     for (const std::string& name : automatic)
       read_file_of_values(read_file(join_path(directory, name)), join_path(relative, name), VariableOrigin::AutoTfvars);
+  }
+
+  // An argument starts at the directory of the command, and the names of sources at that of the root.
+  std::string name_in_root(const std::string& path) const {
+    if (options_.directory == "." || (path.starts_with('/') && !options_.directory.starts_with('/'))) return path;
+    const std::string base = options_.environment.absolute_directory();
+    return std::filesystem::path(join_path(base, path)).lexically_relative(join_path(base, options_.directory));
   }
 
   FileText text_of(const VarArgument& argument) const {

@@ -230,6 +230,14 @@ class Environments(Checked):
                 dev="all = { a = [{ comment = 1, encrypter = [] }] }", prod="all = { a = [{ encrpyted = true }] }"))
         self.finds("misspelt-attribute", '`encrypted` is not set (in `module.m["a"]`, with environment `prod`)')
 
+    def test_the_places_of_a_finding_in_a_variable_file(self):
+        self.write({"app/main.tf": 'output "o" { value = var.v }\n'
+                                   'variable "v" { type = object({ size = optional(number) }) }',
+                    "app/p.tfvars": "v = { szie = 3 }"})
+        text = self.pravoc("check", "-var-file=app/p.tfvars", "app").stderr
+        self.assertIn("--> app/p.tfvars:1:", text)
+        self.assertIn("app/main.tf:2:", text)
+
     def test_a_value_that_one_lacks(self):
         self.write({"main.tf": DISABLED} | environments(dev="on = true", prod=""))
         self.finds("environment-lacks-value", "`prod` has no value for `var.on`")

@@ -70,9 +70,10 @@ std::optional<frontend::Inputs> read_environment_inputs(Compilation& c, const Ro
   Diagnostics found;
   std::vector<frontend::VarArgument> arguments;
   for (const auto& [path, range] : environment.var_files) {
-    load::FileText file = load::read_file(c.environment.resolve(load::join_path(options.directory, path)));
+    const std::string argument = load::join_path(options.directory, path);
+    load::FileText file = load::read_file(c.environment.resolve(argument));
     if (file.error.empty())
-      *arguments.emplace_back(frontend::VarArgument{true, path}).piped = std::move(file.text);
+      *arguments.emplace_back(frontend::VarArgument{true, argument}).piped = std::move(file.text);
     else
       found.emit(range, diag::FileUnreadable, path, file.error);
   }
