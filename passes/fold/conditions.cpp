@@ -16,6 +16,7 @@
 #include "ir/functions/failure_cause.h"
 #include "ir/value/convert.h"
 #include "passes/fold/constants.h"
+#include "passes/fold/named_secrets.h"
 
 namespace pravo::passes {
 
@@ -147,8 +148,9 @@ class ConditionCheck {
     if (!is_false(outcome)) return;
     const Outcome message = instance.evaluate(body.operand(condition, 1));
     SourceRange rule = body.use_range(condition, 0);
-    auto built = diags_.emit(place.valid() ? place : rule, diag::ValidationFailed,
-                             address_of(program_, NameKind::Variable, variable.name), message_text(message));
+    auto built =
+        diags_.emit(place.valid() ? place : rule, diag::ValidationFailed,
+                    address_of(program_, NameKind::Variable, variable.name), shown_message(body, condition, message));
     if (place.valid()) built.note(rule, "the validation rule is declared here");
   }
 
@@ -165,7 +167,8 @@ class ConditionCheck {
     const Outcome message = instance.evaluate(body.operand(condition, 1));
     if (reported_.contains({place.file.index, place.begin})) return;
     if (!reported_validations_.insert({place.file.index, place.begin, body.range(condition).begin}).second) return;
-    auto built = diags_.emit(place, diag::ArgumentRefused, name, call_text(program_, call), message_text(message));
+    auto built = diags_.emit(place, diag::ArgumentRefused, name, call_text(program_, call),
+                             shown_message(body, condition, message));
     if (!argument.valid()) built.note(variable.range, "the variable uses its default, which fails validation");
     built.note(body.range(condition), "the validation rule is declared here");
   }
@@ -179,8 +182,15 @@ class ConditionCheck {
     const Outcome message = instance.evaluate(body.operand(condition, 1));
     SourceRange place = body.use_range(condition, 0);
     if (!reported_.insert({place.file.index, place.begin}).second) return;
-    auto built = diags_.emit(place, diag::OutputRefused, program_.text(output.name), message_text(message));
+    auto built =
+        diags_.emit(place, diag::OutputRefused, program_.text(output.name), shown_message(body, condition, message));
     if (caller.valid()) built.note(caller, "in this call");
+  }
+
+  std::string shown_message(const ModuleBody& body, InstId condition, const Outcome& message) const {
+    if (!any(message.value.deep_marks()) && reads_named_secret(program_, body, body.operand(condition, 1)))
+      return "the error message is not shown, because it depends on a value that is named like a secret";
+    return message_text(message);
   }
 
   // A condition that cannot be evaluated with the values of this instance.
@@ -188,7 +198,8 @@ class ConditionCheck {
     const EvalError& error = *outcome.error;
     SourceRange range = body.range(outcome.at);
     if (!reported_.insert({range.file.index, range.begin}).second) return;
-    auto built = diags_.emit(range, diag::CertainFailure, error.text());
+    auto built =
+        diags_.emit(range, diag::CertainFailure, without_named_secrets(program_, body, outcome.at, error.text()));
     built.cause(failure_cause(program_, body.inst(outcome.at), error));
     if (note.valid()) built.note(note, std::string(note_text));
   }

@@ -15,6 +15,7 @@
 #include "ir/value/convert.h"
 #include "ir/value/quoted.h"
 #include "passes/fold/constants.h"
+#include "passes/fold/named_secrets.h"
 
 namespace pravo::passes {
 
@@ -401,7 +402,8 @@ class Folder {
     if (names_missing_file(id, error))
       diags_.emit(range, diag::MissingFile, error.text());
     else
-      diags_.emit(range, diag::CertainFailure, error.text()).cause(failure_cause(program_, body_.inst(id), error));
+      diags_.emit(range, diag::CertainFailure, without_named_secrets(program_, body_, id, error.text()))
+          .cause(failure_cause(program_, body_.inst(id), error));
   }
 
   // Nothing else that a function looks for by its first argument is missing once that argument is known.

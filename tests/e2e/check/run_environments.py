@@ -164,6 +164,19 @@ class Instances(Checked):
         self.assertEqual(len(first), len(cases))
         self.assertEqual(first, second)
 
+    def test_no_error_has_what_is_named_like_a_secret(self):
+        rule = ("condition = length(var.db_password) > 30", 'error_message = "short: ${var.db_password}"')
+        for id_, text in {
+            "validation-failed": block('variable "db_password"', block("validation", *rule)),
+            "output-refused": 'variable "db_password" {}\n' + block(
+                'output "o"', "value = 1", block("precondition", *rule)),
+            "certain-failure": 'output "o" { value = tonumber(yamldecode(file("c.yaml")).db.password) }',
+        }.items():
+            self.write({"main.tf": text, "c.yaml": f"db: {{password: {CANARY}}}"})
+            found = self.findings(code=1, TF_VAR_db_password=CANARY)
+            self.assertEqual([d["code"] for d in found], [id_])
+            self.assertNotIn(CANARY, json.dumps(found))
+
     def test_a_value_beside_a_secret_is_shown(self):
         self.write({"s.yaml": "db:\n  password: swordfish\n  disk: large\n", "main.tf": data(
             'for_each = yamldecode(file("s.yaml"))', "input = [each.value.password, tonumber(each.value.disk)]")})
