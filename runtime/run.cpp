@@ -10,6 +10,7 @@
 
 #include "ir/diagnostics/actions.h"
 #include "ir/diagnostics/runtime.h"
+#include "ir/diagnostics/staging.h"
 #include "ir/program/language_traits.h"
 #include "ir/schema/builtin_schemas.h"
 #include "runtime/builtin/own_providers.h"
@@ -21,6 +22,7 @@
 #include "runtime/exec/plan/ignored_refreshes.h"
 #include "runtime/exec/plan/plan_walk.h"
 #include "runtime/exec/plan/shared_secrets.h"
+#include "runtime/exec/plan/staging.h"
 #include "runtime/plan/verify.h"
 #include "runtime/plugins.h"
 #include "runtime/support/digest.h"
@@ -219,8 +221,98 @@ void report_action_cycles(const Plan& plan, Order& order, std::span<const NameHa
 void record_warnings(const Diagnostics& diags, Plan& plan) {
   for (const Diagnostic& d : diags.all())
     if (d.kind == diag::SecretDiverges.kind || d.kind == diag::ReplacedInUse.kind ||
-        d.kind == diag::DestroyPostponed.kind || d.kind == diag::RefreshIgnored.kind)
+        d.kind == diag::DestroyPostponed.kind || d.kind == diag::RefreshIgnored.kind ||
+        d.kind == diag::TriggerDeferred.kind)
       plan.warnings.push_back({std::string(diagnostic_id(d.kind)), d.message});
+}
+
+// What all walks of a plan start from.
+Plan empty_plan(const RunContext& context, const provider::Registry& providers, const PlanOptions& options,
+                const ProviderAddresses& needed) {
+  Plan plan;
+  plan.mode = mode_of(options.kind);
+  plan.reading = options.reading;
+  plan.targets = options.targets;
+  plan.excludes = options.excludes;
+  plan.created = format_utc(std::chrono::system_clock::now());
+  plan.workspace = context.workspace;
+  plan.dialect = context.program.dialect;
+  plan.source_digest = context.source_digest;
+  plan.hidden_outputs = context.hidden_outputs;
+  for (const std::string& address : needed)
+    if (const provider::Release& release = providers.release(address); !release.version.empty())
+      plan.providers.emplace(address, release);
+  record_variables(context, plan);
+  return plan;
+}
+
+// With deferral allowed, the errors that it resolves only distract from the others.
+Diagnostics with_deferral_advice(const Diagnostics& found, const FoundObstacles& obstacles,
+                                 const PlanOptions& options) {
+  const bool is_offered = (options.is<ChangesPlan>() || options.is<RefreshPlan>()) && !options.generate_config &&
+                          options.explained_output.empty();
+  const bool has_others = found.error_count() > obstacles.errors.size();
+  Diagnostics out;
+  for (size_t i = 0; i < found.all().size(); ++i) {
+    const bool is_deferrable = obstacles.errors.contains(i);
+    if (is_deferrable && options.allows_deferral && has_others) continue;
+    auto added = out.add(found.all()[i]);
+    if (is_deferrable && !options.allows_deferral && is_offered)
+      added.note({}, options.is<RefreshPlan>()
+                         ? "with `-allow-deferral`, the recorded instances are refreshed"
+                         : "`-allow-deferral` applies what this depends on first, and plans again");
+    if (obstacles.hopeless.contains(i) && options.allows_deferral)
+      added.note({}, "it is not deferred, because it waits for no planned change");
+  }
+  return out;
+}
+
+// Walks again, without what has met an obstacle, until only other errors or none are left. False if interrupted.
+bool walk_in_stages(const RunContext& context, provider::Registry& providers, const PlanOptions& options,
+                    const ProviderAddresses& needed, State prior, Plan& plan, Diagnostics& diags) {
+  prior.addresses = context.program.addresses;
+  Staging staging(context, providers, options);
+  while (true) {
+    plan = empty_plan(context, providers, options, needed);
+    plan.deferrals = staging.deferrals();
+    plan.prior = options.allows_deferral ? prior.clone() : std::exchange(prior, {});
+    Diagnostics found;
+    FoundObstacles obstacles;
+    const bool is_finished = walk_plan(context, providers, options, plan, found, obstacles) && !context.stopping();
+    const bool may_defer = is_finished && options.allows_deferral && found.error_count() == obstacles.errors.size();
+    if (may_defer && (found.has_errors() ? staging.add(obstacles.all) : staging.add_companions(plan, found))) continue;
+    diags.append(with_deferral_advice(found, obstacles, options));
+    // The records of all deferred blocks have been refreshed.
+    if (plan.mode == PlanMode::RefreshOnly) plan.deferrals = {};
+    return is_finished;
+  }
+}
+
+void report_unmatched_replacements(const PlanOptions& options, const DependencyGraph& graph, Plan& plan,
+                                   Diagnostics& diags) {
+  for (const InstanceAddress& wanted : options.replace) {
+    if (std::ranges::binary_search(plan.changes, wanted, {}, &InstanceChange::address)) continue;
+    const NodeIndex declared = graph.find_or_match(wanted.resource.static_text(), "");
+    const auto deferred = std::ranges::find_if(plan.deferrals.changes, [&](const DeferredChange& one) {
+      return one.is_instance ? one.address == wanted.to_string()
+                             : declared != kNoNode && one.address == graph.address(declared);
+    });
+    if (deferred != plan.deferrals.changes.end()) {
+      deferred->notes.push_back(fmt::format("`-replace={}` has no effect until a round plans it", wanted.to_string()));
+      continue;
+    }
+    auto report = diags.emit({}, diag::ReplaceUnmatched, wanted.to_string());
+    std::vector<std::string> there;
+    const std::string resource = wanted.resource.static_text();
+    for (const InstanceChange& change : plan.changes)
+      if (change.address.resource.name == wanted.resource.name && change.address.resource.static_text() == resource)
+        there.push_back(change.address.to_string());
+    if (!there.empty())
+      report.help(fmt::format("available addresses: {}; specify one, quoted for the shell, or repeat `-replace`",
+                              choices(wanted.to_string(), std::move(there))));
+    else if (plan.is_limited() && !plan.is_invoke())
+      report.help("`-target` or `-exclude` may omit it from the plan; adjust them to include it");
+  }
 }
 
 }  // namespace
@@ -240,23 +332,8 @@ PlanResult make_plan(const RunContext& context, provider::Registry& providers, c
   if (diags.error_count() > errors) return result;
   result.plan = std::make_unique<Plan>();
   Plan& plan = *result.plan;
-  plan.mode = mode_of(options.kind);
-  plan.reading = options.reading;
-  plan.targets = options.targets;
-  plan.excludes = options.excludes;
-  plan.created = format_utc(std::chrono::system_clock::now());
-  plan.workspace = context.workspace;
-  plan.dialect = context.program.dialect;
-  plan.source_digest = context.source_digest;
-  plan.hidden_outputs = context.hidden_outputs;
-  plan.prior = std::move(prior);
-  plan.prior.addresses = context.program.addresses;
-  for (const std::string& address : needed)
-    if (const provider::Release& release = providers.release(address); !release.version.empty())
-      plan.providers.emplace(address, release);
-  record_variables(context, plan);
   Diagnostics found;
-  result.interrupted = !walk_plan(context, providers, options, plan, found) || context.stopping();
+  result.interrupted = !walk_in_stages(context, providers, options, needed, std::move(prior), plan, found);
   if (!result.interrupted && !found.has_errors()) {
     const std::vector<NameHandover> handovers = find_name_handovers(plan, context, providers);
     report_late_handovers(plan, context, handovers, found);
@@ -278,21 +355,7 @@ PlanResult make_plan(const RunContext& context, provider::Registry& providers, c
         .note({}, "planning does not change infrastructure");
   plan.errored = found.has_errors();
   // Of a plan that was broken off nobody knows what else it would have held.
-  for (const InstanceAddress& wanted : options.replace) {
-    if (plan.errored) break;
-    if (std::ranges::binary_search(plan.changes, wanted, {}, &InstanceChange::address)) continue;
-    auto report = found.emit({}, diag::ReplaceUnmatched, wanted.to_string());
-    std::vector<std::string> there;
-    const std::string resource = wanted.resource.static_text();
-    for (const InstanceChange& change : plan.changes)
-      if (change.address.resource.name == wanted.resource.name && change.address.resource.static_text() == resource)
-        there.push_back(change.address.to_string());
-    if (!there.empty())
-      report.help(fmt::format("available addresses: {}; specify one, quoted for the shell, or repeat `-replace`",
-                              choices(wanted.to_string(), std::move(there))));
-    else if (plan.partial() && !plan.is_invoke())
-      report.help("`-target` or `-exclude` may omit it from the plan; adjust them to include it");
-  }
+  if (!plan.errored) report_unmatched_replacements(options, context.order->graph, plan, found);
   diags.append(std::move(found));
   result.ok = !plan.errored;
   return result;
@@ -305,7 +368,8 @@ ApplyResult apply_plan(const RunContext& context, provider::Registry& providers,
   result.state = plan.prior.clone();
   result.state.tags = context.tags;
   Diagnostics found;
-  if (plan.partial() && !plan.is_invoke()) found.emit({}, diag::PartialApply);
+  if (plan.is_limited() && !plan.is_invoke()) found.emit({}, diag::PartialApply);
+  result.is_incomplete = !plan.deferrals.empty();
   ProviderAddresses recorded;
   for (const InstanceChange& change : plan.changes)
     if (recorded.find(change.provider) == recorded.end()) recorded.insert(change.provider);

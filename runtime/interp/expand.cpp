@@ -202,6 +202,7 @@ void Interpreter::Machine::step_expand() {
                 : "use keys that are known during plan (the values may be unknown), or first apply the dependencies of "
                   "the keys with `-target`";
     }
+    if (expansion.unknown && in_.options_.on_unknown_domain) in_.options_.on_unknown_domain(module, id, fault);
     return finish_fault(add_fault(std::move(fault)));
   }
   stack_.pop_back();

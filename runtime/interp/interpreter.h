@@ -143,6 +143,8 @@ struct InterpreterOptions {
   ValidationSink* validations = nullptr;  // null: variables are not validated
   // Called with the rows that an expansion gave, before anybody uses them; it may put others in their place.
   std::function<void(ModuleInstance&, InstId expand, Domain&)> on_domain;
+  // Called with the error of an expansion that fails only because its value is not known yet. May be empty.
+  std::function<void(ModuleInstance&, InstId expand, const Diagnostic&)> on_unknown_domain;
   // Takes the place of call_function() for functions that read files. `of_loops` are the marks of the collections that
   // enclosing loops iterate over, which the arguments do not carry.
   std::function<Result<Value>(const ModuleInstance&, InstId call, FunctionId, std::span<const Value>, MarkSet of_loops)>

@@ -83,6 +83,7 @@ bool plan_destroy(provider::Provider& provider, std::string_view type, const Val
 
 struct Planned {
   bool good = false;
+  bool is_deferred = false;
   Action action = Action::NoOp;
   Value planned;
   Value unguarded;  // as the provider planned it, which is what it must be asked to apply
@@ -98,7 +99,11 @@ Planned plan_change(provider::Provider& provider, std::string_view type, const S
   Planned out;
   Value effective = effective_config(schema, prior, config, options);
   provider::PlanResponse response;
-  if (!plan_once(provider, type, schema, prior, effective, notes, provider_meta, messages, response)) return out;
+  const auto failure = [&] {
+    out.is_deferred = response.deferred.has_value();
+    return out;
+  };
+  if (!plan_once(provider, type, schema, prior, effective, notes, provider_meta, messages, response)) return failure();
   // Such a provider may change what it was given, and with it what is to be ignored.
   if (response.legacy_type_system && !prior.is_null()) {
     if (options.ignore_all)
@@ -121,7 +126,7 @@ Planned plan_change(provider::Provider& provider, std::string_view type, const S
     std::string first_private = std::move(response.planned_private);
     if (!plan_once(provider, type, schema, Value::null(schema.type), config, {first_private, response.planned_identity},
                    provider_meta, messages, response))
-      return out;
+      return failure();
     options.guard.withhold_from(response.planned, Value());
   } else {
     out.action = response.planned.equals_raw(prior) ? Action::NoOp : Action::Update;
@@ -376,6 +381,7 @@ PlanOutput plan_object(provider::Provider& provider, const PlanInput& input) {
                   refresh.provider_meta, input.options, out.messages);
   if (!planned.good) {
     out.failed = true;
+    out.is_deferred = planned.is_deferred;
     return out;
   }
   out.action = planned.action;

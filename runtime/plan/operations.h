@@ -90,6 +90,7 @@ struct PlanInput {
 struct PlanOutput {
   bool failed = false;
   bool unread = false;
+  bool is_deferred = false;      // it has failed, but the provider expects a later plan to succeed
   bool refresh_ignored = false;  // because of `provider_unknown`
   provider::Messages messages;
   RefreshOutput refreshed;

@@ -45,7 +45,7 @@ PlanCounts count_changes(const Plan& plan) {
       case Action::DeleteThenCreate:
       case Action::CreateThenDelete:
         ++counts.add;
-        ++counts.destroy;
+        if (!change.keeps_deposed) ++counts.destroy;
         break;
       case Action::ForgetThenCreate:
         ++counts.add;

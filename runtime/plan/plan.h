@@ -11,6 +11,7 @@
 #include "ir/program/target.h"
 #include "runtime/plan/action_invocation.h"
 #include "runtime/plan/change.h"
+#include "runtime/plan/deferrals.h"
 #include "runtime/plan/preflight_results.h"
 #include "runtime/provider/provider.h"
 #include "runtime/state/state.h"
@@ -90,6 +91,8 @@ struct Plan {
   std::vector<OutputChange> outputs;          // of the root module, by name
   std::vector<ActionInvocation> invocations;  // by action, then by trigger
   bool triggers_planned = false;  // false: there are no `action_trigger` blocks, or the planner did not know them
+  Deferrals deferrals;
+  unsigned round = 1;  // of a staged apply; not saved
   std::vector<CheckRecord> checks;
   PreflightResults preflight;
   std::vector<std::string> hidden_outputs;  // as in RunContext
@@ -126,7 +129,9 @@ struct Plan {
     return moved == unconfirmed_moves.end() ? recorded : moved->second;
   }
   // Whether it leaves out what -target and -exclude say.
-  bool partial() const { return !targets.empty() || !excludes.empty(); }
+  bool is_limited() const { return !targets.empty() || !excludes.empty(); }
+  // Whether it leaves out anything, also for a later round.
+  bool partial() const { return is_limited() || !deferrals.empty(); }
   // Whether its apply has to include the same blocks as it did.
   bool selects_changes() const { return partial() && mode == PlanMode::Normal; }
   // Whether it was made with -invoke: a refresh-only plan whose target is an action.

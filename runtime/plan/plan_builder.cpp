@@ -32,6 +32,12 @@ Plan& PlanBuilder::finish() {
   if (!std::ranges::is_sorted(plan_.changes, by_address)) std::ranges::sort(plan_.changes, by_address);
   std::ranges::sort(plan_.drift, by_address);
   std::ranges::sort(plan_.outputs, {}, &OutputChange::name);
+  // The round that destroys the object plans these again.
+  for (const InstanceChange& change : plan_.changes)
+    if (change.keeps_deposed)
+      std::erase_if(plan_.invocations, [&](const ActionInvocation& one) {
+        return one.trigger && is_of_destroy(one.trigger->event) && one.trigger->resource == change.address;
+      });
   std::ranges::sort(plan_.invocations, is_planned_earlier);
   plan_.unread = static_cast<uint64_t>(std::ranges::count(plan_.changes, true, &InstanceChange::unread));
   return plan_;

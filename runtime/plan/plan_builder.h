@@ -23,6 +23,7 @@ class PlanBuilder {
   void add_change(InstanceChange change) { plan_.changes.push_back(std::move(change)); }
   // The object of an unread no-op has been read after all.
   void confirm_no_op(size_t index, const Value& value, const Value& identity);
+  void keep_deposed(size_t index) { plan_.changes[index].keeps_deposed = true; }
   void add_drift(InstanceChange drift) { plan_.drift.push_back(std::move(drift)); }
   void add_output(OutputChange change) { plan_.outputs.push_back(std::move(change)); }
   void add_invocation(ActionInvocation invocation) { plan_.invocations.push_back(std::move(invocation)); }

@@ -120,6 +120,7 @@ void append_change(std::string& out, std::string_view kind, const InstanceChange
   if (change.computed) record.texts_or_none("computed", *change.computed);
   record.text("cause", change.cause);
   record.flag("unread", change.unread);
+  record.flag("keeps_deposed", change.keeps_deposed);
   record.count("schema", change.schema_version);
 }
 
@@ -170,10 +171,37 @@ std::vector<std::string> relevant_texts(const std::vector<RelevantAttribute>& re
   return out;
 }
 
+void append_deferrals(std::string& out, const Deferrals& deferrals) {
+  if (deferrals.empty()) return;
+  for (const DeferredChange& change : deferrals.changes) {
+    Record record(out, "deferred");
+    record.text("address", change.address);
+    record.flag("instance", change.is_instance);
+    record.flag("data", change.is_data);
+    record.text("module", change.module);
+    record.text("type", change.type);
+    record.text("name", change.name);
+    record.text("provider", change.provider);
+    record.text("reason", deferral_reason_text(change.reason));
+    record.text("why", change.why);
+    record.texts("notes", change.notes);
+  }
+  Record record(out, "deferrals");
+  record.texts("blocks", deferrals.blocks);
+  record.texts("modules", deferrals.modules);
+  record.texts("instances", deferrals.instances);
+  record.texts("outputs", deferrals.outputs);
+}
+
+// The lowest that no reader misunderstands.
+uint64_t version_of(const Plan& plan) {
+  if (!plan.deferrals.empty()) return kStagedPlanVersion;
+  return plan.selects_changes() && !plan.earlier_selection ? kPartialPlanVersion : kPlanVersion;
+}
+
 // All but the last record.
 void stream_records(const Plan& plan, StateSchemas& schemas, TextSink sink) {
-  std::string out = fmt::format("{}{}}}\n", kMagic,
-                                plan.selects_changes() && !plan.earlier_selection ? kPartialPlanVersion : kPlanVersion);
+  std::string out = fmt::format("{}{}}}\n", kMagic, version_of(plan));
   {
     Record record(out, "plan");
     // It comes before every address.
@@ -239,6 +267,7 @@ void stream_records(const Plan& plan, StateSchemas& schemas, TextSink sink) {
     append_change(out, "drift", change);
     drain_if_full(out, sink);
   }
+  append_deferrals(out, plan.deferrals);
   for (const ActionInvocation& invocation : plan.invocations) {
     append_invocation(out, invocation);
     drain_if_full(out, sink);

@@ -17,6 +17,8 @@ inline constexpr uint64_t kPlanVersion = 3;
 // Of a plan that Plan::selects_changes(). The records are the same, but releases up to 0.2.0 would take its targets to
 // include other blocks, and could destroy an object without creating its replacement.
 inline constexpr uint64_t kPartialPlanVersion = 4;
+// Of a plan with deferrals, which earlier releases would take for complete.
+inline constexpr uint64_t kStagedPlanVersion = 5;
 
 // Nothing, after a diagnostic, when the text is no plan, damaged or of another version.
 std::optional<Plan> parse_plan(std::string_view text, std::string_view name, Diagnostics& diags);

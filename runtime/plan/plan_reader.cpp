@@ -37,8 +37,8 @@ class PlanParser {
           uint64_t version = read_count(reader_);
           plan_.earlier_selection = version == kPlanVersion;
           if (kind != "pravo_plan") reader_.fail("it does not start with a plan header");
-          if (!reader_.failed() && version != kPlanVersion && version != kPartialPlanVersion) {
-            diags_.emit({}, diag::PlanVersion, name_, version, kPartialPlanVersion);
+          if (!reader_.failed() && (version < kPlanVersion || version > kStagedPlanVersion)) {
+            diags_.emit({}, diag::PlanVersion, name_, version, kStagedPlanVersion);
             other_version_ = true;
             reader_.fail("version");
           }
@@ -54,6 +54,10 @@ class PlanParser {
           read_change(plan_.changes);
         } else if (kind == "drift") {
           read_change(plan_.drift);
+        } else if (kind == "deferred") {
+          read_deferred_change();
+        } else if (kind == "deferrals") {
+          read_deferrals();
         } else if (kind == "invocation") {
           read_invocation();
         } else if (kind == "output") {
@@ -341,6 +345,8 @@ class PlanParser {
         change.cause = read_text(reader_);
       } else if (key == "unread") {
         change.unread = read_flag(reader_);
+      } else if (key == "keeps_deposed") {
+        change.keeps_deposed = read_flag(reader_);
       } else if (key == "schema") {
         change.schema_version = read_count(reader_);
       } else {
@@ -350,6 +356,39 @@ class PlanParser {
     if (!has_after) change.after = change.before;
     share_module(change.address.resource);
     changes.push_back(std::move(change));
+  }
+
+  void read_deferred_change() {
+    DeferredChange& change = plan_.deferrals.changes.emplace_back();
+    const std::map<std::string_view, std::string*> texts{{"address", &change.address},   {"module", &change.module},
+                                                         {"type", &change.type},         {"name", &change.name},
+                                                         {"provider", &change.provider}, {"why", &change.why}};
+    read_members(reader_, [&](std::string_view key) {
+      if (const auto text = texts.find(key); text != texts.end())
+        *text->second = read_text(reader_);
+      else if (key == "instance")
+        change.is_instance = read_flag(reader_);
+      else if (key == "data")
+        change.is_data = read_flag(reader_);
+      else if (key == "reason")
+        change.reason = known(find_deferral_reason(read_text(reader_)), "reason");
+      else if (key == "notes")
+        read_elements(reader_, [&] { change.notes.push_back(read_text(reader_)); });
+      else
+        reader_.skip_value();
+    });
+  }
+
+  void read_deferrals() {
+    Deferrals& all = plan_.deferrals;
+    const std::map<std::string_view, std::vector<std::string>*> lists{
+        {"blocks", &all.blocks}, {"modules", &all.modules}, {"instances", &all.instances}, {"outputs", &all.outputs}};
+    read_members(reader_, [&](std::string_view key) {
+      if (const auto list = lists.find(key); list != lists.end())
+        read_elements(reader_, [&] { list->second->push_back(read_text(reader_)); });
+      else
+        reader_.skip_value();
+    });
   }
 
   void read_invocation() {
@@ -501,7 +540,8 @@ std::optional<Plan> parse_plan(std::string_view text, std::string_view name, Dia
   }
   // A file of another version may look different from here on; its digest is none of our business.
   bool this_version = text.starts_with(fmt::format("{}{}}}", kMagic, kPlanVersion)) ||
-                      text.starts_with(fmt::format("{}{}}}", kMagic, kPartialPlanVersion));
+                      text.starts_with(fmt::format("{}{}}}", kMagic, kPartialPlanVersion)) ||
+                      text.starts_with(fmt::format("{}{}}}", kMagic, kStagedPlanVersion));
   if (this_version) {
     size_t end = text.rfind(kEnd);
     if (end == std::string_view::npos || text.substr(end) != last_record(sha256_hex(text.substr(0, end)))) {

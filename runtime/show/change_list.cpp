@@ -77,6 +77,7 @@ std::vector<std::string> change_reasons(const Plan& plan, const InstanceChange& 
   if (detail == ReasonDetail::Full && forced) reasons.push_back(replacement_reason(change));
   if (detail == ReasonDetail::Full && !change.cause.empty()) reasons.push_back("cause: " + change.cause);
   if (change.action == Action::CreateThenDelete) reasons.emplace_back("the replacement is created first");
+  if (change.keeps_deposed) reasons.emplace_back(kKeepsDeposed);
   if (change.action == Action::ForgetThenCreate)
     reasons.emplace_back("the old object is removed from the state, but not destroyed");
   if (change.is_import())
@@ -153,8 +154,8 @@ ChangeRow drift_row(const Plan& plan, const InstanceChange& change) {
 }  // namespace
 
 std::string_view row_kind_text(RowKind kind) {
-  constexpr std::array<std::string_view, 11> kNames = {"destroy", "replace", "forget", "update", "create", "import",
-                                                       "move",    "read",    "invoke", "output", "drift"};
+  constexpr std::array<std::string_view, 12> kNames = {"destroy", "replace", "forget", "update", "create", "import",
+                                                       "move",    "read",    "defer",  "invoke", "output", "drift"};
   return kNames[static_cast<size_t>(kind)];
 }
 
@@ -169,6 +170,17 @@ std::vector<ListedChange> list_changes(const Plan& plan, std::span<const Instanc
     ChangeRow row = instance_row(plan, change, detail);
     if (row.kind == RowKind::Create && deleted_outside.contains(change.address.to_string()))
       row.reasons.emplace_back("the object in the state no longer exists");
+    list.push_back({std::move(row), &change});
+  }
+  for (const DeferredChange& change : plan.deferrals.changes) {
+    ChangeRow row;
+    row.kind = RowKind::Defer;
+    row.address = row.block = visible_line(change.address);
+    row.module = visible_line(change.module);
+    if (traits_of(plan.addresses()).path_addresses) row.type = visible_line(change.type);
+    row.reasons = {visible_line(change.why)};
+    for (size_t i = 0; detail == ReasonDetail::Full && i < change.notes.size(); ++i)
+      row.reasons.push_back(visible_line(change.notes[i]));
     list.push_back({std::move(row), &change});
   }
   for (const ActionInvocation& invocation : plan.invocations) {

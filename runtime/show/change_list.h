@@ -14,7 +14,20 @@
 namespace pravo::runtime {
 
 // In the order of presentation.
-enum class RowKind : uint8_t { Destroy, Replace, Forget, Update, Create, Import, Move, Read, Invoke, Output, Drift };
+enum class RowKind : uint8_t {
+  Destroy,
+  Replace,
+  Forget,
+  Update,
+  Create,
+  Import,
+  Move,
+  Read,
+  Defer,
+  Invoke,
+  Output,
+  Drift
+};
 std::string_view row_kind_text(RowKind kind);
 
 struct ChangeRow {
@@ -33,7 +46,7 @@ struct ChangeRow {
 
 struct ListedChange {
   ChangeRow row;
-  std::variant<const InstanceChange*, const ActionInvocation*, const OutputChange*> source;
+  std::variant<const InstanceChange*, const ActionInvocation*, const OutputChange*, const DeferredChange*> source;
 };
 
 // Only full reasons give the paths and the cause of a replacement, which rarely fit in a line.

@@ -18,6 +18,7 @@ bool only_marks_change(const InstanceChange& change);
 // Whether an object is imported only to be replaced.
 bool destroys_imported(const InstanceChange& change);
 inline constexpr std::string_view kDestroysImported = "this will destroy the imported resource";
+inline constexpr std::string_view kKeepsDeposed = "deferred objects use the old one, so a later round destroys it";
 inline constexpr std::string_view kUnreadDrift = "This plan does not show the drift of objects that were not read.";
 
 // The block of a resource with its marks, without the comments above it.

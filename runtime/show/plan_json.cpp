@@ -111,6 +111,34 @@ void write_changes(JsonWriter& w, std::string_view name, const std::vector<Insta
   w.close(']');
 }
 
+// Nothing is known of the objects yet, so the change is only a placeholder.
+void write_deferred_changes(JsonWriter& w, const Plan& plan) {
+  if (plan.deferrals.changes.empty()) return;
+  w.key("deferred_changes");
+  w.open('[');
+  for (const DeferredChange& change : plan.deferrals.changes) {
+    w.open('{');
+    w.member("reason", deferral_reason_text(change.reason));
+    w.member("explanation", change.why);
+    w.key("notes");
+    w.raw(json_list(change.notes, json_text));
+    w.key("resource_change");
+    w.open('{');
+    w.member("address", change.address);
+    if (!change.module.empty()) w.member("module_address", change.module);
+    w.member("mode", change.is_data ? "data" : "managed");
+    w.member("type", change.type);
+    w.member("name", change.name);
+    w.member("provider_name", change.provider);
+    w.key("change");
+    w.raw(std::string(R"({"actions":[")") + (change.is_data ? "read" : "create") +
+          R"("],"before":null,"after":null,"after_unknown":true,"before_sensitive":false,"after_sensitive":false})");
+    w.close('}');
+    w.close('}');
+  }
+  w.close(']');
+}
+
 void write_output_changes(JsonWriter& w, const std::vector<OutputChange>& outputs) {
   if (outputs.empty()) return;
   w.key("output_changes");
@@ -250,6 +278,7 @@ std::string plan_json(const Plan& plan, RegistrySchemas& schemas, const PlanSour
   write_planned_values(w, plan, schemas);
   write_changes(w, "resource_drift", plan.drift, {});
   write_changes(w, "resource_changes", plan.changes, plan.generated);
+  write_deferred_changes(w, plan);
   write_output_changes(w, plan.outputs);
   write_invocations(w, plan.invocations);
   const StateOutputs outputs = prior_outputs(plan);

@@ -137,6 +137,7 @@ std::string render_change(const InstanceChange& change, const RenderOptions& opt
   std::string reason = change.reason == ActionReason::ReplaceBecauseTainted ? "" : reason_sentence(change);
   if (!reason.empty() && change.action != Action::Forget) out += fmt::format("  # ({})\n", reason);
   if (!change.cause.empty()) out += fmt::format("  # (cause: {})\n", visible_line(change.cause));
+  if (change.keeps_deposed) out += fmt::format("  # ({})\n", kKeepsDeposed);
   if (!remark.empty()) out += fmt::format("  # ({})\n", remark);
   if (only_marks_change(change)) out += "  # (only sensitivity changes; the values are unchanged)\n";
 
@@ -281,6 +282,19 @@ std::string render_likely_moves(const Plan& plan) {
   return out + '\n';
 }
 
+std::string render_deferrals(const Plan& plan) {
+  if (plan.deferrals.empty()) return {};
+  std::string out = "These are deferred to a later round, which may change or destroy their objects:\n\n";
+  for (const DeferredChange& change : plan.deferrals.changes) {
+    out += visible_line(fmt::format("  # {} is deferred: {}", change.address, change.why)) + '\n';
+    for (const std::string& note : change.notes) out += "  #   " + visible_line(note) + '\n';
+  }
+  for (const std::string& name : plan.deferrals.outputs)
+    out += fmt::format("  # {} is deferred, and keeps its value\n",
+                       visible_line(plan.addresses().named(NameKind::Output, name)));
+  return out + '\n';
+}
+
 std::string render_graph_line(const Plan& plan, const RenderOptions& options) {
   std::string out(options.after_summary);
   if (out.empty() && plan.reading != ReadScope::All) out = count_graph(plan).summary() + ".\n";
@@ -306,9 +320,10 @@ std::string plan_summary(const Plan& plan) {
   std::string import = counts.import == 0 ? "" : fmt::format("{} to import, ", counts.import);
   const std::string forget =
       counts.forget > 0 && plan.dialect == Dialect::OpenTofu ? fmt::format(", {} to forget", counts.forget) : "";
-  return fmt::format("Plan: {}{} to add, {} to change, {} to destroy{}.{}", import, counts.add, counts.change,
-                     counts.destroy, forget,
-                     counts.invoke == 0 ? "" : fmt::format(" Actions: {} to invoke.", counts.invoke));
+  return fmt::format(
+      "Plan: {}{} to add, {} to change, {} to destroy{}.{}{}", import, counts.add, counts.change, counts.destroy,
+      forget, counts.invoke == 0 ? "" : fmt::format(" Actions: {} to invoke.", counts.invoke),
+      plan.deferrals.changes.empty() ? "" : fmt::format(" Deferred: {}.", plan.deferrals.changes.size()));
 }
 
 void render_plan(const Plan& plan, const RenderOptions& options, TextSink sink) {
@@ -317,7 +332,7 @@ void render_plan(const Plan& plan, const RenderOptions& options, TextSink sink) 
     return options.color ? fmt::format("\033[1m{}\033[0m", text) : std::string(text);
   };
   const PlanWording wording = plan_wording(plan, options);
-  const bool acts = !plan.invocations.empty() ||
+  const bool acts = !plan.invocations.empty() || !plan.deferrals.empty() ||
                     std::any_of(plan.changes.begin(), plan.changes.end(), [](const auto& c) { return c.is_news(); });
   if (plan.errored)
     out += acts ? "Planning failed. These changes were planned before the errors occurred:\n\n"
@@ -373,6 +388,7 @@ void render_plan(const Plan& plan, const RenderOptions& options, TextSink sink) 
       drain_if_full(out, sink);
     }
     out += render_likely_moves(plan);
+    out += render_deferrals(plan);
     out += bold(plan_summary(plan)) + "\n";
     out += render_graph_line(plan, options);
   }
@@ -393,7 +409,7 @@ void render_plan(const Plan& plan, const RenderOptions& options, TextSink sink) 
       out += bold("No changes.") + " Your infrastructure still matches the configuration.\n";
     else
       out += "Applying this plan updates the state without changing infrastructure.\n";
-    if (plan.partial() && !plan.is_invoke())
+    if (plan.is_limited() && !plan.is_invoke())
       out +=
           fmt::format("Objects that {} leaves out were not compared.\n", plan.targets.empty() ? "-exclude" : "-target");
   }

@@ -22,9 +22,10 @@ struct SummarySection {
   RowKind last;  // it starts after the last kind of the previous section
 };
 
-constexpr std::array<SummarySection, 5> kSummarySections{{
+constexpr std::array<SummarySection, 6> kSummarySections{{
     {"Destroys and replacements:", RowKind::Replace},
     {"Other changes:", RowKind::Read},
+    {"Deferred to a later round:", RowKind::Defer},
     {"Actions to invoke:", RowKind::Invoke},
     {"Changes to outputs:", RowKind::Output},
     {"Changed outside of this configuration:", RowKind::Drift},

@@ -46,8 +46,11 @@ OtherState failed_read(std::string_view attribute, std::string_view summary, std
 
 // It may be a path or a key with a mistake in it, so it is not taken for a state without outputs.
 OtherState missing_state(std::string_view name, std::string_view workspace) {
-  return failed_read(workspace == kDefaultWorkspace ? "" : "workspace", "remote state not found",
-                     fmt::format("`{}` does not exist", name));
+  OtherState out = failed_read(workspace == kDefaultWorkspace ? "" : "workspace", "remote state not found",
+                               fmt::format("`{}` does not exist", name));
+  out.name = name;
+  out.is_missing = true;
+  return out;
 }
 
 bool holds_settings(const Value& config) {
@@ -195,7 +198,7 @@ std::optional<OtherState> OtherStates::decode(const std::string& name, std::stri
     return failed_read({}, kUnreadableState, diags.all().front().message);
   }
   if (state->lineage.empty() && state->empty()) return std::nullopt;
-  OtherState out{std::nullopt, name, std::move(state->outputs), std::nullopt};
+  OtherState out{std::nullopt, name, std::move(state->outputs), std::nullopt, state->lineage};
   if (!of_specification) return out;
   const auto files = runtime::split_bundle(without_byte_order_mark(*text));
   for (const runtime::BundledFile& file : files.value_or(std::vector<runtime::BundledFile>()))

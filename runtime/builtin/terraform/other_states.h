@@ -22,6 +22,8 @@ struct OtherState {
   std::string name;                        // for messages
   std::map<std::string, runtime::StateOutput> outputs;
   std::optional<std::string> outputs_file;  // outputs.json, if it is the state of a specification
+  std::string lineage{};
+  bool is_missing = false;  // that is the error
 };
 
 // Here and below, `arguments` is the object of a data source, with `backend`, `config` and `workspace`. Unknown values

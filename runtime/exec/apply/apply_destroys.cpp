@@ -46,6 +46,10 @@ Step<> ApplyWalk::start_destroy(Destroy& destroy) {
   // What has begun goes on.
   if (!destroy.provisioned && (stage_gates_->is_blocked(destroy.node->stage) || destroy.cancelled || stop_here()))
     return Halt::Failed;
+  if (change.keeps_deposed) {
+    finish_destroy(destroy, true);
+    return {};
+  }
   const InstanceObject* object = state_.object(change.address, destroy.deposed);
   const bool cleanup = plan_.mode == PlanMode::Destroy;
   // A mock cannot destroy a real object. It stays in the state, deposed, until a real provider can.

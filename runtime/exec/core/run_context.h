@@ -35,6 +35,7 @@ class LeftBehind;
 struct RecoverySurvey;
 class TestDoubles;
 struct TestHooks;
+class UpstreamRoots;
 
 // A module's `provider_meta` block.
 struct ProviderMetaBlock {
@@ -61,6 +62,7 @@ struct RunContext {
   std::optional<std::vector<RecordedTag>> tags;  // what an apply leaves in State::tags
   bool tags_are_new = false;                     // the stored state has others
   unsigned parallelism = 10;
+  bool widens_reads = false;           // the reads of a plan may exceed that
   SourceCompiler* compiler = nullptr;  // null: what needs it is refused
   MarkOracle* oracle = nullptr;        // debug builds: what the mark analysis predicts
   Observer* observer = nullptr;        // may be null
@@ -97,6 +99,9 @@ struct PlanOptions {
   IncrementalRound* incremental = nullptr;  // null: there is no cache of no-ops
   std::optional<TargetAddress> explained;   // for Plan::explanations
   std::string explained_output;             // its address
+  bool allows_deferral = false;
+  bool withholds_reads = false;       // from a provider whose configuration waits for a planned change
+  UpstreamRoots* upstream = nullptr;  // in a plan of several roots, which is never applied
 
   template <class Kind>
   bool is() const {
@@ -113,7 +118,8 @@ struct ApplyResult {
   unsigned imported = 0;
   unsigned forgotten = 0;
   unsigned invoked = 0;
-  State state;  // as it is now, written or not
+  bool is_incomplete = false;  // it has left deferred changes to another round
+  State state;                 // as it is now, written or not
 };
 
 }  // namespace pravo::runtime

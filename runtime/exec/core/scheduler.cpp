@@ -2,22 +2,24 @@
 
 #include <algorithm>
 #include <chrono>
+#include <utility>
 
 #include "ir/base/check.h"
 
 namespace pravo::runtime {
 
-Scheduler::Scheduler(TaskRunner& runner, unsigned parallelism)
-    : runner_(runner), parallelism_(parallelism == 0 ? 1 : parallelism) {}
+Scheduler::Scheduler(TaskRunner& runner, unsigned parallelism, bool widens_reads)
+    : runner_(runner), parallelism_(parallelism == 0 ? 1 : parallelism), widens_reads_(widens_reads) {}
 
 Scheduler::~Scheduler() {
   {
     std::lock_guard lock(mutex_);
     stopping_ = true;
   }
-  work_there_.notify_all();
-  for (Lane* lane : {&operations_, &ends_})
+  for (Lane* lane : {&operations_, &ends_, &reads_}) {
+    lane->work_there.notify_all();
     for (std::thread& thread : lane->threads) thread.join();
+  }
 }
 
 void Scheduler::make_ready(TaskId id) {
@@ -84,21 +86,66 @@ void Scheduler::offload_end(std::function<void()> work, std::function<void()> fi
   hand_over(ends_, {std::move(work), std::move(finish)});
 }
 
+void Scheduler::offload_read(Read read) {
+  if (!widens_reads_) return offload(std::move(read.work), std::move(read.finish));
+  waiting_reads_.push_back(std::move(read));
+  start_reads();
+}
+
+unsigned Scheduler::read_width(const void* provider) const {
+  const auto found = windows_.find(provider);
+  return found == windows_.end() ? parallelism_ : found->second.width();
+}
+
+void Scheduler::start_reads() {
+  for (Read& read : std::exchange(waiting_reads_, {})) {
+    ReadWindow& window = windows_.try_emplace(read.provider, parallelism_).first->second;
+    if (window.admits(read.kind))
+      start_read(std::move(read), window);
+    else
+      waiting_reads_.push_back(std::move(read));
+  }
+}
+
+void Scheduler::start_read(Read read, ReadWindow& window) {
+  using Clock = ReadWindow::Clock;
+  struct Attempt {
+    Read read;
+    ReadWindow::Ticket ticket{};
+    Clock::duration latency{};
+    bool succeeded = false;
+  };
+  const auto attempt = std::make_shared<Attempt>(Attempt{std::move(read)});
+  attempt->ticket = window.start(attempt->read.kind, Clock::now());
+  const auto work = [attempt] {
+    const Clock::time_point start = Clock::now();
+    attempt->succeeded = attempt->read.work();
+    attempt->latency = Clock::now() - start;
+  };
+  const auto finish = [this, attempt, &window] {
+    const bool repeats = window.finish(attempt->ticket, attempt->latency, attempt->succeeded, Clock::now());
+    if (repeats) waiting_reads_.push_front(attempt->read);
+    start_reads();
+    if (!repeats) attempt->read.finish();
+  };
+  hand_over(reads_, {work, finish});
+}
+
 void Scheduler::hand_over(Lane& lane, Work work) {
   ++lane.under_way;
   {
     std::lock_guard lock(mutex_);
     lane.queue.push_back(std::move(work));
   }
-  if (lane.threads.size() < parallelism_ && lane.threads.size() < lane.under_way)
+  if ((&lane == &reads_ || lane.threads.size() < parallelism_) && lane.threads.size() < lane.under_way)
     lane.threads.emplace_back([this, &lane] { work_loop(lane); });
-  work_there_.notify_all();
+  lane.work_there.notify_one();
 }
 
 void Scheduler::work_loop(Lane& lane) {
   std::unique_lock lock(mutex_);
   while (true) {
-    work_there_.wait(lock, [&] { return stopping_ || !lane.queue.empty(); });
+    lane.work_there.wait(lock, [&] { return stopping_ || !lane.queue.empty(); });
     if (stopping_) return;
     Work work = std::move(lane.queue.front());
     lane.queue.pop_front();
@@ -115,8 +162,8 @@ void Scheduler::run() {
   while (true) {
     // What providers have finished comes first: it makes more work ready. Nothing is handed out that could not start at
     // once: whoever is to be stopped, or fails, before its turn comes must not have been announced as begun.
-    const bool wait = ready_.empty() || operations_.under_way >= parallelism_;
-    const bool busy = operations_.under_way + ends_.under_way > 0;
+    const bool wait = ready_.empty() || operations_.under_way >= parallelism_ || waiting_reads_.size() >= parallelism_;
+    const bool busy = operations_.under_way + ends_.under_way + reads_.under_way > 0;
     std::vector<Finished> finished;
     if (busy) {
       std::unique_lock lock(mutex_);

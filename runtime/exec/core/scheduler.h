@@ -7,11 +7,16 @@
 #include <cstdint>
 #include <deque>
 #include <functional>
+#include <map>
+#include <memory>
 #include <mutex>
 #include <queue>
 #include <span>
+#include <string>
 #include <thread>
 #include <vector>
+
+#include "runtime/exec/core/read_window.h"
 
 namespace pravo::runtime {
 
@@ -29,7 +34,8 @@ class TaskRunner {
 
 class Scheduler {
  public:
-  Scheduler(TaskRunner& runner, unsigned parallelism);
+  // With `widens_reads`, the reads of each provider have a ReadWindow in place of that limit.
+  Scheduler(TaskRunner& runner, unsigned parallelism, bool widens_reads = false);
   ~Scheduler();
   Scheduler(const Scheduler&) = delete;
   Scheduler& operator=(const Scheduler&) = delete;
@@ -56,6 +62,16 @@ class Scheduler {
     work();
     finish();
   }
+  // As offload(), for work that changes nothing. It returns whether it succeeded, and may be run again if not.
+  struct Read {
+    const void* provider;
+    std::string kind;
+    std::function<bool()> work;
+    std::function<void()> finish;
+  };
+  void offload_read(Read read);
+  // How many reads of a provider may be in progress now.
+  unsigned read_width(const void* provider) const;
   // As offload(), for what ends something. It does not wait for operations that take long, nor do they wait for it.
   void offload_end(std::function<void()> work, std::function<void()> finish);
 
@@ -88,6 +104,7 @@ class Scheduler {
   struct Lane {
     std::deque<Work> queue;
     std::vector<std::thread> threads;
+    std::condition_variable work_there;
     size_t under_way = 0;  // queued, running or finished but not yet taken; used by this thread alone
   };
   struct Finished {
@@ -97,9 +114,14 @@ class Scheduler {
   void make_ready(TaskId task);
   void hand_over(Lane& lane, Work work);
   void work_loop(Lane& lane);
+  void start_reads();
+  void start_read(Read read, ReadWindow& window);
 
   TaskRunner& runner_;
   unsigned parallelism_;
+  bool widens_reads_;
+  std::map<const void*, ReadWindow> windows_;
+  std::deque<Read> waiting_reads_;  // for room in their windows
   std::vector<Task> tasks_;
   std::vector<Event> events_;
   // By rank, then by the order of first becoming ready: who had to wait goes on before others begin.
@@ -111,10 +133,10 @@ class Scheduler {
   std::function<void(TaskId)> stall_;
 
   std::mutex mutex_;
-  std::condition_variable work_there_;
   std::condition_variable work_done_;
   Lane operations_;
   Lane ends_;
+  Lane reads_;
   std::vector<Finished> finished_;
   bool stopping_ = false;
 };

@@ -38,8 +38,14 @@ std::vector<bool> reached_from(const DependencyGraph& graph, std::vector<NodeInd
 
 }  // namespace
 
-Selection::Selection(const Order& order, std::vector<TargetAddress> targets, std::vector<TargetAddress> excludes)
-    : modules_(order.modules), graph_(order.graph), targets_(std::move(targets)), excludes_(std::move(excludes)) {
+Selection::Selection(const Order& order, std::vector<TargetAddress> targets, std::vector<TargetAddress> excludes,
+                     const Deferrals& deferrals)
+    : modules_(order.modules),
+      graph_(order.graph),
+      targets_(std::move(targets)),
+      excludes_(std::move(excludes)),
+      deferred_(order, deferrals) {
+  if (!deferred_.empty()) nodes_.assign(graph_.size(), Part::All);
   if (!targets_.empty()) select_targets();
   if (!excludes_.empty()) select_excludes();
   if (active()) select_values();
@@ -131,6 +137,7 @@ void Selection::select_excludes() {
 }
 
 bool Selection::includes(NodeIndex resource, const InstanceAddress& instance) const {
+  if (deferred_.has(resource, instance)) return false;
   switch (nodes_[resource]) {
     case Part::None:
       return false;
@@ -211,8 +218,8 @@ void Selection::select_assertion_inputs() {
   if (inputs.empty()) return;
   std::vector<NodeIndex> left_out;
   for (NodeIndex n = 0; n < graph_.size() && graph_[n].is_resource(); ++n)
-    if (!includes(n) &&
-        (graph_.info(n).mode == ResourceMode::Managed || !excludes_.touching(graph_.address(n)).empty()))
+    if (deferred_.touches(n) || (!includes(n) && (graph_.info(n).mode == ResourceMode::Managed ||
+                                                  !excludes_.touching(graph_.address(n)).empty())))
       left_out.push_back(n);
   const std::vector<bool> blocked = reached_from(graph_, left_out, Toward::Dependents);
   std::vector<bool> seen(graph_.size());
@@ -228,6 +235,7 @@ void Selection::select_assertion_inputs() {
 
 bool Selection::evaluates_condition(InstId local) const {
   const NodeIndex needs = graph_.of_value(0, local);
+  if (deferred_.touches(needs)) return false;
   return !active() || needs == kNoNode || !incomplete_[needs] ||
          is_assertion(modules_.program(), modules_.body(0), local);
 }
@@ -243,14 +251,23 @@ void Selection::select_values(std::vector<NodeIndex> included) {
   std::vector<NodeIndex> creating_first;
   for (NodeIndex n = 0; n < graph_.size() && graph_[n].is_resource(); ++n) {
     (includes(n) ? included : left_out).push_back(n);
-    if (includes(n) && graph_.info(n).create_before_destroy) creating_first.push_back(n);
+    if (is_wanted(n) && graph_.info(n).create_before_destroy) creating_first.push_back(n);
+  }
+  // Every validation that does not have to wait guards this round.
+  const bool only_defers = targets_.empty() && excludes_.empty() && !only_assertions_;
+  for (NodeIndex n = 0; !deferred_.empty() && n < graph_.size(); ++n) {
+    if (deferred_.touches(n))
+      left_out.push_back(n);
+    else if (only_defers)
+      included.push_back(n);
   }
   created_first_ = reached_from(graph_, std::move(creating_first), Toward::Dependencies);
   incomplete_ = reached_from(graph_, std::move(left_out), Toward::Dependents);
   outputs_.clear();
   for (const OutputInfo& output : modules_.body(0).outputs) {
     const NodeIndex needs = graph_.of_value(0, output.inst);
-    outputs_.push_back(graph_.involves_resources(needs) ? !incomplete_[needs] : !has_targets());
+    outputs_.push_back(graph_.involves_resources(needs) ? !incomplete_[needs]
+                                                        : !has_targets() && !deferred_.has(needs));
     if (outputs_.back()) included.push_back(needs);
   }
   // An exclude leaves out no validation that has nothing to do with it.
@@ -260,10 +277,12 @@ void Selection::select_values(std::vector<NodeIndex> included) {
           excludes_.touching(in_scope(modules_[m].address, "*.*")).empty())
         included.push_back(value);
   evaluated_ = reached_from(graph_, std::move(included), Toward::Dependencies);
+  for (NodeIndex n = 0; n < graph_.size(); ++n)
+    if (deferred_.has(n)) evaluated_[n] = false;
 }
 
 bool Selection::includes_orphan(NodeIndex resource, const InstanceAddress& instance) const {
-  return resource != kNoNode ? includes(resource, instance) : names(instance);
+  return resource != kNoNode ? includes(resource, instance) : names(instance) && !deferred_.has(kNoNode, instance);
 }
 
 void Selection::follow_state(const State& state) {

@@ -1,4 +1,4 @@
-// What a run with `-target` or `-exclude` is about.
+// What a run with `-target`, `-exclude` or deferrals is about.
 //
 // With targets: what they name, and everything that needs, as the configuration says. With excludes: all but what they
 // name and what needs that. A destroy asks the state instead: what depends on a target goes with it, and what an
@@ -11,6 +11,7 @@
 #include <unordered_set>
 #include <vector>
 
+#include "runtime/exec/core/deferred_part.h"
 #include "runtime/exec/core/order.h"
 #include "runtime/exec/core/target_set.h"
 #include "runtime/plan/plan.h"
@@ -19,14 +20,18 @@ namespace pravo::runtime {
 
 class Selection {
  public:
-  Selection(const Order& order, std::vector<TargetAddress> targets, std::vector<TargetAddress> excludes);
+  Selection(const Order& order, std::vector<TargetAddress> targets, std::vector<TargetAddress> excludes,
+            const Deferrals& deferrals = {});
 
   // False: everything is selected, and nothing else needs to be asked.
-  bool active() const { return !targets_.empty() || !excludes_.empty() || only_assertions_; }
+  bool active() const { return !targets_.empty() || !excludes_.empty() || only_assertions_ || !deferred_.empty(); }
   bool has_targets() const { return !targets_.empty(); }
 
   // Whether any instance of a resource is part of the run.
-  bool includes(NodeIndex resource) const { return !active() || nodes_[resource] != Part::None; }
+  bool includes(NodeIndex resource) const { return is_wanted(resource) && !deferred_.has(resource); }
+  const DeferredPart& deferred() const { return deferred_; }
+  // As includes(), in this round or a later one.
+  bool is_wanted(NodeIndex resource) const { return !active() || nodes_[resource] != Part::None; }
   bool includes(NodeIndex resource, const InstanceAddress& instance) const;
   // Whether the options themselves say so of an instance, and not what it has to do with others.
   bool names(const InstanceAddress& instance) const {
@@ -82,6 +87,7 @@ class Selection {
   const DependencyGraph& graph_;
   TargetSet targets_;
   TargetSet excludes_;
+  DeferredPart deferred_;
   bool has_nested_targets_ = false;  // one lies in a module that another names, perhaps by another key
   bool only_assertions_ = false;
   std::vector<Part> nodes_;

@@ -1,6 +1,7 @@
 #include "runtime/exec/plan/causes.h"
 
 #include <algorithm>
+#include <deque>
 #include <map>
 #include <unordered_map>
 #include <unordered_set>
@@ -60,19 +61,13 @@ class Causes {
     return whole_path(link(change, attribute));
   }
 
-  std::vector<TraceStep> trace(const OutputChange& change) {
-    ModuleInstance& root = with_.interpreter.root();
-    const std::string name = fmt::format("`{}`", with_.plan.addresses().named(NameKind::Output, change.name));
-    for (const OutputInfo& info : root.body().outputs) {
-      if (with_.context.program.text(info.name) != change.name) continue;
-      if (!differs_in(change.before, change.after, {}))
-        return {{info.range, "only the sensitivity of " + name + " changes"}};
-      const ValueDifference difference{{&root, root.body().operand(info.inst, 0)}, {}, change.before, change.after};
-      CauseLink found = of_value({ChangedValue::Kind::Plain, {difference}, name, info.range});
-      found.steps.push_back({info.range, "into " + name});
-      return whole_path(found);
-    }
-    return {{{}, name + " is not in the configuration"}};
+  std::vector<TraceStep> trace(const OutputChange& change) { return whole_path(of_output(change)); }
+
+  std::string line(const OutputChange& change) { return summary(output_links_.emplace_back(of_output(change))); }
+
+  bool crosses_roots(const InstanceChange& change) {
+    return std::ranges::any_of(attributes(change),
+                               [&](const std::string& name) { return origin_of(link(change, name)).crosses_roots; });
   }
 
   std::string line(const InstanceChange& change) {
@@ -89,6 +84,21 @@ class Causes {
   }
 
  private:
+  CauseLink of_output(const OutputChange& change) {
+    ModuleInstance& root = with_.interpreter.root();
+    const std::string name = fmt::format("`{}`", with_.plan.addresses().named(NameKind::Output, change.name));
+    for (const OutputInfo& info : root.body().outputs) {
+      if (with_.context.program.text(info.name) != change.name) continue;
+      if (!differs_in(change.before, change.after, {}))
+        return {{{info.range, "only the sensitivity of " + name + " changes"}}};
+      const ValueDifference difference{{&root, root.body().operand(info.inst, 0)}, {}, change.before, change.after};
+      CauseLink found = of_value({ChangedValue::Kind::Plain, {difference}, name, info.range});
+      found.steps.push_back({info.range, "into " + name});
+      return found;
+    }
+    return {{TraceStep{{}, name + " is not in the configuration"}}};
+  }
+
   std::string summary(const CauseLink& own) {
     const CauseLink& origin = origin_of(own);
     const TraceStep& first = origin.steps.front();
@@ -302,6 +312,7 @@ class Causes {
   const PlanParts& with_;
   const DependencyGraph& graph_;
   std::map<std::pair<const InstanceChange*, std::string>, CauseLink> links_;
+  std::deque<CauseLink> output_links_;
   std::unordered_map<const CauseLink*, const CauseLink*> origins_;
   std::unordered_map<NodeIndex, const InstanceChange*> changed_nodes_;
 };
@@ -313,7 +324,8 @@ void explain_changes(const PlanParts& parts, Plan& plan) {
   const PlanOptions& options = parts.options;
   for (InstanceChange& change : plan.changes) {
     // For the other reasons, the reason is the cause.
-    if (change.reason == ActionReason::ReplaceBecauseCannotUpdate || change.reason == ActionReason::ReplaceByTriggers)
+    if (change.reason == ActionReason::ReplaceBecauseCannotUpdate || change.reason == ActionReason::ReplaceByTriggers ||
+        (parts.upstream.has_changes && change.action != Action::NoOp && causes.crosses_roots(change)))
       change.cause = causes.line(change);
     if (!options.explained || !options.explained->contains(change.address)) continue;
     Explanation& explanation = plan.explanations.emplace_back();
@@ -335,7 +347,8 @@ void explain_changes(const PlanParts& parts, Plan& plan) {
           resource->address.mode == ResourceMode::Data && !options.explained->whole_module &&
           options.explained->contains(address) && find_change(plan.changes, address) == nullptr)
         plan.explanations.push_back({address.to_string()});
-  for (const OutputChange& change : plan.outputs) {
+  for (OutputChange& change : plan.outputs) {
+    if (options.upstream != nullptr && change.action == Action::Update) change.cause = causes.line(change);
     if (plan.addresses().named(NameKind::Output, change.name) != options.explained_output) continue;
     plan.explanations.push_back({options.explained_output, {}, change.action});
     if (change.action != Action::NoOp) plan.explanations.back().traces = {causes.trace(change)};

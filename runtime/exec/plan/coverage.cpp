@@ -35,6 +35,8 @@ NodeIndex Coverage::declared_for(const ResourceAddress& address) const {
 bool Coverage::includes(const InstanceAddress& recorded) const {
   if (!with_.selection.active()) return true;
   if (with_.plan.mode == PlanMode::Destroy) return with_.selection.destroys(recorded);
+  // Deferred objects are read like orphans, which a refresh does not destroy.
+  if (with_.is_refresh() && recorded.resource.mode == ResourceMode::Managed && !with_.plan.is_limited()) return true;
   // A resource that is left out has not got its keys, so its instances must not pass for orphans.
   if (with_.has_paths && with_.graph.find(recorded.resource.name) == kNoNode)
     for (const NodeIndex n : with_.graph.matching(recorded.resource.name))

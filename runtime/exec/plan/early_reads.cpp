@@ -7,7 +7,7 @@
 
 namespace pravo::runtime {
 
-EarlyReads::EarlyReads(const PlanParts& parts) : with_(parts) {
+EarlyReads::EarlyReads(const PlanParts& parts, const Obstacles& obstacles) : with_(parts), obstacles_(obstacles) {
   Order& order = *with_.context.order;
   std::map<std::string_view, bool> is_slow;  // by provider configuration
   with_.plan.prior.for_each([&](const StateResource& resource) {
@@ -62,6 +62,7 @@ EarlyReads::Named EarlyReads::most_demanding(NodeIndex node) {
 Step<> EarlyReads::await_provider(TaskId task, ConfigIndex config) {
   if (is_pointless()) return {};
   PRAVO_AWAIT(with_.walk.provider_for(task, {config, false}));
+  if (obstacles_.withholds_reads(config)) return {};
   for (const uint32_t index : of_provider_.at(config))
     if (!reads_[index].is_taken) with_.tasks.spawn([this, index](TaskId own) { return read(own, reads_[index]); });
   return {};
@@ -88,8 +89,12 @@ Step<> EarlyReads::read(TaskId task, Read& read) {
   read.output = std::make_shared<RefreshOutput>();
   with_.reporter.started(address, {}, Observer::Operation::Refresh,
                          with_.reporter.recorded_id(*input.recorded, type->block));
-  with_.scheduler.offload(
-      [provider, input, output = read.output] { *output = refresh_object(*provider, input); },
+  with_.walk.call_reading(
+      *provider, input.type,
+      [provider, input, output = read.output] {
+        *output = refresh_object(*provider, input);
+        return !output->failed;
+      },
       [this, &read, address, type, since = std::chrono::steady_clock::now()] {
         // A provider may have logged it, and the object may never be planned.
         const Value marked = with_marks_of_record(type->block, &*read.instance->current, read.output->current);

@@ -10,6 +10,7 @@
 
 #include <llvm/ADT/DenseMap.h>
 
+#include "runtime/exec/plan/obstacles.h"
 #include "runtime/exec/plan/plan_parts.h"
 
 namespace pravo::runtime {
@@ -17,7 +18,7 @@ namespace pravo::runtime {
 class EarlyReads {
  public:
   // The providers of the prior state must be held until the scheduler has run.
-  explicit EarlyReads(const PlanParts& parts);
+  EarlyReads(const PlanParts& parts, const Obstacles& obstacles);
 
   // For the task that plans an object. Nothing: it has to read the object itself.
   Step<std::optional<RefreshOutput>> take(TaskId task, const InstanceObject* object);
@@ -39,6 +40,7 @@ class EarlyReads {
   Step<> read(TaskId task, Read& read);
 
   const PlanParts& with_;
+  const Obstacles& obstacles_;
   std::vector<Read> reads_;  // in topological order
   llvm::DenseMap<const InstanceObject*, uint32_t> of_object_;
   std::map<ConfigIndex, std::vector<uint32_t>> of_provider_;

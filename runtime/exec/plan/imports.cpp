@@ -95,9 +95,13 @@ Step<> Imports::find_import_targets(TaskId task, Import& import) {
                    plain.kind() == ValueKind::Number ? plain.as_number().to_int64() : std::nullopt;
                n && *n >= 0)
         address += InstanceKey::at(static_cast<uint64_t>(*n)).to_string();
-      else
-        return refuse(plain.is_unknown() ? "the instance key of the import target is known only after apply"
-                                         : "an instance key must be a string or a whole number");
+      else if (!plain.is_unknown())
+        return refuse("an instance key must be a string or a whole number");
+      if (plain.is_unknown()) {
+        const Halt halt = refuse("the instance key of the import target is known only after apply");
+        obstacles_.add_import(module, info, {&module, info.keys[key - 1], row});
+        return halt;
+      }
       at = next + 3;
     }
     std::optional<InstanceAddress> target = with_.context.program.addresses->parse_instance(address);
@@ -159,6 +163,8 @@ Step<ImportKey> Imports::read_import_key(TaskId task, const Import& import, uint
 
     with_.diags.emit(module.body().use_range(import.use, 0), diag::ImportIdentityInvalid, address, fault)
         .address(address);
+    if (!any(value.deep_marks()) && !value.is_wholly_known())
+      obstacles_.add_import(module, *import.target, {&module, inst, row});
     return Halt::Failed;
   }
   Result<Value> text = convert(value.without_deep_marks(), Type::string());
@@ -172,6 +178,8 @@ Step<ImportKey> Imports::read_import_key(TaskId task, const Import& import, uint
   auto builder =
       with_.diags.emit(module.body().use_range(import.use, 0), diag::ImportIdInvalid, address, fault).address(address);
   if (value.is_unknown()) builder.help("apply the resources that the id depends on first, then add the import");
+  if (value.is_unknown() && !any(value.deep_marks()))
+    obstacles_.add_import(module, *import.target, {&module, inst, row});
   return Halt::Failed;
 }
 

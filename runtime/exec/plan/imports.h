@@ -4,13 +4,14 @@
 #include <deque>
 #include <unordered_map>
 
+#include "runtime/exec/plan/obstacles.h"
 #include "runtime/exec/plan/plan_parts.h"
 
 namespace pravo::runtime {
 
 class Imports {
  public:
-  explicit Imports(const PlanParts& parts) : with_(parts) {}
+  Imports(const PlanParts& parts, Obstacles& obstacles) : with_(parts), obstacles_(obstacles) {}
 
   // For an instance that the state lacks. Empty if it is not imported.
   Step<ImportKey> key_of(TaskId task, const InstanceAddress& where, const std::string& provider);
@@ -52,6 +53,7 @@ class Imports {
   Step<> run_generation(const Generation& generation, TaskId task);
 
   const PlanParts& with_;
+  Obstacles& obstacles_;
   std::deque<Import> imports_;
   uint32_t modules_searched_for_imports_ = 0;
   std::unordered_map<std::string, ImportsOfResource> imports_of_;  // by address without keys

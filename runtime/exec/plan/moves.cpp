@@ -8,6 +8,7 @@
 
 #include "ir/base/dialect.h"
 #include "ir/diagnostics/runtime.h"
+#include "ir/diagnostics/staging.h"
 #include "runtime/exec/plan/implied_module_moves.h"
 #include "runtime/support/visible.h"
 
@@ -127,6 +128,31 @@ bool Moves::are_all_selected() const {
     report.note({}, fmt::format("`{}` has moved to `{}`", before, now));
   }
   return false;
+}
+
+// Only its plan converts an object to another type.
+bool Moves::can_defer() const {
+  const size_t errors = with_.diags.error_count();
+  for (const auto& [now, source] : moved_.retyped) {
+    const std::optional<InstanceAddress> address = with_.plan.addresses().parse_instance(now);
+    if (address &&
+        with_.selection.deferred().has(with_.graph.find_or_match(address->resource.static_text(), ""), *address))
+      with_.diags.emit({}, diag::DeferralRefused, now, fmt::format("it moves from the type `{}`", source.type))
+          .help("apply the move and the other changes one after the other");
+  }
+  return with_.diags.error_count() == errors;
+}
+
+void Moves::note_deferred(Deferrals& deferrals) const {
+  if (deferrals.empty()) return;
+  for (const auto& [now, before] : std::map<std::string, std::string>(moved_.previous.begin(), moved_.previous.end())) {
+    const std::optional<InstanceAddress> address = with_.plan.addresses().parse_instance(now);
+    const NodeIndex n = address ? with_.graph.find_or_match(address->resource.static_text(), "") : kNoNode;
+    const std::string block = n == kNoNode ? now : with_.graph.address(n);
+    for (DeferredChange& change : deferrals.changes)
+      if (change.address == (change.is_instance ? now : block))
+        change.notes.push_back(fmt::format("this round records that `{}` has moved to `{}`", before, now));
+  }
 }
 
 // The address that the state had an object at before this run; empty where it has not moved.

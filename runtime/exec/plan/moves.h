@@ -16,6 +16,9 @@ class Moves {
   // False after an error.
   bool apply();
   bool are_all_selected() const;
+  // A round records all moves, also those of the objects that it defers. False after an error.
+  bool can_defer() const;
+  void note_deferred(Deferrals& deferrals) const;
 
   std::span<const passes::MoveStatement> statements() const { return moves_; }
   const MoveRecord& record() const { return moved_; }

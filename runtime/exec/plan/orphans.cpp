@@ -152,7 +152,8 @@ Step<> Orphans::ask_provider(TaskId task, const Orphan& orphan) {
   input->schema = type;
   // An object that is forgotten need not be readable.
   input->refresh.refresh = with_.options.refresh && !orphan.forget && with_.options.reading != ReadScope::Minimal &&
-                           !records_.pre_destroy.refreshed.contains(orphan.object);
+                           !records_.pre_destroy.refreshed.contains(orphan.object) &&
+                           !records_.obstacles.withholds_reads(orphan.config);
   if (!orphan.forget) input->refreshed = PRAVO_AWAIT(records_.source.early_read(task, orphan.object));
   if (const auto probe = probes_.find(orphan.object); probe != probes_.end() && !orphan.is_probe)
     input->refreshed = probe->second.read;
@@ -172,17 +173,20 @@ Step<> Orphans::ask_provider(TaskId task, const Orphan& orphan) {
     } else {
       *output = plan_object(*provider, *input);
     }
+    return !output->refreshed.failed;
   };
   const auto id = [this, &orphan, type] { return with_.reporter.recorded_id(*orphan.object, type->block); };
   if (is_told) with_.reporter.started(orphan.address, orphan.deposed, Observer::Operation::Refresh, id());
-  with_.walk.call(*provider, work, [=, this, &orphan, since = std::chrono::steady_clock::now()] {
-    const Value before = with_marks_of_record(type->block, orphan.object, output->refreshed.current);
-    with_.reporter.secrets().add(before);
-    if (is_told)
-      with_.reporter.ended(orphan.address, orphan.deposed, Observer::Operation::Refresh, id(), since,
-                           !output->refreshed.failed);
-    take_answer(orphan, *type, before, *output);
-  });
+  with_.walk.call_reading(*provider, is_told ? input->type : "(not refreshed)", work,
+                          [=, this, &orphan, since = std::chrono::steady_clock::now()] {
+                            const Value before =
+                                with_marks_of_record(type->block, orphan.object, output->refreshed.current);
+                            with_.reporter.secrets().add(before);
+                            if (is_told)
+                              with_.reporter.ended(orphan.address, orphan.deposed, Observer::Operation::Refresh, id(),
+                                                   since, !output->refreshed.failed);
+                            take_answer(orphan, *type, before, *output);
+                          });
   return {};
 }
 

@@ -29,6 +29,7 @@ struct RecordParts {
   PriorUpdates& updates;
   DestroyRules& destroys;
   const PreDestroy& pre_destroy;
+  Obstacles& obstacles;
 };
 
 class Orphans {

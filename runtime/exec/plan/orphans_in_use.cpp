@@ -4,6 +4,7 @@
 #include <map>
 
 #include "ir/diagnostics/runtime.h"
+#include "ir/diagnostics/staging.h"
 #include "ir/program/cue_addresses.h"
 #include "runtime/exec/core/dependency_scope.h"
 
@@ -42,6 +43,35 @@ class Dependents {
 // Objects that are reported together, by resource and dependent.
 using Findings = std::map<std::pair<std::string, std::string>, std::vector<std::string>>;
 
+bool is_protected(const PlanParts& with, NodeIndex declared, const InstanceObject& object) {
+  return object.prevent_destroy || (declared != kNoNode && (with.graph.info(declared).prevent_destroy ||
+                                                            with.graph.info(declared).prevent_destroy_if.valid()));
+}
+
+// Whether the protected object can follow shows only in a later round, when its dependency is gone.
+void refuse_replacements_under_protected(const PlanParts& with, const Coverage& coverage) {
+  Dependents protected_users;
+  for (const StateResource* resource : with.plan.prior.address_order()) {
+    const NodeIndex declared = coverage.declared_for(resource->address);
+    for (const StateInstance& instance : resource->instances)
+      if (const InstanceAddress where{resource->address, instance.key};
+          instance.current && with.selection.deferred().has(declared, where) &&
+          is_protected(with, declared, *instance.current))
+        protected_users.add(where, *instance.current);
+  }
+  for (const InstanceChange& change : with.plan.changes) {
+    const std::string user =
+        change.action == Action::DeleteThenCreate ? protected_users.of(change.address.resource) : "";
+    if (user.empty()) continue;
+    with.diags
+        .emit(with.graph.info(coverage.declared_for(change.address.resource)).range, diag::DeferralRefused, user,
+              fmt::format("it has `prevent_destroy`, and this round would destroy its dependency `{}`",
+                          change.address.to_string()))
+        .address(change.address.to_string())
+        .help("set `create_before_destroy` on the dependency, or replace it on purpose with `-target`");
+  }
+}
+
 }  // namespace
 
 void remove_orphans_in_use(const PlanParts& with, Coverage& coverage, std::vector<Orphan>& proposed) {
@@ -58,8 +88,22 @@ void remove_orphans_in_use(const PlanParts& with, Coverage& coverage, std::vecto
     optional[in_any_instance(resource.static_text())].push_back(&orphan);
   }
   std::vector<const InstanceChange*> replacements;
-  for (const InstanceChange& change : with.plan.changes)
-    if (is_destroy(change.action) && !coverage.is_targeted(change.address)) replacements.push_back(&change);
+  const bool is_staged = !with.plan.deferrals.empty();
+  if (is_staged) refuse_replacements_under_protected(with, coverage);
+  std::map<size_t, Orphan> replaced_last;  // by the index of the change; a later round can destroy them
+  for (size_t i = 0; i < with.plan.changes.size(); ++i) {
+    const InstanceChange& change = with.plan.changes[i];
+    const InstanceObject* object =
+        is_staged && change.action == Action::CreateThenDelete ? prior_object(with.plan, change) : nullptr;
+    if (object != nullptr) {
+      const Orphan& old = replaced_last[i] = {change.address, {}, nullptr, object};
+      leaving.insert(object);
+      optional[change.address.resource.to_string()].push_back(&old);
+      optional[in_any_instance(change.address.resource.static_text())].push_back(&old);
+    } else if (is_destroy(change.action) && !coverage.is_targeted(change.address)) {
+      replacements.push_back(&change);
+    }
+  }
   if (optional.empty() && replacements.empty()) return;
 
   Dependents dependents;
@@ -80,6 +124,8 @@ void remove_orphans_in_use(const PlanParts& with, Coverage& coverage, std::vecto
         for (const Orphan* orphan : found->second)
           if (leaving.erase(orphan->object)) dependents.add(orphan->address, *orphan->object);
 
+  for (const auto& [index, old] : replaced_last)
+    if (!leaving.contains(old.object)) with.builder.keep_deposed(index);
   Findings kept;
   for (const Orphan& orphan : proposed) {
     if (leaving.contains(orphan.object)) continue;
@@ -88,14 +134,20 @@ void remove_orphans_in_use(const PlanParts& with, Coverage& coverage, std::vecto
         orphan.address.to_string() + (orphan.deposed.empty() ? "" : " (deposed)"));
   }
   std::erase_if(proposed, [&](const Orphan& orphan) { return !leaving.contains(orphan.object); });
-  for (const auto& [key, objects] : kept) with.diags.emit({}, diag::DestroyPostponed, choices({}, objects), key.second);
+  for (const auto& [key, objects] : kept) {
+    auto report = with.diags.emit({}, diag::DestroyPostponed, choices({}, objects), key.second);
+    if (!with.plan.is_limited()) report.help("the round that plans the dependent destroys it");
+  }
 
   Findings replaced;
   for (const InstanceChange* change : replacements)
     if (const std::string dependent = dependents.of(change->address.resource); !dependent.empty())
       replaced[{change->address.resource.static_text(), dependent}].push_back(change->address.to_string());
-  for (const auto& [key, objects] : replaced)
-    with.diags.emit({}, diag::ReplacedInUse, choices({}, objects), key.second);
+  for (const auto& [key, objects] : replaced) {
+    auto report = with.diags.emit({}, diag::ReplacedInUse, choices({}, objects), key.second);
+    if (!with.plan.is_limited())
+      report.help("until a later round it refers to a destroyed object; `create_before_destroy` avoids that");
+  }
 }
 
 }  // namespace pravo::runtime

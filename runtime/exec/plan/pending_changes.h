@@ -25,6 +25,10 @@ class PendingChanges {
 
   // An instance of a managed resource is to be created, updated or replaced.
   void add(NodeIndex resource);
+  // A data source gives what another root is about to change.
+  void add_input(NodeIndex data) { mark_dependents(data); }
+  // Whether a node, which may be kNoNode, has any of these or depends on one.
+  bool is_affected(NodeIndex node) const { return node != kNoNode && affected_[node]; }
   void completed(NodeIndex resource) { completed_.push_back(resource); }
 
   // Whether such a change defers a reader whose dependencies are complete. If not, the destroy of any of `orphans`

@@ -1,12 +1,20 @@
 // What the components of a plan's walk share with it.
 #pragma once
 
+#include "runtime/exec/plan/upstream_roots.h"
 #include "runtime/exec/walk/walk.h"
 #include "runtime/plan/make_change.h"
 #include "runtime/plan/object_parts.h"
 #include "runtime/plan/plan_builder.h"
 
 namespace pravo::runtime {
+
+// The data sources that have got the planned outputs of another root.
+struct UpstreamReads {
+  std::map<InstanceAddress, const PlannedRoot*> roots;
+  bool has_changes = false;
+  bool has_marks = false;
+};
 
 struct PlanParts {
   const RunContext& context;
@@ -23,6 +31,7 @@ struct PlanParts {
   Reporter& reporter;
   ProviderMetas& metas;
   Diagnostics& diags;
+  UpstreamReads& upstream;
   const bool has_paths;  // an address is a path, as in a specification, and tells neither type nor key
 
   const Plan& plan = builder.plan();

@@ -34,6 +34,7 @@ class PlanWalk : public Walk {
     std::visit([this](const auto& kind) { plan(kind); }, options_.kind);
     return !is_interrupted();
   }
+  FoundObstacles take_obstacles() { return std::move(found_obstacles_); }
 
  private:
   void plan(const ChangesPlan&);
@@ -55,6 +56,9 @@ class PlanWalk : public Walk {
 
   // --- Walk
   void found_domain(const std::string& address, Domain& domain) override;
+  void found_unknown_domain(ModuleInstance& module, InstId expand, const Diagnostic& error) override {
+    obstacles_.add_expansion(module, expand, error);
+  }
   bool configuring(ConfigIndex index, const EvaluatedProvider& evaluated) override;
   Step<> run_instance(TaskId id) override;
   void found_module_output(const ModuleInstance& module, const OutputInfo& info, const Value& value) override;
@@ -68,32 +72,36 @@ class PlanWalk : public Walk {
   const PlanOptions& options_;
   PlanBuilder builder_;
   const Plan& plan_ = builder_.plan();
-  const PlanParts parts_{context_,    options_,     builder_,   *this,  selection_,
-                         providers_,  interpreter_, scheduler_, tasks_, instances_,
-                         completion_, reporter_,    metas_,     diags_, traits_of(context_.program).path_addresses};
+  UpstreamReads upstream_;
+  const PlanParts parts_{context_,   options_,   builder_,     *this,
+                         selection_, providers_, interpreter_, scheduler_,
+                         tasks_,     instances_, completion_,  reporter_,
+                         metas_,     diags_,     upstream_,    traits_of(context_.program).path_addresses};
   const preflight::WalkParts check_parts_{context_, plan_, parts_.registry, scheduler_, dependencies_, metas_, diags_};
 
-  // Each component uses only those above it.
+  // Each component uses only those above it, except through a callback.
   preflight::PlanPhase preflight_{check_parts_, providers_, options_};
   std::unique_ptr<ActionPlanner> actions_ = ActionPlanner::make(action_walk(), builder_);
   PreDestroy pre_destroy_;
   Coverage coverage_{parts_};
   Moves moves_{parts_};
-  Imports imports_{parts_};
-  ObjectProviders owners_{parts_, coverage_, moves_};
-  PriorSource source_{parts_, moves_, imports_};
-  PriorUpdates updates_{parts_, coverage_, moves_, owners_, dependencies_, pre_destroy_};
-  DestroyRules destroys_{parts_, coverage_, moves_, actions_.get()};
-  const RecordParts records_{coverage_, moves_, owners_, source_, updates_, destroys_, pre_destroy_};
-  Orphans orphans_{parts_, records_};
   PendingChanges pending_{order_, plan_.prior, instances_, [this](const PendingChanges::Orphan& orphan) {
                             return orphans_.is_to_be_destroyed(*orphan.resource, *orphan.instance);
                           }};
+  Obstacles obstacles_{parts_, pending_};
+  Imports imports_{parts_, obstacles_};
+  ObjectProviders owners_{parts_, coverage_, moves_};
+  PriorSource source_{parts_, moves_, imports_, obstacles_};
+  PriorUpdates updates_{parts_, coverage_, moves_, owners_, dependencies_, pre_destroy_};
+  DestroyRules destroys_{parts_, coverage_, moves_, actions_.get()};
+  const RecordParts records_{coverage_, moves_, owners_, source_, updates_, destroys_, pre_destroy_, obstacles_};
+  Orphans orphans_{parts_, records_};
   ReadPlanner reads_{parts_, records_, orphans_, pending_};
   ResourcePlanner resources_{parts_, records_, orphans_, places_, {pending_, preflight_, actions_.get()}};
 
   std::vector<ConfigIndex> recorded_providers_;  // held until the orphans are known, so that none starts twice
-  bool is_void_ = false;                         // as IncrementalRound::again
+  FoundObstacles found_obstacles_;
+  bool is_void_ = false;  // as IncrementalRound::again
 };
 
 // --- the kinds of plan
@@ -110,8 +118,8 @@ void PlanWalk::plan(const DestroyPlan&) {
   if (diags_.has_errors()) return;
   // The clean-up of a test must get past the failures that the test has provoked.
   if (updates_.object_count() > 0 && context_.test == nullptr) {
-    pre_destroy_ = evaluate_before_destroy(context_, parts_.registry, moves_.statements(), moves_.record(),
-                                           options_.refresh, builder_, diags_);
+    pre_destroy_ = evaluate_before_destroy(context_, parts_.registry, moves_.statements(), moves_.record(), options_,
+                                           builder_, diags_);
     shared_providers_ = pre_destroy_.providers;
   }
   prepare();
@@ -155,8 +163,8 @@ void PlanWalk::plan(const QueryPlan&) {
 bool PlanWalk::settle_addresses() {
   // A target may be a resource whose block is being generated. The next plan checks it.
   if (!options_.generate_config && !check_named_blocks(parts_)) return false;
-  if (plan_.partial()) diags_.emit({}, diag::PartialPlan);
-  if (!moves_.apply() || !moves_.are_all_selected()) return false;
+  if (plan_.is_limited()) diags_.emit({}, diag::PartialPlan);
+  if (!moves_.apply() || !moves_.are_all_selected() || !moves_.can_defer()) return false;
   select_providers_of_orphans(plan_);
   return !diags_.has_errors();
 }
@@ -211,6 +219,8 @@ void PlanWalk::finish() {
   plan.triggers_planned = actions_ != nullptr;
   if (Adoptions* adoptions = source_.adoptions()) adoptions->finish(plan);
   if (!is_interrupted()) explain_changes(parts_, plan);
+  if (!is_interrupted() && !parts_.is_destroy()) found_obstacles_ = obstacles_.finish();
+  moves_.note_deferred(plan.deferrals);
   updates_.finish();
   if (PathChanges* paths = moves_.paths()) paths->finish(diags_);
   if (Incremental* incremental = source_.incremental(); incremental != nullptr && !is_interrupted())
@@ -239,6 +249,7 @@ bool PlanWalk::configuring(ConfigIndex index, const EvaluatedProvider& evaluated
     incremental->add_provider(index, *evaluated.schema, evaluated.value);
     if (!incremental->admits_provider(evaluated.written, evaluated.value)) return false;
   }
+  if (!evaluated.value.is_wholly_known()) obstacles_.add_unknown_provider(index, evaluated.written);
   const ProviderConfig& config = configs_[index];
   const bool has_inputs = order_.inputs_of(index) != kNoNode;
   const auto* import = std::get_if<ImportPlan>(&options_.kind);
@@ -283,8 +294,11 @@ void PlanWalk::found_module_output(const ModuleInstance& module, const OutputInf
 }  // namespace
 
 bool walk_plan(const RunContext& context, provider::Registry& providers, const PlanOptions& options, Plan& plan,
-               Diagnostics& diags) {
-  return PlanWalk(context, providers, options, plan, diags).make();
+               Diagnostics& diags, FoundObstacles& obstacles) {
+  PlanWalk walk(context, providers, options, plan, diags);
+  const bool is_finished = walk.make();
+  obstacles = walk.take_obstacles();
+  return is_finished;
 }
 
 }  // namespace pravo::runtime

@@ -2,11 +2,12 @@
 #pragma once
 
 #include "runtime/exec/core/run_context.h"
+#include "runtime/exec/plan/obstacle.h"
 
 namespace pravo::runtime {
 
 // Fills `plan`, whose prior state is the one to start from. False: it was interrupted, or has to be repeated.
 bool walk_plan(const RunContext& context, provider::Registry& providers, const PlanOptions& options, Plan& plan,
-               Diagnostics& diags);
+               Diagnostics& diags, FoundObstacles& obstacles);
 
 }  // namespace pravo::runtime

@@ -14,7 +14,7 @@ namespace {
 
 // Refreshes an object, and gives the value that an ordinary plan would show to its dependents. That change is never
 // made, so it is no error if the provider refuses it.
-PlanOutput refresh_and_predict(provider::Provider& provider, PlanInput& input) {
+PlanOutput refresh_and_predict(provider::Provider& provider, PlanInput input) {
   const SchemaBlock& schema = input.schema->block;
   input.only_reads = true;
   PlanOutput out = plan_object(provider, input);
@@ -64,6 +64,9 @@ class PreDestroyWalk : public Walk {
   };
 
   void completed(NodeIndex resource) override { pending_.completed(resource); }
+  void found_unknown_domain(ModuleInstance& /*module*/, InstId /*expand*/, const Diagnostic& error) override {
+    out_.unknown_expansions.emplace(error.kind, error.address);
+  }
 
   // What it would open may be destroyed already.
   Step<bool> opens_at_apply(TaskId task) override {
@@ -183,7 +186,11 @@ class PreDestroyWalk : public Walk {
     const auto output = std::make_shared<DataOutput>();
     reporter_.started(subject.address, {}, Observer::Operation::Read, {});
     call_read(
-        provider, subject.config, 0, [&provider, input, output] { *output = read_data(provider, input); },
+        provider, input, 0,
+        [&provider, input, output] {
+          *output = read_data(provider, input);
+          return !output->failed;
+        },
         [this, subject, output] { conclude(subject.task, finish_read(subject, *output)); });
   }
 
@@ -229,8 +236,12 @@ class PreDestroyWalk : public Walk {
     if (input.refresh.refresh)
       reporter_.started(subject.address, {}, Observer::Operation::Refresh,
                         reporter_.recorded_id(*record, subject.type.block));
-    call(
-        provider, [&provider, exchange] { exchange->second = refresh_and_predict(provider, exchange->first); },
+    call_reading(
+        provider, input.type,
+        [&provider, exchange] {
+          exchange->second = refresh_and_predict(provider, exchange->first);
+          return !exchange->second.failed;
+        },
         [this, subject, record, exchange] {
           conclude(subject.task, finish_refresh(subject, record, exchange->first.refresh.refresh, exchange->second));
         });
@@ -269,8 +280,9 @@ class PreDestroyWalk : public Walk {
 }  // namespace
 
 PreDestroy evaluate_before_destroy(const RunContext& context, provider::Registry& providers,
-                                   std::span<const passes::MoveStatement> moves, const MoveRecord& moved, bool refresh,
-                                   PlanBuilder& builder, Diagnostics& diags) {
+                                   std::span<const passes::MoveStatement> moves, const MoveRecord& moved,
+                                   const PlanOptions& options, PlanBuilder& builder, Diagnostics& diags) {
+  const bool refresh = options.refresh;
   const bool has_assertions = !assertions_of(context.program).empty();
   if (!refresh && !has_assertions) return {};
   Diagnostics found;
@@ -278,7 +290,11 @@ PreDestroy evaluate_before_destroy(const RunContext& context, provider::Registry
   for (const Diagnostic& diagnostic : found.all()) {
     // A false assertion says nothing about a destroy. Only one that cannot be evaluated stops it.
     if (diagnostic.kind == diag::CheckFailed.kind) continue;
+    // The destroy itself takes the recorded instances.
+    const bool is_deferrable = out.unknown_expansions.contains({diagnostic.kind, diagnostic.address});
+    if (is_deferrable && options.allows_deferral) continue;
     auto added = diags.add(diagnostic);
+    if (is_deferrable) added.note({}, "with `-allow-deferral`, a destroy does not evaluate this block");
     if (diagnostic.severity != Severity::Error || !refresh) continue;
     if (has_assertions)
       added.note({}, "a destroy evaluates the specification first; `-refresh=false` limits that to its constraints");

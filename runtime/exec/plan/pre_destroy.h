@@ -19,12 +19,13 @@ struct PreDestroy {
   llvm::DenseSet<const InstanceObject*> unchanged;  // an ordinary plan would leave them alone
   std::set<InstanceAddress> read;                   // data sources
   std::shared_ptr<SharedProviders> providers;
+  std::set<std::pair<DiagnosticKind, std::string>> unknown_expansions;  // their errors, with the addresses
 };
 
 // Records what it reads in the prior state and the drift of the plan. It removes no managed object, and plans no
-// change. Without `refresh`, it evaluates only the assertions of a specification.
+// change. Without a refresh, it evaluates only the assertions of a specification.
 PreDestroy evaluate_before_destroy(const RunContext& context, provider::Registry& providers,
-                                   std::span<const passes::MoveStatement> moves, const MoveRecord& moved, bool refresh,
-                                   PlanBuilder& builder, Diagnostics& diags);
+                                   std::span<const passes::MoveStatement> moves, const MoveRecord& moved,
+                                   const PlanOptions& options, PlanBuilder& builder, Diagnostics& diags);
 
 }  // namespace pravo::runtime

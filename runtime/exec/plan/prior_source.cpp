@@ -12,7 +12,8 @@ void PriorSource::expect_adoptions(const preflight::WalkParts& walk) {
 void PriorSource::start_early_reads() {
   const bool reads_all = with_.options.refresh && with_.options.reading != ReadScope::Minimal && !reuses_no_ops();
   // A mock or a conversion needs more than the record.
-  if (reads_all && with_.context.doubles == nullptr && moves_.record().retyped.empty()) early_reads_.emplace(with_);
+  if (reads_all && with_.context.doubles == nullptr && moves_.record().retyped.empty())
+    early_reads_.emplace(with_, obstacles_);
 }
 
 Step<std::optional<Incremental::StandIn>> PriorSource::find_no_op(const ManagedInstance& instance) {
@@ -51,6 +52,8 @@ Step<> PriorSource::locate(const ManagedInstance& instance, PlanInput& input) {
   input.provider_unknown =
       !has_earlier_provider && with_.walk.has_unknown_config({with_.walk.provider_of(task), false});
   input.refresh.refresh = with_.options.refresh || must_read;
+  if (!input.import.empty() || (record != nullptr && input.refresh.refresh))
+    PRAVO_AWAIT(obstacles_.require_readable(task));
   describe(instance.address, record, instance.info.provider_address, input);
   input.only_reads_changes = with_.options.reading == ReadScope::Minimal && record != nullptr && !must_read &&
                              record->schema_version == instance.type.version && input.refresh.source_type.empty();

@@ -25,7 +25,8 @@ struct ManagedInstance {
 
 class PriorSource {
  public:
-  PriorSource(const PlanParts& parts, Moves& moves, Imports& imports) : with_(parts), moves_(moves), imports_(imports) {
+  PriorSource(const PlanParts& parts, Moves& moves, Imports& imports, Obstacles& obstacles)
+      : with_(parts), moves_(moves), imports_(imports), obstacles_(obstacles) {
     if (parts.options.incremental != nullptr) incremental_.emplace(parts, *parts.options.incremental);
   }
 
@@ -54,6 +55,7 @@ class PriorSource {
   const PlanParts& with_;
   Moves& moves_;
   Imports& imports_;
+  Obstacles& obstacles_;
   std::optional<Incremental> incremental_;
   std::optional<EarlyReads> early_reads_;
   std::optional<Adoptions> adoptions_;

@@ -1,6 +1,10 @@
 #include "runtime/exec/plan/read_planner.h"
 
+#include <algorithm>
+
+#include "ir/diagnostics/staging.h"
 #include "runtime/builtin/terraform/other_states.h"
+#include "runtime/exec/plan/planned_outputs.h"
 #include "runtime/exec/plan/target_checks.h"
 
 namespace pravo::runtime {
@@ -23,6 +27,7 @@ Step<bool> ReadPlanner::dependency_pending(TaskId task, bool conditions) {
 
 Step<bool> ReadPlanner::opens_at_apply(TaskId id) {
   const NodeIndex self = with_.walk.node(id);
+  if (PRAVO_AWAIT(records_.obstacles.would_withhold_reads(id))) return true;
   const DependencyGraph::Awaited* awaited = with_.graph.awaited(self);
   if (awaited == nullptr || with_.plan.mode != PlanMode::Normal) return false;
   // Terraform opens it, and a provider that needs it for existing objects could not refresh them otherwise.
@@ -94,7 +99,6 @@ Step<> ReadPlanner::defer(TaskId id, const Schema& type, const Value& config, Ac
 }
 
 Step<> ReadPlanner::read(TaskId id, const Schema& type, Value config, const std::optional<Value>& fallback) {
-  const ResourceInfo& info = with_.walk.info_of(id);
   const NodeIndex n = with_.walk.node(id);
   const InstanceAddress where = with_.walk.address(id);
   const StateResource* resource =
@@ -110,7 +114,52 @@ Step<> ReadPlanner::read(TaskId id, const Schema& type, Value config, const std:
     return finish_data(id, with_sensitive_of(stand_in->value.without_deep_marks(), config), stand_in->stale);
   provider::Provider* provider =
       PRAVO_AWAIT(with_.walk.provider_for(id, {with_.walk.config_of(with_.walk.node(id)), false}));
+  // An unknown result could replace the dependents of an earlier one.
+  if (with_.plan.prior.find(where) != nullptr && !with_.walk.info_of(id).in_check)
+    PRAVO_AWAIT(records_.obstacles.require_readable(id));
+  if (records_.obstacles.withholds_reads(with_.walk.provider_of(id)))
+    return defer(id, type, config, ActionReason::ReadBecauseDependencyPending);
   provider = with_.walk.with_double(provider, with_.walk.config_of(n), where, nullptr, type, config);
+  const auto* reader = dynamic_cast<const builtin::StateReadingProvider*>(provider);
+  if (reader == nullptr || with_.options.upstream == nullptr) {
+    ask_provider(id, *provider, config, record, fallback);
+    return {};
+  }
+  const DataInput input = with_.walk.data_input(where, with_.walk.info_of(id), type, config);
+  const auto state = std::make_shared<std::optional<StateIdentity>>();
+  const auto identify = [=] { return (*state = identify_state(reader->states(), input.config)).has_value(); };
+  with_.walk.call_read(*provider, input, 0, identify, [=, this] {
+    if (!*state || !takes_planned_outputs(id, **state, config)) ask_provider(id, *provider, config, record, fallback);
+  });
+  return {};
+}
+
+bool ReadPlanner::takes_planned_outputs(TaskId id, const StateIdentity& state, const Value& config) {
+  const InstanceAddress where = with_.walk.address(id);
+  const UpstreamRoots::Answer answer = with_.options.upstream->find(state, where.to_string());
+  if (!answer.unavailable.empty()) {
+    with_.diags.emit(with_.walk.info_of(id).range, diag::UpstreamUnavailable, where.to_string(), answer.unavailable);
+    with_.walk.conclude(id, Halt::Failed);
+    return true;
+  }
+  const std::optional<Value> value =
+      answer.root == nullptr ? std::nullopt : read_planned_outputs(*answer.root, config, with_.has_paths);
+  if (!value) return false;
+  with_.upstream.roots[where] = answer.root;
+  with_.upstream.has_marks |= any(value->find("outputs")->deep_marks());
+  if (std::ranges::any_of(answer.root->outputs, [](const auto& output) { return output.second.changes; })) {
+    with_.upstream.has_changes = true;
+    pending_.add_input(with_.walk.node(id));
+  }
+  with_.walk.conclude(id, finish_data(id, *value));
+  return true;
+}
+
+void ReadPlanner::ask_provider(TaskId id, provider::Provider& provider, const Value& config,
+                               const InstanceObject* record, const std::optional<Value>& fallback) {
+  const ResourceInfo& info = with_.walk.info_of(id);
+  const Schema& type = *with_.walk.schema(info);
+  const InstanceAddress where = with_.walk.address(id);
   const auto take = [=, this, &info, &type](const std::optional<Value>& value) -> Step<> {
     if (incremental_) {
       InstanceObject read;
@@ -125,8 +174,7 @@ Step<> ReadPlanner::read(TaskId id, const Schema& type, Value config, const std:
                with_.walk.with_credential_marks(info, not_read_yet(type.block, config)));
     return Halt::Failed;
   };
-  with_.walk.read_data_source(id, *provider, config, 0, info.in_check || fallback, take);
-  return {};
+  with_.walk.read_data_source(id, provider, config, 0, info.in_check || fallback, take);
 }
 
 Step<> ReadPlanner::finish_data(TaskId id, Value value, uint64_t stale) {
@@ -136,7 +184,7 @@ Step<> ReadPlanner::finish_data(TaskId id, Value value, uint64_t stale) {
   if (info.in_check) add_read(id, ActionReason::ReadBecauseCheckNested, value);
   InstanceObject object;
   object.schema_version = type.version;
-  object.value = value;
+  object.value = value.is_wholly_known() ? value : value.unknown_as_null();
   object.provider_key = with_.provider_of(id).key;
   records_.updates.rewrite(with_.walk.address(id), {}, std::move(object));
   if (!with_.walk.holds_postconditions(id, value)) return Halt::Failed;

@@ -20,6 +20,10 @@ class ReadPlanner {
   std::optional<Value> recorded_data(const InstanceAddress& address, const Schema& schema) const;
   Step<> defer(TaskId id, const Schema& type, const Value& config, ActionReason reason);
   Step<> read(TaskId id, const Schema& type, Value config, const std::optional<Value>& fallback);
+  void ask_provider(TaskId id, provider::Provider& provider, const Value& config, const InstanceObject* record,
+                    const std::optional<Value>& fallback);
+  // Of a data source that reads another state, in a plan of several roots. False: the stored outputs count.
+  bool takes_planned_outputs(TaskId id, const StateIdentity& state, const Value& config);
   void add_read(TaskId id, ActionReason reason, Value after);
   Step<> finish_data(TaskId id, Value value, uint64_t stale = 0);
 

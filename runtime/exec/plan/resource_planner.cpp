@@ -63,17 +63,22 @@ Step<> ResourcePlanner::ask_provider(ManagedInstance instance, provider::Provide
   if (!input->import.empty())
     with_.reporter.started(instance.address, {}, Observer::Operation::Import, input->import.id);
   const auto output = std::make_shared<PlanOutput>();
-  const auto work = [provider, input, output] { *output = plan_object(*provider, *input); };
-  auto done = [this, instance, output, refresh] {
+  const auto work = [provider, input, output] {
+    *output = plan_object(*provider, *input);
+    return !output->failed;
+  };
+  std::function<void()> done = [this, instance, output, refresh] {
     with_.walk.conclude(instance.task, take_answer(instance, *output, refresh));
   };
-  if (adoptions == nullptr) {
-    with_.walk.call(*provider, work, std::move(done));
-    return {};
+  if (adoptions != nullptr) {
+    const PlannedInstance planned{
+        instance.address, n, with_.walk.provider_of(task), provider, *place, instance.config, input, output, done};
+    done = [adoptions, planned] { adoptions->offer(planned); };
   }
-  const PlannedInstance planned{
-      instance.address, n, with_.walk.provider_of(task), provider, *place, instance.config, input, output, done};
-  with_.walk.call(*provider, work, [adoptions, planned] { adoptions->offer(planned); });
+  if (refresh.is_told || !input->import.empty())
+    with_.walk.call_reading(*provider, input->type, work, std::move(done));
+  else
+    with_.walk.call(*provider, work, std::move(done));
   return {};
 }
 
@@ -84,10 +89,12 @@ Step<> ResourcePlanner::take_answer(const ManagedInstance& instance, const PlanO
   const Value before = with_marks_of_record(instance.type.block, marked, answer.refreshed.current);
   with_.reporter.secrets().add(before);
   tell_read(instance, answer, before, refresh);
+  const size_t first_message = with_.diags.all().size();
   if (with_.walk.report(instance.task, answer.messages, instance.config, before) || answer.failed ||
       (answer.action != Action::NoOp &&
        lacks_instance(with_, instance.task, instance.config, is_replace(answer.action)))) {
     if (!answer.unread) remember(instance, nullptr, before);
+    if (answer.is_deferred) records_.obstacles.add_deferred_instance(instance.task, first_message);
     return Halt::Failed;
   }
   if (answer.refresh_ignored)
@@ -166,6 +173,12 @@ Step<> ResourcePlanner::add_change(const ManagedInstance& instance, const PlanOu
   change.previous_address = records_.moves.previous_address(instance.address);
   change.provider = with_.walk.config_name(n);
   change.provider_key = with_.provider_of(instance.task).key;
+  // The plan of this root alone gets no marks from other roots.
+  if (with_.upstream.has_marks && answer.action == Action::NoOp &&
+      with_sensitive_of(change.after, before).equals_raw(change.after)) {
+    change.action = Action::NoOp;
+    change.before = change.after;
+  }
   const bool is_no_op = change.action == Action::NoOp;
   // What `-replace` names may be a no-op otherwise.
   if (!change.unread && change.reason != ActionReason::ReplaceByRequest)

@@ -35,12 +35,6 @@ std::vector<Value> write_only_versions(const Value& object) {
   return out;
 }
 
-bool writes_secret(const InstanceChange& change) {
-  if (change.action != Action::Update) return change.action == Action::Create || is_replace(change.action);
-  const std::vector<Value> versions = write_only_versions(change.after);
-  return versions.empty() || !Value::tuple(versions).equals_raw(Value::tuple(write_only_versions(change.before)));
-}
-
 // A provider may record the new version although its update has failed, and then no later plan shows a change.
 bool was_applied(const InstanceChange& change, const State& state, const Diagnostics& diags) {
   const std::string address = change.address.to_string();
@@ -109,7 +103,14 @@ class Recipients {
   std::map<std::vector<std::string>, Group> groups_;
 };
 
-// The ephemeral resources that generate the values of a managed resource's write-only arguments.
+}  // namespace
+
+bool writes_secret(const InstanceChange& change) {
+  if (change.action != Action::Update) return change.action == Action::Create || is_replace(change.action);
+  const std::vector<Value> versions = write_only_versions(change.after);
+  return versions.empty() || !Value::tuple(versions).equals_raw(Value::tuple(write_only_versions(change.before)));
+}
+
 std::set<NodeIndex> generators_of(NodeIndex resource, Order& order, provider::Registry& providers) {
   const Program& program = order.modules.program();
   const uint32_t module = order.graph[resource].module;
@@ -131,8 +132,6 @@ std::set<NodeIndex> generators_of(NodeIndex resource, Order& order, provider::Re
       program, body, body.operand(info.inst, 0), &schema->block, [](InstId /*value*/) { return true; }, visit);
   return out;
 }
-
-}  // namespace
 
 void report_diverging_secrets(const Plan& plan, Order& order, provider::Registry& providers, Diagnostics& diags,
                               const State* applied) {
@@ -160,7 +159,7 @@ void report_diverging_secrets(const Plan& plan, Order& order, provider::Registry
       if (const InstanceAddress address{resource->address, instance.key};
           instance.current && !planned.contains(address))
         add(address, false);
-  for (const auto& [source, recipients] : by_source) recipients.report(plan.partial(), diags);
+  for (const auto& [source, recipients] : by_source) recipients.report(plan.is_limited(), diags);
 }
 
 }  // namespace pravo::runtime

@@ -6,6 +6,11 @@
 
 namespace pravo::runtime {
 
+// The ephemeral resources that generate the values of a managed resource's write-only arguments.
+std::set<NodeIndex> generators_of(NodeIndex resource, Order& order, provider::Registry& providers);
+// Whether the provider sends those arguments in such a change.
+bool writes_secret(const InstanceChange& change);
+
 // Each run generates another value, and nothing stores it, so the other recipients keep one that no longer matches.
 // After a failed apply, `applied` is its state and `diags` has its errors.
 void report_diverging_secrets(const Plan& plan, Order& order, provider::Registry& providers, Diagnostics& diags,

@@ -91,9 +91,17 @@ class CauseSearch {
       : with_(parts), program_(parts.context.program), changed_(changed), limit_(limit) {}
 
   CauseLink run() {
+    CauseLink out = search();
+    out.crosses_roots = crosses_roots_;
+    return out;
+  }
+
+ private:
+  CauseLink search() {
     std::vector<ValueDifference> parts;
     for (const ValueDifference& whole : changed_.differences) add_differing_parts(whole, parts);
     for (const ValueDifference& part : parts) trace(part, limit_ / parts.size() + 1);
+    if (seeks_unknown()) return observed_.empty() ? CauseLink() : link_from(observed_.front());
     if (is_trigger() && observed_.empty()) return {};
     if (observed_.size() != 1 || !is_explained_ || is_cut_) return with_candidates();
     CauseLink out = link_from(observed_.front());
@@ -105,7 +113,6 @@ class CauseSearch {
     return out;
   }
 
- private:
   // A source of one part, during its visit.
   struct Visit {
     const ValueDifference& difference;
@@ -114,6 +121,7 @@ class CauseSearch {
   };
 
   bool is_trigger() const { return changed_.kind == ChangedValue::Kind::Trigger; }
+  bool seeks_unknown() const { return changed_.kind == ChangedValue::Kind::Unknown; }
 
   void trace(const ValueDifference& part, size_t limit) {
     ValueTracer tracer(with_.interpreter, limit);
@@ -173,7 +181,11 @@ class CauseSearch {
     const std::string object = fmt::format("`{}`", address.to_string());
     const std::string name = attribute.empty() ? object : fmt::format("`{}` of {}", attribute, object);
 
+    if (const auto root = with_.upstream.roots.find(address); root != with_.upstream.roots.end() && !is_trigger())
+      return add_planned_outputs(visit, *root->second);
     const InstanceChange* change = find_change(with_.plan.changes, address);
+    if (seeks_unknown() && (change == nullptr || part_that_is_read(change->after, step.part).is_wholly_known()))
+      return false;
     if (change != nullptr && changes_source(visit, *change)) {
       const bool is_known = part_that_is_read(change->after, step.part).is_wholly_known();
       if (add(observed_, visit, (change->action == Action::Read ? "the deferred read of " : "the change of ") + object,
@@ -196,6 +208,23 @@ class CauseSearch {
       return false;
     }
     return add_read(visit, address, type, name);
+  }
+
+  bool add_planned_outputs(const Visit& visit, const PlannedRoot& root) {
+    const ValuePart& part = visit.step.part;
+    const std::optional<std::string> wanted = part.keys.size() > 1 ? part.keys[1] : std::nullopt;
+    bool is_found = false;
+    for (const auto& [name, output] : root.outputs) {
+      const bool is_known = output.value.is_wholly_known();
+      if (!output.changes || wanted.value_or(name) != name || (seeks_unknown() && is_known)) continue;
+      const std::string label = fmt::format("output `{}` of root `{}`", name, root.name);
+      add(observed_, visit, label,
+          fmt::format("{} {}{}", label, is_known ? "changes" : "is known only after apply",
+                      output.cause.empty() ? "" : " (" + output.cause + ")"));
+      is_found = crosses_roots_ = true;
+    }
+    has_unchanged_dependency_ |= !is_found;
+    return is_found;
   }
 
   bool add_read(const Visit& visit, const InstanceAddress& address, const Schema* type, const std::string& name) {
@@ -361,6 +390,7 @@ class CauseSearch {
   std::optional<std::vector<ValueRef>> users_of_constants_;
   bool is_explained_ = true;  // observed sources account for all parts
   bool is_cut_ = false;
+  bool crosses_roots_ = false;
   bool has_unknown_ = false;
   bool has_unchanged_dependency_ = false;
 };

@@ -18,6 +18,7 @@ struct CauseLink {
   std::string upstream_attribute{};  // that is read; empty: any
   bool ends_summary = false;         // the first step says more than `upstream`: a deferral, or the candidates
   bool is_certain = true;            // false: the first step lists candidates, and its location is none of them
+  bool crosses_roots = false;        // a planned output of another root is among its sources
   std::string other_candidates{};    // inputs that may have changed too, although the cause is sufficient
 };
 
@@ -33,6 +34,7 @@ struct ChangedValue {
     Argument,  // the recorded value comes from a provider
     Plain,     // an output, `count` or `for_each`
     Trigger,   // only planned changes count
+    Unknown,   // only the first source that is not known counts
   };
   Kind kind;
   std::vector<ValueDifference> differences;

@@ -38,7 +38,7 @@ std::optional<Answer::Kind> RequestQueue::refusal(const Job& job) const {
 }
 
 void RequestQueue::start() {
-  while (!ready_.empty() && running_ < context_.parallelism) {
+  while (!ready_.empty() && running_ < scheduler_.read_width(ready_.front()->provider)) {
     const JobRef job = std::move(ready_.front());
     ready_.pop_front();
     Endpoint& endpoint = *job->endpoint;
@@ -91,8 +91,11 @@ void RequestQueue::send(const JobRef& job) {
     finish(job, std::move(*answer));
     start();
   };
-  scheduler_.offload([job, answer, timeout] { *answer = perform(*job->provider, job->request, timeout); },
-                     std::move(answered));
+  const auto ask = [job, answer, timeout] {
+    *answer = perform(*job->provider, job->request, timeout);
+    return answer->kind != Answer::Kind::Throttled && answer->kind != Answer::Kind::Unreachable;
+  };
+  scheduler_.offload_read({job->provider, "preflight." + job->request.type, ask, std::move(answered)});
 }
 
 void RequestQueue::finish(const JobRef& job, Answer answer) {

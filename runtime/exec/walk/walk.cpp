@@ -81,7 +81,7 @@ Walk::Walk(const RunContext& context, provider::Registry& providers, Diagnostics
       graph_(order_.graph),
       dependencies_(graph_, applying_ ? &plan : nullptr),
       metas_(context, modules_, providers, diags),
-      selection_(order_, plan.targets, plan.excludes),
+      selection_(order_, plan.targets, plan.excludes, plan.deferrals),
       with_vanished_(applying_ ? with_vanished_objects(plan) : std::nullopt),
       recorded_(context.program, providers, with_vanished_ ? *with_vanished_ : plan.prior),
       providers_(providers, configs_, scheduler_, *this, order_.uses.any()),
@@ -97,10 +97,11 @@ Walk::Walk(const RunContext& context, provider::Registry& providers, Diagnostics
                                          arguments, of_loops);
                      };
                      options.on_domain = std::bind_front(&Walk::evaluated_domain, this);
+                     options.on_unknown_domain = std::bind_front(&Walk::found_unknown_domain, this);
                      options.on_expanded = [this](ModuleInstance& parent, uint32_t call) { expanded(parent, call); };
                      return options;
                    }()),
-      scheduler_(*this, context.parallelism),
+      scheduler_(*this, context.parallelism, context.widens_reads && !applying_),
       tasks_(scheduler_),
       instances_(scheduler_),
       completion_(order_, scheduler_, std::bind_front(&Walk::resource_completed, this)),

@@ -166,9 +166,12 @@ class Walk : public EffectSource, public TaskRunner, public InstanceSteps, priva
   void call(provider::Provider& provider, Work work, Finish finish) {
     scheduler_.call(provider.immediate(), std::move(work), std::move(finish));
   }
+  // The same for work that only reads objects of one type, and so may be repeated. It returns whether it succeeded.
+  void call_reading(provider::Provider& provider, std::string_view type, std::function<bool()> work,
+                    std::function<void()> finish);
   // The same for reading a data source. `changes` counts those that this walk has made: a state that was fetched before
   // the last of them, or by another walk, is fetched again.
-  void call_read(provider::Provider& provider, const Value& config, size_t changes, std::function<void()> work,
+  void call_read(provider::Provider& provider, const DataInput& input, size_t changes, std::function<bool()> work,
                  std::function<void()> finish);
   // Reads the data source of a task, and reports the call. `then` gets its marked result, or nothing after an error.
   void read_data_source(TaskId task, provider::Provider& provider, const Value& config, size_t changes,
@@ -203,6 +206,8 @@ class Walk : public EffectSource, public TaskRunner, public InstanceSteps, priva
   virtual void begin() {}
   // The rows of a resource or module call, by its address, that may be others in the other phase.
   virtual void found_domain(const std::string& /*address*/, Domain& /*domain*/) {}
+  // An expansion fails with this error only because its value is not known yet.
+  virtual void found_unknown_domain(ModuleInstance& /*module*/, InstId /*expand*/, const Diagnostic& /*error*/) {}
   // A provider is about to be configured. False: it must not be, which was reported.
   virtual bool configuring(ConfigIndex /*config*/, const EvaluatedProvider& /*evaluated*/) { return true; }
   // An instance that is to be there; the default adds its task.

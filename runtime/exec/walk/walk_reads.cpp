@@ -8,14 +8,22 @@
 
 namespace pravo::runtime {
 
-void Walk::call_read(provider::Provider& provider, const Value& config, size_t changes, std::function<void()> work,
+void Walk::call_reading(provider::Provider& provider, std::string_view type, std::function<bool()> work,
+                        std::function<void()> finish) {
+  if (!provider.immediate())
+    return scheduler_.offload_read({&provider, std::string(type), std::move(work), std::move(finish)});
+  work();
+  finish();
+}
+
+void Walk::call_read(provider::Provider& provider, const DataInput& input, size_t changes, std::function<bool()> work,
                      std::function<void()> finish) {
   if (const auto* reader = dynamic_cast<const builtin::StateReadingProvider*>(&provider)) {
     // A change that the read waited for may have written that state.
     if (std::exchange(changes_at_last_read_, changes) != changes) reader->states().expire();
-    if (builtin::is_remote_location(config)) return scheduler_.offload(std::move(work), std::move(finish));
+    if (builtin::is_remote_location(input.config)) return scheduler_.offload(std::move(work), std::move(finish));
   }
-  call(provider, std::move(work), std::move(finish));
+  call_reading(provider, "data." + std::string(input.type), std::move(work), std::move(finish));
 }
 
 void Walk::read_data_source(TaskId task, provider::Provider& provider, const Value& config, size_t changes,
@@ -33,7 +41,11 @@ void Walk::read_data_source(TaskId task, provider::Provider& provider, const Val
     conclude(task, then(std::move(value)));
   };
   call_read(
-      provider, config, changes, [&provider, input, output] { *output = read_data(provider, input); },
+      provider, input, changes,
+      [&provider, input, output] {
+        *output = read_data(provider, input);
+        return !output->failed;
+      },
       std::move(finish));
 }
 

@@ -190,6 +190,11 @@ class Client : public Provider {
     out.planned_private = response.planned_private();
     out.planned_identity = identity(Method::PlanResourceChange, in.type, response.planned_identity(), out.messages);
     out.legacy_type_system = response.legacy_type_system();
+    // Some providers defer what they could plan, so deferral is offered only after an error.
+    if (Messages ignored; has_errors(out.messages) && !in.config.is_null()) {
+      request.mutable_client_capabilities()->set_deferral_allowed(true);
+      if (!call(Method::PlanResourceChange, request, response, ignored)) return out;
+    }
     out.deferred = read_deferred(response.has_deferred(), response.deferred());
     return out;
   }

@@ -1,0 +1,33 @@
+// What keeps a block from being planned until other changes are applied.
+#pragma once
+
+#include <optional>
+#include <set>
+#include <string>
+#include <vector>
+
+#include "runtime/exec/core/order.h"
+#include "runtime/plan/deferrals.h"
+
+namespace pravo::runtime {
+
+struct Obstacle {
+  // One of these three.
+  NodeIndex resource = kNoNode;
+  uint32_t module = UINT32_MAX;
+  std::optional<InstanceAddress> instance{};
+
+  DeferralReason reason = DeferralReason::DeferredPrerequisite;
+  NodeIndex awaited = kNoNode;  // what has to be applied first; kNoNode if only the provider knows
+  std::string why{};
+  std::vector<std::string> path{};
+};
+
+struct FoundObstacles {
+  std::vector<Obstacle> all;
+  // Indexes of the walk's diagnostics.
+  std::set<size_t> errors;    // that a later round may not have
+  std::set<size_t> hopeless;  // of unknown values that no planned change makes known
+};
+
+}  // namespace pravo::runtime

@@ -1,0 +1,16 @@
+// What `terraform_remote_state` and `#RemoteOutputs` would read after the apply of another root.
+#pragma once
+
+#include <optional>
+
+#include "runtime/builtin/terraform/other_states.h"
+#include "runtime/exec/plan/upstream_roots.h"
+
+namespace pravo::runtime {
+
+// It may make requests. Nothing if the read of the state fails for another reason than its absence.
+std::optional<StateIdentity> identify_state(builtin::OtherStates& states, const Value& arguments);
+// The object of the data source; nothing if it cannot read such a root.
+std::optional<Value> read_planned_outputs(const PlannedRoot& root, const Value& arguments, bool of_specification);
+
+}  // namespace pravo::runtime

@@ -1,0 +1,42 @@
+// The planned outputs of other roots, which take the place of the stored ones in a plan of several roots.
+#pragma once
+
+#include <map>
+#include <string>
+
+#include "ir/value/value.h"
+
+namespace pravo::runtime {
+
+// Tells one state from others.
+struct StateIdentity {
+  std::string name;     // a real path, or what its backend calls it
+  std::string lineage;  // empty: there is no state yet, or it was not read
+  bool is_remote = false;
+};
+
+struct PlannedOutput {
+  Value value;  // without marks; it may be unknown
+  bool sensitive = false;
+  bool changes = false;
+  std::string cause{};  // of the change; may be empty
+};
+
+struct PlannedRoot {
+  std::string name;
+  bool is_specification = false;
+  std::map<std::string, PlannedOutput> outputs;
+};
+
+class UpstreamRoots {
+ public:
+  struct Answer {
+    const PlannedRoot* root = nullptr;  // null: the stored outputs count
+    std::string unavailable{};          // the root that writes the state, if it has no plan
+  };
+
+  virtual ~UpstreamRoots() = default;
+  virtual Answer find(const StateIdentity& state, const std::string& reader) = 0;
+};
+
+}  // namespace pravo::runtime
