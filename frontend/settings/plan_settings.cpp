@@ -7,10 +7,14 @@
 namespace pravo::settings {
 
 PlanSettings read_plan_block(load::FileContext& context, const load::RawBlock& block) {
-  static constexpr load::ArgumentRow kArguments[] = {{"incremental"}, {"max_age"}};
+  static constexpr load::ArgumentRow kArguments[] = {{"incremental"}, {"max_age"}, {"parallelism"}};
   static constexpr load::BodySchema kBody{"a `plan` block", kArguments};
   BlockReader reader(context, block, kBody, "`plan` settings");
-  return {reader.flag("incremental", false), reader.duration("max_age").value_or(PlanSettings().max_age)};
+  const std::optional<std::string> parallelism = reader.text("parallelism");
+  if (parallelism && *parallelism != "auto")
+    reader.refuse(reader.range("parallelism"), "`parallelism` must be \"auto\"; pass a number with `-parallelism`");
+  return {reader.flag("incremental", false), reader.duration("max_age").value_or(PlanSettings().max_age),
+          parallelism == "auto"};
 }
 
 PlanSettings read_plan_settings(const SourceManager& sources, FileId file, Names& names, Diagnostics& diags) {

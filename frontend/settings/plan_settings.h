@@ -10,6 +10,7 @@ namespace pravo::settings {
 struct PlanSettings {
   bool incremental = false;
   std::chrono::milliseconds max_age = std::chrono::days(7);  // of a no-op
+  bool widens_reads = false;
 };
 
 PlanSettings read_plan_block(load::FileContext& context, const load::RawBlock& block);

@@ -104,6 +104,10 @@ class Reach {
     roots_.push_back({std::move(survey), selected, true});
   }
 
+  void affect_all() {
+    for (Root& root : roots_) root.reason_count = std::max<size_t>(root.reason_count, 1);
+  }
+
   AffectedRoots finish() {
     const std::vector<Link> links = find_links();
     spread(links);
@@ -277,6 +281,19 @@ AffectedRoots find_affected(const std::string& since, const std::vector<std::str
   for (const std::string& directory : selection.absent)
     out.omitted.push_back({repository.shown(directory), OmittedRoot::Kind::Absent});
   return out;
+}
+
+AffectedRoots list_roots(const std::vector<std::string>& arguments) {
+  Repository anywhere;
+  anywhere.top = "/";
+  anywhere.working_directory = load::real_path(".").value_or("/");
+  const Selection selection = select_directories({arguments.begin(), arguments.end()}, anywhere, {});
+  if (!selection.error.empty()) return refusal(selection.error);
+  const DeletedDirectories none;
+  Reach reach(anywhere, none);
+  reach.add_roots(selection);
+  reach.affect_all();
+  return reach.finish();
 }
 
 }  // namespace pravo::affected

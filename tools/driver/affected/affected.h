@@ -52,5 +52,7 @@ struct AffectedRoots {
 
 // Each of `arguments`, of which there is at least one, is a directory or `DIR/...`.
 AffectedRoots find_affected(const std::string& since, const std::vector<std::string>& arguments);
+// All roots that the arguments select, in the same order. It needs no repository.
+AffectedRoots list_roots(const std::vector<std::string>& arguments);
 
 }  // namespace pravo::affected

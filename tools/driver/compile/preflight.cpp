@@ -97,7 +97,8 @@ void add_rules_for_state(Compilation& compilation, const std::string& directory,
 settings::PlanSettings load_plan_settings(Compilation& compilation, const std::string& directory) {
   load::FileText file = load::read_file(settings_path(compilation, directory));
   // With pre-flight checks off, an error in their rules must not stop a plan.
-  if (file.text.find("incremental") == std::string::npos && file.text.find("max_age") == std::string::npos) return {};
+  const auto mentions = [&](std::string_view name) { return file.text.find(name) != std::string::npos; };
+  if (!mentions("incremental") && !mentions("max_age") && !mentions("parallelism")) return {};
   const FileId id = compilation.sources.add(std::string(settings::kSettingsFileName), std::move(file.text));
   return settings::read_plan_settings(compilation.sources, id, compilation.names, compilation.diags);
 }

@@ -69,6 +69,7 @@ std::string listed_diff(const runtime::ListedChange& change, const runtime::Rend
     return runtime::output_diff(**output, options);
   if (const auto* invocation = std::get_if<const runtime::ActionInvocation*>(&change.source))
     return runtime::invocation_block(**invocation, options);
+  if (std::holds_alternative<const runtime::DeferredChange*>(change.source)) return {};
   return runtime::change_diff(*std::get<const runtime::InstanceChange*>(change.source), options);
 }
 
@@ -109,6 +110,8 @@ void add_review_warnings(Review& review, const runtime::Plan& plan) {
   else if (!plan.targets.empty())
     warn("This plan is incomplete because -target limits it to:", listed(plan.targets));
   if (!plan.excludes.empty()) warn("This plan is incomplete because -exclude leaves out:", listed(plan.excludes));
+  if (!plan.deferrals.empty())
+    warn("This plan is incomplete. A later round may change or destroy the deferred objects.");
   if (plan.mode == runtime::PlanMode::Destroy) warn("This plan was created with -destroy.");
   if (plan.mode == runtime::PlanMode::RefreshOnly && !plan.is_invoke())
     warn("This plan only updates the state (-refresh-only).");

@@ -69,7 +69,7 @@ struct Review {
   std::string created;
   bool specification = false;
   bool failed = false;   // planning did not finish, so a missing change means nothing
-  bool partial = false;  // limited by -target or -exclude
+  bool partial = false;  // limited by -target, -exclude or deferral
   size_t unchanged = 0;
   size_t hidden_copies = 0;
   std::vector<ReviewWarning> warnings;
@@ -82,6 +82,8 @@ struct Review {
   std::vector<ReviewSecret> secrets;
   bool all_paths = true;        // false: the analysis did not follow every path of the secrets
   std::string missing_sources;  // why there are no secrets and the graph comes from the state
+
+  std::string footer;  // of a comment about several roots, in place of the workspace and the time
 
   size_t count(runtime::RowKind kind) const;
 };

@@ -117,9 +117,9 @@ std::string comment_heading(const Review& review) {
     out += fmt::format("> [!CAUTION]\n> **This plan destroys {}{} {}**: {} without a replacement, {} with one.\n\n",
                        review.failed ? "at least " : "", destroyed + replaced,
                        destroyed + replaced == 1 ? "object" : "objects", destroyed, replaced);
-  if (review.failed)
+  if (review.failed && review.footer.empty())
     out += "Only the changes that were planned before the failure are listed.\n\n";
-  else if (review.changes.empty())
+  else if (review.changes.empty() && review.footer.empty())
     out += review.partial ? "No changes to the objects that this plan is limited to.\n\n" : "No changes.\n\n";
   return out;
 }
@@ -127,10 +127,11 @@ std::string comment_heading(const Review& review) {
 std::string comment_footer(const Review& review, const std::vector<std::string>& omissions) {
   std::string out;
   if (!omissions.empty())
-    out += fmt::format("**Left out to fit in a comment:** {}. `pravoc show -html` shows everything.\n\n",
-                       fmt::join(omissions, "; "));
+    out += fmt::format("**Left out to fit in a comment:** {}. `pravoc {}` shows everything.\n\n",
+                       fmt::join(omissions, "; "), review.footer.empty() ? "show -html" : "plan DIR/...");
   if (review.hidden_copies > 0)
     out += fmt::format("Unmarked values that are hidden because they contain a secret: {}.\n\n", review.hidden_copies);
+  if (!review.footer.empty()) return out + review.footer;
   return out + fmt::format("Pre-flight: {}. Workspace {}, planned at {}.\n",
                            review.preflight.empty() ? "no results were recorded" : review.preflight.summary(),
                            comment_code(review.workspace), comment_code(review.created));
@@ -143,6 +144,7 @@ std::string review_markdown(const Review& review) {
   CommentSection destroys{"Destroys and replacements", "destroys and replacements", false};
   CommentSection findings{"Pre-flight findings", "pre-flight findings", false};
   CommentSection actions{"Actions to invoke", "actions", false};
+  CommentSection deferred{"Deferred", "deferred blocks", false};
   CommentSection others{"Other changes", "other changes"};
   CommentSection outputs{"Outputs", "outputs"};
   CommentSection drift{"Changed outside of this configuration", "outside changes"};
@@ -151,6 +153,10 @@ std::string review_markdown(const Review& review) {
     warnings.entries.push_back(fmt::format("- **{}**{}\n", warning.sentence,
                                            warning.detail.empty() ? "" : " " + comment_code(warning.detail)));
   for (const ReviewChange& change : review.changes) {
+    if (change.kind == runtime::RowKind::Defer) {
+      deferred.entries.push_back(change_entry(change));
+      continue;
+    }
     CommentSection& section = change.destroys()                         ? destroys
                               : change.kind == runtime::RowKind::Invoke ? actions
                               : change.kind == runtime::RowKind::Output ? outputs
@@ -172,10 +178,12 @@ std::string review_markdown(const Review& review) {
   destroys.list(room, 0);
   findings.list(room, room / 2);
   actions.list(room, room / 2);
+  deferred.list(room, room / 2);
   destroys.add_diffs(room, room / 2);
   others.list(room, room / 4);
   for (CommentSection* section : {&outputs, &drift, &stored}) section->list(room, room - room / 4);
-  for (CommentSection* section : {&warnings, &findings, &destroys, &actions, &others, &outputs, &drift, &stored}) {
+  for (CommentSection* section :
+       {&warnings, &findings, &destroys, &actions, &deferred, &others, &outputs, &drift, &stored}) {
     section->list(room, 0);
     section->add_diffs(room, 0);
   }
@@ -183,7 +191,7 @@ std::string review_markdown(const Review& review) {
   std::string out = comment_heading(review);
   std::vector<std::string> omissions;
   for (const CommentSection* section :
-       {&warnings, &destroys, &findings, &actions, &others, &outputs, &drift, &stored}) {
+       {&warnings, &destroys, &findings, &actions, &deferred, &others, &outputs, &drift, &stored}) {
     out += section->text();
     section->add_omissions(omissions);
   }

@@ -10,7 +10,7 @@ namespace pravo::driver {
 
 bool finds_no_ops(const runtime::PlanOptions& options) {
   return options.is<runtime::ChangesPlan>() && options.refresh && !options.generate_config &&
-         options.reading != runtime::ReadScope::Minimal;
+         !options.allows_deferral && options.reading != runtime::ReadScope::Minimal;
 }
 
 std::optional<runtime::NoOpCache> open_no_op_cache(const Environment& environment, const runtime::State& state,

@@ -41,6 +41,8 @@ std::optional<runtime::PlanOptions> plan_options(const PlanRequest& request, con
   if (request.refresh_only) options.kind = runtime::RefreshPlan();
   if (request.destroy) options.kind = runtime::DestroyPlan();
   options.refresh = request.refresh;
+  options.allows_deferral = request.allow_deferral;
+  options.withholds_reads = request.allow_deferral && options.is<runtime::ChangesPlan>();
   if (request.minimal_refresh) options.reading = runtime::ReadScope::Minimal;
   if (request.why) {
     options.explained_output = *request.why;

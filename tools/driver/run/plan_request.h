@@ -16,6 +16,7 @@ struct PlanRequest {
   bool refresh_only = false;
   bool refresh = true;
   bool minimal_refresh = false;
+  bool allow_deferral = false;
   std::vector<std::string> replace;
   std::vector<std::string> targets;
   std::vector<std::string> target_files;  // their addresses are among `targets`

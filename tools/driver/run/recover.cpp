@@ -58,6 +58,8 @@ bool Recoverer::survey(runtime::Recovery recovery, std::span<const RecoveryReque
   state_ = state->clone();
   runtime::PlanOptions options;
   options.survey = &survey_;
+  // A staged apply may have been killed in its first round.
+  options.allows_deferral = true;
   const runtime::PlanResult result = run_.plan(options, std::move(*state));
   if (!result.ok) return false;
   for (const runtime::InstanceChange& change : result.plan->changes)

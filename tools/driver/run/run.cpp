@@ -280,6 +280,7 @@ bool Run::open_state() {
   if (purpose_.inputs != nullptr)
     for (const auto& [name, input] : *purpose_.inputs)
       context.variables.emplace_back(input).name = c.names.intern(name);
+  context.widens_reads = settings_.widens_reads.value_or(plan_settings_.widens_reads);
   context.log = log_.get();
   host_.signals.connect(context);
   if (purpose_.shows_progress) context.observer = &host_.listener;
@@ -376,11 +377,18 @@ runtime::PlanResult Run::plan(runtime::PlanOptions options, runtime::State prior
   // Without a configuration, a refresh must not take the outputs for removed.
   if (mode_of(options.kind) == runtime::PlanMode::RefreshOnly && !compilation_->configuration->has_files())
     result.plan->outputs.clear();
-  if (result.ok && !is_safe(*result.plan)) {
+  if (result.ok && !(accepts_deferred_blocks(*result.plan) && is_safe(*result.plan))) {
     result.ok = false;
     result.plan->errored = true;
   }
   return result;
+}
+
+// Terraform validates all blocks before it plans any.
+bool Run::accepts_deferred_blocks(const runtime::Plan& plan) {
+  if (plan.deferrals.empty() || !compilation_->is_terraform()) return true;
+  SourceFiles files(context_->directory, context_->environment, context_->program.dialect);
+  return runtime::validate(*context_, *providers_, files, diags) && !diags.has_errors();
 }
 
 bool Run::is_safe(const runtime::Plan& plan) {

@@ -33,6 +33,7 @@ struct RunSettings : StateOptions {
   std::vector<std::string> tags;      // of -t
   std::vector<std::string> policies;  // of -policy
   unsigned parallelism = 10;
+  std::optional<bool> widens_reads;  // `-parallelism=auto`, or a number; without either, `pravoc.hcl` decides
   bool eager_ephemeral = false;
   bool lazy_ephemeral = false;
   DeprecationScope deprecations = DeprecationScope::All;
@@ -125,6 +126,7 @@ class Run {
   runtime::PlanResult make_plan(runtime::PlanOptions options, runtime::State prior);
   // False if applying the plan would skip a part of the configuration that pravoc does not implement.
   bool is_safe(const runtime::Plan& plan);
+  bool accepts_deferred_blocks(const runtime::Plan& plan);
   void load_rules_if_valid();
 
   // In the order in which they depend on each other.

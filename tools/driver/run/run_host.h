@@ -28,6 +28,8 @@ class RunListener : public runtime::Observer {
   virtual void compiled(const Compilation& compilation) { report(compilation, compilation.diags); }
   virtual void warning(std::string_view /*text*/) {}
   virtual void refreshing() {}
+  // Of a staged apply, from the second on.
+  virtual void round_started(unsigned /*round*/) {}
   virtual void planning(const runtime::State& /*prior*/) {}
   virtual void planned(const runtime::Plan& /*plan*/) {}
   // The errors that stopped the plan are reported next.

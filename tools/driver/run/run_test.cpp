@@ -177,7 +177,7 @@ TEST_CASE("an embedded workflow applies only an approved or a saved plan") {
   CHECK(fs::exists(directory.path / "saved"));
   CHECK_FALSE(fs::exists(directory.path / "file.txt"));
   request.plan_file = "saved";
-  CHECK(driver::apply_saved_plan(request, host));
+  CHECK(driver::apply_saved_plan(request, host) == driver::ApplyOutcome::Complete);
   CHECK(fs::exists(directory.path / "file.txt"));
 }
 

@@ -9,6 +9,7 @@
 #include "ir/diagnostics/commands.h"
 #include "ir/diagnostics/encryption.h"
 #include "ir/diagnostics/runtime.h"
+#include "ir/diagnostics/staging.h"
 #include "ir/program/language_traits.h"
 #include "runtime/exec/graph/lifetimes.h"
 #include "runtime/plan/plan_file.h"
@@ -17,6 +18,7 @@
 #include "runtime/support/paths.h"
 #include "runtime/support/visible.h"
 #include "tools/driver/run/generate_config.h"
+#include "tools/driver/run/rounds.h"
 #include "tools/driver/run/unattended_refresh.h"
 
 namespace pravo::driver {
@@ -42,10 +44,9 @@ void save_plan(Run& run, const runtime::Plan& plan, const std::string& path, Dia
 }
 
 // Null after an error.
-std::unique_ptr<runtime::Plan> plan_as_requested(Run& run, const RunRequest& request) {
+std::unique_ptr<runtime::Plan> plan_with_options(Run& run, const RunRequest& request,
+                                                 const runtime::PlanOptions& options) {
   RunListener& listener = run.host().listener;
-  const std::optional<runtime::PlanOptions> options = plan_options(request, run.addresses(), run.diags);
-  if (!options) return nullptr;
   if (!request.target_files.empty() && request.targets.empty())
     listener.warning("-target-file lists no address, so the plan covers the whole configuration");
   std::optional<runtime::State> prior = run.read_state();
@@ -54,13 +55,33 @@ std::unique_ptr<runtime::Plan> plan_as_requested(Run& run, const RunRequest& req
   run.host().log_stage(
       fmt::format("planning from a state with serial {} and {} resources", prior->serial, prior->resource_count()));
   listener.planning(*prior);
-  runtime::PlanResult result = run.plan(*options, std::move(*prior));
+  runtime::PlanResult result = run.plan(options, std::move(*prior));
   if (result.ok || !result.plan) return std::move(result.plan);
   // A partial plan helps to understand the errors. It is marked as errored, so its file cannot be applied.
   const auto is_change = [](const runtime::InstanceChange& change) { return change.action != runtime::Action::NoOp; };
   if (!result.interrupted && std::ranges::any_of(result.plan->changes, is_change))
     listener.partly_planned(*result.plan);
   if (!request.out.empty()) save_plan(run, *result.plan, request.out, run.diags);
+  return nullptr;
+}
+
+std::unique_ptr<runtime::Plan> plan_as_requested(Run& run, const RunRequest& request) {
+  const std::optional<runtime::PlanOptions> options = plan_options(request, run.addresses(), run.diags);
+  return options ? plan_with_options(run, request, *options) : nullptr;
+}
+
+std::unique_ptr<runtime::Plan> plan_round(Run& run, const RunRequest& request, Rounds& rounds) {
+  if (rounds.number() > 1) run.host().listener.round_started(rounds.number());
+  std::unique_ptr<runtime::Plan> plan = plan_with_options(run, request, rounds.options());
+  if (plan && rounds.repeats(*plan) && rounds.stop_withholding_reads(*plan)) {
+    run.diags = Diagnostics();
+    plan = plan_with_options(run, request, rounds.options());
+  }
+  if (!plan) return nullptr;
+  plan->round = rounds.number();
+  if (!rounds.repeats(*plan)) return plan;
+  run.host().listener.partly_planned(*plan);
+  run.diags.emit({}, diag::DeferralStalled, choices({}, deferred_addresses(*plan)));
   return nullptr;
 }
 
@@ -127,9 +148,9 @@ bool obtain_approval(Run& run, const RunRequest& request, const runtime::Plan& p
   return false;
 }
 
-bool apply_and_report(Run& run, const RunRequest& request, const runtime::Plan& plan) {
+runtime::ApplyResult apply_round(Run& run, const RunRequest& request, const runtime::Plan& plan) {
   const std::string earlier = run.state().last_transaction();
-  const runtime::ApplyResult result = run.apply(plan);
+  runtime::ApplyResult result = run.apply(plan);
   // Automation takes a successful destroy to mean that nothing is left.
   if (result.ok && plan.mode == runtime::PlanMode::Destroy && result.forgotten > 0 &&
       run.compilation().dialect.is_opentofu() && !request.suppress_forget_errors)
@@ -140,6 +161,11 @@ bool apply_and_report(Run& run, const RunRequest& request, const runtime::Plan& 
       fmt::format("applied: {} added, {} changed, {} destroyed", result.added, result.changed, result.destroyed));
   // A transaction that could not be written has no id of its own.
   if (std::string id = run.state().last_transaction(); id != earlier) run.host().listener.transaction = std::move(id);
+  return result;
+}
+
+bool apply_and_report(Run& run, const RunRequest& request, const runtime::Plan& plan) {
+  const runtime::ApplyResult result = apply_round(run, request, plan);
   run.host().listener.applied(result, request.is_destroy_command);
   return result.ok && !result.interrupted;
 }
@@ -192,21 +218,33 @@ bool explain_change(const RunRequest& request, const RunHost& host) {
 
 bool apply_changes(const RunRequest& request, const RunHost& host) {
   return with_run(request, host, {RunOperation::Apply}, [&](Run& run) {
-    const std::unique_ptr<runtime::Plan> plan = plan_as_requested(run, request);
-    if (!plan || !show_and_save(run, request, *plan) || !obtain_approval(run, request, *plan)) return false;
-    host.listener.approved(*plan);
-    return apply_and_report(run, request, *plan);
+    std::optional<runtime::PlanOptions> options = plan_options(request, run.addresses(), run.diags);
+    if (!options) return false;
+    Rounds rounds(std::move(*options));
+    runtime::ApplyResult& total = rounds.total();
+    do {
+      const std::unique_ptr<runtime::Plan> plan = plan_round(run, request, rounds);
+      if (!plan || !show_and_save(run, request, *plan) || !obtain_approval(run, request, *plan)) {
+        if (rounds.number() == 1) return false;
+        run.report();
+        break;
+      }
+      host.listener.approved(*plan);
+      rounds.add(*plan, apply_round(run, request, *plan));
+    } while (total.ok && !total.interrupted && total.is_incomplete);
+    host.listener.applied(total, request.is_destroy_command);
+    return total.ok && !total.interrupted && !total.is_incomplete;
   });
 }
 
-bool apply_saved_plan(const RunRequest& request, const RunHost& host) {
+ApplyOutcome apply_saved_plan(const RunRequest& request, const RunHost& host) {
   // The plan is read first, since its tags, dialect and variables decide what is loaded.
   const std::optional<SavedPlan> saved = read_saved_plan(request.plan_file, request.variables, host);
-  if (!saved) return false;
+  if (!saved) return ApplyOutcome::Failed;
   const runtime::Plan& plan = saved->plan;
   RunRequest planned = request;
   if (traits_of(plan.addresses()).takes_tags) planned.tags = plan.tags;
-  return with_run(planned, host, {.needs_files = false, .saved = &*saved}, [&](Run& run) {
+  const bool is_applied = with_run(planned, host, {.needs_files = false, .saved = &*saved}, [&](Run& run) {
     if (const std::string option = option_not_planned(request, request.tags, plan); !option.empty()) {
       run.diags.emit({}, diag::OptionNotPlanned, printable(request.plan_file), printable(option));
       return false;
@@ -216,6 +254,8 @@ bool apply_saved_plan(const RunRequest& request, const RunHost& host) {
     host.listener.applying(plan);
     return apply_and_report(run, request, plan);
   });
+  if (!is_applied) return ApplyOutcome::Failed;
+  return plan.deferrals.empty() ? ApplyOutcome::Complete : ApplyOutcome::Incomplete;
 }
 
 bool refresh_state(const RunRequest& request, const RunHost& host) {

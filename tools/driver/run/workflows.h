@@ -21,10 +21,16 @@ struct RunRequest : RunSettings, PlanRequest {
   bool suppress_forget_errors = false;
 };
 
+enum class ApplyOutcome : uint8_t {
+  Failed,
+  Complete,
+  Incomplete,  // the saved plan has deferred changes
+};
+
 std::unique_ptr<runtime::Plan> plan_changes(const RunRequest& request, const RunHost& host);
 bool explain_change(const RunRequest& request, const RunHost& host);
 bool apply_changes(const RunRequest& request, const RunHost& host);
-bool apply_saved_plan(const RunRequest& request, const RunHost& host);
+ApplyOutcome apply_saved_plan(const RunRequest& request, const RunHost& host);
 bool refresh_state(const RunRequest& request, const RunHost& host);
 // `imported` is called once the state is written, since releasing the lock may still fail.
 bool import_object(const RunRequest& request, const RunHost& host,

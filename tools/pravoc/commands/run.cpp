@@ -6,6 +6,7 @@
 #include <CLI/CLI.hpp>
 
 #include "ir/base/large_pages.h"
+#include "tools/pravoc/commands/preview.h"
 #include "tools/pravoc/commands/recover.h"
 #include "tools/pravoc/commands/run_session.h"
 #include "tools/pravoc/options/arguments.h"
@@ -22,6 +23,7 @@ namespace pravo::cli {
 namespace {
 
 bool run_plan(const RunOptions& options, Session& session) {
+  if (!options.roots.empty()) return run_preview(options, session);
   std::unique_ptr<runtime::Plan> plan =
       driver::plan_changes(options, RunSession(session, options, /*only_plans=*/true).host);
   if (!plan) return false;
@@ -43,7 +45,9 @@ bool run_apply(const RunOptions& options, Session& session) {
   constexpr uintmax_t kLargePlan = 256 << 10;
   if (std::error_code error; std::filesystem::file_size(options.plan_file, error) >= kLargePlan && !error)
     return_freed_memory();
-  return driver::apply_saved_plan(options, run.host);
+  const driver::ApplyOutcome outcome = driver::apply_saved_plan(options, run.host);
+  if (options.detailed_exitcode && outcome == driver::ApplyOutcome::Incomplete) session.exit_code = kChanges;
+  return outcome != driver::ApplyOutcome::Failed;
 }
 
 bool run_import(const RunOptions& options, Session& session) {
@@ -99,6 +103,7 @@ void add_run_commands(CLI::App& app, Session& session, std::string_view only) {
     VariableOptions variables(*command);
     add_tag_option(*command, options->tags);
     add_run_flags(*command, row.kind, *options);
+    if (row.kind == RunCommand::Plan) add_preview_flags(*command, *options);
     if (row.kind != RunCommand::Import && row.kind != RunCommand::Recover)
       add_show_sensitive_flag(*command, session.display);
     command->callback([options, variables, &row, &session] {

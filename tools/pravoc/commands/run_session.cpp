@@ -47,7 +47,7 @@ bool ask_for_approval(Session& session, const runtime::Plan& plan) {
         "\n{}{}? Type `yes` to confirm: ", destroy ? "Destroy these resources" : "Apply these changes", where));
   };
   const bool is_approved = read_answer(ask, /*hidden=*/false) == "yes";
-  session.out().write(is_approved ? "\n" : "Nothing was changed.\n");
+  session.out().write(is_approved ? "\n" : plan.round > 1 ? "This round was not applied.\n" : "Nothing was changed.\n");
   return is_approved;
 }
 

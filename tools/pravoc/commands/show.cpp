@@ -64,7 +64,7 @@ void show_plan_with_warnings(const runtime::Plan& plan, const runtime::RenderOpt
     if (warning.id != of_tags) session.err().write("\n" + text(warning));
   if (plan.errored)
     session.err().write("\nwarning: this plan is incomplete because planning failed; it cannot be applied\n");
-  else if (plan.partial() && !plan.is_invoke())
+  else if (plan.is_limited() && !plan.is_invoke())
     session.err().write("\nwarning: this plan is incomplete because -target or -exclude limits it\n");
 }
 

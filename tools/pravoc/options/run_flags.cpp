@@ -50,6 +50,42 @@ void add_recover_flags(CLI::App& command, RunOptions& options) {
   command.add_flag("--json", options.json, "Print the result as JSON; disables prompts");
 }
 
+void add_parallelism_flag(CLI::App& command, RunOptions& options) {
+  const auto set = [&options](const std::string& text) {
+    options.widens_reads = text == "auto";
+    if (text != "auto") CLI::detail::lexical_cast(text, options.parallelism);
+  };
+  const CLI::Validator number_or_auto(
+      [](std::string& text) { return text == "auto" ? "" : CLI::Range(0U, 10000U)(text); }, "");
+  command
+      .add_option_function<std::string>(
+          "--parallelism", set, "Maximum number of concurrent operations; `auto` lets the reads of a plan exceed 10")
+      ->check(number_or_auto)
+      ->type_name("N")
+      ->default_str("10");
+}
+
+void refuse_contradictions_of_preview(const RunOptions& options) {
+  const auto refuse = [](const std::string& why) { throw CLI::ValidationError(why); };
+  if (options.roots.empty()) {
+    if (!options.since.empty() || options.markdown) refuse("-since and -markdown need roots, such as `./...`");
+    return;
+  }
+  if (options.roots.size() == 1 && !options.roots[0].ends_with("..."))
+    refuse("`" + printable(options.roots[0]) +
+           "` is no pattern; use -chdir=DIR for one root, or `DIR/...` for a preview");
+  if (!options.out.empty())
+    refuse("a plan of several roots is a preview, and cannot be saved; plan each root with -out");
+  if (options.json && options.markdown) refuse("-json and -markdown are mutually exclusive; use -json-into");
+  if (options.destroy || options.refresh_only || options.incremental.value_or(false) || !options.replace.empty() ||
+      !options.targets.empty() || !options.excludes.empty() || !options.target_files.empty() ||
+      !options.exclude_files.empty() || !options.invoke.empty() || !options.generate_config.empty() ||
+      !options.state_path.empty())
+    refuse(
+        "a plan of several roots takes none of -destroy, -refresh-only, -incremental, -replace, -target, -exclude, "
+        "-invoke, -generate-config-out and -state");
+}
+
 }  // namespace
 
 void add_run_flags(CLI::App& command, RunCommand kind, RunOptions& options) {
@@ -67,10 +103,7 @@ void add_run_flags(CLI::App& command, RunCommand kind, RunOptions& options) {
         ->type_name("FILE");
   };
   add_deprecation_flag(command, options.deprecations);
-  command.add_option("--parallelism", options.parallelism, "Maximum number of concurrent operations")
-      ->check(CLI::Range(0U, 10000U))
-      ->type_name("N")
-      ->capture_default_str();
+  add_parallelism_flag(command, options);
   if (kind == RunCommand::Recover) return add_recover_flags(command, options);
   if (kind == RunCommand::Query) {
     command.add_flag("--json", options.json, "Print the results as JSON, one object per line; disables prompts");
@@ -129,6 +162,10 @@ void add_run_flags(CLI::App& command, RunCommand kind, RunOptions& options) {
                    kind == RunCommand::Why ? "Print the result as JSON; disables prompts"
                                            : "Print progress as JSON, one object per line; disables prompts");
 
+  if (kind != RunCommand::Why)
+    command.add_flag("--allow-deferral", options.allow_deferral,
+                     "Leave to a later round what cannot be planned until other changes are applied");
+
   if (refresh) {
     // Scripts pass the options of their plan. As in Terraform, the command refreshes anyway.
     command.add_flag("--refresh")->group("");
@@ -175,12 +212,26 @@ void add_run_flags(CLI::App& command, RunCommand kind, RunOptions& options) {
     for (const char* name : {"--state-out", "--backup"}) command.get_option(name)->group("");
     return;
   }
-  if (!destroy)
+  if (!destroy) {
     command.add_option("PLAN", options.plan_file, "Plan file saved by `pravoc plan -out` (default: create a new plan)");
+    command.add_flag("--detailed-exitcode", options.detailed_exitcode,
+                     "Exit with 2 if the saved plan leaves deferred changes");
+  }
   command.add_flag("--auto-approve", options.auto_approve, "Skip the confirmation prompt");
   command.add_flag("--suppress-forget-errors", options.suppress_forget_errors,
                    "In OpenTofu's dialect, let a destroy succeed although it only forgets some objects");
   add_output_flags();
+}
+
+void add_preview_flags(CLI::App& command, RunOptions& options) {
+  command.add_option("DIR", options.roots,
+                     "Preview several roots together; DIR/... selects every root in and below DIR");
+  command
+      .add_option("--since", options.since,
+                  "With DIR/..., plan only the roots that the changes since this commit reach")
+      ->type_name("GIT_REF")
+      ->check([](const std::string& text) { return text.empty() ? "it needs a Git reference" : ""; });
+  command.add_flag("--markdown", options.markdown, "With DIR/..., print a pull request comment");
 }
 
 bool is_run_command(std::string_view name) {
@@ -190,6 +241,14 @@ bool is_run_command(std::string_view name) {
 void refuse_contradictions(RunCommand kind, const RunOptions& options) {
   auto refuse = [](const char* why) { throw CLI::ValidationError(std::string(why)); };
   const bool replaces = !options.replace.empty();
+  refuse_contradictions_of_preview(options);
+  if (options.allow_deferral &&
+      (options.incremental.value_or(false) || !options.generate_config.empty() || !options.invoke.empty()))
+    refuse("-allow-deferral cannot be used with -incremental, -generate-config-out or -invoke");
+  // The next round would read the earlier state, and create its objects again.
+  if (options.allow_deferral && kind == RunCommand::Apply && options.plan_file.empty() &&
+      !options.state_out_path.empty())
+    refuse("-allow-deferral cannot be used with -state-out");
   if (kind == RunCommand::Destroy) {
     if (options.destroy) refuse("`destroy` does not accept -destroy, which is implied");
     if (options.refresh_only)

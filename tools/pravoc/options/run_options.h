@@ -12,6 +12,9 @@ struct RunOptions : driver::RunRequest {
   std::vector<std::string> exclude_files;
   std::vector<std::string> adopt;  // with `replace` and `dismiss`, the decisions of `recover`
   std::vector<std::string> dismiss;
+  std::vector<std::string> roots;  // of `plan DIR/...`
+  std::string since;
+  bool markdown = false;
   bool input = true;
   bool detailed_exitcode = false;
   bool json = false;

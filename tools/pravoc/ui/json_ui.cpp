@@ -202,6 +202,8 @@ void JsonUi::init_output(std::string_view code, std::string_view text) {
 
 // --- what is planned
 
+void JsonUi::round_started(unsigned round) { event("round", fmt::format("Round {}", round), round); }
+
 void JsonUi::partly_planned(const runtime::Plan& plan) { changes(plan); }
 
 void JsonUi::changes(const runtime::Plan& plan) {
@@ -240,6 +242,11 @@ void JsonUi::changes(const runtime::Plan& plan) {
     if (runtime::destroys_imported(change)) message += fmt::format(" (warning: {})", runtime::kDestroysImported);
     write("info", message, "planned_change", {{"change", std::move(payload)}});
   }
+  for (const runtime::DeferredChange& change : plan.deferrals.changes)
+    event("deferred_change", fmt::format("{}: deferred, because {}", change.address, change.why),
+          {{"address", change.address},
+           {"reason", runtime::deferral_reason_text(change.reason)},
+           {"notes", change.notes}});
 }
 
 void JsonUi::planned(const runtime::Plan& plan) {
@@ -251,6 +258,7 @@ void JsonUi::planned(const runtime::Plan& plan) {
   runtime::PlanCounts counts = runtime::count_changes(plan);
   Json changes = counts_json(counts.add, counts.change, counts.import, counts.destroy, counts.invoke, "plan");
   if (plan.dialect == Dialect::OpenTofu) changes["forget"] = counts.forget;
+  if (!plan.deferrals.empty()) changes["complete"] = false;
   if (plan.reading != runtime::ReadScope::All) {
     const runtime::GraphCounts graph = runtime::count_graph(plan);
     event("graph", graph.summary(), Json::parse(graph.json()));
@@ -387,10 +395,14 @@ void JsonUi::tick() {
 }
 
 void JsonUi::applied(const runtime::ApplyResult& result, bool destroy) {
-  std::string_view how = result.interrupted ? "interrupted" : result.ok ? "complete" : "stopped after errors";
+  std::string_view how = result.interrupted     ? "interrupted"
+                         : !result.ok           ? "stopped after errors"
+                         : result.is_incomplete ? "incomplete"
+                                                : "complete";
   Json changes = counts_json(result.added, result.changed, result.imported, result.destroyed, result.invoked,
                              destroy ? "destroy" : "apply");
   if (dialect == Dialect::OpenTofu) changes["forget"] = result.forgotten;
+  if (result.is_incomplete) changes["complete"] = false;
   if (summaries_)
     write("info",
           fmt::format("{} {}: {} added, {} changed, {} destroyed", destroy ? "Destroy" : "Apply", how, result.added,

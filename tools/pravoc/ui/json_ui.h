@@ -37,6 +37,7 @@ class JsonUi : public RunUi {
   void error(DiagnosticKind kind, std::string_view text);
   void usage_error(std::string_view text);
   void warning(std::string_view text) override;
+  void round_started(unsigned round) override;
   void planned(const runtime::Plan& plan) override;
   void partly_planned(const runtime::Plan& plan) override;
   void saved(std::string_view) override {}

@@ -46,6 +46,7 @@ class TeeRunUi : public RunUi {
   }
   void make_room() override { both(&RunUi::make_room); }
   void warning(std::string_view text) override { both(&RunUi::warning, text); }
+  void round_started(unsigned round) override { both(&RunUi::round_started, round); }
   void planning(const runtime::State& prior) override { both(&RunUi::planning, prior); }
   void planned(const runtime::Plan& plan) override { both(&RunUi::planned, plan); }
   void lifetimes(std::string_view text) override { both(&RunUi::lifetimes, text); }

@@ -131,6 +131,11 @@ void TextUi::end() {
   live_.clear();
 }
 
+void TextUi::round_started(unsigned round) {
+  end();
+  session_.out().write(fmt::format("\nRound {}: planning what was deferred.\n\n", round));
+}
+
 void TextUi::planning(const runtime::State& prior) {
   size_t objects = 0;
   prior.for_each([&](const runtime::StateResource& resource) {
@@ -145,7 +150,8 @@ void TextUi::approved(const runtime::Plan& plan) {
   size_t operations = plan.invocations.size();
   for (const runtime::InstanceChange& change : plan.changes)
     if (change.action != runtime::Action::NoOp && change.action != runtime::Action::Forget)
-      operations += runtime::is_replace(change.action) && runtime::is_destroy(change.action) ? 2 : 1;
+      operations +=
+          runtime::is_replace(change.action) && runtime::is_destroy(change.action) && !change.keeps_deposed ? 2 : 1;
   begin("Applying", operations);
 }
 
@@ -330,10 +336,11 @@ void TextUi::applied(const runtime::ApplyResult& result, bool destroy) {
   if (result.imported > 0) counts = fmt::format("{} imported, {}", result.imported, counts);
   const bool counts_forgotten = result.forgotten > 0 && dialect == Dialect::OpenTofu;
   if (counts_forgotten) counts += fmt::format(", {} forgotten", result.forgotten);
-  std::string_view verdict = !result.ok           ? "Apply stopped after errors."
-                             : result.interrupted ? "Apply interrupted."
-                             : destroy            ? "Destroy complete!"
-                                                  : "Apply complete!";
+  std::string_view verdict = !result.ok             ? "Apply stopped after errors."
+                             : result.interrupted   ? "Apply interrupted."
+                             : result.is_incomplete ? "Apply incomplete: deferred changes remain."
+                             : destroy              ? "Destroy complete!"
+                                                    : "Apply complete!";
   out.write(fmt::format("\n{} Resources: {}.{}{}\n",
                         out.paint(result.ok && !result.interrupted ? Style::Add : Style::Error, verdict), counts,
                         result.invoked == 0 ? "" : fmt::format(" Actions: {} invoked.", result.invoked),

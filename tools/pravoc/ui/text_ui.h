@@ -36,6 +36,7 @@ class TextUi : public RunUi {
   void report(const driver::Compilation& compilation, const Diagnostics& diags) override;
   void make_room() override { end(); }
   void warning(std::string_view text) override;
+  void round_started(unsigned round) override;
   void planning(const runtime::State& prior) override;
   void planned(const runtime::Plan& plan) override;
   void lifetimes(std::string_view lines) override;

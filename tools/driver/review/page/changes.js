@@ -7,6 +7,7 @@ import {badge, button, byId, disclosure, element, formatCount, highlighted, page
 /** @type {{id: string, title: string, kinds: Kind[], empty?: string}[]} */
 const SECTIONS = [
   {id: 'destroys', title: 'Destroys and replacements', kinds: ['destroy', 'replace'], empty: 'Nothing is destroyed.'},
+  {id: 'deferred', title: 'Deferred to a later round', kinds: ['defer']},
   {id: 'actions', title: 'Actions to invoke', kinds: ['invoke']},
   {
     id: 'others', title: 'Other changes', kinds: ['forget', 'update', 'create', 'import', 'move', 'read'],

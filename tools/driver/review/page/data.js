@@ -1,7 +1,8 @@
 // The data of the page, as review_html.cpp writes it.
 
 /**
- * @typedef {'destroy'|'replace'|'forget'|'update'|'create'|'import'|'move'|'read'|'invoke'|'output'|'drift'} Kind
+ * @typedef {'destroy'|'replace'|'forget'|'update'|'create'|'import'|'move'|'read'|'defer'|'invoke'|'output'
+ *   |'drift'} Kind
  *
  * @typedef {object} Change
  * @property {Kind} kind
@@ -45,7 +46,7 @@
  */
 export const SYMBOLS = {
   destroy: '−', replace: '±', forget: '⊘', update: 'Δ', create: '+',
-  import: '↓', move: '→', read: '≤', invoke: '!', output: '=', drift: '≠',
+  import: '↓', move: '→', read: '≤', defer: '…', invoke: '!', output: '=', drift: '≠',
 };
 export const KINDS = /** @type {Kind[]} */ (Object.keys(SYMBOLS));
 

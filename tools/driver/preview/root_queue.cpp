@@ -1,0 +1,65 @@
+#include "tools/driver/preview/root_queue.h"
+
+#include <algorithm>
+
+namespace pravo::driver {
+
+std::optional<size_t> RootQueue::take() {
+  std::unique_lock lock(mutex_);
+  const auto is_done = [&](size_t root) { return !roots_[root].is_selected || progress_[root].is_done; };
+  while (true) {
+    bool is_any_left = false;
+    for (size_t i = 0; i < roots_.size(); ++i) {
+      is_any_left |= !is_done(i);
+      if (is_done(i) || progress_[i].is_taken || !std::ranges::all_of(roots_[i].after, is_done)) continue;
+      progress_[i].is_taken = true;
+      return i;
+    }
+    if (!is_any_left) return std::nullopt;
+    changed_.wait(lock);
+  }
+}
+
+bool RootQueue::waits_for(size_t root, size_t other) const {
+  std::set<size_t> seen;
+  for (std::vector<size_t> todo{root}; !todo.empty();) {
+    const size_t at = todo.back();
+    todo.pop_back();
+    if (seen.insert(at).second) todo.insert(todo.end(), roots_[at].after.begin(), roots_[at].after.end());
+  }
+  return seen.contains(other);
+}
+
+RootQueue::Link RootQueue::resolve(size_t reader, const runtime::StateIdentity& state) {
+  const std::lock_guard lock(mutex_);
+  const auto writes_it = [&](const Root& root) { return root.state == state.name; };
+  if (std::ranges::count_if(roots_, writes_it) != 1) return {Link::Kind::NoWriter};
+  const auto writer = static_cast<size_t>(std::ranges::find_if(roots_, writes_it) - roots_.begin());
+  const std::string& name = roots_[writer].directory;
+  if (writer == reader || !roots_[writer].is_selected) return {Link::Kind::Stored, name};
+  if (!progress_[writer].is_done) {
+    if (waits_for(writer, reader)) return {Link::Kind::Cycle, name};
+    roots_[reader].after.insert(writer);
+    return {Link::Kind::Pending, name};
+  }
+  const std::optional<Result>& result = progress_[writer].result;
+  if (!result) return {Link::Kind::Failed, name};
+  // Another server or account may have another state under the same name.
+  if (state.is_remote && !state.lineage.empty() && state.lineage != result->lineage) return {Link::Kind::NoWriter};
+  return {Link::Kind::Planned, name, &*result};
+}
+
+void RootQueue::put_back(size_t root) {
+  const std::lock_guard lock(mutex_);
+  progress_[root].is_taken = false;
+  changed_.notify_all();
+}
+
+void RootQueue::finish(size_t root, std::optional<Result> result) {
+  const std::lock_guard lock(mutex_);
+  progress_[root].is_done = true;
+  progress_[root].result = std::move(result);
+  changed_.notify_all();
+}
+
+}  // namespace pravo::driver

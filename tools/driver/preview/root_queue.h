@@ -1,0 +1,60 @@
+// The order in which the roots of a preview are planned, and which root writes which state. The sources give a first
+// order. A read that contradicts it sends its root back into the queue. Any thread may use it.
+#pragma once
+
+#include <condition_variable>
+#include <mutex>
+#include <optional>
+#include <set>
+#include <string>
+#include <vector>
+
+#include "runtime/exec/plan/upstream_roots.h"
+
+namespace pravo::driver {
+
+class RootQueue {
+ public:
+  struct Root {
+    std::string directory;
+    std::string state;         // as in StateIdentity; empty: not known
+    bool is_selected = true;   // false: it is not affected, so its stored outputs hold
+    std::set<size_t> after{};  // indexes; they form no cycle
+  };
+  struct Result {
+    runtime::PlannedRoot planned;
+    std::string lineage;
+    bool is_certain = true;  // false: it has a link that is not resolved
+  };
+  struct Link {
+    enum class Kind : uint8_t { Stored, Planned, Pending, Failed, Cycle, NoWriter };
+    Kind kind;
+    std::string writer{};
+    const Result* result = nullptr;  // if it is planned
+  };
+
+  explicit RootQueue(std::vector<Root> roots) : roots_(std::move(roots)), progress_(roots_.size()) {}
+
+  // Waits for a root whose dependencies are done. Nothing: all are done.
+  std::optional<size_t> take();
+  // After Pending, the reader has to be put back.
+  Link resolve(size_t reader, const runtime::StateIdentity& state);
+  void put_back(size_t root);
+  // Without a result it has failed.
+  void finish(size_t root, std::optional<Result> result);
+
+ private:
+  struct Progress {
+    bool is_taken = false;
+    bool is_done = false;
+    std::optional<Result> result;
+  };
+  bool waits_for(size_t root, size_t other) const;
+
+  std::vector<Root> roots_;
+  std::vector<Progress> progress_;
+  std::mutex mutex_;
+  std::condition_variable changed_;
+};
+
+}  // namespace pravo::driver

@@ -1,0 +1,122 @@
+#include "tools/pravoc/formats/preview_output.h"
+
+#include <algorithm>
+#include <map>
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include "runtime/state/cue/json_members.h"
+#include "runtime/support/visible.h"
+
+namespace pravo::cli {
+
+namespace {
+
+using driver::RootPreview;
+
+std::string preview_summary(const driver::Preview& preview) {
+  runtime::PlanCounts total;
+  size_t deferred = 0;
+  std::map<RootPreview::Status, size_t> roots;
+  for (const RootPreview& root : preview.roots) {
+    ++roots[root.status];
+    total.add += root.counts.add;
+    total.change += root.counts.change;
+    total.destroy += root.counts.destroy;
+    deferred += root.review.count(runtime::RowKind::Defer);
+  }
+  std::vector<std::string> parts;
+  parts.reserve(roots.size());
+  for (const auto& [status, count] : roots)
+    parts.push_back(
+        fmt::format("{} {}", count, status == RootPreview::Status::Changes ? "with changes" : status_text(status)));
+  if (parts.empty()) return "No root is selected.";
+  return fmt::format("Roots: {}. In total: {} to add, {} to change, {} to destroy, {} deferred.",
+                     fmt::join(parts, ", "), total.add, total.change, total.destroy, deferred);
+}
+
+std::string root_headline(const RootPreview& root) {
+  switch (root.status) {
+    case RootPreview::Status::Unchanged:
+      return "No changes.";
+    case RootPreview::Status::Changes:
+      return root.review.summary;
+    case RootPreview::Status::Unresolved:
+      return "May change, because a link is not resolved.";
+    case RootPreview::Status::Blocked:
+      return "Not planned, because a root that it reads has no plan.";
+    case RootPreview::Status::Failed:
+      break;
+  }
+  return "Planning failed.";
+}
+
+std::string preview_change_json(const driver::ReviewChange& change) {
+  return fmt::format(R"({{"address":{},"action":"{}","reasons":{}}})", runtime::json_text(change.address),
+                     runtime::row_kind_text(change.kind), runtime::json_list(change.reasons, runtime::json_text));
+}
+
+std::string preview_root_json(const RootPreview& root) {
+  const auto texts = [](const std::vector<std::string>& list) { return runtime::json_list(list, runtime::json_text); };
+  return fmt::format(R"({{"directory":{},"status":"{}","reads":{},"unresolved":{},"errors":{},"changes":{}}})",
+                     runtime::json_text(root.directory), status_text(root.status), texts(root.reads),
+                     texts(root.unresolved), texts(root.errors),
+                     runtime::json_list(root.review.changes, preview_change_json));
+}
+
+}  // namespace
+
+std::string preview_text(const driver::Preview& preview) {
+  std::string out;
+  for (const RootPreview& root : preview.roots) {
+    out += fmt::format("{}: {}\n", runtime::visible_line(root.directory), root_headline(root));
+    for (const std::string& error : root.errors) out += fmt::format("  error: {}\n", error);
+    for (const std::string& link : root.unresolved)
+      out += fmt::format("  unresolved: {}\n", runtime::visible_line(link));
+    for (const driver::ReviewChange& change : root.review.changes) {
+      out += fmt::format("  {:<7} {}{}{}\n", runtime::row_kind_text(change.kind), change.address,
+                         change.attributes.empty() ? "" : ": ", change.attributes);
+      for (const std::string& reason : change.reasons) out += fmt::format("          # {}\n", reason);
+    }
+  }
+  return out + (out.empty() ? "" : "\n") + preview_summary(preview) + '\n';
+}
+
+std::string preview_json(const driver::Preview& preview) {
+  const bool errored = !std::ranges::all_of(preview.roots, &RootPreview::has_plan);
+  return fmt::format(R"({{"format_version":"1.0","errored":{},"roots":{},"deleted":{}}})", errored,
+                     runtime::json_list(preview.roots, preview_root_json),
+                     runtime::json_list(preview.listing.deleted, runtime::json_text)) +
+         '\n';
+}
+
+std::string preview_markdown(const driver::Preview& preview) {
+  driver::Review all;
+  all.summary = preview_summary(preview);
+  all.footer = "This is a preview. Each root is planned again before it is applied.\n";
+  for (const std::string& directory : preview.listing.deleted)
+    all.warnings.push_back({"A root was deleted, and no plan destroys its objects:", runtime::visible_line(directory)});
+  for (const RootPreview& root : preview.roots) {
+    const std::string prefix = runtime::visible_line(root.directory) + ": ";
+    all.failed |= !root.has_plan();
+    if (!root.has_plan())
+      all.warnings.push_back({root_headline(root), prefix + (root.errors.empty() ? "" : root.errors.front())});
+    for (const std::string& link : root.unresolved)
+      all.warnings.push_back({"A link is not resolved, so more may change:", prefix + runtime::visible_line(link)});
+  }
+  for (const RootPreview& root : preview.roots) {
+    const std::string prefix = runtime::visible_line(root.directory) + ": ";
+    const driver::Review& review = root.review;
+    all.hidden_copies += review.hidden_copies;
+    for (const driver::ReviewWarning& warning : review.warnings)
+      all.warnings.push_back({warning.sentence, prefix + warning.detail});
+    for (const driver::ReviewChange& change : review.changes)
+      all.changes.emplace_back(change).address.insert(0, prefix);
+    for (const runtime::PreflightResult& result : review.preflight.checks)
+      all.preflight.checks.emplace_back(result).address.insert(0, prefix);
+  }
+  return driver::review_markdown(all);
+}
+
+}  // namespace pravo::cli
