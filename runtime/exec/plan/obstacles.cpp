@@ -149,8 +149,10 @@ std::vector<std::string> Obstacles::path_to(ValueRef unknown) const {
                            unknown.module->body().range(unknown.inst)};
   std::vector<std::string> path;
   for (const TraceStep& step : find_value_cause(with_, value, kMostValues).steps)
-    path.push_back(step.range.valid() && with_.context.locate ? with_.context.locate(step.range) + ": " + step.message
-                                                              : step.message);
+    // The calls in the IR of a specification are not those of its source.
+    if (!with_.has_paths || path.empty())
+      path.push_back(step.range.valid() && with_.context.locate ? with_.context.locate(step.range) + ": " + step.message
+                                                                : step.message);
   return path;
 }
 

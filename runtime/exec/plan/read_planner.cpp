@@ -151,7 +151,9 @@ bool ReadPlanner::takes_planned_outputs(TaskId id, const StateIdentity& state, c
     with_.upstream.has_changes = true;
     pending_.add_input(with_.walk.node(id));
   }
-  with_.walk.conclude(id, finish_data(id, *value));
+  with_.walk.conclude(
+      id, finish_data(id, with_uncertain_names(*value, with_.context.program, with_.tasks[id].module->body(),
+                                               with_.walk.info_of(id).inst)));
   return true;
 }
 

@@ -93,6 +93,9 @@ class RootAttempt : public RunListener, public runtime::UpstreamRoots {
                                                               : PreviewStatus::Unresolved;
     out_.counts = runtime::count_changes(plan);
     out_.review = review_plan(plan, run->schemas());
+    // Its state has unmarked copies of their earlier values.
+    if (reads_secrets_)
+      for (ReviewChange& change : out_.review.changes) change.diff.clear();
     return run->close() ? std::optional(std::move(result)) : std::nullopt;
   }
 
@@ -119,6 +122,7 @@ class RootAttempt : public RunListener, public runtime::UpstreamRoots {
         break;
     }
     note(out_.reads, link.writer);
+    for (const auto& [name, output] : link.result->planned.outputs) reads_secrets_ |= output.sensitive;
     if (!link.result->is_certain)
       note(out_.unresolved, fmt::format("`{}` reads `{}`, which has an unresolved link", reader, link.writer));
     return {&link.result->planned};
@@ -142,6 +146,7 @@ class RootAttempt : public RunListener, public runtime::UpstreamRoots {
   RootPreview& out_;
   bool is_early_ = false;  // it reads a root that is still to be planned
   bool is_blocked_ = false;
+  bool reads_secrets_ = false;
 };
 
 // The selected ones come first, as listed.

@@ -77,6 +77,7 @@ struct CommentSection {
   }
   void add_diffs(size_t& room, size_t reserve) {
     for (; with_diff < std::min(listed, changes.size()); ++with_diff) {
+      if (changes[with_diff]->diff.empty()) continue;
       const std::string diff = fmt::format("  <details><summary>Diff</summary>\n\n{}\n  </details>\n",
                                            fenced_diff(changes[with_diff]->diff));
       if (diff.size() + reserve > room) return;

@@ -110,7 +110,8 @@ std::string preview_markdown(const driver::Preview& preview) {
     const driver::Review& review = root.review;
     all.hidden_copies += review.hidden_copies;
     for (const driver::ReviewWarning& warning : review.warnings)
-      all.warnings.push_back({warning.sentence, prefix + warning.detail});
+      all.warnings.push_back(
+          {warning.sentence, warning.detail.empty() ? runtime::visible_line(root.directory) : prefix + warning.detail});
     for (const driver::ReviewChange& change : review.changes)
       all.changes.emplace_back(change).address.insert(0, prefix);
     for (const runtime::PreflightResult& result : review.preflight.checks)

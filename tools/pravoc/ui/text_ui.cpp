@@ -338,7 +338,7 @@ void TextUi::applied(const runtime::ApplyResult& result, bool destroy) {
   if (counts_forgotten) counts += fmt::format(", {} forgotten", result.forgotten);
   std::string_view verdict = !result.ok             ? "Apply stopped after errors."
                              : result.interrupted   ? "Apply interrupted."
-                             : result.is_incomplete ? "Apply incomplete: deferred changes remain."
+                             : result.is_incomplete ? "Apply incomplete: deferred changes remain; plan again."
                              : destroy              ? "Destroy complete!"
                                                     : "Apply complete!";
   out.write(fmt::format("\n{} Resources: {}.{}{}\n",
