@@ -15,11 +15,12 @@ constexpr HelpGroup kCommandGroups[] = {
 };
 constexpr HelpGroup kRunOptionGroups[] = {
     {"Main options", "out summary auto-approve var var-file t destroy refresh-only detailed-exitcode"},
-    {"Selection options", "target exclude target-file exclude-file replace invoke"},
+    {"Selection options", "target exclude target-file exclude-file replace invoke allow-deferral since"},
     {"Refresh options", "refresh minimal-refresh incremental"},
     {"Check options", "policy preflight preflight-timeout"},
     {"Output options",
-     "json json-into concise show-sensitive compact-warnings consolidate-warnings consolidate-errors deprecation"},
+     "json json-into markdown concise show-sensitive compact-warnings consolidate-warnings consolidate-errors "
+     "deprecation"},
     {"State options", "lock lock-timeout state state-out backup"},
     {"Other options", ""},
 };

@@ -1,5 +1,7 @@
 #include "tools/pravoc/options/run_flags.h"
 
+#include <filesystem>
+
 #include "ir/base/duration.h"
 #include "runtime/support/visible.h"
 #include "tools/pravoc/options/deprecation_flag.h"
@@ -224,8 +226,16 @@ void add_run_flags(CLI::App& command, RunCommand kind, RunOptions& options) {
 }
 
 void add_preview_flags(CLI::App& command, RunOptions& options) {
-  command.add_option("DIR", options.roots,
-                     "Preview several roots together; DIR/... selects every root in and below DIR");
+  // Other words stay unexpected arguments, which are not quoted: one may be the value of a misspelt -var.
+  const auto names_roots = [](const std::string& text) {
+    std::error_code ignored;
+    return text == "..." || text.ends_with("/...") || std::filesystem::is_directory(text, ignored) ? ""
+                                                                                                   : "no directory";
+  };
+  command.validate_positionals();
+  command
+      .add_option("DIR", options.roots, "Preview several roots together; DIR/... selects every root in and below DIR")
+      ->check(names_roots);
   command
       .add_option("--since", options.since,
                   "With DIR/..., plan only the roots that the changes since this commit reach")
