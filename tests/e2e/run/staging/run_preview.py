@@ -1,0 +1,117 @@
+#!/usr/bin/env python3
+"""`plan DIR/...` gives each root the planned outputs of those that it reads."""
+import subprocess
+import unittest
+
+from project_case import block
+from staged_case import StagedCase, data
+
+SECRET = "canary-51c0ffee"
+
+
+def reads(root):
+    return block(f'data "terraform_remote_state" "{root}"', 'backend = "local"',
+                 f'config = {{ path = "../{root}/terraform.tfstate" }}')
+
+
+def root(name, version, upstream=None):
+    trigger = f"data.terraform_remote_state.{upstream}.outputs.id" if upstream else '""'
+    return {f"{name}/main.tf": (reads(upstream) if upstream else "") + data(
+        "r", f"triggers_replace = [{version}, {trigger}]") + 'output "id" { value = terraform_data.r.id }\n'}
+
+
+class Previews(StagedCase):
+    def roots(self, *arguments, **options):
+        return {r["directory"]: r for r in self.json("plan", "-json", *arguments, "./...", **options)["roots"]}
+
+    def statuses(self, *arguments, **options):
+        return {name: r["status"] for name, r in self.roots(*arguments, **options).items()}
+
+    def applied_chain(self):
+        self.write(root("net", 1) | root("db", 1, "net") | root("app", 1, "db") | root("other", 1))
+        for name in ("net", "db", "app", "other"):
+            self.apply(cwd=name)
+
+    def test_the_guide(self):
+        self.follow_guide("several-roots.md")
+
+    def test_causes_cross_roots(self):
+        self.applied_chain()
+        self.pravoc("plan", "-detailed-exitcode", "./...")
+        self.write(root("net", 2))
+        self.assertEqual(self.statuses(), {"net": "changes", "db": "changes", "app": "changes", "other": "unchanged"})
+        self.assertRegex(self.roots()["app"]["changes"][0]["reasons"][-1], "root `db`.*root `net`")
+        self.assertIn("**replace** `app: terraform_data.r`", self.out("plan", "-markdown", "./..."))
+        self.pravoc("plan", "-detailed-exitcode", "./...", code=2)
+
+    def test_readers_of_a_failed_root_are_not_unchanged(self):
+        self.applied_chain()
+        self.write(root("net", "var.undeclared"))
+        self.assertEqual(self.statuses(code=1),
+                         {"net": "failed", "db": "blocked", "app": "blocked", "other": "unchanged"})
+        self.assertIn("upstream-unavailable", self.out("plan", "-markdown", "./...", code=1))
+
+    def test_readers_of_an_unresolved_link_are_not_unchanged(self):
+        self.applied_chain()
+        found = self.json("plan", "-json", "db", "app")["roots"]
+        self.assertEqual([r["status"] for r in found], ["unresolved", "unresolved"])
+
+    def test_a_link_that_only_evaluation_finds(self):
+        self.write(root("z", 1) | root("a", 1, "z"))
+        self.write({"a/main.tf": self.read("a/main.tf").replace("../z/", '../${base64decode("eg==")}/')})
+        self.assertEqual(self.roots()["a"]["reads"], ["z"])
+
+    def test_since(self):
+        self.applied_chain()
+        self.write({".gitignore": "terraform.tfstate*\n.terraform*\n"})
+        for command in (["init", "-q"], ["add", "."], ["-c", "user.name=t", "-c", "user.email=t@t", "commit", "-qm."]):
+            subprocess.run(["git", *command], cwd=self.path, check=True)
+        self.write(root("db", 2, "net"))
+        self.assertEqual(self.statuses("-since=HEAD"), {"db": "changes", "app": "changes"})
+        self.assertEqual(self.roots("-since=HEAD")["db"]["unresolved"], [])
+
+    def test_marks_cross_roots(self):
+        value = "data.terraform_remote_state.up.outputs.o"
+        self.write({"up/main.tf": block('output "o"', f'value = "{SECRET}"', "sensitive = true"),
+                    "down/main.tf": reads("up") + data("r", f"input = {value}") + f'output "p" {{ value = {value} }}'})
+        for form in ((), ("-json",), ("-markdown",)):
+            self.assertNotIn(SECRET, self.out("plan", *form, "./..."))
+        self.apply(cwd="up")
+        self.apply(cwd="down")
+        self.pravoc("plan", "-detailed-exitcode", "./...")
+        self.write({"down/main.tf": reads("up")})
+        self.assertNotIn(SECRET, self.out("plan", "-markdown", "./..."))
+
+    def test_an_unknown_output_may_be_absent(self):
+        upstream = data("a", 'input = "x"') + 'output "maybe" { value = terraform_data.a.output == "x" ? 1 : null }\n'
+        outputs = "locals { o = data.terraform_remote_state.up.outputs }\n"
+        self.write({"up/main.tf": upstream + 'output "k" { value = 1 }',
+                    "whole/main.tf": reads("up") + outputs + data("r", "count = length(local.o)"),
+                    "named/main.tf": reads("up") + outputs + data("r", "count = local.o.k")})
+        for name in ("up", "whole", "named"):
+            self.apply(cwd=name)
+        self.write({"up/main.tf": self.read("up/main.tf").replace('input = "x"', 'input = "y"')})
+        self.assertEqual(self.statuses(), {"up": "changes", "whole": "changes", "named": "unchanged"})
+
+    def test_specifications(self):
+        head = ('package estate\nimport ("pravo.dev/pravo", "pravo.dev/providers/terraform.io/builtin/terraform")\n'
+                "$tf: terraform.#Provider\n")
+        resource = "$tf.#Resource.terraform_data & "
+        self.write({
+            "up/main.cue": head + f"vpc: {resource}{{}}\nid: pravo.#Output & {{value: vpc.id}}\n",
+            "down/main.cue": head + 'net: pravo.#RemoteOutputs & {state: path: "../up/pravo.state"}\n'
+                                    f"routes: {{for id in [net.outputs.id] {{(id): {resource}{{}}}}}}\n"})
+        self.assertEqual([c["action"] for c in self.roots()["down"]["changes"]], ["defer"])
+        self.apply(cwd="up")
+        self.apply(cwd="down")
+        self.pravoc("plan", "-detailed-exitcode", "./...")
+
+    def test_nothing_is_saved(self):
+        self.write(root("net", 1))
+        self.fails_with("cannot be saved", "plan", "-out=plan", "./...")
+        self.pravoc("plan", "./...")
+        self.assertFalse((self.path / "net/terraform.tfstate").exists())
+
+
+if __name__ == "__main__":
+    unittest.main()

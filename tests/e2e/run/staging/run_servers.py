@@ -1,0 +1,97 @@
+#!/usr/bin/env python3
+# ctest-labels: soak
+"""Staged applies and `-parallelism=auto` with real providers and servers."""
+import unittest
+
+import servers
+from fixture_s3 import Moto
+from project_case import block
+from staged_case import STAGED, StagedCase, data
+
+MANIFESTS = """locals {
+  manifests = {
+    definition = {
+      apiVersion = "apiextensions.k8s.io/v1", kind = "CustomResourceDefinition"
+      metadata   = { name = "things.example.test" }
+      spec = {
+        group = "example.test", scope = "Cluster", names = { kind = "Thing", plural = "things" }
+        versions = [{ name = "v1", served = true, storage = true, schema = { openAPIV3Schema = {
+          type = "object", properties = { spec = { type = "object", properties = { size = { type = "string" } } } }
+        } } }]
+      }
+    }
+    thing = { apiVersion = "example.test/v1", kind = "Thing", metadata = { name = "one" }, spec = { size = "s" } }
+  }
+}
+resource "kubernetes_manifest" "definition" { manifest = local.manifests.definition }
+resource "kubernetes_manifest" "thing" {
+  manifest   = local.manifests.thing
+  depends_on = [kubernetes_manifest.definition]
+}
+"""
+
+
+class Servers(StagedCase):
+    providers = ("kubernetes", "vault", "aws", "postgresql")
+
+    def test_a_custom_resource_and_its_definition(self):
+        server = self.enterContext(servers.Kubernetes(self.enterContext(servers.Etcd())))
+        for host in (f'"{server.url}"', "terraform_data.cluster.output"):
+            self.write(MANIFESTS + data("cluster", f'input = "{server.url}"') + block(
+                'provider "kubernetes"', f"host = {host}", f'token = "{server.token}"', "insecure = true"))
+            self.pravoc("init")
+            self.fails_with(STAGED, "plan")
+            self.converges()
+            self.assertEqual(server.call("GET", "/apis/example.test/v1/things/one")["spec"], {"size": "s"})
+            self.pravoc("destroy", "-auto-approve")
+            self.assertEqual(server.call("GET", "/apis/apiextensions.k8s.io/v1/customresourcedefinitions")["items"], [])
+
+    def test_a_token_that_the_run_creates(self):
+        vault, other = self.enterContext(servers.Vault()), self.enterContext(servers.Vault())
+        address = f'"http://{vault.address}"'
+        self.environment |= other.variables()
+        self.write(
+            block('provider "vault"', f"address = {address}", f'token = "{vault.token}"')
+            + block('resource "vault_token" "t"', 'policies = ["root"]', 'ttl = "1h"')
+            + data("address", f"input = {address}")
+            + block('provider "vault"', 'alias = "new"', "address = terraform_data.address.output",
+                    "token = vault_token.t.client_token")
+            + block('resource "vault_policy" "p"', "provider = vault.new", 'name = "p"',
+                    'policy = "path \\"a\\" { capabilities = [\\"read\\"] }"'))
+        self.pravoc("init")
+        self.converges()
+        # With an unknown address, the provider would look for the policy on the other server.
+        plan = self.staged_plan("-replace=terraform_data.address")
+        self.assertEqual(self.deferred(plan), {"vault_policy.p": "provider_config_unknown"})
+        self.assertNotIn("vault_policy.p", [c["address"] for c in plan.get("resource_drift", [])])
+        self.assertIn("1 added, 0 changed, 1 destroyed", self.converges("-replace=terraform_data.address"))
+        self.assertIn("p", vault.call("GET", "sys/policy")["policies"])
+        self.pravoc("destroy", "-auto-approve")
+        self.assertNotIn("p", vault.call("GET", "sys/policy")["policies"])
+
+    def test_for_each_over_new_subnets(self):
+        moto = self.enterContext(Moto())
+        self.environment |= {"AWS_ENDPOINT_URL": f"http://{servers.HOST}:{moto.port}", "AWS_REGION": "us-east-1",
+                             "AWS_ACCESS_KEY_ID": "a", "AWS_SECRET_ACCESS_KEY": "b",
+                             "AWS_EC2_METADATA_DISABLED": "true"}
+        self.write(block('resource "aws_vpc" "v"', 'cidr_block = "10.0.0.0/16"')
+                   + block('resource "aws_subnet" "s"', "count = 2", "vpc_id = aws_vpc.v.id",
+                           'cidr_block = "10.0.${count.index}.0/24"')
+                   + block('resource "aws_ssm_parameter" "p"', "for_each = toset(aws_subnet.s[*].id)",
+                           'name = "/${each.key}"', 'type = "String"', "insecure_value = each.key"))
+        self.pravoc("init")
+        self.assertIn("5 added", self.converges())
+        self.assertIn("5 destroyed", self.out("destroy", "-auto-approve"))
+
+    def test_wide_reads_within_a_connection_limit(self):
+        server = self.enterContext(servers.PostgreSQL())
+        self.write(block('provider "postgresql"', f'host = "{servers.HOST}"', f"port = {server.port}",
+                           f'username = "{server.user}"', f'password = "{server.password}"', 'sslmode = "disable"')
+                   + block('resource "postgresql_role" "r"', "count = 200", 'name = "r${count.index}"'))
+        self.pravoc("init")
+        self.apply("-parallelism=auto")
+        self.pravoc("plan", "-parallelism=auto", "-detailed-exitcode")
+
+
+if __name__ == "__main__":
+    unittest.main()

@@ -1,0 +1,210 @@
+#!/usr/bin/env python3
+# ctest-labels: core terraform
+"""`-allow-deferral`: what is deferred, what a round may do to deferred objects, and how rounds are approved."""
+import json
+import subprocess
+import unittest
+
+from project_case import block, needs
+from staged_case import STAGED, StagedCase, data
+
+FIRST = block("lifecycle", "create_before_destroy = true")
+KEYS = block('variable "keys"', "type = list(string)", 'default = ["x", "y"]') + data("a", "input = var.keys")
+EACH = data("b", "for_each = toset(terraform_data.a.output)")
+OTHER_KEYS = {"TF_VAR_keys": '["y", "z"]'}
+
+
+def by_id(source, name="b", *lines):
+    return data(name, f"count = length(terraform_data.{source}.id) > 0 ? 1 : 0", *lines)
+
+
+class Rounds(StagedCase):
+    def test_the_guide(self):
+        self.follow_guide("staged-apply.md")
+
+    def test_the_guide_to_parallelism(self):
+        self.follow_guide("parallelism.md")
+        self.write({"pravoc.hcl": block("plan", 'parallelism = "many"')})
+        self.fails_with('must be "auto"', "plan")
+
+    def test_the_error_names_the_option(self):
+        self.write(KEYS + EACH)
+        self.fails_with(STAGED, "plan")
+
+    def test_the_plan_lists_blocks_dependents_and_the_path(self):
+        self.write(KEYS + "locals { keys = terraform_data.a.output }\n" + data("b", "for_each = toset(local.keys)")
+                   + data("c", "depends_on = [terraform_data.b]") + data("free"))
+        plan = self.staged_plan()
+        self.assertEqual(self.deferred(plan), {"terraform_data.b": "instance_count_unknown",
+                                               "terraform_data.c": "deferred_prereq"})
+        self.assertEqual(self.changes(plan), {"terraform_data.a": "create", "terraform_data.free": "create"})
+        self.assertFalse(plan["complete"])
+        for form in ((), ("-markdown",), ("-html",)):
+            self.assertIn("local.keys", self.out("show", *form, "plan"))
+        self.assertIn("defer   terraform_data.b", self.out("show", "-summary", "plan"))
+
+    def test_what_applies_at_once_takes_one_round(self):
+        self.write(KEYS + data("b", "input = terraform_data.a.id"))
+        self.assertNotIn("Round", self.converges())
+
+    def test_no_record_under_a_deferred_block_is_an_orphan(self):
+        call = block('module "m"', 'source = "./m"', "for_each = toset(terraform_data.a.output)")
+        self.write({"main.tf": KEYS + EACH + call + 'output "o" { value = keys(terraform_data.b) }',
+                    "m/main.tf": data("stays") + data("goes")})
+        self.converges()
+        self.write({"m/main.tf": data("stays")})
+        self.assertEqual(self.changes(self.staged_plan(**OTHER_KEYS)), {"terraform_data.a": "update"})
+        self.pravoc("apply", "-detailed-exitcode", "plan", code=2)
+        self.assertEqual(self.outputs(), {"o": ["x", "y"]})
+        self.assertIn("2 added, 0 changed, 4 destroyed", self.converges(**OTHER_KEYS))
+
+    def test_refresh_and_destroy_use_the_recorded_instances(self):
+        self.write(KEYS + EACH)
+        self.converges()
+        self.write(data("new") + KEYS + data("b", "for_each = toset([terraform_data.new.id])"))
+        self.apply("-refresh-only", STAGED)
+        self.assertEqual(len(self.instances("b")), 2)
+        self.pravoc("destroy", "-auto-approve", STAGED)
+        self.assertEqual(self.names(), [])
+
+    def test_a_replaced_object_outlives_its_deferred_users(self):
+        self.write(data("a", FIRST) + data("b", "for_each = toset([terraform_data.a.id])"))
+        self.converges()
+        text = self.converges("-replace=terraform_data.a")
+        self.assertIn("2 added, 0 changed, 2 destroyed", text)
+        self.assertLess(text.index('"]: Destruction complete'), text.index("): Destroying..."))
+
+    def test_nothing_is_destroyed_under_a_protected_user(self):
+        self.write(data("a") + by_id("a", "b", block("lifecycle", "prevent_destroy = true")))
+        self.converges()
+        self.refused("deferral-refused", "apply", "-auto-approve", STAGED, "-replace=terraform_data.a")
+
+    def test_an_orphan_waits_for_its_deferred_user(self):
+        self.write(KEYS + data("old") + data("b", "for_each = toset(terraform_data.a.output)",
+                                             "input = terraform_data.old.id"))
+        self.converges()
+        self.write(KEYS + EACH)
+        self.assertEqual(self.changes(self.staged_plan(**OTHER_KEYS)), {"terraform_data.a": "update"})
+        self.converges(**OTHER_KEYS)
+        self.assertEqual(self.names(), ["a", "b"])
+
+    def test_moves_are_recorded_in_the_first_round(self):
+        self.write(KEYS + EACH)
+        self.converges()
+        kept = self.instances("b")[1]["attributes"]["id"]
+        self.write(KEYS + EACH.replace('"b"', '"c"') + block(
+            "moved", "from = terraform_data.b", "to = terraform_data.c"))
+        self.assertIn("has moved to", json.dumps(self.staged_plan(**OTHER_KEYS)["deferred_changes"]))
+        self.converges(**OTHER_KEYS)
+        self.assertEqual(self.instances("c")[0]["attributes"]["id"], kept)
+
+    def test_an_unknown_import_is_never_a_create(self):
+        self.write(data("a") + data("b") + block("import", "to = terraform_data.b", "id = terraform_data.a.id"))
+        self.assertEqual(self.changes(self.staged_plan()), {"terraform_data.a": "create"})
+        self.assertIn("1 imported, 1 added", self.converges())
+
+    def test_a_kill_between_rounds(self):
+        self.write(KEYS + EACH)
+        with subprocess.Popen([self.program, "apply", STAGED], cwd=self.path, env=self.environment, text=True,
+                              stdin=subprocess.PIPE, stdout=subprocess.PIPE) as run:
+            print("yes", file=run.stdin, flush=True)
+            next(line for line in run.stdout if line.startswith("Round 2"))
+            self.fails_with("lock", "plan", STAGED)
+            run.kill()
+        self.assertIn("2 added, 0 changed, 0 destroyed", self.converges())
+
+    def test_each_round_is_approved(self):
+        self.write(KEYS + EACH)
+        self.assertIn("This round was not applied", self.out("apply", STAGED, stdin="yes\nno\n", code=1))
+        self.assertEqual(self.names(), ["a"])
+
+    def test_each_round_is_judged_by_policies(self):
+        self.write({"main.tf": KEYS + EACH, "../p.cue": 'resource_changes: [...{name: !="b"}]\n'})
+        self.apply(STAGED, "-policy=../p.cue", code=1)
+        self.assertEqual(self.names(), ["a"])
+
+    def test_a_saved_plan_approves_one_round(self):
+        self.write(KEYS + EACH)
+        self.staged_plan()
+        self.assertIn("Apply incomplete", self.out("apply", STAGED, "plan"))
+        self.assertEqual(self.names(), ["a"])
+        self.assertTrue(self.staged_plan()["complete"])
+        self.pravoc("apply", "-detailed-exitcode", "plan")
+
+    def test_a_round_without_progress_is_an_error(self):
+        self.write(data("a") + data("b", "for_each = toset([timestamp()])"))
+        self.refused("invalid-for-each", "apply", "-auto-approve", STAGED)
+        self.write(data("a", "input = timestamp()") + data("b", "for_each = toset([terraform_data.a.output])"))
+        self.fails_with("deferral-stalled", "apply", "-auto-approve", STAGED)
+
+    def test_a_deferred_data_source_is_not_read(self):
+        self.write(KEYS + block('data "terraform_remote_state" "s"', "for_each = toset(terraform_data.a.output)",
+                                'backend = "local"', 'config = { path = "absent" }'))
+        self.staged_plan()
+        self.pravoc("apply", "plan")
+
+    def test_replace_waits_for_its_round(self):
+        self.write(KEYS + EACH)
+        self.converges()
+        self.assertIn("2 added, 1 changed, 2 destroyed", self.converges('-replace=terraform_data.b["y"]', **OTHER_KEYS))
+
+    def test_a_trigger_waits_for_what_it_replaces(self):
+        self.write(KEYS + data("t", "input = var.keys") + data(
+            "b", "for_each = toset(terraform_data.a.output)",
+            block("lifecycle", "replace_triggered_by = [terraform_data.t]")))
+        self.converges()
+        self.assertIn("2 added, 2 changed, 2 destroyed", self.converges(**OTHER_KEYS))
+
+    def test_a_trigger_that_cannot_wait_is_reported(self):
+        self.write(KEYS + data("b", "for_each = toset(terraform_data.a.output)",
+                               block("lifecycle", "replace_triggered_by = [terraform_data.a]")))
+        self.converges()
+        self.assertIn("trigger-deferred", self.pravoc("plan", STAGED, **OTHER_KEYS).stderr)
+
+    def test_a_changed_input_of_a_saved_plan_is_reported(self):
+        self.write(KEYS + EACH)
+        self.staged_plan()
+        self.assertIn("variable-ignored", self.pravoc("apply", "plan", **OTHER_KEYS).stderr)
+
+
+@needs("terraform")
+class Specifications(StagedCase):
+    providers = ("local",)
+
+    def test_keys_from_a_read_that_waits(self):
+        self.write("main.cue", """package estate
+import ("pravo.dev/providers/hashicorp/local", "pravo.dev/providers/terraform.io/builtin/terraform")
+$tf: terraform.#Provider
+$local: local.#Provider
+subnet: $tf.#Resource.terraform_data & {}
+file: $local.#Resource.local_file & {filename: "id.txt", content: subnet.id}
+read: $local.#Data.local_file & {filename: file.filename}
+routes: {for id in [read.content] {(id): $tf.#Resource.terraform_data & {input: id}}}
+""")
+        self.pravoc("init")
+        self.fails_with(STAGED, "plan")
+        self.assertIn("3 added", self.converges())
+        self.assertIn("3 added, 0 changed, 3 destroyed", self.converges("-replace=subnet"))
+
+
+@needs("terraform")
+class GeneratedSecrets(StagedCase):
+    providers = ("random",)
+    SECRET = 'ephemeral "random_password" "p" { length = 20 }\n'
+    STORE = block("store", "input = ephemeral.random_password.p.result", "sensitive = true", "version = 1")
+
+    def test_recipients_share_a_round(self):
+        self.write(self.SECRET + data("a") + data("first", self.STORE) + by_id("a", "second", self.STORE))
+        self.pravoc("init")
+        self.assertEqual(self.changes(self.staged_plan()), {"terraform_data.a": "create"})
+        self.converges()
+        self.assertEqual(*(self.instances(name)[0]["attributes"]["store"] for name in ("first", "second")))
+
+    def test_recipients_that_cannot_share_one(self):
+        self.write(self.SECRET + data("first", self.STORE) + by_id("first", "second", self.STORE))
+        self.pravoc("init")
+        self.refused("deferral-refused", "apply", "-auto-approve", STAGED)
+
+
+if __name__ == "__main__":
+    unittest.main()

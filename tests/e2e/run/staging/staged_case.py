@@ -1,0 +1,39 @@
+"""What the tests of staged applies and of previews share."""
+import os
+import pathlib
+import re
+
+from project_case import ProjectCase, block
+
+STAGED = "-allow-deferral"
+
+
+def data(name, *lines):
+    return block(f'resource "terraform_data" "{name}"', *lines)
+
+
+class StagedCase(ProjectCase):
+    def staged_plan(self, *arguments, **options):
+        self.pravoc("plan", STAGED, "-out=plan", *arguments, **options)
+        return self.json("show", "-json", "plan")
+
+    def deferred(self, plan):
+        return {d["resource_change"]["address"]: d["reason"] for d in plan.get("deferred_changes", [])}
+
+    def changes(self, plan):
+        return {c["address"]: "/".join(c["change"]["actions"]) for c in plan.get("resource_changes", [])
+                if c["change"]["actions"] != ["no-op"]}
+
+    def converges(self, *arguments, **options):
+        result = self.apply(STAGED, *arguments, **options)
+        self.pravoc("plan", "-detailed-exitcode", **options)
+        return result.stdout
+
+    def follow_guide(self, name):
+        """Writes the files of a page, and runs its commands. Each must print the lines that the page shows."""
+        page = pathlib.Path(os.environ["PRAVO_SOURCE_DIR"], "docs/guide", name).read_text()
+        self.write({file: text for text, file in re.findall(r"```hcl\n(# (\S+)\n.*?)```", page, re.S)})
+        commands = re.findall(r"^\$ pravoc (.*)\n((?:[^$`].*\n)*)", page, re.M)
+        self.assertTrue(commands)
+        for command, shown in commands:
+            self.project.says(command, *filter(None, shown.splitlines()))
