@@ -3,6 +3,7 @@
 
 `estate` is one edit among 1,000 parameters in chains of ten, and `chain` a full plan of one chain of 200. `large` is
 one edit among 100,000 `terraform_data` in the shape of the estate, against the time that `state list` takes.
+`wide` is a full plan of the estate with `-parallelism=auto`, also under rate limits.
 """
 import argparse
 import contextlib
@@ -107,6 +108,26 @@ def against_terraform(place: pathlib.Path, pravoc: str, environment: dict[str, s
     print_table([shape, "elapsed", "CPU", "requests", "times as fast"], rows)
 
 
+def with_wide_reads(place: pathlib.Path, pravoc: str, environment: dict[str, str], repeats: int) -> None:
+    terraform = peers.program("terraform-1.15")
+    ten, auto = [pravoc, "plan"], [pravoc, "plan", "-parallelism=auto"]
+    cases = [(0, [terraform, "plan"]), (0, [terraform, "plan", "-parallelism=64"]), (0, [*ten, "-parallelism=64"]),
+             (0, auto), (150, ten), (150, auto), (40, ten), (40, auto)]
+    write_estate(place, 100, 10, uses_aws=True)
+    with slow_api(place) as url:
+        environment = environment | {"AWS_ENDPOINT_URL": url}
+        complete([terraform, "init"], place, environment, LIMIT)
+        complete([pravoc, "apply", "-auto-approve", "-preflight=off"], place, environment, LIMIT)
+        ask(url + "/delay/100")
+        rows = []
+        for rate, command in cases:
+            ask(f"{url}/rate/{rate}")
+            found = medians([execute(command, place, environment, LIMIT) for _ in range(repeats)])
+            rows.append([" ".join([pathlib.Path(command[0]).name, *command[1:]]), str(rate or "any"),
+                         seconds(found["wall"]), seconds(found["cpu"])])
+    print_table(["wide", "requests a second", "elapsed", "CPU"], rows)
+
+
 def against_reading(place: pathlib.Path, pravoc: str, environment: dict[str, str], objects: int) -> None:
     write_estate(place, objects // 10, 10, uses_aws=False)
     for command in (["init"], ["apply", "-auto-approve"], ["plan", "-incremental"]):
@@ -123,13 +144,13 @@ def against_reading(place: pathlib.Path, pravoc: str, environment: dict[str, str
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("--pravoc", required=True, help="the program")
-    parser.add_argument("--shapes", default="estate,chain,large", help="those to measure (default: all three)")
+    parser.add_argument("--shapes", default="estate,chain,large,wide", help="those to measure (default: all)")
     parser.add_argument("--objects", type=int, default=100_000, help="of the shape `large` (default 100000)")
     parser.add_argument("--repeats", type=int, default=1, help="runs of each plan that is not incremental (default 1)")
     options = parser.parse_args()
     shapes, pravoc = options.shapes.split(","), os.path.abspath(options.pravoc)
-    if set(shapes) - {"estate", "chain", "large"}:
-        parser.error("the shapes are estate, chain and large")
+    if set(shapes) - {"estate", "chain", "large", "wide"}:
+        parser.error("the shapes are estate, chain, large and wide")
     if shapes != ["large"] and not plugin_mirror():
         parser.error("this needs a mirror with hashicorp/aws (TF_PLUGIN_MIRROR)")
     with tempfile.TemporaryDirectory(prefix="pravo-bench-") as name:
@@ -143,6 +164,8 @@ def main() -> None:
             for shape in shapes:
                 if shape == "large":
                     against_reading(work / shape, pravoc, environment, options.objects)
+                elif shape == "wide":
+                    with_wide_reads(work / shape, pravoc, environment, options.repeats)
                 else:
                     against_terraform(work / shape, pravoc, environment, shape, options.repeats)
         except Failed as failure:

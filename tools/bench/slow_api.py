@@ -3,7 +3,8 @@
 
 usage: slow_api.py PORT_FILE [DELAY_MS [REQUESTS_PER_SECOND]]
 Listens on a free loopback port and writes it to PORT_FILE. Above the rate it answers ThrottlingException.
-GET /counts returns the requests by operation since the last call. GET /delay/MS changes the delay.
+GET /counts returns the requests by operation since the last call. GET /delay/MS changes the delay, and /rate/N
+the rate (0: any).
 """
 import asyncio
 import collections
@@ -57,7 +58,7 @@ def answer(operation: str, request: dict[str, Any]) -> tuple[int, dict[str, Any]
 
 
 async def serve(reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
-    global delay
+    global delay, rate
     try:
         while True:
             first, *lines = (await reader.readuntil(b"\r\n\r\n")).decode().split("\r\n")
@@ -70,6 +71,8 @@ async def serve(reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> N
                 counts.clear()
             elif path.startswith("/delay/"):
                 delay, status, reply = float(path[7:]) / 1000, 200, {}
+            elif path.startswith("/rate/"):
+                rate, status, reply = int(path[6:]), 200, {}
             else:
                 operation = headers.get("x-amz-target", "").rpartition(".")[2]
                 refused = throttled()
