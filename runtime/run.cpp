@@ -288,6 +288,17 @@ bool walk_in_stages(const RunContext& context, provider::Registry& providers, co
   }
 }
 
+// What the deferred blocks wait for may itself wait for them, as an orphan that they use does.
+void refuse_idle_round(const Plan& plan, Diagnostics& diags) {
+  const auto changes_object = [](const InstanceChange& one) { return one.is_news() && one.action != Action::Read; };
+  if (plan.deferrals.empty() || std::ranges::any_of(plan.changes, changes_object)) return;
+  std::vector<std::string> addresses;
+  addresses.reserve(plan.deferrals.changes.size());
+  for (const DeferredChange& change : plan.deferrals.changes) addresses.push_back(change.address);
+  diags.emit({}, diag::DeferralStalled, choices({}, std::move(addresses)))
+      .help("this round changes no object; apply what the deferred blocks wait for with `-target`");
+}
+
 void report_unmatched_replacements(const PlanOptions& options, const DependencyGraph& graph, Plan& plan,
                                    Diagnostics& diags) {
   for (const InstanceAddress& wanted : options.replace) {
@@ -338,6 +349,7 @@ PlanResult make_plan(const RunContext& context, provider::Registry& providers, c
     const std::vector<NameHandover> handovers = find_name_handovers(plan, context, providers);
     report_late_handovers(plan, context, handovers, found);
     report_action_cycles(plan, *context.order, handovers, found);
+    if (options.upstream == nullptr && options.survey == nullptr) refuse_idle_round(plan, found);
     refuse_uses_of_ignored_refreshes(plan, context.order->graph, found);
     report_diverging_secrets(plan, *context.order, providers, found);
   }

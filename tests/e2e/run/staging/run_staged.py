@@ -137,6 +137,18 @@ class Rounds(StagedCase):
         self.write(data("a", "input = timestamp()") + data("b", "for_each = toset([terraform_data.a.output])"))
         self.fails_with("deferral-stalled", "apply", "-auto-approve", STAGED)
 
+    def test_a_round_that_changes_nothing_is_an_error(self):
+        read = block('data "terraform_remote_state" "s"', 'backend = "local"', 'config = { path = "other.tfstate" }',
+                     "depends_on = [terraform_data.old]")
+        user = data("b", "count = length(data.terraform_remote_state.s.outputs) + 1", "input = terraform_data.old")
+        self.write({"main.tf": data("old", "count = 1") + read + user,
+                    "other.tfstate": '{"version": 4, "serial": 1, "lineage": "l", "outputs": {}, "resources": []}'})
+        self.converges()
+        self.write(data("old", "count = 0") + read + user)
+        self.refused("deferral-stalled", "plan", STAGED)
+        self.apply("-target=terraform_data.old")
+        self.converges()
+
     def test_a_deferred_data_source_is_not_read(self):
         self.write(KEYS + block('data "terraform_remote_state" "s"', "for_each = toset(terraform_data.a.output)",
                                 'backend = "local"', 'config = { path = "absent" }'))
