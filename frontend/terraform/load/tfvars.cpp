@@ -132,7 +132,8 @@ class ValueReader {
 
   // An argument starts at the directory of the command, and the names of sources at that of the root.
   std::string name_in_root(const std::string& path) const {
-    if (options_.directory == "." || (path.starts_with('/') && !options_.directory.starts_with('/'))) return path;
+    if (options_.directory == "." || (path.starts_with('/') && !path.starts_with(options_.directory + '/')))
+      return path;
     const std::string base = options_.environment.absolute_directory();
     return std::filesystem::path(join_path(base, path)).lexically_relative(join_path(base, options_.directory));
   }
