@@ -86,7 +86,7 @@ class Servers(StagedCase):
     def test_wide_reads_within_a_connection_limit(self):
         server = self.enterContext(servers.PostgreSQL())
         self.write(block('provider "postgresql"', f'host = "{servers.HOST}"', f"port = {server.port}",
-                           f'username = "{server.user}"', f'password = "{server.password}"', 'sslmode = "disable"')
+                         f'username = "{server.user}"', f'password = "{server.password}"', 'sslmode = "disable"')
                    + block('resource "postgresql_role" "r"', "count = 200", 'name = "r${count.index}"'))
         self.pravoc("init")
         self.apply("-parallelism=auto")
