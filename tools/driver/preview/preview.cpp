@@ -63,7 +63,8 @@ class RootAttempt : public RunListener, public runtime::UpstreamRoots {
 
  private:
   std::optional<RootQueue::Result> plan(const RunRequest& request) {
-    RunHost host(*this, host_);
+    const Host& shared = host_;
+    RunHost host(*this, shared);
     host.environment = environment_in(host_.environment, out_.directory);
     host.notice = [this](std::string_view text) {
       const std::lock_guard lock(host_mutex_);

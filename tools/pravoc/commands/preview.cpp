@@ -25,7 +25,7 @@ bool run_preview(const RunOptions& options, Session& session) {
     const RenderContext context{compilation.sources, root == "." ? "" : root + '/', session.err()};
     session.err().write(render_list(context, session.display, std::move(told)));
   };
-  driver::RunRequest request = options;
+  RunOptions request = options;
   for (std::string& policy : request.policies) policy = std::filesystem::absolute(policy);
   const driver::Preview preview = driver::preview_roots(options.roots, options.since, request, host);
   if (!preview.listing.error.empty()) {
