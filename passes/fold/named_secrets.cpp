@@ -3,7 +3,7 @@
 #include <set>
 #include <vector>
 
-#include "ir/base/secret_literals.h"
+#include "ir/base/secret_names.h"
 #include "ir/program/walk.h"
 
 namespace pravo::passes {
@@ -16,7 +16,7 @@ bool reads_named_secret(const Program& program, const ModuleBody& body, InstId v
     if (!id.valid() || !seen.insert(id.index).second) continue;
     const Inst& inst = body.inst(id);
     const bool is_named = inst.kind == OpKind::Variable || inst.kind == OpKind::Local || inst.kind == OpKind::Attr;
-    if (is_named && looks_secret(program.text(NameId(inst.payload)), "value")) return true;
+    if (is_named && is_masked_name(program.text(NameId(inst.payload)))) return true;
     for_each_dependency(body, id, [&](InstId source, DependencyKind) { todo.push_back(source); });
   }
   return false;
