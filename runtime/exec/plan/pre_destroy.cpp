@@ -7,6 +7,7 @@
 #include "runtime/exec/plan/move_sources.h"
 #include "runtime/exec/plan/pending_changes.h"
 #include "runtime/exec/plan/plan_parts.h"
+#include "runtime/exec/plan/triggers.h"
 
 namespace pravo::runtime {
 
@@ -89,11 +90,8 @@ class PreDestroyWalk : public Walk {
 
   // Whether a resource that `replace_triggered_by` names would change.
   bool may_be_triggered(const ModuleInstance& module, const ResourceInfo& info) {
-    return std::ranges::any_of(info.replace_triggered_by, [&](InstId at) {
-      const ModuleBody& body = module.body();
-      while (body.inst(at).kind != OpKind::Resource && body.inst(at).operand_count > 0) at = body.operand(at, 0);
-      return body.inst(at).kind == OpKind::Resource && instances_.group(module, body.inst(at).payload).changed;
-    });
+    return std::ranges::any_of(triggering_resources(module.body(), info),
+                               [&](uint32_t resource) { return instances_.group(module, resource).changed; });
   }
 
   Step<> run_output(TaskId task) override {

@@ -8,6 +8,7 @@
 #include "ir/diagnostics/staging.h"
 #include "runtime/exec/core/selection.h"
 #include "runtime/exec/plan/shared_secrets.h"
+#include "runtime/exec/plan/triggers.h"
 #include "runtime/support/visible.h"
 
 namespace pravo::runtime {
@@ -16,18 +17,6 @@ namespace {
 
 NodeIndex block_of_object(const DependencyGraph& graph, const ResourceAddress& address) {
   return graph.find_or_match(address.static_text(), address.type);
-}
-
-// The resources that `replace_triggered_by` names.
-std::set<NodeIndex> replacement_triggers(const Order& order, NodeIndex resource) {
-  const uint32_t module = order.graph[resource].module;
-  const ModuleBody& body = order.modules.body(module);
-  std::set<NodeIndex> out;
-  for (InstId at : order.graph.info(resource).replace_triggered_by) {
-    while (body.inst(at).kind != OpKind::Resource && body.inst(at).operand_count > 0) at = body.operand(at, 0);
-    if (body.inst(at).kind == OpKind::Resource) out.insert(order.graph.resource(module, body.inst(at).payload));
-  }
-  return out;
 }
 
 }  // namespace
@@ -109,7 +98,8 @@ bool Staging::add_triggers(const Plan& plan, const DeferredPart& part, Diagnosti
   for (const StateResource* resource : plan.prior.address_order()) {
     const NodeIndex n = block_of_object(graph, resource->address);
     if (n == kNoNode || !part.touches(n) || resource->instances.empty()) continue;
-    for (const NodeIndex trigger : replacement_triggers(order_, n)) {
+    for (const uint32_t named : triggering_resources(order_.modules.body(graph[n].module), graph.info(n))) {
+      const NodeIndex trigger = graph.resource(graph[n].module, named);
       const auto change = changed.find(trigger);
       if (change == changed.end()) continue;
       if (!is_awaited(trigger))

@@ -237,4 +237,13 @@ Step<bool> Triggers::trigger_changes(ModuleInstance& module, uint32_t row, InstI
   return false;
 }
 
+std::vector<uint32_t> triggering_resources(const ModuleBody& body, const ResourceInfo& info) {
+  std::vector<uint32_t> out;
+  for (InstId at : info.replace_triggered_by) {
+    while (body.inst(at).kind != OpKind::Resource && body.inst(at).operand_count > 0) at = body.operand(at, 0);
+    if (body.inst(at).kind == OpKind::Resource) out.push_back(body.inst(at).payload);
+  }
+  return out;
+}
+
 }  // namespace pravo::runtime

@@ -5,6 +5,9 @@
 
 namespace pravo::runtime {
 
+// The resources that `replace_triggered_by` names, as indexes in their module.
+std::vector<uint32_t> triggering_resources(const ModuleBody& body, const ResourceInfo& info);
+
 class Triggers {
  public:
   Triggers(const PlanParts& parts, Coverage& coverage) : with_(parts), coverage_(coverage) {}
