@@ -123,6 +123,10 @@ class Rounds(StagedCase):
         self.apply(STAGED, "-policy=../p.cue", code=1)
         self.assertEqual(self.names(), ["a"])
 
+    def test_rounds_need_one_state_file(self):
+        self.write(KEYS + EACH)
+        self.fails_with("cannot be used with -state-out", "apply", "-auto-approve", STAGED, "-state-out=other")
+
     def test_a_saved_plan_approves_one_round(self):
         self.write(KEYS + EACH)
         self.staged_plan()
@@ -216,6 +220,39 @@ class GeneratedSecrets(StagedCase):
         self.write(self.SECRET + data("first", self.STORE) + by_id("first", "second", self.STORE))
         self.pravoc("init")
         self.refused("deferral-refused", "apply", "-auto-approve", STAGED)
+
+
+@needs("terraform")
+class Providers(StagedCase):
+    providers = ("random", "tls", "external")
+    # Appends how many of its kind are running.
+    COUNTER = 'touch running/$$; sleep 1; ls running | wc -l >>"$1"; rm running/$$; echo {}'
+
+    def test_a_deferred_block_is_validated_before_the_first_round(self):
+        self.write(data("a") + block('resource "random_string" "s"', "count = length(terraform_data.a.id)",
+                                     "length = 0"))
+        self.pravoc("init")
+        self.refused("provider-error", "apply", "-auto-approve", STAGED)
+
+    def test_a_provider_that_is_unknown_in_every_plan(self):
+        self.write(data("a", 'input = timestamp() != ""')
+                   + block('provider "tls"', block("proxy", "from_env = terraform_data.a.output"))
+                   + block('resource "tls_private_key" "k"', 'algorithm = "ED25519"'))
+        self.pravoc("init")
+        self.apply()
+        key = self.instances("k")
+        self.assertEqual(self.deferred(self.staged_plan()), {"tls_private_key.k": "provider_config_unknown"})
+        self.assertIn("Apply complete", self.apply(STAGED).stdout)
+        self.assertEqual(self.instances("k"), key)
+
+    def test_auto_widens_reads_but_not_writes(self):
+        self.write({"count.sh": self.COUNTER, "running/.keep": "", "main.tf": block(
+            'data "external" "e"', "count = 40", 'program = ["sh", "count.sh", "reads"]') + data(
+                "w", "count = 20", block('provisioner "local-exec"', 'command = "sh count.sh writes"'))})
+        self.pravoc("init")
+        self.apply("-parallelism=auto")
+        self.assertGreater(max(map(int, self.read("reads").split())), 10)
+        self.assertLessEqual(max(map(int, self.read("writes").split())), 10)
 
 
 if __name__ == "__main__":
