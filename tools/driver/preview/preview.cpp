@@ -8,9 +8,11 @@
 
 #include <fmt/format.h>
 
+#include "runtime/redact/secret_filter.h"
 #include "runtime/support/visible.h"
 #include "tools/driver/compile/secret_text.h"
 #include "tools/driver/preview/root_queue.h"
+#include "tools/driver/preview/secret_keys.h"
 
 namespace pravo::driver {
 
@@ -46,6 +48,15 @@ std::map<std::string, runtime::PlannedOutput> outputs_after(const runtime::Plan&
   for (const std::string& name : plan.deferrals.outputs)
     out[name] = {Value::unknown(), out[name].sensitive, true, "it is deferred"};
   return out;
+}
+
+std::vector<Str> secrets_in_outputs(const runtime::Plan& plan) {
+  std::vector<Value> values;
+  for (const auto& [name, output] : plan.prior.outputs)
+    if (output.sensitive) values.push_back(output.value.with_marks(MarkSet::Sensitive));
+  for (const runtime::OutputChange& change : plan.outputs)
+    if (change.sensitive) values.push_back(change.after.with_marks(MarkSet::Sensitive));
+  return runtime::secret_texts(values);
 }
 
 // One attempt to plan a root.
@@ -88,7 +99,8 @@ class RootAttempt : public RunListener, public runtime::UpstreamRoots {
     runtime::Plan& plan = *planned.plan;
     RootQueue::Result result{{out_.directory, run->compilation().is_specification(), outputs_after(plan)},
                              plan.prior.lineage,
-                             out_.unresolved.empty()};
+                             out_.unresolved.empty(),
+                             secrets_in_outputs(plan)};
     out_.status = plan.applyable() || !plan.deferrals.empty() ? PreviewStatus::Changes
                   : result.is_certain                         ? PreviewStatus::Unchanged
                                                               : PreviewStatus::Unresolved;
@@ -97,6 +109,7 @@ class RootAttempt : public RunListener, public runtime::UpstreamRoots {
     // Its state has unmarked copies of their earlier values.
     if (reads_secrets_)
       for (ReviewChange& change : out_.review.changes) change.diff.clear();
+    redact_secret_keys(out_.review, upstream_secrets_);
     return run->close() ? std::optional(std::move(result)) : std::nullopt;
   }
 
@@ -124,6 +137,7 @@ class RootAttempt : public RunListener, public runtime::UpstreamRoots {
     }
     note(out_.reads, link.writer);
     for (const auto& [name, output] : link.result->planned.outputs) reads_secrets_ |= output.sensitive;
+    upstream_secrets_.insert(upstream_secrets_.end(), link.result->secrets.begin(), link.result->secrets.end());
     if (!link.result->is_certain)
       note(out_.unresolved, fmt::format("`{}` reads `{}`, which has an unresolved link", reader, link.writer));
     return {&link.result->planned};
@@ -148,6 +162,7 @@ class RootAttempt : public RunListener, public runtime::UpstreamRoots {
   bool is_early_ = false;  // it reads a root that is still to be planned
   bool is_blocked_ = false;
   bool reads_secrets_ = false;
+  std::vector<Str> upstream_secrets_;
 };
 
 // The selected ones come first, as listed.

@@ -24,7 +24,8 @@ class RootQueue {
   struct Result {
     runtime::PlannedRoot planned;
     std::string lineage;
-    bool is_certain = true;  // false: it has a link that is not resolved
+    bool is_certain = true;      // false: it has a link that is not resolved
+    std::vector<Str> secrets{};  // in its sensitive outputs, stored or planned
   };
   struct Link {
     enum class Kind : uint8_t { Stored, Planned, Pending, Failed, Cycle, NoWriter };

@@ -82,6 +82,23 @@ class Previews(StagedCase):
         self.write({"down/main.tf": reads("up")})
         self.assertNotIn(SECRET, self.out("plan", "-markdown", "./..."))
 
+    def keyed_by_a_sensitive_output(self):
+        self.write({"up/main.tf": block('output "o"', f'value = "{SECRET}\\"]"', "sensitive = true"),
+                    "down/main.tf": reads("up") + "locals { o = data.terraform_remote_state.up.outputs.o }\n" + data(
+                        "r", 'for_each = toset([local.o, "user-${local.o}", "public"])')})
+        self.apply(cwd="up")
+        self.apply(cwd="down")
+
+    def test_a_stored_key_with_a_sensitive_output_is_redacted(self):
+        self.keyed_by_a_sensitive_output()
+        self.write({"down/main.tf": reads("up")})
+        for value in (f'{SECRET}\\"]', "rotated"):
+            self.write({"up/main.tf": block('output "o"', f'value = "{value}"', "sensitive = true")})
+            for form in ((), ("-json",), ("-markdown",)):
+                self.assertNotIn(SECRET, self.out("plan", *form, "./..."))
+            self.assertEqual(sorted(c["address"] for c in self.roots()["down"]["changes"]),
+                             ['terraform_data.r["..."]'] * 2 + ['terraform_data.r["public"]'])
+
     def test_an_unknown_output_may_be_absent(self):
         upstream = data("a", 'input = "x"') + 'output "maybe" { value = terraform_data.a.output == "x" ? 1 : null }\n'
         outputs = "locals { o = data.terraform_remote_state.up.outputs }\n"
