@@ -8,6 +8,7 @@
 
 #include <fmt/format.h>
 
+#include "ir/diagnostics/runtime.h"
 #include "runtime/redact/secret_filter.h"
 #include "runtime/support/visible.h"
 #include "tools/driver/compile/secret_text.h"
@@ -57,6 +58,10 @@ std::vector<Str> secrets_in_outputs(const runtime::Plan& plan) {
   for (const runtime::OutputChange& change : plan.outputs)
     if (change.sensitive) values.push_back(change.after.with_marks(MarkSet::Sensitive));
   return runtime::secret_texts(values);
+}
+
+bool refuses_sensitive_keys(const Diagnostic& d) {
+  return d.kind == diag::InvalidForEach.kind && d.message.find("sensitive") != std::string::npos;
 }
 
 // One attempt to plan a root.
@@ -150,6 +155,10 @@ class RootAttempt : public RunListener, public runtime::UpstreamRoots {
       if (d.severity == Severity::Error)
         out_.errors.push_back(
             runtime::visible_line(fmt::format("{} [{}]", secrets.shown(d).message, diagnostic_id(d.kind))));
+    if (reads_secrets_ && std::ranges::any_of(diags.all(), refuses_sensitive_keys))
+      out_.errors.emplace_back(
+          "sensitive outputs of other roots stay sensitive in a preview; if keys come from one and are no secret, wrap "
+          "them in `nonsensitive()`");
     const std::lock_guard lock(host_mutex_);
     host_.report(out_.directory, compilation, diags);
   }

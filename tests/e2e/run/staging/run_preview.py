@@ -89,6 +89,14 @@ class Previews(StagedCase):
         self.apply(cwd="up")
         self.apply(cwd="down")
 
+    def test_the_remedy_for_keys_from_a_sensitive_output(self):
+        self.keyed_by_a_sensitive_output()
+        self.assertIn("`nonsensitive()`", self.out("plan", "./...", code=1))
+        self.write({"down/main.tf": self.read("down/main.tf").replace("toset(", "nonsensitive(toset(").replace(
+            '"public"])', '"public"]))')})
+        self.pravoc("plan", "-detailed-exitcode", "./...")
+        self.pravoc("plan", "-detailed-exitcode", cwd="down")
+
     def test_a_stored_key_with_a_sensitive_output_is_redacted(self):
         self.keyed_by_a_sensitive_output()
         self.write({"down/main.tf": reads("up")})
