@@ -67,7 +67,7 @@ class ValueReader {
     read_default_files(".", is_in_root ? configuration_.root_tfvars : list_directory(working_directory()).tfvars);
     for (const VarArgument& argument : arguments) {
       if (argument.is_file)
-        read_file_of_values(text_of(argument), name_in_root(argument.text), VariableOrigin::VarFile);
+        read_var_file(argument);
       else
         read_option(argument.text);
     }
@@ -144,6 +144,14 @@ class ValueReader {
     FileText file = read_file(path);
     if (file.error.empty() && file_kind(path) != FileKind::Regular) *argument.piped = file.text;
     return file;
+  }
+
+  void read_var_file(const VarArgument& argument) {
+    FileText file = text_of(argument);
+    std::string name = name_in_root(argument.text);
+    if (file.error.empty()) return read_file_of_values(std::move(file), std::move(name), VariableOrigin::VarFile);
+    // The path is quoted as it was typed.
+    diags_.emit({sources_.add(std::move(name), "", true), 0, 0}, diag::FileUnreadable, argument.text, file.error);
   }
 
   void read_file_of_values(FileText text, std::string shown, VariableOrigin origin) {

@@ -250,6 +250,8 @@ class Environments(Checked):
         text = self.pravoc("check", "-var-file=app/p.tfvars", "app").stderr
         self.assertIn("--> app/p.tfvars:1:", text)
         self.assertIn("app/main.tf:2:", text)
+        self.fails_with("no.tfvars:1:1: error: cannot read `no.tfvars`", "check", "-compact", "-var-file=no.tfvars",
+                        "app")
 
     def test_a_value_that_one_lacks(self):
         self.write({"main.tf": DISABLED} | environments(dev="on = true", prod=""))
