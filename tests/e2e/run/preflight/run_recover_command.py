@@ -56,6 +56,14 @@ class Recover(Interrupted):
             self.pravoc(command, "-auto-approve")
             self.assertNotIn("one", self.objects())
 
+    def test_a_block_that_needs_deferral_does_not_prevent_it(self):
+        self.lose_answer(item("a", "one"))
+        self.write("later.tf", 'resource "terraform_data" "a" {}\n'
+                               'resource "terraform_data" "b" { count = length(terraform_data.a.id) > 0 ? 1 : 0 }\n')
+        self.pravoc("recover", "-adopt=depot_item.a")
+        self.assertIn("2 added, 0 changed, 0 destroyed", self.out("apply", "-auto-approve", "-allow-deferral"))
+        self.assert_settled()
+
     def test_a_dismissed_adoption_leaves_the_state(self):
         self.lose_answer(item("a", "one"))
         result = follow(self.project, self.pravoc("apply", "-auto-approve"), "else's, `pravoc recover -dismiss={}`")

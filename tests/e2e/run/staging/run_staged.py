@@ -224,7 +224,7 @@ class GeneratedSecrets(StagedCase):
 
 @needs("terraform")
 class Providers(StagedCase):
-    providers = ("random", "tls", "external")
+    providers = ("random", "tls", "external", "null")
     # Appends how many of its kind are running.
     COUNTER = 'touch running/$$; sleep 1; ls running | wc -l >>"$1"; rm running/$$; echo {}'
 
@@ -244,6 +244,13 @@ class Providers(StagedCase):
         self.assertEqual(self.deferred(self.staged_plan()), {"tls_private_key.k": "provider_config_unknown"})
         self.assertIn("Apply complete", self.apply(STAGED).stdout)
         self.assertEqual(self.instances("k"), key)
+
+    def test_a_move_to_another_type_cannot_be_deferred(self):
+        self.write(block('resource "null_resource" "b"', "count = 1"))
+        self.pravoc("init")
+        self.apply()
+        self.write(data("a") + by_id("a") + block("moved", "from = null_resource.b", "to = terraform_data.b"))
+        self.refused("deferral-refused", "apply", "-auto-approve", STAGED)
 
     def test_auto_widens_reads_but_not_writes(self):
         self.write({"count.sh": self.COUNTER, "running/.keep": "", "main.tf": block(
