@@ -85,7 +85,10 @@ std::optional<StateIdentity> identify_state(builtin::OtherStates& states, const 
   const std::shared_ptr<const builtin::OtherState> state = states.read(arguments);
   if (state->error && !state->is_missing) return std::nullopt;
   const bool is_remote = builtin::is_remote_location(arguments);
-  return StateIdentity{is_remote ? state->name : real_state_path(states, state->name), state->lineage, is_remote};
+  StateIdentity out{is_remote ? state->name : real_state_path(states, state->name), state->lineage, is_remote};
+  for (const auto& [name, output] : state->outputs)
+    if (output.sensitive) out.sensitive_outputs.push_back(output.value.with_marks(MarkSet::Sensitive));
+  return out;
 }
 
 std::optional<Value> read_planned_outputs(const PlannedRoot& root, const Value& arguments, bool of_specification) {

@@ -3,6 +3,7 @@
 
 #include <map>
 #include <string>
+#include <vector>
 
 #include "ir/value/value.h"
 
@@ -13,6 +14,7 @@ struct StateIdentity {
   std::string name;     // a real path, or what its backend calls it
   std::string lineage;  // empty: there is no state yet, or it was not read
   bool is_remote = false;
+  std::vector<Value> sensitive_outputs{};  // as stored, and marked
 };
 
 struct PlannedOutput {

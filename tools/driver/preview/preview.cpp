@@ -7,13 +7,14 @@
 #include <thread>
 
 #include <fmt/format.h>
+#include <llvm/ADT/STLExtras.h>
 
 #include "ir/diagnostics/runtime.h"
 #include "runtime/redact/secret_filter.h"
 #include "runtime/support/visible.h"
 #include "tools/driver/compile/secret_text.h"
 #include "tools/driver/preview/root_queue.h"
-#include "tools/driver/preview/secret_keys.h"
+#include "tools/driver/preview/upstream_secrets.h"
 
 namespace pravo::driver {
 
@@ -53,15 +54,21 @@ std::map<std::string, runtime::PlannedOutput> outputs_after(const runtime::Plan&
 
 std::vector<Str> secrets_in_outputs(const runtime::Plan& plan) {
   std::vector<Value> values;
-  for (const auto& [name, output] : plan.prior.outputs)
-    if (output.sensitive) values.push_back(output.value.with_marks(MarkSet::Sensitive));
   for (const runtime::OutputChange& change : plan.outputs)
     if (change.sensitive) values.push_back(change.after.with_marks(MarkSet::Sensitive));
   return runtime::secret_texts(values);
 }
 
-bool refuses_sensitive_keys(const Diagnostic& d) {
-  return d.kind == diag::InvalidForEach.kind && d.message.find("sensitive") != std::string::npos;
+bool records_other_state(const runtime::State& state) {
+  return std::ranges::any_of(state.address_order(), [](const runtime::StateResource* resource) {
+    return resource->address.type == "terraform_remote_state";
+  });
+}
+
+std::string_view advice_to_reader(const Diagnostic& d) {
+  if (d.kind != diag::InvalidForEach.kind || d.message.find("sensitive") == std::string::npos) return "";
+  return "; a preview keeps the outputs of other roots sensitive, so declare keys that are no secret with "
+         "`nonsensitive(toset(keys(MAP)))` or `nonsensitive(SET)`";
 }
 
 // One attempt to plan a root.
@@ -99,28 +106,34 @@ class RootAttempt : public RunListener, public runtime::UpstreamRoots {
     if (!options) return std::nullopt;
     options->allows_deferral = options->withholds_reads = true;
     options->upstream = this;
-    const runtime::PlanResult planned = run->plan(*options);
+    std::optional<runtime::State> stored = run->read_state();
+    if (!stored) return std::nullopt;
+    reads_other_state_ = records_other_state(*stored);
+    const runtime::PlanResult planned = run->plan(*options, std::move(*stored));
     if (!planned.ok || !run->satisfies_policies(*planned.plan)) return std::nullopt;
     runtime::Plan& plan = *planned.plan;
     RootQueue::Result result{{out_.directory, run->compilation().is_specification(), outputs_after(plan)},
                              plan.prior.lineage,
                              out_.unresolved.empty(),
                              secrets_in_outputs(plan)};
+    llvm::append_range(result.secrets, upstream_secrets_);
     out_.status = plan.applyable() || !plan.deferrals.empty() ? PreviewStatus::Changes
                   : result.is_certain                         ? PreviewStatus::Unchanged
                                                               : PreviewStatus::Unresolved;
     out_.counts = runtime::count_changes(plan);
     out_.review = review_plan(plan, run->schemas());
-    // Its state has unmarked copies of their earlier values.
-    if (reads_secrets_)
+    // Nothing proves that its state has no unmarked copy of a former, or indirectly read, sensitive output.
+    if (reads_other_state_)
       for (ReviewChange& change : out_.review.changes) change.diff.clear();
-    redact_secret_keys(out_.review, upstream_secrets_);
+    redact_upstream_secrets(out_.review, upstream_secrets_);
     return run->close() ? std::optional(std::move(result)) : std::nullopt;
   }
 
   Answer find(const runtime::StateIdentity& state, const std::string& reader) override {
     using Kind = RootQueue::Link::Kind;
     const RootQueue::Link link = queue_.resolve(index_, state);
+    reads_other_state_ = true;
+    llvm::append_range(upstream_secrets_, runtime::secret_texts(state.sensitive_outputs));
     const auto note = [](std::vector<std::string>& list, const std::string& text) {
       if (std::ranges::count(list, text) == 0) list.insert(std::ranges::lower_bound(list, text), text);
     };
@@ -141,24 +154,21 @@ class RootAttempt : public RunListener, public runtime::UpstreamRoots {
         break;
     }
     note(out_.reads, link.writer);
-    for (const auto& [name, output] : link.result->planned.outputs) reads_secrets_ |= output.sensitive;
-    upstream_secrets_.insert(upstream_secrets_.end(), link.result->secrets.begin(), link.result->secrets.end());
+    llvm::append_range(upstream_secrets_, link.result->secrets);
     if (!link.result->is_certain)
       note(out_.unresolved, fmt::format("`{}` reads `{}`, which has an unresolved link", reader, link.writer));
     return {&link.result->planned};
   }
 
-  void report(const Compilation& compilation, const Diagnostics& diags) override {
+  void report(const Compilation& compilation, const Diagnostics& reported) override {
     if (is_early_) return;
+    const Diagnostics diags = redact_upstream_secrets(reported, upstream_secrets_);
     SecretText secrets(compilation.sources);
     for (const Diagnostic& d : diags.all())
       if (d.severity == Severity::Error)
         out_.errors.push_back(
-            runtime::visible_line(fmt::format("{} [{}]", secrets.shown(d).message, diagnostic_id(d.kind))));
-    if (reads_secrets_ && std::ranges::any_of(diags.all(), refuses_sensitive_keys))
-      out_.errors.emplace_back(
-          "sensitive outputs of other roots stay sensitive in a preview; if keys come from one and are no secret, wrap "
-          "them in `nonsensitive()`");
+            runtime::visible_line(fmt::format("{}{} [{}]", secrets.shown(d).message,
+                                              reads_other_state_ ? advice_to_reader(d) : "", diagnostic_id(d.kind))));
     const std::lock_guard lock(host_mutex_);
     host_.report(out_.directory, compilation, diags);
   }
@@ -170,7 +180,7 @@ class RootAttempt : public RunListener, public runtime::UpstreamRoots {
   RootPreview& out_;
   bool is_early_ = false;  // it reads a root that is still to be planned
   bool is_blocked_ = false;
-  bool reads_secrets_ = false;
+  bool reads_other_state_ = false;  // now, or at its last apply
   std::vector<Str> upstream_secrets_;
 };
 

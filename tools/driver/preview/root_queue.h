@@ -25,7 +25,7 @@ class RootQueue {
     runtime::PlannedRoot planned;
     std::string lineage;
     bool is_certain = true;      // false: it has a link that is not resolved
-    std::vector<Str> secrets{};  // in its sensitive outputs, stored or planned
+    std::vector<Str> secrets{};  // in its planned outputs, and in those that it reads
   };
   struct Link {
     enum class Kind : uint8_t { Stored, Planned, Pending, Failed, Cycle, NoWriter };

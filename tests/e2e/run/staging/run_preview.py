@@ -32,6 +32,11 @@ class Previews(StagedCase):
         for name in ("net", "db", "app", "other"):
             self.apply(cwd=name)
 
+    def commit(self):
+        self.write({".gitignore": "terraform.tfstate*\n.terraform*\n"})
+        for command in (["init", "-q"], ["add", "."], ["-c", "user.name=t", "-c", "user.email=t@t", "commit", "-qm."]):
+            subprocess.run(["git", *command], cwd=self.path, check=True)
+
     def test_the_guide(self):
         self.follow_guide("several-roots.md")
 
@@ -63,9 +68,7 @@ class Previews(StagedCase):
 
     def test_since(self):
         self.applied_chain()
-        self.write({".gitignore": "terraform.tfstate*\n.terraform*\n"})
-        for command in (["init", "-q"], ["add", "."], ["-c", "user.name=t", "-c", "user.email=t@t", "commit", "-qm."]):
-            subprocess.run(["git", *command], cwd=self.path, check=True)
+        self.commit()
         self.write(root("db", 2, "net"))
         self.assertEqual(self.statuses("-since=HEAD"), {"db": "changes", "app": "changes"})
         self.assertEqual(self.roots("-since=HEAD")["db"]["unresolved"], [])
@@ -91,7 +94,7 @@ class Previews(StagedCase):
 
     def test_the_remedy_for_keys_from_a_sensitive_output(self):
         self.keyed_by_a_sensitive_output()
-        self.assertIn("`nonsensitive()`", self.out("plan", "./...", code=1))
+        self.assertIn("`nonsensitive(SET)`", self.out("plan", "-markdown", "./...", code=1))
         self.write({"down/main.tf": self.read("down/main.tf").replace("toset(", "nonsensitive(toset(").replace(
             '"public"])', '"public"]))')})
         self.pravoc("plan", "-detailed-exitcode", "./...")
@@ -106,6 +109,37 @@ class Previews(StagedCase):
                 self.assertNotIn(SECRET, self.out("plan", *form, "./..."))
             self.assertEqual(sorted(c["address"] for c in self.roots()["down"]["changes"]),
                              ['terraform_data.r["..."]'] * 2 + ['terraform_data.r["public"]'])
+
+    def test_no_reader_shows_a_sensitive_output(self):
+        uses = (("input = %s",), ("for_each = nonsensitive(toset([%s]))",), ("input = tonumber(nonsensitive(%s))",),
+                ("for_each = nonsensitive(toset([%s]))", block("lifecycle", block(
+                    "precondition", 'condition = each.key == "z"', 'error_message = "no"'))))
+        passes_on = reads("up") + 'output "o" { value = data.terraform_remote_state.up.outputs.o }\n'
+        self.write({"up/main.tf": block('output "o"', f'value = "{SECRET}"', "sensitive = true"),
+                    "mid/main.tf": passes_on, "down/main.tf": ""})
+        self.apply(cwd="up")
+        self.apply(cwd="mid")
+        self.commit()
+        for upstream, options in (("up", ()), ("up", ("-since=HEAD",)), ("mid", ())):
+            value = f"data.terraform_remote_state.{upstream}.outputs.o"
+            for first, *rest in uses:
+                self.write({"down/main.tf": reads(upstream) + data("r", first % value, *rest)})
+                for form in ((), ("-json",), ("-markdown",)):
+                    result = self.pravoc("plan", *form, *options, "./...", code=None)
+                    self.assertRegex(result.stdout, "terraform_data.r|a number is required")
+                    self.assertNotIn(SECRET, result.stdout + result.stderr)
+
+    def test_no_diff_shows_a_stored_copy_of_a_sensitive_output(self):
+        self.write({"up/main.tf": block('output "o"', f'value = "{SECRET}"', "sensitive = true"),
+                    "mid/main.tf": reads("up") + 'output "o" { value = data.terraform_remote_state.up.outputs.o }',
+                    "down/main.tf": reads("mid") + data("r", "input = data.terraform_remote_state.mid.outputs.o")})
+        for name in ("up", "mid", "down"):
+            self.apply(cwd=name)
+        self.write({"mid/main.tf": 'output "o" { value = "none" }', "other/main.tf": data("r", 'input = "shown"')})
+        comment = self.out("plan", "-markdown", "./...")
+        self.assertIn("down: terraform_data.r", comment)
+        self.assertIn('"shown"', comment)
+        self.assertNotIn(SECRET, comment)
 
     def test_an_unknown_output_may_be_absent(self):
         upstream = data("a", 'input = "x"') + 'output "maybe" { value = terraform_data.a.output == "x" ? 1 : null }\n'
