@@ -67,8 +67,9 @@ bool records_other_state(const runtime::State& state) {
 
 std::string_view advice_to_reader(const Diagnostic& d) {
   if (d.kind != diag::InvalidForEach.kind || d.message.find("sensitive") == std::string::npos) return "";
-  return "; a preview keeps the outputs of other roots sensitive, so declare keys that are no secret with "
-         "`nonsensitive(toset(keys(MAP)))` or `nonsensitive(SET)`";
+  return "; a preview keeps the outputs of other roots sensitive. If the keys are no secret, use `nonsensitive(SET)`, "
+         "or use "
+         "`nonsensitive(toset(keys(MAP)))` and replace every `each.value` with `MAP[each.key]`";
 }
 
 // One attempt to plan a root.
