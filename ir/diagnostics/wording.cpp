@@ -12,7 +12,8 @@ constexpr std::string_view kSensitiveKeysHelp =
     "addresses are shown and stored, so the labels and conditions of objects must not depend on a sensitive value";
 constexpr std::string_view kSensitiveOutputHelp =
     "add `sensitive: true` to the output, or remove the sensitive value from it";
-constexpr std::string_view kUnknownKeysHelp = "first apply what the data source waits for, with `-target`";
+constexpr std::string_view kUnknownKeysHelp =
+    "first apply what the data source waits for, or the resource that gives the value, with `-target`";
 constexpr std::string_view kRecordedLeak =
     "{}: references {}, but ephemeral values may only be used in write-only attributes, provider configuration "
     "and other ephemeral resources (anything else is recorded in state)";

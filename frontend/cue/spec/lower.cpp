@@ -329,7 +329,7 @@ std::vector<EnvironmentVariable> lower_specification(Packages& packages, const S
       return evaluator.validate(*member, Completeness::Any, diags) &&
              check_complete(evaluator, *member, lenient, diags);
     };
-    if (!llvm::all_of(objects.table_members(), is_valid) || !check_sites(objects, diags)) return;
+    if (!llvm::all_of(objects.table_members(), is_valid) || !check_sites(evaluator.context(), objects, diags)) return;
     variables = SpecLowering(evaluator, objects, program, refactorings, lenient, diags).lower();
     definitions.ignored_arguments().check_early_reads(diags);
     if (diags.has_errors()) return;

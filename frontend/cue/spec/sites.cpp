@@ -2,6 +2,7 @@
 
 #include "frontend/cue/eval/tables.h"
 #include "ir/diagnostics/cue_eval.h"
+#include "ir/diagnostics/flow.h"
 
 #include <llvm/ADT/DenseSet.h>
 
@@ -11,7 +12,7 @@ namespace {
 
 class SiteChecker {
  public:
-  explicit SiteChecker(Diagnostics& diags) : diags_(diags) {}
+  SiteChecker(Context& cx, Diagnostics& diags) : cx_(cx), diags_(diags) {}
 
   bool check(const Object& object) {
     for (const Vertex* outer = object.vertex->parent; outer != nullptr; outer = outer->parent)
@@ -40,7 +41,7 @@ class SiteChecker {
   }
 
   bool check_cause(const Object& object, const Term& term) {
-    const Term* cause = unsuitable_in(term);
+    const Term* cause = unsuitable_in(term, object);
     if (cause == nullptr) return true;
     if (reported_.insert(cause).second)
       diags_.emit(cause->range, diag::SpecPendingObject)
@@ -48,28 +49,45 @@ class SiteChecker {
     return false;
   }
 
-  // A resource's attribute is unknown in the first plan, and a forgotten variable would destroy objects.
-  const Term* unsuitable_in(const Term& term) {
+  void advise_deferral(const Term& result, const Object& object) {
+    const std::string attribute = cx_.path(*result.vertex);
+    // What may also be set can have a default that the plan knows.
+    const bool is_unknown = result.vertex->computed == Computed::Always || attribute.ends_with(".id");
+    if (!is_unknown || !advised_.insert({result.range.file.index, result.range.begin}).second) return;
+    diags_
+        .emit(result.range, diag::InstancesUnknown,
+              object.site != nullptr && object.site->member == nullptr ? "if" : "for", object.address, attribute)
+        .help("decide by a value that the specification states, or apply with `-allow-deferral`");
+  }
+
+  // A forgotten variable, or drift in an ignored argument, would destroy objects.
+  const Term* unsuitable_in(const Term& term, const Object& object) {
     if (const auto known = causes_.find(&term); known != causes_.end()) return known->second;
     const Term* cause = nullptr;
     if (term.form == Term::Form::Result) {
       const Vertex* holder = enclosing_object(*term.vertex);
       const ObjectKind kind = holder != nullptr ? object_definition(*holder).kind : ObjectKind::None;
-      if (kind != ObjectKind::Data && kind != ObjectKind::RemoteOutputs && kind != ObjectKind::Call) cause = &term;
+      if (kind == ObjectKind::Resource && term.vertex->is_result)
+        advise_deferral(term, object);
+      else if (kind != ObjectKind::Data && kind != ObjectKind::RemoteOutputs && kind != ObjectKind::Call)
+        cause = &term;
     }
-    for (size_t i = 0; i < term.operands.size() && cause == nullptr; ++i) cause = unsuitable_in(*term.operands[i]);
+    for (size_t i = 0; i < term.operands.size() && cause == nullptr; ++i)
+      cause = unsuitable_in(*term.operands[i], object);
     return causes_[&term] = cause;
   }
 
+  Context& cx_;
   Diagnostics& diags_;
   llvm::DenseMap<const Term*, const Term*> causes_;
   llvm::DenseSet<const Term*> reported_;
+  llvm::DenseSet<std::pair<uint32_t, uint32_t>> advised_;  // file and offset
 };
 
 }  // namespace
 
-bool check_sites(Objects& objects, Diagnostics& diags) {
-  SiteChecker checker(diags);
+bool check_sites(Context& cx, Objects& objects, Diagnostics& diags) {
+  SiteChecker checker(cx, diags);
   bool good = true;
   for (const Object& object : objects.all()) good &= object.is_second_name() || checker.check(object);
   return good;

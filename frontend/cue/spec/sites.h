@@ -6,9 +6,9 @@
 
 namespace pravo::cue {
 
-// Reports the objects whose existence or address depends on anything but data sources and remote outputs, and those
-// that the IR cannot repeat. False if there was one.
-bool check_sites(Objects& objects, Diagnostics& diags);
+// Reports the objects whose existence or address depends on anything but the results of resources, data sources and
+// remote outputs, and those that the IR cannot repeat. False if there was one.
+bool check_sites(Context& cx, Objects& objects, Diagnostics& diags);
 
 // Concatenates a list for each time that the site exists in the run. `list_of` takes the key and the row of its
 // innermost member, which are null if it has none.

@@ -224,7 +224,7 @@ REFUSED = [
     ('g: {for k in _items {(k): FILE(k) & {$from: "x"}}}', ["a"], "cannot have `$from`"),
     ('g: {for k in _items {(k): FILE(k) & {$import: "x"}}}', ["a"], "pravoc import"),
     ('g: {for k in _items {same: FILE(k)}}', ["a"], "spec-pending-object"),
-    ('f: FILE("x")\ng: {for k in strings.Split(f.id, "") {(k): FILE(k)}}', [], "spec-pending-object"),
+    ('f: FILE("x")\ng: {for k in strings.Split(f.id, "") {(k): FILE(k)}}', [], "-allow-deferral"),
     ('g: {in: *_items | _, t: {for k in in {(k): FILE(k)}}}\nh: g & {t: {for k in _items {"x\\(k)": FILE(k)}}}', ["a"],
      "spec-second-name"),
     ('g: {for k in _items {(k): FILE(k) & {$depends_on: [h]}}}\nh: FILE("h") & {$depends_on: [g]}', ["a"], "cycle"),

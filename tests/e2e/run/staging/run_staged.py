@@ -203,6 +203,41 @@ routes: {for id in [read.content] {(id): $tf.#Resource.terraform_data & {input: 
         self.assertIn("3 added, 0 changed, 3 destroyed", self.converges("-replace=subnet"))
 
 
+class KeysFromResources(StagedCase):
+    HEAD = """package estate
+import "pravo.dev/providers/terraform.io/builtin/terraform"
+$tf: terraform.#Provider
+_data: $tf.#Resource.terraform_data
+subnets: {for zone in ["a", "b"] {(zone): _data}}
+"""
+    ROUTES = "routes: {for s in subnets {(s.id): _data & {input: s.id}}}\n"
+
+    def test_labels_and_conditions(self):
+        self.write("main.cue", self.HEAD + self.ROUTES + 'if subnets.a.id != "" {extra: _data}\n')
+        checked = self.pravoc("check")
+        self.assertIn("instances-unknown", checked.stdout + checked.stderr)
+        self.fails_with(STAGED, "plan")
+        self.assertIn("5 added", self.converges())
+        self.assertIn("2 added, 0 changed, 2 destroyed", self.converges("-replace=subnets.a"))
+        self.assertIn("5 destroyed", self.out("destroy", "-auto-approve"))
+
+    def test_a_protected_element_outlives_its_key(self):
+        self.write("main.cue", self.HEAD + self.ROUTES.replace("input:", "$lifecycle: prevent_destroy: true, input:"))
+        self.converges()
+        self.fails_with("deferral-refused", "apply", "-auto-approve", STAGED, "-replace=subnets.a")
+        self.pravoc("plan", "-detailed-exitcode")
+
+    def test_a_secret_is_no_key(self):
+        self.write("main.cue", """package estate
+import "pravo.dev/providers/hashicorp/random"
+$random: random.#Provider
+p: $random.#Resource.random_password & {length: 20}
+by: (p.result): $random.#Resource.random_id & {byte_length: 1}
+""")
+        self.fails_with("it is a sensitive value", "apply", "-auto-approve", STAGED)
+        self.assertEqual(self.out("state", "list").split(), ["p"])
+
+
 @needs("terraform")
 class GeneratedSecrets(StagedCase):
     providers = ("random",)
