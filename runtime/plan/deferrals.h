@@ -24,7 +24,7 @@ std::optional<DeferralReason> find_deferral_reason(std::string_view text);
 struct DeferredChange {
   std::string address;  // of a block, without keys; or of one instance
   bool is_instance = false;
-  bool is_data = false;
+  std::string action = "create";  // as in JSON; for a block it is a placeholder, or "read"
   std::string module;
   std::string type;
   std::string name;

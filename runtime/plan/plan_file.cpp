@@ -177,7 +177,7 @@ void append_deferrals(std::string& out, const Deferrals& deferrals) {
     Record record(out, "deferred");
     record.text("address", change.address);
     record.flag("instance", change.is_instance);
-    record.flag("data", change.is_data);
+    record.text("action", change.action);
     record.text("module", change.module);
     record.text("type", change.type);
     record.text("name", change.name);

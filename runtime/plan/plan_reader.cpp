@@ -360,16 +360,14 @@ class PlanParser {
 
   void read_deferred_change() {
     DeferredChange& change = plan_.deferrals.changes.emplace_back();
-    const std::map<std::string_view, std::string*> texts{{"address", &change.address},   {"module", &change.module},
-                                                         {"type", &change.type},         {"name", &change.name},
-                                                         {"provider", &change.provider}, {"why", &change.why}};
+    const std::map<std::string_view, std::string*> texts{
+        {"address", &change.address},   {"module", &change.module}, {"type", &change.type},    {"name", &change.name},
+        {"provider", &change.provider}, {"why", &change.why},       {"action", &change.action}};
     read_members(reader_, [&](std::string_view key) {
       if (const auto text = texts.find(key); text != texts.end())
         *text->second = read_text(reader_);
       else if (key == "instance")
         change.is_instance = read_flag(reader_);
-      else if (key == "data")
-        change.is_data = read_flag(reader_);
       else if (key == "reason")
         change.reason = known(find_deferral_reason(read_text(reader_)), "reason");
       else if (key == "notes")

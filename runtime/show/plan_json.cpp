@@ -126,13 +126,13 @@ void write_deferred_changes(JsonWriter& w, const Plan& plan) {
     w.open('{');
     w.member("address", change.address);
     if (!change.module.empty()) w.member("module_address", change.module);
-    w.member("mode", change.is_data ? "data" : "managed");
+    w.member("mode", change.action == "read" ? "data" : "managed");
     w.member("type", change.type);
     w.member("name", change.name);
     w.member("provider_name", change.provider);
     w.key("change");
-    w.raw(std::string(R"({"actions":[")") + (change.is_data ? "read" : "create") +
-          R"("],"before":null,"after":null,"after_unknown":true,"before_sensitive":false,"after_sensitive":false})");
+    w.raw(R"({"actions":[)" + json_text(change.action) +
+          R"(],"before":null,"after":null,"after_unknown":true,"before_sensitive":false,"after_sensitive":false})");
     w.close('}');
     w.close('}');
   }

@@ -42,6 +42,7 @@ class Coverage {
   bool is_used_outside(const ResourceAddress& resource);
   // The current object of an orphan stays for the sake of such a dependent.
   void postpone(const InstanceAddress& orphan) { postponed_.insert(orphan); }
+  bool is_postponed(const InstanceAddress& orphan) const { return postponed_.contains(orphan); }
 
   // Checks that the finished plan has a change for all that it covers. `object_count` is as in PlanFacts.
   void verify(size_t object_count) const;

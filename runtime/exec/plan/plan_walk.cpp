@@ -7,6 +7,7 @@
 #include "ir/diagnostics/runtime.h"
 #include "ir/program/language_traits.h"
 #include "runtime/exec/plan/causes.h"
+#include "runtime/exec/plan/deferred_destroys.h"
 #include "runtime/exec/plan/lists.h"
 #include "runtime/exec/plan/move_sources.h"
 #include "runtime/exec/plan/outputs.h"
@@ -220,6 +221,7 @@ void PlanWalk::finish() {
   if (Adoptions* adoptions = source_.adoptions()) adoptions->finish(plan);
   if (!is_interrupted()) explain_changes(parts_, plan);
   if (!is_interrupted() && !parts_.is_destroy()) found_obstacles_ = obstacles_.finish();
+  if (goes_on()) list_deferred_destroys(parts_, coverage_, destroys_, plan.deferrals);
   moves_.note_deferred(plan.deferrals);
   updates_.finish();
   if (PathChanges* paths = moves_.paths()) paths->finish(diags_);

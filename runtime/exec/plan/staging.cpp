@@ -127,7 +127,7 @@ DeferredChange Staging::describe_block(NodeIndex resource) const {
   const ResourceInfo& info = order_.graph.info(resource);
   DeferredChange change;
   change.address = order_.graph.address(resource);
-  change.is_data = info.mode == ResourceMode::Data;
+  if (info.mode == ResourceMode::Data) change.action = "read";
   change.module = order_.modules[order_.graph[resource].module].address;
   change.type = order_.modules.program().text(info.type);
   change.name = order_.modules.program().text(info.name);

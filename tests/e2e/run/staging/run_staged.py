@@ -53,7 +53,9 @@ class Rounds(StagedCase):
                     "m/main.tf": data("stays") + data("goes")})
         self.converges()
         self.write({"m/main.tf": data("stays")})
-        self.assertEqual(self.changes(self.staged_plan(**OTHER_KEYS)), {"terraform_data.a": "update"})
+        plan = self.staged_plan(**OTHER_KEYS)
+        self.assertEqual(self.changes(plan), {"terraform_data.a": "update"})
+        self.assertEqual(self.deferred_removals(plan), {f'module.m["{k}"].terraform_data.goes': "delete" for k in "xy"})
         self.pravoc("apply", "-detailed-exitcode", "plan", code=2)
         self.assertEqual(self.outputs(), {"o": ["x", "y"]})
         self.assertIn("2 added, 0 changed, 4 destroyed", self.converges(**OTHER_KEYS))
@@ -84,9 +86,20 @@ class Rounds(StagedCase):
                                              "input = terraform_data.old.id"))
         self.converges()
         self.write(KEYS + EACH)
-        self.assertEqual(self.changes(self.staged_plan(**OTHER_KEYS)), {"terraform_data.a": "update"})
+        plan = self.staged_plan(**OTHER_KEYS)
+        self.assertEqual(self.changes(plan), {"terraform_data.a": "update"})
+        self.assertEqual(self.deferred_removals(plan), {"terraform_data.old": "delete"})
         self.converges(**OTHER_KEYS)
         self.assertEqual(self.names(), ["a", "b"])
+
+    def test_a_forget_under_a_deferred_module_is_listed(self):
+        call = block('module "m"', 'source = "./m"', "count = length(terraform_data.a.output) - 1")
+        self.write({"main.tf": KEYS + call, "m/main.tf": data("r")})
+        self.converges()
+        self.write({"m/main.tf": block("removed", "from = terraform_data.r", block("lifecycle", "destroy = false"))})
+        self.assertEqual(self.deferred_removals(self.staged_plan(**OTHER_KEYS)),
+                         {"module.m[0].terraform_data.r": "forget"})
+        self.assertIn("0 destroyed", self.converges(**OTHER_KEYS))
 
     def test_moves_are_recorded_in_the_first_round(self):
         self.write(KEYS + EACH)
@@ -183,26 +196,6 @@ class Rounds(StagedCase):
         self.assertIn("variable-ignored", self.pravoc("apply", "plan", **OTHER_KEYS).stderr)
 
 
-@needs("terraform")
-class Specifications(StagedCase):
-    providers = ("local",)
-
-    def test_keys_from_a_read_that_waits(self):
-        self.write("main.cue", """package estate
-import ("pravo.dev/providers/hashicorp/local", "pravo.dev/providers/terraform.io/builtin/terraform")
-$tf: terraform.#Provider
-$local: local.#Provider
-subnet: $tf.#Resource.terraform_data & {}
-file: $local.#Resource.local_file & {filename: "id.txt", content: subnet.id}
-read: $local.#Data.local_file & {filename: file.filename}
-routes: {for id in [read.content] {(id): $tf.#Resource.terraform_data & {input: id}}}
-""")
-        self.pravoc("init")
-        self.fails_with(STAGED, "plan")
-        self.assertIn("3 added", self.converges())
-        self.assertIn("3 added, 0 changed, 3 destroyed", self.converges("-replace=subnet"))
-
-
 class KeysFromResources(StagedCase):
     HEAD = """package estate
 import "pravo.dev/providers/terraform.io/builtin/terraform"
@@ -236,6 +229,26 @@ by: (p.result): $random.#Resource.random_id & {byte_length: 1}
 """)
         self.fails_with("it is a sensitive value", "apply", "-auto-approve", STAGED)
         self.assertEqual(self.out("state", "list").split(), ["p"])
+
+
+@needs("terraform")
+class Specifications(StagedCase):
+    providers = ("local",)
+
+    def test_keys_from_a_read_that_waits(self):
+        self.write("main.cue", """package estate
+import ("pravo.dev/providers/hashicorp/local", "pravo.dev/providers/terraform.io/builtin/terraform")
+$tf: terraform.#Provider
+$local: local.#Provider
+subnet: $tf.#Resource.terraform_data & {}
+file: $local.#Resource.local_file & {filename: "id.txt", content: subnet.id}
+read: $local.#Data.local_file & {filename: file.filename}
+routes: {for id in [read.content] {(id): $tf.#Resource.terraform_data & {input: id}}}
+""")
+        self.pravoc("init")
+        self.fails_with(STAGED, "plan")
+        self.assertIn("3 added", self.converges())
+        self.assertIn("3 added, 0 changed, 3 destroyed", self.converges("-replace=subnet"))
 
 
 @needs("terraform")

@@ -20,6 +20,11 @@ class StagedCase(ProjectCase):
     def deferred(self, plan):
         return {d["resource_change"]["address"]: d["reason"] for d in plan.get("deferred_changes", [])}
 
+    def deferred_removals(self, plan):
+        actions = {d["resource_change"]["address"]: d["resource_change"]["change"]["actions"][0]
+                   for d in plan["deferred_changes"]}
+        return {address: action for address, action in actions.items() if action in ("delete", "forget")}
+
     def changes(self, plan):
         return {c["address"]: "/".join(c["change"]["actions"]) for c in plan.get("resource_changes", [])
                 if c["change"]["actions"] != ["no-op"]}

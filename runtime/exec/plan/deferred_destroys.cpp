@@ -1,0 +1,62 @@
+#include "runtime/exec/plan/deferred_destroys.h"
+
+#include <algorithm>
+#include <map>
+#include <set>
+
+#include <fmt/format.h>
+
+namespace pravo::runtime {
+
+namespace {
+
+DeferredChange describe_record(const StateResource& resource, const InstanceAddress& where) {
+  DeferredChange change;
+  change.address = where.to_string();
+  change.is_instance = true;
+  change.module = resource.address.module->text();
+  change.type = resource.address.type;
+  change.name = resource.address.name;
+  if (const auto config = ProviderConfigAddress::parse(resource.provider)) change.provider = config->provider;
+  return change;
+}
+
+}  // namespace
+
+void list_deferred_destroys(const PlanParts& with, const Coverage& coverage, DestroyRules& rules,
+                            Deferrals& deferrals) {
+  if (deferrals.empty() || with.plan.mode != PlanMode::Normal) return;
+  std::map<std::string, DeferredChange> listed;
+  for (DeferredChange& change : std::exchange(deferrals.changes, {})) listed[change.address] = std::move(change);
+  std::set<std::pair<InstanceAddress, std::string>> leaving;
+  for (const InstanceChange& change : with.plan.changes)
+    if (!change.deposed.empty()) leaving.emplace(change.address, change.deposed);
+  const auto list = [&](const StateResource& resource, const InstanceAddress& where, const InstanceObject& object,
+                        std::string_view why) {
+    const bool forgets = rules.is_kept(resource.address) || rules.skips_destroy(resource.address, object);
+    const auto [entry, is_new] = listed.try_emplace(where.to_string(), describe_record(resource, where));
+    entry->second.action = forgets ? "forget" : "delete";
+    if (is_new) entry->second.why = fmt::format(fmt::runtime(why), forgets ? "forgotten" : "destroyed");
+  };
+  // With -target or -exclude, an object may wait for a dependent that no round plans.
+  const bool waits_for_rounds = !with.plan.is_limited();
+  for (const StateResource* resource : with.plan.prior.address_order()) {
+    if (resource->address.mode != ResourceMode::Managed) continue;
+    const NodeIndex declared = coverage.declared_for(resource->address);
+    for (const StateInstance& instance : resource->instances) {
+      const InstanceAddress where{resource->address, instance.key};
+      const bool is_deferred = with.selection.deferred().has(declared, where);
+      if (instance.current && is_deferred && declared == kNoNode && with.selection.names(where))
+        list(*resource, where, *instance.current, "it will be {} in the round that plans its module");
+      if (is_deferred || !waits_for_rounds) continue;
+      if (instance.current && coverage.is_postponed(where))
+        list(*resource, where, *instance.current, "it will be {} once its deferred dependents are planned");
+      for (const auto& [key, object] : instance.deposed)
+        if (!leaving.contains({where, key}))
+          list(*resource, where, object, "its deposed object will be {} once its deferred dependents are planned");
+    }
+  }
+  for (auto& [address, change] : listed) deferrals.changes.push_back(std::move(change));
+}
+
+}  // namespace pravo::runtime

@@ -1,0 +1,12 @@
+// The objects that a later round of a staged apply will destroy or forget, as far as this round can tell.
+#pragma once
+
+#include "runtime/exec/plan/coverage.h"
+#include "runtime/exec/plan/destroy_rules.h"
+
+namespace pravo::runtime {
+
+// No deferred block stands for them, so they would go unannounced. All other changes must have been planned.
+void list_deferred_destroys(const PlanParts& with, const Coverage& coverage, DestroyRules& rules, Deferrals& deferrals);
+
+}  // namespace pravo::runtime
