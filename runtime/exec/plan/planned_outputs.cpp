@@ -3,11 +3,11 @@
 #include <algorithm>
 #include <filesystem>
 #include <map>
-#include <set>
 #include <utility>
 #include <vector>
 
 #include "ir/program/cue_addresses.h"
+#include "runtime/exec/core/selected_outputs.h"
 
 namespace pravo::runtime {
 
@@ -38,37 +38,11 @@ std::string real_state_path(const builtin::OtherStates& states, std::string_view
   return std::filesystem::weakly_canonical(std::filesystem::absolute(whole, ignored).parent_path(), ignored);
 }
 
-bool selects_outputs_by_name(const Program& program, const ModuleBody& body, InstId data) {
-  std::multimap<uint32_t, InstId> users;
-  for (uint32_t i = 0; i < body.insts.size(); ++i)
-    for (const uint32_t operand : body.operand_indexes(InstId(i))) users.emplace(operand, InstId(i));
-  std::set<std::pair<uint32_t, bool>> seen;
-  // With each value, whether it is the outputs, or something that holds them.
-  for (std::vector<std::pair<uint32_t, bool>> todo{{data.index, false}}; !todo.empty();) {
-    const auto [value, is_outputs] = todo.back();
-    todo.pop_back();
-    if (!seen.emplace(value, is_outputs).second) continue;
-    for (auto [at, end] = users.equal_range(value); at != end; ++at) {
-      const Inst& user = body.inst(at->second);
-      const bool is_named = user.kind == OpKind::Attr || user.kind == OpKind::Call;
-      const std::string_view name = is_named ? program.text(NameId(user.payload)) : "";
-      const bool selects = user.kind == OpKind::Attr || user.kind == OpKind::Index ||
-                           (name == "lookup" && body.operand(at->second, 0).index == value);
-      if (selects && is_outputs) continue;
-      if (!selects && user.kind != OpKind::Local && user.kind != OpKind::Use && user.kind != OpKind::At &&
-          user.kind != OpKind::Collect)
-        return false;
-      todo.emplace_back(at->second.index, is_outputs || name == "outputs");
-    }
-  }
-  return true;
-}
-
 }  // namespace
 
 Value with_uncertain_names(const Value& object, const Program& program, const ModuleBody& body, InstId data) {
   const Value& outputs = *object.find("outputs");
-  if (std::ranges::none_of(outputs.elements(), &Value::is_unknown) || selects_outputs_by_name(program, body, data))
+  if (std::ranges::none_of(outputs.elements(), &Value::is_unknown) || !selected_outputs(program, body, data).is_whole)
     return object;
   std::vector<Value> members(object.elements().begin(), object.elements().end());
   members[object.keys().find("outputs")] = Value::unknown();

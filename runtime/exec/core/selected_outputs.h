@@ -1,0 +1,22 @@
+// Which outputs a module takes from a data source that reads another state.
+#pragma once
+
+#include <set>
+#include <string>
+#include <string_view>
+
+#include "ir/program/program.h"
+
+namespace pravo::runtime {
+
+struct SelectedOutputs {
+  std::set<std::string, std::less<>> names;
+  bool has_computed_name = false;
+  bool is_whole = false;  // the module does more with the outputs than to select some
+
+  bool may_include(std::string_view name) const { return is_whole || has_computed_name || names.contains(name); }
+};
+
+SelectedOutputs selected_outputs(const Program& program, const ModuleBody& body, InstId data);
+
+}  // namespace pravo::runtime
