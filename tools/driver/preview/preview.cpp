@@ -140,6 +140,7 @@ class RootAttempt : public RunListener, public runtime::UpstreamRoots {
     };
     switch (link.kind) {
       case Kind::Stored:
+        if (link.writer != out_.directory) note(out_.reads, link.writer);
         return {};
       case Kind::NoWriter:
         note(out_.unresolved, fmt::format("`{}` reads a state that no single selected root writes", reader));

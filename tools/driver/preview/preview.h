@@ -23,7 +23,7 @@ struct RootPreview {
   };
   std::string directory;
   Status status = Status::Failed;
-  std::vector<std::string> reads;       // the roots whose planned outputs it has got
+  std::vector<std::string> reads;       // the roots whose outputs it has got
   std::vector<std::string> unresolved;  // a sentence for each link
   std::vector<std::string> errors;
   runtime::PlanCounts counts;

@@ -72,7 +72,8 @@ class Previews(StagedCase):
         self.commit()
         self.write(root("db", 2, "net"))
         self.assertEqual(self.statuses("-since=HEAD"), {"db": "changes", "app": "changes"})
-        self.assertEqual(self.roots("-since=HEAD")["db"]["unresolved"], [])
+        db = self.roots("-since=HEAD")["db"]
+        self.assertEqual((db["reads"], db["unresolved"]), (["net"], []))
 
     def test_marks_cross_roots(self):
         value = "data.terraform_remote_state.up.outputs.o"
