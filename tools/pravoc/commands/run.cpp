@@ -108,6 +108,8 @@ void add_run_commands(CLI::App& app, Session& session, std::string_view only) {
       add_show_sensitive_flag(*command, session.display);
     command->callback([options, variables, &row, &session] {
       refuse_contradictions(row.kind, *options);
+      if (!options->roots.empty() && session.display.show_sensitive)
+        throw CLI::ValidationError("a plan of several roots shows no values; use -show-sensitive with one root");
       options->is_destroy_command = row.kind == RunCommand::Destroy;
       options->destroy |= options->is_destroy_command;
       options->variables = variables.values();

@@ -181,6 +181,7 @@ class Previews(StagedCase):
     def test_nothing_is_saved(self):
         self.write(root("net", 1))
         self.fails_with("cannot be saved", "plan", "-out=plan", "./...")
+        self.fails_with("shows no values", "plan", "-show-sensitive", "./...")
         self.pravoc("plan", "./...")
         self.assertFalse((self.path / "net/terraform.tfstate").exists())
 
