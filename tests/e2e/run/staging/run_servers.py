@@ -85,11 +85,15 @@ class Servers(StagedCase):
 
     def test_wide_reads_within_a_connection_limit(self):
         server = self.enterContext(servers.PostgreSQL())
+        # The limit does not bind a superuser.
+        server.query("CREATE ROLE ci LOGIN CREATEROLE CREATEDB PASSWORD 'ci' CONNECTION LIMIT 24")
         self.write(block('provider "postgresql"', f'host = "{servers.HOST}"', f"port = {server.port}",
-                         f'username = "{server.user}"', f'password = "{server.password}"', 'sslmode = "disable"')
+                         'username = "ci"', 'password = "ci"', 'sslmode = "disable"', "superuser = false",
+                         "max_connections = 0")
                    + block('resource "postgresql_role" "r"', "count = 200", 'name = "r${count.index}"'))
         self.pravoc("init")
         self.apply("-parallelism=auto")
+        self.fails_with("too many connections", "plan", "-parallelism=128")
         self.pravoc("plan", "-parallelism=auto", "-detailed-exitcode")
 
 
