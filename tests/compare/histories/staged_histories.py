@@ -1,15 +1,25 @@
 """Random histories of configurations whose instances are unknown, and of roots that read each other's outputs."""
 import argparse
 import concurrent.futures
+import itertools
 import json
+import os
 import pathlib
 import random
 import re
+import subprocess
 import tempfile
 
 import peers
 from harness import Project, expect_equal, require
 from project_case import block
+
+SPECIFICATION = """package estate
+import ("list", "pravo.dev/providers/terraform.io/builtin/terraform")
+$tf: terraform.#Provider
+_data: $tf.#Resource.terraform_data
+_unused: list.Sum([])
+"""
 
 
 class Graph:
@@ -69,6 +79,23 @@ class Graph:
             'resource "terraform_data" "r"', "input = var.input", "triggers_replace = var.triggers_replace")
             + 'output "output" { value = terraform_data.r.output }\n'}
 
+    def specification(self):
+        """The same objects, at `bN` or `bN.kI`."""
+        def total(number):
+            if self.blocks[number]["keys"] not in self.blocks:
+                return f"b{number}.output"
+            return f"list.Sum([for one in b{number} {{one.output}}])"
+
+        text = SPECIFICATION
+        for number, b in self.blocks.items():
+            value = (f"_data & {{input: {b['size']} + {total(b['uses']) if b['uses'] in self.blocks else 0}, "
+                     f"triggers_replace: {b['version']}" + ", $lifecycle: create_before_destroy: true" * (
+                         b["first"] and not self.is_module(number)) + "}")
+            if b["keys"] in self.blocks:
+                value = f'{{for i in [0, 1] if i < mod({total(b["keys"])}, 3) {{"k\\(i)": {value}}}}}'
+            text += f"b{number}: {value}\n"
+        return text
+
 
 def objects(project):
     return {(r.get("module"), r["name"], i.get("index_key"), i.get("deposed")): i["attributes"]
@@ -81,14 +108,37 @@ def contents(project):
 
 
 def destroyed(text):
-    return sum(map(int, re.findall(r"Resources: .* (\d+) destroyed", text)))
+    return text.count(": Destruction complete")
+
+
+def values(project):
+    """Of either language: the arguments of the objects, by block and position."""
+    found, modules = {}, [project.json("show", "-json")["values"]["root_module"]]
+    while modules:
+        modules += modules[0].get("child_modules", [])
+        for r in modules.pop(0).get("resources", []):
+            found[tuple(re.findall(r"\d+", r["address"]))] = (r["values"]["input"], r["values"]["triggers_replace"])
+    return found
+
+
+def apply_in_rounds(project, is_killed):
+    """Returns the output. The kill comes while the second round waits for its approval."""
+    text = ""
+    if is_killed:
+        with subprocess.Popen([project.program, "apply", "-allow-deferral"], cwd=project.path, env=project.environment,
+                              text=True, stdin=subprocess.PIPE, stdout=subprocess.PIPE,
+                              stderr=subprocess.DEVNULL) as run:
+            os.write(run.stdin.fileno(), b"yes\n")
+            text = "".join(itertools.takewhile(lambda line: not line.startswith("Round 2"), run.stdout))
+            run.kill()
+    return text + project.apply("-allow-deferral").stdout
 
 
 def staged(seed, base, peer):
-    """Rounds end where successive `-target` runs do, and destroy no more, also if they stop in between."""
+    """Rounds end where successive `-target` runs do, and destroy no more, also after a kill in between."""
     rng = random.Random(seed)
     graph = Graph(rng)
-    ours, theirs = Project(base / "ours"), Project(base / "theirs")
+    ours, theirs, in_cue = Project(base / "ours"), Project(base / "theirs"), Project(base / "cue")
     theirs.program = peer or theirs.program
     for step in range(2):
         for project in (ours, theirs):
@@ -104,11 +154,14 @@ def staged(seed, base, peer):
             done = theirs.apply(f"-target={graph.target(number)}")
             lost += destroyed(done.stdout)
         lost += destroyed(done.stdout)
-        text = ours.run("apply", "-allow-deferral", stdin="yes\nno\n", code=None).stdout if rng.random() < 0.5 else ""
-        text += ours.apply("-allow-deferral").stdout
+        in_cue.write({"main.cue": graph.specification()})
+        is_killed = rng.random() < 0.5
+        for project in (ours, in_cue):
+            text = apply_in_rounds(project, is_killed)
+            require(f"seed {seed}, step {step}: no further destroy", destroyed(text) <= lost, text)
+            project.run("plan", "-detailed-exitcode")
         expect_equal(f"seed {seed}, step {step}: the state", contents(ours), contents(theirs))
-        require(f"seed {seed}, step {step}: no further destroy", destroyed(text) <= lost, text)
-        ours.run("plan", "-detailed-exitcode")
+        expect_equal(f"seed {seed}, step {step}: the specification", values(in_cue), values(ours))
         for _ in range(rng.randint(1, 3)):
             graph.edit()
 
@@ -143,12 +196,9 @@ def previewed(seed, base, peer):
                 if line["type"] != "planned_change":
                     continue
                 address, action = line["change"]["resource"]["addr"], line["change"]["action"]
-                covering = {(address, action.replace("delete", "destroy")), (address, "replace"),
+                covering = {(address, action.replace("delete", "destroy")), (address, "replace"), (address, "defer"),
                             (re.sub(r"\[.*?]", "", address), "defer")}
-                # An orphan that a deferred object uses is postponed with it.
-                waits = action == "delete" and any(kind == "defer" for _, kind in planned)
-                require(f"seed {seed}, step {step}: {action} of {address} in {name} was shown",
-                        covering & planned or waits, planned)
+                require(f"seed {seed}, step {step}: {action} of {address} in {name} was shown", covering & planned, planned)
         for _ in range(rng.randint(1, 3)):
             graph.edit()
 
