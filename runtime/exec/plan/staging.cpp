@@ -9,6 +9,7 @@
 #include "runtime/exec/core/selection.h"
 #include "runtime/exec/plan/shared_secrets.h"
 #include "runtime/exec/plan/triggers.h"
+#include "runtime/plan/rules.h"
 #include "runtime/support/visible.h"
 
 namespace pravo::runtime {
@@ -17,6 +18,15 @@ namespace {
 
 NodeIndex block_of_object(const DependencyGraph& graph, const ResourceAddress& address) {
   return graph.find_or_match(address.static_text(), address.type);
+}
+
+bool is_forced_by_unknowns(const InstanceChange& change) {
+  const auto is_unknown = [&](const Path& path) {
+    const Value* after = follow_path(change.after, path);
+    return after != nullptr ? !after->is_wholly_known() : !change.after.is_wholly_known();
+  };
+  return change.reason == ActionReason::ReplaceBecauseCannotUpdate &&
+         std::ranges::all_of(change.replace_paths, is_unknown);
 }
 
 }  // namespace
@@ -51,9 +61,32 @@ bool Staging::add_companion(NodeIndex resource, std::string why) {
 
 bool Staging::add_companions(const Plan& plan, Diagnostics& diags) {
   if (obstacles_.empty() || plan.mode != PlanMode::Normal) return false;
+  if (add_uncertain_replacements(plan)) return true;
   const DeferredPart part(order_, plan.deferrals);
   const bool has_recipients = add_recipients(plan, part, diags);
   return add_triggers(plan, part, diags) || has_recipients;
+}
+
+// Another round follows anyway, and it may find that the value is the same.
+bool Staging::add_uncertain_replacements(const Plan& plan) {
+  std::set<NodeIndex> uncertain;
+  std::set<NodeIndex> changed;
+  std::set<NodeIndex> destroyed_first;
+  for (const InstanceChange& change : plan.changes) {
+    const NodeIndex n = block_of_object(order_.graph, change.address.resource);
+    if (n == kNoNode || change.action == Action::NoOp || change.action == Action::Read) continue;
+    if (change.action == Action::DeleteThenCreate) destroyed_first.insert(n);
+    if (is_replace(change.action) && is_forced_by_unknowns(change)) uncertain.insert(n);
+    if (!change.after.is_null()) changed.insert(n);
+  }
+  bool added = false;
+  for (const NodeIndex n : uncertain) {
+    const auto is_dependency = [&](NodeIndex other) { return other != n && order_.graph.depends_on(n, other); };
+    // A dependent has to be destroyed before its dependency is.
+    if (std::ranges::none_of(destroyed_first, is_dependency) && std::ranges::any_of(changed, is_dependency))
+      added |= add_companion(n, "a value that is known only after apply decides whether it is replaced");
+  }
+  return added;
 }
 
 // Each round generates another secret.

@@ -27,6 +27,7 @@ class Staging {
   std::string address_of(const Obstacle& obstacle) const;
   bool is_awaited(NodeIndex resource) const;
   bool add_companion(NodeIndex resource, std::string why);
+  bool add_uncertain_replacements(const Plan& plan);
   bool add_recipients(const Plan& plan, const DeferredPart& part, Diagnostics& diags);
   bool add_triggers(const Plan& plan, const DeferredPart& part, Diagnostics& diags);
   DeferredChange describe_block(NodeIndex resource) const;

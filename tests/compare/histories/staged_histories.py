@@ -35,7 +35,7 @@ class Graph:
         rng, earlier = self.rng, [n for n in self.blocks if n < number] or [None]
         self.blocks[number] = {"keys": rng.choice(earlier), "uses": rng.choice(earlier + [None]), "version": 0,
                                "form": rng.choice(["count", "for_each", "module"]), "first": rng.random() < 0.3,
-                               "size": rng.randint(1, 2)}
+                               "size": rng.randint(1, 2), "watches": rng.random() < 0.3}
 
     def edit(self):
         number = self.rng.choice(list(self.blocks))
@@ -44,8 +44,19 @@ class Graph:
             self.add(max(self.blocks) + 1)
         elif edit == "remove" and len(self.blocks) > 2 and all(b["keys"] != number for b in self.blocks.values()):
             del self.blocks[number]
+        elif edit == "version":
+            self.replace(number)
         else:
-            self.blocks[number]["version" if edit == "version" else "size"] += 1
+            self.blocks[number]["size"] += 1
+
+    def replace(self, number):
+        """Also replaces what its unknown output could replace: a round destroys that first, and `-target` does not."""
+        reached = {number}
+        for n, b in self.blocks.items():
+            if b["uses"] in reached or b["keys"] in reached:
+                reached.add(n)
+            if n == number or (n in reached and b["watches"]):
+                b["version"] += 1
 
     def target(self, number):
         return f"module.b{number}" if self.is_module(number) else f"terraform_data.b{number}"
@@ -63,8 +74,9 @@ class Graph:
         text = ""
         for number in numbers:
             b = self.blocks[number]
-            lines = [f"input = {b['size']} + {total(b['uses']) if b['uses'] in self.blocks else 0}",
-                     f"triggers_replace = {b['version']}"]
+            used = total(b["uses"]) if b["uses"] in self.blocks else 0
+            lines = [f"input = {b['size']} + {used}",
+                     f"triggers_replace = {b['version']}" + f" + 0 * {used}" * b["watches"]]
             if b["keys"] in self.blocks:
                 count = f"{total(b['keys'])} % 3"
                 lines.append(f"count = {count}" if b["form"] == "count" else
@@ -88,9 +100,10 @@ class Graph:
 
         text = SPECIFICATION
         for number, b in self.blocks.items():
-            value = (f"_data & {{input: {b['size']} + {total(b['uses']) if b['uses'] in self.blocks else 0}, "
-                     f"triggers_replace: {b['version']}" + ", $lifecycle: create_before_destroy: true" * (
-                         b["first"] and not self.is_module(number)) + "}")
+            used = total(b["uses"]) if b["uses"] in self.blocks else 0
+            value = (f"_data & {{input: {b['size']} + {used}, triggers_replace: {b['version']}"
+                     + f" + 0 * {used}" * b["watches"]
+                     + ", $lifecycle: create_before_destroy: true" * (b["first"] and not self.is_module(number)) + "}")
             if b["keys"] in self.blocks:
                 value = f'{{for i in [0, 1] if i < mod({total(b["keys"])}, 3) {{"k\\(i)": {value}}}}}'
             text += f"b{number}: {value}\n"

@@ -76,6 +76,23 @@ class Rounds(StagedCase):
         self.assertIn("2 added, 0 changed, 2 destroyed", text)
         self.assertLess(text.index('"]: Destruction complete'), text.index("): Destroying..."))
 
+    def test_a_replacement_that_may_prove_unnecessary_waits(self):
+        a = data("a", "input = { keys = var.keys, size = 1 }")
+        sized = data("c", "triggers_replace = terraform_data.a.output.size")
+        for keys in ("terraform_data.a.output.keys", "[terraform_data.c.id]"):
+            self.write(KEYS.split("resource")[0] + a + sized + data("b", f"for_each = toset({keys})"))
+            self.converges()
+            kept = self.instances("c")
+            self.assertEqual(self.changes(self.staged_plan(**OTHER_KEYS)), {"terraform_data.a": "update"})
+            self.converges(**OTHER_KEYS)
+            self.assertEqual(self.instances("c"), kept)
+
+    def test_a_dependent_is_destroyed_before_its_dependency(self):
+        self.write(data("a") + by_id("a") + data("c", "triggers_replace = terraform_data.a.id"))
+        self.converges()
+        text = self.converges("-replace=terraform_data.a")
+        self.assertLess(text.index("c: Destruction complete"), text.index("a: Destroying..."))
+
     def test_nothing_is_destroyed_under_a_protected_user(self):
         self.write(data("a") + by_id("a", "b", block("lifecycle", "prevent_destroy = true")))
         self.converges()
