@@ -21,6 +21,14 @@ DeferredChange describe_record(const StateResource& resource, const InstanceAddr
   return change;
 }
 
+// In a specification, an object that is no longer declared may match the address of a deferred one, such as `g[*]`.
+NodeIndex deferred_pattern_of(const PlanParts& with, const ResourceAddress& address) {
+  if (!with.has_paths || with.graph.find(address.name) != kNoNode) return kNoNode;
+  for (const NodeIndex n : with.graph.matching(address.name))
+    if (with.selection.deferred().has(n)) return n;
+  return kNoNode;
+}
+
 }  // namespace
 
 void list_deferred_destroys(const PlanParts& with, const Coverage& coverage, DestroyRules& rules,
@@ -40,14 +48,17 @@ void list_deferred_destroys(const PlanParts& with, const Coverage& coverage, Des
   };
   // With -target or -exclude, an object may wait for a dependent that no round plans.
   const bool waits_for_rounds = !with.plan.is_limited();
+  std::map<std::string, std::vector<std::string>> held;  // by pattern
   for (const StateResource* resource : with.plan.prior.address_order()) {
     if (resource->address.mode != ResourceMode::Managed) continue;
     const NodeIndex declared = coverage.declared_for(resource->address);
     for (const StateInstance& instance : resource->instances) {
       const InstanceAddress where{resource->address, instance.key};
-      const bool is_deferred = with.selection.deferred().has(declared, where);
+      const NodeIndex pattern = coverage.is_claimed(instance) ? kNoNode : deferred_pattern_of(with, where.resource);
+      const bool is_deferred = pattern != kNoNode || with.selection.deferred().has(declared, where);
+      if (pattern != kNoNode && declared != kNoNode) held[with.graph.address(pattern)].push_back(where.to_string());
       if (instance.current && is_deferred && declared == kNoNode && with.selection.names(where))
-        list(*resource, where, *instance.current, "it will be {} in the round that plans its module");
+        list(*resource, where, *instance.current, "it is no longer declared, and will be {} in a later round");
       if (is_deferred || !waits_for_rounds) continue;
       if (instance.current && coverage.is_postponed(where))
         list(*resource, where, *instance.current, "it will be {} once its deferred dependents are planned");
@@ -56,6 +67,10 @@ void list_deferred_destroys(const PlanParts& with, const Coverage& coverage, Des
           list(*resource, where, object, "its deposed object will be {} once its deferred dependents are planned");
     }
   }
+  for (const auto& [pattern, objects] : held)
+    if (const auto entry = listed.find(pattern); entry != listed.end())
+      entry->second.notes.push_back("a later round destroys those of its objects that it does not declare; it has " +
+                                    choices({}, objects));
   for (auto& [address, change] : listed) deferrals.changes.push_back(std::move(change));
 }
 

@@ -68,7 +68,8 @@ void refuse_replacements_under_protected(const PlanParts& with, const Coverage& 
               fmt::format("it has `prevent_destroy`, and this round would destroy its dependency `{}`",
                           change.address.to_string()))
         .address(change.address.to_string())
-        .help("set `create_before_destroy` on the dependency, or replace it on purpose with `-target`");
+        .help(std::string("set `create_before_destroy` on the dependency, or replace it on purpose with `-target`") +
+              (with.has_paths ? ". The state records `prevent_destroy` until its removal has been applied" : ""));
   }
 }
 

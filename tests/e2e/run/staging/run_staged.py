@@ -231,6 +231,23 @@ subnets: {for zone in ["a", "b"] {(zone): _data}}
         self.assertIn("2 added, 0 changed, 2 destroyed", self.converges("-replace=subnets.a"))
         self.assertIn("5 destroyed", self.out("destroy", "-auto-approve"))
 
+    def test_a_user_of_the_keys_alone_is_not_replaced(self):
+        text = ('a: _data & {input: {on: true, note: %d}}\ng: {if a.output.on {x: _data}}\n'
+                "db: _data & {triggers_replace: [for k, v in g {k}]}\n")
+        for note in (1, 2):
+            self.write("main.cue", self.HEAD + text % note)
+            self.assertIn(" 0 destroyed", self.converges())
+
+    def test_removed_objects_that_match_a_deferred_address(self):
+        other = 'import "pravo.dev/providers/hashicorp/random"\n$random: random.#Provider\n$tf:'
+        text = self.HEAD.replace("$tf:", other) + self.ROUTES
+        self.write("main.cue", text + "routes: {same: _data, other: $random.#Resource.random_id & {byte_length: 1}}")
+        self.converges()
+        self.write("main.cue", text)
+        plan = self.staged_plan("-replace=subnets.a")
+        self.assertEqual(self.deferred_removals(plan), {"routes.other": "delete"})
+        self.assertIn("routes.same", self.out("show", "plan"))
+
     def test_a_protected_element_outlives_its_key(self):
         self.write("main.cue", self.HEAD + self.ROUTES.replace("input:", "$lifecycle: prevent_destroy: true, input:"))
         self.converges()
