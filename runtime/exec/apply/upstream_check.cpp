@@ -9,6 +9,7 @@
 #include <llvm/ADT/STLExtras.h>
 
 #include "ir/diagnostics/staging.h"
+#include "ir/program/assertions.h"
 #include "ir/value/json_codec.h"
 #include "runtime/builtin/terraform/other_states.h"
 #include "runtime/builtin/terraform/state_credentials.h"
@@ -82,11 +83,17 @@ class UpstreamCheck {
   UpstreamCheck(const RunContext& context, provider::Registry& providers, const Plan& plan, Diagnostics& diags)
       : context_(context), order_(*context.order), providers_(providers), plan_(plan), diags_(diags) {
     for (const InstanceChange& change : plan.changes) {
-      if (change.action == Action::Read)
-        read_by_apply_.insert(change.address);
-      else if (change.action != Action::NoOp)
-        changing_.insert(block_of(change.address.resource));
+      if (change.action == Action::Read) read_by_apply_.insert(change.address);
+      if (change.action == Action::Read || (change.action == Action::NoOp && !change.is_import())) continue;
+      changing_.insert(block_of(change.address.resource));
+      // An orphan has no block that would depend on its provider.
+      if (const ConfigIndex config = order_.configs.find(change.provider); config != kNoConfig)
+        changing_.insert(order_.inputs_of(config));
     }
+    // A partial plan may not have read what an assertion needs.
+    if (!changing_.empty() && !plan.partial())
+      for (const InstId assertion : assertions_of(context.program))
+        changing_.insert(order_.graph.of_value(0, assertion));
     changing_.erase(kNoNode);
   }
 
@@ -154,11 +161,11 @@ class UpstreamCheck {
   }
 
   const RunContext& context_;
-  const Order& order_;
+  Order& order_;
   provider::Registry& providers_;
   const Plan& plan_;
   Diagnostics& diags_;
-  std::set<NodeIndex> changing_;
+  std::set<NodeIndex> changing_;  // what decides the changes of objects
   std::set<InstanceAddress> read_by_apply_;
   Diagnostics repeated_by_apply_;
   std::optional<PriorArguments> arguments_;

@@ -69,6 +69,21 @@ class ChangedOutputs(StagedCase):
         self.publish(n=2)
         self.assertFalse(self.is_applied())
 
+    def test_an_import(self):
+        self.publish(id='"old"')
+        self.save(reader() + data("r") + block("import", "to = terraform_data.r", f"id = {OUTPUTS}.id"))
+        self.publish(id='"new"')
+        self.assertFalse(self.is_applied())
+
+    def test_the_provider_of_an_orphan(self):
+        text = reader() + block('provider "tls"', block("proxy", f"from_env = {OUTPUTS}.on"))
+        self.publish(on="true")
+        self.save(text + block('resource "tls_private_key" "k"', 'algorithm = "ED25519"'))
+        self.assertTrue(self.is_applied())
+        self.save(text)
+        self.publish(on="false")
+        self.assertFalse(self.is_applied())
+
     def test_changes_that_do_not_depend_on_it(self):
         text = reader() + data("r", f"input = {OUTPUTS}.id")
         self.publish(id=1)
@@ -106,6 +121,10 @@ r: $tf.#Resource.terraform_data & {input: [up.outputs.id, up.outputs.shapes]}
             self.pravoc("plan", "-out=plan", cwd="down")
             self.publish(**later, shapes=SHAPES)
             self.assertEqual(self.is_applied(), is_applied)
+        self.write({"down/more.cue": "package estate\n_ok: up.outputs.other & 1\nk: $tf.#Resource.terraform_data\n"})
+        self.pravoc("plan", "-out=plan", cwd="down")
+        self.publish(id=1, other=2, shapes=SHAPES)
+        self.assertFalse(self.is_applied())
 
 
 if __name__ == "__main__":
