@@ -10,6 +10,7 @@
 #include <llvm/ADT/STLExtras.h>
 
 #include "ir/diagnostics/runtime.h"
+#include "ir/diagnostics/staging.h"
 #include "runtime/redact/secret_filter.h"
 #include "runtime/support/visible.h"
 #include "tools/driver/compile/secret_text.h"
@@ -65,11 +66,18 @@ bool records_other_state(const runtime::State& state) {
   });
 }
 
-std::string_view advice_to_reader(const Diagnostic& d) {
-  if (d.kind != diag::InvalidForEach.kind || d.message.find("sensitive") == std::string::npos) return "";
-  return "; a preview keeps the outputs of other roots sensitive. If the keys are no secret, use `nonsensitive(SET)`, "
-         "or use "
-         "`nonsensitive(toset(keys(MAP)))` and replace every `each.value` with `MAP[each.key]`";
+// For errors that the root may not have when it is planned alone.
+std::string_view advice_to_reader(const Diagnostic& d, bool has_unknown_inputs) {
+  const bool is_about_mark = d.message.find("sensitive") != std::string::npos;
+  if (d.kind == diag::InvalidForEach.kind && is_about_mark)
+    return "a preview keeps the outputs of other roots sensitive. If the keys are no secret, use `nonsensitive(SET)`, "
+           "or use `nonsensitive(toset(keys(MAP)))` and replace every `each.value` with `MAP[each.key]`";
+  if (d.kind == diag::ImportIdInvalid.kind && is_about_mark)
+    return "a preview keeps the outputs of other roots sensitive. If the id is no secret, use `nonsensitive(ID)`";
+  if (has_unknown_inputs && (d.kind == diag::PreventDestroy.kind || d.kind == diag::DeferralRefused.kind))
+    return "an output of another root is known only after its apply, and may keep its value. Keep `prevent_destroy`, "
+           "review the changes of that root, and plan this one again after they are applied";
+  return "";
 }
 
 // One attempt to plan a root.
@@ -123,6 +131,12 @@ class RootAttempt : public RunListener, public runtime::UpstreamRoots {
                                                               : PreviewStatus::Unresolved;
     out_.counts = runtime::count_changes(plan);
     out_.review = review_plan(plan, run->schemas());
+    for (const std::string& name : plan.deferrals.outputs) {
+      ReviewChange& row = out_.review.changes.emplace_back();
+      row.kind = runtime::RowKind::Output;
+      row.address = runtime::visible_line(run->addresses().named(NameKind::Output, name));
+      row.reasons = {"it is deferred, and may change"};
+    }
     // Nothing proves that its state has no unmarked copy of a former, or indirectly read, sensitive output.
     if (reads_other_state_)
       for (ReviewChange& change : out_.review.changes) change.diff.clear();
@@ -157,6 +171,8 @@ class RootAttempt : public RunListener, public runtime::UpstreamRoots {
     }
     note(out_.reads, link.writer);
     llvm::append_range(upstream_secrets_, link.result->secrets);
+    for (const auto& [name, output] : link.result->planned.outputs)
+      has_unknown_inputs_ |= !output.value.is_wholly_known();
     if (!link.result->is_certain)
       note(out_.unresolved, fmt::format("`{}` reads `{}`, which has an unresolved link", reader, link.writer));
     return {&link.result->planned};
@@ -164,13 +180,17 @@ class RootAttempt : public RunListener, public runtime::UpstreamRoots {
 
   void report(const Compilation& compilation, const Diagnostics& reported) override {
     if (is_early_) return;
-    const Diagnostics diags = redact_upstream_secrets(reported, upstream_secrets_);
+    const Diagnostics redacted = redact_upstream_secrets(reported, upstream_secrets_);
     SecretText secrets(compilation.sources);
-    for (const Diagnostic& d : diags.all())
+    Diagnostics diags;
+    for (const Diagnostic& d : redacted.all()) {
+      const std::string advice(reads_other_state_ ? advice_to_reader(d, has_unknown_inputs_) : "");
+      auto added = diags.add(d);
+      if (!advice.empty()) added.help(advice);
       if (d.severity == Severity::Error)
-        out_.errors.push_back(
-            runtime::visible_line(fmt::format("{}{} [{}]", secrets.shown(d).message,
-                                              reads_other_state_ ? advice_to_reader(d) : "", diagnostic_id(d.kind))));
+        out_.errors.push_back(runtime::visible_line(fmt::format(
+            "{}{}{} [{}]", secrets.shown(d).message, advice.empty() ? "" : "; ", advice, diagnostic_id(d.kind))));
+    }
     const std::lock_guard lock(host_mutex_);
     host_.report(out_.directory, compilation, diags);
   }
@@ -183,6 +203,7 @@ class RootAttempt : public RunListener, public runtime::UpstreamRoots {
   bool is_early_ = false;  // it reads a root that is still to be planned
   bool is_blocked_ = false;
   bool reads_other_state_ = false;  // now, or at its last apply
+  bool has_unknown_inputs_ = false;
   std::vector<Str> upstream_secrets_;
 };
 

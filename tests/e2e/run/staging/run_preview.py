@@ -165,6 +165,23 @@ class Previews(StagedCase):
         self.write({"up/main.tf": self.read("up/main.tf").replace('input = "x"', 'input = "y"')})
         self.assertEqual(self.statuses(), {"up": "changes", "whole": "changes", "named": "unchanged"})
 
+    def test_a_protected_reader_of_an_unknown_output(self):
+        upstream = data("a", "input = [1, %d]") + 'output "o" { value = terraform_data.a.output[0] }\n'
+        self.write({"up/main.tf": upstream % 1, "down/main.tf": reads("up") + data(
+            "r", "triggers_replace = data.terraform_remote_state.up.outputs.o",
+            block("lifecycle", "prevent_destroy = true"))})
+        self.apply(cwd="up")
+        self.apply(cwd="down")
+        self.write({"up/main.tf": upstream % 2})
+        self.assertNotIn("remove `prevent_destroy`", self.fails_with("Keep `prevent_destroy`", "plan", "./..."))
+        self.apply(cwd="up")
+        self.pravoc("plan", "-detailed-exitcode", "./...")
+
+    def test_a_deferred_output_is_listed(self):
+        self.write({"up/main.tf": data("a") + data("b", "for_each = toset([terraform_data.a.id])")
+                    + 'output "o" { value = keys(terraform_data.b) }'})
+        self.assertIn("output.o", [c["address"] for c in self.roots()["up"]["changes"]])
+
     def test_specifications(self):
         head = ('package estate\nimport ("pravo.dev/pravo", "pravo.dev/providers/terraform.io/builtin/terraform")\n'
                 "$tf: terraform.#Provider\n")
