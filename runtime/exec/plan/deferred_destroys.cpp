@@ -48,7 +48,7 @@ void list_deferred_destroys(const PlanParts& with, const Coverage& coverage, Des
   };
   // With -target or -exclude, an object may wait for a dependent that no round plans.
   const bool waits_for_rounds = !with.plan.is_limited();
-  std::map<std::string, std::vector<std::string>> held;  // by pattern
+  std::map<std::string, std::vector<std::string>> held;  // by block
   for (const StateResource* resource : with.plan.prior.address_order()) {
     if (resource->address.mode != ResourceMode::Managed) continue;
     const NodeIndex declared = coverage.declared_for(resource->address);
@@ -56,7 +56,8 @@ void list_deferred_destroys(const PlanParts& with, const Coverage& coverage, Des
       const InstanceAddress where{resource->address, instance.key};
       const NodeIndex pattern = coverage.is_claimed(instance) ? kNoNode : deferred_pattern_of(with, where.resource);
       const bool is_deferred = pattern != kNoNode || with.selection.deferred().has(declared, where);
-      if (pattern != kNoNode && declared != kNoNode) held[with.graph.address(pattern)].push_back(where.to_string());
+      if (is_deferred && declared != kNoNode)
+        held[with.graph.address(pattern != kNoNode ? pattern : declared)].push_back(where.to_string());
       if (instance.current && is_deferred && declared == kNoNode && with.selection.names(where))
         list(*resource, where, *instance.current, "it is no longer declared, and will be {} in a later round");
       if (is_deferred || !waits_for_rounds) continue;
@@ -67,10 +68,9 @@ void list_deferred_destroys(const PlanParts& with, const Coverage& coverage, Des
           list(*resource, where, object, "its deposed object will be {} once its deferred dependents are planned");
     }
   }
-  for (const auto& [pattern, objects] : held)
-    if (const auto entry = listed.find(pattern); entry != listed.end())
-      entry->second.notes.push_back("a later round destroys those of its objects that it does not declare; it has " +
-                                    choices({}, objects));
+  for (const auto& [block, objects] : held)
+    if (const auto entry = listed.find(block); entry != listed.end())
+      entry->second.notes.push_back("a later round may change or destroy " + choices({}, objects));
   for (auto& [address, change] : listed) deferrals.changes.push_back(std::move(change));
 }
 

@@ -6,7 +6,8 @@
 
 namespace pravo::runtime {
 
-// No deferred block stands for them, so they would go unannounced. All other changes must have been planned.
+// Lists those that no deferred block stands for, and names the objects of each deferred block. All other changes must
+// have been planned.
 void list_deferred_destroys(const PlanParts& with, const Coverage& coverage, DestroyRules& rules, Deferrals& deferrals);
 
 }  // namespace pravo::runtime

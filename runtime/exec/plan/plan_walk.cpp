@@ -221,7 +221,7 @@ void PlanWalk::finish() {
   if (Adoptions* adoptions = source_.adoptions()) adoptions->finish(plan);
   if (!is_interrupted()) explain_changes(parts_, plan);
   if (!is_interrupted() && !parts_.is_destroy()) found_obstacles_ = obstacles_.finish();
-  if (goes_on()) list_deferred_destroys(parts_, coverage_, destroys_, plan.deferrals);
+  if (!is_interrupted()) list_deferred_destroys(parts_, coverage_, destroys_, plan.deferrals);
   moves_.note_deferred(plan.deferrals);
   updates_.finish();
   if (PathChanges* paths = moves_.paths()) paths->finish(diags_);

@@ -106,6 +106,7 @@ class Rounds(StagedCase):
         plan = self.staged_plan(**OTHER_KEYS)
         self.assertEqual(self.changes(plan), {"terraform_data.a": "update"})
         self.assertEqual(self.deferred_removals(plan), {"terraform_data.old": "delete"})
+        self.assertIn('may change or destroy `terraform_data.b["x"]`', self.out("show", "plan"))
         self.converges(**OTHER_KEYS)
         self.assertEqual(self.names(), ["a", "b"])
 
