@@ -19,6 +19,7 @@
 #include "runtime/builtin/terraform/state_credentials.h"
 #include "runtime/exec/apply/apply_walk.h"
 #include "runtime/exec/apply/name_handovers.h"
+#include "runtime/exec/plan/companions.h"
 #include "runtime/exec/plan/ignored_refreshes.h"
 #include "runtime/exec/plan/plan_walk.h"
 #include "runtime/exec/plan/shared_secrets.h"
@@ -279,8 +280,13 @@ bool walk_in_stages(const RunContext& context, provider::Registry& providers, co
     Diagnostics found;
     FoundObstacles obstacles;
     const bool is_finished = walk_plan(context, providers, options, plan, found, obstacles) && !context.stopping();
-    const bool may_defer = is_finished && options.allows_deferral && found.error_count() == obstacles.errors.size();
-    if (may_defer && (found.has_errors() ? staging.add(obstacles.all) : staging.add_companions(plan, found))) continue;
+    const auto conflicts = static_cast<size_t>(std::ranges::count_if(found.all(), [](const Diagnostic& d) {
+      return d.severity == Severity::Error && is_conflict_with_deferred(d);
+    }));
+    const bool may_defer =
+        is_finished && options.allows_deferral && found.error_count() == obstacles.errors.size() + conflicts;
+    if (may_defer && (obstacles.errors.empty() ? staging.add_companions(plan, found) : staging.add(obstacles.all)))
+      continue;
     diags.append(with_deferral_advice(found, obstacles, options));
     // The records of all deferred blocks have been refreshed.
     if (plan.mode == PlanMode::RefreshOnly) plan.deferrals = {};

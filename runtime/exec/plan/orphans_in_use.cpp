@@ -146,6 +146,7 @@ void remove_orphans_in_use(const PlanParts& with, Coverage& coverage, std::vecto
       replaced[{change->address.resource.static_text(), dependent}].push_back(change->address.to_string());
   for (const auto& [key, objects] : replaced) {
     auto report = with.diags.emit({}, diag::ReplacedInUse, choices({}, objects), key.second);
+    if (is_staged) report.address(objects.front());
     if (!with.plan.is_limited())
       report.help("until a later round it refers to a destroyed object; `create_before_destroy` avoids that");
   }

@@ -5,7 +5,6 @@
 #include <string>
 #include <vector>
 
-#include "runtime/exec/core/deferred_part.h"
 #include "runtime/exec/core/run_context.h"
 #include "runtime/exec/plan/obstacle.h"
 
@@ -18,18 +17,12 @@ class Staging {
 
   // False if all of them are deferred already.
   bool add(const std::vector<Obstacle>& obstacles);
-  // Defers the changes of a plan that belong in one round with a deferred block. False if there is none. It reports
-  // those that cannot wait.
+  // See companions.h. False if there is none.
   bool add_companions(const Plan& plan, Diagnostics& diags);
   Deferrals deferrals() const;
 
  private:
   std::string address_of(const Obstacle& obstacle) const;
-  bool is_awaited(NodeIndex resource) const;
-  bool add_companion(NodeIndex resource, std::string why);
-  bool add_uncertain_replacements(const Plan& plan);
-  bool add_recipients(const Plan& plan, const DeferredPart& part, Diagnostics& diags);
-  bool add_triggers(const Plan& plan, const DeferredPart& part, Diagnostics& diags);
   DeferredChange describe_block(NodeIndex resource) const;
   void describe(Deferrals& deferrals) const;
 

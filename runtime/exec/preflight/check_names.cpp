@@ -150,9 +150,10 @@ void Checker::judge_claim(const Case& c, const Claim& claim, const Answer& answe
   // After an import it would have two addresses, and the next full apply would destroy it at the old one.
   const std::string holder = walk_.plan.partial() ? recorded_holder(walk_.plan.prior, inspection, claim) : "";
   if (!holder.empty())
-    exists.help = fmt::format(
-        "the state has an object of this name at `{}`, so do not import it; plan without `-target` and `-exclude`",
-        holder);
+    exists.help = fmt::format("the state has an object of this name at `{}`, so do not import it; {}", holder,
+                              walk_.plan.is_limited()
+                                  ? "plan without `-target` and `-exclude`"
+                                  : "that one is deferred, so free the name in an earlier apply, or choose another");
   report(c, std::move(exists), effects_.follows_removals(inspection.node));
 }
 

@@ -69,6 +69,17 @@ class Servers(StagedCase):
         self.pravoc("destroy", "-auto-approve")
         self.assertNotIn("p", vault.call("GET", "sys/policy")["policies"])
 
+    def test_a_mount_path_that_passes_from_a_deferred_object(self):
+        vault = self.enterContext(servers.Vault())
+        self.environment |= vault.variables()
+        for version in (1, 2):
+            self.write(data("a", f"input = {version}") + "".join(
+                block(f'resource "vault_mount" "{name}"', f"count = {count} ? 1 : 0", 'path = "m"', 'type = "kv"')
+                for name, count in (("old", "terraform_data.a.output == 1"), ("new", f"{version} == 2"))))
+            self.pravoc("init")
+            self.converges()
+            self.assertIn("m/", vault.call("GET", "sys/mounts"))
+
     def test_for_each_over_new_subnets(self):
         moto = self.enterContext(Moto())
         self.environment |= {"AWS_ENDPOINT_URL": f"http://{servers.HOST}:{moto.port}", "AWS_REGION": "us-east-1",

@@ -93,6 +93,29 @@ class Rounds(StagedCase):
         text = self.converges("-replace=terraform_data.a")
         self.assertLess(text.index("c: Destruction complete"), text.index("a: Destroying..."))
 
+    def test_a_replacement_waits_for_deferred_users_that_do_not_need_it(self):
+        self.write(KEYS + data("net", "triggers_replace = var.keys") + data(
+            "sub", "count = length(terraform_data.a.output) - 1", "triggers_replace = terraform_data.net.id"))
+        self.converges()
+        text = self.converges(**OTHER_KEYS)
+        self.assertLess(text.index("sub[0]: Destruction complete"), text.index("net: Destroying..."))
+
+    def test_a_name_that_passes_from_a_deferred_object(self):
+        def file(name, *lines):
+            return block(f'resource "local_file" "{name}"', 'filename = "x.txt"', 'content = "x"', *lines)
+
+        user = 'for_each = toset(terraform_data.a.output)'
+        old = file("old", 'count = contains(terraform_data.a.output, "x") ? 1 : 0')
+        for before, after in ((old, old + file("new")),
+                              (file("old") + data("b", user, "input = local_file.old.id"), file("new") + EACH)):
+            self.write(KEYS + before)
+            self.converges()
+            self.write(KEYS + after)
+            self.assertEqual(self.changes(self.staged_plan(**OTHER_KEYS)), {"terraform_data.a": "update"})
+            self.converges(**OTHER_KEYS)
+            self.assertEqual(self.read("x.txt"), "x")
+            self.pravoc("destroy", "-auto-approve", **OTHER_KEYS)
+
     def test_nothing_is_destroyed_under_a_protected_user(self):
         self.write(data("a") + by_id("a", "b", block("lifecycle", "prevent_destroy = true")))
         self.converges()

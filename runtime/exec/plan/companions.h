@@ -1,0 +1,28 @@
+// The changes that could be applied now, but belong in a later round, with what is deferred.
+#pragma once
+
+#include <map>
+#include <string>
+#include <vector>
+
+#include "runtime/exec/core/run_context.h"
+#include "runtime/exec/plan/obstacle.h"
+
+namespace pravo::runtime {
+
+struct Round {
+  Order& order;
+  provider::Registry& providers;
+  const Plan& plan;
+  const std::map<std::string, Obstacle>& obstacles;
+  bool is_preview = false;
+};
+
+// kNoNode if none is declared.
+NodeIndex block_of_object(const DependencyGraph& graph, const ResourceAddress& address);
+// Whether an error of a round may go away if its subject waits too.
+bool is_conflict_with_deferred(const Diagnostic& error);
+// `diags` are those of the round. It adds the changes that should wait but cannot.
+std::vector<Obstacle> find_companions(const Round& round, Diagnostics& diags);
+
+}  // namespace pravo::runtime
