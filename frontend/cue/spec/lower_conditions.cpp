@@ -32,7 +32,8 @@ class ConditionLowering {
     if (Vertex* object = hidden || is_argument ? nullptr : emitter_.undeclared_object_in(*condition.value.term)) {
       diags_.emit(cause_of_pending(cx_, place), diag::SpecPendingObject)
           .note(position_of(*object),
-                fmt::format("the struct or list has this {}", object_kind_text(object_definition(*object).kind)));
+                fmt::format("the struct or list has this {}", object_kind_text(object_definition(*object).kind)))
+          .note({}, "if two clauses declare one address, declare the object once and put the conditions inside it");
       return;
     }
     if (emitter_.uses_template(*condition.term) ? is_template(condition) : !is_fallible(*condition.term)) return;
