@@ -18,15 +18,6 @@ namespace pravo::runtime {
 
 namespace {
 
-bool is_forced_by_unknowns(const InstanceChange& change) {
-  const auto is_unknown = [&](const Path& path) {
-    const Value* after = follow_path(change.after, path);
-    return after != nullptr ? !after->is_wholly_known() : !change.after.is_wholly_known();
-  };
-  return change.reason == ActionReason::ReplaceBecauseCannotUpdate &&
-         std::ranges::all_of(change.replace_paths, is_unknown);
-}
-
 class Companions {
  public:
   Companions(const Round& round, Diagnostics& diags)
@@ -127,16 +118,20 @@ void Companions::add_successors() {
   for (const StateResource* resource : plan_.prior.address_order())
     if (resource->address.mode == ResourceMode::Managed && !resource->instances.empty() &&
         part_.touches(block_of_object(graph_, resource->address)))
-      waiting.emplace(resource->address.type, resource->address.to_string());
+      waiting.emplace(resource->address.type,
+                      InstanceAddress{resource->address, resource->instances.front().key}.to_string());
   std::set<NodeIndex> seen;
   for (const InstanceChange& change : plan_.changes) {
     const auto other = waiting.find(change.address.resource.type);
     if (other == waiting.end() || (change.action != Action::Create && !is_replace(change.action))) continue;
     const NodeIndex n = block_of_object(graph_, change.address.resource);
-    if (!seen.insert(n).second || !can_wait(n)) continue;
+    if (n == kNoNode || !seen.insert(n).second) continue;
     provider::Provider* provider = providers_.unconfigured(graph_.info(n).provider_address);
-    if (provider != nullptr && provider->has_objects())
+    if (provider == nullptr || !provider->has_objects()) continue;
+    if (can_wait(n))
       add(n, fmt::format("it may take the name of `{}`, which a later round may destroy", other->second));
+    else if (change.action == Action::Create)
+      diags_.emit(graph_.info(n).range, diag::CreatedBeforeDeferred, change.address.to_string(), other->second);
   }
 }
 
@@ -195,6 +190,15 @@ void Companions::add_triggers() {
 
 NodeIndex block_of_object(const DependencyGraph& graph, const ResourceAddress& address) {
   return graph.find_or_match(address.static_text(), address.type);
+}
+
+bool is_forced_by_unknowns(const InstanceChange& change) {
+  const auto is_unknown = [&](const Path& path) {
+    const Value* after = follow_path(change.after, path);
+    return after != nullptr ? !after->is_wholly_known() : !change.after.is_wholly_known();
+  };
+  return change.reason == ActionReason::ReplaceBecauseCannotUpdate &&
+         std::ranges::all_of(change.replace_paths, is_unknown);
 }
 
 bool is_conflict_with_deferred(const Diagnostic& error) {

@@ -20,6 +20,8 @@ struct Round {
 
 // kNoNode if none is declared.
 NodeIndex block_of_object(const DependencyGraph& graph, const ResourceAddress& address);
+// Whether a replacement may prove unnecessary once its arguments are known.
+bool is_forced_by_unknowns(const InstanceChange& change);
 // Whether an error of a round may go away if its subject waits too.
 bool is_conflict_with_deferred(const Diagnostic& error);
 // `diags` are those of the round. It adds the changes that should wait but cannot.

@@ -8,6 +8,7 @@
 #include "ir/diagnostics/runtime.h"
 #include "ir/program/cue_addresses.h"
 #include "ir/value/convert.h"
+#include "runtime/exec/plan/companions.h"
 #include "runtime/support/visible.h"
 
 namespace pravo::runtime {
@@ -75,6 +76,10 @@ void DestroyRules::report_protected(const ResourceInfo& info, const InstanceChan
   message.address(address);
   std::string why = why_it_goes(change, with_.plan.mode == PlanMode::Destroy);
   if (!why.empty()) message.note({}, std::move(why));
+  if (with_.options.allows_deferral && is_forced_by_unknowns(change))
+    message.help(
+        "an unknown value forces this, and may turn out the same; keep `prevent_destroy`, and first apply the "
+        "source of that value with `-target`");
 }
 
 // Of two blocks with one address the first

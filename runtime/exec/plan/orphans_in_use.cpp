@@ -148,7 +148,9 @@ void remove_orphans_in_use(const PlanParts& with, Coverage& coverage, std::vecto
     auto report = with.diags.emit({}, diag::ReplacedInUse, choices({}, objects), key.second);
     if (is_staged) report.address(objects.front());
     if (!with.plan.is_limited())
-      report.help("until a later round it refers to a destroyed object; `create_before_destroy` avoids that");
+      report.help(
+          "until a later round it refers to a destroyed object, and an API may refuse that destroy; "
+          "`create_before_destroy` avoids both");
   }
 }
 

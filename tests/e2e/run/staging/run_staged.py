@@ -116,6 +116,24 @@ class Rounds(StagedCase):
             self.assertEqual(self.read("x.txt"), "x")
             self.pravoc("destroy", "-auto-approve", **OTHER_KEYS)
 
+    def test_a_rename_that_deferred_blocks_wait_for(self):
+        text = (block('resource "local_file" "old"', 'filename = "x.txt"', 'content = "x"')
+                + data("b", "for_each = toset([local_file.old.id])"))
+        self.write(text)
+        self.converges()
+        self.write(text.replace("old", "new"))
+        self.assertIn("created-before-deferred", self.pravoc("plan", STAGED).stderr)
+        self.write(text.replace("old", "new") + block("moved", "from = local_file.old", "to = local_file.new"))
+        self.assertIn("0 added, 0 changed, 0 destroyed", self.converges())
+
+    def test_a_protected_object_that_an_unknown_value_may_replace(self):
+        self.write(KEYS + EACH + data("c", "triggers_replace = length(terraform_data.a.output)",
+                                      block("lifecycle", "prevent_destroy = true")))
+        self.converges()
+        self.fails_with("keep `prevent_destroy`", "plan", STAGED, **OTHER_KEYS)
+        self.apply("-target=terraform_data.a", **OTHER_KEYS)
+        self.converges(**OTHER_KEYS)
+
     def test_nothing_is_destroyed_under_a_protected_user(self):
         self.write(data("a") + by_id("a", "b", block("lifecycle", "prevent_destroy = true")))
         self.converges()
