@@ -211,7 +211,8 @@ def previewed(seed, base, peer):
                 address, action = line["change"]["resource"]["addr"], line["change"]["action"]
                 covering = {(address, action.replace("delete", "destroy")), (address, "replace"), (address, "defer"),
                             (re.sub(r"\[.*?]", "", address), "defer")}
-                require(f"seed {seed}, step {step}: {action} of {address} in {name} was shown", covering & planned, planned)
+                require(f"seed {seed}, step {step}: {action} of {address} in {name} was shown",
+                        covering & planned, planned)
         for _ in range(rng.randint(1, 3)):
             graph.edit()
 
