@@ -113,10 +113,9 @@ class UpstreamCheck {
         compare(where, *instance.current, block, selected);
   }
 
-  bool finish() {
+  void finish() {
     // The apply may write a state before it reads it.
     if (states_ != nullptr) states_->expire();
-    return is_current_;
   }
 
  private:
@@ -155,9 +154,8 @@ class UpstreamCheck {
       return;
     }
     const std::vector<std::string> changed = changed_outputs(*planned.find("outputs"), *now->find("outputs"), selected);
-    if (changed.empty()) return;
-    diags_.emit(info.range, diag::UpstreamChanged, where.to_string(), printable(choices({}, changed)));
-    is_current_ = false;
+    if (!changed.empty())
+      diags_.emit(info.range, diag::UpstreamChanged, where.to_string(), printable(choices({}, changed)));
   }
 
   const RunContext& context_;
@@ -170,17 +168,16 @@ class UpstreamCheck {
   Diagnostics repeated_by_apply_;
   std::optional<PriorArguments> arguments_;
   builtin::OtherStates* states_ = nullptr;
-  bool is_current_ = true;
 };
 
 }  // namespace
 
-bool check_upstream_outputs(const RunContext& context, provider::Registry& providers, const Plan& plan,
+void check_upstream_outputs(const RunContext& context, provider::Registry& providers, const Plan& plan,
                             Diagnostics& diags) {
-  if (plan.mode != PlanMode::Normal) return true;
+  if (plan.mode != PlanMode::Normal) return;
   UpstreamCheck upstream(context, providers, plan, diags);
   for (const StateResource* resource : plan.prior.address_order()) upstream.check(*resource);
-  return upstream.finish();
+  upstream.finish();
 }
 
 }  // namespace pravo::runtime

@@ -37,7 +37,7 @@ def check_chain(estate, server):
                  {"net": "changes", "app": "changes", "other": "unchanged"})
     estate.says("-chdir=app plan -out=saved -replace=terraform_data.r")
     estate.says("-chdir=net apply -auto-approve")
-    estate.says("-chdir=app apply saved", "upstream-changed", code=1)
+    estate.says("-chdir=app apply -allow-deferral saved", "upstream-changed", code=1)
     estate.says("-chdir=app plan -out=saved")
     estate.says("-chdir=app apply saved", "1 added")
 
@@ -54,7 +54,7 @@ def check_module_instances(root, server):
     root.says("init")
     root.says("plan -out=saved")
     server.store("by", state(id="new"))
-    text = root.says("apply saved", 'module.m["b"].data.terraform_remote_state.s["y"]', code=1)
+    text = root.says("apply -allow-deferral saved", 'module.m["b"].data.terraform_remote_state.s["y"]', code=1)
     expect_equal("one state has changed", text.count("[upstream-"), 1)
     server.store("by", state(id="by"))
     root.says("apply saved", "4 added")

@@ -10,7 +10,6 @@
 #include "ir/diagnostics/lower.h"
 #include "ir/diagnostics/runtime.h"
 #include "runtime/exec/apply/account_check.h"
-#include "runtime/exec/apply/upstream_check.h"
 #include "runtime/exec/plan/shared_secrets.h"
 #include "runtime/plan/no_op_invalidation.h"
 #include "runtime/plan/plan_file.h"
@@ -470,8 +469,7 @@ bool Run::accept_saved_plan(const SavedPlan& saved) {
   context_->hidden_outputs = plan.hidden_outputs;
   preflight_.mode = settings_.preflight.value_or(plan.preflight.mode);
   runtime::report_diverging_secrets(plan, *context_->order, *providers_, diags);
-  return runtime::check_upstream_outputs(*context_, *providers_, plan, diags) &&
-         runtime::check_accounts(*context_, *providers_, plan, diags);
+  return runtime::check_accounts(*context_, *providers_, plan, diags);
 }
 
 runtime::ApplyResult Run::apply(const runtime::Plan& plan) {

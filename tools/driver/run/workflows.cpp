@@ -11,6 +11,7 @@
 #include "ir/diagnostics/runtime.h"
 #include "ir/diagnostics/staging.h"
 #include "ir/program/language_traits.h"
+#include "runtime/exec/apply/upstream_check.h"
 #include "runtime/exec/graph/lifetimes.h"
 #include "runtime/plan/plan_file.h"
 #include "runtime/support/digest.h"
@@ -170,6 +171,20 @@ bool apply_and_report(Run& run, const RunRequest& request, const runtime::Plan& 
   return result.ok && !result.interrupted;
 }
 
+// Without the option, a saved plan is applied as it was approved, as in Terraform and in earlier releases.
+bool accepts_upstream_outputs(Run& run, const RunRequest& request, const runtime::Plan& plan) {
+  Diagnostics found;
+  runtime::check_upstream_outputs(run.context(), run.providers(), plan, found);
+  for (Diagnostic d : found.all()) {
+    if (d.kind == diag::UpstreamChanged.kind && !request.allow_deferral) {
+      d.severity = Severity::Warning;
+      d.help = "the earlier values are applied, so plan again afterwards; with `-allow-deferral` this is an error";
+    }
+    run.diags.add(std::move(d));
+  }
+  return found.all().empty() || run.report();
+}
+
 }  // namespace
 
 std::unique_ptr<runtime::Plan> plan_changes(const RunRequest& request, const RunHost& host) {
@@ -249,6 +264,7 @@ ApplyOutcome apply_saved_plan(const RunRequest& request, const RunHost& host) {
       run.diags.emit({}, diag::OptionNotPlanned, printable(request.plan_file), printable(option));
       return false;
     }
+    if (!accepts_upstream_outputs(run, request, plan)) return false;
     if (run.has_other_tags()) run.report();
     tell_policies(run);
     host.listener.applying(plan);

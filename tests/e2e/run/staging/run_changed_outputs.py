@@ -1,9 +1,9 @@
 #!/usr/bin/env python3
-"""A saved plan is refused if the outputs that it took from another root have changed."""
+"""With `-allow-deferral`, a saved plan is refused if the outputs that it took from another root have changed."""
 import unittest
 
 from project_case import block
-from staged_case import StagedCase, data
+from staged_case import STAGED, StagedCase, data
 
 OUTPUTS = "data.terraform_remote_state.up.outputs"
 # Each output keeps its form in the plan file, or an unchanged one would count as changed.
@@ -25,7 +25,7 @@ class ChangedOutputs(StagedCase):
         self.pravoc("plan", "-out=plan", *arguments, cwd="down")
 
     def is_applied(self):
-        result = self.pravoc("apply", "plan", cwd="down", code=None)
+        result = self.pravoc("apply", STAGED, "plan", cwd="down", code=None)
         self.assertEqual("upstream-changed" in result.stderr, result.returncode != 0, result.stderr)
         self.assertEqual("Apply complete" in result.stdout, result.returncode == 0)
         return result.returncode == 0
@@ -35,11 +35,18 @@ class ChangedOutputs(StagedCase):
         text = reader() + data("free") + data("r", f"input = {OUTPUTS}.id")
         self.save(text)
         self.publish(id='"canary-new"')
-        self.assertNotIn("canary", self.fails_with("upstream-changed", "apply", "plan", cwd="down"))
+        self.assertNotIn("canary", self.fails_with("upstream-changed", "apply", STAGED, "plan", cwd="down"))
         self.assertFalse((self.path / "down/terraform.tfstate").exists())
         self.save(text)
         self.assertTrue(self.is_applied())
         self.assertIn("canary-new", self.read("down/terraform.tfstate"))
+
+    def test_without_the_option_it_is_applied_with_a_warning(self):
+        self.publish(id='"earlier"')
+        self.save(reader() + data("r", f"input = {OUTPUTS}.id"))
+        self.publish(id='"later"')
+        self.assertRegex(self.pravoc("apply", "plan", cwd="down").stderr, r"warning: .*\[upstream-changed]")
+        self.assertNotIn("later", self.read("down/terraform.tfstate"))
 
     def test_only_selected_outputs_count(self):
         by_name = (f"{OUTPUTS}.id", f'{OUTPUTS}["id"]', f'lookup({OUTPUTS}, "id", 0)', f"try({OUTPUTS}.id, 0)")
