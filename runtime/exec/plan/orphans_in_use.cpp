@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <map>
+#include <set>
 
 #include "ir/diagnostics/runtime.h"
 #include "ir/diagnostics/staging.h"
@@ -68,9 +69,36 @@ void refuse_replacements_under_protected(const PlanParts& with, const Coverage& 
               fmt::format("it has `prevent_destroy`, and this round would destroy its dependency `{}`",
                           change.address.to_string()))
         .address(change.address.to_string())
-        .help(std::string("set `create_before_destroy` on the dependency, or replace it on purpose with `-target`") +
+        .help(std::string("set `create_before_destroy` on the dependency, or replace it on purpose with `-target`; "
+                          "neither helps if the keys of the protected block are ids of that dependency") +
               (with.has_paths ? ". The state records `prevent_destroy` until its removal has been applied" : ""));
   }
+}
+
+// A deferred block may be their successor, and may yet fail to plan or be declined. Only for a staged apply.
+std::vector<const Orphan*> orphans_with_deferred_successors(const PlanParts& with, const std::vector<Orphan>& proposed,
+                                                            const std::vector<const InstanceChange*>& replacements) {
+  if (with.plan.is_limited() || with.options.upstream != nullptr) return {};
+  std::set<std::string> types;
+  for (const DeferredChange& change : with.plan.deferrals.changes)
+    if (provider::Provider* provider = with.registry.unconfigured(change.provider);
+        change.action == "create" && provider != nullptr && provider->has_objects())
+      types.insert(change.type);
+  // An object of this round may take the name, so the destroy must not come later.
+  for (const InstanceChange& change : with.plan.changes)
+    if (change.action == Action::Create || is_replace(change.action)) types.erase(change.address.resource.type);
+  std::vector<const Orphan*> out;
+  for (const Orphan& orphan : proposed) {
+    const ResourceAddress& resource = orphan.address.resource;
+    if (!types.contains(resource.type) || orphan.forget || !orphan.deposed.empty() ||
+        (with.has_paths && !superseded_path(resource.name).empty()))
+      continue;
+    Dependents itself;
+    itself.add(orphan.address, *orphan.object);
+    const auto is_dependency = [&](const InstanceChange* one) { return !itself.of(one->address.resource).empty(); };
+    if (std::ranges::none_of(replacements, is_dependency)) out.push_back(&orphan);
+  }
+  return out;
 }
 
 }  // namespace
@@ -107,6 +135,9 @@ void remove_orphans_in_use(const PlanParts& with, Coverage& coverage, std::vecto
   }
   if (optional.empty() && replacements.empty()) return;
 
+  if (is_staged)
+    for (const Orphan* orphan : orphans_with_deferred_successors(with, proposed, replacements))
+      leaving.erase(orphan->object);
   Dependents dependents;
   for (const StateResource* resource : with.plan.prior.address_order()) {
     if (resource->address.mode != ResourceMode::Managed) continue;
@@ -131,6 +162,7 @@ void remove_orphans_in_use(const PlanParts& with, Coverage& coverage, std::vecto
   for (const Orphan& orphan : proposed) {
     if (leaving.contains(orphan.object)) continue;
     if (orphan.deposed.empty()) coverage.postpone(orphan.address);
+    if (is_staged && dependents.of(orphan.address.resource).empty()) continue;
     kept[{orphan.address.resource.static_text(), dependents.of(orphan.address.resource)}].push_back(
         orphan.address.to_string() + (orphan.deposed.empty() ? "" : " (deposed)"));
   }

@@ -116,6 +116,18 @@ class Rounds(StagedCase):
             self.assertEqual(self.read("x.txt"), "x")
             self.pravoc("destroy", "-auto-approve", **OTHER_KEYS)
 
+    def test_an_orphan_outlives_the_plan_of_its_deferred_successor(self):
+        self.write(block('resource "local_file" "old"', 'filename = "x.txt"', 'content = "x"'))
+        self.converges()
+        new = KEYS + block('resource "local_file" "new"', "for_each = toset(terraform_data.a.output)",
+                           'filename = "new-${each.key}"', 'content = { x = 1, %s = 2 }[each.key]')
+        self.write(new % "typo")
+        self.assertEqual(self.deferred_removals(self.staged_plan()), {"local_file.old": "delete"})
+        self.apply(STAGED, code=1)
+        self.assertEqual(self.read("x.txt"), "x")
+        self.write(new % "y")
+        self.assertIn("2 added, 0 changed, 1 destroyed", self.converges())
+
     def test_a_rename_that_deferred_blocks_wait_for(self):
         text = (block('resource "local_file" "old"', 'filename = "x.txt"', 'content = "x"')
                 + data("b", "for_each = toset([local_file.old.id])"))
