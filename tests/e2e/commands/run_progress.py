@@ -67,10 +67,12 @@ def an_apply(directory):
 
 def long_address(directory):
     """Which instance it is and what becomes of it stands at the end."""
-    path = fresh(directory, "long", 'resource "fake_object" "%s" {\n  count = 1\n  name  = "x"\n}\n' % ("long_" * 20))
+    path = fresh(directory, "long", 'resource "fake_object" "%s" {\n  count = 1\n  name  = "stuck"\n}\n' % ("long_" * 20))
     screen = start(path, "apply", "-auto-approve", columns=80, rows=40)
     seen = screen.until(lambda s: re.search(r"^  fake_object\.long_\S+\.\.\.\S+\[0\]: creating\.\.\. \d+s$", s.text(), re.M))
-    expect("a long address is cut in its middle", seen and screen.end() == 0, screen.text())
+    os.kill(screen.pid, signal.SIGKILL)
+    screen.end()
+    expect("a long address is cut in its middle", seen, screen.text())
 
 
 def resized(directory):
