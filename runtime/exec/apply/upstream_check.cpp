@@ -13,7 +13,7 @@
 #include "ir/value/json_codec.h"
 #include "runtime/builtin/terraform/other_states.h"
 #include "runtime/builtin/terraform/state_credentials.h"
-#include "runtime/exec/core/order.h"
+#include "runtime/exec/core/declared_block.h"
 #include "runtime/exec/core/selected_outputs.h"
 #include "runtime/exec/walk/walk.h"
 #include "runtime/support/visible.h"
@@ -85,7 +85,7 @@ class UpstreamCheck {
     for (const InstanceChange& change : plan.changes) {
       if (change.action == Action::Read) read_by_apply_.insert(change.address);
       if (change.action == Action::Read || (change.action == Action::NoOp && !change.is_import())) continue;
-      changing_.insert(block_of(change.address.resource));
+      changing_.insert(declared_block(order_.graph, change.address.resource));
       // An orphan has no block that would depend on its provider.
       if (const ConfigIndex config = order_.configs.find(change.provider); config != kNoConfig)
         changing_.insert(order_.inputs_of(config));
@@ -98,7 +98,8 @@ class UpstreamCheck {
   }
 
   void check(const StateResource& resource) {
-    const NodeIndex block = resource.address.mode == ResourceMode::Data ? block_of(resource.address) : kNoNode;
+    const NodeIndex block =
+        resource.address.mode == ResourceMode::Data ? declared_block(order_.graph, resource.address) : kNoNode;
     if (block == kNoNode) return;
     const ResourceInfo& info = order_.graph.info(block);
     const auto depends = [&](NodeIndex changed) { return order_.graph.depends_on(changed, block); };
@@ -119,10 +120,6 @@ class UpstreamCheck {
   }
 
  private:
-  NodeIndex block_of(const ResourceAddress& address) const {
-    return order_.graph.find_or_match(address.static_text(), address.type);
-  }
-
   // Nothing if it fails. The reason is not told, since it may quote a sensitive setting.
   std::optional<Value> read_again(builtin::StateReadingProvider& reader, const InstanceAddress& where, NodeIndex block,
                                   const Value& planned) {

@@ -1,6 +1,7 @@
 #include "runtime/exec/plan/coverage.h"
 
 #include "ir/program/cue_addresses.h"
+#include "runtime/exec/core/declared_block.h"
 #include "runtime/exec/core/dependency_scope.h"
 
 namespace pravo::runtime {
@@ -27,10 +28,7 @@ const StateResource* Coverage::record_of(const Task& task) {
   return of_module[resource];
 }
 
-NodeIndex Coverage::declared_for(const ResourceAddress& address) const {
-  const std::string_view path = with_.has_paths ? superseded_path(address.name) : std::string_view();
-  return path.empty() ? with_.graph.find_or_match(address.static_text(), address.type) : with_.graph.find(path);
-}
+NodeIndex Coverage::declared_for(const ResourceAddress& address) const { return declared_block(with_.graph, address); }
 
 bool Coverage::includes(const InstanceAddress& recorded) const {
   if (!with_.selection.active()) return true;
