@@ -1,5 +1,7 @@
 #include "runtime/plan/object_name.h"
 
+#include <fmt/format.h>
+
 namespace pravo::runtime {
 
 namespace {
@@ -23,6 +25,28 @@ std::string_view own_name(const Value& object) {
     return path;
   const Value* tags = object.find("tags");
   return tags == nullptr ? std::string_view() : public_text_at(*tags, "Name");
+}
+
+// An attachment or a grant has no name, but its required arguments identify it.
+std::set<std::string> likely_names(const SchemaBlock& schema, const Value& object) {
+  std::set<std::string> out;
+  if (!object.is_compound()) return out;
+  const auto add = [&](std::string_view text) {
+    if (!text.empty()) out.emplace(text);
+  };
+  add(own_name(object));
+  std::string required;
+  for (const SchemaAttribute& attribute : schema.attributes)
+    if (const Value* part = object.find(attribute.name);
+        attribute.required && part != nullptr && part->kind() == ValueKind::String)
+      required += fmt::format("{}={}\n", attribute.name, part->as_string());
+  add(required);
+  if (!out.empty()) return out;
+  // As in `metadata { name = ... }` and `key { path = ... }`.
+  for (const SchemaNestedBlock& nested : schema.blocks)
+    if (const Value* blocks = object.find(nested.name); blocks != nullptr && blocks->is_compound())
+      for (const Value& block : blocks->elements()) add(own_name(block));
+  return out;
 }
 
 }  // namespace pravo::runtime

@@ -9,6 +9,7 @@
 
 #include "runtime/exec/core/recorded_dependencies.h"
 #include "runtime/exec/providers/provider_pool.h"
+#include "runtime/plan/name_handover.h"
 #include "runtime/plan/plan.h"
 
 namespace pravo::runtime {
@@ -51,14 +52,6 @@ struct ExecutionGraph {
   std::vector<Change> changes;
   std::vector<Destroy> destroys;
   std::vector<NodeIndex> detached;  // sorted Import nodes that wait for nothing, because that would close a cycle
-};
-
-// Changes that give up a name, and those that take it, by index in Plan::changes.
-struct NameHandover {
-  std::vector<size_t> releasers;
-  std::vector<size_t> takers;
-  std::string rule;  // the pre-flight rule that proves it; empty if the names only may be the same
-  bool only_warns = false;
 };
 
 // The result refers to the plan.

@@ -18,30 +18,6 @@ namespace pravo::runtime {
 
 namespace {
 
-// Objects that share a key may be one remote object. Keys hold marked values.
-using NameKeys = std::set<std::string>;
-
-// For a type without a rule. An attachment or a grant has no name, but its required arguments identify it.
-NameKeys guessed_keys(const std::string& type, const SchemaBlock& schema, const Value& object) {
-  NameKeys out;
-  const auto add = [&](std::string_view text) {
-    if (!text.empty()) out.insert(fmt::format("{} {}", type, text));
-  };
-  add(own_name(object));
-  std::string required;
-  for (const SchemaAttribute& attribute : schema.attributes)
-    if (const Value* part = object.find(attribute.name);
-        attribute.required && part != nullptr && part->kind() == ValueKind::String)
-      required += fmt::format("{}={}\n", attribute.name, part->as_string());
-  add(required);
-  if (!out.empty()) return out;
-  // As in `metadata { name = ... }` and `key { path = ... }`.
-  for (const SchemaNestedBlock& nested : schema.blocks)
-    if (const Value* blocks = object.find(nested.name); blocks != nullptr && blocks->is_compound())
-      for (const Value& block : blocks->elements()) add(own_name(block));
-  return out;
-}
-
 // From the narrowest to the widest, as far as they are known: the name with its parent, the name, and the rule alone.
 // They ignore case, location and provider configuration.
 std::vector<std::string> loose_keys(const preflight::TypeRules& rules, const Value& object) {
@@ -129,16 +105,15 @@ class HandoverSearch {
     const Value after = takes ? change.after.without_deep_marks() : Value();
     if (rules.unique() != nullptr) return add_named(index, rules, before, after);
     if (rules.schema == nullptr || change.action == Action::Update) return;
-    const auto keys_of = [&](const Value& object) {
-      return object.is_compound() ? guessed_keys(change.address.resource.type, rules.schema->block, object)
-                                  : NameKeys();
+    const auto group_of = [&](const std::string& name) -> NameHandover& {
+      return possible_[fmt::format("{} {}", change.address.resource.type, name)];
     };
-    const NameKeys old_keys = keys_of(before);
-    const NameKeys new_keys = keys_of(after);
-    for (const std::string& key : old_keys)
-      if (!new_keys.contains(key)) possible_[key].releasers.push_back(index);
-    for (const std::string& key : new_keys)
-      if (!old_keys.contains(key)) possible_[key].takers.push_back(index);
+    const std::set<std::string> old_names = likely_names(rules.schema->block, before);
+    const std::set<std::string> new_names = likely_names(rules.schema->block, after);
+    for (const std::string& name : old_names)
+      if (!new_names.contains(name)) group_of(name).releasers.push_back(index);
+    for (const std::string& name : new_names)
+      if (!old_names.contains(name)) group_of(name).takers.push_back(index);
   }
 
   void add_named(size_t index, const preflight::TypeRules& rules, const Value& before, const Value& after) {
