@@ -1,25 +1,12 @@
 // The changes that could be applied now, but belong in a later round, with what is deferred.
 #pragma once
 
-#include <map>
-#include <string>
 #include <vector>
 
-#include "runtime/exec/core/run_context.h"
-#include "runtime/exec/plan/obstacle.h"
+#include "runtime/exec/plan/round.h"
 
 namespace pravo::runtime {
 
-struct Round {
-  Order& order;
-  provider::Registry& providers;
-  const Plan& plan;
-  const std::map<std::string, Obstacle>& obstacles;
-  bool is_preview = false;
-};
-
-// kNoNode if none is declared.
-NodeIndex block_of_object(const DependencyGraph& graph, const ResourceAddress& address);
 // Whether a replacement may prove unnecessary once its arguments are known.
 bool is_forced_by_unknowns(const InstanceChange& change);
 // Whether an error of a round may go away if its subject waits too.

@@ -62,7 +62,7 @@ void list_deferred_destroys(const PlanParts& with, const Coverage& coverage, Des
         list(*resource, where, *instance.current, "it is no longer declared, and will be {} in a later round");
       if (is_deferred || !waits_for_rounds) continue;
       if (instance.current && coverage.is_postponed(where))
-        list(*resource, where, *instance.current, "it will be {} once the deferred blocks are planned");
+        list(*resource, where, *instance.current, "it will be {} once its deferred dependents are planned");
       for (const auto& [key, object] : instance.deposed)
         if (!leaving.contains({where, key}))
           list(*resource, where, object, "its deposed object will be {} once its deferred dependents are planned");

@@ -1,45 +1,16 @@
 #include "runtime/exec/plan/orphans_in_use.h"
 
-#include <algorithm>
 #include <map>
-#include <set>
 
 #include "ir/diagnostics/runtime.h"
 #include "ir/diagnostics/staging.h"
 #include "ir/program/cue_addresses.h"
 #include "runtime/exec/core/dependency_scope.h"
+#include "runtime/exec/plan/dependents.h"
 
 namespace pravo::runtime {
 
 namespace {
-
-// The resources that objects depend on, by the names of dependency_scope.h.
-class Dependents {
- public:
-  void add(const InstanceAddress& address, const InstanceObject& object) {
-    if (!object.dependencies) return;
-    for (const Str& dependency : *object.dependencies) {
-      const auto [entry, added] = first_.try_emplace(scoped_dependency(*address.resource.module, dependency.view()));
-      if (!added) continue;
-      entry->second = address.to_string();
-      unvisited_.push_back(entry->first);
-    }
-  }
-
-  // The address of one dependent; empty if there is none.
-  std::string of(const ResourceAddress& resource) const {
-    auto found = first_.find(resource.to_string());
-    if (found == first_.end()) found = first_.find(in_any_instance(resource.static_text()));
-    return found == first_.end() ? std::string() : found->second;
-  }
-
-  // The names that have got their first dependent since the last call.
-  std::vector<std::string> take_new() { return std::exchange(unvisited_, {}); }
-
- private:
-  std::unordered_map<std::string, std::string> first_;
-  std::vector<std::string> unvisited_;
-};
 
 // Objects that are reported together, by resource and dependent.
 using Findings = std::map<std::pair<std::string, std::string>, std::vector<std::string>>;
@@ -73,32 +44,6 @@ void refuse_replacements_under_protected(const PlanParts& with, const Coverage& 
                           "neither helps if the keys of the protected block are ids of that dependency") +
               (with.has_paths ? ". The state records `prevent_destroy` until its removal has been applied" : ""));
   }
-}
-
-// A deferred block may be their successor, and may yet fail to plan or be declined. Only for a staged apply.
-std::vector<const Orphan*> orphans_with_deferred_successors(const PlanParts& with, const std::vector<Orphan>& proposed,
-                                                            const std::vector<const InstanceChange*>& replacements) {
-  if (with.plan.is_limited() || with.options.upstream != nullptr) return {};
-  std::set<std::string> types;
-  for (const DeferredChange& change : with.plan.deferrals.changes)
-    if (provider::Provider* provider = with.registry.unconfigured(change.provider);
-        change.action == "create" && provider != nullptr && provider->has_objects())
-      types.insert(change.type);
-  // An object of this round may take the name, so the destroy must not come later.
-  for (const InstanceChange& change : with.plan.changes)
-    if (change.action == Action::Create || is_replace(change.action)) types.erase(change.address.resource.type);
-  std::vector<const Orphan*> out;
-  for (const Orphan& orphan : proposed) {
-    const ResourceAddress& resource = orphan.address.resource;
-    if (!types.contains(resource.type) || orphan.forget || !orphan.deposed.empty() ||
-        (with.has_paths && !superseded_path(resource.name).empty()))
-      continue;
-    Dependents itself;
-    itself.add(orphan.address, *orphan.object);
-    const auto is_dependency = [&](const InstanceChange* one) { return !itself.of(one->address.resource).empty(); };
-    if (std::ranges::none_of(replacements, is_dependency)) out.push_back(&orphan);
-  }
-  return out;
 }
 
 }  // namespace
@@ -135,9 +80,6 @@ void remove_orphans_in_use(const PlanParts& with, Coverage& coverage, std::vecto
   }
   if (optional.empty() && replacements.empty()) return;
 
-  if (is_staged)
-    for (const Orphan* orphan : orphans_with_deferred_successors(with, proposed, replacements))
-      leaving.erase(orphan->object);
   Dependents dependents;
   for (const StateResource* resource : with.plan.prior.address_order()) {
     if (resource->address.mode != ResourceMode::Managed) continue;
@@ -162,7 +104,6 @@ void remove_orphans_in_use(const PlanParts& with, Coverage& coverage, std::vecto
   for (const Orphan& orphan : proposed) {
     if (leaving.contains(orphan.object)) continue;
     if (orphan.deposed.empty()) coverage.postpone(orphan.address);
-    if (is_staged && dependents.of(orphan.address.resource).empty()) continue;
     kept[{orphan.address.resource.static_text(), dependents.of(orphan.address.resource)}].push_back(
         orphan.address.to_string() + (orphan.deposed.empty() ? "" : " (deposed)"));
   }
@@ -178,7 +119,6 @@ void remove_orphans_in_use(const PlanParts& with, Coverage& coverage, std::vecto
       replaced[{change->address.resource.static_text(), dependent}].push_back(change->address.to_string());
   for (const auto& [key, objects] : replaced) {
     auto report = with.diags.emit({}, diag::ReplacedInUse, choices({}, objects), key.second);
-    if (is_staged) report.address(objects.front());
     if (!with.plan.is_limited())
       report.help(
           "until a later round it refers to a destroyed object, and an API may refuse that destroy; "

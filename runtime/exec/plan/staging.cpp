@@ -4,6 +4,7 @@
 
 #include <fmt/format.h>
 
+#include "runtime/exec/core/declared_block.h"
 #include "runtime/exec/core/selection.h"
 #include "runtime/exec/plan/companions.h"
 
@@ -21,9 +22,9 @@ bool Staging::add(const std::vector<Obstacle>& obstacles) {
   return obstacles_.size() > before;
 }
 
-bool Staging::add_companions(const Plan& plan, Diagnostics& diags) {
-  return !obstacles_.empty() && plan.mode == PlanMode::Normal &&
-         add(find_companions({order_, providers_, plan, obstacles_, options_.upstream != nullptr}, diags));
+bool Staging::add_companions(const Plan& plan, std::span<const NameHandover> handovers, Diagnostics& diags) {
+  return plan.mode == PlanMode::Normal &&
+         add(find_companions({order_, providers_, plan, obstacles_, handovers, options_.upstream != nullptr}, diags));
 }
 
 Deferrals Staging::deferrals() const {
@@ -69,7 +70,7 @@ void Staging::describe(Deferrals& deferrals) const {
       list(describe_block(n), {.why = fmt::format("it depends on `{}`, which is deferred", origin)});
   }
   for (const auto& [address, obstacle] : obstacles_) {
-    const NodeIndex n = obstacle.instance ? block_of_object(graph, obstacle.instance->resource) : kNoNode;
+    const NodeIndex n = obstacle.instance ? declared_block(graph, obstacle.instance->resource) : kNoNode;
     if (!obstacle.instance || part.has(n)) continue;
     DeferredChange change = n == kNoNode ? DeferredChange() : describe_block(n);
     change.address = address;

@@ -2,11 +2,13 @@
 #pragma once
 
 #include <map>
+#include <span>
 #include <string>
 #include <vector>
 
 #include "runtime/exec/core/run_context.h"
 #include "runtime/exec/plan/obstacle.h"
+#include "runtime/plan/name_handover.h"
 
 namespace pravo::runtime {
 
@@ -18,7 +20,7 @@ class Staging {
   // False if all of them are deferred already.
   bool add(const std::vector<Obstacle>& obstacles);
   // See companions.h. False if there is none.
-  bool add_companions(const Plan& plan, Diagnostics& diags);
+  bool add_companions(const Plan& plan, std::span<const NameHandover> handovers, Diagnostics& diags);
   Deferrals deferrals() const;
 
  private:

@@ -1,0 +1,154 @@
+#include "runtime/exec/plan/existing_objects.h"
+
+#include <map>
+#include <set>
+
+#include <fmt/format.h>
+
+#include "ir/diagnostics/staging.h"
+#include "runtime/exec/core/declared_block.h"
+#include "runtime/exec/core/deferred_part.h"
+#include "runtime/exec/plan/dependents.h"
+#include "runtime/exec/plan/required_changes.h"
+#include "runtime/plan/object_name.h"
+#include "runtime/plan/rules.h"
+
+namespace pravo::runtime {
+
+namespace {
+
+class ExistingObjects {
+ public:
+  ExistingObjects(const Round& round, Diagnostics& diags)
+      : round_(round),
+        graph_(round.order.graph),
+        plan_(round.plan),
+        diags_(diags),
+        required_(required_changes(round)) {}
+
+  std::vector<Obstacle> protect() {
+    note_deferred_objects();
+    postpone_removals();
+    std::set<size_t> takers;
+    for (const NameHandover& handover : round_.handovers) takers.insert(handover.takers.begin(), handover.takers.end());
+    for (size_t i = 0; i < plan_.changes.size(); ++i) {
+      const InstanceChange& change = plan_.changes[i];
+      if (const std::string user = change.action == Action::DeleteThenCreate ? users_.of(change.address.resource) : "";
+          !user.empty() && !required_[i])
+        defer(change, fmt::format("its replacement would destroy what `{}` uses", user));
+      else if (change.action == Action::Create || is_replace(change.action) || takers.contains(i))
+        guard_names(i);
+    }
+    return std::move(found_);
+  }
+
+ private:
+  // Null if its objects are nowhere but in the state, so that they have no names and nothing succeeds them.
+  const SchemaBlock* schema_of_remote(std::string_view provider_config, const std::string& type) const {
+    const std::optional<ProviderConfigAddress> config = ProviderConfigAddress::parse(provider_config);
+    provider::Provider* provider = config ? round_.providers.unconfigured(config->provider) : nullptr;
+    const auto* schema =
+        provider != nullptr && provider->has_objects() ? provider->schema().resources.find(type) : nullptr;
+    return schema == nullptr ? nullptr : &schema->block;
+  }
+
+  void defer(const InstanceChange& change, std::string why) {
+    if (const NodeIndex block = declared_block(graph_, change.address.resource); block != kNoNode)
+      found_.push_back({.resource = block, .why = std::move(why)});
+    else
+      found_.push_back({.instance = change.address, .why = std::move(why)});
+  }
+
+  void note_waiting(const InstanceAddress& address, const InstanceObject& object, std::string_view provider_config,
+                    bool is_removed) {
+    users_.add(address, object);
+    const SchemaBlock* schema = schema_of_remote(provider_config, address.resource.type);
+    if (schema == nullptr) return;
+    const std::string text = address.to_string();
+    if (is_removed && removed_.empty()) removed_ = text;
+    by_type_.emplace(address.resource.type, text);
+    if (const Result<Value> value = decode_object(object, *schema); value.ok())
+      for (const std::string& name : likely_names(*schema, value->without_deep_marks())) by_name_.emplace(name, text);
+  }
+
+  void note_deferred_objects() {
+    const DeferredPart part(round_.order, plan_.deferrals);
+    std::set<std::string_view> removed;
+    for (const DeferredChange& change : plan_.deferrals.changes)
+      if (change.action == "delete") removed.insert(change.address);
+    for (const StateResource* resource : plan_.prior.address_order()) {
+      if (resource->address.mode != ResourceMode::Managed) continue;
+      const NodeIndex block = declared_block(graph_, resource->address);
+      for (const StateInstance& instance : resource->instances) {
+        const InstanceAddress address{resource->address, instance.key};
+        const bool is_removed = !removed.empty() && removed.contains(address.to_string());
+        if (instance.current && (is_removed || part.has(block, address)))
+          note_waiting(address, *instance.current, resource->provider, is_removed);
+      }
+    }
+  }
+
+  // Nothing tells which deferred block succeeds a removed object, and that block may yet fail to plan or be declined.
+  void postpone_removals() {
+    for (size_t i = 0; i < plan_.changes.size(); ++i) {
+      const InstanceChange& change = plan_.changes[i];
+      if (required_[i] || change.action != Action::Delete || !change.deposed.empty() ||
+          schema_of_remote(change.provider, change.address.resource.type) == nullptr)
+        continue;
+      const bool is_declared = declared_block(graph_, change.address.resource) != kNoNode;
+      defer(change, fmt::format("{} only after the deferred blocks are planned, which may take its place",
+                                is_declared ? fmt::format("it destroys `{}`", change.address.to_string())
+                                            : "it is no longer declared, and will be destroyed"));
+      note_waiting(change.address, *prior_object(plan_, change), change.provider, true);
+    }
+  }
+
+  // The address of a waiting object that has one of its likely names, or else its type. Empty if there is none.
+  std::string namesake_of(const InstanceChange& change, const SchemaBlock& schema) const {
+    for (const std::string& name : likely_names(schema, change.after.without_deep_marks()))
+      if (const auto found = by_name_.find(name); found != by_name_.end()) return found->second;
+    const auto found = by_type_.find(change.address.resource.type);
+    return found == by_type_.end() ? std::string() : found->second;
+  }
+
+  // An object that takes the name of one that a later round destroys would be destroyed in its place.
+  void guard_names(size_t index) {
+    const InstanceChange& change = plan_.changes[index];
+    const SchemaBlock* schema =
+        by_type_.empty() ? nullptr : schema_of_remote(change.provider, change.address.resource.type);
+    if (schema == nullptr) return;
+    const std::string namesake = namesake_of(change, *schema);
+    if (required_[index]) {
+      if (change.action == Action::Create && !namesake.empty() &&
+          warned_.insert(change.address.resource.static_text()).second)
+        diags_.emit(graph_.info(declared_block(graph_, change.address.resource)).range, diag::CreatedBeforeDeferred,
+                    change.address.to_string(), namesake);
+    } else if (!namesake.empty()) {
+      defer(change, fmt::format("it may take the name of `{}`, which a later round may destroy", namesake));
+    } else if (!removed_.empty()) {
+      defer(change, fmt::format("it may take the place of `{}`, which a later round destroys", removed_));
+    }
+  }
+
+  const Round& round_;
+  const DependencyGraph& graph_;
+  const Plan& plan_;
+  Diagnostics& diags_;
+  const std::vector<bool> required_;
+  // Of the objects that wait for a later round.
+  Dependents users_;
+  std::map<std::string, std::string> by_type_;
+  std::map<std::string, std::string> by_name_;  // the keys hold marked values
+  std::string removed_;                         // one that is certain to be destroyed
+
+  std::set<std::string> warned_;
+  std::vector<Obstacle> found_;
+};
+
+}  // namespace
+
+std::vector<Obstacle> protect_existing_objects(const Round& round, Diagnostics& diags) {
+  return ExistingObjects(round, diags).protect();
+}
+
+}  // namespace pravo::runtime

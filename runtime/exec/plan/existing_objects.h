@@ -1,0 +1,13 @@
+// Keeps a round from harming the objects that exist, and that a later round may change or destroy.
+#pragma once
+
+#include <vector>
+
+#include "runtime/exec/plan/round.h"
+
+namespace pravo::runtime {
+
+// The removals, creates and replacements that wait for their sake. It warns of a create that should wait but cannot.
+std::vector<Obstacle> protect_existing_objects(const Round& round, Diagnostics& diags);
+
+}  // namespace pravo::runtime

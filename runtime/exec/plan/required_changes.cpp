@@ -1,0 +1,99 @@
+#include "runtime/exec/plan/required_changes.h"
+
+#include <algorithm>
+#include <map>
+
+#include "runtime/exec/core/declared_block.h"
+#include "runtime/exec/core/dependency_scope.h"
+
+namespace pravo::runtime {
+
+namespace {
+
+class RequiredChanges {
+ public:
+  explicit RequiredChanges(const Round& round)
+      : round_(round),
+        graph_(round.order.graph),
+        changes_(round.plan.changes),
+        required_(changes_.size()),
+        required_nodes_(graph_.size()) {
+    for (size_t i = 0; i < changes_.size(); ++i) {
+      const ResourceAddress& resource = changes_[i].address.resource;
+      const NodeIndex block = declared_block(graph_, resource);
+      // Deferring an object also defers the dependents of an address such as `g[*]` that it matches, of any type.
+      blocks_.push_back(block != kNoNode ? block : graph_.find_or_match(resource.static_text(), ""));
+      by_block_.emplace(blocks_.back(), i);
+      if (const InstanceObject* object = prior_object(round.plan, changes_[i]);
+          object != nullptr && object->dependencies)
+        for (const Str& dependency : *object->dependencies)
+          users_.emplace(scoped_dependency(*resource.module, dependency.view()), i);
+    }
+    for (const NameHandover& handover : round.handovers)
+      for (const size_t taker : handover.takers) handovers_.emplace(taker, &handover);
+  }
+
+  std::vector<bool> find() {
+    // A provider does not say which object it misses.
+    const bool misses_object = std::ranges::any_of(
+        round_.obstacles, [](const auto& entry) { return entry.second.reason == DeferralReason::AbsentPrerequisite; });
+    for (size_t i = 0; misses_object && i < changes_.size(); ++i)
+      if (blocks_[i] != kNoNode) add_change(i);
+    for (const auto& [address, obstacle] : round_.obstacles) add_node(obstacle.awaited);
+    while (!unvisited_.empty()) {
+      const size_t index = unvisited_.back();
+      unvisited_.pop_back();
+      visit(index);
+    }
+    return std::move(required_);
+  }
+
+ private:
+  void add_change(size_t index) {
+    if (required_[index]) return;
+    required_[index] = true;
+    unvisited_.push_back(index);
+  }
+
+  void add_node(NodeIndex node) {
+    for (std::vector<NodeIndex> todo{node}; !todo.empty();) {
+      const NodeIndex n = todo.back();
+      todo.pop_back();
+      if (n == kNoNode || required_nodes_[n]) continue;
+      required_nodes_[n] = true;
+      for (auto [at, end] = by_block_.equal_range(n); at != end; ++at) add_change(at->second);
+      todo.insert(todo.end(), graph_[n].needs.begin(), graph_[n].needs.end());
+      for (const NodeIndex need : graph_.trigger_needs(n)) todo.push_back(need);
+    }
+  }
+
+  void visit(size_t index) {
+    const InstanceChange& change = changes_[index];
+    add_node(blocks_[index]);
+    for (auto [at, end] = handovers_.equal_range(index); at != end; ++at)
+      for (const size_t releaser : at->second->releasers) add_change(releaser);
+    if (change.action != Action::Delete && change.action != Action::DeleteThenCreate) return;
+    const ResourceAddress& resource = change.address.resource;
+    for (const std::string& name : {resource.to_string(), in_any_instance(resource.static_text())}) {
+      for (auto [at, end] = users_.equal_range(name); at != end; ++at) add_change(at->second);
+      users_.erase(name);
+    }
+  }
+
+  const Round& round_;
+  const DependencyGraph& graph_;
+  const std::vector<InstanceChange>& changes_;
+  std::vector<NodeIndex> blocks_;  // by change
+  std::multimap<NodeIndex, size_t> by_block_;
+  std::multimap<std::string, size_t> users_;              // by the names of dependency_scope.h
+  std::multimap<size_t, const NameHandover*> handovers_;  // by taker
+  std::vector<bool> required_;
+  std::vector<bool> required_nodes_;
+  std::vector<size_t> unvisited_;
+};
+
+}  // namespace
+
+std::vector<bool> required_changes(const Round& round) { return RequiredChanges(round).find(); }
+
+}  // namespace pravo::runtime

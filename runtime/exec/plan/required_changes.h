@@ -1,0 +1,14 @@
+// The changes that a round cannot leave to a later one.
+#pragma once
+
+#include <vector>
+
+#include "runtime/exec/plan/round.h"
+
+namespace pravo::runtime {
+
+// By index in Plan::changes. They are what the deferred blocks wait for, what uses an object that those destroy, what
+// frees a name that they take, and the dependencies of all these. A block is required with all its changes.
+std::vector<bool> required_changes(const Round& round);
+
+}  // namespace pravo::runtime

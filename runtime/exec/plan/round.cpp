@@ -1,0 +1,19 @@
+#include "runtime/exec/plan/round.h"
+
+#include <algorithm>
+
+#include "runtime/exec/core/declared_block.h"
+
+namespace pravo::runtime {
+
+bool Round::awaits(NodeIndex resource) const {
+  return std::ranges::any_of(obstacles, [&](const auto& entry) {
+    const Obstacle& obstacle = entry.second;
+    const NodeIndex awaited = obstacle.instance && obstacle.awaited == kNoNode
+                                  ? declared_block(order.graph, obstacle.instance->resource)
+                                  : obstacle.awaited;
+    return order.graph.depends_on(awaited, resource);
+  });
+}
+
+}  // namespace pravo::runtime

@@ -1,0 +1,26 @@
+// A round of a staged apply, as one walk has planned it.
+#pragma once
+
+#include <map>
+#include <span>
+#include <string>
+
+#include "runtime/exec/core/run_context.h"
+#include "runtime/exec/plan/obstacle.h"
+#include "runtime/plan/name_handover.h"
+
+namespace pravo::runtime {
+
+struct Round {
+  Order& order;
+  provider::Registry& providers;
+  const Plan& plan;
+  const std::map<std::string, Obstacle>& obstacles;
+  std::span<const NameHandover> handovers;
+  bool is_preview = false;
+
+  // Whether a deferred block is known to wait for it.
+  bool awaits(NodeIndex resource) const;
+};
+
+}  // namespace pravo::runtime
