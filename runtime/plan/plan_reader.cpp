@@ -573,10 +573,12 @@ std::optional<Plan> read_plan(const std::string& path, Diagnostics& diags, const
 std::optional<std::string> read_stored_plan(const std::string& path, Diagnostics& diags) {
   FileError error;
   std::optional<std::string> text = read_file(path, error);
-  if (!text)
-    diags.emit({}, diag::PlanUnreadable,
-               error.code == 0 ? fmt::format("plan file `{}` does not exist", path) : error.what);
-  return text;
+  if (text) return text;
+  auto report = diags.emit({}, diag::PlanUnreadable,
+                           error.code == 0 ? fmt::format("plan file `{}` does not exist", path) : error.what);
+  if (path.ends_with("/..."))
+    report.help("only `plan` takes several roots; apply them one at a time, in the order of `pravoc affected`");
+  return std::nullopt;
 }
 
 std::optional<Plan> open_stored_plan(std::string stored, const std::string& path, Diagnostics& diags,

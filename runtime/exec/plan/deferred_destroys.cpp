@@ -44,7 +44,10 @@ void list_deferred_destroys(const PlanParts& with, const Coverage& coverage, Des
     const bool forgets = rules.is_kept(resource.address) || rules.skips_destroy(resource.address, object);
     const auto [entry, is_new] = listed.try_emplace(where.to_string(), describe_record(resource, where));
     entry->second.action = forgets ? "forget" : "delete";
-    if (is_new) entry->second.why = fmt::format(fmt::runtime(why), forgets ? "forgotten" : "destroyed");
+    if (is_new)
+      entry->second.why = fmt::format(fmt::runtime(why), forgets ? "forgotten" : "destroyed");
+    else if (entry->second.reason != DeferralReason::DeferredPrerequisite)
+      entry->second.notes.push_back(fmt::format(fmt::runtime(why), forgets ? "forgotten" : "destroyed"));
   };
   // With -target or -exclude, an object may wait for a dependent that no round plans.
   const bool waits_for_rounds = !with.plan.is_limited();

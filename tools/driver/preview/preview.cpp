@@ -157,7 +157,10 @@ class RootAttempt : public RunListener, public runtime::UpstreamRoots {
         if (link.writer != out_.directory) note(out_.reads, link.writer);
         return {};
       case Kind::NoWriter:
-        note(out_.unresolved, fmt::format("`{}` reads a state that no single selected root writes", reader));
+        note(out_.unresolved,
+             fmt::format(
+                 "`{}` reads a state that no single selected root writes; if it is of a root here, select that one too",
+                 reader));
         return {};
       case Kind::Cycle:
         note(out_.unresolved, fmt::format("`{}` reads `{}`, which depends on this root", reader, link.writer));
