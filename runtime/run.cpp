@@ -21,6 +21,7 @@
 #include "runtime/exec/apply/name_handovers.h"
 #include "runtime/exec/plan/companions.h"
 #include "runtime/exec/plan/ignored_refreshes.h"
+#include "runtime/exec/plan/pending_replacements.h"
 #include "runtime/exec/plan/plan_walk.h"
 #include "runtime/exec/plan/shared_secrets.h"
 #include "runtime/exec/plan/staging.h"
@@ -307,33 +308,6 @@ void refuse_idle_round(const Plan& plan, Diagnostics& diags) {
       .help("this round changes no object; apply what the deferred blocks wait for with `-target`");
 }
 
-void report_unmatched_replacements(const PlanOptions& options, const DependencyGraph& graph, Plan& plan,
-                                   Diagnostics& diags) {
-  for (const InstanceAddress& wanted : options.replace) {
-    if (std::ranges::binary_search(plan.changes, wanted, {}, &InstanceChange::address)) continue;
-    const NodeIndex declared = graph.find_or_match(wanted.resource.static_text(), "");
-    const auto deferred = std::ranges::find_if(plan.deferrals.changes, [&](const DeferredChange& one) {
-      return one.is_instance ? one.address == wanted.to_string()
-                             : declared != kNoNode && one.address == graph.address(declared);
-    });
-    if (deferred != plan.deferrals.changes.end()) {
-      deferred->notes.push_back(fmt::format("`-replace={}` has no effect until a round plans it", wanted.to_string()));
-      continue;
-    }
-    auto report = diags.emit({}, diag::ReplaceUnmatched, wanted.to_string());
-    std::vector<std::string> there;
-    const std::string resource = wanted.resource.static_text();
-    for (const InstanceChange& change : plan.changes)
-      if (change.address.resource.name == wanted.resource.name && change.address.resource.static_text() == resource)
-        there.push_back(change.address.to_string());
-    if (!there.empty())
-      report.help(fmt::format("available addresses: {}; specify one, quoted for the shell, or repeat `-replace`",
-                              choices(wanted.to_string(), std::move(there))));
-    else if (plan.is_limited() && !plan.is_invoke())
-      report.help("`-target` or `-exclude` may omit it from the plan; adjust them to include it");
-  }
-}
-
 }  // namespace
 
 PlanResult make_plan(const RunContext& context, provider::Registry& providers, const PlanOptions& options, State prior,
@@ -373,9 +347,9 @@ PlanResult make_plan(const RunContext& context, provider::Registry& providers, c
     found.emit({}, diag::Interrupted)
         .help("no plan was created; run the command again")
         .note({}, "planning does not change infrastructure");
-  plan.errored = found.has_errors();
   // Of a plan that was broken off nobody knows what else it would have held.
-  if (!plan.errored) report_unmatched_replacements(options, context.order->graph, plan, found);
+  if (!found.has_errors()) account_for_replacements(options, *context.order, plan, found);
+  plan.errored = found.has_errors();
   diags.append(std::move(found));
   result.ok = !plan.errored;
   return result;

@@ -39,8 +39,9 @@ struct Deferrals {
   // Addresses without keys. These blocks, and all that depends on them, are left out of the plan.
   std::vector<std::string> blocks;
   std::vector<std::string> modules;
-  std::vector<std::string> instances;  // with keys
-  std::vector<std::string> outputs;    // of the root; they keep their values
+  std::vector<std::string> instances;     // with keys
+  std::vector<std::string> outputs;       // of the root; they keep their values
+  std::vector<std::string> replacements;  // deferred instances that a later round must be told to replace
 
   bool empty() const { return blocks.empty() && modules.empty() && instances.empty(); }
 };

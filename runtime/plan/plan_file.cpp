@@ -191,6 +191,7 @@ void append_deferrals(std::string& out, const Deferrals& deferrals) {
   record.texts("modules", deferrals.modules);
   record.texts("instances", deferrals.instances);
   record.texts("outputs", deferrals.outputs);
+  record.texts("replacements", deferrals.replacements);
 }
 
 // The lowest that no reader misunderstands.

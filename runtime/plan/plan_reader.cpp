@@ -379,8 +379,11 @@ class PlanParser {
 
   void read_deferrals() {
     Deferrals& all = plan_.deferrals;
-    const std::map<std::string_view, std::vector<std::string>*> lists{
-        {"blocks", &all.blocks}, {"modules", &all.modules}, {"instances", &all.instances}, {"outputs", &all.outputs}};
+    const std::map<std::string_view, std::vector<std::string>*> lists{{"blocks", &all.blocks},
+                                                                      {"modules", &all.modules},
+                                                                      {"instances", &all.instances},
+                                                                      {"outputs", &all.outputs},
+                                                                      {"replacements", &all.replacements}};
     read_members(reader_, [&](std::string_view key) {
       if (const auto list = lists.find(key); list != lists.end())
         read_elements(reader_, [&] { list->second->push_back(read_text(reader_)); });

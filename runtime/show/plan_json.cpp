@@ -279,6 +279,10 @@ std::string plan_json(const Plan& plan, RegistrySchemas& schemas, const PlanSour
   write_changes(w, "resource_drift", plan.drift, {});
   write_changes(w, "resource_changes", plan.changes, plan.generated);
   write_deferred_changes(w, plan);
+  if (!plan.deferrals.replacements.empty()) {
+    w.key("deferred_replacements");
+    w.raw(json_list(plan.deferrals.replacements, json_text));
+  }
   write_output_changes(w, plan.outputs);
   write_invocations(w, plan.invocations);
   const StateOutputs outputs = prior_outputs(plan);

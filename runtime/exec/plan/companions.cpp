@@ -10,10 +10,10 @@
 #include "runtime/exec/core/declared_block.h"
 #include "runtime/exec/core/deferred_part.h"
 #include "runtime/exec/plan/existing_objects.h"
+#include "runtime/exec/plan/required_changes.h"
 #include "runtime/exec/plan/shared_secrets.h"
 #include "runtime/exec/plan/triggers.h"
 #include "runtime/plan/rules.h"
-#include "runtime/support/visible.h"
 
 namespace pravo::runtime {
 
@@ -28,13 +28,18 @@ class Companions {
         providers_(round.providers),
         plan_(round.plan),
         part_(round.order, round.plan.deferrals),
-        diags_(diags) {}
+        diags_(diags),
+        required_(required_changes(round)) {
+    for (size_t i = 0; i < required_.size(); ++i)
+      if (required_[i]) required_blocks_.insert(declared_block(graph_, plan_.changes[i].address.resource));
+  }
 
   std::vector<Obstacle> find() {
     // These only put changes in a safer order, and a preview should show all that it can.
     if (!round_.is_preview) {
       add_uncertain_replacements();
-      if (found_.empty()) found_ = protect_existing_objects(round_, diags_);
+      if (!found_.empty()) return std::move(found_);
+      found_ = protect_existing_objects(round_, required_, diags_);
     }
     if (!found_.empty() || diags_.has_errors()) return std::move(found_);
     add_recipients();
@@ -55,6 +60,8 @@ class Companions {
   const Plan& plan_;
   const DeferredPart part_;
   Diagnostics& diags_;
+  const std::vector<bool> required_;
+  std::set<NodeIndex> required_blocks_;
   std::vector<Obstacle> found_;
 };
 
@@ -106,26 +113,19 @@ void Companions::add_recipients() {
   }
 }
 
-// A later round would no longer see the change that replaces a deferred object.
+// Only within one round does a trigger outlast a failure or a kill.
 void Companions::add_triggers() {
-  std::map<NodeIndex, const InstanceChange*> changed;
+  std::set<NodeIndex> changed;
   for (const InstanceChange& change : plan_.changes)
     if (change.action == Action::Update || is_replace(change.action))
-      changed.emplace(declared_block(graph_, change.address.resource), &change);
+      changed.insert(declared_block(graph_, change.address.resource));
   for (const StateResource* resource : plan_.prior.address_order()) {
     const NodeIndex n = declared_block(graph_, resource->address);
     if (n == kNoNode || !part_.touches(n) || resource->instances.empty()) continue;
-    for (const uint32_t named : triggering_resources(order_.modules.body(graph_[n].module), graph_.info(n))) {
-      const NodeIndex trigger = graph_.resource(graph_[n].module, named);
-      const auto change = changed.find(trigger);
-      if (change == changed.end()) continue;
-      if (!round_.awaits(trigger))
+    for (const uint32_t named : triggering_resources(order_.modules.body(graph_[n].module), graph_.info(n)))
+      if (const NodeIndex trigger = graph_.resource(graph_[n].module, named);
+          changed.contains(trigger) && !required_blocks_.contains(trigger))
         add(trigger, fmt::format("its change may replace `{}`", graph_.address(n)));
-      else
-        diags_.emit(graph_.info(n).range, diag::TriggerDeferred, change->second->address.to_string(),
-                    resource->address.to_string(),
-                    shell_word(InstanceAddress{resource->address, resource->instances.front().key}.to_string()));
-    }
   }
 }
 

@@ -9,7 +9,6 @@
 #include "runtime/exec/core/declared_block.h"
 #include "runtime/exec/core/deferred_part.h"
 #include "runtime/exec/plan/dependents.h"
-#include "runtime/exec/plan/required_changes.h"
 #include "runtime/plan/object_name.h"
 #include "runtime/plan/rules.h"
 
@@ -19,12 +18,8 @@ namespace {
 
 class ExistingObjects {
  public:
-  ExistingObjects(const Round& round, Diagnostics& diags)
-      : round_(round),
-        graph_(round.order.graph),
-        plan_(round.plan),
-        diags_(diags),
-        required_(required_changes(round)) {}
+  ExistingObjects(const Round& round, const std::vector<bool>& required, Diagnostics& diags)
+      : round_(round), graph_(round.order.graph), plan_(round.plan), diags_(diags), required_(required) {}
 
   std::vector<Obstacle> protect() {
     note_deferred_objects();
@@ -134,7 +129,7 @@ class ExistingObjects {
   const DependencyGraph& graph_;
   const Plan& plan_;
   Diagnostics& diags_;
-  const std::vector<bool> required_;
+  const std::vector<bool>& required_;
   // Of the objects that wait for a later round.
   Dependents users_;
   std::map<std::string, std::string> by_type_;
@@ -147,8 +142,9 @@ class ExistingObjects {
 
 }  // namespace
 
-std::vector<Obstacle> protect_existing_objects(const Round& round, Diagnostics& diags) {
-  return ExistingObjects(round, diags).protect();
+std::vector<Obstacle> protect_existing_objects(const Round& round, const std::vector<bool>& required,
+                                               Diagnostics& diags) {
+  return ExistingObjects(round, required, diags).protect();
 }
 
 }  // namespace pravo::runtime

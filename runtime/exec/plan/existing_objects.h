@@ -8,6 +8,8 @@
 namespace pravo::runtime {
 
 // The removals, creates and replacements that wait for their sake. It warns of a create that should wait but cannot.
-std::vector<Obstacle> protect_existing_objects(const Round& round, Diagnostics& diags);
+// `required` is from required_changes().
+std::vector<Obstacle> protect_existing_objects(const Round& round, const std::vector<bool>& required,
+                                               Diagnostics& diags);
 
 }  // namespace pravo::runtime

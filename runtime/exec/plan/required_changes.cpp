@@ -5,6 +5,7 @@
 
 #include "runtime/exec/core/declared_block.h"
 #include "runtime/exec/core/dependency_scope.h"
+#include "runtime/exec/plan/triggers.h"
 
 namespace pravo::runtime {
 
@@ -24,6 +25,10 @@ class RequiredChanges {
       // Deferring an object also defers the dependents of an address such as `g[*]` that it matches, of any type.
       blocks_.push_back(block != kNoNode ? block : graph_.find_or_match(resource.static_text(), ""));
       by_block_.emplace(blocks_.back(), i);
+      if (changes_[i].reason == ActionReason::ReplaceByTriggers)
+        for (const uint32_t named :
+             triggering_resources(round.order.modules.body(graph_[block].module), graph_.info(block)))
+          by_block_.emplace(graph_.resource(graph_[block].module, named), i);
       if (const InstanceObject* object = prior_object(round.plan, changes_[i]);
           object != nullptr && object->dependencies)
         for (const Str& dependency : *object->dependencies)
@@ -83,8 +88,8 @@ class RequiredChanges {
   const Round& round_;
   const DependencyGraph& graph_;
   const std::vector<InstanceChange>& changes_;
-  std::vector<NodeIndex> blocks_;  // by change
-  std::multimap<NodeIndex, size_t> by_block_;
+  std::vector<NodeIndex> blocks_;                         // by change
+  std::multimap<NodeIndex, size_t> by_block_;             // its changes, and the replacements that it triggers
   std::multimap<std::string, size_t> users_;              // by the names of dependency_scope.h
   std::multimap<size_t, const NameHandover*> handovers_;  // by taker
   std::vector<bool> required_;

@@ -8,7 +8,7 @@
 namespace pravo::runtime {
 
 // By index in Plan::changes. They are what the deferred blocks wait for, what uses an object that those destroy, what
-// frees a name that they take, and the dependencies of all these. A block is required with all its changes.
+// they trigger, what frees a name that they take, and the dependencies of all these. A block is required as a whole.
 std::vector<bool> required_changes(const Round& round);
 
 }  // namespace pravo::runtime

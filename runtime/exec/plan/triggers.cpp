@@ -4,6 +4,7 @@
 #include "ir/diagnostics/load.h"
 #include "ir/diagnostics/lower.h"
 #include "ir/diagnostics/runtime.h"
+#include "ir/program/language_traits.h"
 #include "ir/program/walk.h"
 
 namespace pravo::runtime {
@@ -78,6 +79,16 @@ InstId switch_of_trigger(const ModuleBody& body, InstId use) {
   const InstId at = subject_of_trigger(body, use);
   const InstId expand = body.inst(at).kind == OpKind::At ? body.inst(body.operand(at, 0)).domain : InstId();
   return is_enabled_switch(body, expand) ? expand : InstId();
+}
+
+// A literal, or `count.index` or `each.key` of the instance with `key`. Nothing for any other index.
+std::optional<InstanceKey> index_for_record(const ModuleBody& body, InstId index, const InstanceKey& key) {
+  if (body.inst(index).kind == OpKind::Key && !key.is_none()) return key;
+  if (body.inst(index).kind != OpKind::Const) return std::nullopt;
+  const Value& literal = body.constant(index);
+  if (literal.kind() == ValueKind::String) return InstanceKey::named(literal.as_str());
+  const auto number = literal.kind() == ValueKind::Number ? literal.as_number().to_int64() : std::nullopt;
+  return number && *number >= 0 ? std::optional(InstanceKey::at(static_cast<uint64_t>(*number))) : std::nullopt;
 }
 
 // Whether a configuration reads the marked `output` of a `terraform_data`, outside of `sensitive()`.
@@ -237,13 +248,49 @@ Step<bool> Triggers::trigger_changes(ModuleInstance& module, uint32_t row, InstI
   return false;
 }
 
+std::optional<uint32_t> triggering_resource(const ModuleBody& body, InstId use) {
+  InstId at = use;
+  while (body.inst(at).kind != OpKind::Resource && body.inst(at).operand_count > 0) at = body.operand(at, 0);
+  return body.inst(at).kind == OpKind::Resource ? std::optional(body.inst(at).payload) : std::nullopt;
+}
+
 std::vector<uint32_t> triggering_resources(const ModuleBody& body, const ResourceInfo& info) {
   std::vector<uint32_t> out;
-  for (InstId at : info.replace_triggered_by) {
-    while (body.inst(at).kind != OpKind::Resource && body.inst(at).operand_count > 0) at = body.operand(at, 0);
-    if (body.inst(at).kind == OpKind::Resource) out.push_back(body.inst(at).payload);
-  }
+  for (const InstId use : info.replace_triggered_by)
+    if (const std::optional<uint32_t> resource = triggering_resource(body, use)) out.push_back(*resource);
   return out;
+}
+
+std::optional<bool> fires_for_record(const Program& program, const ModuleBody& body, InstId use, const InstanceKey& key,
+                                     const InstanceChange& change) {
+  const bool as_terraform = !traits_of(program).path_addresses;
+  // An update that only changes marks triggers nothing.
+  if (change.action == Action::Update &&
+      change.before.without_deep_marks().equals_raw(change.after.without_deep_marks()))
+    return false;
+  Path path;
+  for (InstId at = body.operand(use, 0); body.inst(at).kind != OpKind::Resource; at = body.operand(at, 0)) {
+    const Inst& inst = body.inst(at);
+    if (inst.kind == OpKind::Attr)
+      path.insert(path.begin(), PathStep::attribute(Str(program.text(NameId(inst.payload)))));
+    if (inst.kind == OpKind::Attr || inst.kind == OpKind::Collect) continue;
+    if (inst.kind != OpKind::At && inst.kind != OpKind::Index) return std::nullopt;
+    const bool selects = inst.kind == OpKind::At || body.inst(body.operand(at, 0)).kind == OpKind::Collect;
+    if (selects && switch_of_trigger(body, use).valid()) continue;
+    const std::optional<InstanceKey> index = index_for_record(body, body.operand(at, 1), key);
+    if (!index || (selects && (!as_terraform || index->kind != change.address.key.kind))) return std::nullopt;
+    if (selects && *index != change.address.key) return false;
+    if (!selects)
+      path.insert(path.begin(),
+                  index->kind == InstanceKey::Kind::Number ? PathStep::at(index->number) : PathStep::key(index->text));
+  }
+  if (path.empty()) return true;
+  const std::optional<Value> before = watched_part(change.before, path, as_terraform);
+  const std::optional<Value> after = watched_part(change.after, path, as_terraform);
+  if (before && after ? before->equals_raw(*after) : !before && !after) return false;
+  if (as_terraform && (is_spelt_for_other_type(change.before, path) || is_spelt_for_other_type(change.after, path)))
+    return std::nullopt;
+  return true;
 }
 
 }  // namespace pravo::runtime

@@ -7,6 +7,11 @@ namespace pravo::runtime {
 
 // The resources that `replace_triggered_by` names, as indexes in their module.
 std::vector<uint32_t> triggering_resources(const ModuleBody& body, const ResourceInfo& info);
+std::optional<uint32_t> triggering_resource(const ModuleBody& body, InstId use);
+// Whether an update or replacement of that resource fires the trigger of a recorded instance, which is not evaluated.
+// Nothing if only an evaluation can tell.
+std::optional<bool> fires_for_record(const Program& program, const ModuleBody& body, InstId use, const InstanceKey& key,
+                                     const InstanceChange& change);
 
 class Triggers {
  public:

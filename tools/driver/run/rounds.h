@@ -32,5 +32,7 @@ class Rounds {
 };
 
 std::vector<std::string> deferred_addresses(const runtime::Plan& plan);
+std::vector<InstanceAddress> deferred_replacements(const runtime::Plan& plan);
+void warn_of_pending_replacements(const std::vector<InstanceAddress>& pending, Diagnostics& diags);
 
 }  // namespace pravo::driver

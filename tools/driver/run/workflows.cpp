@@ -167,6 +167,8 @@ runtime::ApplyResult apply_round(Run& run, const RunRequest& request, const runt
 
 bool apply_and_report(Run& run, const RunRequest& request, const runtime::Plan& plan) {
   const runtime::ApplyResult result = apply_round(run, request, plan);
+  warn_of_pending_replacements(deferred_replacements(plan), run.diags);
+  run.report();
   run.host().listener.applied(result, request.is_destroy_command);
   return result.ok && !result.interrupted;
 }
@@ -247,6 +249,10 @@ bool apply_changes(const RunRequest& request, const RunHost& host) {
       host.listener.approved(*plan);
       rounds.add(*plan, apply_round(run, request, *plan));
     } while (total.ok && !total.interrupted && total.is_incomplete);
+    if (request.allow_deferral) {
+      warn_of_pending_replacements(rounds.options().replace, run.diags);
+      run.report();
+    }
     host.listener.applied(total, request.is_destroy_command);
     return total.ok && !total.interrupted && !total.is_incomplete;
   });

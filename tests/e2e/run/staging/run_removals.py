@@ -51,13 +51,19 @@ class Removals(StagedCase):
         self.converges()
 
     def test_the_users_of_a_needed_replacement_go_before_it(self):
-        text = (data("net") + file("late", "late", "count = length(terraform_data.net.id) > 0 ? 1 : 0")
-                + file("user", "${terraform_data.net.id}"))
-        self.start(text + file("old", "old", "depends_on = [terraform_data.net]"))
+        text = (file("net", "net") + file("late", "late", "count = length(local_file.net.id) > 0 ? 1 : 0")
+                + file("user", "${local_file.net.id}"))
+        self.start(text + file("old", "old", "depends_on = [local_file.net]"))
         self.write(text)
-        text = self.converges("-replace=terraform_data.net")
+        text = self.converges("-replace=local_file.net")
         for user in ("user", "old"):
             self.assertLess(text.index(f"{user}: Destruction complete"), text.index("net: Destroying..."))
+
+    def test_a_triggered_replacement_stays_with_its_trigger(self):
+        watching = file("t", "t", block("lifecycle", "replace_triggered_by = [terraform_data.a]"))
+        self.start(SEED + watching + file("old", "old"))
+        self.write(SEED.replace("x", "y") + watching + data("b", LATE))
+        self.assertEqual(self.changes(self.staged_plan()), {"terraform_data.a": "update", "local_file.t": "delete/create"})
 
     def test_a_removal_that_a_deferred_block_waits_for(self):
         text = (file("f", "f-${count.index}", "count = %d")

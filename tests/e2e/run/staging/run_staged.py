@@ -12,6 +12,7 @@ FIRST = block("lifecycle", "create_before_destroy = true")
 KEYS = block('variable "keys"', "type = list(string)", 'default = ["x", "y"]') + data("a", "input = var.keys")
 EACH = data("b", "for_each = toset(terraform_data.a.output)")
 OTHER_KEYS = {"TF_VAR_keys": '["y", "z"]'}
+ONE_KEY = {"TF_VAR_keys": '["y"]'}
 
 
 def by_id(source, name="b", *lines):
@@ -88,7 +89,8 @@ class Rounds(StagedCase):
             self.assertEqual(self.instances("c"), kept)
 
     def test_a_dependent_is_destroyed_before_its_dependency(self):
-        self.write(data("a") + by_id("a") + data("c", "triggers_replace = terraform_data.a.id"))
+        script = block('provisioner "local-exec"', "when = destroy", 'command = "true"')
+        self.write(data("a", script) + by_id("a") + data("c", "triggers_replace = terraform_data.a.id", script))
         self.converges()
         text = self.converges("-replace=terraform_data.a")
         self.assertLess(text.index("c: Destruction complete"), text.index("a: Destroying..."))
@@ -243,6 +245,21 @@ class Rounds(StagedCase):
         self.staged_plan()
         self.pravoc("apply", "plan")
 
+    def test_a_changed_input_of_a_saved_plan_is_reported(self):
+        self.write(KEYS + EACH)
+        self.staged_plan()
+        self.assertIn("variable-ignored", self.pravoc("apply", "plan", **OTHER_KEYS).stderr)
+
+
+class Replacements(StagedCase):
+    """Of deferred objects, by `-replace` and by triggers."""
+
+    def watching(self, trigger, *lines):
+        source = data("t", 'for_each = { x = 0, y = length(var.keys) }', "input = { n = each.value, same = 0 }")
+        self.write(KEYS + source + data("b", 'for_each = toset(terraform_data.t["y"].output.n > 0 ? ["x", "y"] : [])',
+                                        block("lifecycle", f"replace_triggered_by = [{trigger}]", *lines)))
+        self.converges()
+
     def test_replace_waits_for_its_round(self):
         self.write(KEYS + EACH)
         self.converges()
@@ -255,16 +272,42 @@ class Rounds(StagedCase):
         self.converges()
         self.assertIn("2 added, 2 changed, 2 destroyed", self.converges(**OTHER_KEYS))
 
-    def test_a_trigger_that_cannot_wait_is_reported(self):
-        self.write(KEYS + data("b", "for_each = toset(terraform_data.a.output)",
-                               block("lifecycle", "replace_triggered_by = [terraform_data.a]")))
-        self.converges()
-        self.assertIn("trigger-deferred", self.pravoc("plan", STAGED, **OTHER_KEYS).stderr)
+    def test_a_trigger_that_cannot_wait_is_carried_over(self):
+        for trigger, keys in (("terraform_data.t", "xy"), ("terraform_data.t[each.key]", "y"),
+                              ('terraform_data.t["y"].input.n', "xy"), ('terraform_data.t["x"]', ""),
+                              ("terraform_data.t[each.key].input.same", ""), ("terraform_data.t[each.key].output", "y")):
+            with self.subTest(trigger):
+                self.fresh_directory()
+                self.watching(trigger)
+                self.assertEqual(self.staged_plan(**ONE_KEY).get("deferred_replacements", []),
+                                 [f'terraform_data.b["{key}"]' for key in keys])
+                self.assertIn(f"{len(keys)} added, 2 changed, {len(keys)} destroyed", self.converges(**ONE_KEY))
 
-    def test_a_changed_input_of_a_saved_plan_is_reported(self):
-        self.write(KEYS + EACH)
+    def test_a_trigger_with_a_computed_index_is_reported(self):
+        self.watching('terraform_data.t[lower(each.key)]')
+        self.assertIn("trigger-deferred", self.pravoc("plan", STAGED, **ONE_KEY).stderr)
+        both = [f'-replace=terraform_data.b["{key}"]' for key in "xy"]
+        self.assertNotIn("trigger-deferred", self.pravoc("plan", STAGED, *both, **ONE_KEY).stderr)
+
+    def test_a_trigger_of_a_protected_object(self):
+        self.watching("terraform_data.t", "prevent_destroy = true")
+        self.refused("deferral-refused", "apply", "-auto-approve", STAGED, **ONE_KEY)
+
+    def test_an_apply_that_ends_early_names_what_is_pending(self):
+        advice = """-replace='terraform_data.b["y"]'"""
+        self.watching("terraform_data.t[each.key]")
+        self.assertIn(advice, self.pravoc("apply", STAGED, stdin="yes\nno\n", code=1, **ONE_KEY).stderr)
         self.staged_plan()
-        self.assertIn("variable-ignored", self.pravoc("apply", "plan", **OTHER_KEYS).stderr)
+        self.assertIn(advice, self.pravoc("apply", "plan").stderr)
+        self.assertNotIn("replacement-deferred", self.apply(STAGED, **ONE_KEY).stderr)
+
+    def test_a_trigger_in_a_specification(self):
+        text = KeysFromResources.HEAD + """a: _data & {input: {key: "x", n: %d}}
+g: (a.output.key): _data & {$lifecycle: replace_triggered_by: [a]}
+"""
+        for n, summary in ((1, "4 added"), (2, "1 added, 1 changed, 1 destroyed")):
+            self.write("main.cue", text % n)
+            self.assertIn(summary, self.converges())
 
 
 class KeysFromResources(StagedCase):
