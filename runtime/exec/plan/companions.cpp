@@ -73,14 +73,15 @@ void Companions::add_uncertain_replacements() {
   for (const InstanceChange& change : plan_.changes) {
     const NodeIndex n = declared_block(graph_, change.address.resource);
     if (n == kNoNode || change.action == Action::NoOp || change.action == Action::Read) continue;
-    if (change.action == Action::DeleteThenCreate) destroyed_first.insert(n);
+    if (change.action == Action::DeleteThenCreate && round_.has_effects(n)) destroyed_first.insert(n);
     if (is_replace(change.action) && is_forced_by_unknowns(change)) uncertain.insert(n);
     if (!change.after.is_null()) changed.insert(n);
   }
   for (const NodeIndex n : uncertain) {
     const auto is_dependency = [&](NodeIndex other) { return other != n && graph_.depends_on(n, other); };
-    // A dependent has to be destroyed before its dependency is.
-    if (std::ranges::none_of(destroyed_first, is_dependency) && std::ranges::any_of(changed, is_dependency))
+    // An API or a provisioner may need the dependent destroyed before its dependency is.
+    const bool goes_first = round_.has_effects(n) && std::ranges::any_of(destroyed_first, is_dependency);
+    if (!goes_first && std::ranges::any_of(changed, is_dependency))
       add(n, "a value that is known only after apply decides whether it is replaced");
   }
 }

@@ -77,7 +77,9 @@ class RequiredChanges {
     add_node(blocks_[index]);
     for (auto [at, end] = handovers_.equal_range(index); at != end; ++at)
       for (const size_t releaser : at->second->releasers) add_change(releaser);
-    if (change.action != Action::Delete && change.action != Action::DeleteThenCreate) return;
+    if (change.action != Action::Delete &&
+        !(change.action == Action::DeleteThenCreate && round_.has_effects(blocks_[index])))
+      return;
     const ResourceAddress& resource = change.address.resource;
     for (const std::string& name : {resource.to_string(), in_any_instance(resource.static_text())}) {
       for (auto [at, end] = users_.equal_range(name); at != end; ++at) add_change(at->second);

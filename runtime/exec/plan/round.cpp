@@ -16,4 +16,10 @@ bool Round::awaits(NodeIndex resource) const {
   });
 }
 
+bool Round::has_effects(NodeIndex resource) const {
+  const ResourceInfo& info = order.graph.info(resource);
+  const provider::Provider* provider = providers.unconfigured(info.provider_address);
+  return provider == nullptr || provider->has_objects() || !info.provisioners.empty();
+}
+
 }  // namespace pravo::runtime

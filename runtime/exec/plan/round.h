@@ -21,6 +21,8 @@ struct Round {
 
   // Whether a deferred block is known to wait for it.
   bool awaits(NodeIndex resource) const;
+  // Whether creating or destroying an object of the block touches more than the state.
+  bool has_effects(NodeIndex resource) const;
 };
 
 }  // namespace pravo::runtime

@@ -45,18 +45,9 @@ class Graph:
         elif edit == "remove" and len(self.blocks) > 2 and all(b["keys"] != number for b in self.blocks.values()):
             del self.blocks[number]
         elif edit == "version":
-            self.replace(number)
+            self.blocks[number]["version"] += 1
         else:
             self.blocks[number]["size"] += 1
-
-    def replace(self, number):
-        """Also replaces what its unknown output could replace: a round destroys that first, and `-target` does not."""
-        reached = {number}
-        for n, b in self.blocks.items():
-            if b["uses"] in reached or b["keys"] in reached:
-                reached.add(n)
-            if n == number or (n in reached and b["watches"]):
-                b["version"] += 1
 
     def target(self, number):
         return f"module.b{number}" if self.is_module(number) else f"terraform_data.b{number}"

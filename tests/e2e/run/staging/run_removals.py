@@ -59,6 +59,11 @@ class Removals(StagedCase):
         for user in ("user", "old"):
             self.assertLess(text.index(f"{user}: Destruction complete"), text.index("net: Destroying..."))
 
+    def test_a_removal_outlives_a_dependency_that_no_api_knows(self):
+        self.start(SEED + file("old", "old", "depends_on = [terraform_data.a]"))
+        self.write(SEED + file("new", "new", LATE))
+        self.assertEqual(self.changes(self.staged_plan("-replace=terraform_data.a")), {"terraform_data.a": "delete/create"})
+
     def test_a_triggered_replacement_stays_with_its_trigger(self):
         watching = file("t", "t", block("lifecycle", "replace_triggered_by = [terraform_data.a]"))
         self.start(SEED + watching + file("old", "old"))

@@ -95,6 +95,11 @@ class Rounds(StagedCase):
         text = self.converges("-replace=terraform_data.a")
         self.assertLess(text.index("c: Destruction complete"), text.index("a: Destroying..."))
 
+    def test_a_dependent_that_no_api_knows_may_outlive_its_dependency(self):
+        self.write(data("a", "input = 1") + by_id("a") + data("c", "triggers_replace = terraform_data.a.output"))
+        self.converges()
+        self.assertIn("1 added, 0 changed, 1 destroyed", self.converges("-replace=terraform_data.a"))
+
     def test_a_replacement_waits_for_deferred_users_that_do_not_need_it(self):
         self.write(KEYS + data("net", "triggers_replace = var.keys") + data(
             "sub", "count = length(terraform_data.a.output) - 1", "triggers_replace = terraform_data.net.id"))
