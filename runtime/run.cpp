@@ -288,7 +288,7 @@ bool walk_in_stages(const RunContext& context, provider::Registry& providers, co
         is_finished && options.allows_deferral && found.error_count() == obstacles.errors.size() + conflicts;
     if (may_defer && !obstacles.errors.empty() && staging.add(obstacles.all)) continue;
     if (may_defer && obstacles.errors.empty() && !plan.deferrals.empty() &&
-        staging.add_companions(plan, find_name_handovers(plan, context, providers), found))
+        staging.add_companions(plan, find_name_handovers(plan, context, providers), obstacles.volatile_blocks, found))
       continue;
     diags.append(with_deferral_advice(found, obstacles, options));
     // The records of all deferred blocks have been refreshed.

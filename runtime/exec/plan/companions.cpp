@@ -40,6 +40,7 @@ class Companions {
       add_uncertain_replacements();
       if (!found_.empty()) return std::move(found_);
       found_ = protect_existing_objects(round_, required_, diags_);
+      add_volatile_blocks();
     }
     if (!found_.empty() || diags_.has_errors()) return std::move(found_);
     add_recipients();
@@ -51,6 +52,7 @@ class Companions {
   void add(NodeIndex resource, std::string why) { found_.push_back({.resource = resource, .why = std::move(why)}); }
   void add_uncertain_replacements();
   void add_recipients();
+  void add_volatile_blocks();
   void add_triggers();
 
   const Round& round_;
@@ -112,6 +114,13 @@ void Companions::add_recipients() {
             .help("each round generates another value; store it once, and read it back with an ephemeral resource");
     }
   }
+}
+
+// It would change again in the next round, and its provisioners would run twice.
+void Companions::add_volatile_blocks() {
+  for (const NodeIndex n : round_.volatile_blocks)
+    if (!required_blocks_.contains(n))
+      add(n, "its arguments differ in every plan, so it is applied once, in the last round");
 }
 
 // Only within one round does a trigger outlast a failure or a kill.

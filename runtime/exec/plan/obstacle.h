@@ -28,6 +28,9 @@ struct FoundObstacles {
   // Indexes of the walk's diagnostics.
   std::set<size_t> errors;    // that a later round may not have
   std::set<size_t> hopeless;  // of unknown values that no planned change makes known
+
+  // Of a round that defers something: the blocks with a new object whose arguments differ in every plan.
+  std::set<NodeIndex> volatile_blocks;
 };
 
 }  // namespace pravo::runtime

@@ -5,10 +5,15 @@
 #include <fmt/format.h>
 
 #include "ir/diagnostics/runtime.h"
+#include "ir/functions/functions.h"
 #include "ir/program/walk.h"
+#include "runtime/exec/core/declared_block.h"
 #include "runtime/exec/plan/value_causes.h"
+#include "runtime/plan/rules.h"
 
 namespace pravo::runtime {
+
+constexpr size_t kMostTracedValues = 5000;
 
 NodeIndex Obstacles::target_of(const ModuleInstance& module, const ImportTarget& target) const {
   if (!with_.has_paths) return with_.graph.find(passes::without_keys(in_scope(module.path->text(), target.to)));
@@ -141,19 +146,39 @@ bool Obstacles::awaits_change(const Obstacle& obstacle) const {
 }
 
 std::vector<std::string> Obstacles::path_to(ValueRef unknown) const {
-  constexpr size_t kMostValues = 5000;
   if (unknown.module == nullptr || !unknown.inst.valid()) return {};
   const ChangedValue value{ChangedValue::Kind::Unknown,
                            {{unknown, {}, Value(), Value::unknown()}},
                            "",
                            unknown.module->body().range(unknown.inst)};
   std::vector<std::string> path;
-  for (const TraceStep& step : find_value_cause(with_, value, kMostValues).steps)
+  for (const TraceStep& step : find_value_cause(with_, value, kMostTracedValues).steps)
     // The calls in the IR of a specification are not those of its source.
     if (!with_.has_paths || path.empty())
       path.push_back(step.range.valid() && with_.context.locate ? with_.context.locate(step.range) + ": " + step.message
                                                                 : step.message);
   return path;
+}
+
+std::set<NodeIndex> Obstacles::find_volatile_blocks() const {
+  std::set<NodeIndex> out;
+  std::set<NodeIndex> seen;
+  for (const InstanceChange& change : with_.plan.changes) {
+    if (change.action != Action::Create && !is_replace(change.action)) continue;
+    const NodeIndex block = declared_block(with_.graph, change.address.resource);
+    if (!seen.insert(block).second) continue;
+    const ValueRef instance = find_in_walk(with_.interpreter, with_.graph, change.address).instance;
+    if (instance.module == nullptr) continue;
+    const ValueRef config = config_of_instance(*instance.module, with_.graph[block].resource, instance.row);
+    ValueTracer(with_.interpreter, kMostTracedValues).trace(config, {}, [&](const ValueTracer::Step& source) {
+      const Inst& inst = source.value.instruction();
+      const std::optional<FunctionId> function =
+          inst.kind == OpKind::Call ? find_function(with_.context.program.text(NameId(inst.payload))) : std::nullopt;
+      const Purity purity = function ? function_info(*function).purity : Purity::Pure;
+      if (purity == Purity::Clock || purity == Purity::PlanClock || purity == Purity::Random) out.insert(block);
+    });
+  }
+  return out;
 }
 
 FoundObstacles Obstacles::finish() {
@@ -162,6 +187,7 @@ FoundObstacles Obstacles::finish() {
     if (diagnostics[i].kind == diag::ProviderError.kind && diagnostics[i].severity == Severity::Error)
       add_provider_error(diagnostics[i]);
   FoundObstacles out;
+  if (!with_.plan.deferrals.empty() && !with_.diags.has_errors()) out.volatile_blocks = find_volatile_blocks();
   std::set<ErrorKey> deferrable;
   std::set<ErrorKey> hopeless;
   std::set<std::pair<NodeIndex, uint32_t>> blocks;

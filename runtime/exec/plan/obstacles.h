@@ -49,6 +49,7 @@ class Obstacles {
   void add_users_of(ConfigIndex config, const Diagnostic& error);
   bool awaits_change(const Obstacle& obstacle) const;
   std::vector<std::string> path_to(ValueRef unknown) const;
+  std::set<NodeIndex> find_volatile_blocks() const;
 
   const PlanParts& with_;
   const PendingChanges& pending_;

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <map>
+#include <set>
 #include <span>
 #include <string>
 
@@ -17,6 +18,7 @@ struct Round {
   const Plan& plan;
   const std::map<std::string, Obstacle>& obstacles;
   std::span<const NameHandover> handovers;
+  const std::set<NodeIndex>& volatile_blocks;  // as in FoundObstacles
   bool is_preview = false;
 
   // Whether a deferred block is known to wait for it.

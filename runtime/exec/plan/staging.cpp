@@ -22,9 +22,11 @@ bool Staging::add(const std::vector<Obstacle>& obstacles) {
   return obstacles_.size() > before;
 }
 
-bool Staging::add_companions(const Plan& plan, std::span<const NameHandover> handovers, Diagnostics& diags) {
+bool Staging::add_companions(const Plan& plan, std::span<const NameHandover> handovers,
+                             const std::set<NodeIndex>& volatile_blocks, Diagnostics& diags) {
   return plan.mode == PlanMode::Normal &&
-         add(find_companions({order_, providers_, plan, obstacles_, handovers, options_.upstream != nullptr}, diags));
+         add(find_companions(
+             {order_, providers_, plan, obstacles_, handovers, volatile_blocks, options_.upstream != nullptr}, diags));
 }
 
 Deferrals Staging::deferrals() const {

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <map>
+#include <set>
 #include <span>
 #include <string>
 #include <vector>
@@ -20,7 +21,8 @@ class Staging {
   // False if all of them are deferred already.
   bool add(const std::vector<Obstacle>& obstacles);
   // See companions.h. False if there is none.
-  bool add_companions(const Plan& plan, std::span<const NameHandover> handovers, Diagnostics& diags);
+  bool add_companions(const Plan& plan, std::span<const NameHandover> handovers,
+                      const std::set<NodeIndex>& volatile_blocks, Diagnostics& diags);
   Deferrals deferrals() const;
 
  private:

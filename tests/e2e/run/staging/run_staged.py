@@ -100,6 +100,17 @@ class Rounds(StagedCase):
         self.converges()
         self.assertIn("1 added, 0 changed, 1 destroyed", self.converges("-replace=terraform_data.a"))
 
+    def test_what_changes_in_every_plan_is_applied_once(self):
+        script = block('provisioner "local-exec"', 'command = "echo ran >> log"')
+        for stamp in ("timestamp()", "plantimestamp()", "uuid()"):
+            self.fresh_directory()
+            self.write(KEYS + EACH + f"locals {{ now = {stamp} }}\n"
+                       + data("always", "triggers_replace = [terraform_data.a.output, local.now]", script))
+            self.assertEqual(self.changes(self.staged_plan()), {"terraform_data.a": "create"})
+            self.apply(STAGED)
+            self.apply(STAGED, **OTHER_KEYS)
+            self.assertEqual(self.read("log"), "ran\n" * 2)
+
     def test_a_replacement_waits_for_deferred_users_that_do_not_need_it(self):
         self.write(KEYS + data("net", "triggers_replace = var.keys") + data(
             "sub", "count = length(terraform_data.a.output) - 1", "triggers_replace = terraform_data.net.id"))
