@@ -38,7 +38,7 @@ class ExistingObjects {
   }
 
  private:
-  // Null if its objects are nowhere but in the state, so that they have no names and nothing succeeds them.
+  // Null if its objects are nowhere but in the state, so that they have no names.
   const SchemaBlock* schema_of_remote(std::string_view provider_config, const std::string& type) const {
     const std::optional<ProviderConfigAddress> config = ProviderConfigAddress::parse(provider_config);
     provider::Provider* provider = config ? round_.providers.unconfigured(config->provider) : nullptr;
@@ -87,10 +87,11 @@ class ExistingObjects {
   void postpone_removals() {
     for (size_t i = 0; i < plan_.changes.size(); ++i) {
       const InstanceChange& change = plan_.changes[i];
-      if (required_[i] || change.action != Action::Delete || !change.deposed.empty() ||
-          schema_of_remote(change.provider, change.address.resource.type) == nullptr)
-        continue;
-      const bool is_declared = declared_block(graph_, change.address.resource) != kNoNode;
+      if (required_[i] || change.action != Action::Delete || !change.deposed.empty()) continue;
+      const NodeIndex block = declared_block(graph_, change.address.resource);
+      const bool is_declared = block != kNoNode;
+      // It has neither a remote object nor a generated secret to lose.
+      if (change.address.resource.type == "terraform_data" && !(is_declared && round_.has_effects(block))) continue;
       defer(change, fmt::format("{} only after the deferred blocks are planned, which may take its place",
                                 is_declared ? fmt::format("it destroys `{}`", change.address.to_string())
                                             : "it is no longer declared, and will be destroyed"));

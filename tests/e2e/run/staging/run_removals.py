@@ -20,7 +20,7 @@ def file(name, filename, *lines, kind="local_file"):
 
 
 class Removals(StagedCase):
-    providers = ("local",)
+    providers = ("local", "random")
 
     def start(self, text):
         self.write(text)
@@ -37,6 +37,12 @@ class Removals(StagedCase):
             self.assertEqual(self.deferred_removals(plan), {"local_file.old": "delete"})
         self.apply(STAGED, code=1)
         self.assertEqual([self.read(name) for name in ("old", "many-1")], ["x", "x"])
+
+    def test_a_generated_secret_waits_alone(self):
+        self.start(file("f", "f") + block('resource "random_password" "old"', "length = 9") + data("plain"))
+        self.write(SEED + data("b", LATE) + file("f", "f") + file("new", "new"))
+        self.assertEqual(self.changes(self.staged_plan()),
+                         {"terraform_data.a": "create", "local_file.new": "create", "terraform_data.plain": "delete"})
 
     def test_a_removal_waits_although_a_needed_object_has_its_type(self):
         self.start(file("old", "old"))
