@@ -5,6 +5,7 @@
 
 #include "runtime/exec/core/declared_block.h"
 #include "runtime/exec/core/dependency_scope.h"
+#include "runtime/exec/plan/shared_secrets.h"
 #include "runtime/exec/plan/triggers.h"
 
 namespace pravo::runtime {
@@ -29,6 +30,11 @@ class RequiredChanges {
         for (const uint32_t named :
              triggering_resources(round.order.modules.body(graph_[block].module), graph_.info(block)))
           by_block_.emplace(graph_.resource(graph_[block].module, named), i);
+      if (block != kNoNode && round.order.uses.any() && writes_secret(changes_[i]))
+        for (const NodeIndex generator : generators_of(block, round.order, round.providers)) {
+          generators_.emplace(i, generator);
+          recipients_.emplace(generator, i);
+        }
       if (const InstanceObject* object = prior_object(round.plan, changes_[i]);
           object != nullptr && object->dependencies)
         for (const Str& dependency : *object->dependencies)
@@ -60,13 +66,19 @@ class RequiredChanges {
     unvisited_.push_back(index);
   }
 
+  template <typename Key>
+  void add_all(std::multimap<Key, size_t>& changes, const Key& key) {
+    for (auto [at, end] = changes.equal_range(key); at != end; ++at) add_change(at->second);
+    changes.erase(key);
+  }
+
   void add_node(NodeIndex node) {
     for (std::vector<NodeIndex> todo{node}; !todo.empty();) {
       const NodeIndex n = todo.back();
       todo.pop_back();
       if (n == kNoNode || required_nodes_[n]) continue;
       required_nodes_[n] = true;
-      for (auto [at, end] = by_block_.equal_range(n); at != end; ++at) add_change(at->second);
+      add_all(by_block_, n);
       todo.insert(todo.end(), graph_[n].needs.begin(), graph_[n].needs.end());
       for (const NodeIndex need : graph_.trigger_needs(n)) todo.push_back(need);
     }
@@ -77,14 +89,13 @@ class RequiredChanges {
     add_node(blocks_[index]);
     for (auto [at, end] = handovers_.equal_range(index); at != end; ++at)
       for (const size_t releaser : at->second->releasers) add_change(releaser);
+    for (auto [at, end] = generators_.equal_range(index); at != end; ++at) add_all(recipients_, at->second);
     if (change.action != Action::Delete &&
         !(change.action == Action::DeleteThenCreate && round_.has_effects(blocks_[index])))
       return;
     const ResourceAddress& resource = change.address.resource;
-    for (const std::string& name : {resource.to_string(), in_any_instance(resource.static_text())}) {
-      for (auto [at, end] = users_.equal_range(name); at != end; ++at) add_change(at->second);
-      users_.erase(name);
-    }
+    add_all(users_, resource.to_string());
+    add_all(users_, in_any_instance(resource.static_text()));
   }
 
   const Round& round_;
@@ -94,6 +105,8 @@ class RequiredChanges {
   std::multimap<NodeIndex, size_t> by_block_;             // its changes, and the replacements that it triggers
   std::multimap<std::string, size_t> users_;              // by the names of dependency_scope.h
   std::multimap<size_t, const NameHandover*> handovers_;  // by taker
+  std::multimap<size_t, NodeIndex> generators_;           // of the secrets that a change writes
+  std::multimap<NodeIndex, size_t> recipients_;           // by generator
   std::vector<bool> required_;
   std::vector<bool> required_nodes_;
   std::vector<size_t> unvisited_;

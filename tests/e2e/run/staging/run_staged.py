@@ -291,7 +291,8 @@ class Replacements(StagedCase):
     def test_a_trigger_that_cannot_wait_is_carried_over(self):
         for trigger, keys in (("terraform_data.t", "xy"), ("terraform_data.t[each.key]", "y"),
                               ('terraform_data.t["y"].input.n', "xy"), ('terraform_data.t["x"]', ""),
-                              ("terraform_data.t[each.key].input.same", ""), ("terraform_data.t[each.key].output", "y")):
+                              ("terraform_data.t[each.key].input.same", ""),
+                              ("terraform_data.t[each.key].output", "y")):
             with self.subTest(trigger):
                 self.fresh_directory()
                 self.watching(trigger)
@@ -408,6 +409,14 @@ class GeneratedSecrets(StagedCase):
         self.write(self.SECRET + data("a") + data("first", self.STORE) + by_id("a", "second", self.STORE))
         self.pravoc("init")
         self.assertEqual(self.changes(self.staged_plan()), {"terraform_data.a": "create"})
+        self.converges()
+        self.assertEqual(*(self.instances(name)[0]["attributes"]["store"] for name in ("first", "second")))
+
+    def test_a_recipient_stays_with_one_that_cannot_wait(self):
+        self.write(self.SECRET + data("first", self.STORE) + by_id("first")
+                   + data("second", self.STORE, "triggers_replace = uuid()",
+                          block("lifecycle", "ignore_changes = [triggers_replace]")))
+        self.pravoc("init")
         self.converges()
         self.assertEqual(*(self.instances(name)[0]["attributes"]["store"] for name in ("first", "second")))
 
