@@ -24,21 +24,15 @@ class ExistingObjects {
   std::vector<Obstacle> protect() {
     note_deferred_objects();
     postpone_removals();
-    std::set<size_t> takers;
-    for (const NameHandover& handover : round_.handovers) takers.insert(handover.takers.begin(), handover.takers.end());
-    for (size_t i = 0; i < plan_.changes.size(); ++i) {
-      const InstanceChange& change = plan_.changes[i];
-      if (const std::string user = change.action == Action::DeleteThenCreate ? users_.of(change.address.resource) : "";
-          !user.empty() && !required_[i])
-        defer(change, fmt::format("its replacement would destroy what `{}` uses", user));
-      else if (change.action == Action::Create || is_replace(change.action) || takers.contains(i))
-        guard_names(i);
-    }
+    for (size_t i = 0; i < plan_.changes.size(); ++i)
+      if (const Action action = plan_.changes[i].action;
+          action == Action::Create || action == Action::Update || is_replace(action))
+        required_[i] ? warn_of_conflicts(plan_.changes[i]) : postpone_write(plan_.changes[i]);
     return std::move(found_);
   }
 
  private:
-  // Null if its objects are nowhere but in the state, so that they have no names.
+  // Null if its objects are nowhere but in the state.
   const SchemaBlock* schema_of_remote(std::string_view provider_config, const std::string& type) const {
     const std::optional<ProviderConfigAddress> config = ProviderConfigAddress::parse(provider_config);
     provider::Provider* provider = config ? round_.providers.unconfigured(config->provider) : nullptr;
@@ -60,7 +54,8 @@ class ExistingObjects {
     const SchemaBlock* schema = schema_of_remote(provider_config, address.resource.type);
     if (schema == nullptr) return;
     const std::string text = address.to_string();
-    if (is_removed && removed_.empty()) removed_ = text;
+    if (remote_.empty()) remote_ = text;
+    if (is_removed && !object.create_before_destroy) removed_users_.add(address, object);
     by_type_.emplace(address.resource.type, text);
     if (const Result<Value> value = decode_object(object, *schema); value.ok())
       for (const std::string& name : likely_names(*schema, value->without_deep_marks())) by_name_.emplace(name, text);
@@ -107,23 +102,28 @@ class ExistingObjects {
     return found == by_type_.end() ? std::string() : found->second;
   }
 
-  // An object that takes the name of one that a later round destroys would be destroyed in its place.
-  void guard_names(size_t index) {
-    const InstanceChange& change = plan_.changes[index];
-    const SchemaBlock* schema =
-        by_type_.empty() ? nullptr : schema_of_remote(change.provider, change.address.resource.type);
-    if (schema == nullptr) return;
-    const std::string namesake = namesake_of(change, *schema);
-    if (required_[index]) {
-      if (change.action == Action::Create && !namesake.empty() &&
-          warned_.insert(change.address.resource.static_text()).second)
-        diags_.emit(graph_.info(declared_block(graph_, change.address.resource)).range, diag::CreatedBeforeDeferred,
-                    change.address.to_string(), namesake);
-    } else if (!namesake.empty()) {
-      defer(change, fmt::format("it may take the name of `{}`, which a later round may destroy", namesake));
-    } else if (!removed_.empty()) {
-      defer(change, fmt::format("it may take the place of `{}`, which a later round destroys", removed_));
-    }
+  // A destroy that comes in a later round can undo a write: of an object with the same name, or of the same tag or
+  // policy through another type. No rule knows all such pairs.
+  void postpone_write(const InstanceChange& change) {
+    if (const std::string user = change.action == Action::DeleteThenCreate ? users_.of(change.address.resource) : "";
+        !user.empty())
+      defer(change, fmt::format("its replacement would destroy what `{}` uses", user));
+    else if (!remote_.empty() && schema_of_remote(change.provider, change.address.resource.type) != nullptr)
+      defer(change, fmt::format("no deferred block needs it, so it shares the round that may destroy `{}`", remote_));
+  }
+
+  void warn_of_conflicts(const InstanceChange& change) {
+    const ResourceAddress& resource = change.address.resource;
+    const SchemaBlock* schema = remote_.empty() ? nullptr : schema_of_remote(change.provider, resource.type);
+    if (schema == nullptr || is_replace(change.action)) return;
+    const bool is_create = change.action == Action::Create;
+    const std::string other = is_create ? namesake_of(change, *schema) : removed_users_.of(resource);
+    if (other.empty() || !warned_.emplace(resource.static_text(), change.action).second) return;
+    const SourceRange range = graph_.info(declared_block(graph_, resource)).range;
+    if (is_create)
+      diags_.emit(range, diag::CreatedBeforeDeferred, change.address.to_string(), other);
+    else
+      diags_.emit(range, diag::UpdatedBeforeDeferred, change.address.to_string(), other);
   }
 
   const Round& round_;
@@ -133,11 +133,13 @@ class ExistingObjects {
   const std::vector<bool>& required_;
   // Of the objects that wait for a later round.
   Dependents users_;
+  // Of those that are remote.
+  std::string remote_;        // the address of one
+  Dependents removed_users_;  // that one plan would destroy before it updates their dependencies
   std::map<std::string, std::string> by_type_;
   std::map<std::string, std::string> by_name_;  // the keys hold marked values
-  std::string removed_;                         // one that is certain to be destroyed
 
-  std::set<std::string> warned_;
+  std::set<std::pair<std::string, Action>> warned_;
   std::vector<Obstacle> found_;
 };
 

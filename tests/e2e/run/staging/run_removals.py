@@ -68,13 +68,15 @@ class Removals(StagedCase):
     def test_a_removal_outlives_a_dependency_that_no_api_knows(self):
         self.start(SEED + file("old", "old", "depends_on = [terraform_data.a]"))
         self.write(SEED + file("new", "new", LATE))
-        self.assertEqual(self.changes(self.staged_plan("-replace=terraform_data.a")), {"terraform_data.a": "delete/create"})
+        self.assertEqual(self.changes(self.staged_plan("-replace=terraform_data.a")),
+                         {"terraform_data.a": "delete/create"})
 
     def test_a_triggered_replacement_stays_with_its_trigger(self):
         watching = file("t", "t", block("lifecycle", "replace_triggered_by = [terraform_data.a]"))
         self.start(SEED + watching + file("old", "old"))
         self.write(SEED.replace("x", "y") + watching + data("b", LATE))
-        self.assertEqual(self.changes(self.staged_plan()), {"terraform_data.a": "update", "local_file.t": "delete/create"})
+        self.assertEqual(self.changes(self.staged_plan()),
+                         {"terraform_data.a": "update", "local_file.t": "delete/create"})
 
     def test_a_removal_that_a_deferred_block_waits_for(self):
         text = (file("f", "f-${count.index}", "count = %d")
@@ -83,13 +85,16 @@ class Removals(StagedCase):
         self.write(text % 1 + data("b", "for_each = toset([data.local_file.d.content])"))
         self.assertIn("1 added, 0 changed, 1 destroyed", self.converges())
 
-    def test_an_unrelated_create_does_not_wait(self):
-        text = file("late", "${each.key}", LATE)
-        self.start(SEED + text)
-        self.write(SEED.replace("x", "y") + text + file("free", "free", kind=TYPES[1])
+    def test_remote_changes_wait_only_while_a_remote_object_does(self):
+        late = file("late", "${each.key}", LATE)
+        self.write(SEED + late + file("free", "free"))
+        self.pravoc("init")
+        self.assertEqual(self.changes(self.staged_plan()), {"terraform_data.a": "create", "local_file.free": "create"})
+        self.converges()
+        self.write(SEED.replace("x", "y") + late + file("free", "free") + data("plain")
                    + file("heir", "x", kind=TYPES[1]))
         self.assertEqual(self.changes(self.staged_plan()),
-                         {"terraform_data.a": "update", "local_sensitive_file.free": "create"})
+                         {"terraform_data.a": "update", "terraform_data.plain": "create"})
 
     def test_a_deposed_object_that_waits_is_listed(self):
         text = (file("net", "%s", block("lifecycle", "create_before_destroy = true"))

@@ -80,11 +80,36 @@ class Servers(StagedCase):
             self.converges()
             self.assertIn("m/", vault.call("GET", "sys/mounts"))
 
-    def test_for_each_over_new_subnets(self):
+    def use_moto(self):
         moto = self.enterContext(Moto())
         self.environment |= {"AWS_ENDPOINT_URL": f"http://{servers.HOST}:{moto.port}", "AWS_REGION": "us-east-1",
                              "AWS_ACCESS_KEY_ID": "a", "AWS_SECRET_ACCESS_KEY": "b",
                              "AWS_EC2_METADATA_DISABLED": "true"}
+
+    def test_a_tag_that_moves_into_its_object(self):
+        def network(tags):
+            return block('resource "aws_vpc" "v"', 'cidr_block = "10.0.0.0/16"', tags)
+
+        def tag(*lines):
+            return block('resource "aws_ec2_tag" "t"', "resource_id = aws_vpc.v.id", 'key = "Owner"', 'value = "old"',
+                         *lines)
+
+        self.use_moto()
+        late = data("a") + data("b", "for_each = toset([terraform_data.a.id])")
+        needs_network = late.replace('"a" {', '"a" {\n  input = aws_vpc.v.id')
+        for rest in (late, data("a") + tag("count = length(terraform_data.a.id) > 0 ? 0 : 1"), needs_network):
+            self.fresh_directory()
+            self.write(network("") + tag("count = 1"))
+            self.pravoc("init")
+            self.apply()
+            self.write(network('tags = { Owner = "new" }') + rest)
+            if rest is needs_network:
+                self.assertIn("updated-before-deferred", self.pravoc("plan", STAGED).stderr)
+                self.apply("-target=aws_ec2_tag.t")
+            self.converges()
+
+    def test_for_each_over_new_subnets(self):
+        self.use_moto()
         self.write(block('resource "aws_vpc" "v"', 'cidr_block = "10.0.0.0/16"')
                    + block('resource "aws_subnet" "s"', "count = 2", "vpc_id = aws_vpc.v.id",
                            'cidr_block = "10.0.${count.index}.0/24"')
