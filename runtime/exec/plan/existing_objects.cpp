@@ -23,11 +23,10 @@ class ExistingObjects {
 
   std::vector<Obstacle> protect() {
     note_deferred_objects();
-    postpone_removals();
     for (size_t i = 0; i < plan_.changes.size(); ++i)
-      if (const Action action = plan_.changes[i].action;
-          action == Action::Create || action == Action::Update || is_replace(action))
-        required_[i] ? warn_of_conflicts(plan_.changes[i]) : postpone_write(plan_.changes[i]);
+      if (!required_[i]) postpone_change_of_existing(plan_.changes[i]);
+    for (size_t i = 0; i < plan_.changes.size(); ++i)
+      required_[i] ? warn_of_conflicts(plan_.changes[i]) : postpone_for_others(plan_.changes[i]);
     return std::move(found_);
   }
 
@@ -78,20 +77,23 @@ class ExistingObjects {
     }
   }
 
-  // Nothing tells which deferred block succeeds a removed object, and that block may yet fail to plan or be declined.
-  void postpone_removals() {
-    for (size_t i = 0; i < plan_.changes.size(); ++i) {
-      const InstanceChange& change = plan_.changes[i];
-      if (required_[i] || change.action != Action::Delete || !change.deposed.empty()) continue;
-      const NodeIndex block = declared_block(graph_, change.address.resource);
-      const bool is_declared = block != kNoNode;
-      // It has neither a remote object nor a generated secret to lose.
-      if (change.address.resource.type == "terraform_data" && !(is_declared && round_.has_effects(block))) continue;
-      defer(change, fmt::format("{} only after the deferred blocks are planned, which may take its place",
-                                is_declared ? fmt::format("it destroys `{}`", change.address.to_string())
-                                            : "it is no longer declared, and will be destroyed"));
-      note_waiting(change.address, *prior_object(plan_, change), change.provider, true);
-    }
+  // A later round may yet be declined, or fail a validation that would have stopped a plain plan before any change.
+  void postpone_change_of_existing(const InstanceChange& change) {
+    const bool is_removal = change.action == Action::Delete;
+    if (!change.deposed.empty() || !(is_removal || change.action == Action::Update || is_replace(change.action)))
+      return;
+    const NodeIndex block = declared_block(graph_, change.address.resource);
+    // It has neither a remote object nor a generated secret to lose.
+    if (change.address.resource.type == "terraform_data" && (block == kNoNode || !round_.has_effects(block))) return;
+    const std::string what =
+        block == kNoNode ? "it is no longer declared, and will be destroyed"
+                         : fmt::format("no deferred block needs it, so `{}` will be {}", change.address.to_string(),
+                                       is_removal                        ? "destroyed"
+                                       : change.action == Action::Update ? "updated"
+                                                                         : "replaced");
+    defer(change, what + " only once all else can be planned");
+    if (const InstanceObject* object = prior_object(plan_, change))  // an import has none
+      note_waiting(change.address, *object, change.provider, is_removal);
   }
 
   // The address of a waiting object that has one of its likely names, or else its type. Empty if there is none.
@@ -102,21 +104,22 @@ class ExistingObjects {
     return found == by_type_.end() ? std::string() : found->second;
   }
 
-  // A destroy that comes in a later round can undo a write: of an object with the same name, or of the same tag or
-  // policy through another type. No rule knows all such pairs.
-  void postpone_write(const InstanceChange& change) {
+  // A destroy in a later round can undo a create: of an object with the same name, or of the same tag or policy
+  // through another type. No rule knows all such pairs.
+  void postpone_for_others(const InstanceChange& change) {
     if (const std::string user = change.action == Action::DeleteThenCreate ? users_.of(change.address.resource) : "";
         !user.empty())
       defer(change, fmt::format("its replacement would destroy what `{}` uses", user));
-    else if (!remote_.empty() && schema_of_remote(change.provider, change.address.resource.type) != nullptr)
-      defer(change, fmt::format("no deferred block needs it, so it shares the round that may destroy `{}`", remote_));
+    else if (change.action == Action::Create && !remote_.empty() &&
+             schema_of_remote(change.provider, change.address.resource.type) != nullptr)
+      defer(change, fmt::format("no deferred block needs it, so it shares the round that plans `{}`", remote_));
   }
 
   void warn_of_conflicts(const InstanceChange& change) {
     const ResourceAddress& resource = change.address.resource;
     const SchemaBlock* schema = remote_.empty() ? nullptr : schema_of_remote(change.provider, resource.type);
-    if (schema == nullptr || is_replace(change.action)) return;
     const bool is_create = change.action == Action::Create;
+    if (schema == nullptr || !(is_create || change.action == Action::Update)) return;
     const std::string other = is_create ? namesake_of(change, *schema) : removed_users_.of(resource);
     if (other.empty() || !warned_.emplace(resource.static_text(), change.action).second) return;
     const SourceRange range = graph_.info(declared_block(graph_, resource)).range;

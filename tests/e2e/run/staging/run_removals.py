@@ -38,6 +38,15 @@ class Removals(StagedCase):
         self.apply(STAGED, code=1)
         self.assertEqual([self.read(name) for name in ("old", "many-1")], ["x", "x"])
 
+    def test_nothing_changes_before_a_deferred_precondition_fails(self):
+        guard = block("lifecycle", block("precondition", 'condition = var.env == "prod"', 'error_message = "typo"'))
+        self.start(block('variable "env"', 'default = "prod"') + data("a", 'input = [var.env]') + data("b", LATE, guard)
+                   + file("log", "${var.env}")
+                   + block('resource "random_password" "p"', "length = 9", "keepers = { env = var.env }"))
+        password = self.instances("p")
+        self.fails_with("typo", "apply", "-auto-approve", STAGED, "-var=env=prdo")
+        self.assertEqual((self.read("prod"), self.instances("p")), ("x", password))
+
     def test_a_generated_secret_waits_alone(self):
         self.start(file("f", "f") + block('resource "random_password" "old"', "length = 9") + data("plain"))
         self.write(SEED + data("b", LATE) + file("f", "f") + file("new", "new"))

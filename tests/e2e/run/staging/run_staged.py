@@ -111,6 +111,14 @@ class Rounds(StagedCase):
             self.apply(STAGED, **OTHER_KEYS)
             self.assertEqual(self.read("log"), "ran\n" * 2)
 
+    def test_what_a_clock_triggers_is_applied_once(self):
+        self.write(KEYS + EACH + data("tick", "input = timestamp()") + data(
+            "job", block('provisioner "local-exec"', 'command = "echo ran >> log"'),
+            block("lifecycle", "replace_triggered_by = [terraform_data.tick]")))
+        self.apply(STAGED)
+        self.apply(STAGED, **OTHER_KEYS)
+        self.assertEqual(self.read("log"), "ran\n" * 2)
+
     def test_a_replacement_waits_for_deferred_users_that_do_not_need_it(self):
         self.write(KEYS + data("net", "triggers_replace = var.keys") + data(
             "sub", "count = length(terraform_data.a.output) - 1", "triggers_replace = terraform_data.net.id"))
