@@ -88,10 +88,11 @@ struct RunContext {
 struct PlanOptions {
   PlanKind kind;
   bool refresh = true;
-  std::vector<InstanceAddress> replace;  // -replace
-  std::vector<TargetAddress> targets;    // -target
-  std::vector<TargetAddress> excludes;   // -exclude
-  bool generate_config = false;          // of what is imported and not declared
+  std::vector<InstanceAddress> replace;    // -replace
+  std::vector<InstanceAddress> triggered;  // those of them that an earlier round's `replace_triggered_by` has added
+  std::vector<TargetAddress> targets;      // -target
+  std::vector<TargetAddress> excludes;     // -exclude
+  bool generate_config = false;            // of what is imported and not declared
   // What interrupted runs may have created; null: nothing.
   const std::vector<ImportCandidate>* unconfirmed = nullptr;
   RecoverySurvey* survey = nullptr;  // takes what is found out about them; such a plan is not to be applied

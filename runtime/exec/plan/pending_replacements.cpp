@@ -72,7 +72,7 @@ void carry_triggers(const PlanOptions& options, const Order& order, Plan& plan, 
                     fmt::format("it has `prevent_destroy`, and the change of `{}` triggers its replacement",
                                 at->second->address.to_string()))
               .help("remove the trigger or the protection");
-        deferral->notes.push_back(fmt::format("the change of `{}` replaces `{}`, as with `-replace` in a later round",
+        deferral->notes.push_back(fmt::format("the change of `{}` replaces `{}` in a later round",
                                               at->second->address.to_string(), address.to_string()));
         return plan.deferrals.replacements.push_back(address.to_string());
       }
@@ -97,7 +97,7 @@ void account_for_replacements(const PlanOptions& options, const Order& order, Pl
   for (const InstanceAddress& wanted : options.replace) {
     if (std::ranges::binary_search(plan.changes, wanted, {}, &InstanceChange::address)) continue;
     if (DeferredChange* deferral = deferral_of(wanted, order.graph, plan)) {
-      deferral->notes.push_back(fmt::format("`-replace={}` has no effect until a round plans it", wanted.to_string()));
+      deferral->notes.push_back(fmt::format("`{}` will be replaced by the round that plans it", wanted.to_string()));
       plan.deferrals.replacements.push_back(wanted.to_string());
     } else {
       report_unmatched_replacement(wanted, plan, diags);

@@ -15,7 +15,10 @@ Step<> ResourcePlanner::plan(TaskId task, const ResourceInfo& info, const Schema
   const bool is_triggered = !with_.is_refresh() && PRAVO_AWAIT(triggers_.fire(task, info));
   ManagedInstance instance{
       task, info, type, with_.walk.address(task), std::move(config), records_.coverage.record_of(with_.tasks[task])};
-  if (to_replace_.contains(instance.address)) instance.replace = ActionReason::ReplaceByRequest;
+  if (to_replace_.contains(instance.address))
+    instance.replace = std::ranges::count(with_.options.triggered, instance.address) > 0
+                           ? ActionReason::ReplaceByTriggers
+                           : ActionReason::ReplaceByRequest;
   if (is_triggered) instance.replace = ActionReason::ReplaceByTriggers;
   if (instance.recorded != nullptr) records_.coverage.claim(*instance.recorded);
   if (looks_up) {

@@ -63,10 +63,13 @@ bool Rounds::stop_withholding_reads(const runtime::Plan& plan) {
 void Rounds::add(const runtime::Plan& plan, runtime::ApplyResult result) {
   ++number_;
   deferred_.insert(deferred_addresses(plan));
+  std::vector<InstanceAddress> carried = deferred_replacements(plan);
+  for (const InstanceAddress& address : carried)
+    if (std::ranges::count(options_.replace, address) == 0) options_.triggered.push_back(address);
   std::erase_if(options_.replace, [&](const InstanceAddress& address) {
     return (result.ok && !result.interrupted) || !is_untouched(address, plan, result.state);
   });
-  for (InstanceAddress& address : deferred_replacements(plan))
+  for (InstanceAddress& address : carried)
     if (std::ranges::count(options_.replace, address) == 0) options_.replace.push_back(std::move(address));
   using Result = runtime::ApplyResult;
   for (const auto count :

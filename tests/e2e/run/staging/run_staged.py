@@ -306,7 +306,9 @@ class Replacements(StagedCase):
                 self.watching(trigger)
                 self.assertEqual(self.staged_plan(**ONE_KEY).get("deferred_replacements", []),
                                  [f'terraform_data.b["{key}"]' for key in keys])
-                self.assertIn(f"{len(keys)} added, 2 changed, {len(keys)} destroyed", self.converges(**ONE_KEY))
+                text = self.converges(**ONE_KEY)
+                self.assertIn(f"{len(keys)} added, 2 changed, {len(keys)} destroyed", text)
+                self.assertNotIn("-replace", text)
 
     def test_a_trigger_with_a_computed_index_is_reported(self):
         self.watching('terraform_data.t[lower(each.key)]')
