@@ -16,8 +16,13 @@ namespace {
 using Findings = std::map<std::pair<std::string, std::string>, std::vector<std::string>>;
 
 bool is_protected(const PlanParts& with, NodeIndex declared, const InstanceObject& object) {
-  return object.prevent_destroy || (declared != kNoNode && (with.graph.info(declared).prevent_destroy ||
-                                                            with.graph.info(declared).prevent_destroy_if.valid()));
+  // As in DestroyRules, the record counts only while the specification has a protection that may cover the object.
+  const Refactorings* settings = with.context.refactorings;
+  const bool counts_record = settings != nullptr && (settings->modules[0].switchable_protection.valid() ||
+                                                     !settings->modules[0].protections.empty());
+  return (object.prevent_destroy && counts_record) ||
+         (declared != kNoNode &&
+          (with.graph.info(declared).prevent_destroy || with.graph.info(declared).prevent_destroy_if.valid()));
 }
 
 // Whether the protected object can follow shows only in a later round, when its dependency is gone.
