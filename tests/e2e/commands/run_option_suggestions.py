@@ -30,7 +30,8 @@ def body(directory):
     for arguments, message in [
         (["plan", "-out"], "option `-out` requires a value"),
         (["plan", "-input=maybe"], "invalid value `maybe` for `-input`; expected `true` or `false`"),
-        (["plan", "-parallelism=x"], "invalid value `x` for `-parallelism`; expected a whole number from 0 to 10000"),
+        (["plan", "-parallelism=x"],
+         "invalid value `x` for `-parallelism`; expected a whole number from 0 to 10000, or `auto`"),
         (["graph", "-type=zzz"], "invalid value `zzz` for `-type`; expected one of configuration, plan"),
         (["plan", "-auto-approve"], "unknown option `-auto-approve`"),
     ]:

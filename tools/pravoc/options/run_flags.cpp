@@ -58,7 +58,11 @@ void add_parallelism_flag(CLI::App& command, RunOptions& options) {
     if (text != "auto") CLI::detail::lexical_cast(text, options.parallelism);
   };
   const CLI::Validator number_or_auto(
-      [](std::string& text) { return text == "auto" ? "" : CLI::Range(0U, 10000U)(text); }, "");
+      [](std::string& text) {
+        const std::string problem = text == "auto" ? "" : CLI::Range(0U, 10000U)(text);
+        return problem.empty() ? problem : problem + " or auto";
+      },
+      "");
   command
       .add_option_function<std::string>(
           "--parallelism", set, "Maximum number of concurrent operations; `auto` lets the reads of a plan exceed 10")

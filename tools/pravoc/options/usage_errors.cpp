@@ -108,12 +108,13 @@ std::string value_error(llvm::StringRef text) {
   auto [option, problem] = text.split(": ");
   if (problem.consume_front("1 required ") && problem.consume_back(" missing"))
     return fmt::format("option `-{}` requires a value", option.ltrim('-').str());
+  const std::string_view alternative = problem.consume_back(" or auto") ? ", or `auto`" : "";
   if (const auto [value, range] = problem.rsplit(" not in range "); !range.empty()) {
     // CLI11 2.1 writes `0 to 9`, and 2.4 `[0 - 9]`.
     const llvm::StringRef bounds = range.trim("[]");
     return invalid_value(option, value.split(' ').second,
-                         fmt::format("expected a whole number from {} to {}", bounds.split(' ').first.str(),
-                                     bounds.rsplit(' ').second.str()));
+                         fmt::format("expected a whole number from {} to {}{}", bounds.split(' ').first.str(),
+                                     bounds.rsplit(' ').second.str(), alternative));
   }
   if (const auto [value, choices] = problem.rsplit(" not in {"); !choices.empty())
     return invalid_value(option, value, choose_from(choices.drop_back(), value));
