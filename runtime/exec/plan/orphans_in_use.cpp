@@ -126,7 +126,7 @@ void remove_orphans_in_use(const PlanParts& with, Coverage& coverage, std::vecto
     auto report = with.diags.emit({}, diag::ReplacedInUse, choices({}, objects), key.second);
     if (!with.plan.is_limited())
       report.help(
-          "until a later round it refers to a destroyed object, and an API may refuse that destroy; "
+          "until a later round it refers to a destroyed object, and if that is remote, its API may refuse the destroy; "
           "`create_before_destroy` avoids both");
   }
 }
