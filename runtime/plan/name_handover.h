@@ -12,6 +12,7 @@ struct NameHandover {
   std::vector<size_t> takers;
   std::string rule;  // the pre-flight rule that proves it; empty if the names only may be the same
   bool only_warns = false;
+  bool is_name_unknown = false;  // the takers may get any name
 };
 
 }  // namespace pravo::runtime

@@ -142,8 +142,10 @@ class HandoverSearch {
     // An unknown name may be any of those that are freed, unless the provider generates it.
     const SchemaAttribute* name = rules.schema->block.attribute(rule.target->path.front());
     if (const std::string key = loose_keys(rules, after).front();
-        key != rule->name || name == nullptr || !name->computed)
+        key != rule->name || name == nullptr || !name->computed) {
       possible_[key].takers.push_back(index);
+      possible_[key].is_name_unknown = key == rule->name;
+    }
   }
 
   const Plan& plan_;

@@ -12,6 +12,12 @@ namespace pravo::runtime {
 
 namespace {
 
+// A mere possibility is enough to order two changes, but not to destroy an object in an earlier round.
+bool is_likely(const NameHandover& handover, const InstanceChange& releaser, const InstanceChange& taker) {
+  return !handover.rule.empty() ||
+         (!handover.is_name_unknown && releaser.address.resource.type == taker.address.resource.type);
+}
+
 class RequiredChanges {
  public:
   explicit RequiredChanges(const Round& round)
@@ -88,7 +94,8 @@ class RequiredChanges {
     const InstanceChange& change = changes_[index];
     add_node(blocks_[index]);
     for (auto [at, end] = handovers_.equal_range(index); at != end; ++at)
-      for (const size_t releaser : at->second->releasers) add_change(releaser);
+      for (const size_t releaser : at->second->releasers)
+        if (is_likely(*at->second, changes_[releaser], change)) add_change(releaser);
     for (auto [at, end] = generators_.equal_range(index); at != end; ++at) add_all(recipients_, at->second);
     if (change.action != Action::Delete &&
         !(change.action == Action::DeleteThenCreate && round_.has_effects(blocks_[index])))

@@ -108,6 +108,24 @@ class Servers(StagedCase):
                 self.apply("-target=aws_ec2_tag.t")
             self.converges()
 
+    def test_only_a_likely_holder_of_a_name_is_destroyed_early(self):
+        def estate(subnet, parameter, name):
+            return (block('resource "aws_vpc" "v"', 'cidr_block = "10.0.0.0/16"') + data(subnet)
+                    + block(f'resource "aws_subnet" "{subnet}"', "vpc_id = aws_vpc.v.id", 'cidr_block = "10.0.1.0/24"')
+                    + block(f'resource "aws_ssm_parameter" "{parameter}"', f'name = "/{name}"', 'type = "String"',
+                            'insecure_value = "x"'))
+
+        self.use_moto()
+        self.write(estate("old", "old", "p"))
+        self.pravoc("init")
+        self.apply()
+        self.write(estate("new", "new", "p${terraform_data.new.id}")
+                   + data("b", "for_each = toset([aws_subnet.new.id, aws_ssm_parameter.new.id])"))
+        plan = self.staged_plan()
+        self.assertEqual(self.deferred_removals(plan), {"aws_ssm_parameter.old": "delete"})
+        self.assertEqual(self.changes(plan)["aws_subnet.old"], "delete")
+        self.converges()
+
     def test_for_each_over_new_subnets(self):
         self.use_moto()
         self.write(block('resource "aws_vpc" "v"', 'cidr_block = "10.0.0.0/16"')
