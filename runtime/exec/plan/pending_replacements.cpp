@@ -10,6 +10,7 @@
 #include "ir/diagnostics/staging.h"
 #include "runtime/exec/core/declared_block.h"
 #include "runtime/exec/core/deferred_part.h"
+#include "runtime/exec/core/selection.h"
 #include "runtime/exec/plan/triggers.h"
 #include "runtime/plan/rules.h"
 #include "runtime/support/visible.h"
@@ -46,6 +47,7 @@ void report_unmatched_replacement(const InstanceAddress& wanted, const Plan& pla
 void carry_triggers(const PlanOptions& options, const Order& order, Plan& plan, Diagnostics& diags) {
   const DependencyGraph& graph = order.graph;
   const DeferredPart part(order, plan.deferrals);
+  const Selection wanted(order, options.targets, options.excludes);
   std::multimap<std::pair<NodeIndex, std::string_view>, const InstanceChange*> changed;  // by block and module
   for (const InstanceChange& change : plan.changes)
     if (const ResourceAddress& resource = change.address.resource;
@@ -86,7 +88,8 @@ void carry_triggers(const PlanOptions& options, const Order& order, Plan& plan, 
     if (block == kNoNode || graph.info(block).replace_triggered_by.empty()) continue;
     for (const StateInstance& instance : resource->instances)
       if (const InstanceAddress address{resource->address, instance.key};
-          instance.current && part.has(block, address) && std::ranges::count(options.replace, address) == 0)
+          instance.current && part.has(block, address) && (!wanted.active() || wanted.includes(block, address)) &&
+          std::ranges::count(options.replace, address) == 0)
         carry(address, block);
   }
 }

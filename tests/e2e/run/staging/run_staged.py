@@ -310,6 +310,11 @@ class Replacements(StagedCase):
                 self.assertIn(f"{len(keys)} added, 2 changed, {len(keys)} destroyed", text)
                 self.assertNotIn("-replace", text)
 
+    def test_a_trigger_replaces_only_targets(self):
+        self.watching("terraform_data.t")
+        plan = self.staged_plan('-target=terraform_data.b["y"]', **ONE_KEY)
+        self.assertEqual(plan["deferred_replacements"], ['terraform_data.b["y"]'])
+
     def test_a_trigger_with_a_computed_index_is_reported(self):
         self.watching('terraform_data.t[lower(each.key)]')
         self.assertIn("trigger-deferred", self.pravoc("plan", STAGED, **ONE_KEY).stderr)
