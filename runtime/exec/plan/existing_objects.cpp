@@ -1,20 +1,32 @@
 #include "runtime/exec/plan/existing_objects.h"
 
+#include <algorithm>
 #include <map>
 #include <set>
+#include <tuple>
 
 #include <fmt/format.h>
 
 #include "ir/diagnostics/staging.h"
+#include "ir/program/language_traits.h"
 #include "runtime/exec/core/declared_block.h"
 #include "runtime/exec/core/deferred_part.h"
 #include "runtime/exec/plan/dependents.h"
 #include "runtime/plan/object_name.h"
 #include "runtime/plan/rules.h"
+#include "runtime/support/visible.h"
 
 namespace pravo::runtime {
 
 namespace {
+
+// Unlike a `Name` tag or a parent's id, such a name tells objects apart.
+bool has_name_attribute(const Value& object) {
+  const std::string_view name = own_name(object);
+  return !name.empty() && std::ranges::any_of(object.elements(), [&](const Value& attribute) {
+    return attribute.kind() == ValueKind::String && attribute.as_string() == name;
+  });
+}
 
 class ExistingObjects {
  public:
@@ -26,11 +38,13 @@ class ExistingObjects {
     for (size_t i = 0; i < plan_.changes.size(); ++i)
       if (!required_[i]) postpone_change_of_existing(plan_.changes[i]);
     for (size_t i = 0; i < plan_.changes.size(); ++i)
-      required_[i] ? warn_of_conflicts(plan_.changes[i]) : postpone_for_others(plan_.changes[i]);
+      required_[i] ? report_conflicts(plan_.changes[i]) : postpone_for_others(plan_.changes[i]);
     return std::move(found_);
   }
 
  private:
+  using Identity = std::tuple<std::string, std::string, std::set<std::string>>;  // provider, type and likely names
+
   // Null if its objects are nowhere but in the state.
   const SchemaBlock* schema_of_remote(std::string_view provider_config, const std::string& type) const {
     const std::optional<ProviderConfigAddress> config = ProviderConfigAddress::parse(provider_config);
@@ -56,8 +70,11 @@ class ExistingObjects {
     if (remote_.empty()) remote_ = text;
     if (is_removed && !object.create_before_destroy) removed_users_.add(address, object);
     by_type_.emplace(address.resource.type, text);
-    if (const Result<Value> value = decode_object(object, *schema); value.ok())
-      for (const std::string& name : likely_names(*schema, value->without_deep_marks())) by_name_.emplace(name, text);
+    const Result<Value> value = decode_object(object, *schema);
+    if (!value.ok()) return;
+    const std::set<std::string> names = likely_names(*schema, value->without_deep_marks());
+    for (const std::string& name : names) by_name_.emplace(name, text);
+    if (is_removed) removed_.emplace(Identity{provider_config, address.resource.type, names}, text);
   }
 
   void note_deferred_objects() {
@@ -115,14 +132,30 @@ class ExistingObjects {
       defer(change, fmt::format("no deferred block needs it, so it shares the round that plans `{}`", remote_));
   }
 
-  void warn_of_conflicts(const InstanceChange& change) {
+  // True if the create is refused, since the destroy in a later round would delete its object.
+  bool refuse_takeover(const InstanceChange& change, const SchemaBlock& schema, SourceRange range) {
+    const Value after = change.after.without_deep_marks();
+    const auto old = removed_.find({change.provider, change.address.resource.type, likely_names(schema, after)});
+    if (old == removed_.end() || !has_name_attribute(after)) return false;
+    diags_
+        .emit(range, diag::DeferralRefused, old->second,
+              fmt::format("its destroy would delete `{}`, which takes its name and cannot wait",
+                          change.address.to_string()))
+        .help(fmt::format("if it was renamed, add {}; otherwise first destroy it with `apply -target={}`",
+                          traits_of(change.address.resource).path_addresses ? "`$from`" : "a `moved` block",
+                          shell_word(old->second)));
+    return true;
+  }
+
+  void report_conflicts(const InstanceChange& change) {
     const ResourceAddress& resource = change.address.resource;
     const SchemaBlock* schema = remote_.empty() ? nullptr : schema_of_remote(change.provider, resource.type);
     const bool is_create = change.action == Action::Create;
     if (schema == nullptr || !(is_create || change.action == Action::Update)) return;
+    const SourceRange range = graph_.info(declared_block(graph_, resource)).range;
+    if (is_create && refuse_takeover(change, *schema, range)) return;
     const std::string other = is_create ? namesake_of(change, *schema) : removed_users_.of(resource);
     if (other.empty() || !warned_.emplace(resource.static_text(), change.action).second) return;
-    const SourceRange range = graph_.info(declared_block(graph_, resource)).range;
     if (is_create)
       diags_.emit(range, diag::CreatedBeforeDeferred, change.address.to_string(), other);
     else
@@ -141,6 +174,7 @@ class ExistingObjects {
   Dependents removed_users_;  // that one plan would destroy before it updates their dependencies
   std::map<std::string, std::string> by_type_;
   std::map<std::string, std::string> by_name_;  // the keys hold marked values
+  std::map<Identity, std::string> removed_;     // so do these
 
   std::set<std::pair<std::string, Action>> warned_;
   std::vector<Obstacle> found_;

@@ -7,7 +7,7 @@
 
 namespace pravo::runtime {
 
-// The changes that wait for their sake. It warns of those that should wait but cannot.
+// The changes that wait for their sake. It reports those that should wait but cannot.
 // `required` is from required_changes().
 std::vector<Obstacle> protect_existing_objects(const Round& round, const std::vector<bool>& required,
                                                Diagnostics& diags);

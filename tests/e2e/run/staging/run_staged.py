@@ -160,9 +160,14 @@ class Rounds(StagedCase):
         self.write(text)
         self.converges()
         self.write(text.replace("old", "new"))
+        self.refused("deferral-refused", "apply", "-auto-approve", STAGED)
+        self.write(text.replace("old", "new").replace("x.txt", "y.txt"))
         self.assertIn("created-before-deferred", self.pravoc("plan", STAGED).stderr)
         self.write(text.replace("old", "new") + block("moved", "from = local_file.old", "to = local_file.new"))
         self.assertIn("0 added, 0 changed, 0 destroyed", self.converges())
+        self.write(text)
+        self.apply("-target=local_file.new")
+        self.converges()
 
     def test_a_protected_object_that_an_unknown_value_may_replace(self):
         self.write(KEYS + EACH + data("c", "triggers_replace = length(terraform_data.a.output)",
