@@ -46,6 +46,25 @@ class Servers(StagedCase):
             self.pravoc("destroy", "-auto-approve")
             self.assertEqual(server.call("GET", "/apis/apiextensions.k8s.io/v1/customresourcedefinitions")["items"], [])
 
+    def test_a_provider_defers_beside_existing_objects(self):
+        def config_map(name, value):
+            return block(f'resource "kubernetes_config_map_v1" "{name}"', block("metadata", f'name = "{name}"'),
+                         f'data = {{ v = "{value}" }}')
+
+        server = self.enterContext(servers.Kubernetes(self.enterContext(servers.Etcd())))
+        provider = block('provider "kubernetes"', f'host = "{server.url}"', f'token = "{server.token}"',
+                         "insecure = true")
+        self.write(provider + config_map("kept", 1) + config_map("old", 1))
+        self.pravoc("init")
+        self.apply()
+        self.write(provider + config_map("kept", 2) + MANIFESTS)
+        plan = self.staged_plan()
+        # The provider does not say what it misses, so no declared block waits.
+        self.assertEqual(self.changes(plan),
+                         {"kubernetes_manifest.definition": "create", "kubernetes_config_map_v1.kept": "update"})
+        self.assertEqual(self.deferred_removals(plan), {"kubernetes_config_map_v1.old": "delete"})
+        self.assertIn("2 added, 1 changed, 1 destroyed", self.converges())
+
     def test_a_token_that_the_run_creates(self):
         vault, other = self.enterContext(servers.Vault()), self.enterContext(servers.Vault())
         address = f'"http://{vault.address}"'
