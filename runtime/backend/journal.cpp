@@ -52,13 +52,6 @@ class Fields {
   std::string out_;
 };
 
-bool lock_file(int fd, short type) {
-  struct flock lock {};
-  lock.l_type = type;
-  lock.l_whence = SEEK_SET;
-  return ::fcntl(fd, F_OFD_SETLK, &lock) == 0;
-}
-
 FileError failure(std::string_view verb, const std::string& path, int code) {
   return {code, fmt::format("cannot {} `{}`: {}", verb, path, error_text(code))};
 }
@@ -230,7 +223,7 @@ std::optional<JournalContents> parse_journal(std::string_view text, std::string&
   return out;
 }
 
-Journal::Journal(std::string path, FileHandle file, uint64_t size)
+Journal::Journal(std::string path, LockableFile file, uint64_t size)
     : path_(std::move(path)), file_(std::move(file)), size_(size), written_(size), synced_(size) {
   syncer_ = std::thread([this] { sync_loop(); });
 }
@@ -247,13 +240,13 @@ Journal::~Journal() {
 std::unique_ptr<Journal> Journal::create(const std::string& path, const JournalHeader& header, mode_t mode,
                                          FileError& error) {
   error = {};
-  FileHandle file(::open(path.c_str(), O_RDWR | O_CREAT | O_EXCL | O_APPEND | O_CLOEXEC, 0600));
+  LockableFile file(::open(path.c_str(), O_RDWR | O_CREAT | O_EXCL | O_APPEND | O_CLOEXEC, 0600));
   if (!file.valid()) {
     error = failure("create", path, errno);
     return nullptr;
   }
   std::string text = format_journal_header(header);
-  if (::fchmod(file.get(), mode) != 0 || !lock_file(file.get(), F_WRLCK) || !write_all(file.get(), text)) {
+  if (::fchmod(file.get(), mode) != 0 || !file.try_lock(LockMode::Exclusive) || !write_all(file.get(), text)) {
     error = failure("write", path, errno);
     ::unlink(path.c_str());
     return nullptr;
@@ -263,12 +256,12 @@ std::unique_ptr<Journal> Journal::create(const std::string& path, const JournalH
 
 std::unique_ptr<Journal> Journal::reopen(const std::string& path, size_t length, FileError& error) {
   error = {};
-  FileHandle file(::open(path.c_str(), O_RDWR | O_APPEND | O_CLOEXEC));
+  LockableFile file(::open(path.c_str(), O_RDWR | O_APPEND | O_CLOEXEC));
   if (!file.valid()) {
     error = failure("open", path, errno);
     return nullptr;
   }
-  if (!lock_file(file.get(), F_WRLCK)) {
+  if (!file.try_lock(LockMode::Exclusive)) {
     error = failure("lock", path, EAGAIN);
     return nullptr;
   }
@@ -375,12 +368,12 @@ void Journal::remove() {
 std::optional<std::string> read_dead_journal(const std::string& path, bool& alive, FileError& error) {
   alive = false;
   error = {};
-  FileHandle file(::open(path.c_str(), O_RDONLY | O_CLOEXEC));
+  LockableFile file(::open(path.c_str(), O_RDONLY | O_CLOEXEC));
   if (!file.valid()) {
     if (errno != ENOENT && errno != ENOTDIR) error = failure("read", path, errno);
     return std::nullopt;
   }
-  if (!lock_file(file.get(), F_RDLCK)) {
+  if (!file.try_lock(LockMode::Shared)) {
     alive = true;
     return std::nullopt;
   }

@@ -15,6 +15,7 @@
 #include <thread>
 #include <vector>
 
+#include "runtime/backend/lockable_file.h"
 #include "runtime/plan/change.h"
 #include "runtime/plan/planned_name.h"
 #include "runtime/support/file_io.h"
@@ -117,11 +118,11 @@ class Journal {
   const std::string& path() const { return path_; }
 
  private:
-  Journal(std::string path, FileHandle file, uint64_t size);
+  Journal(std::string path, LockableFile file, uint64_t size);
   void sync_loop();
 
   std::string path_;
-  FileHandle file_;
+  LockableFile file_;
   uint64_t size_ = 0;
   bool torn_ = false;  // half a record stands at the end
 

@@ -13,22 +13,13 @@ namespace pravo::runtime {
 
 namespace {
 
-// A lock of the open file, not of the process: closing another descriptor of the same file does not drop it, and
-// it excludes the locks that Terraform takes all the same.
-bool lock_descriptor(int fd) {
-  struct flock lock {};
-  lock.l_type = F_WRLCK;
-  lock.l_whence = SEEK_SET;
-  return ::fcntl(fd, F_OFD_SETLK, &lock) == 0;
-}
-
-FileHandle open_or_create(const std::string& path, bool& created) {
-  FileHandle file(::open(path.c_str(), O_RDWR | O_CREAT | O_EXCL | O_CLOEXEC, 0600));
+LockableFile open_or_create(const std::string& path, bool& created) {
+  LockableFile file(::open(path.c_str(), O_RDWR | O_CREAT | O_EXCL | O_CLOEXEC, 0600));
   created = file.valid();
-  if (!created && errno == EEXIST) file = FileHandle(::open(path.c_str(), O_RDWR | O_CLOEXEC));
+  if (!created && errno == EEXIST) file = LockableFile(::open(path.c_str(), O_RDWR | O_CLOEXEC));
   // A dangling symbolic link exists, but its target does not.
   if (!file.valid() && errno == ENOENT) {
-    file = FileHandle(::open(path.c_str(), O_RDWR | O_CREAT | O_CLOEXEC, 0600));
+    file = LockableFile(::open(path.c_str(), O_RDWR | O_CREAT | O_CLOEXEC, 0600));
     created = file.valid();
   }
   return file;
@@ -66,12 +57,12 @@ StateLock::Attempt LocalLock::try_acquire(const LockInfo& info) {
   if (attempt.acquired) return attempt;
   create_parent_directories(path_);
   bool created = false;
-  FileHandle file = open_or_create(path_, created);
+  LockableFile file = open_or_create(path_, created);
   if (!file.valid()) {
     attempt.error = {errno, fmt::format("cannot open `{}`: {}", path_, error_text(errno))};
     return attempt;
   }
-  const bool locked = lock_descriptor(file.get());
+  const bool locked = file.try_lock(LockMode::Exclusive);
   // The previous holder may have replaced the file meanwhile; then this lock guards nothing.
   if (locked && !is_file_at(file.get(), path_)) return attempt;
   attempt.other = read_info();
@@ -104,9 +95,7 @@ void LocalLock::release() {
 }
 
 void LocalLock::carry_over(WriteOptions& options) {
-  if (!file_.valid()) return;
-  options.prepare = lock_descriptor;
-  options.keep = &file_;
+  if (file_.valid()) file_.carry_over(options);
 }
 
 }  // namespace pravo::runtime

@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "runtime/backend/backend.h"
+#include "runtime/backend/lockable_file.h"
 
 namespace pravo::runtime {
 
@@ -29,7 +30,7 @@ class LocalLock final : public StateLock {
   LockInfo read_info() const;
 
   std::string path_;
-  FileHandle file_;
+  LockableFile file_;
   bool created_ = false;  // locking created an empty file
 };
 
