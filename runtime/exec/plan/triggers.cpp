@@ -74,6 +74,20 @@ bool is_spelt_for_other_type(const Value& value, const Path& path) {
   return false;
 }
 
+enum class WatchedPart : uint8_t { Same, Changed, ChangedButMisspelt };
+
+WatchedPart compare_watched_part(const InstanceChange& change, const Path& path, bool as_terraform) {
+  if (path.empty()) return WatchedPart::Changed;
+  const std::optional<Value> before = watched_part(change.before, path, as_terraform);
+  const std::optional<Value> after = watched_part(change.after, path, as_terraform);
+  if (before && after ? before->equals_raw(*after) : !before && !after) return WatchedPart::Same;
+  const bool misses_before = as_terraform && is_spelt_for_other_type(change.before, path);
+  const bool misses_after =
+      as_terraform && (is_spelt_for_other_type(change.after, path) || (misses_before && after && after->is_unknown()));
+  return (before && !misses_before) || (after && !misses_after) ? WatchedPart::Changed
+                                                                : WatchedPart::ChangedButMisspelt;
+}
+
 // The `enabled` of the resource that a trigger names; invalid if it has none.
 InstId switch_of_trigger(const ModuleBody& body, InstId use) {
   const InstId at = subject_of_trigger(body, use);
@@ -230,20 +244,14 @@ Step<bool> Triggers::trigger_changes(ModuleInstance& module, uint32_t row, InstI
                        : !with_sensitive_of(change.before, change.after).equals_raw(change.before)))
       with_.diags.emit(body.range(use), diag::MarkOnTrigger, change.address.to_string());
     if (!changes_value || (change.action != Action::Update && !is_replace(change.action))) continue;
-    if (path.empty()) return true;
-    if (!with_.has_paths && path.front().kind != PathStep::Kind::Attribute) {
+    if (!with_.has_paths && !path.empty() && path.front().kind != PathStep::Kind::Attribute) {
       with_.diags.emit(body.range(use), diag::InvalidTrigger, "an attribute of the resource is named in brackets")
           .help("write `.name` instead of `[\"name\"]`");
       return Halt::Failed;
     }
-    const std::optional<Value> before = watched_part(change.before, path, !with_.has_paths);
-    const std::optional<Value> after = watched_part(change.after, path, !with_.has_paths);
-    if (before && after ? before->equals_raw(*after) : !before && !after) continue;
-    const bool misses_before = !with_.has_paths && is_spelt_for_other_type(change.before, path);
-    const bool misses_after = !with_.has_paths && (is_spelt_for_other_type(change.after, path) ||
-                                                   (misses_before && after && after->is_unknown()));
-    if ((before && !misses_before) || (after && !misses_after)) return true;
-    with_.diags.emit(body.range(use), diag::TriggerPathMismatch);
+    const WatchedPart part = compare_watched_part(change, path, !with_.has_paths);
+    if (part == WatchedPart::Changed) return true;
+    if (part == WatchedPart::ChangedButMisspelt) with_.diags.emit(body.range(use), diag::TriggerPathMismatch);
   }
   return false;
 }
@@ -284,13 +292,8 @@ std::optional<bool> fires_for_record(const Program& program, const ModuleBody& b
       path.insert(path.begin(),
                   index->kind == InstanceKey::Kind::Number ? PathStep::at(index->number) : PathStep::key(index->text));
   }
-  if (path.empty()) return true;
-  const std::optional<Value> before = watched_part(change.before, path, as_terraform);
-  const std::optional<Value> after = watched_part(change.after, path, as_terraform);
-  if (before && after ? before->equals_raw(*after) : !before && !after) return false;
-  if (as_terraform && (is_spelt_for_other_type(change.before, path) || is_spelt_for_other_type(change.after, path)))
-    return std::nullopt;
-  return true;
+  const WatchedPart part = compare_watched_part(change, path, as_terraform);
+  return part == WatchedPart::ChangedButMisspelt ? std::nullopt : std::optional(part == WatchedPart::Changed);
 }
 
 }  // namespace pravo::runtime

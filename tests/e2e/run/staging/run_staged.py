@@ -1,6 +1,7 @@
 #!/usr/bin/env python3
 # ctest-labels: core terraform
 """`-allow-deferral`: what is deferred, what a round may do to deferred objects, and how rounds are approved."""
+import itertools
 import json
 import subprocess
 import unittest
@@ -318,6 +319,27 @@ class Replacements(StagedCase):
                 text = self.converges(**ONE_KEY)
                 self.assertIn(f"{len(keys)} added, 2 changed, {len(keys)} destroyed", text)
                 self.assertNotIn("-replace", text)
+
+    def test_carried_replacements_are_those_of_a_plain_plan(self):
+        values = ("{ n = 1 }", "{ n = 2 }", "{ n = 1, m = 2 }", "tomap({ n = 3 })", "tomap({ m = 3 })", "[1]", "[2]",
+                  'toset(["n"])')
+        paths = ["", ".id"] + [f".{name}{step}" for name in ("input", "output") for step in ("", ".n", '["n"]', "[0]")]
+
+        def watchers(value, count):
+            self.write(data("t", f"input = {value}") + "".join(
+                data(f"w{i}", f"count = {count}", block("lifecycle", f"replace_triggered_by = [terraform_data.t{p}]"))
+                for i, p in enumerate(paths)))
+
+        for before, after in itertools.permutations(values, 2):
+            with self.subTest(before=before, after=after):
+                self.fresh_directory()
+                watchers(before, 1)
+                self.apply()
+                watchers(after, 1)
+                plain = self.changes(self.staged_plan())
+                watchers(after, "min(1, length(jsonencode(terraform_data.t.output)))")
+                self.assertCountEqual(self.staged_plan()["deferred_replacements"],
+                                      [address for address, action in plain.items() if action == "delete/create"])
 
     def test_a_trigger_replaces_only_targets(self):
         self.watching("terraform_data.t")
