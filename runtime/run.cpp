@@ -224,7 +224,8 @@ void record_warnings(const Diagnostics& diags, Plan& plan) {
   for (const Diagnostic& d : diags.all())
     if (d.kind == diag::SecretDiverges.kind || d.kind == diag::ReplacedInUse.kind ||
         d.kind == diag::DestroyPostponed.kind || d.kind == diag::RefreshIgnored.kind ||
-        d.kind == diag::TriggerDeferred.kind || d.kind == diag::CreatedBeforeDeferred.kind)
+        d.kind == diag::TriggerDeferred.kind || d.kind == diag::CreatedBeforeDeferred.kind ||
+        d.kind == diag::UpdatedBeforeDeferred.kind)
       plan.warnings.push_back({std::string(diagnostic_id(d.kind)), d.message});
 }
 

@@ -123,7 +123,8 @@ class Servers(StagedCase):
             self.apply()
             self.write(network('tags = { Owner = "new" }') + rest)
             if rest is needs_network:
-                self.assertIn("updated-before-deferred", self.pravoc("plan", STAGED).stderr)
+                self.assertIn("updated-before-deferred", self.pravoc("plan", STAGED, "-out=plan").stderr)
+                self.assertIn("updated-before-deferred", self.out("show", "-markdown", "plan"))
                 self.apply("-target=aws_ec2_tag.t")
             self.converges()
 
