@@ -61,6 +61,8 @@ class Previews(StagedCase):
         self.applied_chain()
         found = self.json("plan", "-json", "db", "app")["roots"]
         self.assertEqual([r["status"] for r in found], ["unresolved", "unresolved"])
+        self.assertIn("select that one too", found[0]["unresolved"][0])
+        self.pravoc("plan", "-detailed-exitcode", "net", "db", "app")
 
     def test_a_link_that_only_evaluation_finds(self):
         self.write(root("z", 1) | root("a", 1, "z"))
