@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include "ir/value/convert.h"
+#include "ir/value/json_codec.h"
 #include "runtime/plan/answer_messages.h"
 
 namespace pravo::runtime {
@@ -415,11 +416,24 @@ void take_applied_identity(provider::Provider& provider, const ApplyInput& input
   out.identity = std::move(identity).value_or(ObjectIdentity());
 }
 
+// The plan has upgraded the object already, but Terraform repeats the call, and providers rely on its side effects.
+// Kubernetes lists the CRDs only once; if that were after their destroy, it could not create their objects again.
+bool upgrade_before_destroy(provider::Provider& provider, const ApplyInput& input, provider::Messages& messages) {
+  if (provider.immediate()) return true;
+  const std::string json = encode_typed_json(input.before, input.schema->block.type);
+  provider::StateResponse response = provider.upgrade_resource_state({input.type, input.schema->version, json});
+  if (!provider::has_errors(response.messages)) return true;
+  append(messages, std::move(response.messages));
+  return false;
+}
+
 ApplyOutput destroy_object(provider::Provider& provider, const ApplyInput& input) {
   ApplyOutput out;
   const SchemaBlock& schema = input.schema->block;
   std::string planned_private = input.planned_private;
   out.called = true;
+  out.failed = !upgrade_before_destroy(provider, input, out.messages);
+  if (out.failed) return out;
   // The plan of a replacement is that of the new object, so its private data does not describe the deposed one.
   if (input.deposed && !plan_destroy(provider, input.type, input.before, {input.prior_private, input.identity},
                                      input.provider_meta, out.messages, planned_private)) {

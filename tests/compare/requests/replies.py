@@ -41,16 +41,19 @@ class Box:
 
     def __init__(self):
         self.schemas, self.regions, self.case, self.applied = schemas(), {}, None, []
+        self.upgraded = {}  # by connection, the names of the objects since it was configured
         self.type = protocol.object_type(self.schemas.block("resource_schemas", "box_a"))
 
     def answer(self, connection, call, payload):
         request, response = call.fields, protocol.message(f"{call.method}.Response")()
         if call.method == "ConfigureProvider":
             self.regions[connection] = request["config"]["region"]
+            self.upgraded[connection] = []
         elif call.method == "UpgradeResourceState":
             state = request["raw_state"]
             if request["version"] == 0:
                 state = state | {"name": state["name"][0]}
+            self.upgraded.setdefault(connection, []).append(state["name"])
             response.upgraded_state.msgpack = encode(from_json(state, self.type))
         elif call.method == "ReadResource":
             state = request["current_state"]
@@ -59,6 +62,8 @@ class Box:
         elif call.method == "PlanResourceChange":
             self.plan(request, response)
         elif call.method == "ApplyResourceChange":
+            if request["planned_state"] is None and request["prior_state"]["name"] not in self.upgraded[connection]:
+                self.applied.append("a destroy without an upgrade")
             self.apply(self.regions[connection], request, response)
         return [response.SerializeToString()]
 

@@ -46,6 +46,18 @@ class Servers(StagedCase):
             self.pravoc("destroy", "-auto-approve")
             self.assertEqual(server.call("GET", "/apis/apiextensions.k8s.io/v1/customresourcedefinitions")["items"], [])
 
+    def use_kubernetes(self, manifests):
+        server = self.enterContext(servers.Kubernetes(self.enterContext(servers.Etcd())))
+        self.write({"main.tf": manifests, "provider.tf": block(
+            'provider "kubernetes"', f'host = "{server.url}"', f'token = "{server.token}"', "insecure = true")})
+        self.pravoc("init")
+        self.converges()
+
+    def test_a_custom_resource_is_replaced_with_its_definition(self):
+        self.use_kubernetes(MANIFESTS)
+        self.apply("-replace=kubernetes_manifest.definition", "-replace=kubernetes_manifest.thing")
+        self.pravoc("plan", "-detailed-exitcode")
+
     def test_a_provider_defers_beside_existing_objects(self):
         def config_map(name, value):
             return block(f'resource "kubernetes_config_map_v1" "{name}"', block("metadata", f'name = "{name}"'),
