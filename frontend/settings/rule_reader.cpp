@@ -29,7 +29,8 @@ constexpr auto rule_arguments(Rows... own) {
   return rows;
 }
 
-constexpr auto kNameRule = rule_arguments("data", "arguments", "missing", "import_id", "global", "taken", "exists");
+constexpr auto kNameRule =
+    rule_arguments("data", "arguments", "missing", "import_id", "global", "taken", "exists", "key");
 constexpr auto kReferenceRule =
     rule_arguments("data", "arguments", "missing", "condition", "preexisting", "literal", "exists");
 constexpr auto kConditionRule = rule_arguments(required("condition"));
@@ -143,6 +144,8 @@ void read_must_not_exist(BlockReader& block, const Variables& variables, Preflig
   rule.condition = block.expression("exists", with_found(variables));
   rule.global = block.flag("global", false);
   rule.taken = block.pattern("taken");
+  if (block.has("key") && rule.nests) block.refuse(rule.range, "with `nesting`, `key` belongs in that block");
+  if (!rule.nests) rule.key = read_key(block);
   for (const RuleTarget& target : rule.targets)
     if (std::ranges::count(rule.targets, target.type, &RuleTarget::type) > 1)
       return block.refuse(target.range, "a type can have only one target; combine its arguments in `import_id`");

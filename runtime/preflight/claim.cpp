@@ -56,7 +56,8 @@ std::optional<Claim> find_claim(const BoundRule& rule, const Subject& subject, c
     if (claim.id.is_null()) return std::nullopt;
   }
   const Value location = rule->global ? Value() : subject.location();
-  claim.known = Value::tuple({key, location, claim.id, claim.identity, claim.arguments}).is_wholly_known();
+  const Value normalized = rule->key && !rule->nests ? scope.string(rule->key) : Value();
+  claim.known = Value::tuple({key, normalized, location, claim.id, claim.identity, claim.arguments}).is_wholly_known();
   if (!claim.known) return claim;
   claim.key = rule->name + ' ';
   if (rule.derived) {
@@ -67,6 +68,8 @@ std::optional<Claim> find_claim(const BoundRule& rule, const Subject& subject, c
     if (rule->condition && !rule->data.empty()) claim.key += ' ' + key_text(name.value);
     if (!location.is_null()) claim.location = key_text(location);
   }
+  claim.recorded_key = claim.key;
+  if (!normalized.is_null()) claim.key = rule->name + ' ' + key_text(normalized);
   return claim;
 }
 
@@ -102,7 +105,7 @@ std::optional<Claim> claim_of_existing(const TypeRules& rules, const Value& obje
 std::string name_text(const Claim& claim, const Subject& subject, std::string_view provider) {
   const Value parts = Value::tuple({claim.name.value, claim.id, claim.identity, claim.arguments, subject.location()});
   if (!claim.known || any(parts.deep_marks())) return "";
-  return claim.key + (claim.location.empty() ? "" : " in " + claim.location) + " of " + std::string(provider);
+  return claim.recorded_key + (claim.location.empty() ? "" : " in " + claim.location) + " of " + std::string(provider);
 }
 
 std::optional<Claim> known_claim(const Subject& subject) {

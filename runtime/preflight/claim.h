@@ -18,6 +18,8 @@ struct Claim {
   // Equal keys and equal locations mean one object, within one provider configuration. They may hold marked values.
   std::string key{};
   std::string location{};  // empty: none, or the name is global
+  // `key` before the rule's own `key` normalizes it. Journals of earlier releases have this form.
+  std::string recorded_key{};
 };
 
 struct ClaimResult {

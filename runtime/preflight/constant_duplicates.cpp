@@ -45,7 +45,7 @@ std::optional<Iteration> constant_instances(ModuleConstants& constants, InstId e
 // Without a schema, these are the arguments that a rule may read although the configuration leaves them out.
 std::vector<std::pair<Str, Value>> unset_arguments(const PreflightRule& rule) {
   std::vector<std::pair<Str, Value>> out;
-  for (const RuleExpression* expression : {&rule.when, &rule.import_id, &rule.arguments}) {
+  for (const RuleExpression* expression : {&rule.when, &rule.import_id, &rule.arguments, &rule.key}) {
     if (!*expression) continue;
     const ModuleBody& body = expression->program->body(ModuleId(0));
     for (uint32_t i = 0; i < body.insts.size(); ++i)

@@ -238,6 +238,11 @@ must_not_exist "kubernetes_manifest" {
     namespace      = try(new.manifest.metadata.namespace, null)
     field_selector = "metadata.name=${value}"
   }
+  # All versions of an API group serve the same objects.
+  key = jsonencode([
+    replace(self.manifest.apiVersion, "/[^/]+$/", ""), self.manifest.kind,
+    try(self.manifest.metadata.namespace, null), value
+  ])
   exists = length(found.objects) > 0
   import_id = join(",", compact([
     "apiVersion=${new.manifest.apiVersion}", "kind=${new.manifest.kind}",

@@ -9,7 +9,7 @@
 
 namespace pravo::load {
 
-inline constexpr size_t kMaxArguments = 13;
+inline constexpr size_t kMaxArguments = 14;
 
 enum class Presence : uint8_t {
   Optional,

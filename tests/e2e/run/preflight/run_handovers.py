@@ -62,6 +62,16 @@ class Handovers(Depot):
         self.pravoc("state", "rm", "depot_item.a")
         self.says("plan", "import {")
 
+    def test_a_key_identifies_an_object_that_two_requests_find(self):
+        self.write("pravoc.hcl", 'must_not_exist "item" {\n targets = ["depot_item.name"]\n'
+                   ' import_id = "${value}@${new.zone}"\n key = value\n}\n')
+        self.write(item("a", "one", FAILING + 'count = 1\n zone = "east"'))
+        self.apply()
+        self.write(item("a", "one", FAILING + "count = 0") + item("b", "one", 'zone = "west"'))
+        self.assertEqual(self.plan().findings, [])
+        self.apply(code=1)
+        self.assertEqual(self.calls("create"), [])
+
     def test_a_namesake_under_another_parent_does_not_wait(self):
         self.write("pravoc.hcl", 'must_not_exist "item" {\n targets = ["depot_item.name"]\n'
                    ' import_id = "${value}@${new.zone}"\n}\n')

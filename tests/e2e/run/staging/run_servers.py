@@ -58,6 +58,14 @@ class Servers(StagedCase):
         self.apply("-replace=kubernetes_manifest.definition", "-replace=kubernetes_manifest.thing")
         self.pravoc("plan", "-detailed-exitcode")
 
+    def test_two_api_versions_name_one_object(self):
+        both = MANIFESTS.replace('{ name = "v1", served = true, storage = true',
+                                 'for v in ["v1", "v2"] : { name = v, served = true, storage = v == "v1"')
+        self.use_kubernetes(both)
+        for text in (both.replace("example.test/v1", "example.test/v2"), both.replace('"thing" {', '"renamed" {')):
+            self.write(text)
+            self.assertRegex(self.converges(), "(?s)Destruction complete.*Creating")
+
     def test_a_provider_defers_beside_existing_objects(self):
         def config_map(name, value):
             return block(f'resource "kubernetes_config_map_v1" "{name}"', block("metadata", f'name = "{name}"'),
