@@ -120,6 +120,8 @@ class RootAttempt : public RunListener, public runtime::UpstreamRoots {
     reads_other_state_ = records_other_state(*stored);
     const runtime::PlanResult planned = run->plan(*options, std::move(*stored));
     if (!planned.ok || !run->satisfies_policies(*planned.plan)) return std::nullopt;
+    for (const std::string& name : run->policy_names())
+      host.notice(fmt::format("Policy {} is satisfied.", runtime::visible_line(name)));
     runtime::Plan& plan = *planned.plan;
     RootQueue::Result result{{out_.directory, run->compilation().is_specification(), outputs_after(plan)},
                              plan.prior.lineage,

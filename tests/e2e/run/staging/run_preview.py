@@ -197,6 +197,10 @@ class Previews(StagedCase):
         self.apply(cwd="down")
         self.pravoc("plan", "-detailed-exitcode", "./...")
 
+    def test_a_satisfied_policy_is_named(self):
+        self.write(root("net", 1) | {"net/policy/p.cue": "@pravo(policy)\nerrored: false\n"})
+        self.assertIn("net: Policy policy/p.cue is satisfied", self.pravoc("plan", "./...").stderr)
+
     def test_nothing_is_saved(self):
         self.write(root("net", 1))
         self.fails_with("cannot be saved", "plan", "-out=plan", "./...")
