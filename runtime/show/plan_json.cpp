@@ -1,6 +1,8 @@
 #include <algorithm>
 #include <map>
 
+#include <llvm/ADT/STLExtras.h>
+
 #include "runtime/show/invocations.h"
 #include "runtime/show/json_parts.h"
 #include "runtime/show/show.h"
@@ -79,11 +81,11 @@ void write_change(JsonWriter& w, const InstanceChange& change, const std::vector
 }
 
 void write_changes(JsonWriter& w, std::string_view name, const std::vector<InstanceChange>& changes,
-                   const std::vector<GeneratedConfig>& generated) {
-  if (changes.empty()) return;
+                   const std::vector<GeneratedConfig>& generated, const std::vector<InstanceChange>& assumed = {}) {
+  if (changes.empty() && assumed.empty()) return;
   w.key(name);
   w.open('[');
-  for (const InstanceChange& change : changes) {
+  for (const InstanceChange& change : llvm::concat<const InstanceChange>(changes, assumed)) {
     w.open('{');
     w.member("address", change.address.to_string());
     if (change.has_moved()) w.member("previous_address", change.previous_address);
@@ -267,7 +269,8 @@ void write_variables(JsonWriter& w, const Plan& plan) {
 
 }  // namespace
 
-std::string plan_json(const Plan& plan, RegistrySchemas& schemas, const PlanSources& sources) {
+std::string plan_json(const Plan& plan, RegistrySchemas& schemas, const PlanSources& sources,
+                      const std::vector<InstanceChange>& assumed) {
   std::string out;
   JsonWriter w(out);
   w.open('{');
@@ -277,7 +280,7 @@ std::string plan_json(const Plan& plan, RegistrySchemas& schemas, const PlanSour
   w.key("planned_values");
   write_planned_values(w, plan, schemas);
   write_changes(w, "resource_drift", plan.drift, {});
-  write_changes(w, "resource_changes", plan.changes, plan.generated);
+  write_changes(w, "resource_changes", plan.changes, plan.generated, assumed);
   write_deferred_changes(w, plan);
   if (!plan.deferrals.replacements.empty()) {
     w.key("deferred_replacements");

@@ -63,8 +63,9 @@ struct PlanSources {
   std::vector<RelevantAttribute> relevant;
 };
 
-// `show -json PLAN`: format_version 1.2.
-std::string plan_json(const Plan& plan, RegistrySchemas& schemas, const PlanSources& sources);
+// `show -json PLAN`: format_version 1.2. `assumed` are listed after the plan's own changes.
+std::string plan_json(const Plan& plan, RegistrySchemas& schemas, const PlanSources& sources,
+                      const std::vector<InstanceChange>& assumed = {});
 // `output -json`, indented.
 std::string outputs_json(const State& state);
 // `output -json NAME`

@@ -202,16 +202,16 @@ Value mark_variables(Value variables, const runtime::Plan& plan) {
 }  // namespace
 
 Result<Value> plan_document(const runtime::Plan& plan, const Environment& environment,
-                            runtime::RegistrySchemas& schemas) {
+                            runtime::RegistrySchemas& schemas, const std::vector<runtime::InstanceChange>& assumed) {
   runtime::PlanSources sources;
   if (const std::unique_ptr<Compilation> compilation = sources_of(plan, environment))
     sources = {configuration_json(*compilation, schemas.registry()),
                relevant_attributes(plan, *compilation, schemas.registry())};
-  Result<Value> decoded = decode_json(runtime::plan_json(plan, schemas, sources));
+  Result<Value> decoded = decode_json(runtime::plan_json(plan, schemas, sources, assumed));
   if (!decoded.ok()) return decoded;
   Value document = std::move(*decoded);
-  for (const std::string_view name :
-       {"resource_changes", "resource_drift", "relevant_attributes", "checks", "changed_tags", "deferred_changes"})
+  for (const std::string_view name : {"resource_changes", "resource_drift", "relevant_attributes", "checks",
+                                      "changed_tags", "deferred_changes", "deferred_replacements"})
     if (document.find(name) == nullptr) document = with_member(document, name, Value::empty_tuple());
   for (const std::string_view name : {"output_changes", "variables"})
     if (document.find(name) == nullptr) document = with_member(document, name, Value::empty_object());
@@ -228,10 +228,26 @@ Result<Value> plan_document(const runtime::Plan& plan, const Environment& enviro
   document = edit_member(document, "action_invocations",
                          [](const Value& all) { return edit_elements(all, annotate_invocation); });
   document = edit_member(document, "variables", [&](const Value& all) { return mark_variables(all, plan); });
-  return mark_unlisted(document, {"format_version", "terraform_version", "timestamp", "applyable", "complete",
-                                  "errored", "checks", "preflight", "relevant_attributes", "resource_changes",
-                                  "resource_drift", "output_changes", "planned_values", "prior_state", "configuration",
-                                  "action_invocations", "variables", "changed_tags", "deferred_changes"});
+  return mark_unlisted(document, {"format_version",
+                                  "terraform_version",
+                                  "timestamp",
+                                  "applyable",
+                                  "complete",
+                                  "errored",
+                                  "checks",
+                                  "preflight",
+                                  "relevant_attributes",
+                                  "resource_changes",
+                                  "resource_drift",
+                                  "output_changes",
+                                  "planned_values",
+                                  "prior_state",
+                                  "configuration",
+                                  "action_invocations",
+                                  "variables",
+                                  "changed_tags",
+                                  "deferred_changes",
+                                  "deferred_replacements"});
 }
 
 }  // namespace pravo::driver

@@ -10,8 +10,8 @@
 namespace pravo::driver {
 
 // Unlike the JSON, it has marks where a value is sensitive, unknown values in `after`, and an empty list or struct for
-// each section that has no entries.
+// each section that has no entries. `assumed` are added to `resource_changes`.
 Result<Value> plan_document(const runtime::Plan& plan, const Environment& environment,
-                            runtime::RegistrySchemas& schemas);
+                            runtime::RegistrySchemas& schemas, const std::vector<runtime::InstanceChange>& assumed);
 
 }  // namespace pravo::driver

@@ -13,6 +13,7 @@
 #include "frontend/terraform/load/files.h"
 #include "ir/diagnostics/commands.h"
 #include "ir/schema/builtin_schemas.h"
+#include "runtime/exec/plan/endangered_objects.h"
 #include "runtime/support/visible.h"
 #include "tools/driver/run/plan_document.h"
 
@@ -174,7 +175,18 @@ void Policies::load(const std::vector<std::string>& named, Compilation& compilat
 bool Policies::accept(const runtime::Plan& plan, const Environment& environment, runtime::RegistrySchemas& schemas,
                       Diagnostics& diags) {
   if (policies_.empty()) return true;
-  const Result<Value> document = plan_document(plan, environment, schemas);
+  if (!judge(plan_document(plan, environment, schemas, {}), diags)) return false;
+  const std::vector<runtime::InstanceChange> endangered = runtime::endangered_objects(plan, schemas);
+  Diagnostics refusals;
+  if (endangered.empty() || judge(plan_document(plan, environment, schemas, endangered), refusals)) return true;
+  for (const Diagnostic& d : refusals.all())
+    diags.add(d).note({},
+                      "a deferred object counts as replaced, with its recorded values, if this round destroys its "
+                      "dependency or leaves its replacement to a later round");
+  return false;
+}
+
+bool Policies::judge(const Result<Value>& document, Diagnostics& diags) {
   const size_t errors = diags.error_count();
   for (cue::Policy& policy : policies_) {
     if (document.ok())

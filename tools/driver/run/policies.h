@@ -24,6 +24,8 @@ class Policies {
   std::vector<std::string> names() const;
 
  private:
+  bool judge(const Result<Value>& document, Diagnostics& diags);
+
   std::vector<cue::Policy> policies_;
 };
 

@@ -373,6 +373,42 @@ g: (a.output.key): _data & {$lifecycle: replace_triggered_by: [a]}
             self.assertIn(summary, self.converges())
 
 
+class Policies(StagedCase):
+    KEEPS = 'resource_changes: [...{name: string, if name =~ "^b" {change: actions: [...!="delete"]}}]\n'
+
+    def refuses(self, policy, *options, **variables):
+        self.write({"../p.cue": policy})
+        before = self.out("state", "pull")
+        errors = self.fails_with("p.cue", "apply", "-auto-approve", STAGED, "-policy=../p.cue", *options, **variables)
+        self.assertEqual(self.out("state", "pull"), before)
+        return errors
+
+    def test_a_deferred_object_whose_dependency_is_destroyed(self):
+        self.write(data("a") + by_id("a"))
+        self.converges()
+        self.assertIn("counts as replaced", self.refuses(self.KEEPS, "-replace=terraform_data.a"))
+        self.staged_plan("-replace=terraform_data.a")
+        self.fails_with("counts as replaced", "apply", "-policy=../p.cue", "plan")
+        self.write(data("a", FIRST) + by_id("a"))
+        self.converges("-policy=../p.cue", "-replace=terraform_data.a")
+
+    def test_the_same_in_a_specification(self):
+        self.write("main.cue", KeysFromResources.HEAD + "b: {for s in subnets {(s.id): _data}}\n")
+        self.converges()
+        self.assertIn("counts as replaced", self.refuses(self.KEEPS, "-replace=subnets.a"))
+
+    def test_a_carried_replacement(self):
+        self.write(KEYS + data("b", "count = min(1, length(terraform_data.a.output))", 'input = sensitive("canary")',
+                               block("lifecycle", "replace_triggered_by = [terraform_data.a]")))
+        self.converges()
+        self.assertIn("counts as replaced", self.refuses(self.KEEPS, **ONE_KEY))
+        for attribute in ("input", "output"):
+            of_value = self.KEEPS.replace('actions: [...!="delete"]', f'before: {attribute}: "other"')
+            self.assertNotIn("canary", self.refuses(of_value, **ONE_KEY))
+        self.assertNotIn("sensitive", self.refuses("deferred_replacements: []\n", **ONE_KEY))
+        self.converges("-policy=../p.cue")
+
+
 class KeysFromResources(StagedCase):
     HEAD = """package estate
 import "pravo.dev/providers/terraform.io/builtin/terraform"
