@@ -121,7 +121,8 @@ class RootAttempt : public RunListener, public runtime::UpstreamRoots {
     const runtime::PlanResult planned = run->plan(*options, std::move(*stored));
     if (!planned.ok || !run->satisfies_policies(*planned.plan)) return std::nullopt;
     for (const std::string& name : run->policy_names())
-      host.notice(fmt::format("Policy {} is satisfied.", runtime::visible_line(name)));
+      host.notice(fmt::format("Policy {} is satisfied{}.", runtime::visible_line(name),
+                              planned.plan->deferrals.empty() ? "" : " by what is not deferred"));
     runtime::Plan& plan = *planned.plan;
     RootQueue::Result result{{out_.directory, run->compilation().is_specification(), outputs_after(plan)},
                              plan.prior.lineage,

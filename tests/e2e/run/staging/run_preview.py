@@ -199,7 +199,9 @@ class Previews(StagedCase):
 
     def test_a_satisfied_policy_is_named(self):
         self.write(root("net", 1) | {"net/policy/p.cue": "@pravo(policy)\nerrored: false\n"})
-        self.assertIn("net: Policy policy/p.cue is satisfied", self.pravoc("plan", "./...").stderr)
+        self.assertIn("net: Policy policy/p.cue is satisfied.", self.pravoc("plan", "./...").stderr)
+        self.write({"net/late.tf": data("late", "for_each = toset([terraform_data.r.id])")})
+        self.assertIn("satisfied by what is not deferred", self.pravoc("plan", "./...").stderr)
 
     def test_nothing_is_saved(self):
         self.write(root("net", 1))
