@@ -39,6 +39,7 @@ class ExistingObjects {
       if (!required_[i]) postpone_change_of_existing(plan_.changes[i]);
     for (size_t i = 0; i < plan_.changes.size(); ++i)
       required_[i] ? report_conflicts(plan_.changes[i]) : postpone_for_others(plan_.changes[i]);
+    refuse_destroys_beside_unplannable();
     return std::move(found_);
   }
 
@@ -145,6 +146,29 @@ class ExistingObjects {
                           traits_of(change.address.resource).path_addresses ? "`$from`" : "a `moved` block",
                           shell_word(old->second)));
     return true;
+  }
+
+  // A provider that cannot plan an existing object does not say what that object lives in. If it is a CRD that this
+  // round replaces, the object goes with it, whether or not it declares the dependency.
+  void refuse_destroys_beside_unplannable() {
+    std::map<std::string, std::string> unplannable;  // by provider configuration, the address of one
+    for (const auto& [address, obstacle] : round_.obstacles)
+      if (obstacle.reason == DeferralReason::AbsentPrerequisite && obstacle.instance &&
+          plan_.prior.find(*obstacle.instance) != nullptr)
+        unplannable.emplace(plan_.prior.find(obstacle.instance->resource)->provider, address);
+    for (size_t i = 0; i < plan_.changes.size(); ++i) {
+      const InstanceChange& change = plan_.changes[i];
+      const auto object = unplannable.find(change.provider);
+      if (object == unplannable.end() || !required_[i] || !is_destroy(change.action)) continue;
+      const NodeIndex block = declared_block(graph_, change.address.resource);
+      diags_
+          .emit(
+              block == kNoNode ? SourceRange() : graph_.info(block).range, diag::DeferralRefused, object->second,
+              fmt::format("its provider cannot plan it, and destroying `{}` may delete it", change.address.to_string()))
+          .help(fmt::format(
+              "leave `{}` as it was, declare any successor at another address, and remove it in a later apply",
+              change.address.to_string()));
+    }
   }
 
   void report_conflicts(const InstanceChange& change) {

@@ -58,6 +58,19 @@ class Servers(StagedCase):
         self.apply("-replace=kubernetes_manifest.definition", "-replace=kubernetes_manifest.thing")
         self.pravoc("plan", "-detailed-exitcode")
 
+    def test_a_definition_is_not_replaced_under_a_deferred_object(self):
+        loose = MANIFESTS.replace("depends_on = [kubernetes_manifest.definition]", "")
+        self.use_kubernetes(loose)
+        first = MANIFESTS.replace("{ manifest = local.manifests.definition }", block(
+            "", "manifest = local.manifests.definition", block("lifecycle", "create_before_destroy = true")))
+        for text in (loose, MANIFESTS, first):
+            self.write(text.replace("things", "gadgets").replace("Thing", "Gadget"))
+            self.assertIn("another address", self.refused("deferral-refused", "apply", "-auto-approve", STAGED).stderr)
+        self.write(loose.replace('kind = "Thing", metadata', 'kind = "Gadget", metadata') + block(
+            'resource "kubernetes_manifest" "successor"', "manifest = jsondecode(replace(replace("
+            'jsonencode(local.manifests.definition), "things", "gadgets"), "Thing", "Gadget"))'))
+        self.assertIn("2 added, 0 changed, 1 destroyed", self.converges())
+
     def test_two_api_versions_name_one_object(self):
         both = MANIFESTS.replace('{ name = "v1", served = true, storage = true',
                                  'for v in ["v1", "v2"] : { name = v, served = true, storage = v == "v1"')
