@@ -39,7 +39,7 @@ class ExistingObjects {
       if (!required_[i]) postpone_change_of_existing(plan_.changes[i]);
     for (size_t i = 0; i < plan_.changes.size(); ++i)
       required_[i] ? report_conflicts(plan_.changes[i]) : postpone_for_others(plan_.changes[i]);
-    refuse_destroys_beside_unplannable();
+    if (const std::string* address = round_.deferred_by_provider()) refuse_destroys_beside(*address);
     return std::move(found_);
   }
 
@@ -148,26 +148,24 @@ class ExistingObjects {
     return true;
   }
 
-  // A provider that cannot plan an existing object does not say what that object lives in. If it is a CRD that this
-  // round replaces, the object goes with it, whether or not it declares the dependency.
-  void refuse_destroys_beside_unplannable() {
-    std::map<std::string, std::string> unplannable;  // by provider configuration, the address of one
-    for (const auto& [address, obstacle] : round_.obstacles)
-      if (obstacle.reason == DeferralReason::AbsentPrerequisite && obstacle.instance &&
-          plan_.prior.find(*obstacle.instance) != nullptr)
-        unplannable.emplace(plan_.prior.find(obstacle.instance->resource)->provider, address);
+  // The provider may never plan that block, and the destroy of a CRD or a namespace deletes deferred objects that
+  // declare no dependency on it.
+  void refuse_destroys_beside(const std::string& unplannable) {
     for (size_t i = 0; i < plan_.changes.size(); ++i) {
       const InstanceChange& change = plan_.changes[i];
-      const auto object = unplannable.find(change.provider);
-      if (object == unplannable.end() || !required_[i] || !is_destroy(change.action)) continue;
+      if (!required_[i] || !is_destroy(change.action) ||
+          schema_of_remote(change.provider, change.address.resource.type) == nullptr)
+        continue;
       const NodeIndex block = declared_block(graph_, change.address.resource);
+      const std::string address = change.address.to_string();
       diags_
-          .emit(
-              block == kNoNode ? SourceRange() : graph_.info(block).range, diag::DeferralRefused, object->second,
-              fmt::format("its provider cannot plan it, and destroying `{}` may delete it", change.address.to_string()))
-          .help(fmt::format(
-              "leave `{}` as it was, declare any successor at another address, and remove it in a later apply",
-              change.address.to_string()));
+          .emit(block == kNoNode ? SourceRange() : graph_.info(block).range, diag::DeferralRefused, unplannable,
+                fmt::format("its provider cannot plan it, so it is not safe to {} `{}` first",
+                            is_replace(change.action) ? "replace" : "destroy", address))
+          .note({}, "a plan without `-allow-deferral` shows the provider's error")
+          .help(fmt::format("leave `{}` as it was until a later apply; if its successor is needed now, declare that at "
+                            "another address",
+                            address));
     }
   }
 

@@ -51,11 +51,7 @@ class RequiredChanges {
   }
 
   std::vector<bool> find() {
-    // A provider does not say which object it misses.
-    const bool misses_object = std::ranges::any_of(
-        round_.obstacles, [](const auto& entry) { return entry.second.reason == DeferralReason::AbsentPrerequisite; });
-    for (size_t i = 0; misses_object && i < changes_.size(); ++i)
-      if (blocks_[i] != kNoNode) add_change(i);
+    if (round_.deferred_by_provider() != nullptr) add_possible_prerequisites();
     for (const auto& [address, obstacle] : round_.obstacles) add_node(obstacle.awaited);
     while (!unvisited_.empty()) {
       const size_t index = unvisited_.back();
@@ -66,6 +62,16 @@ class RequiredChanges {
   }
 
  private:
+  // A provider does not say which object it misses. Replacements are candidates only once nothing else is left.
+  void add_possible_prerequisites() {
+    const auto keeps_objects = [](const InstanceChange& one) {
+      return one.action == Action::Create || one.action == Action::Update;
+    };
+    const bool has_safe_candidate = std::ranges::any_of(changes_, keeps_objects);
+    for (size_t i = 0; i < changes_.size(); ++i)
+      if (has_safe_candidate ? keeps_objects(changes_[i]) : is_replace(changes_[i].action)) add_change(i);
+  }
+
   void add_change(size_t index) {
     if (required_[index]) return;
     required_[index] = true;

@@ -16,6 +16,12 @@ bool Round::awaits(NodeIndex resource) const {
   });
 }
 
+const std::string* Round::deferred_by_provider() const {
+  for (const auto& [address, obstacle] : obstacles)
+    if (obstacle.reason == DeferralReason::AbsentPrerequisite) return &address;
+  return nullptr;
+}
+
 bool Round::has_effects(NodeIndex resource) const {
   const ResourceInfo& info = order.graph.info(resource);
   const provider::Provider* provider = providers.unconfigured(info.provider_address);

@@ -65,10 +65,28 @@ class Servers(StagedCase):
             "", "manifest = local.manifests.definition", block("lifecycle", "create_before_destroy = true")))
         for text in (loose, MANIFESTS, first):
             self.write(text.replace("things", "gadgets").replace("Thing", "Gadget"))
-            self.assertIn("another address", self.refused("deferral-refused", "apply", "-auto-approve", STAGED).stderr)
+            self.assertIn("its successor", self.refused("deferral-refused", "apply", "-auto-approve", STAGED).stderr)
         self.write(loose.replace('kind = "Thing", metadata', 'kind = "Gadget", metadata') + block(
             'resource "kubernetes_manifest" "successor"', "manifest = jsondecode(replace(replace("
             'jsonencode(local.manifests.definition), "things", "gadgets"), "Thing", "Gadget"))'))
+        self.assertIn("2 added, 0 changed, 1 destroyed", self.converges())
+
+    def test_a_replacement_waits_while_a_provider_defers(self):
+        def config_map(name):
+            return block('resource "kubernetes_config_map_v1" "c"', block("metadata", f'name = "{name}"'))
+
+        self.use_kubernetes(config_map("old"))
+        existing = self.instances("c")
+        misspelt = MANIFESTS.replace('kind = "Thing", metadata', 'kind = "Typo", metadata')
+        self.write(config_map("new") + MANIFESTS)
+        self.assertEqual(self.changes(self.staged_plan()), {"kubernetes_manifest.definition": "create"})
+        self.write(config_map("new") + MANIFESTS + data("user", "input = kubernetes_config_map_v1.c.id"))
+        self.refused("deferral-refused", "apply", "-auto-approve", STAGED)
+        self.write(config_map("new") + misspelt)
+        self.fails_with("shows the provider's error", "apply", "-auto-approve", STAGED)
+        self.fails_with("no matches for kind", "plan")
+        self.assertEqual(self.instances("c")[0]["attributes"]["id"], existing[0]["attributes"]["id"])
+        self.write(config_map("new") + MANIFESTS)
         self.assertIn("2 added, 0 changed, 1 destroyed", self.converges())
 
     def test_two_api_versions_name_one_object(self):
@@ -92,7 +110,7 @@ class Servers(StagedCase):
         self.apply()
         self.write(provider + config_map("kept", 2) + MANIFESTS)
         plan = self.staged_plan()
-        # The provider does not say what it misses, so no declared block waits.
+        # The provider does not say what it misses, so no create or update waits.
         self.assertEqual(self.changes(plan),
                          {"kubernetes_manifest.definition": "create", "kubernetes_config_map_v1.kept": "update"})
         self.assertEqual(self.deferred_removals(plan), {"kubernetes_config_map_v1.old": "delete"})
