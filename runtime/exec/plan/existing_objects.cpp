@@ -163,8 +163,8 @@ class ExistingObjects {
                 fmt::format("its provider cannot plan it, so it is not safe to {} `{}` first",
                             is_replace(change.action) ? "replace" : "destroy", address))
           .note({}, "a plan without `-allow-deferral` shows the provider's error")
-          .help(fmt::format("leave `{}` as it was until a later apply; if its successor is needed now, declare that at "
-                            "another address",
+          .help(fmt::format("if `{}` was only renamed, declare the move; otherwise leave it as it was until a later "
+                            "apply; if its successor is needed now, declare that at another address",
                             address));
     }
   }

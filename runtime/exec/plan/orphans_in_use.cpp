@@ -45,9 +45,9 @@ void refuse_replacements_under_protected(const PlanParts& with, const Coverage& 
               fmt::format("it has `prevent_destroy`, and this round would destroy its dependency `{}`",
                           change.address.to_string()))
         .address(change.address.to_string())
-        .help(std::string("set `create_before_destroy` on the dependency, or replace it on purpose with `-target`, "
-                          "which may delete the protected object too; "
-                          "neither helps if the keys of the protected block are ids of that dependency") +
+        .help(std::string("revert the change that replaces the dependency. Only if the protected object can follow it "
+                          "in place, under the same key, set `create_before_destroy` on the dependency. Replacing it "
+                          "with `-target` may delete the protected object too") +
               (with.has_paths ? ". The state records `prevent_destroy` until its removal has been applied" : ""));
   }
 }

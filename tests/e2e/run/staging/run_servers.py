@@ -65,7 +65,7 @@ class Servers(StagedCase):
             "", "manifest = local.manifests.definition", block("lifecycle", "create_before_destroy = true")))
         for text in (loose, MANIFESTS, first):
             self.write(text.replace("things", "gadgets").replace("Thing", "Gadget"))
-            self.assertIn("its successor", self.refused("deferral-refused", "apply", "-auto-approve", STAGED).stderr)
+            self.assertIn("is not safe", self.refused("deferral-refused", "apply", "-auto-approve", STAGED).stderr)
         self.write(loose.replace('kind = "Thing", metadata', 'kind = "Gadget", metadata') + block(
             'resource "kubernetes_manifest" "successor"', "manifest = jsondecode(replace(replace("
             'jsonencode(local.manifests.definition), "things", "gadgets"), "Thing", "Gadget"))'))
