@@ -1,5 +1,6 @@
 #!/usr/bin/env python3
 # ctest-labels: soak
+# ctest-timeout: 1800
 """Staged applies and `-parallelism=auto` with real providers and servers."""
 import unittest
 
