@@ -15,12 +15,11 @@ constexpr std::string_view kSameName =
     "with `create_before_destroy` its replacement may get the same name, and be deleted with it; adopt the object, "
     "or delete it by other means";
 
-const runtime::RecoveryCandidate* evident_candidate(const runtime::UnconfirmedCreate& create) {
-  const auto is_evident = [](const runtime::RecoveryCandidate& one) {
-    return one.is_requested || one.is_identified || (one.object && one.differences.empty());
-  };
-  if (std::ranges::count_if(create.candidates, is_evident) != 1) return nullptr;
-  return &*std::ranges::find_if(create.candidates, is_evident);
+// Equal arguments prove nothing: another workspace may have a twin, and an interrupted object may well differ.
+const runtime::RecoveryCandidate* proven_candidate(const runtime::UnconfirmedCreate& create) {
+  const auto found = std::ranges::find_if(
+      create.candidates, [](const runtime::RecoveryCandidate& one) { return one.is_requested || one.is_identified; });
+  return found == create.candidates.end() ? nullptr : &*found;
 }
 
 // The next apply destroys it, after its dependents have been updated.
@@ -117,9 +116,11 @@ bool Recoverer::decide(const Create& create, RecoveryAction action, const runtim
     if (!where)
       return refuse(create.address, create.reasons.empty() ? "its address is invalid" : create.reasons.front());
     if (create.status != Create::Status::Unfinished) {
-      if (candidate == nullptr) candidate = evident_candidate(create);
+      if (candidate == nullptr) candidate = proven_candidate(create);
       if (candidate == nullptr)
-        return refuse(create.address, "no single candidate matches, so name one, or any import id, as ADDRESS=ID");
+        return refuse(create.address,
+                      "no unique name identifies the object; find out which one the interrupted run created, and give "
+                      "its id as ADDRESS=ID, or its number at the prompt");
       if (!insert(create, *where, action, *candidate)) return false;
     } else if (action == RecoveryAction::Replace) {
       if (!is_occupied(create)) return refuse(create.address, "apply its move first");
@@ -130,7 +131,7 @@ bool Recoverer::decide(const Create& create, RecoveryAction action, const runtim
   } else if (create.status == Create::Status::Unfinished && !release(create)) {
     return false;
   }
-  decisions_[&create] = action;
+  decisions_[&create] = {action, action == RecoveryAction::Dismiss ? nullptr : candidate};
   return true;
 }
 

@@ -19,7 +19,12 @@ enum class RecoveryAction : uint8_t { Adopt, Replace, Dismiss };
 struct RecoveryRequest {
   RecoveryAction action = RecoveryAction::Dismiss;
   std::string address;
-  std::string id{};  // empty: the candidate that has the name, or the only one without differences
+  std::string id{};  // empty: the candidate that its unique name or its record identifies
+};
+
+struct RecoveryDecision {
+  RecoveryAction action = RecoveryAction::Dismiss;
+  const runtime::RecoveryCandidate* candidate = nullptr;  // null: no object entered the state
 };
 
 // Opens a run for a Recoverer, as open_run() does.
@@ -42,7 +47,7 @@ class Recoverer {
   bool decide(const RecoveryRequest& request);
   // A null `candidate` means the same as an empty id.
   bool decide(const Create& create, RecoveryAction action, const runtime::RecoveryCandidate* candidate);
-  const std::map<const Create*, RecoveryAction>& decisions() const { return decisions_; }
+  const std::map<const Create*, RecoveryDecision>& decisions() const { return decisions_; }
   bool save();
 
  private:
@@ -57,7 +62,7 @@ class Recoverer {
   runtime::State state_;
   runtime::RecoverySurvey survey_;
   std::map<std::string, std::string> pending_moves_;  // from the address in the plan to that in the state
-  std::map<const Create*, RecoveryAction> decisions_;
+  std::map<const Create*, RecoveryDecision> decisions_;
   std::vector<Value> inserted_;
   bool is_changed_ = false;
 };

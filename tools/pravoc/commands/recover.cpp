@@ -1,6 +1,7 @@
 #include "tools/pravoc/commands/recover.h"
 
 #include <algorithm>
+#include <filesystem>
 #include <map>
 #include <optional>
 #include <string>
@@ -9,7 +10,9 @@
 
 #include <llvm/ADT/StringRef.h>
 
+#include "ir/base/working_directory.h"
 #include "ir/diagnostics/runtime.h"
+#include "runtime/support/visible.h"
 #include "tools/driver/run/recover.h"
 #include "tools/pravoc/commands/run_session.h"
 #include "tools/pravoc/formats/recover_output.h"
@@ -37,6 +40,22 @@ std::vector<driver::RecoveryRequest> parse_decisions(const RunOptions& options, 
   for (const std::string& text : options.adopt) out.push_back(parse_decision(RecoveryAction::Adopt, text, syntax));
   for (const std::string& text : options.replace) out.push_back(parse_decision(RecoveryAction::Replace, text, syntax));
   for (const std::string& text : options.dismiss) out.push_back({RecoveryAction::Dismiss, text});
+  return out;
+}
+
+// The options with which a printed command reaches the same state and configuration. The value of a `-var` may be
+// secret.
+std::string repeated_options(const RunOptions& options, const Environment& environment) {
+  std::string out;
+  const auto add = [&](std::string_view name, std::string_view value) {
+    if (!value.empty()) out += fmt::format(" -{}={}", name, runtime::shell_word(value));
+  };
+  if (std::error_code ignored; !std::filesystem::equivalent(original_directory(environment), ".", ignored))
+    add("chdir", environment.absolute_directory());
+  add("state", options.state_path);
+  for (const std::string& tag : options.tags) out += " -t " + runtime::shell_word(tag);
+  for (const frontend::VarArgument& one : options.variables)
+    if (one.is_file) add("var-file", one.text);
   return out;
 }
 
@@ -73,8 +92,12 @@ bool recover_creates(Session& session, driver::Run& run, const RunOptions& optio
   driver::Recoverer recoverer(run);
   if (!recoverer.survey(writes ? runtime::Recovery::Written : runtime::Recovery::InMemory, requests) || !run.report())
     return false;
+  const auto repeated = asks ? std::nullopt : std::optional(repeated_options(options, run.host().environment));
+  if (!asks && !options.json && std::ranges::any_of(recoverer.creates(), needs_id) &&
+      !std::ranges::all_of(options.variables, &frontend::VarArgument::is_file))
+    session.out().write("Add your -var options to any command below.\n\n");
   for (const runtime::UnconfirmedCreate& create : recoverer.creates()) {
-    if (!options.json) session.out().write(unconfirmed_text(recoverer, create));
+    if (!options.json) session.out().write(unconfirmed_text(recoverer, create, repeated));
     const bool is_settled = create.status == runtime::UnconfirmedCreate::Status::Settled;
     if (asks && !is_settled && !ask_for_decision(session, run, recoverer, create)) return false;
   }
@@ -95,7 +118,9 @@ bool run_recover(const RunOptions& options, Session& session) {
   const RunSession terminal(session, quiet);
   const driver::RunSettings& settings = options;
   const std::unique_ptr<driver::Run> run = driver::open_recovery(settings, terminal.host);
-  return run && recover_creates(session, *run, options) && run->close();
+  if (run && recover_creates(session, *run, options)) return run->close();
+  if (options.json) session.out().write(failed_recovery_json());
+  return false;
 }
 
 }  // namespace pravo::cli

@@ -11,6 +11,8 @@ namespace pravo::cli {
 
 namespace {
 
+constexpr const char* kRecoveryFormat = "1.0";
+
 struct RecoveryWords {
   std::string_view json;
   std::string_view text;
@@ -54,9 +56,24 @@ nlohmann::ordered_json candidate_json(const runtime::RecoveryCandidate& candidat
   return out;
 }
 
+std::string decision_text(const runtime::UnconfirmedCreate& create, const driver::RecoveryDecision& decision) {
+  std::string out = fmt::format("{}: {}", create.address, recovery_words(decision.action).text);
+  if (decision.candidate != nullptr) out += ' ' + decision.candidate->id;
+  if (decision.action == driver::RecoveryAction::Dismiss &&
+      create.status == runtime::UnconfirmedCreate::Status::Unfinished)
+    out += ", and removed from the state";
+  return out;
+}
+
 }  // namespace
 
-std::string unconfirmed_text(const driver::Recoverer& recoverer, const runtime::UnconfirmedCreate& create) {
+bool needs_id(const runtime::UnconfirmedCreate& create) {
+  return !create.candidates.empty() && !create.candidates.front().is_identified &&
+         !create.candidates.front().is_requested;
+}
+
+std::string unconfirmed_text(const driver::Recoverer& recoverer, const runtime::UnconfirmedCreate& create,
+                             const std::optional<std::string>& options) {
   std::string out;
   const auto line = [&](const std::string& text) { out += runtime::visible_line(text) + '\n'; };
   line(fmt::format("{} {}", create.address, recovery_words(create.status).text));
@@ -71,8 +88,12 @@ std::string unconfirmed_text(const driver::Recoverer& recoverer, const runtime::
     for (const runtime::ArgumentDifference& one : candidate.differences)
       line(fmt::format("    {}: found {}, configured {}{}", one.argument, one.found, one.configured,
                        one.forces_replacement ? " (forces replacement)" : ""));
+    if (options && candidate.object && needs_id(create) && !candidate.would_be_replaced)
+      line(fmt::format("    if the interrupted run created it: `pravoc recover -adopt={}{}`",
+                       runtime::shell_word(create.address + '=' + candidate.id), *options));
   }
   if (create.omitted_candidates > 0) line(fmt::format("  {} more not compared", create.omitted_candidates));
+  if (needs_id(create)) line("  any candidate may belong to another workspace or team, even one without differences");
   if (number > 0 && recoverer.is_occupied(create))
     line("  after an adoption, the next apply destroys the object that is at this address now");
   return out + '\n';
@@ -83,11 +104,7 @@ std::string recovery_summary(const driver::Recoverer& recoverer) {
   size_t undecided = 0;
   for (const runtime::UnconfirmedCreate& create : recoverer.creates()) {
     if (const auto found = recoverer.decisions().find(&create); found != recoverer.decisions().end())
-      out += fmt::format("{}: {}{}\n", runtime::visible_line(create.address), recovery_words(found->second).text,
-                         found->second == driver::RecoveryAction::Dismiss &&
-                                 create.status == runtime::UnconfirmedCreate::Status::Unfinished
-                             ? ", and removed from the state"
-                             : "");
+      out += runtime::visible_line(decision_text(create, found->second)) + '\n';
     else if (create.status != runtime::UnconfirmedCreate::Status::Settled)
       ++undecided;
   }
@@ -96,7 +113,8 @@ std::string recovery_summary(const driver::Recoverer& recoverer) {
                    "{} undecided. Pass one of these options for each:\n"
                    "  -adopt=ADDRESS[=ID]    keep the object\n"
                    "  -replace=ADDRESS[=ID]  let the next apply destroy the object and create it again\n"
-                   "  -dismiss=ADDRESS       the create made none of these objects\n",
+                   "  -dismiss=ADDRESS       the create made none of these objects\n"
+                   "An object without a unique name needs its ID.\n",
                    undecided);
 }
 
@@ -114,12 +132,18 @@ std::string recovery_json(const driver::Recoverer& recoverer) {
                  {"omitted_candidates", create.omitted_candidates}};
     for (const runtime::RecoveryCandidate& candidate : create.candidates)
       one["candidates"].push_back(candidate_json(candidate));
-    if (const auto found = recoverer.decisions().find(&create); found != recoverer.decisions().end())
-      one["decision"] = recovery_words(found->second).json;
+    if (const auto found = recoverer.decisions().find(&create); found != recoverer.decisions().end()) {
+      one["decision"] = recovery_words(found->second.action).json;
+      if (found->second.candidate != nullptr) one["chosen_id"] = found->second.candidate->id;
+    }
     creates.push_back(std::move(one));
   }
-  const Document document{{"format_version", "1.0"}, {"creates", std::move(creates)}};
+  const Document document{{"format_version", kRecoveryFormat}, {"creates", std::move(creates)}};
   return document.dump(2, ' ', false, nlohmann::json::error_handler_t::replace) + '\n';
+}
+
+std::string failed_recovery_json() {
+  return nlohmann::ordered_json{{"format_version", kRecoveryFormat}, {"errored", true}}.dump(2) + '\n';
 }
 
 }  // namespace pravo::cli

@@ -5,6 +5,7 @@ import signal
 import unittest
 
 import interrupted_network
+from advice import follow
 
 VPC = 'resource "aws_vpc" "a" { cidr_block = "10.1.0.0/16" }\n'
 GROUP = 'resource "aws_security_group" "a" {\n  name = "sealed"\n  vpc_id = aws_vpc.a.id\n}\n'
@@ -41,7 +42,8 @@ class OneCreate(interrupted_network.OnSlowNetwork):
         self.network.headers = {"x-moto-account-id": "210987654321"}
         self.fails_with("has another account", "apply", "-auto-approve")
         self.network.headers = {}
-        self.pravoc("recover", "-adopt=aws_vpc.a")
+        refusal = self.pravoc("recover", "-adopt=aws_vpc.a", code=1)
+        follow(self.project, refusal, "created it: `pravoc recover -adopt={}{}`")
         self.assertEqual(self.pravoc("plan", "-detailed-exitcode").stderr, "")
 
     def test_a_stranger_keeps_the_name(self):

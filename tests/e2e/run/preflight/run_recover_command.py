@@ -136,6 +136,7 @@ class Recover(Interrupted):
             self.refused("cannot-recover", "recover", first, wrong)
         creates = self.json("recover", "-json", first, second + "=two")["creates"]
         self.assertEqual([create["decision"] for create in creates], ["adopt", "replace"])
+        self.assertEqual([create["chosen_id"] for create in creates], ["one", "two"])
         self.assertIn("1 added, 1 changed, 1 destroyed", self.out("apply", "-auto-approve"))
         self.assert_settled()
 
@@ -165,6 +166,20 @@ class Recover(Interrupted):
         with open(self.path / "terraform.tfstate", "r+") as state:
             fcntl.lockf(state, fcntl.LOCK_EX)
             self.fails_with("[state-locked]", "recover", "-adopt=depot_item.a")
+            self.assertEqual(self.json("recover", "-json", code=1), {"format_version": "1.0", "errored": True})
+
+    def test_an_object_without_a_unique_name_needs_its_id(self):
+        self.write({"name.tfvars": 'name = "one"\n', "pravoc.hcl": 'preflight { skip = ["depot_key"] }\n'})
+        self.lose_answer('variable "name" {}\n' + item("a", "var.name", 'for_each = toset(["it\'s"])', "key"),
+                         "-preflight=off", "-var-file=name.tfvars", address="depot_key.a")
+        for action in ("adopt", "replace"):
+            refusal = self.pravoc(f"-chdir={self.path}", "recover", f'-{action}=depot_key.a["it\'s"]',
+                                  "-var-file=name.tfvars", code=1, cwd="..")
+            self.assertIn("(no differences)", refusal.stdout)
+            self.assertEqual(self.instances("a"), [])
+        done = follow(self.project, refusal, "created it: `pravoc recover -adopt={}{}`", cwd="..")
+        self.assertRegex(done.stdout, "adopted .*one")
+        self.assertEqual(self.plan("-detailed-exitcode", "-var-file=name.tfvars").findings, [])
 
     def test_a_replacement_is_finished(self):
         self.write(item("a", "old", FIRST))
@@ -202,7 +217,7 @@ class Recover(Interrupted):
         self.assertNotIn(self.state()["lineage"], kept)
         self.write("terraform.tfstate.unconfirmed", kept)
         self.says("plan", "[possibly-created]")
-        self.fails_with("no single candidate matches", "recover", "-replace=depot_key.a")
+        self.fails_with("no unique name identifies", "recover", "-replace=depot_key.a")
         self.fails_with("`prevent_destroy`", "recover", "-adopt=depot_key.a=one")
         self.write(item("a", "two", kind="key"))
         self.pravoc("recover", "-replace=depot_key.a=one")
