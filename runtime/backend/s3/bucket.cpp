@@ -181,19 +181,29 @@ Outcome<std::string> Bucket::replace(const std::string& key, std::string_view da
     conditional[condition] = value;
     return send_put(key, data, conditional);
   };
-  bool is_refused = false;
-  if (!lacks_conditions_ && (!base || !etag.empty())) {
-    const Outcome<WebResponse> response = base ? put_if("if-match", etag) : put_if("if-none-match", "*");
-    is_refused = base && !response.failure && response.value.status == 412;
-    if (!is_refused && !is_not_implemented(response)) return etag_of(response, key);
-    if (!is_refused) lacks_conditions_ = true;
+  const auto require_base = [&](bool with_etag) -> Status {
+    const Outcome<std::optional<Object>> now = get(key);
+    if (now.failure) return now.failure;
+    if (now.value ? now.value->data == base && (!with_etag || now.value->etag == etag) : !base) return std::nullopt;
+    return Failure{Failure::Kind::Conflict, fmt::format("`{}` has changed", url(key))};
+  };
+  if (!base && !lacks_if_none_match_) {
+    const Outcome<WebResponse> response = put_if("if-none-match", "*");
+    if (!is_not_implemented(response)) return etag_of(response, key);
+    lacks_if_none_match_ = true;
   }
-  const Outcome<std::optional<Object>> now = get(key);
-  if (now.failure) return *now.failure;
-  const bool is_same = now.value ? now.value->data == base && (!is_refused || now.value->etag == etag) : !base;
-  if (!is_same) return Failure{Failure::Kind::Conflict, fmt::format("`{}` has changed", url(key))};
-  // Some stores refuse the right ETag unless it comes without its quotes.
-  return is_refused ? etag_of(put_if("if-match", trim(etag, "\"")), key) : put(key, data, headers);
+  if (base && !etag.empty() && !lacks_if_match_) {
+    // Some stores want the ETag without its quotes, and a versioned bucket of Ceph refuses both forms.
+    for (const std::string_view form : {std::string_view(etag), trim(etag, "\"")}) {
+      const Outcome<WebResponse> response = put_if("if-match", form);
+      if (is_not_implemented(response)) break;
+      if (response.failure || response.value.status != 412) return etag_of(response, key);
+      if (Status changed = require_base(/*with_etag=*/true)) return *changed;
+    }
+    lacks_if_match_ = true;
+  }
+  if (Status changed = require_base(/*with_etag=*/false)) return *changed;
+  return put(key, data, headers);
 }
 
 Status Bucket::remove(const std::string& key) {

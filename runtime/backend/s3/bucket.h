@@ -69,7 +69,8 @@ class Bucket {
 
   const std::shared_ptr<aws::Session> session_;
   const BucketOptions options_;
-  std::atomic<bool> lacks_conditions_{false};
+  std::atomic<bool> lacks_if_match_{false};
+  std::atomic<bool> lacks_if_none_match_{false};
 };
 
 }  // namespace pravo::remote::s3

@@ -204,6 +204,29 @@ class Objects(RequestCase):
         self.apply("r2")
         self.assertEqual((list(self.mock.objects), self.release()), (["state"], "r2"))
 
+    def test_store_that_refuses_every_etag(self):
+        self.mock.intercept = lambda sent: error(412, "PreconditionFailed") if "if-match" in sent.headers else None
+        self.init()
+        self.apply("r1")
+        self.apply("r2")
+        self.assertEqual((list(self.mock.objects), self.release()), (["state"], "r2"))
+
+    def test_second_writer_on_a_store_that_refuses_every_etag(self):
+        for is_quoted in (True, False):
+            self.setUp()
+            self.init()
+            self.apply("r1")
+            foreign = self.mock.objects["state"][0].replace(b'"r1"', b'"foreign"')
+
+            def refuse(request):
+                if etag := request.headers.get("if-match"):
+                    if request.key == "state" and etag.startswith('"') == is_quoted:
+                        self.mock.objects["state"] = (foreign, {})
+                    return error(412, "PreconditionFailed")
+            self.mock.intercept = refuse
+            self.fails("s3://states/state", "apply", "-auto-approve", "-var=release=r2")
+            self.assertEqual(self.release(), "foreign")
+
     def test_workspaces_on_several_pages(self):
         self.init(key="a b/c+d")
         for key in ("a/a b/c+d", "a/a b/c+d.tflock", "b/a b/c+d", "c/other", "d/a b/c+d.pravoc/x", "e/a b/c+d", "f"):
