@@ -69,7 +69,7 @@ std::optional<Claim> find_claim(const BoundRule& rule, const Subject& subject, c
     if (!location.is_null()) claim.location = key_text(location);
   }
   claim.recorded_key = claim.key;
-  if (!normalized.is_null()) claim.key = rule->name + ' ' + key_text(normalized);
+  claim.key = normalized.is_null() ? comparable_name(claim.key) : rule->name + ' ' + key_text(normalized);
   return claim;
 }
 
@@ -106,6 +106,14 @@ std::string name_text(const Claim& claim, const Subject& subject, std::string_vi
   const Value parts = Value::tuple({claim.name.value, claim.id, claim.identity, claim.arguments, subject.location()});
   if (!claim.known || any(parts.deep_marks())) return "";
   return claim.recorded_key + (claim.location.empty() ? "" : " in " + claim.location) + " of " + std::string(provider);
+}
+
+std::string comparable_name(std::string text) {
+  // Inside a JSON string these quotes would be escaped.
+  constexpr std::string_view kEmptyMember = R"(":"")";
+  for (size_t at = text.find(kEmptyMember); at != std::string::npos; at = text.find(kEmptyMember, at))
+    text.replace(at, kEmptyMember.size(), R"(":null)");
+  return text;
 }
 
 std::optional<Claim> known_claim(const Subject& subject) {

@@ -48,7 +48,7 @@ Adoptions::Adoptions(const preflight::WalkParts& walk, Reporter& reporter, const
     else if (one.object.name.text.empty())
       by_address_[create.address].push_back(index);
     else
-      by_name_[one.object.name.text].push_back(index);
+      by_name_[preflight::comparable_name(one.object.name.text)].push_back(index);
   }
   find_names_in_state();
 }
@@ -67,7 +67,7 @@ void Adoptions::find_names_in_state() {
     return config ? rules_of(config->provider, resource.address.type) : nullptr;
   };
   for (const preflight::RecordedClaim& held : preflight::recorded_claims(walk_.plan.prior, rules_of_record)) {
-    const auto found = by_name_.find(held.text);
+    const auto found = by_name_.find(preflight::comparable_name(held.text));
     if (found == by_name_.end()) continue;
     for (const size_t index : found->second) {
       UnconfirmedCreate& create = creates_[index];
@@ -150,7 +150,8 @@ void Adoptions::offer(const PlannedInstance& instance) {
     matches = std::move(found.mapped());
   else if (const std::optional<size_t> index = take_undeclared(instance))
     matches = {*index};
-  if (const auto found = by_name_.extract(name && instance.input->import.empty() ? name->text : ""))
+  if (const auto found =
+          by_name_.extract(name && instance.input->import.empty() ? preflight::comparable_name(name->text) : ""))
     matches.insert(matches.end(), found.mapped().begin(), found.mapped().end());
   std::erase_if(matches, [&](size_t index) {
     const UnconfirmedCreate& create = creates_[index];

@@ -14,6 +14,14 @@ from interrupted import MOVED, SPECIFICATION, Interrupted
 FIRST = "lifecycle { create_before_destroy = true }"
 SIZED = item("a", "one", "size = 3")  # a read does not return the size
 TWO = item("a", "each.value", 'size = 3\n  for_each = { "x=1" = "one", "y z" = "two" }')
+KIND_RULE = """must_not_exist "kind" {
+  targets   = ["depot_kind.name"]
+  data      = "depot_kind"
+  arguments = { name = value, zone = new.zone }
+  missing   = "no matching kind"
+  import_id = value
+}
+"""
 
 
 class Recover(Interrupted):
@@ -55,6 +63,15 @@ class Recover(Interrupted):
             self.pravoc(*confirmation)
             self.pravoc(command, "-auto-approve")
             self.assertNotIn("one", self.objects())
+
+    def test_an_adopted_object_is_recognized_with_an_empty_argument_for_a_null_one(self):
+        self.write("pravoc.hcl", KIND_RULE)
+        self.lose_answer(item("a", "one", kind="kind"), address="depot_kind.a")
+        self.apply()
+        state = self.state()
+        state["resources"][0]["instances"][0]["attributes"]["zone"] = ""
+        self.write("terraform.tfstate", json.dumps(state))
+        self.fails_with("[possibly-unfinished]", "plan", "-destroy", "-refresh=false")
 
     def test_a_block_that_needs_deferral_does_not_prevent_it(self):
         self.lose_answer(item("a", "one"))
