@@ -185,6 +185,12 @@ class WhichState(WorkingDirectory):
         self.ok("init -backend-config=path=production")
         self.assertEqual(self.call("plan", 0).stderr, "")
 
+    def test_an_apply_warns_of_a_local_backend_without_init_until_it_is_approved(self):
+        self.backend("local", {})
+        self.assertIn("[backend-not-initialized]", self.call("apply -input=false", 1).stderr)
+        self.assertIn("[backend-not-initialized]", self.call("apply -auto-approve", 0).stderr)
+        self.assertEqual(self.call("plan", 0).stderr, "")
+
     def test_a_late_migration_names_the_state_that_it_leaves(self):
         self.ok("apply -auto-approve")
         self.use(HTTP)

@@ -293,22 +293,17 @@ bool Run::open_state() {
 
 bool Run::lock() {
   signal_watch_ = host_.signals.watch();
-  if (settings_.lock &&
-      !state_->lock(lock_operation(purpose_.operation), settings_.lock_timeout, diags, host_.signals.stop))
-    return false;
-  if (!writes_state() || !settings_.state_path.empty() || host_.backend || state_->is_remote() ||
-      !compilation_->is_terraform())
-    return true;
-  // A plan for another state is about to be refused, and the `init` that repairs this must find no wrong record.
-  if (purpose_.saved != nullptr && is_for_other_file(purpose_.saved->plan, place_)) return true;
-  // The record lets a later run notice a changed backend. Failing to write it is no reason to change nothing.
+  return !settings_.lock ||
+         state_->lock(lock_operation(purpose_.operation), settings_.lock_timeout, diags, host_.signals.stop);
+}
+
+// The record lets a later run notice a changed backend. Failing to write it is no reason to change nothing.
+void Run::record_local_backend() {
+  if (!settings_.state_path.empty() || host_.backend || state_->is_remote() || !compilation_->is_terraform()) return;
   Diagnostics problems;
   record_backend(*compilation_, false, problems);
-  for (Diagnostic problem : problems.all()) {
-    problem.severity = Severity::Warning;
-    diags.add(std::move(problem));
-  }
-  return true;
+  problems.set_severity(Severity::Warning);
+  diags.append(std::move(problems));
 }
 
 // Lineages do not tell two states apart if both are new, or one is a copy of the other.
@@ -473,6 +468,8 @@ bool Run::accept_saved_plan(const SavedPlan& saved) {
 }
 
 runtime::ApplyResult Run::apply(const runtime::Plan& plan) {
+  // Not earlier: with a record, the plan would take the backend for initialized.
+  record_local_backend();
   // After a refresh, an import or a targeted apply, objects that the earlier tags have made are still there.
   const bool records_tags = plan.mode == runtime::PlanMode::Normal && (!plan.partial() || !tags_.has_precedent);
   context_->tags = records_tags ? tags_.given : tags_.stored;

@@ -110,8 +110,8 @@ class Run {
   bool open();
   bool compile();
   bool open_state();
-  // Also records the backend, if the state may be written.
   bool lock();
+  void record_local_backend();
   // Checks that the plan fits this configuration, state and policies, and takes its variables.
   bool accept_saved_plan(const SavedPlan& saved);
   bool writes_state() const {
