@@ -83,6 +83,9 @@ void ApplyWalk::apply_changes() {
   for (const auto& [name, planned] : planned_)
     if (!planned.bound && !diags_.has_errors() && !result_.interrupted)
       diags_.emit({}, diag::GoneFromConfig, name).address(name);
+  // Other roots may read this one even if it has no object. A specification stores its state with each transaction.
+  if (plan_.prior.lineage.empty() && !diags_.has_errors() && !traits_of(context_.program).path_addresses)
+    state_.set_changed();
   for (const OutputChange& change : plan_.outputs)
     if (change.action == Action::Delete) state_.remove_output(change.name);
   state_.set_checks(diags_.has_errors() || context_.stopping() ? conditions_.take_results(plan_.checks)
