@@ -388,6 +388,8 @@ class BodyLowering {
 
   // --- inherited.cpp
   void find_inherited_providers();
+  // Whether a called module may use this module's default configuration of a provider.
+  bool may_be_inherited(const std::string& address) const;
 
   // --- emitting
   InstId add(OpKind kind, TypeId type, std::span<const Ref> operands, SourceRange range, uint32_t payload = UINT32_MAX);

@@ -69,12 +69,10 @@ bool BodyLowering::is_provider_used(const load::ProviderConfig& provider) const 
     if (resource.provider_local_name == provider.local_name.id && resource.provider_alias == alias) return true;
   for (const load::Import& import : module_.imports)
     if (!alias.valid() || (import.provider && is_it(*import.provider))) return true;
-  for (const load::ModuleCall& call : module_.calls) {
-    if (!alias.valid()) return true;
+  for (const load::ModuleCall& call : module_.calls)
     for (const auto& [inner, outer] : call.providers)
       if (is_it(outer)) return true;
-  }
-  return false;
+  return !alias.valid() && may_be_inherited(module_.provider_address(text(provider.local_name.id), shared_.names));
 }
 
 Ref BodyLowering::failed_expression(SourceRange range, std::span<const Ref> operands) {

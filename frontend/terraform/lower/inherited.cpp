@@ -4,6 +4,8 @@
 
 #include <algorithm>
 
+#include <llvm/ADT/DenseSet.h>
+
 namespace pravo::lower {
 
 void BodyLowering::find_inherited_providers() {
@@ -41,6 +43,33 @@ void BodyLowering::find_inherited_providers() {
       facts.passed[i].push_back({inner, outer, config});
     }
   }
+}
+
+bool BodyLowering::may_be_inherited(const std::string& address) const {
+  llvm::DenseSet<uint32_t> seen;
+  std::vector<const load::Module*> callers{&module_};
+  for (size_t i = 0; i < callers.size(); ++i)
+    for (const load::ModuleCall& call : callers[i]->calls) {
+      if (call.status != load::ModuleStatus::Loaded) return true;
+      if (!seen.insert(call.target).second) continue;
+      const load::Module& callee = shared_.configuration.modules[call.target];
+      const auto is_default = [&](const auto& provider) {
+        return !provider.alias.valid() &&
+               callee.provider_address(text(provider.local_name.id), shared_.names) == address;
+      };
+      // An empty block only declares that the module takes the provider.
+      const auto shadows = [&](const load::ProviderConfig& own) {
+        return is_default(own) && !(own.config.attributes.empty() && own.config.blocks.empty());
+      };
+      if (std::ranges::any_of(callee.providers, shadows)) continue;
+      for (const ResourceInfo& resource : shared_.program.body(ModuleId(call.target)).resources)
+        if (!resource.provider_alias.valid() && resource.provider_address == address) return true;
+      for (const load::ModuleCall& nested : callee.calls)
+        for (const auto& [inner, outer] : nested.providers)
+          if (is_default(outer)) return true;
+      callers.push_back(&callee);
+    }
+  return false;
 }
 
 }  // namespace pravo::lower
