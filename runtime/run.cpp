@@ -9,6 +9,7 @@
 #include <fmt/format.h>
 
 #include "ir/diagnostics/actions.h"
+#include "ir/diagnostics/dialect.h"
 #include "ir/diagnostics/runtime.h"
 #include "ir/diagnostics/staging.h"
 #include "ir/program/language_traits.h"
@@ -225,7 +226,7 @@ void record_warnings(const Diagnostics& diags, Plan& plan) {
     if (d.kind == diag::SecretDiverges.kind || d.kind == diag::ReplacedInUse.kind ||
         d.kind == diag::DestroyPostponed.kind || d.kind == diag::RefreshIgnored.kind ||
         d.kind == diag::TriggerDeferred.kind || d.kind == diag::CreatedBeforeDeferred.kind ||
-        d.kind == diag::UpdatedBeforeDeferred.kind)
+        d.kind == diag::UpdatedBeforeDeferred.kind || d.kind == diag::SurprisingResult.kind)
       plan.warnings.push_back({std::string(diagnostic_id(d.kind)), d.message});
 }
 

@@ -9,6 +9,7 @@
 #include "frontend/hcl/lexer.h"
 #include "frontend/hcl/parse.h"
 #include "ir/base/check.h"
+#include "ir/base/strip_markers.h"
 
 namespace pravo::hcl {
 
@@ -154,16 +155,10 @@ std::string unescape(std::string_view raw, TemplateForm form) {
   return form == TemplateForm::Quoted ? unescape_quoted(raw) : unescape_plain(raw);
 }
 
-// How much of a unit's end a strip marker removes. If one character stands between a `$` or `%` and the line ending,
-// Terraform's scanner makes that ending a token of its own, and the marker reaches no further.
+// How much of a unit's end a strip marker removes.
 size_t strippable_space(std::string_view unit, TemplateForm form) {
-  const size_t space = trailing_space(unit);
-  if (form == TemplateForm::Quoted || space < 2) return space;
-  const std::string_view text = unit.substr(0, unit.size() - space);
-  const size_t signs = text.size() - (text.find_last_not_of("$%") + 1);
-  const std::string_view rest = unit.substr(text.size() + 1);
-  const bool follows_sign = unit[text.size()] == '\r' ? signs == 1 : signs > 0;
-  return follows_sign && (rest == "\n" || rest == "\r\n") ? rest.size() : space;
+  const size_t ending = form == TemplateForm::Quoted ? 0 : separate_line_ending(unit);
+  return ending > 0 ? ending : trailing_space(unit);
 }
 
 // Calls `visit(unit)` for each unit of a literal, after strip markers. An empty unit is one, too.

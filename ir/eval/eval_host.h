@@ -23,6 +23,13 @@ struct Moment {
   uint32_t nanoseconds = 0;
 };
 
+enum class Quirk : uint8_t;
+
+struct FoundQuirk {
+  Quirk quirk;
+  size_t line = 0;  // in a decoded document; 0: none
+};
+
 class EvalHost {
  public:
   virtual ~EvalHost() = default;
@@ -56,6 +63,7 @@ class EvalHost {
   using TakePart = llvm::function_ref<bool(std::string_view)>;
   virtual Result<bool> read_file(std::string_view path, TakePart take) = 0;
   enum class FileKind : uint8_t { None, Regular, Directory, Other };
+  // An error of the kind Missing: a directory in the path is a file.
   virtual Result<FileKind> file_kind(std::string_view path) = 0;
   struct DirectoryEntry {
     std::string name;
@@ -79,6 +87,12 @@ class EvalHost {
   // Serves `provider::LOCAL_NAME::FUNCTION` in a template. The interpreter sets it while a module renders one.
   using ProviderFunctions = llvm::function_ref<Result<Value>(std::string_view name, std::span<const Value> arguments)>;
   ProviderFunctions template_functions;
+
+  // A function tells that a quirk has decided its result. The interpreter sets `quirks` during each call.
+  void note(Quirk quirk, size_t line = 0) const {
+    if (quirks != nullptr) quirks->push_back({quirk, line});
+  }
+  std::vector<FoundQuirk>* quirks = nullptr;
 
   // Where true, functions that are not pure (timestamp, uuid, bcrypt) give unknown values, as at plan.
   virtual bool defer_impure() const = 0;

@@ -7,6 +7,7 @@
 
 #include "ir/base/encoding.h"
 #include "ir/base/unicode.h"
+#include "ir/diagnostics/quirks.h"
 #include "ir/functions/call.h"
 #include "ir/functions/gzip.h"
 #include "ir/value/json_codec.h"
@@ -163,7 +164,10 @@ Result<Value> run_Jsondecode(const Call& call, const Type&) {
     const size_t end = reader.text().find_first_not_of(" \t\r\n", reader.offset());
     if (end != std::string_view::npos && (reader.text()[end] == ']' || reader.text()[end] == '}')) {
       value = decode_json(reader.text().substr(0, end));
-      if (value) return value;
+      if (value) {
+        call.host.note(Quirk::JsonExtraBracket);
+        return value;
+      }
     }
   }
   return call.fault(0, "this is not valid JSON", value.error().message, value.error().kind);

@@ -5,8 +5,10 @@
 
 #include "ir/base/encoding.h"
 #include "ir/base/path.h"
+#include "ir/base/strip_markers.h"
 #include "ir/base/text_encoding.h"
 #include "ir/base/unicode.h"
+#include "ir/diagnostics/quirks.h"
 #include "ir/value/convert.h"
 #include "ir/value/misfit.h"
 
@@ -64,6 +66,7 @@ Result<bool> check_variables(const Call& call, const Value& variables) {
 Result<Value> render(const Call& call, std::string_view text, std::string_view name) {
   PRAVO_TRY(checked, check_variables(call, call[1]));
   static_cast<void>(checked);
+  if (has_unstripped_space(text)) call.host.note(Quirk::UnstrippedSpace);
   Result<Value> rendered = call.host.render_template(text, name, call[1]);
   if (rendered) return rendered;
   // What went wrong inside may tell of the variables' contents.

@@ -5,6 +5,7 @@
 #include <llvm/ADT/SmallVector.h>
 
 #include "ir/base/unicode.h"
+#include "ir/diagnostics/quirks.h"
 #include "ir/functions/call.h"
 #include "ir/value/convert.h"
 #include "ir/value/misfit.h"
@@ -199,10 +200,10 @@ Result<Value> run_Merge(const Call& call, const Type& result) {
     const Value& v = call[i];
     if (v.is_null()) continue;
     marks |= v.marks();
+    if (v.kind() == ValueKind::Map || v.kind() == ValueKind::Object) continue;
     // type_Merge stops looking at an untyped null. After one, Terraform accepts an empty list too.
-    if (v.is_compound() && v.length() == 0) continue;
-    if (v.kind() != ValueKind::Map && v.kind() != ValueKind::Object)
-      return call.wrong_type(static_cast<int>(i), "a map or object is required");
+    if (!v.is_compound() || v.length() > 0) return call.wrong_type(static_cast<int>(i), "a map or object is required");
+    call.host.note(Quirk::MergedEmptyList);
   }
   Entries all = merge_range(call.arguments);
   KeySet keys(std::move(all.keys));

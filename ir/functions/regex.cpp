@@ -7,6 +7,7 @@
 #include <re2/re2.h>
 
 #include "ir/base/unicode.h"
+#include "ir/diagnostics/quirks.h"
 #include "ir/functions/call.h"
 #include "ir/functions/unicode_classes.h"
 
@@ -202,8 +203,8 @@ Value match_value(const Pattern& pattern) {
 
 size_t step(std::string_view text, size_t at) { return at < text.size() ? decode_utf8(text, at).length : 0; }
 
-// Appends a replacement text with `$1`, `${name}` and `$$` filled in.
-void expand(StrBuilder& out, std::string_view replacement, const Pattern& pattern) {
+// Appends a replacement text with `$1`, `${name}` and `$$` filled in. Sets `drops_group` if `$01` omits what `$1` has.
+void expand(StrBuilder& out, std::string_view replacement, const Pattern& pattern, bool& drops_group) {
   while (!replacement.empty()) {
     size_t dollar = std::min(replacement.find('$'), replacement.size());
     out += replacement.substr(0, dollar);
@@ -230,7 +231,7 @@ void expand(StrBuilder& out, std::string_view replacement, const Pattern& patter
     }
     replacement.remove_prefix(braces ? end + 1 : end);
     size_t number = 0;
-    bool numeric = name.size() == 1 || name[0] != '0';  // as in Go, `$01` is a name
+    bool numeric = true;
     for (char c : name) {
       if (c < '0' || c > '9' || number >= 100'000'000) {
         numeric = false;
@@ -238,10 +239,13 @@ void expand(StrBuilder& out, std::string_view replacement, const Pattern& patter
       }
       number = number * 10 + static_cast<size_t>(c - '0');
     }
-    if (!numeric)
-      out += pattern.named_group(name);
-    else if (number < pattern.groups().size())
-      out += view(pattern.groups()[number]);
+    const std::string_view numbered =
+        numeric && number < pattern.groups().size() ? view(pattern.groups()[number]) : std::string_view();
+    // As in Go, `$01` is a name.
+    const std::string_view group =
+        numeric && (name.size() == 1 || name[0] != '0') ? numbered : pattern.named_group(name);
+    drops_group |= group.empty() && !numbered.empty();
+    out += group;
   }
 }
 
@@ -252,13 +256,14 @@ Result<Value> replace_pattern(const Call& call) {
   StrBuilder out;
   Deadline deadline;
   size_t copied = 0;
+  bool drops_group = false;
   for (size_t from = 0; from <= text.size();) {
     if (!pattern->match(text, from)) break;
     size_t begin = pattern->begin(text);
     size_t end = pattern->end(text);
     out += text.substr(copied, begin - copied);
     // An empty match right behind another one is not replaced.
-    if (end > copied || begin == 0) expand(out, call.text(2), *pattern);
+    if (end > copied || begin == 0) expand(out, call.text(2), *pattern, drops_group);
     copied = end;
     size_t next = from + step(text, from);
     from = next > end ? next : from + 1 > end ? from + 1 : end;
@@ -266,6 +271,7 @@ Result<Value> replace_pattern(const Call& call) {
     if (out.size() > kMaxText) return too_large_text();
   }
   out += text.substr(copied);
+  if (drops_group) call.host.note(Quirk::GroupWithLeadingZero);
   return Value::string(normalized(std::move(out).finish()));
 }
 

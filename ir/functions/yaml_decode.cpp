@@ -1,4 +1,5 @@
 // yamldecode: YAML 1.1 as Terraform takes it, over libyaml's events.
+#include <map>
 #include <memory>
 #include <unordered_map>
 #include <unordered_set>
@@ -8,6 +9,7 @@
 #include "ir/base/encoding.h"
 #include "ir/base/unicode.h"
 #include "ir/base/yaml_text.h"
+#include "ir/diagnostics/quirks.h"
 #include "ir/functions/call.h"
 #include "ir/functions/misreading.h"
 #include "ir/functions/timestamps.h"
@@ -66,6 +68,20 @@ std::optional<Number> plain_number(std::string_view text) {
   std::optional<Number> number = Number::parse_int(rest.substr(2), base);
   if (!number || number->compare(Number::from_uint(UINT64_MAX)) > 0) return std::nullopt;
   return plain.starts_with('-') ? number->negate() : *number;
+}
+
+// The keys whose value depends on the order of merged mappings, with the line of the merge.
+using Disputes = std::map<std::string, size_t>;
+
+void add_disputes(std::span<const Value> mappings, size_t line, Disputes& disputes) {
+  std::map<std::string_view, std::pair<const Value*, const Value*>> first_and_last;
+  for (const Value& mapping : mappings)
+    for (size_t i = 0; i < mapping.length(); ++i) {
+      const Value* value = &mapping.element(i);
+      first_and_last.try_emplace(mapping.key(i).view(), value, value).first->second.second = value;
+    }
+  for (const auto& [key, values] : first_and_last)
+    if (values.first != values.second && !values.first->equals_raw(*values.second)) disputes.emplace(key, line);
 }
 
 class YamlReader {
@@ -158,6 +174,7 @@ class YamlReader {
       return failed(start.line(), "invalid tag for a mapping");
     std::vector<std::pair<Str, Value>> entries;
     size_t weight = 1;
+    Disputes disputes;
     while (true) {
       PRAVO_TRY(key, next());
       if (key->type() == YAML_MAPPING_END_EVENT) break;
@@ -175,14 +192,18 @@ class YamlReader {
           for (size_t i = 0; i < mapping.length(); ++i) entries.emplace_back(mapping.key(i), mapping.element(i));
         }
         weight += merged.weight;
+        if (weight > kMaxElements) return too_many_elements();
+        if (mappings.size() > 1) add_disputes(mappings, key->line(), disputes);
         continue;
       }
       PRAVO_TRY(name, parse_key(*key));
       PRAVO_TRY(value, parse(*event, depth + 1));
       weight += value.weight;
       if (weight > kMaxElements) return too_many_elements();
+      if (!disputes.empty()) disputes.erase(std::string(name.view()));
       entries.emplace_back(std::move(name), std::move(value.value));
     }
+    if (!disputes.empty()) call_.host.note(Quirk::YamlMergeOrder, disputes.begin()->second);
     return Weighed{Value::object(std::move(entries)), weight};
   }
 
@@ -200,6 +221,8 @@ class YamlReader {
     PRAVO_TRY(resolved, resolve_scalar(event));
     if (event.is_plain() || !event.tag().empty()) return resolved;
     PRAVO_TRY(text, convert(resolved.value, Type::string()));
+    if (!event.is_quoted() && !text.equals_raw(Value::string(source_.restore(event.scalar()))))
+      call_.host.note(Quirk::YamlBlockScalar, event.line());
     return Weighed{std::move(text)};
   }
 

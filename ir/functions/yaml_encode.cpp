@@ -4,6 +4,7 @@
 // line so far is only indentation and indicators. A line break is written where the next thing does not fit there.
 #include "ir/base/unicode.h"
 #include "ir/base/yaml_text.h"
+#include "ir/diagnostics/quirks.h"
 #include "ir/functions/call.h"
 
 namespace pravo::functions {
@@ -29,6 +30,8 @@ bool fits_block(std::string_view text) {
 
 class YamlWriter {
  public:
+  explicit YamlWriter(const EvalHost& host) : host_(host) {}
+
   Result<Str> run(const Value& v) {
     write(v, -1, false);
     write_indent(0);
@@ -142,6 +145,7 @@ class YamlWriter {
     bool spaces = false;
     // Terraform escapes every character of a string that starts with a byte order mark.
     const bool escapes_all = text.starts_with("\xEF\xBB\xBF");
+    if (escapes_all) host_.note(Quirk::YamlByteOrderMark);
     for (size_t at = 0; at < text.size();) {
       CodePoint c = decode_utf8(text, at);
       std::string_view raw = text.substr(at, c.length);
@@ -201,6 +205,7 @@ class YamlWriter {
   }
 
   StrBuilder out_;
+  const EvalHost& host_;
   int column_ = 0;
   bool whitespace_ = true;
   bool indention_ = true;
@@ -211,7 +216,7 @@ class YamlWriter {
 
 Result<Value> run_Yamlencode(const Call& call, const Type& result) {
   if (!call[0].is_wholly_known()) return Value::unknown(result);
-  PRAVO_TRY(text, YamlWriter().run(call[0]));
+  PRAVO_TRY(text, YamlWriter(call.host).run(call[0]));
   return Value::string(normalized(std::move(text)));
 }
 

@@ -1,6 +1,7 @@
 // What each instruction without regions does with operands that are there.
 #include <llvm/Support/SaveAndRestore.h>
 
+#include "ir/diagnostics/quirks.h"
 #include "ir/functions/strict_calls.h"
 #include "ir/ops/convert_op.h"
 #include "ir/ops/plain_ops.h"
@@ -308,9 +309,16 @@ Result<Value> Interpreter::Machine::call(const Operands& operands) {
   };
   const llvm::SaveAndRestore<EvalHost::ProviderFunctions> restore(in_.host_.template_functions);
   if (in_.options_.required_provider) in_.host_.template_functions = from_template;
+  std::vector<FoundQuirk> quirks;
+  std::vector<FoundQuirk>* const of_caller = std::exchange(in_.host_.quirks, &quirks);
   Result<Value> result = watched
                              ? in_.options_.call_file_function(operands.module, operands.id, *function, args, of_loops)
                              : call_as_named(callee, *function, args, in_.host_);
+  in_.host_.quirks = of_caller;
+  if (!result.ok() && callee.starts_with(kStrictPrefix))
+    if (const Result<Value> lenient = call_function(*function, args, in_.host_); lenient.ok())
+      warn_of_fallback(operands, *function == FunctionId::Contains ? Quirk::CaughtNullSearch : Quirk::CaughtYamlSyntax,
+                       *lenient);
   if (refused)
     return fail(EvalErrorKind::Limit,
                 "a template with an ephemeral input cannot call a provider function; call it in the module");
@@ -320,6 +328,7 @@ Result<Value> Interpreter::Machine::call(const Operands& operands) {
     if (error->argument >= static_cast<int>(operands.count())) error->argument = static_cast<int>(operands.count()) - 1;
     return error;
   }
+  if (!quirks.empty()) return with_quirks(operands, *std::move(result), quirks);
   if (memoizes) memo.add(*function, operands.values, *result, steps_before - in_.host_.steps_left());
   return result;
 }

@@ -26,6 +26,10 @@
 #include "runtime/interp/instance.h"
 #include "runtime/interp/instance_budget.h"
 
+namespace pravo {
+class QuirkReporter;
+}
+
 namespace pravo::runtime {
 
 // What is known of an instance's operation.
@@ -134,6 +138,7 @@ struct InterpreterOptions {
   // unknown size is open and has no row. Evaluation ends when the host has no steps left.
   bool partial = false;
   MarkOracle* oracle = nullptr;
+  QuirkReporter* quirks = nullptr;  // null: they go to the call that renders this template, if there is one
   // For an evaluation that only words messages. A sensitive collection then expands like any other. May be empty.
   ValueMarker mark_value;
   // Above 0, loops end, and nothing that was computed since is of use; may be null.

@@ -203,6 +203,13 @@ class Interpreter::Machine {
   bool awaits_disabled(ModuleInstance& module, InstId base);
   Value disabled_value(const ModuleInstance& module, InstId base) const;
 
+  // --- quirks.cpp
+  // The result of a call that has met quirks. Inside `try` and `can` it fails if Terraform's does.
+  Result<Value> with_quirks(const Operands& call, Value result, std::span<const FoundQuirk> found);
+  // For a call that fails only inside `try` and `can`, and would otherwise give `result`.
+  void warn_of_fallback(const Operands& call, Quirk quirk, const Value& result);
+  void warn_of_quirk(const Operands& operands, FoundQuirk found);
+
   // --- regions.cpp
   // Whether a loop may run its region once more.
   bool spend(const Region& region) {

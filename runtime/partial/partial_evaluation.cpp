@@ -11,6 +11,7 @@
 #include "ir/diagnostics/load.h"
 #include "ir/diagnostics/mistakes.h"
 #include "ir/diagnostics/passes.h"
+#include "ir/diagnostics/quirks.h"
 #include "ir/diagnostics/runtime.h"
 #include "ir/program/walk.h"
 #include "passes/analysis/resource_schemas.h"
@@ -113,6 +114,7 @@ class PartialEvaluation::Pass final : private ValidationSink {
     options.root_directory = program_.body(ModuleId(0)).directory;
     options.working_directory = shared_.directory_;
     options.validations = this;
+    if (!for_any_input_) options.quirks = &quirks_;
     options.mark_value = shared_.marker_;
     options.on_domain = std::bind_front(&Pass::pay_for_rows, this);
     options.call_file_function = std::bind_front(&Pass::call_with_file, this);
@@ -338,7 +340,13 @@ class PartialEvaluation::Pass final : private ValidationSink {
     if (!shared_.files_.spend(steps_to_read(instance.config))) return false;
     provider::Messages messages;
     const Value coerced = coerce_config(schema, instance.config, messages);
-    if (!provider::has_errors(messages)) return true;
+    if (!provider::has_errors(messages)) {
+      const ResourceInfo& info = *instance.info;
+      if (const auto part = ignored_by_accident({}, coerced, info.ignore_changes); !part.empty())
+        quirks_.report(info.lifecycle_range.value_or(info.range), instance.address.resource.static_text(),
+                       Quirk::IgnoredParent, path_to_string(part).substr(1));
+      return true;
+    }
     const Value secrets[] = {instance.config, with_private_marks(schema, coerced)};
     const std::string address = instance.address.to_string();
     Diagnostics found;
@@ -422,13 +430,14 @@ class PartialEvaluation::Pass final : private ValidationSink {
   const Visitor& visit_;
   const bool for_any_input_;
   const EvalHost::Budget budget_;
+  Outcome outcome_;
+  QuirkReporter quirks_{outcome_.quirks};
   UnknownObjects objects_;
   Interpreter interpreter_;
   std::set<std::pair<uint32_t, uint32_t>> used_providers_;  // static module and instruction
   std::multimap<ResourceAddress, std::pair<InstanceAddress, SourceRange>> imports_;
   std::set<Place> missing_files_;
   std::set<Place> reported_;
-  Outcome outcome_;
 };
 
 PartialEvaluation::Outcome PartialEvaluation::with_values(std::vector<RootInput> inputs, std::string workspace,

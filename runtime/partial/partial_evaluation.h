@@ -21,6 +21,7 @@ class PartialEvaluation {
   struct Outcome {
     Diagnostics failures;  // the errors of a plan, each with the address of its instance or module
     Diagnostics mistakes;  // that a plan accepts
+    Diagnostics quirks;    // that a plan warns of
     bool complete = true;  // false: the budget was used up
   };
 

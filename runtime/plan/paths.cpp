@@ -1,4 +1,5 @@
 // Rules about parts of objects: what is ignored, what forces a replacement.
+#include <algorithm>
 #include <utility>
 
 #include <fmt/format.h>
@@ -97,6 +98,16 @@ bool leads_into_unknown(const Value& value, std::span<const PathStep> path) {
   return false;
 }
 
+// A null in the configuration is no edit, since the provider may compute that attribute.
+bool is_edited(const Value& prior, const Value& config) {
+  if (config.is_null() || config.equals_raw(prior)) return false;
+  if (config.kind() != ValueKind::Object || prior.kind() != ValueKind::Object || config.length() != prior.length())
+    return true;
+  for (size_t i = 0; i < config.length(); ++i)
+    if (!(config.key(i) == prior.key(i)) || is_edited(prior.element(i), config.element(i))) return true;
+  return false;
+}
+
 using AttributeTest = bool (*)(const SchemaAttribute&);
 
 // Whether a path ends at, or passes through, an attribute that satisfies `test`.
@@ -138,6 +149,25 @@ Value ignore_changes(const Value& prior, const Value& config, std::span<const Pa
   Value out = config;
   for (const Path& path : paths) out = keep_prior(prior, out, ignored_part(config, path));
   return out;
+}
+
+std::span<const PathStep> ignored_by_accident(const Value& prior, const Value& config, std::span<const Path> paths) {
+  for (const Path& path : paths) {
+    const std::span<const PathStep> part = ignored_part(config, path);
+    if (part.size() == path.size()) continue;
+    Value as_named = config.without_deep_marks();
+    // Without an object, every known scalar is taken for edited.
+    const Value before = !prior.is_null()
+                             ? prior.without_deep_marks()
+                             : as_named.transform([](std::span<const PathStep> /*path*/, const Value& value) {
+                                 return value.is_scalar() ? Value::null(value.type()) : value;
+                               });
+    for (const Path& named : paths) as_named = keep_prior(before, as_named, named);
+    const Value* kept = follow_path(before, part);
+    const Value* wanted = follow_path(as_named, part);
+    if (kept != nullptr && wanted != nullptr && is_edited(*kept, *wanted)) return part;
+  }
+  return {};
 }
 
 Value ignore_all_changes(const SchemaBlock& schema, const Value& prior) {

@@ -29,6 +29,9 @@ Value proposed_new(const SchemaBlock& schema, const Value& prior, const Value& c
 
 // `config` with the parts that `lifecycle.ignore_changes` names as they are in `prior`.
 Value ignore_changes(const Value& prior, const Value& config, std::span<const Path> paths);
+// The part that a final `["key"]` makes them ignore as a whole, if that hides an edit which none of them names. With a
+// null `prior`: if it could hide one. Otherwise empty.
+std::span<const PathStep> ignored_by_accident(const Value& prior, const Value& config, std::span<const Path> paths);
 // With `all`: the prior object as if it were the configuration.
 Value ignore_all_changes(const SchemaBlock& schema, const Value& prior);
 

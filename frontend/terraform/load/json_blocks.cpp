@@ -39,7 +39,10 @@ struct JsonBlockResolver {
     for (const Attribute& attribute : body.attributes)
       if (!attribute.value.tree->json || !add_blocks(attribute, out)) add_argument(attribute, out);
     for (const Attribute& attribute : body.attributes)
-      if (block_type(attribute) != nullptr && is_empty_json_property(attribute)) restore_blocks(attribute.name.id, out);
+      if (block_type(attribute) != nullptr && is_empty_json_property(attribute) &&
+          restore_blocks(attribute.name.id, out))
+        diags.emit(attribute.name.range, diag::OverrideIgnored, "an empty list of blocks")
+            .help("remove the blocks from the original");
     // Static and dynamic blocks of one type form one list, in source order.
     std::stable_sort(out.blocks.begin(), out.blocks.end(),
                      [](const Block& a, const Block& b) { return a.type.range.begin < b.type.range.begin; });
@@ -79,16 +82,17 @@ struct JsonBlockResolver {
     return true;
   }
 
-  // An override without blocks of a type leaves the original ones.
-  void restore_blocks(NameId type, Body& out) const {
+  // An override without blocks of a type leaves the original ones. False if that adds none.
+  bool restore_blocks(NameId type, Body& out) const {
     const auto has_type = [&](const Block& block) { return generated_type(block, names) == type; };
-    if (std::ranges::any_of(out.blocks, has_type)) return;
+    if (std::ranges::any_of(out.blocks, has_type)) return false;
     for (const Body* original = out.original.get(); original != nullptr; original = original->original.get()) {
       std::ranges::copy_if(original->blocks, std::back_inserter(out.blocks), has_type);
       for (const Attribute& property : original->attributes)
         if (property.name.id == type && property.value.tree->json) add_blocks(property, out);
-      if (std::ranges::any_of(out.blocks, has_type)) return;
+      if (std::ranges::any_of(out.blocks, has_type)) return true;
     }
+    return false;
   }
 };
 

@@ -5,6 +5,7 @@
 #include "frontend/terraform/load/decode.h"
 #include "frontend/terraform/load/json_blocks.h"
 #include "ir/diagnostics/load.h"
+#include "ir/diagnostics/quirks.h"
 #include "ir/text/text_format.h"
 
 #include <algorithm>
@@ -52,6 +53,12 @@ void convert_default(Variable& variable) {
   if (!variable.default_constant) return;
   if (Result<Value> converted = convert_with_defaults(*variable.default_constant, variable.type); converted.ok())
     variable.default_constant = std::move(*converted);
+}
+
+bool differ_as(const TypeConstraint& type, const Value& a, const Value& b) {
+  const Result<Value> first = convert_with_defaults(a, type);
+  const Result<Value> second = convert_with_defaults(b, type);
+  return first.ok() && second.ok() && !first->equals_raw(*second);
 }
 
 bool have_same_effect(const Type& type, const Defaults& a, const Defaults& b) {
@@ -159,7 +166,10 @@ class Merge {
       base->nullable_range = from.nullable_range;
     }
     if (from.type_expr) {
+      const std::optional<Value> written = base->default_constant;
       convert_default(*base);
+      if (written && !from.default_value && differ_as(from.type, *written, *base->default_constant))
+        report_quirk(diags_, from.type_expr.range(), Quirk::OverriddenDefault, names_.text(from.name.id));
       convert_default(from);
       if (!have_same_effect(from.type.type, from.type.defaults, base->type.defaults))
         warn_ignored(from.type_expr.range(), "a change to the defaults of optional attributes");

@@ -2,6 +2,8 @@
 #include "frontend/terraform/lower/body.h"
 
 #include "frontend/hcl/parse.h"
+#include "ir/base/strip_markers.h"
+#include "ir/diagnostics/quirks.h"
 
 namespace pravo::lower {
 
@@ -24,6 +26,7 @@ Ref BodyLowering::template_expression(NodeId n) {
     }
     return template_of(operands, range);
   }
+  if (has_unstripped_space(text(n))) report_quirk(shared_.diags, range, Quirk::UnstrippedSpace);
   return template_parts(n);
 }
 

@@ -31,6 +31,7 @@ struct PlanParts {
   Reporter& reporter;
   ProviderMetas& metas;
   Diagnostics& diags;
+  QuirkReporter& quirks;
   UpstreamReads& upstream;
   const bool has_paths;  // an address is a path, as in a specification, and tells neither type nor key
 

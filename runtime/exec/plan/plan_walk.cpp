@@ -74,10 +74,23 @@ class PlanWalk : public Walk {
   PlanBuilder builder_;
   const Plan& plan_ = builder_.plan();
   UpstreamReads upstream_;
-  const PlanParts parts_{context_,   options_,   builder_,     *this,
-                         selection_, providers_, interpreter_, scheduler_,
-                         tasks_,     instances_, completion_,  reporter_,
-                         metas_,     diags_,     upstream_,    traits_of(context_.program).path_addresses};
+  const PlanParts parts_{context_,
+                         options_,
+                         builder_,
+                         *this,
+                         selection_,
+                         providers_,
+                         interpreter_,
+                         scheduler_,
+                         tasks_,
+                         instances_,
+                         completion_,
+                         reporter_,
+                         metas_,
+                         diags_,
+                         quirks_,
+                         upstream_,
+                         traits_of(context_.program).path_addresses};
   const preflight::WalkParts check_parts_{context_, plan_, parts_.registry, scheduler_, dependencies_, metas_, diags_};
 
   // Each component uses only those above it, except through a callback.

@@ -5,6 +5,7 @@
 #include "ir/diagnostics/staging.h"
 #include "runtime/builtin/terraform/other_states.h"
 #include "runtime/exec/plan/planned_outputs.h"
+#include "runtime/exec/plan/quirks.h"
 #include "runtime/exec/plan/target_checks.h"
 
 namespace pravo::runtime {
@@ -90,6 +91,7 @@ Step<> ReadPlanner::defer(TaskId id, const Schema& type, const Value& config, Ac
                             {&config, 1}))
     return Halt::Failed;
   Value value = with_.walk.with_credential_marks(info, not_read_yet(type.block, config));
+  warn_of_nulls_in_sets(with_, task, type.block, value);
   add_read(id, reason, value);
   // A refresh has no apply that could read it.
   if (with_.is_refresh() && !with_.options.is<ImportPlan>() && !with_.has_paths)

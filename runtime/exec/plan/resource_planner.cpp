@@ -1,6 +1,7 @@
 #include "runtime/exec/plan/resource_planner.h"
 
 #include "ir/diagnostics/runtime.h"
+#include "runtime/exec/plan/quirks.h"
 #include "runtime/exec/plan/target_checks.h"
 
 namespace pravo::runtime {
@@ -182,6 +183,7 @@ Step<> ResourcePlanner::add_change(const ManagedInstance& instance, const PlanOu
     change.action = Action::NoOp;
     change.before = change.after;
   }
+  warn_of_surprising_change(with_, n, change, instance.config);
   const bool is_no_op = change.action == Action::NoOp;
   // What `-replace` names may be a no-op otherwise.
   if (!change.unread && change.reason != ActionReason::ReplaceByRequest)

@@ -74,6 +74,12 @@ bool is_spelt_for_other_type(const Value& value, const Path& path) {
   return false;
 }
 
+// Whether the path leads into an unknown value without a type, which may turn out to have that part.
+bool may_gain_part(const Value& value, const Path& path) {
+  const std::optional<Value> reached = watched_part(value, path, /*as_terraform=*/false);
+  return reached && reached->is_unknown() && reached->type().is_dynamic();
+}
+
 enum class WatchedPart : uint8_t { Same, Changed, ChangedButMisspelt };
 
 WatchedPart compare_watched_part(const InstanceChange& change, const Path& path, bool as_terraform) {
@@ -252,6 +258,8 @@ Step<bool> Triggers::trigger_changes(ModuleInstance& module, uint32_t row, InstI
     const WatchedPart part = compare_watched_part(change, path, !with_.has_paths);
     if (part == WatchedPart::Changed) return true;
     if (part == WatchedPart::ChangedButMisspelt) with_.diags.emit(body.range(use), diag::TriggerPathMismatch);
+    if (part == WatchedPart::Same && may_gain_part(change.after, path))
+      with_.quirks.report(body.range(use), module.path->text(), Quirk::TriggerInUnknown);
   }
   return false;
 }

@@ -96,6 +96,7 @@ Walk::Walk(const RunContext& context, provider::Registry& providers, Diagnostics
                        return host_.call({module.static_module, call.index}, module.body().range(call), function,
                                          arguments, of_loops);
                      };
+                     if (kind == WalkKind::Plan) options.quirks = &quirks_;
                      options.on_domain = std::bind_front(&Walk::evaluated_domain, this);
                      options.on_unknown_domain = std::bind_front(&Walk::found_unknown_domain, this);
                      options.on_expanded = [this](ModuleInstance& parent, uint32_t call) { expanded(parent, call); };

@@ -8,6 +8,7 @@
 #include <unordered_map>
 #include <vector>
 
+#include "ir/diagnostics/quirks.h"
 #include "passes/order/statement.h"
 #include "runtime/exec/actions/action_walk.h"
 #include "runtime/exec/conditions/conditions.h"
@@ -236,6 +237,7 @@ class Walk : public EffectSource, public TaskRunner, public InstanceSteps, priva
   const bool ordered_;     // it visits the whole order graph, so tasks can wait for its nodes
   const bool only_looks_;  // a refresh: conditions that do not hold are told, and stop nothing
   Diagnostics& diags_;
+  QuirkReporter quirks_{diags_};
   Order& order_;
   const StaticModules& modules_;
   ProviderConfigs& configs_;

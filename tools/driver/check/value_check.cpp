@@ -87,6 +87,7 @@ class ValueCheck {
     complete_ = complete_ && outcome.complete;
     for (const Diagnostic& d : outcome.failures.all()) findings_.add(diag::PlanWouldFail.kind, d, values);
     for (const Diagnostic& d : outcome.mistakes.all()) findings_.add_misspelling(d, values);
+    for (const Diagnostic& d : outcome.quirks.all()) findings_.add(d.kind, d, values);
     if (instances_.empty()) return;
     Diagnostics answers;
     runtime::validate_instances(runtime::RunContext(*c_.program), *providers_, std::exchange(instances_, {}), answers);

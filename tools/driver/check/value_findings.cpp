@@ -10,6 +10,7 @@
 #include "ir/diagnostics/load.h"
 #include "ir/diagnostics/mistakes.h"
 #include "ir/diagnostics/passes.h"
+#include "ir/diagnostics/quirks.h"
 #include "ir/diagnostics/runtime.h"
 #include "passes/analysis/slice.h"
 #include "passes/order/dependencies.h"
@@ -33,12 +34,13 @@ std::string ValueFindings::Entry::circumstances() const {
 }
 
 void ValueFindings::Entry::withhold() {
+  failure.address = passes::without_keys(failure.address);
+  if (is_quirk(kind)) return;  // it quotes no value
   failure.message = kind == diag::SameUniqueName.kind      ? "another instance has the same unique name"
                     : kind == diag::ProviderRejects.kind   ? "the provider rejects a value"
                     : kind == diag::MisspeltAttribute.kind ? "an attribute of this value is misspelt"
                                                            : "the evaluation fails";
   failure.message += "; details are not shown, because a value may be a secret";
-  failure.address = passes::without_keys(failure.address);
   failure.subject.clear();
   failure.help.clear();
   failure.notes.clear();
@@ -64,6 +66,7 @@ void ValueFindings::add(DiagnosticKind kind, const Diagnostic& failure, const st
   // A provider may have several complaints about a block, and no place for them.
   const std::string distinction = kind == diag::ProviderRejects.kind     ? failure.subject
                                   : kind == diag::MisspeltAttribute.kind ? failure.help
+                                  : is_quirk(kind)                       ? failure.message
                                                                          : "";
   entries_.try_emplace({at.file.index, at.begin, distinction}, Entry{kind, failure, {}}).first->second.add(values);
 }
@@ -153,7 +156,7 @@ bool ValueFindings::is_explained(SourceRange range) const {
 void ValueFindings::move_to_own_code(Diagnostic& d) const {
   if (!d.range.valid() || c_.sources.name(d.range.file).find(".terraform/modules/") == std::string_view::npos) return;
   const Program& program = *c_.program;
-  d.notes.push_back({d.range, "it fails here"});
+  d.notes.push_back({d.range, is_quirk(d.kind) ? "it happens here" : "it fails here"});
   std::string rest = passes::without_keys(d.address) + '.';
   for (const ModuleBody* body = &program.body(ModuleId(0)); passes::is_own_code(*body);) {
     const auto prefix = [&](const ModuleCallInfo& call) {
