@@ -254,6 +254,11 @@ std::optional<std::vector<GlobPath>> parse_glob(std::string_view pattern, GlobRu
   return out;
 }
 
+bool has_slash_in_braces(std::string_view pattern) {
+  const auto is_closed = [](std::string_view text) { return expand_braces(text, GlobRules::Plain).has_value(); };
+  return pattern.size() <= kMaxPatternBytes && is_closed(pattern) && !std::ranges::all_of(split(pattern), is_closed);
+}
+
 GlobMatch glob_match(std::string_view pattern, std::string_view path) {
   const std::optional<std::vector<GlobPath>> alternatives = parse_glob(pattern, GlobRules::Plain);
   if (!alternatives) return GlobMatch::Malformed;

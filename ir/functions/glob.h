@@ -38,6 +38,9 @@ using GlobPath = std::vector<GlobSegment>;
 // returned, because it is an error only if there is a name to match it with.
 std::optional<std::vector<GlobPath>> parse_glob(std::string_view pattern, GlobRules rules);
 
+// Terraform splits a pattern at its slashes first, so this is malformed there.
+bool has_slash_in_braces(std::string_view pattern);
+
 // With GlobRules::Plain.
 enum class GlobMatch : unsigned char { No, Yes, Malformed };
 GlobMatch glob_match(std::string_view pattern, std::string_view path);

@@ -101,10 +101,13 @@ Result<Value> Interpreter::Machine::compute(const Operands& operands) {
       return redacted(index(operands[0], operands[1]), operands.values);
     case OpKind::Attr:
       return redacted(attribute(operands[0], in_.program_.text(NameId(inst.payload))), operands.values);
-    case OpKind::Convert:
-      return redacted(
-          evaluate_convert_op(in_.program_, inst, operands[0], operands.count() > 1 ? &operands[1] : nullptr),
-          operands.values);
+    case OpKind::Convert: {
+      bool is_completed = false;
+      Result<Value> result = evaluate_convert_op(in_.program_, inst, operands[0],
+                                                 operands.count() > 1 ? &operands[1] : nullptr, &is_completed);
+      if (is_completed) warn_of_quirk(operands, {Quirk::OmittedAttributes});
+      return redacted(std::move(result), operands.values);
+    }
     case OpKind::Object:
       return build_object(operands);
     case OpKind::ObjectKeyed:

@@ -81,7 +81,7 @@ Result<EvalHost::FileKind> WorldHost::file_kind(std::string_view path) {
   struct stat info {};
   if (::stat(resolve(path).c_str(), &info) != 0) {
     if (errno == ENOENT) return FileKind::None;
-    return fail(EvalErrorKind::Host, error_text(errno));
+    return fail(errno == ENOTDIR ? EvalErrorKind::Missing : EvalErrorKind::Host, error_text(errno));
   }
   if (S_ISREG(info.st_mode)) return FileKind::Regular;
   return S_ISDIR(info.st_mode) ? FileKind::Directory : FileKind::Other;

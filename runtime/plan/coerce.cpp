@@ -1,5 +1,6 @@
 #include <fmt/format.h>
 
+#include "ir/value/complete_objects.h"
 #include "ir/value/convert.h"
 #include "runtime/plan/rules.h"
 
@@ -69,34 +70,10 @@ class Coercion {
       return Value::null(schema.type);
     }
     if (schema.nested != nullptr) return nested(*schema.nested, schema.type, *given);
-    Result<Value> converted = convert(complete(*given, schema.type), schema.type);
+    Result<Value> converted = convert(complete_objects(*given, schema.type).value, schema.type);
     if (converted.ok()) return std::move(*converted);
     error(converted.error().text());
     return Value::null(schema.type);
-  }
-
-  // Providers have attributes of objects that configurations write as blocks (`ingress` of a security group): then what
-  // a block leaves out is null.
-  static Value complete(const Value& given, const Type& type) {
-    const bool of_objects =
-        (type.kind() == TypeKind::List || type.kind() == TypeKind::Set) && type.element().kind() == TypeKind::Object;
-    if (!of_objects || given.kind() != ValueKind::Tuple) return given;
-    const Type& object = type.element();
-    std::vector<Value> elements;
-    for (const Value& element : given.elements()) {
-      if (element.kind() != ValueKind::Object) return given;
-      std::vector<std::pair<Str, Value>> entries;
-      for (size_t i = 0; i < object.keys().size(); ++i)
-        if (element.find(object.keys()[i]) == nullptr)
-          entries.emplace_back(object.keys().str(i), Value::null(object.elements()[i]));
-      for (size_t i = 0; i < element.length(); ++i) {
-        size_t at = object.find(element.key(i).view());
-        entries.emplace_back(element.key(i), at == Type::npos ? element.element(i)
-                                                              : complete(element.element(i), object.elements()[at]));
-      }
-      elements.push_back(Value::object(std::move(entries)).with_marks(element.marks()));
-    }
-    return Value::tuple(std::move(elements)).with_marks(given.marks());
   }
 
   Value nested(const SchemaObject& schema, const Type& type, const Value& given) {

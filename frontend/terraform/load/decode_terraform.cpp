@@ -9,7 +9,6 @@
 #include "frontend/terraform/load/static_expr.h"
 #include "frontend/terraform/load/version.h"
 #include "ir/diagnostics/load.h"
-#include "ir/diagnostics/runtime.h"
 #include "ir/value/convert.h"
 
 namespace pravo::load {
@@ -133,10 +132,7 @@ void decode_provider_meta(FileContext& context, const RawBlock& block, Declarati
       return;
     }
   ProviderMeta meta{provider, block.header, {}};
-  SourceRange computed;
-  meta.value = constant_body(context, read_open_body(context, block.body), computed);
-  if (computed.valid())
-    context.diags.emit(computed, diag::InvalidProviderMeta, text, "its arguments must be constants");
+  meta.value = constant_body(context, read_open_body(context, block.body), meta.computed);
   out.module.provider_metas.push_back(std::move(meta));
 }
 

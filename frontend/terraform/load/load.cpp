@@ -24,6 +24,7 @@
 #include "ir/base/url_text.h"
 #include "ir/diagnostics/dialect.h"
 #include "ir/diagnostics/load.h"
+#include "ir/diagnostics/quirks.h"
 
 #include <fmt/format.h>
 
@@ -259,6 +260,10 @@ class Loader {
   void resolve(size_t caller, ModuleCall& call, std::string calls) {
     if (call.source_broken || call.source.empty()) return;
     // The two may come from different files, one of them an override.
+    if (!call.version.empty() && parse_module_source(call.source).is_local()) {
+      report_quirk(diags_, call.source_range, Quirk::VersionOfLocalModule);
+      call.version.clear();
+    }
     if (!call.version.empty() && !check_module_source(call.source, true, call.source_range, diags_)) {
       call.source_broken = true;
       return;

@@ -8,6 +8,7 @@
 #include "frontend/terraform/load/json_blocks.h"
 #include "ir/diagnostics/load.h"
 #include "ir/diagnostics/lower.h"
+#include "ir/diagnostics/quirks.h"
 #include "ir/program/deferred_error.h"
 
 #include <llvm/ADT/DenseSet.h>
@@ -150,8 +151,9 @@ void BodyLowering::add_attribute(BodyBuild& build, const load::Attribute& attrib
     // Where the schema takes any value there is nothing to look at, nor to name.
     if (const Type& wanted = constraint_type(*known); !wanted.is_dynamic())
       want_constraint(value, {wanted, {}}, fmt::format("`{}`", name));
-    // A run fills in the attributes that blocks omit. The objects of an argument must have them all.
-    if (may_be_taken_for_blocks(*known) && !null)
+    // A run fills in the attributes that blocks omit. In an argument, an omission may be a misspelling.
+    // `validate` checks the argument as it is written.
+    if (may_be_taken_for_blocks(*known) && !null && !shared_.for_any_input)
       value = {add(OpKind::Convert, builder_.type(known->type), {value}, value.range), value.range};
   }
   build.names.push_back(attribute.name.id);
@@ -293,7 +295,7 @@ void BodyLowering::add_dynamic(BodyBuild& build, const load::Block& block) {
     } else if (keyed) {
       yielded.push_back(lower({expr.tree, expr.tree->child(expr.node, 0)}, build.context));
     } else {
-      if (schema != nullptr) report_certain(labels->name.range, diag::BlockLabels, text(type.id), "no label");
+      if (schema != nullptr) report_quirk(shared_.diags, labels->name.range, Quirk::UnusedLabels, text(type.id));
       discard(lower(expr, build.context));
     }
   }

@@ -14,7 +14,7 @@ REFUSED = [
     ('{"module": {"m": {"source": "./m", "a": 1, "a": 2}}}', "duplicate-argument"),
     (TREE % '"list_block": {"text": "a", "text": "b"}', "duplicate-argument"),
     (TREE % '"list_block": ["a"]', "block-shape"),
-    ("terraform { provider_meta unused { a = var.v } }", "invalid-provider-meta"),
+    ("terraform { provider_meta terraform { a = var.v } }; resource terraform_data a {}", "invalid-provider-meta"),
 ]
 BASE = 'type = object({ k = optional(string, "base") })'
 OVER = 'type = object({ k = optional(string, "over") })'

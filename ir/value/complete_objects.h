@@ -1,0 +1,17 @@
+// Providers have attributes of objects that configurations may write as blocks, such as `ingress` of a security group.
+// What such an object omits is null.
+#pragma once
+
+#include "ir/value/value.h"
+
+namespace pravo {
+
+struct CompletedObjects {
+  Value value;
+  bool may_be_misspelt = false;  // an object that omits an attribute has one that the type lacks
+};
+
+// Changes only a tuple of objects, for a list or set of objects.
+CompletedObjects complete_objects(const Value& given, const Type& type);
+
+}  // namespace pravo
