@@ -109,8 +109,9 @@ bool has_provisioners(const ModuleBody& body) {
 class Validation {
  public:
   Validation(const RunContext& context, provider::Registry& providers, EvalHost& files, Diagnostics& diags,
-             bool unchecked)
-      : context_(context),
+             bool unchecked, FailureSearch search = {})
+      : search_(search),
+        context_(context),
         program_(context.program),
         providers_(providers),
         diags_(diags),
@@ -170,17 +171,18 @@ class Validation {
 
   void run_offline(SchemaSource* schemas) {
     effects_.skip_provider_functions();
-    run_without_providers(/*only_provisioners=*/false, schemas);
+    run_without_providers(schemas);
   }
 
-  void run_without_providers(bool only_provisioners, SchemaSource* schemas = nullptr) {
+  void run_without_providers(SchemaSource* schemas = nullptr) {
     std::set<uint32_t> bodies;
     for (uint32_t m = 0; m < modules_.size(); ++m) {
       const ModuleBody& body = modules_.body(m);
-      if (!bodies.insert(modules_[m].body.index).second || (only_provisioners && !has_provisioners(body))) continue;
+      if (!bodies.insert(modules_[m].body.index).second || (search_.only_provisioners && !has_provisioners(body)))
+        continue;
       ModuleInstance& instance = instance_of(m);
-      check_with(check_provisioners, instance);
-      if (only_provisioners) continue;
+      check_provisioners_of(instance);
+      if (search_.only_provisioners) continue;
       evaluate_values(instance);
       if (unchecked_) check_with(check_sinks, instance);
       for (const ResourceInfo& info : body.resources) {
@@ -206,6 +208,11 @@ class Validation {
     InterpreterOptions out = interpreter_options(context_, /*applying=*/false);
     out.for_any_input = true;
     out.oracle = nullptr;
+    if (!search_.without_guards) return out;
+    out.workspace.clear();
+    out.mark_value = [](const ModuleBody& /*body*/, InstId /*id*/, ValueRefs /*operands*/, const Value& value) {
+      return value.kind() == ValueKind::Bool ? Value::unknown(Type::boolean()).with_marks(value.marks()) : value;
+    };
     return out;
   }
 
@@ -240,7 +247,14 @@ class Validation {
     }
   }
 
-  void check_with(decltype(check_sinks)& check, ModuleInstance& instance) {
+  void check_provisioners_of(ModuleInstance& instance) {
+    const auto check = [&](const Program& program, const ModuleBody& body, SinkEvaluator evaluate, Diagnostics& found) {
+      check_provisioners(program, body, search_.provisioners, evaluate, found);
+    };
+    check_with(check, instance);
+  }
+
+  void check_with(llvm::function_ref<decltype(check_sinks)> check, ModuleInstance& instance) {
     Diagnostics found;
     check(
         program_, instance.body(), [&](InstId id) { return value(instance, id); }, found);
@@ -251,7 +265,7 @@ class Validation {
     ModuleInstance& instance = instance_of(module);
     evaluate_values(instance);
     if (unchecked_) check_with(check_sinks, instance);
-    check_with(check_provisioners, instance);
+    check_provisioners_of(instance);
     for (const ResourceInfo& info : instance.body().resources) add_resource(module, instance, info);
   }
 
@@ -402,6 +416,7 @@ class Validation {
     return !stopped();
   }
 
+  const FailureSearch search_;
   const RunContext& context_;
   const Program& program_;
   provider::Registry& providers_;
@@ -439,17 +454,13 @@ bool validate_instances(const RunContext& context, provider::Registry& providers
   return Validation(context, providers, no_files, diags, /*unchecked=*/false).run(instances);
 }
 
-bool validate_before_plan(const RunContext& context, provider::Registry& providers, const PlanOptions& options,
-                          EvalHost& files, Diagnostics& diags) {
-  const bool only_provisioners =
-      options.targets.empty() && options.excludes.empty() &&
-      (mode_of(options.kind) == PlanMode::Normal || (mode_of(options.kind) == PlanMode::Destroy && options.refresh));
-  if (only_provisioners &&
-      std::ranges::none_of(context.program.bodies, [](const auto& body) { return has_provisioners(*body); }))
-    return true;
-  const size_t errors = diags.error_count();
-  Validation(context, providers, files, diags, /*unchecked=*/false).run_without_providers(only_provisioners);
-  return diags.error_count() == errors;
+Diagnostics find_certain_failures(const RunContext& context, provider::Registry& providers, EvalHost& files,
+                                  const FailureSearch& search) {
+  Diagnostics found;
+  if (!search.only_provisioners ||
+      std::ranges::any_of(context.program.bodies, [](const auto& body) { return has_provisioners(*body); }))
+    Validation(context, providers, files, found, /*unchecked=*/false, search).run_without_providers();
+  return found;
 }
 
 bool validate_unchecked(const RunContext& context, provider::Registry& providers, EvalHost& files, Diagnostics& diags) {

@@ -6,6 +6,7 @@
 #include "runtime/interp/evaluated_instance.h"
 #include "runtime/provider/provider.h"
 #include "runtime/run.h"
+#include "runtime/validate_sinks.h"
 
 namespace pravo::runtime {
 
@@ -25,9 +26,14 @@ void validate_unchecked_offline(const Program& program, SchemaSource* schemas, D
 bool validate_instances(const RunContext& context, provider::Registry& providers,
                         std::span<const EvaluatedInstance> instances, Diagnostics& diags);
 
-// Evaluates in that way what the plan will not: provisioners, whose errors would otherwise come after their object was
-// replaced, and everything for a plan that skips parts of the configuration. No provider is asked. False: errors.
-bool validate_before_plan(const RunContext& context, provider::Registry& providers, const PlanOptions& options,
-                          EvalHost& files, Diagnostics& diags);
+struct FailureSearch {
+  bool only_provisioners = false;
+  ProvisionerFilter provisioners{};
+  bool without_guards = false;  // the workspace and every condition are unknown
+};
+
+// The errors of that evaluation, without asking a provider.
+Diagnostics find_certain_failures(const RunContext& context, provider::Registry& providers, EvalHost& files,
+                                  const FailureSearch& search);
 
 }  // namespace pravo::runtime

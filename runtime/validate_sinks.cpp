@@ -164,7 +164,8 @@ void check_sinks(const Program& program, const ModuleBody& body, SinkEvaluator e
   SinkCheck(program, body, evaluate, diags).run();
 }
 
-void check_provisioners(const Program& program, const ModuleBody& body, SinkEvaluator evaluate, Diagnostics& diags) {
+void check_provisioners(const Program& program, const ModuleBody& body, ProvisionerFilter filter,
+                        SinkEvaluator evaluate, Diagnostics& diags) {
   const auto check = [&](InstId id, const SchemaBlock* schema) {
     if (id.valid() && schema != nullptr)
       check_argument_types(program, body, body.inst(id).kind == OpKind::Use ? body.operand(id, 0) : id, *schema,
@@ -172,6 +173,7 @@ void check_provisioners(const Program& program, const ModuleBody& body, SinkEval
   };
   for (const ResourceInfo& info : body.resources)
     for (const ProvisionerInfo& provisioner : info.provisioners) {
+      if (filter && !filter(provisioner)) continue;
       check(provisioner.config, find_provisioner_schema(program.text(provisioner.type)));
       check(provisioner.connection, &connection_schema());
     }

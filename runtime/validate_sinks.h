@@ -18,8 +18,10 @@ using SinkEvaluator = llvm::function_ref<std::optional<Value>(InstId)>;
 // Everything but the configurations of providers, resources and provisioners.
 void check_sinks(const Program& program, const ModuleBody& body, SinkEvaluator evaluate, Diagnostics& diags);
 
-// The arguments of provisioners and their connections.
-void check_provisioners(const Program& program, const ModuleBody& body, SinkEvaluator evaluate, Diagnostics& diags);
+// The arguments of provisioners and their connections. An empty `filter` selects all.
+using ProvisionerFilter = llvm::function_ref<bool(const ProvisionerInfo&)>;
+void check_provisioners(const Program& program, const ModuleBody& body, ProvisionerFilter filter,
+                        SinkEvaluator evaluate, Diagnostics& diags);
 
 // Of the arguments of a configuration and its nested blocks, except `dynamic` ones.
 void check_argument_types(const Program& program, const ModuleBody& body, InstId config, const SchemaBlock& schema,

@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include "ir/base/trim.h"
+#include "ir/diagnostics/quirks.h"
 #include "ir/diagnostics/runtime.h"
 #include "ir/value/misfit.h"
 #include "runtime/exec/conditions/condition_values.h"
@@ -166,6 +167,13 @@ Conditions::Outcome Conditions::check_one(const Subject& subject, InstId conditi
   record(subject, skipped ? CheckStatus::Unknown : verdict.status, verdict.message);
   if (verdict.status == CheckStatus::Pass || verdict.status == CheckStatus::Unknown) return Outcome::Pass;
 
+  // The fault stays unreported, since a local value that has it too must still fail the run.
+  const std::string_view broken =
+      value.failed() ? interpreter_.fault_message(value.fault) : std::string_view(verdict.invalid);
+  if (assertion && tolerates_assertions_ && !broken.empty()) {
+    report_quirk(diags_, body.use_range(condition, 0), Quirk::UnneededFailure, broken).address(subject.object_address);
+    return Outcome::Pass;
+  }
   if (value.failed())
     interpreter_.report(value.fault, diags_);
   else if (!verdict.invalid.empty())

@@ -38,6 +38,9 @@ class Conditions : public ValidationSink {
   Conditions(const Order& order, Interpreter& interpreter, Scheduler& scheduler, Diagnostics& diags, bool advisory)
       : order_(order), interpreter_(interpreter), scheduler_(scheduler), diags_(diags), advisory_(advisory) {}
 
+  // From now on an assertion of a `check` block that cannot be evaluated is a warning.
+  void tolerate_broken_assertions() { tolerates_assertions_ = true; }
+
   Outcome check_instance(ModuleInstance& module, uint32_t resource, uint32_t row, ConditionKind kind);
   // The preconditions of an output. They are evaluated once.
   Outcome check_output(ModuleInstance& module, uint32_t output);
@@ -98,6 +101,7 @@ class Conditions : public ValidationSink {
   Scheduler& scheduler_;
   Diagnostics& diags_;
   const bool advisory_;
+  bool tolerates_assertions_ = false;
   Verdicts verdicts_;
   std::vector<Declared> declared_;
   std::map<std::pair<uint32_t, uint32_t>, Gate> gates_;  // by module instance and output

@@ -39,6 +39,7 @@ class PreDestroyWalk : public Walk {
                  PlanBuilder& builder, Diagnostics& diags)
       : Walk(context, providers, diags, builder.plan(), WalkKind::PreDestroy), moved_(moved), builder_(builder) {
     needs_no_secrets_ = order_.policy == EphemeralPolicy::Lazy;
+    conditions_.tolerate_broken_assertions();
     shared_providers_ = out_.providers = std::make_shared<SharedProviders>();
   }
 
@@ -286,7 +287,7 @@ PreDestroy evaluate_before_destroy(const RunContext& context, provider::Registry
   Diagnostics found;
   PreDestroy out = PreDestroyWalk(context, providers, moved, builder, found).evaluate(moves, refresh);
   for (const Diagnostic& diagnostic : found.all()) {
-    // A false assertion says nothing about a destroy. Only one that cannot be evaluated stops it.
+    // A false assertion says nothing about a destroy.
     if (diagnostic.kind == diag::CheckFailed.kind) continue;
     // The destroy itself takes the recorded instances.
     const bool is_deferrable = out.unknown_expansions.contains({diagnostic.kind, diagnostic.address});
@@ -300,7 +301,7 @@ PreDestroy evaluate_before_destroy(const RunContext& context, provider::Registry
       added.note(
           {},
           "a destroy evaluates the configuration first; `-refresh=false` skips that, except for what providers need "
-          "and what fails for every input");
+          "and for guards, such as one on the workspace");
   }
   return out;
 }

@@ -16,6 +16,7 @@
 #include "runtime/plugins.h"
 #include "runtime/support/digest.h"
 #include "runtime/support/visible.h"
+#include "runtime/unevaluated_code.h"
 #include "runtime/validate.h"
 #include "tools/driver/compile/follow_ups.h"
 #include "tools/driver/compile/preflight.h"
@@ -353,10 +354,11 @@ runtime::PlanResult Run::plan(runtime::PlanOptions options, runtime::State prior
   if (compilation_->is_terraform()) tofu_.check_state(prior);
   if (const std::optional<std::string> notice = tofu_.notice(); notice && !options.generate_config)
     host_.notice(*notice);
-  if (compilation_->is_terraform() && !options.is<runtime::ImportPlan>() && !options.is<runtime::QueryPlan>()) {
-    SourceFiles files(context_->directory, context_->environment, context_->program.dialect);
-    if (!runtime::validate_before_plan(*context_, *providers_, options, files, diags)) return {};
-  }
+  SourceFiles files(context_->directory, context_->environment, context_->program.dialect);
+  runtime::UnevaluatedCode unevaluated(*context_, *providers_, files);
+  if (compilation_->is_terraform() && !options.is<runtime::ImportPlan>() && !options.is<runtime::QueryPlan>() &&
+      !unevaluated.passes_guards(options, diags))
+    return {};
   if (has_unconfirmed()) options.unconfirmed = &unconfirmed_;
   if (preflight_.mode != PreflightMode::Off) add_rules_for_state(*compilation_, settings_.directory, prior, preflight_);
   runtime::PlanResult result = make_plan(options, std::move(prior));
@@ -372,7 +374,8 @@ runtime::PlanResult Run::plan(runtime::PlanOptions options, runtime::State prior
   // Without a configuration, a refresh must not take the outputs for removed.
   if (mode_of(options.kind) == runtime::PlanMode::RefreshOnly && !compilation_->configuration->has_files())
     result.plan->outputs.clear();
-  if (result.ok && !(accepts_deferred_blocks(*result.plan) && is_safe(*result.plan))) {
+  if (result.ok &&
+      !(accepts_deferred_blocks(*result.plan) && unevaluated.accepts(*result.plan, diags) && is_safe(*result.plan))) {
     result.ok = false;
     result.plan->errored = true;
   }

@@ -1,0 +1,27 @@
+// Expressions that fail for all variable values, in code that a plan does not evaluate: provisioners, and whatever a
+// targeted plan, a refresh or a destroy without a refresh leaves out. Terraform refuses them all. Here they stop a run
+// only if they may guard it, or if its apply would meet them.
+#pragma once
+
+#include "runtime/run.h"
+
+namespace pravo::runtime {
+
+class UnevaluatedCode {
+ public:
+  UnevaluatedCode(const RunContext& context, provider::Registry& providers, EvalHost& files)
+      : context_(context), providers_(providers), files_(files) {}
+
+  // Before the plan. False if a failure depends on the workspace or on a condition.
+  bool passes_guards(const PlanOptions& options, Diagnostics& diags);
+  // False if the plan runs a provisioner that fails, perhaps after its object was replaced. Else warns of the failures.
+  bool accepts(const Plan& plan, Diagnostics& diags) const;
+
+ private:
+  const RunContext& context_;
+  provider::Registry& providers_;
+  EvalHost& files_;
+  Diagnostics failures_;
+};
+
+}  // namespace pravo::runtime
