@@ -14,6 +14,17 @@
 
 namespace pravo::passes {
 
+namespace {
+
+bool may_unmark_null(const Inst& variable, const Type& type) {
+  const TypeKind kind = type.kind();
+  if (kind == TypeKind::List || kind == TypeKind::Map || kind == TypeKind::Set)
+    return may_unmark_null(variable, type.element());
+  return kind == TypeKind::Object || kind == TypeKind::Tuple || (variable.flags & kNotNullable) != 0;
+}
+
+}  // namespace
+
 AlwaysSensitive::Question AlwaysSensitive::Question::inside(Step step) const {
   Question out = *this;
   out.path.push_back(std::move(step));
@@ -96,6 +107,14 @@ bool AlwaysSensitive::is_never_empty(ModuleId module, InstId id) {
   return false;
 }
 
+bool AlwaysSensitive::may_be_null(ModuleId module, InstId id) {
+  const ModuleBody& body = program_.body(module);
+  const Value value = constant(module, id);
+  if (value.is_known()) return value.is_null();
+  return body.inst(id).kind == OpKind::Variable && (body.inst(id).flags & kHasDefault) != 0 &&
+         constant(module, body.operand(id, 0)).is_null();
+}
+
 bool AlwaysSensitive::holds(InstId id, const Question& question) {
   constexpr unsigned kMostNesting = 150;
   if (!id.valid() || steps_left_ == 0 || depth_ == kMostNesting) return false;
@@ -110,6 +129,7 @@ bool AlwaysSensitive::by_kind(InstId id, Question question) {
   const ModuleBody& body = program_.body(question.module);
   const Inst& inst = body.inst(id);
   const bool declared = contains(inst.marks, MarkSet::Sensitive);
+  if (declared && question.unmarks_null && may_be_null(question.module, id)) return false;
   switch (inst.kind) {
     case OpKind::Env:
       return declared;
@@ -184,6 +204,8 @@ bool AlwaysSensitive::of_any_operand(InstId id, const Question& question) {
 bool AlwaysSensitive::of_variable(InstId id, Question question) {
   const ModuleId module = question.module;
   const NameId name(program_.body(module).inst(id).payload);
+  question.unmarks_null |=
+      may_unmark_null(program_.body(module).inst(id), variable_of(program_.body(module), id)->type.type);
   if (!question.calls.empty()) {
     const auto [caller, call] = question.calls.back();
     question.calls.pop_back();

@@ -39,7 +39,8 @@ class AlwaysSensitive {
     std::vector<Step> path{};                                // the first step last
     std::vector<std::pair<ModuleId, CallId>> calls{};        // that were entered through their outputs
     std::map<std::pair<ModuleId, InstId>, Step> elements{};  // that loops and expansions are at
-    bool may_fail = false;  // a run survives if a selected part is missing, as in `try`
+    bool may_fail = false;      // a run survives if a selected part is missing, as in `try`
+    bool unmarks_null = false;  // a variable has converted the part, or replaced a null by its default
 
     Question whole(bool deep) const { return {module, deep, {}, calls, elements, may_fail}; }
     Question inside(Step step) const;
@@ -66,6 +67,8 @@ class AlwaysSensitive {
   Value constant(ModuleId module, InstId id);
   Step step_of(ModuleId module, InstId key);
   bool is_never_empty(ModuleId module, InstId id);
+  // Whether a value is null, or a variable is unless it is set.
+  bool may_be_null(ModuleId module, InstId id);
 
   const Program& program_;
   const ModuleIndex& modules_;
