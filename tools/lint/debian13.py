@@ -2,7 +2,8 @@
 """Repeats the compile commands of a build with -fsyntax-only, and with the GCC and the LLVM headers of Debian 13.
 
 Run it as `tools/dev debian13`, which installs both and prepares the build tree. The batches and precompiled headers are
-those of the build, so that a missing #include fails here if it fails there.
+those of the build, so that a missing #include fails here if it fails there. By default it takes the batches that
+include a changed file (changes.py).
 """
 import argparse
 import concurrent.futures
@@ -15,9 +16,13 @@ import shlex
 import subprocess
 import sys
 
+import changes
+
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 # Generated code, and what `tools/dev test` does not build.
 OMITTED = (".S", ".pb.cc", "/empty.cpp", "_bench.cpp")
+# They decide flags, generated headers and the versions of the compiler and of LLVM.
+BUILD_SETTINGS = ("CMakeLists.txt", "tools/cmake/", "grammar/", "ir/program/ops.def", "tools/scripts/peers.sh")
 # As in PravoToolchain.cmake. Each checkout installs its own copy of the compiler.
 CCACHE = {"CCACHE_BASEDIR": str(ROOT), "CCACHE_NOHASHDIR": "1", "CCACHE_SLOPPINESS": "pch_defines,time_macros",
           "CCACHE_COMPILERCHECK": "%compiler% --version"}
@@ -32,8 +37,9 @@ class Unit:
     def is_header(self) -> bool:
         return "c++-header" in self.flags
 
-    def contains(self, path: str) -> bool:
-        return self.source == str(ROOT / path) or f'#include "{path}"' in pathlib.Path(self.source).read_text()
+    def files(self) -> set[str]:
+        """Those of the repository that it reads."""
+        return changes.with_includes(ROOT, os.path.relpath(self.source, ROOT))
 
 
 def read_unit(entry: dict[str, str]) -> Unit:
@@ -85,16 +91,21 @@ def main() -> int:
     parser.add_argument("--compiler", required=True, help="g++ 14")
     parser.add_argument("--llvm", required=True, help="the include folder of LLVM 19")
     parser.add_argument("--jobs", type=int, default=os.cpu_count())
-    parser.add_argument("files", nargs="*", help="only the batches of these sources, relative to the repository")
+    parser.add_argument("--all", action="store_true", help="also the batches that have not changed")
+    parser.add_argument("files", nargs="*", help="only the batches that read these, relative to the repository")
     options = parser.parse_args()
 
     units = [read_unit(entry) for entry in json.loads((options.build / "compile_commands.json").read_text())]
     batches = [unit for unit in units if not unit.is_header() and not unit.source.endswith(OMITTED)]
     for path in options.files:
-        if not any(unit.contains(path) for unit in batches):
+        if not any(path in unit.files() for unit in batches):
             parser.error(f"{path} is not a source of the build")
-    if options.files:
-        batches = [unit for unit in batches if any(map(unit.contains, options.files))]
+    wanted = None if options.all else set(options.files) or changes.changed_files(ROOT, BUILD_SETTINGS)
+    if wanted is not None:
+        # A source that comes or goes moves its neighbours to other batches, where they may lack an #include.
+        folders = set() if options.files else {os.path.dirname(path) for path in wanted if path.endswith(".cpp")}
+        batches = [unit for unit in batches if any(
+            path in wanted or path.endswith(".cpp") and os.path.dirname(path) in folders for path in unit.files())]
     headers = [unit for unit in units if unit.is_header() and any(unit.header == batch.header for batch in batches)]
     failed = 0
     with concurrent.futures.ThreadPoolExecutor(options.jobs) as pool:

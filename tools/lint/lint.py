@@ -1,24 +1,22 @@
 #!/usr/bin/env python3
 """Lints every file that exempt.txt does not list: clang-tidy, flake8, shellcheck, ESLint; mypy and tsc outside tests.
 
-Run it as `tools/dev lint`, which installs the linters and prepares the build tree.
+Run it as `tools/dev lint`, which installs the linters and prepares the build tree. Only clang-tidy is slow, so only it
+is limited to what has changed (changes.py).
 """
 import argparse
 import concurrent.futures
-import functools
-import hashlib
 import itertools
-import json
 import os
 import pathlib
 import re
-import shlex
 import subprocess
 import sys
-import tempfile
 from collections.abc import Iterator
 
+import changes
 import javascript
+import tidy
 
 HERE = pathlib.Path(__file__).resolve().parent
 sys.path.insert(0, str(HERE.parent / "checks"))
@@ -26,12 +24,8 @@ import _sources  # noqa: E402
 
 ROOT = HERE.parents[1]
 EXEMPT = HERE / "exempt.txt"
-CLANG_TIDY = "clang-tidy-14"
-BATCH = 16
-# All checkouts share it, as they share ccache.
-PASSED = pathlib.Path(os.environ.get("XDG_CACHE_HOME") or pathlib.Path.home() / ".cache") / "pravo-lint"
-# With its default of 225,000 steps for each function, the static analyzer takes three quarters of the lint's time.
-ANALYZER_LIMIT = ["-Xclang", "-analyzer-config", "-Xclang", "max-nodes=20000"]
+# A change to these can give a finding in any C++ file.
+TIDY_SETTINGS = (".clang-tidy", "tools/lint/exempt.txt")
 Command = list[str]
 
 
@@ -45,71 +39,6 @@ def language(path: str) -> str | None:
     if interpreter is None:
         return None
     return "python" if interpreter[1] == b"python" else "shell"
-
-
-def compiler_flags(build: pathlib.Path) -> list[str]:
-    """The include folders and macros of all targets. Sources are compiled in batches, so few have their own entry."""
-    # First, so that it hides the headers that Clang cannot read (PravoDependencies.cmake).
-    flags = {f"-isystem{build}/generated/antlr-runtime": None}
-    for entry in json.loads((build / "compile_commands.json").read_text()):
-        words = iter(shlex.split(entry["command"]))
-        for word in words:
-            if word == "-isystem":
-                flags[word + next(words)] = None
-            elif word.startswith(("-I", "-D", "-std=")):
-                flags[word] = None
-    return list(flags)
-
-
-def tidy_batches(files: list[str]) -> Iterator[list[str]]:
-    """The sources, and the headers that none of them includes, in groups of one layer.
-
-    clang-tidy spends nearly all its time in the library headers, once for each translation unit.
-    """
-    sources = [path for path in files if path.endswith(".cpp")]
-    included = {name for path in sources for name in re.findall(r'^#include "(.+)"', _sources.read(path), re.M)}
-    groups: dict[tuple[str, bool], list[str]] = {}
-    for path in sorted(sources + [path for path in files if path.endswith(".h") and path not in included]):
-        groups.setdefault((path.split("/")[0], path.endswith("_test.cpp")), []).append(path)
-    for group in groups.values():
-        yield from (group[first:first + BATCH] for first in range(0, len(group), BATCH))
-
-
-def tidy(files: list[str], flags: list[str], batch: list[str]) -> str:
-    """The findings in `files`. A batch that does not compile is split, since private names may clash."""
-    reported = json.dumps([{"name": f"/{path}"} for path in files])
-    # The static analyzer looks into included sources only if the main file has this name.
-    with tempfile.NamedTemporaryFile("w", prefix="UnifiedSource", suffix=".cpp") as unit:
-        unit.writelines(f'#include "{ROOT / path}"\n' for path in batch)
-        unit.flush()
-        result = run([CLANG_TIDY, "--quiet", f"--config-file={ROOT}/.clang-tidy", "--header-filter=.*",
-                      f"--line-filter={reported}", unit.name if len(batch) > 1 else str(ROOT / batch[0]),
-                      "--", "-xc++", "-w", *ANALYZER_LIMIT, *flags])
-    if result.returncode != 1 or "Error while processing" in result.stdout:
-        if result.returncode == 0 or len(batch) == 1:
-            return failure(result)
-        half = len(batch) // 2
-        return "\n".join(filter(None, (tidy(files, flags, part) for part in (batch[:half], batch[half:]))))
-    found = re.split(r"^(?=/.*:\d+:\d+: error: )", result.stdout, flags=re.M)[1:]
-    if not found:
-        return failure(result)
-    return "".join(finding for finding in found if located_in(files, finding)).rstrip()
-
-
-def cached_tidy(files: list[str], flags: list[str], batch: list[str]) -> str:
-    """Skips a batch that has passed with the same preprocessed text, comments and macros included."""
-    text = subprocess.run(["clang++-14", "-E", "-C", "-dD", "-xc++", "-w", *flags, "-"], capture_output=True, cwd=ROOT,
-                          input="".join(f'#include "{ROOT / path}"\n' for path in batch).encode())
-    read = set(re.findall(rb'^# 1 "(.+?)"', text.stdout, re.M))
-    reported = [path for path in files if bytes(ROOT / path) in read]
-    settings = [ROOT / ".clang-tidy", HERE / "lint.py", *(ROOT / path for path in reported)]
-    key = text.stdout.replace(bytes(ROOT) + b"/", b"") + b"".join(path.read_bytes() for path in settings)
-    passed = PASSED / hashlib.sha256(key).hexdigest()
-    findings = "" if passed.exists() else tidy(files, flags, batch)
-    if not findings and text.returncode == 0:
-        PASSED.mkdir(parents=True, exist_ok=True)
-        passed.touch()
-    return findings
 
 
 def commands(files: list[str], node_packages: pathlib.Path) -> Iterator[Command]:
@@ -128,11 +57,6 @@ def commands(files: list[str], node_packages: pathlib.Path) -> Iterator[Command]
     yield from javascript.commands(written_in("javascript"), node_packages)
 
 
-def located_in(files: list[str], finding: str) -> bool:
-    """clang-tidy's filters let a finding in another file through when one of its notes is in ours."""
-    return os.path.relpath(finding.partition(":")[0], ROOT) in files
-
-
 def run(command: Command) -> subprocess.CompletedProcess[str]:
     return subprocess.run(command, cwd=ROOT, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True)
 
@@ -147,6 +71,7 @@ def main() -> int:
     parser.add_argument("--build", type=pathlib.Path, required=True, help="a build tree with the generated headers")
     parser.add_argument("--node", type=pathlib.Path, required=True, help="where package.json is installed")
     parser.add_argument("--jobs", type=int, default=os.cpu_count())
+    parser.add_argument("--all", action="store_true", help="also the C++ files that have not changed")
     parser.add_argument("files", nargs="*", help="only these, relative to the repository")
     options = parser.parse_args()
 
@@ -156,16 +81,21 @@ def main() -> int:
         print(f"{EXEMPT.relative_to(ROOT)}: {path} does not exist: write its new path, or delete the line")
     candidates = [os.path.relpath(ROOT / path, ROOT) for path in options.files or _sources.paths()]
     files = [path for path in candidates if path not in exempt and language(path)]
+    cpp = [path for path in files if language(path) == "c++"]
+    if not (options.all or options.files) and (changed := changes.changed_files(ROOT, TIDY_SETTINGS)) is not None:
+        cpp = changes.with_includers(ROOT, cpp, changed)
+    linted = [path for path in _sources.paths("*.cpp", "*.h") if path not in exempt]
+    clang_tidy = tidy.Tidy(ROOT, tidy.compiler_flags(options.build.resolve()), linted)
+    batches = sorted(clang_tidy.batches(cpp), key=len, reverse=True)
+    print(f"clang-tidy: {len(cpp)} files, of which {sum(map(len, batches))} must be read again", flush=True)
     failed = len(gone)
     with concurrent.futures.ThreadPoolExecutor(options.jobs) as pool:
         others = pool.map(lambda command: failure(run(command)), commands(files, options.node.resolve()))
-        cpp = [path for path in files if language(path) == "c++"]
-        flags = compiler_flags(options.build.resolve()) if cpp else []
-        tidied = pool.map(functools.partial(cached_tidy, cpp, flags), tidy_batches(cpp))
+        tidied = pool.map(clang_tidy.check, batches)
         for text in filter(None, itertools.chain(others, tidied)):
             print(text, flush=True)
             failed += 1
-    print(f"lint: {len(files)} files, {failed} failures")
+    print(f"lint: {failed} failures")
     return 1 if failed else 0
 
 

@@ -42,6 +42,7 @@ Result<Data> repeat(Arguments arguments) {
   const Data::List& elements = arguments[0].elements();
   PRAVO_TRY(count, int64_argument(arguments, 1, 0));
   if (elements.empty()) return arguments[0];
+  // NOLINTNEXTLINE(clang-analyzer-core.DivideZero): a list with elements is larger than its own node
   if (static_cast<uint64_t>(count) > kMaxSize / (unshared_size(arguments[0]) - sizeof(Data))) return too_large_value();
   Data::List out;
   out.reserve(elements.size() * count);
