@@ -12,6 +12,9 @@ concurrency:
   group: ci-${{ github.ref }}
   cancel-in-progress: ${{ github.event_name == 'pull_request' }}
 
+env:
+  CCACHE_MAXSIZE: 1G
+
 jobs:
   ci:
     runs-on: ubuntu-latest
@@ -24,15 +27,38 @@ jobs:
       - name: Install what the actions need
         run: |
           apt-get update
-          apt-get install -y --no-install-recommends ca-certificates git
+          apt-get install -y --no-install-recommends ca-certificates git zstd
           git config --system --add safe.directory "$GITHUB_WORKSPACE"
       - uses: actions/checkout@v4
         with:
           persist-credentials: false
+          # The lint compares with the commit in tools/lint/baseline.txt.
+          fetch-depth: 0
       - uses: mamba-org/setup-micromamba@v2
         with:
           init-shell: none
+      - uses: actions/cache@v4
+        with:
+          path: |
+            build/peers
+            build/javascript
+          key: peers-${{ hashFiles('tools/scripts/peers.sh', 'tools/lint/package.json') }}
+      - uses: actions/cache/restore@v4
+        with:
+          path: |
+            ~/.cache/ccache
+            ~/.cache/pravo-lint
+          key: debian12-${{ github.sha }}-${{ github.run_attempt }}
+          restore-keys: debian12-
       - run: .ci/run
+      # Also after a failure: the run that fixes it compiles nearly the same sources.
+      - uses: actions/cache/save@v4
+        if: always()
+        with:
+          path: |
+            ~/.cache/ccache
+            ~/.cache/pravo-lint
+          key: debian12-${{ github.sha }}-${{ github.run_attempt }}
 
   readme:
     name: The README's commands on Debian 13
@@ -45,10 +71,15 @@ jobs:
       - name: Install what the actions need
         run: |
           apt-get update
-          apt-get install -y --no-install-recommends ca-certificates git
+          apt-get install -y --no-install-recommends ca-certificates git zstd
           git config --system --add safe.directory "$GITHUB_WORKSPACE"
       - uses: actions/checkout@v4
         with:
           persist-credentials: false
+      - uses: actions/cache@v4
+        with:
+          path: ~/.cache/ccache
+          key: debian13-${{ github.sha }}
+          restore-keys: debian13-
       - run: tools/dev demo
       - run: tools/dev test
