@@ -47,7 +47,7 @@ struct CheckedRoot {
   TagVariants variants;             // of a specification
   std::set<std::string> unchecked;  // what its programs lack, so that nothing is proved
 
-  // Its own, and those of the other variants.
+  // The root's compilations, one for each combination of tags.
   std::vector<Compilation*> compilations() const;
 };
 
