@@ -4,12 +4,14 @@
     run_scenarios.py [NAME...]             compares; needs no Terraform
     run_scenarios.py --record [NAME...]    has Terraform answer, and writes its answers into the scenarios
 """
-# ctest-labels: golden core services
+# ctest-labels: golden core
 # ctest-cost: 500
 # ctest-timeout: 3000
 import argparse
+import collections
 import concurrent.futures
 import difflib
+import functools
 import os
 import pathlib
 import re
@@ -18,7 +20,6 @@ import sys
 
 import observed
 import scenario
-from sampling import sample
 
 HERE = pathlib.Path(__file__).resolve().parent
 OWN_MESSAGE = re.compile(r'error_message"?\s*[=:]\s*"((?:[^"\\$%]|\\.)+)"')
@@ -59,16 +60,15 @@ def differences(step, lines, written):
     return text_faults(step, written) + faults + [line for line in found if not line.startswith("@@")]
 
 
-def compare(path, tool):
+def compare(story, tool):
     """(name, faults) of a serial run, as it was recorded, and of one at default parallelism."""
-    name, faults = compare_once(path, tool, serial=True)
-    if not faults and (faults := compare_once(path, tool, serial=False)[1]):
+    name, faults = compare_once(story, tool, serial=True)
+    if not faults and story.kind == "case" and (faults := compare_once(story, tool, serial=False)[1]):
         faults.insert(0, "at default parallelism:")
     return name, faults
 
 
-def compare_once(path, tool, serial):
-    story = scenario.Scenario(path)
+def compare_once(story, tool, serial):
     if not all(step.expected for step in story.steps):
         return story.name, ["there are steps without Terraform's answer: record it"]
     observer, faults = observed.Observer(tool, serial), []
@@ -88,9 +88,8 @@ def compare_once(path, tool, serial):
     return story.name, faults
 
 
-def record(path, tool):
-    """(name, faults)"""
-    story = scenario.Scenario(path)
+def record(story, tool):
+    """(answers, faults); no answers after a failure"""
     observer, faults, answers = observed.Observer(tool), [], []
     try:
         for number, step in enumerate(story.steps, 1):
@@ -99,16 +98,19 @@ def record(path, tool):
             answers.append(lines + error_lines(written, step, texts))
             faults += [f"step {number}: Terraform's answer {fault}" for fault in text_faults(step, written) if not step.argued]
     except RuntimeError as error:
-        return story.name, [f"not recorded: {error}"]
+        return None, [f"not recorded: {error}"]
     finally:
         observer.close()
-    story.record(answers)
-    return story.name, faults
+    return answers, faults
+
+
+def names_of(story):
+    return {story.name, story.path.stem, story.path.parent.name}
 
 
 def main():
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
-    parser.add_argument("names", nargs="*", metavar="NAME", help="scenarios to run (all)")
+    parser.add_argument("names", nargs="*", metavar="NAME", help="scenarios, files or folders to run (all)")
     parser.add_argument("--record", action="store_true", help="write what the tool does as what is expected")
     parser.add_argument("--tool", help="the program to run ($PRAVOC, with --record terraform)")
     parser.add_argument("--jobs", type=int, default=2, help="scenarios at a time (2)")
@@ -117,24 +119,29 @@ def main():
     if not tool:
         print("skipped: pravoc is not built (PRAVOC is not set)")
         return 77
-    paths = sorted((HERE / "scenarios").rglob("*.scenario"))
-    chosen = [path for path in paths if not options.names or path.stem in options.names or path.parent.name in options.names]
-    if not options.names and not options.record:
-        chosen = sample(chosen)
-    if not chosen:
-        print("there is no such scenario")
+    stories = [story for path in sorted((HERE / "scenarios").rglob("*.scenario")) for story in scenario.read(path)]
+    if repeated := [name for name, count in collections.Counter(story.name for story in stories).items() if count > 1]:
+        print("several scenarios are named", *repeated)
         return 1
+    if unknown := set(options.names).difference(*map(names_of, stories)):
+        print("there is no scenario", *unknown)
+        return 1
+    chosen = [story for story in stories if not options.names or names_of(story) & set(options.names)]
     work = record if options.record else compare
     words = shlex.split(tool)
     if os.sep in words[0]:
         words[0] = os.path.abspath(words[0])  # scenarios run in directories of their own
-    with concurrent.futures.ThreadPoolExecutor(options.jobs) as pool:
-        results = dict(pool.map(lambda path: work(path, words), chosen))
+    with concurrent.futures.ProcessPoolExecutor(options.jobs) as pool:
+        results = list(pool.map(functools.partial(work, tool=words), chosen))
     if options.record:
-        print(*(f"{name}: {fault}" for name, faults in results.items() for fault in faults), sep="\n")
+        for story, (answers, faults) in zip(chosen, results):
+            if answers:
+                story.record(answers)
+            for fault in faults:
+                print(f"{story.name}: {fault}")
         print(f"recorded {len(results)} scenarios")
         return 0
-    failed = {name: faults for name, faults in results.items() if faults}
+    failed = {f"{name} in {story.path.relative_to(HERE)}": faults for story, (name, faults) in zip(chosen, results) if faults}
     for name, faults in failed.items():
         print(f"FAILED {name}", *("  " + fault for fault in faults), sep="\n")
     print(f"{len(results) - len(failed)} of {len(results)} scenarios pass")

@@ -1,7 +1,9 @@
 """Scenarios: text files that say what a user does step by step, and what Terraform answered to each step.
 
-    Text before the first section says what the scenario is about.
+    Text before the first section names the subject of the file.
 
+    === case NAME               starts a scenario in an empty directory; the text below says what it is about
+    === probe NAME              the same for one that is kept for its coverage, and is run only serially
     === file main.tf            a file as it is from now on; files stay until they are written anew or deleted
     === delete OLD.tf ...       files that go
     === python                  a program that runs in the directory, e.g. to damage a state
@@ -21,7 +23,7 @@ Lines below plan, apply and run:
     hides TEXT                  and must not hold TEXT
 """
 import dataclasses
-import pathlib
+import re
 import shlex
 
 STEPS = ("plan", "apply", "run")
@@ -63,12 +65,11 @@ class Step:
 
 
 class Scenario:
-    """A scenario as read from `path`; `steps` and `about` are what it says, `sections` is the text itself."""
+    """A scenario of the file `path`; `steps` is what it says, `sections` is the text itself."""
 
-    def __init__(self, path):
-        self.path = pathlib.Path(path)
-        self.name = self.path.stem
-        self.about, self.sections = split(self.path.read_text(encoding="utf-8"))
+    def __init__(self, path, sections):
+        self.path, self.sections = path, sections
+        self.kind, self.name = sections[0][0].split()
         self.steps = []
         before = []
         for number, (head, text) in enumerate(self.sections):
@@ -84,22 +85,36 @@ class Scenario:
                 self.steps[-1].argued = text.splitlines()
             elif kind in ("file", "delete", "python"):
                 before.append((kind, rest, text))
-            else:
+            elif number > 0:
                 raise ValueError(f"{self.path}: no section is named `{kind}`")
         if not self.steps:
-            raise ValueError(f"{self.path}: there is no step")
+            raise ValueError(f"{self.path}: {self.name} has no step")
 
     def record(self, answers):
-        """Writes the file anew with `answers`, a list of lines for each step, as what is expected."""
+        """Takes `answers`, a list of lines for each step, as what is expected, and writes that into the file."""
         found = {step.section: lines for step, lines in zip(self.steps, answers)}
-        text = [self.about.rstrip("\n") + "\n\n"]
+        sections = []
         for number, (head, body) in enumerate(self.sections):
-            if head == "expect":
-                continue
-            text.append(MARK + head + "\n" + body)
+            if head != "expect":
+                sections.append((head, body))
             if number in found:
-                text.append(MARK + "expect\n" + "".join(line + "\n" for line in found[number]))
-        self.path.write_text("".join(text), encoding="utf-8")
+                sections.append(("expect", "".join(line + "\n" for line in found[number])))
+        text = self.path.read_text(encoding="utf-8")
+        if join(self.sections) not in text:
+            raise ValueError(f"{self.path}: {self.name} was edited meanwhile, or has a space at the end of a `===` line")
+        self.path.write_text(text.replace(join(self.sections), join(sections)), encoding="utf-8")
+
+
+def read(path):
+    """The scenarios of a file. The empty line before each belongs to none."""
+    subject, *texts = re.split(rf"^\n?(?={MARK}(?:case|probe) )", path.read_text(encoding="utf-8"), flags=re.M)
+    if split(subject)[1]:
+        raise ValueError(f"{path}: the first section must be `case NAME`")
+    return [Scenario(path, split(text)[1]) for text in texts if text]
+
+
+def join(sections):
+    return "".join(f"{MARK}{head}\n{body}" for head, body in sections)
 
 
 def split(text):
