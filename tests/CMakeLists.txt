@@ -2,6 +2,9 @@
 # runners that drive the program. Both are found by name.
 
 find_package(Python3 COMPONENTS Interpreter REQUIRED)
+# A version manager's wrapper takes longer to start than many tests take to run.
+execute_process(COMMAND "${Python3_EXECUTABLE}" -c "import sys; print(sys.executable, end='')"
+  OUTPUT_VARIABLE Python3_EXECUTABLE COMMAND_ERROR_IS_FATAL ANY)
 
 set(test_environment
   "PRAVOC=$<$<TARGET_EXISTS:pravoc>:$<TARGET_FILE:pravoc>>"
