@@ -1,4 +1,4 @@
-"""CI runs a fixed tenth of a slow script's cases. The tier `services` runs all of them."""
+"""CI runs the first tenth of a slow script's generated cases. The tier `services` runs all of them."""
 import math
 import pathlib
 import re
@@ -12,10 +12,6 @@ def stride():
     if not re.search(r"^# ctest-labels:.* services\b", script.read_text(), re.M):
         raise SystemExit(f"FAILED no tier would run all of {script.name}: add `services` to its labels")
     return 1 if peers.enabled("services") else 10
-
-
-def sample(cases):
-    return list(cases)[::stride()]
 
 
 def sample_size(count):

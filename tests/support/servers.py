@@ -137,7 +137,7 @@ class PostgreSQL(Server):
     user = "admin"
 
     def __init__(self):
-        peers.require_tier("services", "PostgreSQL")
+        peers.require_tier("terraform", "PostgreSQL")
         # Debian keeps the server's programs off PATH.
         search = os.pathsep.join([os.environ["PATH"], *sorted(glob.glob("/usr/lib/postgresql/*/bin"), reverse=True)])
         initdb = shutil.which("initdb", path=search) or peers.skip("PostgreSQL is not installed (Debian: postgresql)")

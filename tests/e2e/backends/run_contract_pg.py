@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-# ctest-labels: services
+# ctest-labels: terraform
 # ctest-cost: 40
 """The contract of remote backends, on `pg`."""
 import unittest

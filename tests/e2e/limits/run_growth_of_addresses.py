@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-# ctest-labels: limits core services
+# ctest-labels: limits terraform
 # ctest-timeout: 600
 """Plans in which the number of addresses, blocks or arguments grows with the number of instances stay linear.
 
@@ -11,7 +11,6 @@ import sys
 import tempfile
 
 from harness import Project, require
-from sampling import sample
 
 SMALL, LARGE = 1_000, 10_000
 MAX_RATIO = 30  # linear growth gives 10, quadratic growth 100
@@ -178,7 +177,7 @@ def seconds(case, count):
 
 def main():
     failed = False
-    for case in CASES if sys.argv[1:] else sample(CASES):
+    for case in CASES:
         if sys.argv[1:] and case.__name__ not in sys.argv[1:]:
             continue
         few, many = seconds(case, SMALL), seconds(case, LARGE)

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-# ctest-labels: limits core services
+# ctest-labels: limits terraform
 # ctest-timeout: 900
 """Resources that refer to each other (in chains, layers, by each.key, through modules) cost no more than the text and
 the instances do: with ten times as many, planning, applying, finding nothing to do and destroying take about ten times
@@ -11,8 +11,6 @@ import resource
 import subprocess
 import sys
 import tempfile
-
-from sampling import sample
 
 sys.dont_write_bytecode = True
 sys.path.insert(0, os.path.join(os.environ["PRAVO_SOURCE_DIR"], "tools", "bench"))
@@ -57,7 +55,7 @@ def main():
         return 77
     problems = []
     with tempfile.TemporaryDirectory() as directory:
-        for shape in sample(SHAPES):
+        for shape in SHAPES:
             for arguments, few, many in zip(STEPS, times(directory, shape, SMALL), times(directory, shape, LARGE)):
                 what = f"{shape}: {' '.join(arguments)}"
                 print(f"{what}: {few:.2f} s, with ten times as many {many:.2f} s")

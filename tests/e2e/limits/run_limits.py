@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-# ctest-labels: limits core services
+# ctest-labels: limits terraform
 # ctest-cost: 90
 """What would take all memory or all day ends with a clear error, soon and within one and a half gigabytes: docs/reference/limits.md.
 
@@ -12,8 +12,6 @@ import resource
 import subprocess
 import sys
 import tempfile
-
-from sampling import sample
 
 PRAVOC = os.environ["PRAVOC"]
 MAX_SECONDS = 60
@@ -186,7 +184,6 @@ class Problems(list):
 
 def main():
     problems = Problems()
-    expressions, configurations = sample(EXPRESSIONS), sample(CONFIGURATIONS)
     with tempfile.TemporaryDirectory() as directory:
         root = pathlib.Path(directory)
         for name, contents in FILES.items():
@@ -197,14 +194,14 @@ def main():
         (root / "tangled").mkdir()
         for name in ("a", "b"):
             (root / "tangled" / name).symlink_to(".")
-        for expression, wanted in expressions:
+        for expression, wanted in EXPRESSIONS:
             shown = expression if len(expression) < 80 else expression[:60] + "..."
             _, out, err = problems.run(shown, root, ["eval", "-lines"], f"length([{expression}])\n" if wanted is None
                                        else expression + "\n")
             problems.expect(shown, wanted, err)
             if (out == "ERROR\n") == (wanted is None):
                 problems.append(f"{shown}: {out[:200]}")
-        for text, wanted in configurations:
+        for text, wanted in CONFIGURATIONS:
             shown = text if len(text) < 120 else text[:120].replace("\n", " ") + "..."
             (root / "main.tf").write_text(text, encoding="utf-8")
             problems.run(f"check: {shown}", root, ["check"])
@@ -218,7 +215,7 @@ def main():
                     problems.append(f"apply: {shown}: {err[:300]}")
     for problem in problems:
         print(problem)
-    print(f"{len(expressions)} expressions, {len(configurations)} configurations, {len(problems)} problems")
+    print(f"{len(EXPRESSIONS)} expressions, {len(CONFIGURATIONS)} configurations, {len(problems)} problems")
     return 1 if problems else 0
 
 
