@@ -8,6 +8,21 @@
 
 namespace pravo::runtime {
 
+namespace {
+
+bool is_in_conditional(const Program& program, SourceRange part) {
+  for (const auto& body : program.bodies)
+    for (InstId id(0); id.index < body->insts.size(); ++id.index) {
+      const SourceRange whole = body->range(id);
+      if (body->inst(id).kind == OpKind::Cond && whole.file == part.file && whole.begin < part.end &&
+          part.begin < whole.end)
+        return true;
+    }
+  return false;
+}
+
+}  // namespace
+
 bool UnevaluatedCode::passes_guards(const PlanOptions& options, Diagnostics& diags) {
   const PlanMode mode = mode_of(options.kind);
   FailureSearch search;
@@ -19,9 +34,10 @@ bool UnevaluatedCode::passes_guards(const PlanOptions& options, Diagnostics& dia
   const Diagnostics unguarded = find_certain_failures(context_, providers_, files_, search);
   const size_t errors = diags.error_count();
   for (const Diagnostic& failure : failures_.all())
-    if (std::ranges::count(unguarded.all(), failure.range, &Diagnostic::range) == 0)
+    if (std::ranges::count(unguarded.all(), failure.range, &Diagnostic::range) == 0 ||
+        is_in_conditional(context_.program, failure.range))
       diags.add(failure).note({},
-                              "it depends on the workspace or a condition, so it may be a guard, and stops every plan");
+                              "it may be a guard, so it stops every plan; `pravoc explain not-portable` has the rule");
   return diags.error_count() == errors;
 }
 

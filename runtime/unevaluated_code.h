@@ -12,7 +12,7 @@ class UnevaluatedCode {
   UnevaluatedCode(const RunContext& context, provider::Registry& providers, EvalHost& files)
       : context_(context), providers_(providers), files_(files) {}
 
-  // Before the plan. False if a failure depends on the workspace or on a condition.
+  // Before the plan. False if a failure may be a guard.
   bool passes_guards(const PlanOptions& options, Diagnostics& diags);
   // False if the plan runs a provisioner that fails, perhaps after its object was replaced. Else warns of the failures.
   bool accepts(const Plan& plan, Diagnostics& diags) const;

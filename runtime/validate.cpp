@@ -1,6 +1,7 @@
 #include "runtime/validate.h"
 
 #include <condition_variable>
+#include <functional>
 #include <mutex>
 #include <set>
 #include <thread>
@@ -9,6 +10,7 @@
 
 #include "ir/diagnostics/runtime.h"
 #include "ir/program/walk.h"
+#include "ir/value/convert.h"
 #include "passes/analysis/resource_schemas.h"
 #include "runtime/exec/core/order.h"
 #include "runtime/exec/core/provider_functions.h"
@@ -19,6 +21,7 @@
 #include "runtime/plan/object_parts.h"
 #include "runtime/plan/rules.h"
 #include "runtime/provider/plugin.h"
+#include "runtime/support/diagnose.h"
 #include "runtime/validate_sinks.h"
 
 namespace pravo::runtime {
@@ -104,6 +107,15 @@ struct Question {
 
 bool has_provisioners(const ModuleBody& body) {
   return std::ranges::any_of(body.resources, [](const ResourceInfo& info) { return !info.provisioners.empty(); });
+}
+
+// Makes unknown what a function has found outside the configuration, since a guard could test it.
+Value without_outside_values(const Program& program, const ModuleBody& body, InstId id, ValueRefs /*operands*/,
+                             const Value& value) {
+  const Inst& inst = body.inst(id);
+  const auto function = inst.kind == OpKind::Call ? find_function(program.text(NameId(inst.payload))) : std::nullopt;
+  const bool is_outside = function && function_info(*function).purity != Purity::Pure;
+  return is_outside ? Value::unknown(value.type()).with_marks(value.deep_marks()) : value;
 }
 
 class Validation {
@@ -210,9 +222,8 @@ class Validation {
     out.oracle = nullptr;
     if (!search_.without_guards) return out;
     out.workspace.clear();
-    out.mark_value = [](const ModuleBody& /*body*/, InstId /*id*/, ValueRefs /*operands*/, const Value& value) {
-      return value.kind() == ValueKind::Bool ? Value::unknown(Type::boolean()).with_marks(value.marks()) : value;
-    };
+    out.working_directory.clear();
+    out.mark_value = std::bind_front(without_outside_values, std::cref(program_));
     return out;
   }
 
@@ -236,11 +247,21 @@ class Validation {
     return interpreter_.detached_module(modules_[module].body, std::make_shared<const ModulePath>(module_path(module)));
   }
 
+  // `count = condition ? 0 : "wrong workspace"` is a common guard.
+  void check_count(ModuleInstance& instance, InstId expand) {
+    const std::optional<Value> count = value(instance, instance.body().operand(expand, 0));
+    if (count && count->kind() == ValueKind::String && !convert(count->without_marks(), Type::number()).ok())
+      add(make_diagnostic(instance.body().use_range(expand, 0), "", diag::EvaluationFailed,
+                          "`count` must be a number"));
+  }
+
   void evaluate_values(ModuleInstance& instance) {
     const ModuleBody& body = instance.body();
     for (InstId id : top_insts(body)) {
       const OpKind kind = body.inst(id).kind;
-      if (kind == OpKind::Local) value(instance, id);
+      // A local value that fails, and that nothing uses, can only be a guard.
+      if (kind == OpKind::Local && !search_.without_guards) value(instance, id);
+      if (kind == OpKind::ExpandCount && !is_enabled_switch(body, id)) check_count(instance, id);
       if (kind == OpKind::Output || kind == OpKind::ModuleArg || kind == OpKind::ExpandCount ||
           kind == OpKind::ExpandForEach)
         value(instance, body.operand(id, 0));

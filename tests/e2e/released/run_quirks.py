@@ -172,22 +172,38 @@ class UnneededCode(QuirkCase):
         self.remove("app.zip")
 
     def test_a_missing_artifact(self):
-        self.apply_and_remove(data("a", 'input = filemd5("app.zip")'))
-        for command in self.PARTIAL:
-            self.warns(REFUSED, command)
+        self.apply_and_remove(data("a", "input = local.sum") + 'locals { sum = filemd5("${path.module}/app.zip") }\n')
+        self.warns(REFUSED, "plan -target=terraform_data.other")
         for command in (["plan"], ["plan", "-target=terraform_data.a"]):
             self.assertNotIn(REFUSED, self.refused("evaluation-failed", *command).stderr)
+        self.warns(REFUSED, "plan -destroy -refresh=false")
+        self.write(data("other") + data("a", 'input = filemd5("app.zip")'))
+        self.warns(REFUSED, "plan -refresh-only")
         self.warns(REFUSED, "destroy -refresh=false -auto-approve")
         self.assertEqual(self.names(), [])
 
     def test_guards(self):
         for guard in ('terraform.workspace == "live" ? "" : file("ERROR")', 'file("${terraform.workspace}.yaml")',
                       'fileexists("UNLOCKED") ? "" : file("ERROR")', 'local.frozen ? file("ERROR") : ""',
+                      'regex("/dev$", path.cwd)', 'regex("/dev$", abspath("."))', 'regex("dev", file("site.json"))',
+                      'can(file("UNLOCKED")) ? "" : file("ERROR")',
                       'jsondecode(file("site.json")).frozen ? file("ERROR") : ""'):
             self.write({"site.json": '{"frozen": true}', "main.tf": "locals { frozen = true }\n" + data("other")
                         + data("guard", f"input = {guard}", 'triggers_replace = filemd5("app.zip")')})
             for command in self.PARTIAL:
                 self.says(command, "may be a guard", code=1)
+
+    def test_guards_that_compute_nothing(self):
+        for guard in ('locals { allowed = file("live") }\n',
+                      data("guard", 'count = terraform.workspace == "live" ? 0 : "wrong workspace"')):
+            self.fresh_directory()
+            self.write(data("other") + guard)
+            for command in self.PARTIAL:
+                self.says(command, "may be a guard", code=1)
+            self.write("live", "")
+            self.pravoc("workspace", "new", "live")
+            for command in self.PARTIAL:
+                self.warns(None, command)
 
     def test_a_provisioner_stops_only_a_plan_that_runs_it(self):
         for when, code in (("create", 0), ("destroy", 1)):
