@@ -4,24 +4,10 @@
 #include <unordered_set>
 
 #include "ir/diagnostics/quirks.h"
+#include "passes/analysis/payload_files.h"
 #include "runtime/validate.h"
 
 namespace pravo::runtime {
-
-namespace {
-
-bool is_in_conditional(const Program& program, SourceRange part) {
-  for (const auto& body : program.bodies)
-    for (InstId id(0); id.index < body->insts.size(); ++id.index) {
-      const SourceRange whole = body->range(id);
-      if (body->inst(id).kind == OpKind::Cond && whole.file == part.file && whole.begin < part.end &&
-          part.begin < whole.end)
-        return true;
-    }
-  return false;
-}
-
-}  // namespace
 
 bool UnevaluatedCode::passes_guards(const PlanOptions& options, Diagnostics& diags) {
   const PlanMode mode = mode_of(options.kind);
@@ -29,15 +15,11 @@ bool UnevaluatedCode::passes_guards(const PlanOptions& options, Diagnostics& dia
   search.only_provisioners = options.targets.empty() && options.excludes.empty() &&
                              (mode == PlanMode::Normal || (mode == PlanMode::Destroy && options.refresh));
   failures_ = find_certain_failures(context_, providers_, files_, search);
-  if (failures_.empty()) return true;
-  search.without_guards = true;
-  const Diagnostics unguarded = find_certain_failures(context_, providers_, files_, search);
   const size_t errors = diags.error_count();
   for (const Diagnostic& failure : failures_.all())
-    if (std::ranges::count(unguarded.all(), failure.range, &Diagnostic::range) == 0 ||
-        is_in_conditional(context_.program, failure.range))
-      diags.add(failure).note({},
-                              "it may be a guard, so it stops every plan; `pravoc explain not-portable` has the rule");
+    if (!passes::is_path_of_payload(context_.program, failure.range))
+      diags.add(failure).note(
+          {}, "it may be a guard, so it stops even a plan that does not need it; supply what it reads, or correct it");
   return diags.error_count() == errors;
 }
 

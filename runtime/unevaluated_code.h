@@ -1,6 +1,6 @@
 // Expressions that fail for all variable values, in code that a plan does not evaluate: provisioners, and whatever a
-// targeted plan, a refresh or a destroy without a refresh leaves out. Terraform refuses them all. Here they stop a run
-// only if they may guard it, or if its apply would meet them.
+// targeted plan, a refresh or a destroy without a refresh leaves out. Terraform refuses them all. Any may be a guard,
+// except a missing file that is only payload. That stops a run only if its apply would read it.
 #pragma once
 
 #include "runtime/run.h"

@@ -1,7 +1,6 @@
 #include "runtime/validate.h"
 
 #include <condition_variable>
-#include <functional>
 #include <mutex>
 #include <set>
 #include <thread>
@@ -109,15 +108,6 @@ bool has_provisioners(const ModuleBody& body) {
   return std::ranges::any_of(body.resources, [](const ResourceInfo& info) { return !info.provisioners.empty(); });
 }
 
-// Makes unknown what a function has found outside the configuration, since a guard could test it.
-Value without_outside_values(const Program& program, const ModuleBody& body, InstId id, ValueRefs /*operands*/,
-                             const Value& value) {
-  const Inst& inst = body.inst(id);
-  const auto function = inst.kind == OpKind::Call ? find_function(program.text(NameId(inst.payload))) : std::nullopt;
-  const bool is_outside = function && function_info(*function).purity != Purity::Pure;
-  return is_outside ? Value::unknown(value.type()).with_marks(value.deep_marks()) : value;
-}
-
 class Validation {
  public:
   Validation(const RunContext& context, provider::Registry& providers, EvalHost& files, Diagnostics& diags,
@@ -220,10 +210,6 @@ class Validation {
     InterpreterOptions out = interpreter_options(context_, /*applying=*/false);
     out.for_any_input = true;
     out.oracle = nullptr;
-    if (!search_.without_guards) return out;
-    out.workspace.clear();
-    out.working_directory.clear();
-    out.mark_value = std::bind_front(without_outside_values, std::cref(program_));
     return out;
   }
 
@@ -259,8 +245,7 @@ class Validation {
     const ModuleBody& body = instance.body();
     for (InstId id : top_insts(body)) {
       const OpKind kind = body.inst(id).kind;
-      // A local value that fails, and that nothing uses, can only be a guard.
-      if (kind == OpKind::Local && !search_.without_guards) value(instance, id);
+      if (kind == OpKind::Local) value(instance, id);
       if (kind == OpKind::ExpandCount && !is_enabled_switch(body, id)) check_count(instance, id);
       if (kind == OpKind::Output || kind == OpKind::ModuleArg || kind == OpKind::ExpandCount ||
           kind == OpKind::ExpandForEach)

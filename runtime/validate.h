@@ -29,7 +29,6 @@ bool validate_instances(const RunContext& context, provider::Registry& providers
 struct FailureSearch {
   bool only_provisioners = false;
   ProvisionerFilter provisioners{};
-  bool without_guards = false;  // only used values that fail whatever the workspace, directory and files are
 };
 
 // The errors of that evaluation, without asking a provider.

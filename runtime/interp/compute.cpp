@@ -198,8 +198,6 @@ Result<Value> Interpreter::Machine::meta(ModuleInstance& module, std::string_vie
   if (name == "path.module") return Value::string((module.home != nullptr ? *module.home : module.body()).directory);
   if (name == "path.root") return Value::string(in_.options_.root_directory);
   if (name == "caller") return in_.caller_ != nullptr ? *in_.caller_ : Value::unknown();
-  if (name == "path.cwd" && in_.options_.for_any_input && in_.options_.working_directory.empty())
-    return Value::unknown(Type::string());
   if (name == "path.cwd") return Value::string(in_.options_.working_directory);
   if (name == "terraform.workspace")
     return in_.options_.workspace.empty() ? Value::unknown(Type::string()).refine_not_null()

@@ -172,7 +172,7 @@ class UnneededCode(QuirkCase):
         self.remove("app.zip")
 
     def test_a_missing_artifact(self):
-        self.apply_and_remove(data("a", "input = local.sum") + 'locals { sum = filemd5("${path.module}/app.zip") }\n')
+        self.apply_and_remove(data("a", "input = local.sum") + 'locals { sum = md5(file(abspath("app.zip"))) }\n')
         self.warns(REFUSED, "plan -target=terraform_data.other")
         for command in (["plan"], ["plan", "-target=terraform_data.a"]):
             self.assertNotIn(REFUSED, self.refused("evaluation-failed", *command).stderr)
@@ -192,6 +192,21 @@ class UnneededCode(QuirkCase):
                         + data("guard", f"input = {guard}", 'triggers_replace = filemd5("app.zip")')})
             for command in self.PARTIAL:
                 self.says(command, "may be a guard", code=1)
+
+    def test_a_missing_file_that_a_guard_reads_too(self):
+        for guard in ('local.site.name == terraform.workspace ? "" : file("ERROR")', "local.site[terraform.workspace]",
+                      "regex(terraform.workspace, local.site.name)", ""):
+            self.write('locals { site = yamldecode(file("${path.module}/site.yaml")) }\n'
+                       + data("a", "input = local.site.name") + data("guard", guard and f"input = {guard}"))
+            self.says("plan -destroy -refresh=false", "may be a guard" if guard else REFUSED, code=1 if guard else 0)
+
+    def test_a_missing_key_of_a_connection(self):
+        connection = block("connection", 'host = "127.0.0.1"', 'private_key = file("key")')
+        self.apply_and_remove(data("a"))
+        for own in ("", 'connection { user = "a" }'):
+            self.write(data("a", connection, block('provisioner "remote-exec"', 'inline = ["true"]', own)))
+            self.warns(REFUSED, "plan")
+            self.refused("evaluation-failed", "plan", "-replace=terraform_data.a")
 
     def test_guards_that_compute_nothing(self):
         for guard in ('locals { allowed = file("live") }\n',
