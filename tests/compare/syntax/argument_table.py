@@ -146,7 +146,7 @@ PROVISIONERS = [
 CALL = 'module m { source = "./m"; %s }; output o { value = module.m }'
 MODULES = [
     Row('module m { !source = "./m" <- "./n" }', "1 to add", files=CHILD | {"n/main.tf": ""}),
-    Row(CALL % '!version = "1.0.0"', "init failed|not-portable", files=CHILD),
+    Row(CALL % '!version = "1.0.0"', "init failed", override="", files=CHILD),  # an override: run_quirks.py
     Row(CALL % "!count = 2", r"m\[1\]", files=CHILD),
     Row(CALL % '!for_each = {"k": 1}', r'm\["k"\]', files=CHILD),
     Row("R first {}" + CALL % "!depends_on = [terraform_data.first]", DEPENDS, APPLY, "refused", files=CHILD),

@@ -246,6 +246,11 @@ class Declarations(QuirkCase):
             self.pravoc("init")
             self.assertIn("1 to add", self.warns(warning, "plan"))
 
+    def test_an_override_with_a_version(self):
+        self.write({"main.tf": 'module "m" { source = "./m" }\n', "m/main.tf": data("a"),
+                    "override.tf": 'module "m" { version = "1.0.0" }\n'})
+        self.assertIn("1 to add", self.warns(REFUSED, "plan"))
+
     def test_an_overridden_type(self):
         self.write("override.tf", 'variable "v" { type = string }\n')
         for default, warning in (("007", SURPRISING), ("7", None)):
