@@ -109,7 +109,11 @@ bool write_all(int fd, std::string_view contents) {
     ssize_t n = ::write(fd, contents.data(), contents.size());
     if (n < 0) {
       if (errno == EINTR) continue;
-      return false;
+      if (errno != EAGAIN) return false;
+      // Any process that shares a pipe can make it non-blocking, at any time.
+      pollfd writable{fd, POLLOUT, 0};
+      ::poll(&writable, 1, -1);
+      continue;
     }
     contents.remove_prefix(static_cast<size_t>(n));
   }

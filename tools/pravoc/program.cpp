@@ -39,6 +39,7 @@
 #include "tools/pravoc/process/out_of_memory.h"
 #include "tools/pravoc/terminal/program_name.h"
 #include "tools/pravoc/terminal/session.h"
+#include "tools/pravoc/terminal/streams.h"
 #include "tools/pravoc/ui/json_ui.h"
 #include "tools/pravoc/ui/report.h"
 
@@ -61,8 +62,7 @@ void occupy_standard_descriptors() {
 
 // Results that could not be written are not results.
 int exit_code(Session& session) {
-  if (std::fflush(stdout) != 0 || std::ferror(stdout) != 0)
-    report_error(session, diag::OutputNotWritten.kind, "cannot write to standard output");
+  if (has_lost_output()) report_error(session, diag::OutputNotWritten.kind, "cannot write to standard output");
   return session.exit_code;
 }
 
@@ -218,8 +218,7 @@ int run_program(Session& session, int argc, char** argv) {
     std::vector<std::string> reversed(arguments.rbegin(), arguments.rend());
     app.parse(reversed);
   } catch (const CLI::CallForHelp&) {
-    std::string help = help_text(app);
-    std::fwrite(help.data(), 1, help.size(), stdout);
+    write_stream(stdout, help_text(app));
     return exit_code(session);
   } catch (const CLI::ParseError& error) {
     const std::string message = usage_error(app, arguments, error);

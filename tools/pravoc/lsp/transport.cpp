@@ -18,6 +18,7 @@
 #include <fmt/format.h>
 
 #include "ir/diagnostics/commands.h"
+#include "runtime/support/file_io.h"
 #include "tools/pravoc/lsp/framing.h"
 #include "tools/pravoc/lsp/server.h"
 #include "tools/pravoc/ui/report.h"
@@ -38,17 +39,7 @@ constexpr std::chrono::seconds kDrainTime{3};
 }
 
 void write_to_client(int output, std::string_view bytes) {
-  while (!bytes.empty()) {
-    const ssize_t written = ::write(output, bytes.data(), bytes.size());
-    if (written >= 0) {
-      bytes.remove_prefix(static_cast<size_t>(written));
-    } else if (errno == EAGAIN) {
-      pollfd writable{output, POLLOUT, 0};
-      ::poll(&writable, 1, -1);
-    } else if (errno != EINTR) {
-      exit_without_client("the client has closed the output");
-    }
-  }
+  if (!runtime::write_all(output, bytes)) exit_without_client("the client has closed the output");
 }
 
 bool has_process_ended(pid_t process) {

@@ -4,6 +4,7 @@
 #include <memory>
 
 #include "tools/driver/run/provider_log.h"
+#include "tools/pravoc/terminal/streams.h"
 
 namespace pravo::cli {
 
@@ -20,8 +21,7 @@ void open_core_log() {
   // A log file that cannot be written fails the commands that run providers, and no others.
   Diagnostics ignored;
   core_log() = driver::open_log(
-      Environment(), "TF_LOG_CORE", [](std::string_view line) { std::fwrite(line.data(), 1, line.size(), stderr); },
-      ignored);
+      Environment(), "TF_LOG_CORE", [](std::string_view line) { write_stream(stderr, line); }, ignored);
 }
 
 void log_stage(std::string_view message) {

@@ -11,6 +11,7 @@
 #include "ir/base/unicode.h"
 #include "runtime/support/visible.h"
 #include "tools/pravoc/terminal/program_name.h"
+#include "tools/pravoc/terminal/streams.h"
 
 namespace pravo::cli {
 
@@ -82,10 +83,7 @@ void Terminal::write(std::string_view text) const {
 
 std::string Terminal::escaped(std::string_view text) const { return runtime::escape_controls(text, color_); }
 
-void Terminal::write_verbatim(std::string_view text) const {
-  std::fwrite(text.data(), 1, text.size(), stream_);
-  std::fflush(stream_);
-}
+void Terminal::write_verbatim(std::string_view text) const { write_stream(stream_, text); }
 
 size_t display_width(std::string_view text) {
   int columns = llvm::sys::unicode::columnWidthUTF8(llvm::StringRef(text.data(), text.size()));
