@@ -35,8 +35,12 @@ class JournalWriter : public StateWriter {
     if (!file_.has_journal()) return true;
     FileError error;
     journal_ = file_.begin_journal(error, &diags);
-    if (journal_ == nullptr) diags.emit({}, diag::JournalWriteFailed, error.what).note({}, "nothing was changed");
-    return journal_ != nullptr;
+    if (journal_ != nullptr) return true;
+    auto report = diags.emit({}, diag::JournalWriteFailed, error.what);
+    report.note({}, "nothing was changed");
+    if (file_.is_remote() && (error.code == EROFS || error.code == EACCES))
+      report.help("make that directory writable, or set XDG_STATE_HOME or TMPDIR to a writable one");
+    return false;
   }
 
   std::optional<Ticket> intent(const InstanceAddress& address, std::string_view deposed, Action action,

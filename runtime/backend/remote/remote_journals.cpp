@@ -11,7 +11,6 @@
 
 #include "ir/diagnostics/remote.h"
 #include "runtime/state/state.h"
-#include "runtime/support/digest.h"
 #include "runtime/support/visible.h"
 
 namespace pravo::remote {
@@ -35,11 +34,6 @@ std::string new_run_id(std::string begun) {
 
 }  // namespace
 
-RemoteJournals::RemoteJournals(RemoteLock& lock, const std::string& local_directory)
-    : lock_(lock),
-      directory_(
-          fmt::format("{}/journals/{}", local_directory, runtime::sha256_hex(lock.client().name()).substr(0, 16))) {}
-
 void RemoteJournals::refresh() {
   listed_ = true;
   SideStore* store = lock_.client().side_store();
@@ -60,7 +54,7 @@ std::vector<std::string> RemoteJournals::runs() const {
   std::set<std::string> all;
   for (const auto& [run, names] : segments_) all.insert(run);
   std::error_code error;
-  for (fs::directory_iterator it(directory_, error), end; !error && it != end; it.increment(error))
+  for (fs::directory_iterator it(directory_.path(), error), end; !error && it != end; it.increment(error))
     if (it->path().extension() == ".journal") all.insert(it->path().stem());
   for (const std::string& run : hidden_runs_) all.erase(run);
   return {all.begin(), all.end()};
@@ -147,10 +141,17 @@ std::unique_ptr<Journal> RemoteJournals::create(const runtime::JournalHeader& he
   side_store();
   lock_.retries().outage->has_changes = true;
   report(diags);
-  std::error_code ignored;  // Journal::create() reports it
-  fs::create_directories(directory_, ignored);
+  if (!directory_.create(error)) return nullptr;
+  if (directory_.is_spare() && is_only_local())
+    diags
+        .emit({}, diag::JournalOnlyLocal,
+              fmt::format("it is in `{}`, since the data directory is not writable", printable(directory_.path())))
+        .help(
+            "a killed apply is recovered only from there; in a container, set XDG_STATE_HOME to a volume that "
+            "persists");
+  std::error_code ignored;
   // A progress file has to outlive its journal, so the next run removes it.
-  for (fs::directory_iterator it(directory_, ignored), end; !ignored && it != end; it.increment(ignored))
+  for (fs::directory_iterator it(directory_.path(), ignored), end; !ignored && it != end; it.increment(ignored))
     if (it->path().extension() == ".uploaded" && !fs::exists(local_path(it->path().stem()), ignored))
       fs::remove(it->path(), ignored);
   const std::string run = new_run_id(header.begun);
@@ -160,8 +161,8 @@ std::unique_ptr<Journal> RemoteJournals::create(const runtime::JournalHeader& he
 std::unique_ptr<Journal> RemoteJournals::reopen(const LeftJournal& journal, size_t length, FileError& error) {
   const std::string run = run_of(journal);
   PRAVOC_CHECK(!run.empty());
-  std::error_code ignored;  // the write reports it
-  fs::create_directories(directory_, ignored);
+  if (!directory_.create(error)) return nullptr;
+  std::error_code ignored;
   // The text may differ from the local file, to whose length the progress refers.
   fs::remove(progress_path(run), ignored);
   if (!runtime::write_file_atomic(local_path(run), journal.text, {}, error)) return nullptr;
@@ -215,14 +216,13 @@ bool RemoteJournals::set_unconfirmed(const std::vector<UnconfirmedObject>& objec
     if (!failure) local.clear();
     has_unconfirmed_ = !failure && !objects.empty();
   }
-  std::error_code ignored;  // the write reports it
-  if (!local.empty()) fs::create_directories(directory_, ignored);
+  if (!local.empty() && !directory_.create(error)) return false;
   return runtime::write_unconfirmed(unconfirmed_name(), local, 0600, error);
 }
 
 Status RemoteJournals::remove_all() {
   std::error_code ignored;
-  fs::remove_all(directory_, ignored);
+  fs::remove_all(directory_.path(), ignored);
   refresh();  // a recovery may have failed to remove its journal
   SideStore* store = side_store();
   std::vector<std::string> names;

@@ -5,9 +5,11 @@
 #include <optional>
 #include <set>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "runtime/backend/journal_store.h"
+#include "runtime/backend/remote/journal_directory.h"
 #include "runtime/backend/remote/journal_segments.h"
 #include "runtime/backend/remote/remote_lock.h"
 
@@ -17,7 +19,7 @@ class RemoteJournals final : public runtime::JournalStore {
  public:
   using FileError = runtime::FileError;
 
-  RemoteJournals(RemoteLock& lock, const std::string& local_directory);
+  RemoteJournals(RemoteLock& lock, JournalDirectory directory) : lock_(lock), directory_(std::move(directory)) {}
 
   // Lists what lies beside the state. It may run on another thread while the state is read.
   void refresh();
@@ -34,15 +36,15 @@ class RemoteJournals final : public runtime::JournalStore {
   std::string how_to_discard(const runtime::LeftJournal& journal) const override;
 
   bool is_only_local() override { return side_store() == nullptr; }
-  std::string unconfirmed_name() const override { return directory_ + "/unconfirmed"; }
+  std::string unconfirmed_name() const override { return directory_.path() + "/unconfirmed"; }
   std::vector<runtime::UnconfirmedObject> unconfirmed(FileError& error) override;
   bool set_unconfirmed(const std::vector<runtime::UnconfirmedObject>& objects, FileError& error) override;
 
  private:
   // Null if the backend has none, or refuses to list it.
   SideStore* side_store();
-  std::string local_path(const std::string& run) const { return directory_ + "/" + run + ".journal"; }
-  std::string progress_path(const std::string& run) const { return directory_ + "/" + run + ".uploaded"; }
+  std::string local_path(const std::string& run) const { return directory_.path() + "/" + run + ".journal"; }
+  std::string progress_path(const std::string& run) const { return directory_.path() + "/" + run + ".uploaded"; }
   std::vector<std::string> runs() const;
   std::string run_of(const runtime::LeftJournal& journal) const;
   std::string journal_name(const std::string& run) const;
@@ -51,7 +53,7 @@ class RemoteJournals final : public runtime::JournalStore {
                                              std::string header);
 
   RemoteLock& lock_;
-  const std::string directory_;
+  const JournalDirectory directory_;
   bool listed_ = false;
   Status list_failure_;
   Segments segments_;

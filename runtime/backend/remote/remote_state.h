@@ -11,8 +11,9 @@ namespace pravo::remote {
 
 struct RemoteOptions {
   const runtime::StateCodec* codec = &runtime::state_v4_codec();
-  std::string local_directory;  // for this machine's copy of the journal, such as `.terraform`
-  std::string backup{};         // a local file that gets the previous state; empty: none
+  std::string local_directory;                   // for this machine's copy of the journal, such as `.terraform`
+  std::vector<std::string> spare_directories{};  // for when that is not writable
+  std::string backup{};                          // a local file that gets the previous state; empty: none
   std::shared_ptr<Outage> outage = std::make_shared<Outage>();
 };
 

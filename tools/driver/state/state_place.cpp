@@ -8,6 +8,7 @@
 #include "ir/diagnostics/commands.h"
 #include "ir/diagnostics/runtime.h"
 #include "runtime/backend/local/state_directory.h"
+#include "runtime/backend/remote/journal_directory.h"
 #include "runtime/backend/remote/remote_state.h"
 #include "runtime/state/cue/specification_state.h"
 #include "runtime/support/visible.h"
@@ -81,6 +82,7 @@ std::optional<runtime::StateBackend> open_remote_state(const StatePlace& place, 
   }
   if (place.specification) remote.codec = &runtime::specification_state_codec();
   remote.local_directory = data_directory(place.environment);
+  remote.spare_directories = remote::spare_directories(place.environment);
   if (has_backup_path(options))
     remote.backup = place.environment.resolve(options.backup_path);
   else if (access == StateAccess::Edit)
