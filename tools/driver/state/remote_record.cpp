@@ -1,5 +1,6 @@
 #include "tools/driver/state/remote_record.h"
 
+#include <algorithm>
 #include <filesystem>
 
 #include <fmt/format.h>
@@ -8,8 +9,10 @@
 #include <zlib.h>
 
 #include "ir/base/text_encoding.h"
+#include "ir/base/url_text.h"
 #include "ir/diagnostics/install.h"
 #include "ir/value/json_codec.h"
+#include "runtime/backend/kinds/kinds.h"
 #include "runtime/state/state.h"
 #include "runtime/support/file_io.h"
 #include "tools/driver/compile/workspaces.h"
@@ -92,6 +95,32 @@ std::optional<int64_t> block_checksum(std::string_view type, const Value& block,
   return static_cast<int64_t>(::crc32(0, reinterpret_cast<const Bytef*>(text.data()), static_cast<uInt>(text.size())));
 }
 
+// The settings that Terraform's checksum covers, with null for those that are unset.
+Value listed_settings(const remote::BackendKind& kind, const Value& settings, const Value& block) {
+  std::vector<std::pair<Str, Value>> entries;
+  for (const remote::Setting& setting : kind.settings)
+    if (Value value = record_member(settings, setting.name);
+        !setting.only_opentofu || !value.is_null() || !record_member(block, setting.name).is_null())
+      entries.emplace_back(Str(setting.name), std::move(value));
+  return Value::object(std::move(entries));
+}
+
+// A program refuses a record that names a setting which it does not know, even as null.
+Value without_unset(const Value& settings) {
+  std::vector<std::pair<Str, Value>> entries;
+  for (size_t i = 0; i < settings.length(); ++i)
+    if (!settings.element(i).is_null()) entries.emplace_back(settings.key(i), settings.element(i));
+  return Value::object(std::move(entries));
+}
+
+// The peers list in the record all settings that their checksum covers, and pravoc only those that are set.
+bool has_checksum_of(const RemoteRecord& record, const Value& block) {
+  const remote::BackendKind* kind = remote::find_backend_kind(record.type);
+  return block_checksum(record.type, block, record.config) == record.hash ||
+         (kind != nullptr &&
+          block_checksum(record.type, block, listed_settings(*kind, record.config, block)) == record.hash);
+}
+
 }  // namespace
 
 std::string backend_record_path(const Compilation& compilation) {
@@ -112,23 +141,15 @@ std::optional<RemoteRecord> read_remote_record(const Compilation& compilation) {
 }
 
 RemoteRecord make_remote_record(const remote::BackendKind& kind, const Value& settings, const Value& block) {
-  std::vector<std::pair<Str, Value>> entries;
-  for (const remote::Setting& setting : kind.settings)
-    if (Value value = record_member(settings, setting.name);
-        !setting.only_opentofu || !value.is_null() || !record_member(block, setting.name).is_null())
-      entries.emplace_back(Str(setting.name), std::move(value));
-  RemoteRecord record{std::string(kind.name), Value::object(std::move(entries))};
-  record.hash = block_checksum(kind.name, block, record.config).value_or(0);
-  return record;
+  return {std::string(kind.name), without_unset(settings),
+          block_checksum(kind.name, block, listed_settings(kind, settings, block)).value_or(0)};
 }
 
-bool has_settings_beyond_block(const RemoteRecord& record) {
-  return block_checksum(record.type, record.config, record.config) != record.hash;
-}
+bool has_settings_beyond_block(const RemoteRecord& record) { return !has_checksum_of(record, record.config); }
 
 bool is_record_of(const RemoteRecord& record, const remote::BackendKind& kind, const Value& block) {
   if (record.type != kind.name) return false;
-  if (block_checksum(kind.name, block, record.config) == record.hash) return true;
+  if (has_checksum_of(record, block)) return true;
   const remote::Outcome<Value> recorded = remote::conform_settings(kind.settings, record.config);
   return !recorded.failure && recorded.value.equals_raw(block);
 }
