@@ -95,16 +95,6 @@ std::optional<int64_t> block_checksum(std::string_view type, const Value& block,
   return static_cast<int64_t>(::crc32(0, reinterpret_cast<const Bytef*>(text.data()), static_cast<uInt>(text.size())));
 }
 
-// The settings that Terraform's checksum covers, with null for those that are unset.
-Value listed_settings(const remote::BackendKind& kind, const Value& settings, const Value& block) {
-  std::vector<std::pair<Str, Value>> entries;
-  for (const remote::Setting& setting : kind.settings)
-    if (Value value = record_member(settings, setting.name);
-        !setting.only_opentofu || !value.is_null() || !record_member(block, setting.name).is_null())
-      entries.emplace_back(Str(setting.name), std::move(value));
-  return Value::object(std::move(entries));
-}
-
 // A program refuses a record that names a setting which it does not know, even as null.
 Value without_unset(const Value& settings) {
   std::vector<std::pair<Str, Value>> entries;
@@ -113,12 +103,13 @@ Value without_unset(const Value& settings) {
   return Value::object(std::move(entries));
 }
 
-// The peers list in the record all settings that their checksum covers, and pravoc only those that are set.
-bool has_checksum_of(const RemoteRecord& record, const Value& block) {
-  const remote::BackendKind* kind = remote::find_backend_kind(record.type);
-  return block_checksum(record.type, block, record.config) == record.hash ||
-         (kind != nullptr &&
-          block_checksum(record.type, block, listed_settings(*kind, record.config, block)) == record.hash);
+bool may_hold_credentials(const RemoteRecord& record) {
+  return std::ranges::any_of(remote::find_backend_kind(record.type)->settings, [&](const remote::Setting& setting) {
+    const Value value = record_member(record.config, setting.name);
+    const std::string text(value.kind() == ValueKind::String ? value.as_string() : "");
+    if (text.starts_with("https://") || text.starts_with("http://")) return without_url_secrets(text) != text;
+    return setting.secret && !value.is_null();
+  });
 }
 
 }  // namespace
@@ -141,15 +132,26 @@ std::optional<RemoteRecord> read_remote_record(const Compilation& compilation) {
 }
 
 RemoteRecord make_remote_record(const remote::BackendKind& kind, const Value& settings, const Value& block) {
-  return {std::string(kind.name), without_unset(settings),
-          block_checksum(kind.name, block, listed_settings(kind, settings, block)).value_or(0)};
+  std::vector<std::pair<Str, Value>> entries;
+  for (const remote::Setting& setting : kind.settings)
+    if (Value value = record_member(settings, setting.name);
+        !setting.only_opentofu || !value.is_null() || !record_member(block, setting.name).is_null())
+      entries.emplace_back(Str(setting.name), std::move(value));
+  RemoteRecord record{std::string(kind.name), Value::object(std::move(entries))};
+  record.hash = block_checksum(kind.name, block, record.config).value_or(0);
+  // With `-backend-config`, only the checksum ties the record to the block, and verifying it takes all the names.
+  if (settings.equals_raw(block)) record.config = without_unset(record.config);
+  return record;
 }
 
-bool has_settings_beyond_block(const RemoteRecord& record) { return !has_checksum_of(record, record.config); }
+bool has_settings_beyond_block(const RemoteRecord& record) {
+  return record.config.kind() == ValueKind::Object && std::ranges::any_of(record.config.elements(), &Value::is_null) &&
+         block_checksum(record.type, record.config, record.config) != record.hash;
+}
 
 bool is_record_of(const RemoteRecord& record, const remote::BackendKind& kind, const Value& block) {
   if (record.type != kind.name) return false;
-  if (has_checksum_of(record, block)) return true;
+  if (block_checksum(kind.name, block, record.config) == record.hash) return true;
   const remote::Outcome<Value> recorded = remote::conform_settings(kind.settings, record.config);
   return !recorded.failure && recorded.value.equals_raw(block);
 }
@@ -165,13 +167,15 @@ bool write_remote_record(const Compilation& compilation, const RemoteRecord& rec
   std::error_code ignored;  // the write reports a missing directory
   std::filesystem::create_directories(data_directory(compilation.environment), ignored);
   // It may hold credentials, and a file that is replaced keeps its mode.
-  runtime::WriteOptions options;
-  options.new_mode = 0600;
   ::chmod(path.c_str(), 0600);
   runtime::FileError error;
-  if (runtime::write_file_atomic(path, text, options, error)) return true;
-  diags.emit({}, diag::BackendNotRecorded, error.what);
-  return false;
+  if (!runtime::write_file_atomic(path, text, {}, error)) {
+    diags.emit({}, diag::BackendNotRecorded, error.what);
+    return false;
+  }
+  // In an image, one user runs `init` and another the plan.
+  if (!may_hold_credentials(record)) ::chmod(path.c_str(), 0644);
+  return true;
 }
 
 }  // namespace pravo::driver
