@@ -1,10 +1,12 @@
 #include "runtime/provider/protocol/session.h"
 
+#include <cerrno>
 #include <cstdlib>
 #include <filesystem>
 
 #include <fmt/format.h>
 #include <plugin.pb.h>
+#include <unistd.h>
 
 #include "runtime/provider/certificate.h"
 
@@ -60,8 +62,13 @@ LaunchOptions launch_options(const PluginOptions& options, const Certificate& ce
                    {"PLUGIN_MIN_PORT", "10000"},
                    {"PLUGIN_MAX_PORT", "25000"}};
   if (!certificate.certificate.empty()) out.variables.emplace_back("PLUGIN_CLIENT_CERT", certificate.certificate);
-  if (options.environment.get("TMPDIR").size() > kLongestSocketDirectory)
-    out.variables.emplace_back("PLUGIN_UNIX_SOCKET_DIR", "/tmp");
+  // The plugin reports the path of its socket as it has built it.
+  std::string temporary = options.environment.get("TMPDIR", "/tmp");
+  if (!temporary.starts_with('/')) {
+    temporary = options.environment.absolute_directory() + '/' + temporary;
+    out.variables.emplace_back("TMPDIR", temporary);
+  }
+  if (temporary.size() > kLongestSocketDirectory) out.variables.emplace_back("PLUGIN_UNIX_SOCKET_DIR", "/tmp");
   // A provider that wrote there itself would do so with its secrets.
   if (is_set("TF_LOG_PATH")) out.variables.emplace_back("TF_LOG_PATH", "");
   // Without a level the framework of most providers writes thousands of lines that nobody reads.
@@ -69,6 +76,14 @@ LaunchOptions launch_options(const PluginOptions& options, const Certificate& ce
   for (const char* name : {"TF_LOG", "TF_LOG_PROVIDER", "TF_LOG_SDK"}) any_level |= is_set(name);
   if (!any_level) out.variables.emplace_back("TF_LOG", "ERROR");
   return out;
+}
+
+// A line for the error of a plugin that did not start; empty if the directory is usable.
+std::string temporary_directory_advice(const Environment& environment) {
+  const std::string directory = environment.get("TMPDIR", "/tmp");
+  if (::access(environment.resolve(directory).c_str(), W_OK | X_OK) == 0) return {};
+  return fmt::format("\na provider creates its socket in `{}`, which {}; set TMPDIR to a writable directory", directory,
+                     errno == ENOENT ? "does not exist" : "is not writable");
 }
 
 }  // namespace
@@ -86,6 +101,7 @@ std::unique_ptr<PluginSession> PluginSession::open(const PluginOptions& options,
     out->process_ = PluginProcess::start(launch_options(options, certificate), fault);
     preparation.join();
     if (out->process_ == nullptr) {
+      fault += temporary_directory_advice(options.environment);
       // The first line says what is wrong, the rest is the plugin's own.
       size_t end = fault.find('\n');
       messages.push_back(
