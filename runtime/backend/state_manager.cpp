@@ -54,6 +54,8 @@ bool StateManager::lock(std::string_view operation, std::chrono::milliseconds ti
         report.help("`pravoc plan -lock=false` does not lock the state and needs no write access");
       else if (read_only)
         report.help("this command writes the state, so it needs write access to the state file and its directory");
+      else if (error.code == ENOSPC || error.code == EDQUOT)
+        report.help("free some space first: the state could not be written either");
       else
         report.help(
             "if the file system does not support locks, pass `-lock=false` and make sure that no other run changes the "
