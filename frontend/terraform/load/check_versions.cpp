@@ -17,11 +17,12 @@ constexpr int kLastPatch = 30;
 
 using Requirement = std::pair<std::string, SourceRange>;
 
-// An earlier pravoc reported this version, so configurations are pinned to it.
-constexpr std::string_view kFormerLanguageVersion = "1.11.4";
+// The first pravoc reported 1.11. What later releases add, OpenTofu's 1.11 and 1.12 too, either works or is an error.
+constexpr int kOldestSeries = 11;
+constexpr int kNewestSeries = 16;
 
 // Whether the language satisfies it. Reports a prerelease, which nothing can be said about.
-bool is_met(const Requirement& requirement, Dialect dialect, Diagnostics& diags) {
+bool is_met(const Requirement& requirement, Diagnostics& diags) {
   auto constraints = parse_version_constraints(requirement.first);
   if (!constraints) return true;
   if (std::ranges::any_of(*constraints, [](const VersionConstraint& c) { return !c.version.prerelease.empty(); })) {
@@ -29,16 +30,11 @@ bool is_met(const Requirement& requirement, Dialect dialect, Diagnostics& diags)
     return true;
   }
   auto accepts = [&](std::string_view version) { return is_acceptable(*parse_version(version), *constraints); };
-  // What these releases add either works or is an error, so their pin need not stop a run.
-  auto accepts_series = [&](std::string_view series, int first_patch) {
-    for (int patch = first_patch; patch <= kLastPatch; ++patch)
-      if (accepts(fmt::format("{}.{}", series, patch))) return true;
-    return false;
-  };
-  // Modules are shared between both dialects, so Terraform's versions count in OpenTofu's too.
-  return accepts(kLanguageVersion) || accepts(kFormerLanguageVersion) ||
-         (dialect == Dialect::OpenTofu && (accepts_series("1.11", 5) || accepts_series("1.12", 0))) ||
-         accepts_series("1.15", 6) || accepts_series("1.16", 0);
+  if (accepts(kLanguageVersion)) return true;
+  for (int series = kOldestSeries; series <= kNewestSeries; ++series)
+    for (int patch = 0; patch <= kLastPatch; ++patch)
+      if (accepts(fmt::format("1.{}.{}", series, patch))) return true;
+  return false;
 }
 
 bool allows(const Requirement& requirement, std::string_view release) {
@@ -62,7 +58,7 @@ void check_required_versions(const std::vector<const Module*>& modules, std::str
   std::vector<const Requirement*> unmet;
   for (const Module* module : modules)
     for (const Requirement& requirement : module->required_versions)
-      if (!is_met(requirement, module->dialect, diags)) unmet.push_back(&requirement);
+      if (!is_met(requirement, diags)) unmet.push_back(&requirement);
   const std::vector<const Requirement*> pins = unmet;
   if (!accepted.empty()) std::erase_if(unmet, [&](const Requirement* pin) { return allows(*pin, accepted); });
   if (unmet.empty()) return;

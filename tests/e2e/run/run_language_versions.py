@@ -10,15 +10,13 @@ OPENTOFU = {"PRAVO_DIALECT": "opentofu"}
 
 class Versions(ProjectCase):
     def test_required_version(self):
-        for constraint, terraform, opentofu in (
-                (">= 1.12", True, True), ("~> 1.15", True, True), ("1.15.5", True, True), ("~> 1.11.0", True, True),
-                ("= 1.11.4", True, True), ("= 1.11.5", False, True), (">= 1.16", True, True),
-                ("~> 1.15.9", True, True), ("~> 1.12.0", False, True), (">= 1.17", False, False),
-                ("< 1.11", False, False), ("> 1.12, < 1.15", False, True), ("> 1.13, < 1.15", False, False)):
+        met = (">= 1.12", "~> 1.15", "1.15.5", "~> 1.11.0", "= 1.11.4", "= 1.11.5", ">= 1.16", "~> 1.15.9", "~> 1.12.0",
+               "1.13.3", "~> 1.14.0")
+        for constraint in (*met, ">= 1.17", "< 1.11"):
             self.write(f'terraform {{ required_version = "{constraint}" }}\n')
-            for accepted, variables in ((terraform, {}), (opentofu, OPENTOFU)):
+            for variables in ({}, OPENTOFU):
                 with self.subTest(constraint=constraint, dialect=variables):
-                    if accepted:
+                    if constraint in met:
                         self.pravoc("validate", **variables)
                     else:
                         self.refused("unsupported-version", "validate", **variables)
