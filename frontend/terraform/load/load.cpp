@@ -25,6 +25,7 @@
 #include "ir/diagnostics/dialect.h"
 #include "ir/diagnostics/load.h"
 #include "ir/diagnostics/quirks.h"
+#include "ir/diagnostics/runtime.h"
 
 #include <fmt/format.h>
 
@@ -147,9 +148,23 @@ class Loader {
     return false;
   }
 
+  // Read as empty, such a module would make an error of each argument and of each use of an output.
+  void refuse_calls_of_tofu_modules() {
+    if (options_.dialect.is_explicit || ignores_tofu_files(options_.environment)) return;
+    for (Module& module : configuration_.modules)
+      for (ModuleCall& call : module.calls) {
+        if (call.status != ModuleStatus::Loaded || call.arguments.attributes.empty()) continue;
+        const Module& target = configuration_.modules[call.target];
+        if (target.reads_tofu_files || !target.files.empty() || target.tofu_files.empty()) continue;
+        diags_.emit(call.source_range, diag::TofuFileDiffers, target.directory, "the module has only `.tofu` files");
+        call.status = ModuleStatus::Broken;
+      }
+  }
+
   void load_modules() {
     read_queued_modules();
     evaluate_statically();
+    refuse_calls_of_tofu_modules();
     std::vector<const Module*> read;
     for (const Module& module : configuration_.modules)
       if (main_ == nullptr || main_->known(module.canonical) == nullptr) read.push_back(&module);
