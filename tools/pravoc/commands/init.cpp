@@ -59,9 +59,9 @@ std::string fault_of(const InitOptions& options) {
   return "";
 }
 
-// New providers say what their resources take, so that `check` knows it without them. One that cannot is no reason not
-// to be ready: what needs it says more.
-void learn_schemas(const driver::Compilation& compilation, const runtime::State* state, ProviderSchemas& schemas,
+// New providers say what their resources take, so that `check` knows it without them. One that cannot does not fail
+// `init`, which may prepare a directory for another machine. Returns whether all could.
+bool learn_schemas(const driver::Compilation& compilation, const runtime::State* state, ProviderSchemas& schemas,
                    InstallUi& ui) {
   runtime::ProviderAddresses addresses = driver::used_providers(compilation, state);
   // The packages of a specification are generated from its schemas right away.
@@ -70,12 +70,17 @@ void learn_schemas(const driver::Compilation& compilation, const runtime::State*
          runtime::find_plugins(".", Environment(), compilation.dialect.dialect).found)
       if (addresses.contains(plugin.address) && runtime::defer_schemas(plugin)) addresses.erase(plugin.address);
   runtime::load_schemas(addresses, schemas.providers);
+  bool all = true;
   for (const std::string& address : addresses) {
     provider::Provider* provider = schemas.providers.unconfigured(address);
     if (provider == nullptr) continue;
     for (const provider::Message& message : provider::load(*provider))
-      if (message.severity == Severity::Error) ui.say(fmt::format("- {}", message.summary));
+      if (message.severity == Severity::Error) {
+        ui.say(fmt::format("- {}", message.summary));
+        all = false;
+      }
   }
+  return all;
 }
 
 // False after an error was shown.
@@ -118,6 +123,25 @@ void announce_providers(const driver::Compilation& compilation, InstallUi& ui) {
   ui.step("initializing_provider_plugin_from_config_message",
           compilation.dialect.is_opentofu() ? "Initializing provider plugins..."
                                             : "Initializing provider plugins found in the configuration...");
+}
+
+void report_success(const driver::Compilation& compilation, bool faults, bool providers_work, bool json,
+                    Session& session, InstallUi& ui) {
+  const Dialect product = stands_in_for();
+  const std::string_view name = product == Dialect::NotChosen ? "pravoc" : dialect_title(product);
+  const auto is_empty = [](const Diagnostic& diagnostic) { return diagnostic.kind == diag::NoConfiguration.kind; };
+  if (std::ranges::any_of(compilation.diags.all(), is_empty))
+    return ui.step("output_init_empty_message", fmt::format("{} initialized in an empty directory!", name));
+  std::string advice = "Run `pravoc check` to check the configuration, or `pravoc plan` to preview changes.";
+  if (faults) advice = "The configuration has errors; run `pravoc check` to see them.";
+  if (!providers_work) advice = "A provider is installed, but does not run here; `pravoc validate` shows why.";
+  if (product == Dialect::NotChosen && !json)
+    return ui.step("",
+                   providers_work ? fmt::format("{} {}", session.out().paint(Style::Add, "Ready."), advice) : advice);
+  ui.step("output_init_success_message",
+          session.out().paint(json ? Style::Plain : Style::Add,
+                              fmt::format("{} has been successfully initialized!", name)));
+  ui.step("output_init_success_cli_message", advice);
 }
 
 void run_init(const InitOptions& options, Session& session) {
@@ -179,27 +203,13 @@ void run_init(const InitOptions& options, Session& session) {
   ui.report(*compilation);
   if (compilation->diags.has_errors()) return;
   ProviderSchemas schemas(&interrupts.count());
-  learn_schemas(*compilation, state ? &*state : nullptr, schemas, ui);
+  const bool providers_work = learn_schemas(*compilation, state ? &*state : nullptr, schemas, ui);
   if (specification && !generate_packages(*compilation, schemas.providers, ui)) return;
   session.exit_code = kOk;
   if (specification)
     return ui.step("output_init_success_message",
                    R"(pravo has been initialised. Run "pravoc plan" to see what it would do.)");
-  const std::string advice =
-      faults ? "The configuration has errors; run `pravoc check` to see them."
-             : "Run `pravoc check` to check the configuration, or `pravoc plan` to preview changes.";
-  const Dialect product = stands_in_for();
-  const bool json = options.json || session.json_into;
-  if (product == Dialect::NotChosen && !json)
-    return ui.step("", fmt::format("{} {}", session.out().paint(Style::Add, "Ready."), advice));
-  const std::string_view name = product == Dialect::NotChosen ? "pravoc" : dialect_title(product);
-  const auto is_empty = [](const Diagnostic& diagnostic) { return diagnostic.kind == diag::NoConfiguration.kind; };
-  if (std::ranges::any_of(compilation->diags.all(), is_empty))
-    return ui.step("output_init_empty_message", fmt::format("{} initialized in an empty directory!", name));
-  ui.step("output_init_success_message",
-          session.out().paint(json ? Style::Plain : Style::Add,
-                              fmt::format("{} has been successfully initialized!", name)));
-  ui.step("output_init_success_cli_message", advice);
+  report_success(*compilation, faults, providers_work, options.json || session.json_into, session, ui);
 }
 
 struct GetOptions {
