@@ -256,8 +256,29 @@ class Turns(ProjectCase):
         self.write(NULL + OLD)
         self.apply("-dialect=opentofu")
         self.write({"terraform.tfstate": json.dumps(self.state(), indent=2), "main.tf": NULL + REMOVED})
-        self.assertIn("OpenTofu's registry", " ".join(self.pravoc("init").stderr.split()))
         self.refused("dialect-in-doubt", "apply", "-auto-approve")
+        self.write(NULL + OLD)
+        self.project.says("plan", "the state has providers of OpenTofu's registry")
+
+    def test_a_fresh_checkout_without_a_lock_file(self):
+        for peer in (self.tofu, self.terraform):
+            self.fresh_directory()
+            self.write(NULL)
+            peer("init")
+            peer("apply", "-auto-approve")
+            before = self.read(LOCK), self.state_text()
+            shutil.rmtree(self.path / ".terraform")
+            self.project.remove(LOCK)
+            self.assertEqual("dialect: OpenTofu (the state's" in self.pravoc("init").stderr, peer == self.tofu)
+            self.apply()
+            self.assertEqual((self.read(LOCK), self.state_text()), before)
+
+    def test_a_module_with_only_tofu_files(self):
+        self.write({"main.tf": block('module "m"', 'source = "./m"', "a = 1") + 'output "o" { value = module.m.o }',
+                    "m/main.tofu": 'variable "a" {}\noutput "o" { value = var.a }\n'})
+        for command in ("check", "validate", "plan"):
+            self.assertEqual(self.project.says(command, "tofu-file-differs", "-dialect", code=1).count("error:"), 1)
+            self.pravoc(command, "-dialect=opentofu")
 
     def test_cli_configuration(self):
         """Terraform's file names an empty mirror."""

@@ -3,11 +3,16 @@
 
 #include "ir/base/dialect.h"
 #include "runtime/run.h"
+#include "tools/driver/compile/compile.h"
 
 namespace pravo::driver {
 
 // Adds to `choice` the doubt that the state raises. In OpenTofu's dialect, it also moves the state's providers to
 // OpenTofu's registry, as OpenTofu does. `named` are the providers of the configuration, which stay as they are.
-void reconcile_state(DialectChoice& choice, runtime::State& state, const runtime::ProviderAddresses& named);
+// Returns whether the state had providers of the other registry.
+bool reconcile_state(DialectChoice& choice, runtime::State& state, const runtime::ProviderAddresses& named);
+
+// Whether nothing in the directory chooses a dialect, and OpenTofu has resolved the providers of the state.
+bool only_state_shows_opentofu(const Compilation& compilation, const runtime::State& state);
 
 }  // namespace pravo::driver

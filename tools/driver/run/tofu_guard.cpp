@@ -94,7 +94,7 @@ void TofuGuard::check_state(runtime::State& state) {
   // The state's evidence is stronger than that of the files, and replaces it.
   const bool only_files = choice_.doubt == kDoubtOfTofuFiles;
   if (only_files) choice_.doubt.clear();
-  reconcile_state(choice_, state, providers_);
+  changes_registry_ = reconcile_state(choice_, state, providers_);
   if (only_files && choice_.doubt.empty()) choice_.doubt = kDoubtOfTofuFiles;
 }
 
@@ -130,7 +130,8 @@ void TofuGuard::check_plan(const runtime::Plan& plan, Diagnostics& diags) const 
 }
 
 std::optional<std::string> TofuGuard::notice() const {
-  if (choice_.is_explicit || choice_.is_opentofu() || !tolerated_.empty() || !undecided_removals_.empty())
+  if (choice_.is_explicit || choice_.is_opentofu() || changes_registry_ || !tolerated_.empty() ||
+      !undecided_removals_.empty())
     return dialect_notice(choice_);
   return std::nullopt;
 }

@@ -29,6 +29,7 @@ class TofuGuard {
   void add_removals(const Compilation& compilation, uint32_t module, const std::string& prefix);
 
   DialectChoice choice_;
+  bool changes_registry_ = false;  // of providers in the state
   runtime::ProviderAddresses providers_;
   std::vector<load::TofuDifference> tolerated_;
   // The `removed` blocks without `destroy`, by the address that they have from the root.

@@ -16,12 +16,14 @@
 #include "tools/driver/install/module_install.h"
 #include "tools/driver/install/provider_install.h"
 #include "tools/driver/install/requirements.h"
+#include "tools/driver/run/state_dialect.h"
 #include "tools/driver/run/tofu_guard.h"
 #include "tools/driver/state/init_backend.h"
 #include "tools/driver/state/state_place.h"
 #include "tools/pravoc/commands/install_commands.h"
 #include "tools/pravoc/commands/state_session.h"
 #include "tools/pravoc/options/arguments.h"
+#include "tools/pravoc/options/dialect_options.h"
 #include "tools/pravoc/options/help.h"
 #include "tools/pravoc/options/run_flags.h"
 #include "tools/pravoc/process/interrupts.h"
@@ -41,6 +43,7 @@ struct InitOptions : driver::BackendInitOptions {
   bool get = true;
   bool upgrade = false;
   bool json = false;
+  bool follows_state = false;  // the state has chosen the dialect
   std::string lockfile;
   std::string from_module;
   std::string test_directory = "tests";
@@ -144,11 +147,17 @@ void report_success(const driver::Compilation& compilation, bool faults, bool pr
   ui.step("output_init_success_cli_message", advice);
 }
 
-void run_init(const InitOptions& options, Session& session) {
-  InstallUi ui(session, options.json ? InstallWording::Json : InstallWording::Text);
-  session.exit_code = kError;
-  if (std::string fault = fault_of(options); !fault.empty()) return ui.usage_error(fault);
-  InterruptWatch interrupts;
+void initialize(const InitOptions& options, const InterruptWatch& interrupts, Session& session, InstallUi& ui);
+
+// The lock file that this writes tells the dialect to later commands, which need it before they can read the state.
+void repeat_for_opentofu(InitOptions options, const InterruptWatch& interrupts, Session& session, InstallUi& ui) {
+  options.from_module.clear();
+  options.follows_state = true;
+  set_dialect_option(Dialect::OpenTofu);
+  initialize(options, interrupts, session, ui);
+}
+
+void initialize(const InitOptions& options, const InterruptWatch& interrupts, Session& session, InstallUi& ui) {
   driver::InstallSession install(Environment(), ui, interrupts.count());
   if (!install.ready()) return;
   if (!options.from_module.empty() && !install.copy_module(options.from_module)) return;
@@ -187,6 +196,9 @@ void run_init(const InitOptions& options, Session& session) {
     if (!backend.valid_arguments || (interrupts.count() != 0 && !backend.state)) return ui.report(*compilation);
     state = std::move(backend.state);
   }
+  if (state && !compilation->diags.has_errors() && driver::only_state_shows_opentofu(*compilation, *state))
+    return repeat_for_opentofu(options, interrupts, session, ui);
+  if (options.follows_state) compilation->dialect.reason = "the state's providers are of OpenTofu's registry";
   if (compilation->is_terraform())
     if (const std::optional<std::string> notice =
             driver::dialect_notice_for_init(*compilation, state ? &*state : nullptr))
@@ -210,6 +222,13 @@ void run_init(const InitOptions& options, Session& session) {
     return ui.step("output_init_success_message",
                    R"(pravo has been initialised. Run "pravoc plan" to see what it would do.)");
   report_success(*compilation, faults, providers_work, options.json || session.json_into, session, ui);
+}
+
+void run_init(const InitOptions& options, Session& session) {
+  InstallUi ui(session, options.json ? InstallWording::Json : InstallWording::Text);
+  session.exit_code = kError;
+  if (std::string fault = fault_of(options); !fault.empty()) return ui.usage_error(fault);
+  initialize(options, InterruptWatch(), session, ui);
 }
 
 struct GetOptions {

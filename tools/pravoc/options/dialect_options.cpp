@@ -32,12 +32,14 @@ void export_dialect(std::string_view variable, Dialect dialect) {
 
 }  // namespace
 
+void set_dialect_option(Dialect dialect) { export_dialect(driver::kDialectVariable, dialect); }
+
 void add_dialect_option(CLI::App& app, Dialect called_as) {
   export_dialect(driver::kLinkVariable, called_as);
   auto choose = [](const std::string& keyword) {
     const std::optional<Dialect> dialect = parse_dialect(keyword);
     if (!dialect) throw CLI::ValidationError("-dialect only accepts `terraform` or `opentofu`");
-    export_dialect(driver::kDialectVariable, *dialect);
+    set_dialect_option(*dialect);
   };
   app.add_option_function<std::string>("--dialect", choose, "Product to follow where Terraform and OpenTofu differ")
       ->type_name("NAME:{terraform,opentofu}");
