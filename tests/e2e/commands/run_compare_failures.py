@@ -32,9 +32,17 @@ class NotCompared(Case):
 
     def test_pravoc_fails(self):
         self.refused(f"-with={FAILING_PEER} -exclude=terraform_data.b", "documented deviation: pravoc refuses")
-        self.project.write('terraform { required_version = "~> 1.9.0" }\n')
-        said = self.refused(f"-with={FAILING_PEER}", "pravoc's `plan` failed", "PRAVO_ACCEPT_VERSION=1.9.0")
-        self.assertNotIn("documented", said)
+        self.project.write('terraform { required_version = "~> 1.8.0" }\n')
+        said = self.refused(f"-with={FAILING_PEER}", "pravoc's `plan` failed", "PRAVO_ACCEPT_VERSION=1.8.0",
+                            "and Terraform's `plan` failed")
+        self.assertNotRegex(said, "documented|To switch")
+
+    def test_the_peer_starts_no_remote_run(self):
+        for files in ({"main.tf": 'terraform {\n  cloud {}\n}\n'},
+                      {"main.tf": 'terraform {\n  backend "remote" {}\n}\n'},
+                      {"main.tf": "{", ".terraform/terraform.tfstate": '{"backend": {"type": "cloud"}}'}):
+            self.project.write(files)
+            self.refused(f"-with={FAILING_PEER}", "Terraform was not asked")
 
     def test_a_mistyped_address(self):
         for option in ("-target", "-replace"):

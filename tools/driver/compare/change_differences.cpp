@@ -15,6 +15,8 @@ namespace pravo::compare {
 
 namespace {
 
+constexpr std::string_view kUnknownText = "(known after apply)";
+
 std::string describe_actions(const PlannedChange& change) {
   std::string text = change.imports ? "import, " + change.actions : change.actions;
   return change.previous_address.empty() ? text : fmt::format("move from {}, {}", change.previous_address, text);
@@ -129,7 +131,7 @@ class ChangeComparer {
 
   std::string describe(const Value* value, const Value* other, bool hidden) {
     if (value == nullptr) return "(absent)";
-    if (value->is_unknown()) return "(known after apply)";
+    if (value->is_unknown()) return std::string(kUnknownText);
     if (hidden) return std::string(runtime::SecretFilter::kShown);
     if (value->is_null()) return "null";
     if (value->is_compound())
@@ -178,6 +180,28 @@ class ChangeComparer {
 
 std::vector<Difference> change_differences(const PlannedChanges& peer, const PlannedChanges& ours) {
   return ChangeComparer(peer, ours).run();
+}
+
+SteadyDifferences steady_differences(const PlannedChanges& earlier, const PlannedChanges& peer,
+                                     const PlannedChanges& later) {
+  SteadyDifferences out{change_differences(peer, later), {}};
+  if (have_same_reads(earlier, later)) return out;
+  const auto place = [](const Difference& d) { return std::pair(d.address + d.path, d.kind); };
+  const auto places = [&](const PlannedChanges& a, const PlannedChanges& b) {
+    std::set<std::pair<std::string, Difference::Kind>> all;
+    for (const Difference& d : change_differences(a, b)) all.insert(place(d));
+    return all;
+  };
+  const auto moved = places(earlier, later);
+  const auto differed = places(peer, earlier);
+  // Time explains a third value, but not an action or an unknown that neither of pravoc's plans has.
+  std::erase_if(out.differences, [&](const Difference& d) {
+    const bool is_value = d.kind != Difference::Kind::Action && d.peer != kUnknownText;
+    return moved.contains(place(d)) && (is_value || !differed.contains(place(d)));
+  });
+  for (const auto& entry : moved)
+    if (out.unsteady.empty() || out.unsteady.back() != entry.first) out.unsteady.push_back(entry.first);
+  return out;
 }
 
 }  // namespace pravo::compare

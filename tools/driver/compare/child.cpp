@@ -30,7 +30,8 @@ std::string MemoryFile::text() const {
 }
 
 ChildResult run_child(const std::vector<std::string>& command, const std::string& directory,
-                      const Environment& environment, const std::atomic<int>& interrupts) {
+                      const Environment& environment, const std::vector<std::string>& variables,
+                      const std::atomic<int>& interrupts) {
   ChildResult result;
   if (interrupts != 0) {
     result.failure = "interrupted";
@@ -47,6 +48,7 @@ ChildResult run_child(const std::vector<std::string>& command, const std::string
   runtime::SpawnOptions how;
   how.environment = environment;
   how.variables = {"CHECKPOINT_DISABLE=1", "PWD=" + join_path(logical_directory(environment), directory)};
+  how.variables.insert(how.variables.end(), variables.begin(), variables.end());
   how.directory = directory;
   how.input = input.descriptor();
   how.output = output.descriptor();

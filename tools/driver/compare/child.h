@@ -36,7 +36,9 @@ struct ChildResult {
 };
 
 // Each increase of `interrupts` is passed on as SIGINT. The program is never killed, because it may hold a state lock.
+// `variables` are "NAME=VALUE", and take precedence over `environment`.
 ChildResult run_child(const std::vector<std::string>& command, const std::string& directory,
-                      const Environment& environment, const std::atomic<int>& interrupts);
+                      const Environment& environment, const std::vector<std::string>& variables,
+                      const std::atomic<int>& interrupts);
 
 }  // namespace pravo::compare

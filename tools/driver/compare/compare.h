@@ -4,12 +4,14 @@
 
 #include <atomic>
 #include <cstdint>
+#include <map>
 #include <optional>
 #include <string>
 #include <vector>
 
 #include "ir/base/environment.h"
 #include "tools/driver/compare/difference.h"
+#include "tools/driver/compare/switch_settings.h"
 
 namespace pravo::compare {
 
@@ -26,26 +28,41 @@ struct CompareRequest {
   std::string start_directory;
 };
 
+// Why a comparison was not completed.
+struct Failure {
+  std::string reason;
+  std::string detail{};  // in lines
+  std::string_view deviation{};
+};
+
+struct ProgramResult {
+  std::string name;  // "Terraform"
+  std::string version;
+  std::optional<bool> planned{};  // nothing: it was not asked
+  std::optional<double> seconds{};
+  std::map<std::string, size_t> actions{};  // see count_actions()
+};
+
 struct RootComparison {
   enum class Verdict : uint8_t { Equal, Different, NotCompared };
   Verdict verdict() const {
-    if (!reason.empty()) return Verdict::NotCompared;
+    if (!failure.reason.empty()) return Verdict::NotCompared;
     return differences.empty() ? Verdict::Equal : Verdict::Different;
   }
 
   std::string directory;
-  std::string peer_name;  // "Terraform"
-  std::string peer_version;
-  std::optional<double> peer_seconds;  // of the plan
-  std::optional<double> pravoc_seconds;
+  std::string workspace;
+  std::vector<std::string> other_workspaces;
+  bool has_empty_state = false;
+  ProgramResult peer;
+  ProgramResult pravoc{"pravoc", PRAVO_VERSION};
   size_t objects = 0;  // what was compared
   size_t outputs = 0;
   size_t operations = 0;
   std::vector<Difference> differences;
-  // Why the comparison was not completed.
-  std::string reason;
-  std::string detail;  // in lines
-  std::string_view deviation;
+  std::vector<std::string> unsteady;  // see SteadyDifferences
+  std::vector<SwitchSetting> settings;
+  Failure failure;
 };
 
 RootComparison compare_root(const std::string& directory, const CompareRequest& request,

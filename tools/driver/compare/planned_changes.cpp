@@ -1,5 +1,6 @@
 #include "tools/driver/compare/planned_changes.h"
 
+#include <algorithm>
 #include <span>
 #include <utility>
 #include <vector>
@@ -95,16 +96,40 @@ ChangesByAddress read_invocations(const Value& list) {
   return out;
 }
 
-void add_remote_outputs(const Value& module, std::vector<Value>& out) {
+void read_prior_state(const Value& module, PlannedChanges& out) {
   const Value resources = member(module, "resources");
-  for (const Value& resource : items(resources))
+  for (const Value& resource : items(resources)) {
+    const Value values = member(resource, "values");
+    const std::string name =
+        object_name(text_of(member(resource, "address")), text_of(member(resource, "deposed_key")));
+    out.reads.emplace(name, values);
+    out.has_stored_objects |=
+        text_of(member(resource, "mode")) == "managed" && !(out.objects.contains(name) && out.objects.at(name).imports);
     if (text_of(member(resource, "type")) == "terraform_remote_state")
-      out.push_back(member(member(resource, "values"), "outputs").with_marks(MarkSet::Sensitive));
+      out.remote_outputs.push_back(member(values, "outputs").with_marks(MarkSet::Sensitive));
+  }
   const Value children = member(module, "child_modules");
-  for (const Value& child : items(children)) add_remote_outputs(child, out);
+  for (const Value& child : items(children)) read_prior_state(child, out);
 }
 
 }  // namespace
+
+bool have_same_reads(const PlannedChanges& a, const PlannedChanges& b) {
+  return std::ranges::equal(a.reads, b.reads, [](const auto& x, const auto& y) {
+    return x.first == y.first && x.second.equals_raw(y.second);
+  });
+}
+
+std::map<std::string, size_t> count_actions(const PlannedChanges& plan) {
+  std::map<std::string, size_t> out;
+  for (const ChangesByAddress* changes : {&plan.objects, &plan.invocations})
+    for (const auto& [address, change] : *changes) {
+      if (change.actions != kNoOp) ++out[change.actions.find(',') == std::string::npos ? change.actions : "replace"];
+      if (change.imports) ++out["import"];
+      if (!change.previous_address.empty()) ++out["move"];
+    }
+  return out;
+}
 
 std::string object_name(std::string_view address, std::string_view deposed_key) {
   // The programs escape different characters in keys.
@@ -123,7 +148,8 @@ std::optional<PlannedChanges> read_planned_changes(std::string_view json) {
   out.objects = read_objects(member(*plan, "resource_changes"));
   out.drift = read_objects(member(*plan, "resource_drift"));
   out.invocations = read_invocations(member(*plan, "action_invocations"));
-  add_remote_outputs(member(member(member(*plan, "prior_state"), "values"), "root_module"), out.remote_outputs);
+  out.has_stored_objects = !out.drift.empty();  // the prior state lacks those that have vanished
+  read_prior_state(member(member(member(*plan, "prior_state"), "values"), "root_module"), out);
   out.timestamp = text_of(member(*plan, "timestamp"));
   if (const Value outputs = member(*plan, "output_changes"); outputs.kind() == ValueKind::Object)
     for (size_t i = 0; i < outputs.length(); ++i)

@@ -33,8 +33,15 @@ struct PlannedChanges {
   ChangesByAddress invocations;  // the address of the action, with its trigger
   // What `terraform_remote_state` has read, all marked: it does not say which outputs were sensitive.
   std::vector<Value> remote_outputs;
+  std::map<std::string, Value> reads;  // what refreshes and data sources returned, without marks; never shown
+  bool has_stored_objects = false;     // whether the state had a managed object
   std::string timestamp;
 };
+
+bool have_same_reads(const PlannedChanges& a, const PlannedChanges& b);
+
+// By "create", "update", "replace", "delete", "forget", "read", "import", "move" and "invoke"; without zeros.
+std::map<std::string, size_t> count_actions(const PlannedChanges& plan);
 
 std::string object_name(std::string_view address, std::string_view deposed_key);
 

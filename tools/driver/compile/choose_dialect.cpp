@@ -99,12 +99,13 @@ std::string quote_setting(const settings::TextSetting& setting, std::string_view
 
 std::string accepted_version(const std::string& directory, const Environment& environment, SourceManager& sources,
                              Names& names, Diagnostics& diags) {
-  constexpr std::string_view kVariable = "PRAVO_ACCEPT_VERSION";
-  const auto setting = find_setting(kVariable, "accept_version", directory, environment, sources, names, diags);
+  const auto setting =
+      find_setting(kAcceptVersionVariable, "accept_version", directory, environment, sources, names, diags);
   if (!setting) return {};
   const std::optional<Version> version = parse_version(setting->text);
   if (version && load::can_accept_release(*version)) return version->to_string();
-  diags.emit(setting->range, diag::InvalidAcceptVersion, quote_setting(*setting, kVariable), kTerraformVersion);
+  diags.emit(setting->range, diag::InvalidAcceptVersion, quote_setting(*setting, kAcceptVersionVariable),
+             kTerraformVersion);
   return {};
 }
 

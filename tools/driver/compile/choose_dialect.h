@@ -12,6 +12,7 @@
 namespace pravo::driver {
 
 inline constexpr std::string_view kDialectVariable = "PRAVO_DIALECT";
+inline constexpr std::string_view kAcceptVersionVariable = "PRAVO_ACCEPT_VERSION";
 // The program sets it if it was called through a link named `terraform` or `tofu`, and removes it otherwise.
 inline constexpr std::string_view kLinkVariable = "PRAVO_CALLED_AS";
 

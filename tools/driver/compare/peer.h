@@ -1,0 +1,18 @@
+// Finds the Terraform or OpenTofu that a root is compared with.
+#pragma once
+
+#include <optional>
+#include <string>
+
+#include "tools/driver/compare/planner.h"
+
+namespace pravo::compare {
+
+// Sets the name and the program of `peer`, and returns its version; otherwise it sets its failure. It is called for
+// each root, because version managers choose the release by directory.
+std::optional<std::string> find_peer(Planner& peer, const std::string& directory, const CompareRequest& request);
+
+// Whether the peer's `init` has recorded a backend on which a plan may upload the configuration and start a run.
+bool may_run_remotely(const std::string& directory, const Environment& environment);
+
+}  // namespace pravo::compare
