@@ -64,6 +64,14 @@ pravo_tool(pravoc-provider
 
 pravo_tool(barerun LIBRARIES pravo_runtime)
 
+# `bin/pravoc` of the tarball. Without a C library, the compiler must generate no call into one.
+if(CMAKE_BUILD_TYPE STREQUAL "Release" AND CMAKE_SYSTEM_PROCESSOR MATCHES "^(x86_64|aarch64)$")
+  add_executable(pravoc-launcher tools/launcher/main.cpp)
+  set_target_properties(pravoc-launcher PROPERTIES POSITION_INDEPENDENT_CODE OFF)
+  target_compile_options(pravoc-launcher PRIVATE -fno-builtin -fno-exceptions -fno-stack-protector -fno-pie)
+  target_link_options(pravoc-launcher PRIVATE -static -nostdlib -s)
+endif()
+
 include(PravoInstall)
 
 if(PRAVO_TESTS)

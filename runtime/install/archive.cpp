@@ -5,7 +5,6 @@
 #include <unistd.h>
 
 #include <cerrno>
-#include <clocale>
 #include <cstring>
 #include <map>
 #include <memory>
@@ -18,6 +17,7 @@
 #include "runtime/install/zip_names.h"
 #include "runtime/support/file_io.h"
 #include "runtime/support/late_library.h"
+#include "runtime/support/utf8_locale.h"
 
 namespace pravo::install {
 
@@ -79,22 +79,6 @@ bool stays_inside(const std::string& name, std::string_view target) {
   each_part(name, [&](std::string_view) { return ++depth, true; });
   return each_part(target, [&](std::string_view part) { return (depth += part == ".." ? -1 : 1) >= 0; });
 }
-
-// libarchive converts the names of a zip to the character set of the thread's locale, and drops those that do not fit.
-class Utf8Locale {
- public:
-  Utf8Locale() : own_(::newlocale(LC_CTYPE_MASK, "C.UTF-8", nullptr)), before_(::uselocale(own_)) {}
-  ~Utf8Locale() {
-    ::uselocale(before_);
-    if (own_ != nullptr) ::freelocale(own_);
-  }
-  Utf8Locale(const Utf8Locale&) = delete;
-  Utf8Locale& operator=(const Utf8Locale&) = delete;
-
- private:
-  locale_t own_;
-  locale_t before_;
-};
 
 class Unpacker {
  public:
@@ -235,9 +219,10 @@ std::string unpack(const std::string& path, const std::string& directory, const 
                    std::vector<std::string>* replaced_links) {
   const Library& l = library();
   if (!l.fault.empty()) return fmt::format("cannot load libarchive: {}", l.fault);
+  // libarchive converts the names of a zip to the locale's character set, and drops those that do not fit.
   // Names in a tar archive come through unchanged only in the C locale.
   const std::optional<std::vector<std::string>> zip_names = read_zip_names(path);
-  std::optional<Utf8Locale> locale;
+  std::optional<runtime::Utf8Locale> locale;
   if (zip_names) locale.emplace();
   std::unique_ptr<archive, decltype(l.archive_read_free)> from(l.archive_read_new(), l.archive_read_free);
   l.archive_read_support_filter_all(from.get());

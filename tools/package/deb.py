@@ -9,7 +9,7 @@ import sys
 import tempfile
 import time
 
-from staging import GRPC_MODULE, ROOT, cache_value, late_sonames, library_owners, output, stage
+from staging import GRPC_MODULE, ROOT, Target, cache_value, late_sonames, output, stage
 
 MAINTAINER = os.environ.get("DEBEMAIL", "pravo maintainers <maintainers@pravo.invalid>")
 DESCRIPTION = """compiler and runtime for Terraform configurations
@@ -58,13 +58,14 @@ def main(build: pathlib.Path, directory: pathlib.Path) -> None:
         write_gzip(docs / "changelog.gz", f"pravoc ({version}) unstable; urgency=medium\n\n  * Version {version}.\n\n"
                                           f" -- {MAINTAINER}  {date.replace('-0000', '+0000')}\n".encode())
         depends = linked_packages([*root.glob("usr/bin/*"), build / GRPC_MODULE])
+        depends += Target(build).library_owners(late_sonames()).values()
         control = {
             "Package": "pravoc",
             "Version": version,
             "Architecture": architecture,
             "Maintainer": MAINTAINER,
             "Installed-Size": output("du", "--apparent-size", "-sk", root).split()[0],
-            "Depends": ", ".join(sorted({*depends, *library_owners(late_sonames()).values(), "ca-certificates"})),
+            "Depends": ", ".join(sorted({*depends, "ca-certificates"})),
             "Recommends": "git",
             "Suggests": "graphviz",
             "Section": "admin",

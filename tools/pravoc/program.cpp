@@ -35,6 +35,7 @@
 #include "tools/pravoc/options/left_out.h"
 #include "tools/pravoc/options/run_flags.h"
 #include "tools/pravoc/options/usage_errors.h"
+#include "tools/pravoc/process/bundle.h"
 #include "tools/pravoc/process/core_log.h"
 #include "tools/pravoc/process/out_of_memory.h"
 #include "tools/pravoc/terminal/program_name.h"
@@ -158,6 +159,7 @@ int run_program(Session& session, int argc, char** argv) {
   exit_when_out_of_memory();
   use_large_pages();
   occupy_standard_descriptors();
+  adapt_to_bundle();
   if (argc > 0) set_program_name(argv[0]);
   CLI::App app{std::string(kIntroduction), "pravoc"};
   app.require_subcommand(1);

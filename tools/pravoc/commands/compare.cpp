@@ -19,6 +19,7 @@
 #include "tools/pravoc/formats/compare_output.h"
 #include "tools/pravoc/options/run_flags.h"
 #include "tools/pravoc/options/target_files.h"
+#include "tools/pravoc/process/bundle.h"
 #include "tools/pravoc/process/interrupts.h"
 
 namespace pravo::cli {
@@ -59,7 +60,7 @@ compare::CompareRequest make_compare_request(const CLI::App& command, const Comp
                                              std::vector<compare::MemoryFile>& copies) {
   compare::CompareRequest request;
   std::error_code ignored;
-  request.pravoc = std::filesystem::read_symlink("/proc/self/exe", ignored);
+  request.pravoc = own_executable();
   if (original_directory({}) != logical_directory({})) request.start_directory = original_directory({});
   request.peer = options.peer;
   if (request.peer.find('/') != std::string::npos)

@@ -6,12 +6,12 @@
 #include <unistd.h>
 #include <algorithm>
 #include <cerrno>
-#include <clocale>
 #include <csignal>
 #include <cstdio>
 #include <cwchar>
 
 #include "ir/base/check.h"
+#include "runtime/support/utf8_locale.h"
 
 namespace pravo::cli {
 
@@ -20,7 +20,6 @@ namespace {
 // libedit calls back into plain functions.
 struct State {
   LineEditor::Completer completer;
-  locale_t utf8 = nullptr;
   EditLine* editor = nullptr;
   History* history = nullptr;
   std::string prompt;
@@ -28,18 +27,6 @@ struct State {
   int tabs = 0;  // in a row
 };
 State* state = nullptr;
-
-// libedit drops what the locale cannot encode, and expressions are UTF-8 whatever the environment says.
-class Utf8Scope {
- public:
-  Utf8Scope() : before_(::uselocale(state->utf8)) {}
-  ~Utf8Scope() { ::uselocale(before_); }
-  Utf8Scope(const Utf8Scope&) = delete;
-  Utf8Scope& operator=(const Utf8Scope&) = delete;
-
- private:
-  locale_t before_;
-};
 
 sigset_t only_signal(int signal) {
   sigset_t set;
@@ -191,9 +178,7 @@ LineEditor::LineEditor(Interrupts& interrupts, Completer completer) : interrupts
   PRAVOC_CHECK(state == nullptr);
   state = new State;
   state->completer = std::move(completer);
-  state->utf8 = ::newlocale(LC_CTYPE_MASK, "C.UTF-8", nullptr);
-  if (state->utf8 == nullptr) state->utf8 = ::newlocale(LC_CTYPE_MASK, "", nullptr);
-  const Utf8Scope utf8;
+  const runtime::Utf8Locale utf8;  // libedit drops what the locale cannot encode
   state->history = history_init();
   state->editor = el_init("pravoc", stdin, stdout, stderr);
   PRAVOC_CHECK(state->history != nullptr && state->editor != nullptr);
@@ -220,7 +205,6 @@ LineEditor::~LineEditor() {
   std::signal(SIGWINCH, SIG_DFL);
   el_end(state->editor);
   history_end(state->history);
-  if (state->utf8 != nullptr) ::freelocale(state->utf8);
   delete state;
   state = nullptr;
 }
@@ -231,7 +215,7 @@ LineEditor::Line LineEditor::read(std::string_view prompt) {
   sigprocmask(SIG_BLOCK, &interrupt, &state->waiting_mask);
   interrupts_.forget();
   state->prompt = prompt;
-  const Utf8Scope utf8;
+  const runtime::Utf8Locale utf8;
   el_resize(state->editor);
   if (::isatty(STDOUT_FILENO) == 1) {
     // libedit would leave line mode only after the prompt, and the terminal would echo what is typed in between.
