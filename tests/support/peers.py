@@ -11,10 +11,11 @@ MIRROR = DIRECTORY / "mirror"
 # Each tier may use what those before it install. PRAVO_TIER names the last one that is installed.
 TIERS = ("core", "terraform", "services")
 # Every other program is in a Debian package of the core tier.
-PROGRAM_TIERS = dict.fromkeys("terraform terraform-1.15 tofu cue tflint moto_server".split(), "terraform")
+PROGRAM_TIERS = dict.fromkeys(
+    "terraform terraform-1.15 terraform-1.5 tofu cue tflint moto_server act busybox patchelf".split(), "terraform")
 PROGRAM_TIERS |= dict.fromkeys(
     """terragrunt vault consul weed nvim azurite-blob chromium chromedriver sshd node npm pre-commit
-    etcd kube-apiserver dpkg-shlibdeps patchelf mandoc zsh fish jq""".split(), "services")
+    etcd kube-apiserver dpkg-shlibdeps umoci skopeo unzip qemu-aarch64 mandoc zsh fish jq""".split(), "services")
 # Of the terraform tier; the others need services.
 SMALL_PROVIDERS = "random tls local null time external archive".split()
 

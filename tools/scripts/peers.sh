@@ -18,6 +18,7 @@ programs=(
   "consul consul 1.7.3 consul"
   "nvim nvim 0.12.2 nvim"
   "conftest conftest 0.68.0 conftest"
+  "act act 0.2.87 act"
   "weed seaweedfs 4.18 weed"
   "etcd etcd 3.4.16 etcd"
   "kube-apiserver kubernetes-server 1.34.3 kube-apiserver"
@@ -30,7 +31,9 @@ providers=(
   random=3.9.0 tls=4.3.0 local=2.9.0 null=3.3.0 time=0.14.0 archive=2.8.0 external=2.4.0 consul=2.23.0
   vault=5.9.0 postgresql=1.26.0 aws=6.46.0 kubernetes=3.1.0 google=7.33.0 azurerm=4.74.0
 )
-tier_terraform=(cue tofu terraform-1.15 tflint provider-{random,tls,local,null,time,external,archive,aws-5})
+tier_terraform=(
+  cue tofu terraform-1.15 terraform-1.5 tflint act glibc-2.28 provider-{random,tls,local,null,time,external,archive,aws-5}
+)
 tier_services=(
   sarif-schema terragrunt vault consul weed azurite-blob nvim
   provider-{consul,vault,postgresql,aws,google,azurerm,kubernetes}
@@ -113,10 +116,13 @@ install_named() {
     # These stay out of bin/ and mirror/, so they hide neither the machine's moto nor version 6.
     moto) install_package moto moto 5.1.22 flask flask-cors ;;
     provider-aws-5) install_package p-aws-5 terraform-provider-aws 5.100.0 --no-deps ;;
+    # The oldest release that pravoc takes turns with.
+    terraform-1.5) install_package terraform-1.5 terraform 1.5.7; ln -sf "$dir/$1/bin/terraform" "$dir/bin/$1" ;;
+    glibc-2.28) install_package glibc-2.28 "sysroot_linux-$(uname -m | sed s/x86_64/64/)" 2.28 --no-deps ;;
     # The versions of Debian 13. Only the headers of LLVM are used.
     gcc-14) install_package gcc-14 "gxx_impl_linux-$(uname -m | sed s/x86_64/64/)" 14.2.0 ;;
     llvm-19) install_package llvm-19 llvmdev 19.1.7 --no-deps ;;
-    *) die "unknown peer $1; there are: ${all[*]} moto provider-aws-5 gcc-14 llvm-19 tier-terraform tier-services" ;;
+    *) die "unknown peer $1; there are: ${all[*]} moto provider-aws-5 terraform-1.5 glibc-2.28 gcc-14 llvm-19 tier-terraform tier-services" ;;
   esac
 }
 
