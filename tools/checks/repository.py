@@ -5,7 +5,7 @@ import re
 import _sources
 
 TOP_LEVEL = {
-    "CMakeLists.txt", "CMakePresets.json", "CONTRIBUTING.md", "LICENSE", "README.md", "SECURITY.md",
+    "CMakeLists.txt", "CMakePresets.json", "CONTRIBUTING.md", "LICENSE", "README.md", "SECURITY.md", "action.yml",
     "docs", "frontend", "grammar", "ir", "passes", "runtime", "tests", "tools",
 }  # fmt: skip
 

@@ -2,6 +2,7 @@
 import os
 import pathlib
 import subprocess
+import sys
 
 SOURCE = pathlib.Path(__file__).resolve().parents[3]
 BUILD = pathlib.Path(os.environ.get("PRAVO_BINARY_DIR", SOURCE / "build/release"))
@@ -19,3 +20,8 @@ def install(directory, component):
     """The prefix is moved afterwards, since nothing may depend on where it was installed."""
     output("cmake", "--install", BUILD, "--component", component, "--prefix", directory / "first")
     return (directory / "first").rename(directory / "the prefix")
+
+
+def pack(script, source, directory):
+    """The release file that a script of tools/package makes."""
+    return pathlib.Path(output(sys.executable, SOURCE / "tools/package" / script, source, directory).splitlines()[-1])
