@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""usage: vsix.py DIR. Packs the VS Code extension with the npm packages that it loads, and prints the path.
+"""usage: vsix.py TARBALL DIR. Packs the VS Code extension with that server and its npm packages, and prints the path.
 
 A .vsix is a zip file with two manifests. Writing it here spares the build `vsce`, which needs a later Node.js than
 Debian 12 has.
@@ -15,20 +15,22 @@ import zipfile
 from typing import Any
 from xml.sax.saxutils import escape, quoteattr
 
-from staging import ROOT
+from staging import ROOT, unpack_tarball
 
 SOURCE = ROOT / "tools/vscode"
+PLATFORMS = {"x86_64": "linux-x64", "aarch64": "linux-arm64"}
 XML_HEADER = '<?xml version="1.0" encoding="utf-8"?>\n'
 
 
-def manifest(package: dict[str, Any]) -> str:
+def manifest(package: dict[str, Any], platform: str) -> str:
     def quoted(key: str) -> str:
         return quoteattr(package[key])
 
     return XML_HEADER + f"""\
 <PackageManifest Version="2.0.0" xmlns="http://schemas.microsoft.com/developer/vsx-schema/2011">
   <Metadata>
-    <Identity Language="en-US" Id={quoted("name")} Version={quoted("version")} Publisher={quoted("publisher")} />
+    <Identity Language="en-US" Id={quoted("name")} Version={quoted("version")} Publisher={quoted("publisher")}
+              TargetPlatform="{platform}" />
     <DisplayName>{escape(package["displayName"])}</DisplayName>
     <Description xml:space="preserve">{escape(package["description"])}</Description>
     <Categories>{escape(",".join(package["categories"]))}</Categories>
@@ -57,21 +59,23 @@ def content_types(files: list[pathlib.Path]) -> str:
            f'{"".join(rows)}</Types>\n'
 
 
-def main(directory: pathlib.Path) -> None:
+def main(tarball: pathlib.Path, directory: pathlib.Path) -> None:
     package = json.loads((SOURCE / "package.json").read_text())
     directory.mkdir(parents=True, exist_ok=True)
-    vsix = directory / f"pravoc-{package['version']}.vsix"
     with tempfile.TemporaryDirectory() as work:
         extension = pathlib.Path(work, "extension")
         shutil.copytree(SOURCE, extension, ignore=shutil.ignore_patterns("node_modules"))
         shutil.copyfile(ROOT / "LICENSE", extension / "LICENSE.txt")
+        version, machine = unpack_tarball(tarball, extension / "server")
+        shutil.rmtree(extension / "server/share/doc/pravoc/docs")
+        vsix = directory / f"pravoc-{version}-{PLATFORMS[machine]}.vsix"
         subprocess.run(["npm", "install", "--omit=dev", "--ignore-scripts", "--no-audit", "--no-fund"],
                        cwd=extension, stdin=subprocess.DEVNULL, stdout=sys.stderr, check=True)
         files = [path.relative_to(work) for path in sorted(extension.rglob("*")) if path.is_file()]
         files = [path for path in files
                  if not path.name.endswith(".d.ts") and not any(part.startswith(".") for part in path.parts)]
         with zipfile.ZipFile(vsix, "w", zipfile.ZIP_DEFLATED, strict_timestamps=False) as archive:
-            archive.writestr("extension.vsixmanifest", manifest(package))
+            archive.writestr("extension.vsixmanifest", manifest(package, PLATFORMS[machine]))
             archive.writestr("[Content_Types].xml", content_types(files))
             for path in files:
                 archive.write(work / path, path)
@@ -79,6 +83,6 @@ def main(directory: pathlib.Path) -> None:
 
 
 if __name__ == "__main__":
-    if len(sys.argv) != 2:
+    if len(sys.argv) != 3:
         sys.exit(__doc__)
-    main(pathlib.Path(sys.argv[1]).resolve())
+    main(pathlib.Path(sys.argv[1]).resolve(), pathlib.Path(sys.argv[2]).resolve())

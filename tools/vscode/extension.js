@@ -24,14 +24,14 @@ async function stop() {
 /** @param {vscode.OutputChannel} outputChannel */
 async function start(outputChannel) {
   await stop();
-  const command = vscode.workspace.getConfiguration("pravoc").get("path", "pravoc");
+  const command = vscode.workspace.getConfiguration("pravoc").get("path", "") || `${__dirname}/server/bin/pravoc`;
   // The default is the workspace, in which a relative path could name a program of an untrusted repository.
   const options = { cwd: os.homedir() };
   client = new LanguageClient("pravoc", "pravoc", { command, args: ["lsp"], options }, { documentSelector, outputChannel });
   try {
     await client.start();
   } catch {
-    vscode.window.showErrorMessage(`Cannot run \`${command} lsp\`. Install pravoc, or set \`pravoc.path\`.`);
+    vscode.window.showErrorMessage(`Cannot run \`${command} lsp\`. Check the setting \`pravoc.path\`.`);
   }
 }
 

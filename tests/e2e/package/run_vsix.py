@@ -6,12 +6,24 @@ import os
 import pathlib
 import subprocess
 import sys
-import zipfile
+from unittest import mock
 from xml.etree import ElementTree
 
+from installed import BUILD, pack
+
 from harness import PRAVOC, expect, main, peers
+from lsp_client import Client
 
 TOKENIZE = pathlib.Path(__file__).with_name("tokenize.js")
+# Prints the program that the extension starts, given the value of `pravoc.path`.
+ACTIVATE = """
+const Module = require("module"), load = Module._load;
+const any = new Proxy(() => any, {get: (_, name) => name === "get" ? () => process.argv[1] : any});
+class LanguageClient { constructor(id, name, server) { console.log(server.command); } start() {} }
+Module._load = (name, ...rest) => ({vscode: any, "vscode-languageclient/node": {LanguageClient}})[name] ??
+  load(name, ...rest);
+require("./").activate(any);
+"""
 # Some text, one of its tokens, and how the innermost scope of that token starts.
 CASES = [
     ('resource "a_b" "c" {\n}', "resource", "entity.name.type"),
@@ -48,14 +60,15 @@ def run(*command, **options):
 
 
 def unpack(directory):
-    vsix = run(sys.executable, "-B", peers.SOURCE / "tools/package/vsix.py", directory).strip()
-    with zipfile.ZipFile(vsix) as archive:
-        archive.extractall(directory)
+    vsix = pack("vsix.py", pack("tarball.py", BUILD, directory), directory)
+    run(peers.program("unzip"), "-q", vsix, "-d", directory)
     extension = directory / "extension"
     package = json.loads((extension / "package.json").read_text())
     manifest = ElementTree.parse(directory / "extension.vsixmanifest")
     version = manifest.find(".//{*}Identity").get("Version")
     expect("the version of pravoc", version == package["version"] and version in run(PRAVOC, "--version"), version)
+    platform = manifest.find(".//{*}Identity").get("TargetPlatform")
+    expect("the platform", platform in ("linux-x64", "linux-arm64") and vsix.stem.endswith(platform), platform)
     typed = {row.get("Extension") for row in ElementTree.parse(directory / "[Content_Types].xml").getroot()}
     expect("content types", {".js", ".json", ".vsixmanifest"} <= typed, str(typed))
     contributes = package["contributes"]
@@ -75,6 +88,18 @@ def test_loading(directory, extension):
     exported = run(peers.program("node"), "-p", "typeof require('./').activate", cwd=extension,
                    env={**os.environ, "NODE_PATH": str(directory / "editor")})
     expect("the extension loads", exported.strip() == "function", exported)
+
+
+def test_server(directory, extension, package):
+    def command(setting):
+        return run(peers.program("node"), "-e", ACTIVATE, setting, cwd=extension).strip()
+
+    expect("the setting is used", command("/opt/pravoc") == "/opt/pravoc", "")
+    server = command(package["contributes"]["configuration"]["properties"]["pravoc.path"]["default"])
+    (directory / "project").mkdir()
+    with mock.patch.dict(os.environ, PRAVOC=server), Client(directory / "project", env={"PATH": "/none"}) as client:
+        client.open("main.tf", 'output "o" { value = var.missing }\n')
+        expect("the bundled server checks", server.startswith(str(extension)) and "main.tf" in client.codes(), server)
 
 
 def test_grammar(directory, extension, package):
@@ -102,6 +127,7 @@ def test(directory):
     directory = pathlib.Path(directory)
     extension, package = unpack(directory)
     test_loading(directory, extension)
+    test_server(directory, extension, package)
     test_grammar(directory, extension, package)
 
 
