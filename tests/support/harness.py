@@ -78,10 +78,10 @@ class Project:
     def remove(self, name):
         (self.path / name).unlink()
 
-    def run(self, *arguments, code=0, program=None, cwd=".", stdin="", **variables):
+    def run(self, *arguments, code=0, program=None, cwd=".", stdin="", timeout=300, **variables):
         """Requires the exit code, unless it is None. The output is decoded strictly, with its line endings."""
         done = subprocess.run([program or self.program, *arguments], cwd=self.path / cwd, input=stdin.encode(),
-                              env=self.environment | variables, capture_output=True, timeout=300)
+                              env=self.environment | variables, capture_output=True, timeout=timeout)
         done.stdout, done.stderr = done.stdout.decode(), done.stderr.decode()
         require(f"{self.path.name}: {arguments} exits with {code}", code in (None, done.returncode), done)
         return done

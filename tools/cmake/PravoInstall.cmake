@@ -9,8 +9,8 @@ set(manual_files "${manual}/pravoc.1" "${manual}/pravoc.bash" "${manual}/_pravoc
 file(GLOB manual_sources CONFIGURE_DEPENDS "${PROJECT_SOURCE_DIR}/tools/package/*")
 add_custom_command(
   OUTPUT ${manual_files}
-  COMMAND "${Python3_EXECUTABLE}" -B "${PROJECT_SOURCE_DIR}/tools/package/manual.py" $<TARGET_FILE:pravoc>
-    "${PROJECT_VERSION}" "${manual}"
+  COMMAND "${Python3_EXECUTABLE}" -B "${PROJECT_SOURCE_DIR}/tools/package/manual.py" "${PROJECT_VERSION}" "${manual}"
+    ${CMAKE_CROSSCOMPILING_EMULATOR} $<TARGET_FILE:pravoc>
   DEPENDS pravoc ${manual_sources}
   COMMENT "Generating the man page and shell completions"
   VERBATIM)
@@ -31,6 +31,10 @@ block()
 endblock()
 
 # --- SDK
+# It would refer to the libraries in the sysroot.
+if(CMAKE_CROSSCOMPILING)
+  return()
+endif()
 add_library(pravo_sdk INTERFACE)
 set_target_properties(pravo_sdk PROPERTIES EXPORT_NAME sdk)
 target_compile_features(pravo_sdk INTERFACE cxx_std_20)

@@ -20,6 +20,11 @@ if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
   string(APPEND CMAKE_CXX_FLAGS_RELEASE " -fno-tree-slp-vectorize -fno-plt")
 endif()
 
+# Values must be those of x86-64, where `char` is signed and a product is rounded before it is added.
+if(NOT CMAKE_SYSTEM_PROCESSOR STREQUAL "x86_64")
+  add_compile_options(-fsigned-char -ffp-contract=off)
+endif()
+
 # GCC collects its garbage from 128 MB on, which takes a tenth of the time of a batch.
 if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
   add_compile_options("$<$<COMPILE_LANGUAGE:CXX>:--param=ggc-min-heapsize=786432>")
@@ -67,7 +72,7 @@ endif()
 
 # Not mold: version 1.10 omits DT_RELACOUNT, which makes every start of pravoc take a sixth more instructions.
 find_program(PRAVO_LLD ld.lld)
-if(PRAVO_LLD AND NOT CMAKE_CXX_FLAGS MATCHES "-fuse-ld")
+if(PRAVO_LLD AND NOT CMAKE_CROSSCOMPILING AND NOT CMAKE_CXX_FLAGS MATCHES "-fuse-ld")
   add_link_options(-fuse-ld=lld)
 endif()
 

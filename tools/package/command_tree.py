@@ -67,10 +67,10 @@ def parse_option(entry: Entry) -> Option:
     return Option([name[1:] for name in match[1].split(", ")], match[2] or "", entry.description)
 
 
-def read(pravoc: str, words: tuple[str, ...] = ()) -> Command:
+def read(pravoc: list[str], words: tuple[str, ...] = ()) -> Command:
     # Settings such as TF_CLI_ARGS must not reach the program.
     environment = {name: value for name, value in os.environ.items() if not name.startswith(("TF_", "PRAVO"))}
-    text = subprocess.run([pravoc, *words, "-help"], env=environment, stdout=subprocess.PIPE, text=True,
+    text = subprocess.run([*pravoc, *words, "-help"], env=environment, stdout=subprocess.PIPE, text=True,
                           check=True).stdout
     description, _, rest = text.partition("Usage: ")
     usage, _, rest = rest.partition("\n")

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""usage: manual.py PRAVOC VERSION DIR. Writes the man page and the completions for bash, zsh and fish into DIR."""
+"""usage: manual.py VERSION DIR [EMULATOR...] PRAVOC. Writes the man page and the shell completions into DIR."""
 import pathlib
 import sys
 
@@ -10,7 +10,7 @@ import man_page
 HERE = pathlib.Path(__file__).resolve().parent
 
 
-def main(pravoc: str, version: str, directory: pathlib.Path) -> None:
+def main(pravoc: list[str], version: str, directory: pathlib.Path) -> None:
     root = command_tree.read(pravoc)
     files = {
         "pravoc.1": man_page.render(root, (HERE / "pravoc.1.in").read_text(), version),
@@ -24,6 +24,6 @@ def main(pravoc: str, version: str, directory: pathlib.Path) -> None:
 
 
 if __name__ == "__main__":
-    if len(sys.argv) != 4:
+    if len(sys.argv) < 4:
         sys.exit(__doc__)
-    main(sys.argv[1], sys.argv[2], pathlib.Path(sys.argv[3]))
+    main(sys.argv[3:], sys.argv[1], pathlib.Path(sys.argv[2]))

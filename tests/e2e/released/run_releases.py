@@ -27,7 +27,7 @@ def body(directory):
         work = shutil.copytree(script.parent, pathlib.Path(directory, str(number), "case"))
         subprocess.run(["chmod", "-R", "u+w", work], check=True)
         project = Project(work, program="bash", environment=environment | {"PRAVOC": PRAVOC})
-        answer = project.run("try.sh", code=None)
+        answer = project.run("try.sh", code=None, timeout=1200)  # also under qemu
         expect(str(script), answer.returncode == 0, answer)
 
 
