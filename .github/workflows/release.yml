@@ -11,8 +11,8 @@ permissions:
 jobs:
   package:
     runs-on: ubuntu-latest
-    timeout-minutes: 60
-    # The tarball needs at least the glibc that it was built with, so this is the oldest supported release.
+    timeout-minutes: 120
+    # The oldest supported release, so that the tarball can use the glibc of most hosts.
     container: debian:12
     steps:
       - name: Install what the actions need
@@ -26,15 +26,37 @@ jobs:
       - name: Check that the tag names the version
         if: github.ref_type == 'tag'
         run: grep -F "project(pravo VERSION ${GITHUB_REF_NAME#v} " CMakeLists.txt
-      - run: tools/dev package
-      - name: Collect the files and their checksums
+      - run: tools/dev package --arm64
+      - name: Collect the files
+        working-directory: build
         run: |
-          mkdir build/dist
-          cd build/dist
-          mv ../pravoc*.deb ../pravoc*.tar.gz ../pravoc*.vsix .
-          sha256sum pravoc* >SHA256SUMS
+          mkdir dist
+          cut -c 67- SHA256SUMS | xargs cp -t dist SHA256SUMS
       - uses: actions/upload-artifact@v4
         with:
           name: release-files
           path: build/dist
           if-no-files-found: error
+
+  # Apart from the build, so that no downloaded package runs with the right to write.
+  attach:
+    if: github.ref_type == 'tag'
+    needs: package
+    runs-on: ubuntu-latest
+    permissions:
+      contents: write
+    env:
+      GH_TOKEN: ${{ github.token }}
+      GH_REPO: ${{ github.repository }}
+    steps:
+      - uses: actions/download-artifact@v4
+        with:
+          name: release-files
+      - name: Attach the files to the release
+        run: |
+          sha256sum --check SHA256SUMS
+          if gh release view "$GITHUB_REF_NAME" >/dev/null; then
+            gh release upload "$GITHUB_REF_NAME" ./*
+          else
+            gh release create "$GITHUB_REF_NAME" --verify-tag --generate-notes ./*
+          fi
