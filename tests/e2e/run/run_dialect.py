@@ -256,9 +256,26 @@ class Turns(ProjectCase):
         self.write(NULL + OLD)
         self.apply("-dialect=opentofu")
         self.write({"terraform.tfstate": json.dumps(self.state(), indent=2), "main.tf": NULL + REMOVED})
-        self.refused("dialect-in-doubt", "apply", "-auto-approve")
+        self.project.says("apply -auto-approve", "[dialect-in-doubt]", "OpenTofu's registry", code=1)
+
+    def test_a_state_that_init_has_not_seen_keeps_its_registry(self):
+        self.write(NULL)
+        self.tofu("init")
+        self.tofu("apply", "-auto-approve")
+        before = self.state_text()
+        self.project.remove(LOCK)
+        self.pravoc("init", "-backend=false")
+        self.pravoc("init")
+        self.refused("registry-in-doubt", "apply", "-auto-approve")
+        self.refused("registry-in-doubt", "refresh")
         self.write(NULL + OLD)
-        self.project.says("plan", "the state has providers of OpenTofu's registry")
+        self.refused("registry-in-doubt", "import", "terraform_data.old", "id")
+        self.pravoc("plan", "-dialect=terraform")
+        self.write({"main.tf": NULL, "pravoc.hcl": 'dialect = "opentofu"\n'})
+        self.pravoc("init")
+        self.apply()
+        self.assertEqual(self.state_text(), before)
+        self.tofu("plan", "-detailed-exitcode")
 
     def test_a_fresh_checkout_without_a_lock_file(self):
         for peer in (self.tofu, self.terraform):

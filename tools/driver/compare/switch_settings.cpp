@@ -21,7 +21,7 @@ std::vector<SwitchSetting> switch_settings(const std::string& directory, const E
   // OpenTofu's lock file is not enough, since many repositories do not commit it.
   const DialectChoice choice = driver::choose_dialect(directory, environment, sources, names, ignored);
   const bool matters = peer == Dialect::OpenTofu || choice.is_opentofu() ||
-                       RE2::PartialMatch(messages, R"(\[(tofu-file-\w+|dialect-in-doubt|module-move-in-doubt)\])");
+                       RE2::PartialMatch(messages, R"(\[(tofu-file-\w+|(dialect|module-move|registry)-in-doubt)\])");
   add("dialect", driver::kDialectVariable, matters && !choice.is_explicit, dialect_keyword(peer));
 
   const std::optional<Version> release = parse_version(peer_version);

@@ -369,6 +369,7 @@ runtime::PlanResult Run::plan(runtime::PlanOptions options, runtime::State prior
     result.plan->backend_is_complete = place_ && place_->is_complete;
     if (options.survey == nullptr) warn_of_unconfirmed(unconfirmed_, *result.plan, *state_, diags);
   }
+  if (result.plan && result.ok && options.is<runtime::ImportPlan>()) result.ok = is_safe(*result.plan);
   if (!result.plan || options.is<runtime::ImportPlan>() || options.generate_config || options.is<runtime::QueryPlan>())
     return result;
   // Without a configuration, a refresh must not take the outputs for removed.

@@ -29,13 +29,19 @@ std::set<std::string> providers_of_registry(const runtime::State& state, Dialect
 
 }  // namespace
 
+std::string displaced_opentofu_provider(const runtime::State& state, const runtime::ProviderAddresses& named) {
+  for (const std::string& address : providers_of_registry(state, Dialect::OpenTofu, named))
+    if (named.contains(in_other_registry(address))) return address;
+  return {};
+}
+
 bool only_state_shows_opentofu(const Compilation& compilation, const runtime::State& state) {
   return compilation.is_terraform() && compilation.dialect.dialect == Dialect::NotChosen &&
          compilation.dialect.doubt.empty() && providers_of_registry(state, Dialect::Terraform, {}).empty() &&
          !providers_of_registry(state, Dialect::OpenTofu, used_providers(compilation, nullptr)).empty();
 }
 
-bool reconcile_state(DialectChoice& choice, runtime::State& state, const runtime::ProviderAddresses& named) {
+void reconcile_state(DialectChoice& choice, runtime::State& state, const runtime::ProviderAddresses& named) {
   const Dialect other = choice.is_opentofu() ? Dialect::Terraform : Dialect::OpenTofu;
   const std::set<std::string> foreign = providers_of_registry(state, other, named);
   if (!choice.is_explicit && choice.doubt.empty()) {
@@ -48,7 +54,6 @@ bool reconcile_state(DialectChoice& choice, runtime::State& state, const runtime
     for (const std::string& address : foreign) runtime::replace_provider(state, address, in_other_registry(address));
   // Without providers there is no lock file, and the layout is all that tells the next run of this dialect.
   if (state.lineage.empty()) state.one_line = choice.is_opentofu();
-  return !foreign.empty();
 }
 
 }  // namespace pravo::driver

@@ -94,7 +94,9 @@ void TofuGuard::check_state(runtime::State& state) {
   // The state's evidence is stronger than that of the files, and replaces it.
   const bool only_files = choice_.doubt == kDoubtOfTofuFiles;
   if (only_files) choice_.doubt.clear();
-  changes_registry_ = reconcile_state(choice_, state, providers_);
+  if (!choice_.is_explicit && !choice_.is_opentofu())
+    displaced_provider_ = displaced_opentofu_provider(state, providers_);
+  reconcile_state(choice_, state, providers_);
   if (only_files && choice_.doubt.empty()) choice_.doubt = kDoubtOfTofuFiles;
 }
 
@@ -114,6 +116,7 @@ void TofuGuard::check_plan(const runtime::Plan& plan, Diagnostics& diags) const 
   }
   // Both programs destroy everything in a destroy.
   if (!in_doubt || plan.mode == runtime::PlanMode::Destroy) return;
+  if (!displaced_provider_.empty()) diags.emit({}, diag::RegistryInDoubt, printable(displaced_provider_));
   // A copy, because errors are added meanwhile.
   for (const Diagnostic& warning : std::vector<Diagnostic>(diags.all()))
     if (warning.kind == diag::ModuleKeyChanged.kind && !choice_.is_opentofu())
@@ -130,8 +133,7 @@ void TofuGuard::check_plan(const runtime::Plan& plan, Diagnostics& diags) const 
 }
 
 std::optional<std::string> TofuGuard::notice() const {
-  if (choice_.is_explicit || choice_.is_opentofu() || changes_registry_ || !tolerated_.empty() ||
-      !undecided_removals_.empty())
+  if (choice_.is_explicit || choice_.is_opentofu() || !tolerated_.empty() || !undecided_removals_.empty())
     return dialect_notice(choice_);
   return std::nullopt;
 }

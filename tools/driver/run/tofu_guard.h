@@ -19,7 +19,8 @@ class TofuGuard {
   void check_configuration(Compilation& compilation);
   // Takes the state's evidence into account; see reconcile_state().
   void check_state(runtime::State& state);
-  // Refuses a plan that destroys an object if `.tofu` files may be the reason, or a `removed` block is.
+  // Refuses a plan that destroys an object if `.tofu` files may be the reason, or a `removed` block is. Also one
+  // that would take the state away from OpenTofu's registry.
   void check_plan(const runtime::Plan& plan, Diagnostics& diags) const;
 
   // The dialect and its reason, if anything depends on it.
@@ -29,7 +30,7 @@ class TofuGuard {
   void add_removals(const Compilation& compilation, uint32_t module, const std::string& prefix);
 
   DialectChoice choice_;
-  bool changes_registry_ = false;  // of providers in the state
+  std::string displaced_provider_;
   runtime::ProviderAddresses providers_;
   std::vector<load::TofuDifference> tolerated_;
   // The `removed` blocks without `destroy`, by the address that they have from the root.
