@@ -40,6 +40,14 @@ class Trial(CompareCase):
         self.assertIn("but Terraform's plan succeeded", root["reason"])
         self.assertEqual((root["pravoc"]["planned"], root["peer"]["planned"]), (False, True))
 
+    def test_after_a_killed_apply(self):
+        self.project.write(data("a", 'provisioner "local-exec" { command = "kill -9 $PPID" }'))
+        self.project.apply(code=-9)
+        self.project.write(data("a"))
+        self.says("not compared", "run `pravoc apply` before", code=1)
+        self.project.apply()
+        self.says(": equal")
+
     def test_the_workspace_and_the_actions(self):
         self.project.run("workspace", "new", "live", program=TERRAFORM)
         self.applied(data("a") + data("b") + data("c"))
@@ -70,7 +78,7 @@ class Trial(CompareCase):
 
 
 class ChangingReads(CompareCase):
-    providers = ("external",)
+    providers = ("external", "local")
 
     def reading(self, answers, more=""):
         """The nth read gives the nth letter."""
@@ -83,6 +91,8 @@ class ChangingReads(CompareCase):
         for answers in ("aabb", "abcd"):
             self.reading(answers)
             self.assertIn("terraform_data.a.input", self.compare()["unsteady"])
+        self.reading("abcd")
+        self.project.says(f"compare -with={TERRAFORM}", "equal, apart from what is left out")
 
     def test_a_read_that_only_the_peer_gets_is_a_difference(self):
         for answers in ("aaba", "abcb", "abac"):
@@ -93,6 +103,12 @@ class ChangingReads(CompareCase):
         self.reading("abcd", data("s", 'input = sensitive("x")') + data("t", "input = terraform_data.s.output"))
         said = self.project.says(f"compare -with={TERRAFORM}", "between the reads: terraform_data.a.input", code=2)
         self.assertEqual(re.findall(r"(?m)^  (?:action|value): (.*)", said), ["terraform_data.t"])
+
+    def test_drift_is_the_action_of_a_refresh(self):
+        self.applied('resource "local_file" "f" {\n  filename = "f"\n  content = ""\n}\n')
+        self.project.remove("f")
+        root = self.compare("-refresh-only")
+        self.assertEqual((root["peer"]["actions"], root["empty_state"]), ({"refresh": 1}, False))
 
     def test_equal_plans_are_not_repeated(self):
         self.reading("abb")

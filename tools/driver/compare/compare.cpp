@@ -139,12 +139,16 @@ class RootComparer {
     return false;
   }
 
-  // Two plans that leave out what was asked for would be equal, and prove nothing.
+  // Plans that leave out what was asked for, or start from different states, prove nothing.
   bool check_coverage() {
-    const bool lacks_state = ours_.messages.find("[state-left-behind]") != std::string::npos;
-    if (!lacks_state && !RE2::PartialMatch(ours_.messages, R"(\[(target|replace)-unmatched\])")) return true;
-    out_.failure.detail = ours_.messages;
-    return give_up(lacks_state ? "the backend lacks the state" : "an address of -target or -replace matches nothing");
+    constexpr std::pair<const char*, const char*> kReasons[] = {
+        {"state-left-behind", "the backend lacks the state"},
+        {"state-recovered",
+         "only pravoc sees the changes of its interrupted apply; run `pravoc apply` before any other program"},
+        {"(target|replace)-unmatched", "an address of -target or -replace matches nothing"}};
+    for (const auto& [id, reason] : kReasons)
+      if (RE2::PartialMatch(ours_.messages, fmt::format(R"(\[{}\])", id))) out_.failure = {reason, ours_.messages};
+    return out_.failure.reason.empty();
   }
 
   bool compare_changes() {

@@ -128,6 +128,7 @@ std::map<std::string, size_t> count_actions(const PlannedChanges& plan) {
       if (change.imports) ++out["import"];
       if (!change.previous_address.empty()) ++out["move"];
     }
+  if (plan.objects.empty() && !plan.drift.empty()) out["refresh"] = plan.drift.size();
   return out;
 }
 

@@ -40,7 +40,7 @@ struct PlannedChanges {
 
 bool have_same_reads(const PlannedChanges& a, const PlannedChanges& b);
 
-// By "create", "update", "replace", "delete", "forget", "read", "import", "move" and "invoke"; without zeros.
+// By the verbs of docs/reference/compare.md#json; without zeros.
 std::map<std::string, size_t> count_actions(const PlannedChanges& plan);
 
 std::string object_name(std::string_view address, std::string_view deposed_key);

@@ -135,7 +135,8 @@ std::vector<std::string> evidence_lines(const RootComparison& result) {
   if (result.has_empty_state) out.emplace_back("the state is empty, so no existing object was compared");
   if (result.has_empty_state && !result.other_workspaces.empty())
     out.push_back(fmt::format("set TF_WORKSPACE to compare `{}`", fmt::join(result.other_workspaces, "`, `")));
-  for (const std::string& place : result.unsteady) out.push_back("changed between the reads: " + place);
+  for (const std::string& place : result.unsteady)
+    out.push_back("left out, since it changed between the reads: " + place);
   out.push_back(fmt::format("compared {}, {} and the order of {}", number_of(result.objects, "object"),
                             number_of(result.outputs, "output"), number_of(result.operations, "operation")));
   return out;
@@ -168,8 +169,10 @@ Verdict overall_verdict(const RootComparisons& results) {
 std::string comparison_text(const RootComparison& result) {
   std::string out;
   const auto line = [&](std::string_view text) { out += runtime::visible_line(text) + '\n'; };
-  line(fmt::format("{}: {}{}{}", result.directory, verdict_word(result.verdict()),
-                   result.failure.reason.empty() ? "" : ": ", result.failure.reason));
+  std::string verdict(verdict_word(result.verdict()));
+  if (!result.failure.reason.empty()) verdict += ": " + result.failure.reason;
+  if (result.verdict() == Verdict::Equal && !result.unsteady.empty()) verdict += ", apart from what is left out";
+  line(fmt::format("{}: {}", result.directory, verdict));
   std::istringstream detail(result.failure.detail);
   for (std::string text; std::getline(detail, text);) line(text.empty() ? text : "  " + text);
   if (!result.failure.deviation.empty()) line(fmt::format("  documented deviation: {}", result.failure.deviation));
