@@ -42,7 +42,8 @@ class RemoteStore final : public runtime::StateStore {
     std::string data = runtime::whole_text([&](runtime::TextSink sink) { contents(sink); });
     if (runtime::FileError error;
         previous != nullptr && !backup_.empty() && !runtime::write_file_atomic(backup_, *previous, {}, error)) {
-      diags.emit({}, diag::StateWriteFailed, error.what);
+      diags.emit({}, diag::StateWriteFailed, error.what)
+          .help("this file is the backup; name another place for it with `-backup=FILE`");
       return false;
     }
     // The new holder may be a program that does not compare before it writes.

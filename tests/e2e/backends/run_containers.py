@@ -61,6 +61,7 @@ class ReadOnly(WorkingDirectory):
 
     def test_other_commands(self):
         self.read_only("apply -auto-approve")
+        self.assertIn("`-backup=FILE`", self.read_only("state rm terraform_data.b", 1))
         for command in ("init", f"plan -var=v=two -out={self.home}/saved", f"apply {self.home}/saved", "output",
                         "taint terraform_data.b", f"state rm -backup={self.home}/backup terraform_data.b",
                         "destroy -auto-approve"):
@@ -71,6 +72,8 @@ class ReadOnly(WorkingDirectory):
             self.use(S3)
             self.ok("init -reconfigure")
             self.assertNotIn("journal", self.read_only("apply -auto-approve"))
+            self.assertIn("set TF_WORKSPACE=live", self.read_only("workspace new live", 1))
+            self.assertIn("3 added", self.read_only("apply -auto-approve", TF_WORKSPACE="live"))
 
 
 class AnotherUser(WorkingDirectory):
@@ -93,11 +96,10 @@ class AnotherUser(WorkingDirectory):
             self.path.chmod(0o755)
             apply = ["--reuid=65534", "--regid=65534", "--clear-groups", shutil.copy(PRAVOC, self.home), "apply",
                      "-auto-approve"]
-            self.backend("http", {"address": self.address, "password": HTTP.password})
-            self.ok("init")
-            self.assertIn("environment variables", self.refused("state-unreadable", apply, program="setpriv"))
             self.backend("http", {"address": self.address})
-            self.ok("init")
+            self.ok(f"init -backend-config=password={HTTP.password}")
+            self.assertIn("`-reconfigure`", self.refused("state-unreadable", apply, program="setpriv"))
+            self.ok("init -reconfigure")
             self.assertIn("2 added", self.ok(apply, program="setpriv"))
 
 

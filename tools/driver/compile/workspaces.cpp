@@ -72,12 +72,13 @@ bool choose_workspace(std::string_view name, const Environment& environment, Dia
   std::error_code error;
   std::filesystem::create_directories(directory, error);
   std::string path = directory + "/environment";
-  if (!fail(path, error, diags)) return false;
   runtime::FileError written;
   runtime::WriteOptions options;
   options.new_mode = 0644;
-  if (runtime::write_file_atomic(path, name, options, written)) return true;
-  return fail(path, std::error_code(written.code, std::generic_category()), diags);
+  if (!error && runtime::write_file_atomic(path, name, options, written)) return true;
+  diags.emit({}, diag::WorkspaceNotWritten, path, runtime::error_text(error ? error.value() : written.code))
+      .help(fmt::format("the workspace exists, but is not selected; set TF_WORKSPACE={} instead", name));
+  return false;
 }
 
 bool is_workspace_name(std::string_view name) {

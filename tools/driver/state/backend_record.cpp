@@ -1,6 +1,5 @@
 #include "tools/driver/state/backend_record.h"
 
-#include <cerrno>
 #include <filesystem>
 #include <string>
 #include <vector>
@@ -170,17 +169,13 @@ bool is_record_current(const Compilation& compilation) {
 }
 
 bool check_record_readable(const Compilation& compilation, Diagnostics& diags, InitAdvice advice) {
+  if (!check_record_access(compilation, diags)) return false;
   const std::string path = backend_record_path(compilation);
   if (std::error_code ignored; !std::filesystem::exists(path, ignored)) return true;
   runtime::FileError error;
   const std::string text = runtime::read_file(path, error).value_or("");
   if (error.code == 0 && (text.empty() || Json::accept(text))) return true;
-  if (error.code == EACCES)
-    diags.emit({}, diag::StateUnreadable, error.what)
-        .help(
-            "`init` makes this file private if the backend's settings hold credentials; give it to this user with "
-            "`chown`, or pass the credentials in environment variables and repeat `init`");
-  else if (const auto fault = find_text_fault(without_byte_order_mark(text)))
+  if (const auto fault = find_text_fault(without_byte_order_mark(text)))
     diags.emit({}, diag::StateDamaged, path, text_fault_cause(*fault)).help(std::string(text_fault_remedy(*fault)));
   else
     diags.emit({}, diag::StateDamaged, path, error.code != 0 ? error.what : "it is not JSON")

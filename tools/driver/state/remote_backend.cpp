@@ -114,7 +114,7 @@ std::optional<StatePlace> settled_remote_place(const Compilation& compilation,
     if (place) place->is_complete = !recorded.failure && recorded.value.equals_raw(*settings);
     return place;
   }
-  if (!record && !check_record_readable(compilation, diags)) return std::nullopt;
+  if (!record && !check_record_access(compilation, diags)) return std::nullopt;
   const auto report = diags.emit(block->header, diag::BackendNotInitialized, block->type,
                                  record ? "has changed since `init`" : "is not initialized");
   if (record) advise_on_backend_change(compilation, report);

@@ -1,6 +1,7 @@
 #include "tools/driver/state/remote_record.h"
 
 #include <algorithm>
+#include <cerrno>
 #include <filesystem>
 
 #include <fmt/format.h>
@@ -11,6 +12,7 @@
 #include "ir/base/text_encoding.h"
 #include "ir/base/url_text.h"
 #include "ir/diagnostics/install.h"
+#include "ir/diagnostics/runtime.h"
 #include "ir/value/json_codec.h"
 #include "runtime/backend/kinds/kinds.h"
 #include "runtime/state/state.h"
@@ -131,6 +133,17 @@ std::optional<RemoteRecord> read_remote_record(const Compilation& compilation) {
                       hash.kind() == ValueKind::Number ? hash.as_number().to_int64().value_or(-1) : -1};
 }
 
+bool check_record_access(const Compilation& compilation, Diagnostics& diags) {
+  runtime::FileError error;
+  if (runtime::read_file(backend_record_path(compilation), error) || error.code != EACCES) return true;
+  diags.emit({}, diag::StateUnreadable, error.what)
+      .help(
+          "`init` makes this file private if the backend's settings hold credentials; give it to this user with "
+          "`chown`, or pass the credentials in environment variables and repeat `init` with `-reconfigure` and the "
+          "other settings");
+  return false;
+}
+
 RemoteRecord make_remote_record(const remote::BackendKind& kind, const Value& settings, const Value& block) {
   std::vector<std::pair<Str, Value>> entries;
   for (const remote::Setting& setting : kind.settings)
@@ -152,6 +165,7 @@ bool has_settings_beyond_block(const RemoteRecord& record) {
 bool is_record_of(const RemoteRecord& record, const remote::BackendKind& kind, const Value& block) {
   if (record.type != kind.name) return false;
   if (block_checksum(kind.name, block, record.config) == record.hash) return true;
+  if (make_remote_record(kind, block, block).hash == record.hash) return true;
   const remote::Outcome<Value> recorded = remote::conform_settings(kind.settings, record.config);
   return !recorded.failure && recorded.value.equals_raw(block);
 }

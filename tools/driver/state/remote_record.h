@@ -22,6 +22,9 @@ std::string backend_record_path(const Compilation& compilation);
 // Nothing if no backend or the local one is recorded.
 std::optional<RemoteRecord> read_remote_record(const Compilation& compilation);
 
+// False after an error, if the record is another user's.
+bool check_record_access(const Compilation& compilation, Diagnostics& diags);
+
 // `settings` and `block` have been through conform_settings().
 RemoteRecord make_remote_record(const remote::BackendKind& kind, const Value& settings, const Value& block);
 // Whether some program has made the record from this block.
