@@ -53,12 +53,14 @@ std::vector<std::string> spare_directories(const Environment& environment) {
   return out;
 }
 
-JournalDirectory::JournalDirectory(std::string_view state_name, const std::string& data_directory,
+JournalDirectory::JournalDirectory(Client& state, const std::string& data_directory,
                                    const std::vector<std::string>& spares)
-    : path_(journals_in(data_directory, state_name)) {
-  // Two checkouts may give one name to states on different servers.
+    : path_(journals_in(data_directory, state.name())) {
+  // Another checkout of the state must find the journal. Where it finds a copy beside the state, the checkouts are kept
+  // apart, since the name of an s3 state lacks the server.
   std::error_code ignored;
-  const std::string key = std::filesystem::absolute(path_, ignored).lexically_normal();
+  const std::string key =
+      state.side_store() == nullptr ? state.name() : std::filesystem::absolute(path_, ignored).string();
   for (const auto qualifies : {has_journal_records, can_write_below}) {
     if (qualifies(path_)) return;
     const auto spare = std::ranges::find_if(

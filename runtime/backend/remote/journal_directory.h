@@ -2,10 +2,10 @@
 #pragma once
 
 #include <string>
-#include <string_view>
 #include <vector>
 
 #include "ir/base/environment.h"
+#include "runtime/backend/remote/client.h"
 #include "runtime/support/file_io.h"
 
 namespace pravo::remote {
@@ -16,8 +16,7 @@ std::vector<std::string> spare_directories(const Environment& environment);
 class JournalDirectory {
  public:
   // A directory in which an earlier run has left records is preferred to a writable one, so that none is ignored.
-  JournalDirectory(std::string_view state_name, const std::string& data_directory,
-                   const std::vector<std::string>& spares);
+  JournalDirectory(Client& state, const std::string& data_directory, const std::vector<std::string>& spares);
 
   const std::string& path() const { return path_; }
   bool is_spare() const { return !spare_.empty(); }

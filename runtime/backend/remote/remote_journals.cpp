@@ -142,13 +142,11 @@ std::unique_ptr<Journal> RemoteJournals::create(const runtime::JournalHeader& he
   lock_.retries().outage->has_changes = true;
   report(diags);
   if (!directory_.create(error)) return nullptr;
-  if (directory_.is_spare() && is_only_local())
-    diags
-        .emit({}, diag::JournalOnlyLocal,
-              fmt::format("it is in `{}`, since the data directory is not writable", printable(directory_.path())))
-        .help(
-            "a killed apply is recovered only from there; in a container, set XDG_STATE_HOME to a volume that "
-            "persists");
+  // Not a warning, which a killed run would never print.
+  if (const auto& notice = lock_.retries().outage->notice; notice && directory_.is_spare() && is_only_local())
+    notice(fmt::format(
+        "a killed apply can be recovered only from `{}`; in a container, set XDG_STATE_HOME to a volume that persists",
+        printable(directory_.path())));
   std::error_code ignored;
   // A progress file has to outlive its journal, so the next run removes it.
   for (fs::directory_iterator it(directory_.path(), ignored), end; !ignored && it != end; it.increment(ignored))

@@ -18,7 +18,7 @@ class RemoteStore final : public runtime::StateStore {
         client_(lock.client()),
         name_(client_.name()),
         backup_(options.backup),
-        journals_(lock, {lock.client().name(), options.local_directory, options.spare_directories}) {}
+        journals_(lock, {lock.client(), options.local_directory, options.spare_directories}) {}
 
   const std::string& read_name() const override { return name_; }
   const std::string& write_name() const override { return name_; }

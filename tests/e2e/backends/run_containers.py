@@ -1,16 +1,15 @@
 #!/usr/bin/env python3
-# ctest-labels: core terraform
+# ctest-labels: terraform
 """A hardened container: a read-only checkout with a remote state, which another user has initialized."""
 import os
 import shutil
 
 import fixture_http
 import fixture_s3
-import peers
 from harness import PRAVOC
 from working_directory import WorkingDirectory, main
 
-HTTP, S3 = fixture_http.Fixture(), fixture_s3.Fixture() if peers.enabled("terraform") else None
+HTTP, S3 = fixture_http.Fixture(), fixture_s3.Fixture()
 KILLER = """resource "terraform_data" "last" {
   depends_on = [terraform_data.a, terraform_data.b]
   provisioner "local-exec" { command = "[ -z \\"$KILL\\" ] || kill -9 $PPID" }
@@ -35,10 +34,11 @@ class ReadOnly(WorkingDirectory):
         return " ".join((done.stdout + done.stderr).split())
 
     def test_a_killed_apply_is_recovered_from_the_home_directory(self):
-        self.read_only("apply -auto-approve", -9, KILL="1")
+        self.assertIn(".local/state/pravo/journals", self.read_only("apply -auto-approve", -9, KILL="1"))
+        self.project.path = self.path.rename(self.home / "another job")
         self.assertEqual((self.home / ".local/state/pravo").stat().st_mode & 0o777, 0o700)
         self.assertIn("1 to add", self.ok("plan"))
-        self.assertRegex(self.read_only("apply -auto-approve"), "1 added.*it is in .*/.local/state/pravo/journals")
+        self.assertIn("1 added", self.read_only("apply -auto-approve"))
         self.assertEqual(list(self.home.rglob("*.journal")), [])
         self.assertNotIn("journal", self.call("apply -auto-approve -var=v=two", 0).stderr)
 
@@ -67,13 +67,12 @@ class ReadOnly(WorkingDirectory):
                         "destroy -auto-approve"):
             self.read_only(command)
 
-    if S3:
-        def test_a_journal_beside_the_state_needs_no_warning(self):
-            self.use(S3)
-            self.ok("init -reconfigure")
-            self.assertNotIn("journal", self.read_only("apply -auto-approve"))
-            self.assertIn("set TF_WORKSPACE=live", self.read_only("workspace new live", 1))
-            self.assertIn("3 added", self.read_only("apply -auto-approve", TF_WORKSPACE="live"))
+    def test_a_journal_beside_the_state_needs_no_warning(self):
+        self.use(S3)
+        self.ok("init -reconfigure")
+        self.assertNotIn("journal", self.read_only("apply -auto-approve"))
+        self.assertIn("set TF_WORKSPACE=live", self.read_only("workspace new live", 1))
+        self.assertIn("3 added", self.read_only("apply -auto-approve", TF_WORKSPACE="live"))
 
 
 class AnotherUser(WorkingDirectory):
