@@ -8,6 +8,7 @@ import unittest
 
 from run_compare import SECRET, TERRAFORM, CompareCase, data
 
+import fixture_http
 from harness import peers
 
 # As the wrappers of the peers' set-up actions do. Early versions also print the command.
@@ -41,6 +42,10 @@ class Trial(CompareCase):
         self.assertEqual((root["pravoc"]["planned"], root["peer"]["planned"]), (False, True))
 
     def test_after_a_killed_apply(self):
+        server = self.enterContext(fixture_http.Fixture())
+        self.project.environment |= {f"TF_HTTP_{name.upper()}": value
+                                     for name, value in server.settings("state").items() if "lock" not in name}
+        self.applied({"backend.tf": 'terraform {\n  backend "http" {}\n}\n'})
         self.project.write(data("a", 'provisioner "local-exec" { command = "kill -9 $PPID" }'))
         self.project.apply(code=-9)
         self.project.write(data("a"))
@@ -71,6 +76,13 @@ class Trial(CompareCase):
             self.project.write("pravoc.hcl", self.says(peer=peer).partition("pravoc.hcl:\n")[2])
             self.project.run("plan", "-detailed-exitcode")
             self.says("needs no further setting", peer=peer)
+
+    def test_the_default_peer_does_not_settle_the_dialect(self):
+        self.applied(data("a"), peer=peers.program("tofu"))
+        self.project.write("removed { from = terraform_data.a }\n")
+        path = os.path.dirname(TERRAFORM)
+        self.assertNotIn("To switch", self.project.says("compare", "-with=terraform or -with=tofu", code=1, PATH=path))
+        self.says("both plan 1 to forget", 'dialect = "opentofu"', peer="tofu", PATH=path)
 
     def test_a_dialect_of_the_user_stays(self):
         self.project.write({"main.tf": data("a"), "main.tofu": data("b"), "pravoc.hcl": 'dialect = "terraform"\n'})

@@ -88,11 +88,17 @@ class RootComparer {
     return true;
   }
 
+  // Terraform is the default peer, so only -with shows that it is the program which manages the root.
+  Dialect peer_dialect() const {
+    if (peer_.name == dialect_title(Dialect::OpenTofu)) return Dialect::OpenTofu;
+    return request_.peer.empty() ? Dialect::NotChosen : Dialect::Terraform;
+  }
+
   // Whether pravoc's last plan has shown that it needs a further setting.
   bool adopt_settings() {
     own_messages_ += ours_.messages;
-    const Dialect dialect = peer_.name == dialect_title(Dialect::OpenTofu) ? Dialect::OpenTofu : Dialect::Terraform;
-    out_.settings = switch_settings(out_.directory, request_.environment, dialect, out_.peer.version, own_messages_);
+    out_.settings =
+        switch_settings(out_.directory, request_.environment, peer_dialect(), out_.peer.version, own_messages_);
     const size_t before = std::exchange(ours_.variables, {}).size();
     for (const SwitchSetting& setting : out_.settings)
       ours_.variables.push_back(fmt::format("{}={}", setting.variable, setting.value));
@@ -131,6 +137,8 @@ class RootComparer {
     bool planned = plan(ours_, out_.pravoc);
     while (adopt_settings()) planned = plan(ours_, out_.pravoc);
     if (planned) return check_coverage() && (plan(peer_, out_.peer) || give_up(peer_, ", but pravoc's plan succeeded"));
+    if (doubts_dialect(ours_.messages))
+      return give_up(ours_, "; name the program that manages this root, with -with=terraform or -with=tofu");
     if (is_hosted())
       return give_up(ours_, fmt::format("; {} was not asked, since it may start a remote run", peer_.name));
     if (plan(peer_, out_.peer)) return give_up(ours_, fmt::format(", but {}'s plan succeeded", peer_.name));

@@ -7,6 +7,10 @@
 
 namespace pravo::compare {
 
+bool doubts_dialect(const std::string& messages) {
+  return RE2::PartialMatch(messages, R"(\[(tofu-file-differs|(dialect|module-move|registry)-in-doubt)\])");
+}
+
 std::vector<SwitchSetting> switch_settings(const std::string& directory, const Environment& environment, Dialect peer,
                                            const std::string& peer_version, const std::string& messages) {
   std::vector<SwitchSetting> out;
@@ -20,8 +24,8 @@ std::vector<SwitchSetting> switch_settings(const std::string& directory, const E
 
   // OpenTofu's lock file is not enough, since many repositories do not commit it.
   const DialectChoice choice = driver::choose_dialect(directory, environment, sources, names, ignored);
-  const bool matters = peer == Dialect::OpenTofu || choice.is_opentofu() ||
-                       RE2::PartialMatch(messages, R"(\[(tofu-file-\w+|(dialect|module-move|registry)-in-doubt)\])");
+  const bool matters = peer == Dialect::OpenTofu || choice.is_opentofu() || doubts_dialect(messages) ||
+                       messages.find("[tofu-file-ignored]") != std::string::npos;
   add("dialect", driver::kDialectVariable, matters && !choice.is_explicit, dialect_keyword(peer));
 
   const std::optional<Version> release = parse_version(peer_version);

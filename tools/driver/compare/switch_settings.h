@@ -16,8 +16,11 @@ struct SwitchSetting {
   std::string value;
 };
 
+// Whether a plan of pravoc has refused to choose between the dialects.
+bool doubts_dialect(const std::string& messages);
+
 // Those that `pravoc.hcl` lacks. `messages` are of a plan of pravoc, and empty before the first. A setting of the user
-// is never replaced.
+// is never replaced, and a `peer` of NotChosen sets no dialect.
 std::vector<SwitchSetting> switch_settings(const std::string& directory, const Environment& environment, Dialect peer,
                                            const std::string& peer_version, const std::string& messages);
 
