@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Measure what the tarball's launcher adds to `pravoc check` of the demo, with the host's glibc and with the bundled one.
+"""Measure what the tarball's launcher adds to `pravoc check` of the demo, with the host's glibc and the bundled one.
 
 The programs run turn by turn, and medians are compared. For the bundled glibc, a copy of the launcher looks for the
 host's loader under a name that does not exist.
