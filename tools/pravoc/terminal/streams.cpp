@@ -13,11 +13,12 @@ std::atomic<bool> lost_output{false};
 }  // namespace
 
 void write_stream(std::FILE* stream, std::string_view text) {
-  const int descriptor = ::fileno(stream);  // negative for a stream in memory
+  // Other streams are not shared, and their owners ask stdio for errors.
+  const bool is_standard = stream == stdout || stream == stderr;
   ::flockfile(stream);
-  if (descriptor < 0) std::fwrite(text.data(), 1, text.size(), stream);
+  if (!is_standard) std::fwrite(text.data(), 1, text.size(), stream);
   std::fflush(stream);
-  if (descriptor >= 0 && !runtime::write_all(descriptor, text) && stream == stdout) lost_output = true;
+  if (is_standard && !runtime::write_all(::fileno(stream), text) && stream == stdout) lost_output = true;
   ::funlockfile(stream);
 }
 
