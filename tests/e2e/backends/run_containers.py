@@ -57,7 +57,8 @@ class ReadOnly(WorkingDirectory):
     def test_a_journal_in_the_checkout_is_not_ignored(self):
         self.call("apply -auto-approve", -9, KILL="1")
         self.assertIn("1 to add", self.read_only("plan"))
-        self.assertNotIn("3 added", self.read_only("apply -auto-approve", None))
+        self.assertIn(".terraform/journals", self.read_only("apply -auto-approve", 1))
+        self.assertIn("1 added", self.ok("apply -auto-approve"))
 
     def test_other_commands(self):
         self.read_only("apply -auto-approve")
