@@ -223,11 +223,7 @@ void report_action_cycles(const Plan& plan, Order& order, std::span<const NameHa
 
 void record_warnings(const Diagnostics& diags, Plan& plan) {
   for (const Diagnostic& d : diags.all())
-    if (d.kind == diag::SecretDiverges.kind || d.kind == diag::ReplacedInUse.kind ||
-        d.kind == diag::DestroyPostponed.kind || d.kind == diag::RefreshIgnored.kind ||
-        d.kind == diag::TriggerDeferred.kind || d.kind == diag::CreatedBeforeDeferred.kind ||
-        d.kind == diag::UpdatedBeforeDeferred.kind || d.kind == diag::SurprisingResult.kind)
-      plan.warnings.push_back({std::string(diagnostic_id(d.kind)), d.message});
+    if (d.kind.has(diag::kReviewed)) plan.warnings.push_back({std::string(diagnostic_id(d.kind)), d.message});
 }
 
 // What all walks of a plan start from.

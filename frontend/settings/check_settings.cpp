@@ -13,7 +13,6 @@
 #include "ir/diagnostics/commands.h"
 #include "ir/diagnostics/load.h"
 #include "ir/diagnostics/suppressible.h"
-#include "ir/diagnostics/uncertain.h"
 #include "ir/functions/glob.h"
 
 namespace pravo::settings {

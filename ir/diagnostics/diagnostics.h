@@ -20,7 +20,7 @@ enum class Severity : uint8_t { Error, Warning, Note };
 namespace diag {
 
 // The optional properties of a row, joined with `|`.
-enum Flag : uint16_t {
+enum Flag : uint32_t {
   kLint = 1U << 0U,              // a run is the same whether or not it is fixed, so only `check` and `validate` show it
   kPlanOnly = 1U << 1U,          // a warning in `check` and `validate`, and an error in commands that plan
   kFailsPlan = 1U << 2U,         // a warning that predicts an error of the plan, and so cannot be suppressed
@@ -40,6 +40,10 @@ enum Flag : uint16_t {
   // Without either, a fix is only offered in the editor.
   kSafeFix = 1U << 13U,  // `check -fix` applies it
   kFixById = 1U << 14U,  // it changes behaviour, so `check -fix` applies it only if its id is given
+
+  kIfEvaluated = 1U << 15U,   // an error only in code that a run evaluates (docs/decisions/certain-errors.md)
+  kReviewed = 1U << 16U,      // a warning that a saved plan keeps for its reviewers
+  kQuotesValues = 1U << 17U,  // the others quote only names
 };
 
 constexpr Flag operator|(Flag a, Flag b) { return static_cast<Flag>(unsigned{a} | unsigned{b}); }
@@ -86,6 +90,8 @@ inline Severity diagnostic_severity(DiagnosticKind kind) { return kind.row().sev
 inline bool is_lint(DiagnosticKind kind) { return kind.has(diag::kLint); }
 inline bool is_refused_by_plan(DiagnosticKind kind) { return kind.has(diag::kPlanOnly); }
 
+// Whether errors of this kind depend on what a run evaluates. `check` reports those that it cannot confirm as warnings.
+inline bool may_be_uncertain(DiagnosticKind kind) { return kind.has(diag::kSensitiveLeak | diag::kIfEvaluated); }
 // The row with this id, or none.
 const DiagnosticRow* find_diagnostic(std::string_view id);
 
@@ -130,6 +136,7 @@ struct Diagnostic {
   DiagnosticKind kind;
   Severity severity;
   DiagnosticCause cause = DiagnosticCause::Unspecified;
+  bool depends_on_values = false;  // a warning that is an error if the values of the root fail at its place
   SourceRange range;
   std::string message;  // one observed fact, lower case, no final period
   std::string help;     // what to do; may be empty

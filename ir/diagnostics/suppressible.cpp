@@ -4,8 +4,6 @@
 
 #include <fmt/format.h>
 
-#include "ir/diagnostics/uncertain.h"
-
 namespace pravo {
 
 bool is_suppressible(const DiagnosticRow& row) {

@@ -257,8 +257,10 @@ class PartialEvaluation::Pass final : private ValidationSink {
     const std::string_view meant = misspelt_optional_attribute(program_, value, variable->type.type);
     if (meant.empty()) return;
     const std::string address = module.path->child(program_.text(call.name), key_of(module, call.expand, row)).text();
-    outcome_.mistakes.add(make_diagnostic(module.body().use_range(argument, 0), address, diag::MisspeltAttribute,
-                                          program_.text(variable->name), meant));
+    outcome_.mistakes
+        .add(make_diagnostic(module.body().use_range(argument, 0), address, diag::MisspeltAttribute,
+                             program_.text(variable->name), meant, "an attribute of this value"))
+        .subject(std::string(meant));
   }
 
   InstanceKey key_of(ModuleInstance& module, InstId expand, uint32_t row) {

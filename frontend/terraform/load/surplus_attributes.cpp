@@ -163,11 +163,11 @@ class SurplusSearch {
                       has_other_use(*name) || !reported_.emplace(key.tree, key.node.index).second))
       return;
     auto report = in_place ? diags_.emit(key.range(), diag::SurplusAttribute, *name, variable)
-                           : diags_.emit(key.range(), diag::MisspeltAttribute, variable, meant);
+                           : diags_.emit(key.range(), diag::MisspeltAttribute, variable, meant, "this attribute");
     // The values of an environment are read after the syntax is released.
     const bool has_syntax = variable_->type_expr && variable_->type_expr.tree->root;
     report.note(has_syntax ? variable_->type_expr.range() : variable_->header, "the type is declared here");
-    if (!meant.empty()) report.help(fmt::format("did you mean `{}`?", meant));
+    if (!meant.empty()) report.help(fmt::format("did you mean `{}`?", meant)).subject(std::string(meant));
   }
 
   std::string_view closest_attribute(std::string_view name, const Type& type) {

@@ -6,7 +6,6 @@
 #include <utility>
 
 #include "ir/diagnostics/passes.h"
-#include "ir/diagnostics/uncertain.h"
 #include "passes/leaks/uncertain_errors.h"
 #include "runtime/partial/partial_evaluation.h"
 #include "runtime/validate.h"
@@ -51,6 +50,7 @@ void make_warnings(Diagnostics& diags, std::span<const Diagnostic> errors) {
   for (Diagnostic d : diags.all()) {
     if (d.severity == Severity::Error && uncertain.contains(d)) {
       d.severity = Severity::Warning;
+      d.depends_on_values = d.kind != diag::SensitiveInDynamicBlock.kind;
       d.notes.push_back({{}, why_uncertain(d.kind)});
     }
     relaxed.add(std::move(d));
@@ -101,17 +101,12 @@ void relax_in_test_modules(Compilation& c, std::vector<Diagnostic>& settled) {
 
 }  // namespace
 
-bool depends_on_values(const Diagnostic& d) {
-  return d.kind != diag::SensitiveInDynamicBlock.kind &&
-         std::ranges::count(d.notes, why_uncertain(d.kind), &DiagnosticNote::message) > 0;
-}
-
 std::vector<size_t> leaks_with_inputs(const Compilation& c, const std::string& directory,
                                       std::map<NameId, Value> inputs) {
   std::vector<size_t> indexes;
   std::vector<Diagnostic> leaks;
   for (size_t i = 0; i < c.diags.all().size(); ++i)
-    if (const Diagnostic& d = c.diags.all()[i]; d.kind.has(diag::kSensitiveLeak) && depends_on_values(d)) {
+    if (const Diagnostic& d = c.diags.all()[i]; d.kind.has(diag::kSensitiveLeak) && d.depends_on_values) {
       indexes.push_back(i);
       leaks.push_back(d);
     }

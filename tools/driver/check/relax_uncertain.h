@@ -10,8 +10,6 @@ void relax_dormant_errors(Compilation& c);
 // After the passes.
 void relax_uncertain_errors(Compilation& c, const std::string& directory);
 
-// Whether it was relaxed, and is an error again if the values of the root fail there.
-bool depends_on_values(const Diagnostic& d);
 // The indexes of the relaxed leaks that are certain with these root variables and the defaults of the others.
 std::vector<size_t> leaks_with_inputs(const Compilation& c, const std::string& directory,
                                       std::map<NameId, Value> inputs);

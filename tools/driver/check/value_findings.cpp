@@ -14,7 +14,6 @@
 #include "ir/diagnostics/runtime.h"
 #include "passes/analysis/slice.h"
 #include "passes/order/dependencies.h"
-#include "tools/driver/check/relax_uncertain.h"
 #include "tools/driver/compile/error_ranges.h"
 
 namespace pravo::driver {
@@ -49,8 +48,9 @@ void ValueFindings::Entry::withhold() {
 ValueFindings::ValueFindings(Compilation& compilation) : c_(compilation) {
   for (size_t i = 0; i < c_.diags.all().size(); ++i) {
     const Diagnostic& d = c_.diags.all()[i];
-    if (depends_on_values(d)) relaxed_.push_back(i);
-    if (d.kind == diag::MisspeltAttribute.kind || d.kind == diag::SurplusAttribute.kind) misspellings_.insert(d.help);
+    if (d.depends_on_values) relaxed_.push_back(i);
+    if (d.kind == diag::MisspeltAttribute.kind || d.kind == diag::SurplusAttribute.kind)
+      misspellings_.insert(d.subject);
     if (d.kind == diag::InstancesUnknown.kind) explained_.emplace(d.range.file.index, d.range);
     if (diagnostic_severity(d.kind) != Severity::Error && !d.kind.has(diag::kFailsPlan | diag::kPlanOnly)) continue;
     explained_.emplace(d.range.file.index, d.range);
@@ -64,19 +64,15 @@ void ValueFindings::add(DiagnosticKind kind, const Diagnostic& failure, const st
   // The passes report every such output, unless the module is no root.
   if (is_explained(at) || failure.kind == diag::SensitiveOutputValue.kind) return;
   // A provider may have several complaints about a block, and no place for them.
-  const std::string distinction = kind == diag::ProviderRejects.kind     ? failure.subject
-                                  : kind == diag::MisspeltAttribute.kind ? failure.help
-                                  : is_quirk(kind)                       ? failure.message
-                                                                         : "";
+  const std::string distinction = is_quirk(kind)                     ? failure.message
+                                  : kind == diag::PlanWouldFail.kind ? ""
+                                                                     : failure.subject;
   entries_.try_emplace({at.file.index, at.begin, distinction}, Entry{kind, failure, {}}).first->second.add(values);
 }
 
-void ValueFindings::add_misspelling(Diagnostic mistake, const std::string& values) {
+void ValueFindings::add_misspelling(const Diagnostic& mistake, const std::string& values) {
   // Where the front end has found it, its finding points at the key.
-  if (misspellings_.contains(mistake.help)) return;
-  constexpr std::string_view kAtKey = "this attribute";
-  mistake.message.replace(mistake.message.find(kAtKey), kAtKey.size(), "an attribute of this value");
-  add(mistake.kind, mistake, values);
+  if (!misspellings_.contains(mistake.subject)) add(mistake.kind, mistake, values);
 }
 
 void ValueFindings::confirm(const Diagnostic& failure, const std::string& values) {

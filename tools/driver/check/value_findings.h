@@ -19,7 +19,7 @@ class ValueFindings {
 
   // `values` is empty for a failure with any values.
   void add(DiagnosticKind kind, const Diagnostic& failure, const std::string& values);
-  void add_misspelling(Diagnostic mistake, const std::string& values);
+  void add_misspelling(const Diagnostic& mistake, const std::string& values);
   // A relaxed error is certain for the values that fail at its place.
   void confirm(const Diagnostic& failure, const std::string& values);
   // `relaxed` is the index of a diagnostic.
@@ -51,7 +51,7 @@ class ValueFindings {
   Compilation& c_;
   std::multimap<uint32_t, SourceRange> explained_;  // by file
   std::map<std::tuple<uint32_t, uint32_t, std::string>, Entry> entries_;
-  std::set<std::string> misspellings_;  // by their help, which names what was meant
+  std::set<std::string> misspellings_;  // the attributes that were meant
   std::vector<size_t> relaxed_;         // indexes of diagnostics
   std::map<size_t, Entry> confirmed_;   // by the same
 };

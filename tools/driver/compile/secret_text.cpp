@@ -10,9 +10,6 @@
 #include "frontend/terraform/query/find_secrets.h"
 #include "frontend/terraform/query/hard_coded_secrets.h"
 #include "frontend/terraform/query/likely_secrets.h"
-#include "ir/diagnostics/evaluation.h"
-#include "ir/diagnostics/lower.h"
-#include "ir/diagnostics/passes.h"
 #include "tools/driver/compile/compile.h"
 
 namespace pravo::driver {
@@ -26,12 +23,6 @@ void hide_text(std::string_view text, std::string& message) {
   if (text.size() < kShortestQuoted) return;
   for (size_t at = message.find(text); at != std::string::npos; at = message.find(text, at + 3))
     message.replace(at, text.size(), "...");
-}
-
-// The others quote names, and are not worth parsing every file again.
-bool quotes_values(DiagnosticKind kind) {
-  return kind == diag::CertainFailure.kind || kind == diag::LatentFault.kind || kind == diag::MissingFile.kind ||
-         kind == diag::PlanWouldFail.kind || kind == diag::ProviderRejects.kind || kind == diag::SameUniqueName.kind;
 }
 
 }  // namespace
@@ -156,7 +147,7 @@ Diagnostic SecretText::shown(Diagnostic d) {
   };
   if (std::ranges::any_of(secrets(file), holds_range)) hide_text(sources_.text(d.range), d.message);
   hide(file, d.message);
-  if (quotes_values(d.kind)) {
+  if (d.kind.has(diag::kQuotesValues)) {
     hide_quoted_values(d.message);
     hide_quoted_values(d.help);
     for (DiagnosticNote& note : d.notes) hide_quoted_values(note.message);

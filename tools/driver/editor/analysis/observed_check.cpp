@@ -17,7 +17,7 @@ namespace {
 void note_errors(const Compilation& compilation, ObservedCheck& out) {
   const auto is_whole_root = [](const Diagnostic& diagnostic) {
     return (diagnostic.kind.has(diag::kWholeRoot) && !waits_for_full_check(diagnostic.kind)) ||
-           depends_on_values(diagnostic);
+           diagnostic.depends_on_values;
   };
   for (const Diagnostic& error : compilation.early_errors) out.early_errors.push_back(error.range);
   // An early error counts even if it was dropped as the consequence of another.
