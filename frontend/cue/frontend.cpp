@@ -80,10 +80,14 @@ class Specification : public Configuration {
                    return other.secret && other.name == variable.name;
                  })) {
         refuse("is also declared as a `#SecretEnv`");
+      } else if (variable.is_optional && text.value_or("").empty()) {
+        // A CI server gives an empty variable for a secret that it does not have.
+        const Value none = Value::null(Type::string()).with_marks(variable.marks);
+        inputs[names_.intern(variable.address)] = {none, none, VariableOrigin::Environment, {}};
       } else if (!text || !is_valid_utf8(*text)) {
         refuse(text ? "is not valid UTF-8" : "is not set");
       } else {
-        const Value value = Value::string(*text).with_marks(variable.secret ? MarkSet::Ephemeral : MarkSet::None);
+        const Value value = Value::string(*text).with_marks(variable.marks);
         inputs[names_.intern(variable.address)] = {value, value, VariableOrigin::Environment, {}};
       }
     }

@@ -16,7 +16,7 @@ enum class ValueSyntax : uint8_t { Terraform, Cue };
 // Parts of messages.
 struct LanguageVocabulary {
   std::string_view local_value;      // a format for its name
-  std::string_view marked_input;     // a format for a variable's name and its mark
+  std::string_view ephemeral_input;  // a format for a variable's name
   std::string_view ephemeral_block;  // a format for its type
   std::string_view import_source;    // a format for `id` or `identity`
   std::string_view move_advice;

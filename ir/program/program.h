@@ -249,6 +249,7 @@ struct VariableInfo {
   SourceRange range;                      // the block's header
   std::optional<SourceRange> deprecated;  // the argument
   std::string deprecation_message;
+  std::string environment_name{};  // that a specification reads it from
 };
 
 struct OutputInfo {

@@ -10,6 +10,7 @@
 #include <llvm/ADT/StringRef.h>
 
 #include "ir/base/secret_names.h"
+#include "ir/program/language_traits.h"
 #include "ir/program/walk.h"
 #include "passes/analysis/resource_schemas.h"
 #include "passes/lint/secret_origins.h"
@@ -22,6 +23,8 @@ namespace {
 // The name that a value was last given or selected by; empty if it has none.
 std::string_view own_name(const Program& program, const ModuleBody& body, InstId id) {
   const Inst& inst = body.inst(id);
+  if (inst.kind == OpKind::Variable && traits_of(program).takes_tags)
+    if (const std::string& name = variable_of(body, id)->environment_name; names_credential(name)) return name;
   if (inst.kind == OpKind::Variable || inst.kind == OpKind::Local || inst.kind == OpKind::ModuleOut)
     return program.text(NameId(inst.payload));
   return selected_name(program, body, id);

@@ -50,7 +50,9 @@ void MarkWalk::variable(InstId id, const Demand& demand) {
   if (!declared) return;
   std::string name = node_name(program_, current_.module, id);
   SourceRange range = row == kNoRow ? body.range(id) : body.variables[row].range;
-  source(name, range, fmt::format(fmt::runtime(traits_of(program_).words.marked_input), name, adjective(mark_)));
+  source(name, range,
+         mark_ == MarkSet::Ephemeral ? fmt::format(fmt::runtime(traits_of(program_).words.ephemeral_input), name)
+                                     : fmt::format("`{}` is declared sensitive", name));
 }
 
 void MarkWalk::module_out(InstId id, const Demand& demand) {

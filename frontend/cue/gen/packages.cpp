@@ -31,6 +31,8 @@ constexpr std::string_view kPravoDefinitions = R"cue(package pravo
 	name!: string
 	// The value if the variable is not set.
 	default?: string
+	// Hides the value in plans and messages. It is still recorded.
+	sensitive?: bool
 	value: string @pravo(computed)
 }
 
@@ -38,6 +40,8 @@ constexpr std::string_view kPravoDefinitions = R"cue(package pravo
 #SecretEnv: {
 	$kind: "secret_env"
 	name!: string
+	// The value is null if the variable is unset or empty.
+	optional?: bool
 	value: string @pravo(computed)
 }
 

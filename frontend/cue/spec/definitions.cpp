@@ -118,8 +118,10 @@ void Definitions::fill_pravo(SpecDefinition& package) {
   });
   const auto fill_variable = [this, text](SpecDefinition& object) {
     add(object, "name", text, Presence::Required);
-    if (object.kind == ObjectKind::Env) add(object, "default", text, Presence::Optional);
-    add_computed(object, "value", Type::string(), false);
+    const bool is_secret = object.kind == ObjectKind::SecretEnv;
+    if (!is_secret) add(object, "default", text, Presence::Optional);
+    add(object, is_secret ? "optional" : "sensitive", cx_.type_node(kBool), Presence::Optional);
+    add_computed(object, "value", Type::string(), is_secret);
   };
   SpecDefinition& remote = make_object(ObjectKind::RemoteOutputs, [this, text](SpecDefinition& object) {
     const auto fill_state = [this, text](SpecDefinition& state) {

@@ -93,7 +93,12 @@ class SpecLowering {
   void declare_variable(Object& object, NameId name) {
     const bool secret = object.kind() == ObjectKind::SecretEnv;
     object.inst = reserve(object, OpKind::Variable, builder_.type(Type::string()), name.index);
-    if (secret) body_.inst(object.inst).marks = MarkSet::Ephemeral;
+    const auto is_set = [&](std::string_view flag) {
+      const std::optional<Data> setting = constant_setting(evaluator_, *object.vertex, flag, diags_);
+      return setting && setting->as_bool();
+    };
+    const MarkSet marks = secret ? MarkSet::Ephemeral : is_set("sensitive") ? MarkSet::Sensitive : MarkSet::None;
+    body_.inst(object.inst).marks = marks;
     VariableInfo& info = body_.variables.emplace_back();
     info.name = name;
     info.inst = object.inst;
@@ -102,10 +107,11 @@ class SpecLowering {
     const std::optional<Data> variable = constant_setting(evaluator_, *object.vertex, "name", diags_);
     const std::optional<Data> fallback = constant_setting(evaluator_, *object.vertex, "default", diags_);
     if (!variable) return;
+    info.environment_name = variable->text();
     if (variable->text().empty() || variable->text().find_first_of(std::string_view("=\0", 2)) != std::string::npos)
       diags_.emit(object.range, diag::SpecInvalidObject, object.address, "does not name an environment variable");
     variables_.push_back({object.address, variable->text(), fallback ? std::optional(fallback->text()) : std::nullopt,
-                          secret, object.range});
+                          secret, object.range, marks, secret && is_set("optional")});
   }
 
   void declare_resource(Object& object, NameId name) {

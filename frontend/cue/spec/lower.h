@@ -15,6 +15,8 @@ struct EnvironmentVariable {
   std::optional<std::string> fallback;
   bool secret = false;
   SourceRange range;
+  MarkSet marks = MarkSet::None;
+  bool is_optional = false;  // null if it is unset or empty
 };
 
 std::unique_ptr<ModuleBody> make_root_body();

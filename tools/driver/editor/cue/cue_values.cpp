@@ -13,6 +13,7 @@
 #include "frontend/cue/eval/pending.h"
 #include "frontend/cue/eval/schedule.h"
 #include "frontend/cue/gen/schema_writer.h"
+#include "frontend/cue/spec/arguments.h"
 #include "frontend/cue/spec/objects.h"
 #include "tools/driver/editor/markdown_text.h"
 
@@ -97,6 +98,11 @@ class CueMarkFinder {
     const bool is_result = vertex.is_result || object == &vertex;
     if (kind == cue::ObjectKind::Ephemeral) add(MarkSet::Ephemeral, *object, "is an ephemeral resource");
     if (kind == cue::ObjectKind::SecretEnv && is_result) add(MarkSet::Ephemeral, *object, "is a `#SecretEnv`");
+    if (cue::Vertex* flag =
+            kind == cue::ObjectKind::Env && is_result ? cue::setting_of(cx_, *object, "sensitive") : nullptr)
+      if (const cue::Operand set = cue::data_of(cx_, *flag);
+          set.fault == nullptr && set.data.is(cue::kBool) && set.data.as_bool())
+        add(MarkSet::Sensitive, *object, "is declared sensitive");
     if (kind == cue::ObjectKind::Call && is_result) visit_field(*object, "args");
     const CueSchema schema = cue_schema(model_, vertex);
     if (schema.sensitive)
