@@ -6,6 +6,7 @@
 #include <unistd.h>
 
 #include "ir/diagnostics/runtime.h"
+#include "runtime/backend/local/git_ignore.h"
 #include "runtime/backend/local/local_lock.h"
 #include "runtime/state/cue/specification_state.h"
 #include "runtime/support/paths.h"
@@ -81,6 +82,8 @@ class DirectoryStore final : public StateStore {
       return false;
     }
     if (!writer.finish_commit()) return report(writer.error(), diags);
+    if (FileError error; current->empty() && !ignore_new_state(directory_, error))
+      diags.emit({}, diag::StateNotIgnored, error.what);
     if (FileError error; previous != nullptr && backup_ != "-" && !write_file_atomic(backup_, *previous, {}, error))
       return report(error, diags);
     return writer.write(whole_text([&](TextSink sink) { contents(sink); }), stored_) || report(writer.error(), diags);
