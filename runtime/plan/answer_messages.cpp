@@ -30,7 +30,7 @@ bool refuse_deferral(provider::Messages& messages, const std::optional<provider:
 bool refuse_withheld(provider::Messages& messages, std::string_view argument) {
   if (argument.empty()) return false;
   provider::Message& message = messages.emplace_back();
-  message.own_summary = true;
+  message.own_summary = message.own_detail = true;
   message.summary = fmt::format("the update would overwrite `{}`, whose value is withheld from the state", argument);
   message.detail =
       "set the argument and do not ignore its changes, or remove the ephemeral value from the remote object";
@@ -41,7 +41,7 @@ void report_echoes(const std::vector<std::string>& attributes, bool withheld, pr
   for (const std::string& name : attributes) {
     provider::Message& message = messages.emplace_back();
     message.severity = Severity::Warning;
-    message.own_summary = true;
+    message.own_summary = message.own_detail = true;
     message.summary = fmt::format("the provider returned an ephemeral value in `{}`", name);
     message.detail = withheld && name != "id"
                          ? "it is withheld: the state gets a placeholder, which no argument may use"

@@ -82,6 +82,21 @@ bool plan_destroy(provider::Provider& provider, std::string_view type, const Val
   return true;
 }
 
+// Without each `x` whose write-only twin is sent, because `x_wo_version` changes, as it does after an import.
+Value without_rewritten(const Value& planned, const Value& prior, const Value& config) {
+  if (!has_withheld(planned)) return planned;
+  std::vector<Value> parts(planned.elements().begin(), planned.elements().end());
+  for (size_t i = 0; i < parts.size(); ++i) {
+    const std::string twin = std::string(planned.key(i).view()) + "_wo";
+    const Value* secret = config.find(twin);
+    const Value* version = planned.find(twin + "_version");
+    if (secret != nullptr && !secret->is_null() && version != nullptr && !version->is_null() &&
+        !version->equals_raw(*prior.find(twin + "_version")))
+      parts[i] = Value::null(parts[i].type());
+  }
+  return Value::object(planned.keys(), std::move(parts));
+}
+
 struct Planned {
   bool good = false;
   bool is_deferred = false;
@@ -131,7 +146,9 @@ Planned plan_change(provider::Provider& provider, std::string_view type, const S
     options.guard.withhold_from(response.planned, Value());
   } else {
     out.action = response.planned.equals_raw(prior) ? Action::NoOp : Action::Update;
-    if (out.action == Action::Update && refuse_withheld(messages, withheld_argument(schema, out.unguarded))) return out;
+    if (out.action == Action::Update &&
+        refuse_withheld(messages, withheld_argument(schema, without_rewritten(out.unguarded, prior, config))))
+      return out;
   }
   out.planned = std::move(response.planned);
   out.planned_private = std::move(response.planned_private);

@@ -33,6 +33,7 @@ struct Message {
   bool own_summary = false;  // the summary is about the provider, in words of ours: nothing in it is secret
   bool timed_out = false;    // the call was cancelled after the `timeout` of its request
   DiagnosticCause cause = DiagnosticCause::Unspecified;
+  bool own_detail = false;  // like `own_summary`
 };
 using Messages = std::vector<Message>;
 

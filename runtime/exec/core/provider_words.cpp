@@ -56,7 +56,7 @@ bool report_messages(const Asked& asked, const provider::Messages& messages,
     std::string summary = message.summary;
     std::string detail = message.detail;
     if (!message.own_summary) hide(summary);
-    hide(detail);
+    if (!message.own_detail) hide(detail);
     const SourceRange range = place_of(message);
     std::string text = summary;
     std::string place = path_to_string(message.attribute);
