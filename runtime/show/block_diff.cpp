@@ -2,6 +2,8 @@
 #include <algorithm>
 #include <utility>
 
+#include <fmt/format.h>
+
 #include "ir/program/address.h"
 #include "ir/value/quoted.h"
 #include "runtime/show/diff.h"
@@ -72,6 +74,19 @@ std::vector<BlockChange> blocks_of(const SchemaNestedBlock& nested, const Value*
   return out;
 }
 
+// Their number is no secret: Terraform lists each of them.
+std::string hidden_block_counts(const Value* before, const Value* after) {
+  if (before == nullptr || after == nullptr || !before->is_compound() || !after->is_compound()) return {};
+  size_t removed = 0;
+  size_t added = 0;
+  for (const ElementChange& change : set_elements(before->elements(), after->elements())) {
+    removed += !change.same && change.before != nullptr ? 1 : 0;
+    added += !change.same && change.after != nullptr ? 1 : 0;
+  }
+  if (removed + added == 0) return {};
+  return fmt::format("# (blocks: {} removed, {} added, {} unchanged)", removed, added, after->length() - added);
+}
+
 }  // namespace
 
 void Diff::block(const SchemaBlock* schema, const Value* before, const Value* after, unsigned level, Mark whole,
@@ -117,6 +132,8 @@ size_t Diff::nested_blocks(const SchemaNestedBlock& nested, const Value* before,
     Style plain = style;
     plain.hide_unchanged = each;
     members({{nested.name, before, after}}, level, whole, plain);
+    if (each && nested.nesting != NestingMode::Single && nested.nesting != NestingMode::Group)
+      if (const std::string counts = hidden_block_counts(before, after); !counts.empty()) out_.remark(level, counts);
     return 0;
   }
   const bool all_replace = options_.forces_replacement && options_.forces_replacement(path_);

@@ -26,8 +26,13 @@ Value hide_elements(const Value& v, const Value& other) {
   std::sort(clear.begin(), clear.end());
   const bool all = secrets.size() * v.length() > kMaxPairs;
   std::vector<Value> out;
+  // With marks at the same indexes, only an element that equals a secret can be one.
+  const auto is_marked = [](const Value& element) { return any(element.deep_marks()); };
+  const bool in_place = !all && std::ranges::equal(v.elements(), other.elements(), {}, is_marked, is_marked);
   for (const Value& element : v.elements()) {
-    if (std::binary_search(clear.begin(), clear.end(), numbers.of(element))) {
+    const auto equals = [&](const Value* secret) { return secret->without_deep_marks().equals_raw(element); };
+    if ((in_place && element.is_scalar() && std::ranges::none_of(secrets, equals)) ||
+        std::binary_search(clear.begin(), clear.end(), numbers.of(element))) {
       out.push_back(element);
       continue;
     }
