@@ -110,15 +110,18 @@ void TextUi::redraw(bool now) {
   std::string done = total_ >= done_ && total_ > 0 ? fmt::format("{} of {}", done_, total_) : fmt::format("{}", done_);
   // Before anything can be asked for, providers have to start, which takes some of them seconds.
   const size_t count = running.size() + actions_running_;
-  const std::string doing = count == 0 && done_ == 0 ? "providers are starting" : fmt::format("{} running", count);
-  lines.push_back(fmt::format("{}: {} done, {}, {}", phase_, done, doing, elapsed_text(time - begun_)));
+  const std::string doing = count + done_ + failed_ == 0 ? "providers are starting" : fmt::format("{} running", count);
+  lines.push_back(fmt::format("{}: {} done, {}{}, {}", phase_, done,
+                              failed_ == 0 ? "" : fmt::format("{} failed, ", failed_), doing,
+                              elapsed_text(time - begun_)));
   live_.draw(lines);
 }
 
 void TextUi::begin(std::string_view what, size_t total) {
   if (!session_.display.concise) phase_ = what;
+  is_applying_ = false;
   total_ = total;
-  done_ = 0;
+  done_ = failed_ = 0;
   begun_ = std::chrono::steady_clock::now();
   // What is over at once needs no lines that come and go.
   drawn_ = begun_;
@@ -153,6 +156,7 @@ void TextUi::approved(const runtime::Plan& plan) {
       operations +=
           runtime::is_replace(change.action) && runtime::is_destroy(change.action) && !change.keeps_deposed ? 2 : 1;
   begin("Applying", operations);
+  is_applying_ = true;
 }
 
 void TextUi::started(const Event& event) {
@@ -189,7 +193,7 @@ void TextUi::completed(const Event& event) {
 void TextUi::errored(const Event& event) {
   std::string label = object_label(event.address, event.deposed);
   running_.remove(event);
-  if (!is_on_the_way(event.operation)) ++done_;
+  if (!is_on_the_way(event.operation)) ++failed_;
   say(fmt::format("{}: {} after {}\n", session_.out().paint(Style::Bold, label),
                   session_.out().paint(Style::Error, "Failed"), elapsed_text(event.elapsed)));
 }
@@ -240,7 +244,7 @@ void TextUi::action_completed(const runtime::ActionInvocation& invocation) {
 
 void TextUi::action_errored(const runtime::ActionInvocation& invocation, std::string_view /*error*/) {
   --actions_running_;
-  ++done_;
+  ++failed_;
   say(session_.out().paint(Style::Error, "Action failed: " + invocation_label(invocation)) + "\n");
 }
 
@@ -348,6 +352,9 @@ void TextUi::applied(const runtime::ApplyResult& result, bool destroy) {
   // On a line of its own: programs read the one above.
   if (result.forgotten > 0 && !counts_forgotten)
     out.write(fmt::format("{} removed from the state but not destroyed.\n", result.forgotten));
+  if (const size_t skipped = total_ - std::min(total_, done_ + failed_);
+      is_applying_ && (!result.ok || result.interrupted) && failed_ + skipped > 0)
+    out.write(fmt::format("Operations: {} failed, {} not started.\n", failed_, skipped));
   if (!result.ok || destroy) return;
   std::string outputs = runtime::render_outputs(result.state, session_.display.show_sensitive);
   if (!outputs.empty()) out.write("\nOutputs:\n\n" + outputs);

@@ -62,6 +62,8 @@ class TextUi : public RunUi {
   size_t actions_running_ = 0;
   size_t total_ = 0;  // operations that are known to come
   size_t done_ = 0;
+  size_t failed_ = 0;
+  bool is_applying_ = false;
   size_t preflight_requests_ = 0;  // above 0, they are all that runs
   std::chrono::steady_clock::time_point begun_;
   std::chrono::steady_clock::time_point drawn_;
