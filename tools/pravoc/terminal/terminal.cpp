@@ -78,6 +78,12 @@ void Terminal::write(std::string_view text) const {
     if (out.starts_with("error: ")) out[0] = 'E';
     if (out.starts_with("warning: ")) out[0] = 'W';
   }
+  // GitHub Actions runs a line such as `::add-mask::x`, also if it is indented, and a message may have any line.
+  for (size_t line = 0; stream_ == stderr && line < out.size(); line = std::min(out.find('\n', line), out.size()) + 1) {
+    line = std::min(out.find_first_not_of(" \t", line), out.size());
+    const std::string_view rest = std::string_view(out).substr(line, out.find('\n', line) - line);
+    if (rest.starts_with("::") && rest.find("::", 2) != std::string_view::npos) out.insert(line, "| ");
+  }
   write_verbatim(out);
 }
 
