@@ -41,6 +41,8 @@ std::string_view explanation(const SecretPlace& place) {
     case PlaceKind::Removed:
       return ": the result is explicitly declassified";
     case PlaceKind::Recorded:
+      if (place.name.starts_with("output "))
+        return ", stored in state, from which `terraform_remote_state` reads it without its mark";
       return is_argument_of_action(place.name) ? ", stored in saved plans" : ", stored in state";
     case PlaceKind::Unseen:
       return ", which is not installed";
