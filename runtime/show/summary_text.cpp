@@ -54,9 +54,9 @@ std::string summary_footer(const Plan& plan, bool changes_objects, const RenderO
   std::string out;
   const LikelyMoves likely = likely_moves(plan);
   for (const LikelyMove& move : likely.moves)
-    out +=
-        visible_line(fmt::format("This looks like a rename, which a move would keep: {} -> {}", move.from, move.to)) +
-        '\n';
+    out += visible_line(fmt::format("This looks like a rename; declare a move to keep the object: {} -> {}", move.from,
+                                    move.to)) +
+           '\n';
   for (const std::string& address : likely.left_out)
     out += fmt::format("This would be destroyed even with those moves: {}\n", visible_line(address));
   if (!out.empty()) out += '\n';

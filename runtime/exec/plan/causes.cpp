@@ -75,7 +75,7 @@ class Causes {
     const std::vector<std::string> names = attributes(change);
     std::vector<std::string> causes;
     for (const std::string& name : names) {
-      if (std::string cause = summary(link(change, name)); std::ranges::count(causes, cause) == 0)
+      if (std::string cause = summary(link(change, name)); !cause.empty() && std::ranges::count(causes, cause) == 0)
         causes.push_back(std::move(cause));
       if (causes.size() > kMostCauses)
         return fmt::format("`{}` change; `pravoc why` traces each", fmt::join(names, "`, `"));
@@ -101,6 +101,9 @@ class Causes {
 
   std::string summary(const CauseLink& own) {
     const CauseLink& origin = origin_of(own);
+    if (origin.is_unknown && &origin == &own) return {};
+    if (origin.is_unknown)
+      return fmt::format("`{}` {}", own.upstream->address.to_string(), outcome_words(own.upstream->action));
     const TraceStep& first = origin.steps.front();
     const std::string place =
         origin.is_certain && first.range.valid() && with_.context.locate ? with_.context.locate(first.range) : "";

@@ -315,6 +315,7 @@ class CauseSearch {
     CauseLink out = observed_.size() == 1 ? upstream_of(observed_.front()) : CauseLink();
     out.ends_summary = true;
     out.is_certain = false;
+    out.is_unknown = observed_.empty() && inputs_.empty();
     out.other_candidates.clear();
     out.steps.insert(out.steps.begin(), {changed_.range, fmt::format("{} {}; candidates: {}", changed_.name,
                                                                      observation(), candidate_list(candidates()))});
@@ -349,7 +350,7 @@ class CauseSearch {
     // A targeted, failed or refresh-only apply may have recorded it.
     if (has_unchanged_dependency_) out.emplace_back("an earlier change of a dependency");
     out.emplace_back("an edit");
-    if (changed_.kind == ChangedValue::Kind::Argument) out.emplace_back("the provider (normalization, drift)");
+    if (changed_.kind == ChangedValue::Kind::Argument) out.emplace_back("a value that the provider read");
     return out;
   }
 

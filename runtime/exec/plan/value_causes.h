@@ -20,6 +20,7 @@ struct CauseLink {
   bool is_certain = true;            // false: the first step lists candidates, and its location is none of them
   bool crosses_roots = false;        // a planned output of another root is among its sources
   std::string other_candidates{};    // inputs that may have changed too, although the cause is sufficient
+  bool is_unknown = false;           // no candidate has a name
 };
 
 struct ValueDifference {

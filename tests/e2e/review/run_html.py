@@ -88,7 +88,7 @@ class Page(unittest.TestCase):
                          ["because terraform_data.obsolete is not in configuration",
                           "because triggers_replace cannot be updated in place; "
                           "cause: `triggers_replace` differs from the state; candidates: `var.table`, "
-                          "an edit or the provider (normalization, drift)"])
+                          "an edit or a value that the provider read"])
         self.assertEqual(self.browser.texts("#filters button"),
                          ["1 destroy", "1 replace", "1 forget", "3 update", "4 create", "1 import",
                           "1 move", "2 output", "1 drift"])

@@ -118,7 +118,7 @@ void add_review_warnings(Review& review, const runtime::Plan& plan) {
   if (plan.unread > 0) warn(std::string(runtime::kUnreadDrift), runtime::count_graph(plan).summary());
   const runtime::LikelyMoves likely = runtime::likely_moves(plan);
   for (const runtime::LikelyMove& move : likely.moves)
-    warn("This looks like a rename, which a move would keep:", fmt::format("{} -> {}", move.from, move.to));
+    warn("This looks like a rename; declare a move to keep the object:", fmt::format("{} -> {}", move.from, move.to));
   if (!likely.left_out.empty()) warn("These would be destroyed even with those moves:", choices({}, likely.left_out));
   for (const runtime::PlanWarning& warning : plan.warnings)
     if (warning.id != of_tags) warn("Planning gave a warning:", fmt::format("{} [{}]", warning.message, warning.id));

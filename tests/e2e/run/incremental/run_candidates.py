@@ -6,7 +6,7 @@ import unittest
 
 from project_case import ProjectCase, block
 
-REST = "an edit or the provider (normalization, drift)"
+REST = "an edit or a value that the provider read"
 
 
 def replaced_by(expression, name="t"):
@@ -37,7 +37,8 @@ class Candidates(ProjectCase):
     def test_another_spelling_in_the_state(self):
         self.applied(replaced_by('"nightly_job"'))
         self.write("terraform.tfstate", self.read("terraform.tfstate").replace("nightly_job", "nightly-job"))
-        self.assertEqual(self.causes()["t"], f"`triggers_replace` differs from the state; candidates: {REST}")
+        self.assertNotIn("cause:", self.says("plan"))
+        self.says("why terraform_data.t", f"`triggers_replace` differs from the state; candidates: {REST}")
 
     def test_each_part_that_differs(self):
         self.applied(variables("abc", '"x"') + replaced_by("{ a = var.a, b = var.b, c = [var.c] }"))

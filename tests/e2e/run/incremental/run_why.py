@@ -15,7 +15,7 @@ $depot: depot.#Provider
 
 
 def differs(attribute, *candidates):
-    listed = ", ".join([*candidates, "an edit or the provider (normalization, drift)"])
+    listed = ", ".join([*candidates, "an edit or a value that the provider read"])
     return f"`{attribute}` differs from the state; candidates: {listed}"
 
 
