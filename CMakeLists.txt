@@ -38,7 +38,7 @@ pravo_layer(frontend
   PRIVATE pravo::json pravo::re2 pravo::utf8proc pravo::yaml pravo::antlr)
 pravo_layer(passes
   PUBLIC pravo_ir
-  PRIVATE pravo::json)
+  PRIVATE pravo::json pravo::re2)
 pravo_layer(runtime
   PUBLIC pravo_ir pravo_passes
   PRIVATE pravo::json pravo::re2 pravo::crypto pravo::zlib pravo::archive pravo::curl pravo::ssh pravo::expat pravo::rnp

@@ -162,6 +162,18 @@ std::unique_ptr<EvalError> wrong_count(const FunctionInfo& info, size_t given) {
   return fail(EvalErrorKind::Call, std::move(text), given > wanted ? static_cast<int>(wanted) : -1);
 }
 
+// The error that a template has whatever its secret variables are, such as a missing variable. It can be shown in full.
+std::unique_ptr<EvalError> error_without_secrets(const Value& path, const Value& variables, EvalHost& host) {
+  if (any(path.deep_marks() | variables.marks()) ||
+      (variables.kind() != ValueKind::Object && variables.kind() != ValueKind::Map))
+    return nullptr;
+  std::vector<Value> values;
+  for (const Value& value : variables.elements()) values.push_back(any(value.deep_marks()) ? Value::unknown() : value);
+  const std::array arguments{path, Value::object(variables.keys(), std::move(values))};
+  Result<Value> result = call_function(FunctionId::Templatefile, arguments, host);
+  return result ? nullptr : result.take_error();
+}
+
 // Whether the result is an argument's element, or one of the arguments: nothing is made.
 bool picks_a_part(MarkTransfer marks) {
   return marks == MarkTransfer::Element || marks == MarkTransfer::Lookup || marks == MarkTransfer::Clean ||
@@ -332,8 +344,12 @@ Result<Value> call_function(FunctionId id, std::span<const Value> given, EvalHos
     value = Value::unknown(std::move(type));
     if (!forgets_marks_of_unknowns(info)) value = std::move(value).with_marks(own_marks);
   } else {
-    PRAVO_TRY(result, kRun[static_cast<size_t>(id)](call, type));
-    value = std::move(result);
+    Result<Value> result = kRun[static_cast<size_t>(id)](call, type);
+    if (!result && secret && id == FunctionId::Templatefile)
+      if (auto error = error_without_secrets(given[0], given[1], host); error && error->kind == result.error().kind)
+        return error;
+    if (!result) return result;
+    value = *std::move(result);
     if (auto error = over_limits(value)) return error;
     if (!picks_a_part(info.marks) && !host.spend(arguments.empty() ? 1 : steps_to_make(value, arguments[0])))
       return too_many_steps();

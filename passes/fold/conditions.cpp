@@ -16,7 +16,7 @@
 #include "ir/functions/failure_cause.h"
 #include "ir/value/convert.h"
 #include "passes/fold/constants.h"
-#include "passes/fold/named_secrets.h"
+#include "passes/fold/redacted_errors.h"
 
 namespace pravo::passes {
 
@@ -51,23 +51,26 @@ std::string message_text(const Outcome& message) {
 
 class ConditionCheck {
  public:
-  ConditionCheck(const Program& program, const ModuleIndex& modules, Diagnostics& diags,
+  ConditionCheck(const Program& program, const ModuleIndex& modules, const Diagnostics& earlier, Diagnostics& diags,
                  std::span<const GivenValue> given = {})
       : program_(program), diags_(diags), worth_(program.bodies.size()) {
     for (const GivenValue& value : given) {
       values_.emplace(value.variable, value.value);
       places_.emplace(value.variable, value.place);
     }
-    for (const Diagnostic& d : diags.all())
+    for (const Diagnostic& d : earlier.all())
       if (d.severity == Severity::Error && d.range.valid()) reported_.insert({d.range.file.index, d.range.begin});
     for (ModuleId module : modules.bottom_up) worth_[module.index] = has_conditions(module) || has_arguments(module);
   }
 
-  void run(std::optional<uint64_t> steps = {}) {
+  void run(SecretMarker* marker, std::optional<uint64_t> steps = {}) {
     if (steps) budget_.steps = *steps;
     for (uint32_t m = 0; m < program_.bodies.size(); ++m)
-      if (program_.bodies[m]->root && worth_[m])
-        visit(std::make_shared<ModuleConstants>(program_, ModuleId(m), budget_, &values_));
+      if (program_.bodies[m]->root && worth_[m]) {
+        auto root = std::make_shared<ModuleConstants>(program_, ModuleId(m), budget_, &values_);
+        root->mark_secrets(marker);
+        visit(std::move(root));
+      }
   }
 
  private:
@@ -148,9 +151,8 @@ class ConditionCheck {
     if (!is_false(outcome)) return;
     const Outcome message = instance.evaluate(body.operand(condition, 1));
     SourceRange rule = body.use_range(condition, 0);
-    auto built =
-        diags_.emit(place.valid() ? place : rule, diag::ValidationFailed,
-                    address_of(program_, NameKind::Variable, variable.name), shown_message(body, condition, message));
+    auto built = diags_.emit(place.valid() ? place : rule, diag::ValidationFailed,
+                             address_of(program_, NameKind::Variable, variable.name), message_text(message));
     if (place.valid()) built.note(rule, "the validation rule is declared here");
   }
 
@@ -167,8 +169,7 @@ class ConditionCheck {
     const Outcome message = instance.evaluate(body.operand(condition, 1));
     if (reported_.contains({place.file.index, place.begin})) return;
     if (!reported_validations_.insert({place.file.index, place.begin, body.range(condition).begin}).second) return;
-    auto built = diags_.emit(place, diag::ArgumentRefused, name, call_text(program_, call),
-                             shown_message(body, condition, message));
+    auto built = diags_.emit(place, diag::ArgumentRefused, name, call_text(program_, call), message_text(message));
     if (!argument.valid()) built.note(variable.range, "the variable uses its default, which fails validation");
     built.note(body.range(condition), "the validation rule is declared here");
   }
@@ -182,15 +183,8 @@ class ConditionCheck {
     const Outcome message = instance.evaluate(body.operand(condition, 1));
     SourceRange place = body.use_range(condition, 0);
     if (!reported_.insert({place.file.index, place.begin}).second) return;
-    auto built =
-        diags_.emit(place, diag::OutputRefused, program_.text(output.name), shown_message(body, condition, message));
+    auto built = diags_.emit(place, diag::OutputRefused, program_.text(output.name), message_text(message));
     if (caller.valid()) built.note(caller, "in this call");
-  }
-
-  std::string shown_message(const ModuleBody& body, InstId condition, const Outcome& message) const {
-    if (!any(message.value.deep_marks()) && reads_named_secret(program_, body, body.operand(condition, 1)))
-      return "the error message is not shown, because it depends on a value that is named like a secret";
-    return message_text(message);
   }
 
   // A condition that cannot be evaluated with the values of this instance.
@@ -198,8 +192,7 @@ class ConditionCheck {
     const EvalError& error = *outcome.error;
     SourceRange range = body.range(outcome.at);
     if (!reported_.insert({range.file.index, range.begin}).second) return;
-    auto built =
-        diags_.emit(range, diag::CertainFailure, without_named_secrets(program_, body, outcome.at, error.text()));
+    auto built = diags_.emit(range, diag::CertainFailure, error.text());
     built.cause(failure_cause(program_, body.inst(outcome.at), error));
     if (note.valid()) built.note(note, std::string(note_text));
   }
@@ -218,11 +211,16 @@ class ConditionCheck {
 
 void report_failed_conditions(const Program& program, const ModuleIndex& modules, Diagnostics& diags,
                               std::optional<uint64_t> steps) {
-  ConditionCheck(program, modules, diags).run(steps);
+  report_redacted(program, diags, [&](Diagnostics& found, SecretMarker* marker) {
+    ConditionCheck(program, modules, diags, found).run(marker, steps);
+  });
 }
 
 void report_refused_values(const Program& program, std::span<const GivenValue> given, Diagnostics& diags) {
-  if (!given.empty()) ConditionCheck(program, index_modules(program), diags, given).run();
+  if (given.empty()) return;
+  report_redacted(program, diags, [&](Diagnostics& found, SecretMarker* marker) {
+    ConditionCheck(program, index_modules(program), diags, found, given).run(marker);
+  });
 }
 
 }  // namespace pravo::passes

@@ -12,6 +12,7 @@
 #include "ir/value/convert.h"
 #include "ir/value/limits.h"
 #include "passes/analysis/module_index.h"
+#include "passes/analysis/secret_marker.h"
 
 namespace pravo::passes {
 
@@ -125,6 +126,12 @@ const ModuleConstants::Outcome& ModuleConstants::evaluate_again(InstId id) {
   --budget_.steps;
   ++depth_;
   Outcome outcome = compute(id);
+  if (marker_ != nullptr && !outcome.failed() && outcome.value.is_known()) {
+    std::vector<const Value*> operands;
+    if (const OpKind kind = body_.inst(id).kind; kind == OpKind::Index || kind == OpKind::Call)
+      for (const uint32_t operand : body_.operand_indexes(id)) operands.push_back(&evaluate(InstId(operand)).value);
+    outcome.value = (*marker_)(body_, id, operands, outcome.value);
+  }
   --depth_;
   entry = std::move(outcome);
   return entry;

@@ -15,6 +15,8 @@
 
 namespace pravo::passes {
 
+class SecretMarker;
+
 // How many instructions may still be evaluated, over all instances: beyond, everything is unknown.
 struct ConstantBudget {
   uint64_t steps = 4'000'000;
@@ -41,7 +43,8 @@ class ModuleConstants {
         body_(parent->program_.body(call.target)),
         budget_(parent->budget_),
         parent_(std::move(parent)),
-        call_(&call) {}
+        call_(&call),
+        marker_(parent_->marker_) {}
 
   const ModuleBody& body() const { return body_; }
   const ModuleConstants* parent() const { return parent_.get(); }
@@ -52,6 +55,8 @@ class ModuleConstants {
 
   // From now on `path.module`, `path.root` and the files that `files` reads are constants. It may be null.
   void read_files(EvalHost* files) { files_ = files; }
+  // Also in the modules that this one calls. It may be null.
+  void mark_secrets(SecretMarker* marker) { marker_ = marker; }
   void assume(InstId id, Value value) { outcomes_.insert_or_assign(id, Outcome{std::move(value), nullptr, id}); }
   void forget(InstId id) { outcomes_.erase(id); }
 
@@ -90,6 +95,7 @@ class ModuleConstants {
   ConstantBudget& budget_;
   std::shared_ptr<ModuleConstants> parent_;  // null: the root
   const ModuleCallInfo* call_ = nullptr;
+  SecretMarker* marker_ = nullptr;
   const std::map<NameId, Value>* given_ = nullptr;
   std::unordered_map<InstId, Outcome> outcomes_;  // those of a region are of its last round
   std::vector<Loop> loops_;

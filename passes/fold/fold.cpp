@@ -15,7 +15,7 @@
 #include "ir/value/convert.h"
 #include "ir/value/quoted.h"
 #include "passes/fold/constants.h"
-#include "passes/fold/named_secrets.h"
+#include "passes/fold/redacted_errors.h"
 
 namespace pravo::passes {
 
@@ -38,7 +38,9 @@ class Folder {
     values_.read_files(files);
   }
 
-  void run() {
+  void run(SecretMarker* marker) {
+    loops_.mark_secrets(marker);
+    values_.mark_secrets(marker);
     for (InstId id : top_insts(body_))
       if (!body_.inst(id).domain.valid()) start(id);
   }
@@ -296,7 +298,9 @@ class Folder {
     if (why.empty() || reported_.contains({range.file.index, range.begin})) return;
     const bool module = body_.inst(target).kind == OpKind::ModuleOut || body_.inst(target).kind == OpKind::Object;
     std::string shown;
-    if (count)
+    if (any(key.value.marks()))
+      shown = "...";
+    else if (count)
       shown = wanted->as_number().to_string();
     else
       append_quoted(shown, wanted->as_string());
@@ -402,8 +406,7 @@ class Folder {
     if (names_missing_file(id, error))
       diags_.emit(range, diag::MissingFile, error.text());
     else
-      diags_.emit(range, diag::CertainFailure, without_named_secrets(program_, body_, id, error.text()))
-          .cause(failure_cause(program_, body_.inst(id), error));
+      diags_.emit(range, diag::CertainFailure, error.text()).cause(failure_cause(program_, body_.inst(id), error));
   }
 
   // Nothing else that a function looks for by its first argument is missing once that argument is known.
@@ -454,7 +457,10 @@ void report_certain_failures(const Program& program, const ModuleIndex& modules,
     if (d.severity == Severity::Error && d.range.valid()) known.insert({d.range.file.index, d.range.begin});
   std::vector<bool> certain = certain_bodies(program, modules);
   for (uint32_t m = 0; m < program.bodies.size(); ++m)
-    if (certain[m]) Folder(program, ModuleId(m), known, diags, files, loop_steps, runs_next).run();
+    if (certain[m])
+      report_redacted(program, diags, [&](Diagnostics& found, SecretMarker* marker) {
+        Folder(program, ModuleId(m), known, found, files, loop_steps, runs_next).run(marker);
+      });
 }
 
 }  // namespace pravo::passes

@@ -165,7 +165,8 @@ void Interpreter::Machine::step_output() {
         add_fault(make_diagnostic(body.use_range(stack_.back().inst, 0), module.path->text(), diag::EphemeralNotAllowed,
                                   "an output that is not declared `ephemeral`")));
   }
-  finish_ready(as_declared(v, inst.marks));
+  const ValueMarker& mark = in_.options_.mark_value;
+  finish_ready(as_declared(mark ? mark(body, stack_.back().inst, {}, v) : v, inst.marks));
 }
 
 }  // namespace pravo::runtime

@@ -123,7 +123,7 @@ struct KeySetOrder {
   std::vector<uint32_t> operands;
 };
 
-// Returns the value of an instruction with further marks. A variable has no operands.
+// Returns the value of an instruction with further marks. A variable and an output have no operands.
 using ValueMarker = std::function<Value(const ModuleBody&, InstId, ValueRefs operands, const Value&)>;
 
 struct InterpreterOptions {
@@ -139,7 +139,8 @@ struct InterpreterOptions {
   bool partial = false;
   MarkOracle* oracle = nullptr;
   QuirkReporter* quirks = nullptr;  // null: they go to the call that renders this template, if there is one
-  // For an evaluation that only words messages. A sensitive collection then expands like any other. May be empty.
+  // For an evaluation that only decides what is shown. A sensitive collection then expands like any other. May be
+  // empty.
   ValueMarker mark_value;
   // Above 0, loops end, and nothing that was computed since is of use; may be null.
   const std::atomic<int>* stop = nullptr;

@@ -93,6 +93,8 @@ void Interpreter::Machine::assign(Frame& frame, InstId id, Slot result) {
     target.value = loop.over->value(loop.index);
     types_.redact(target.value, loop.over->source);
   }
+  if (in_.options_.mark_value && loop.over != nullptr) [[unlikely]]
+    target.value = target.value.with_marks(loop.over->marks);
   target.state = Slot::State::Ready;
   check_marks(*frame.module, id, target.value);
 }

@@ -5,13 +5,13 @@
 
 #include "ir/diagnostics/evaluation.h"
 #include "ir/diagnostics/lower.h"
+#include "passes/analysis/secret_marker.h"
 #include "passes/unknowns/unknown_values.h"
 #include "runtime/partial/partial_evaluation.h"
 #include "runtime/plugins.h"
 #include "runtime/preflight/constant_duplicates.h"
 #include "runtime/validate.h"
 #include "tools/driver/check/relax_uncertain.h"
-#include "tools/driver/check/undeclared_secrets.h"
 #include "tools/driver/check/value_findings.h"
 #include "tools/driver/check/value_sets.h"
 #include "tools/driver/compile/source_files.h"
@@ -140,7 +140,7 @@ void check_with_values(CheckedRoot& root, Compilation& compilation, const RootOp
     if (!findings.empty())
       findings.reword(ValueCheck(root, compilation,
                                  findings.has(diag::ProviderRejects.kind) ? root.providers.get() : nullptr,
-                                 undeclared_secret_marker(*compilation.program))
+                                 passes::SecretMarker(*compilation.program))
                           .run(sets, rules)
                           .findings);
     findings.report();

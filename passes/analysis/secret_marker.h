@@ -1,0 +1,50 @@
+// Marks likely secrets at their sources, in an evaluation that only decides what is shown. The marks then follow every
+// transformation. They are `sensitive` marks, which can change what fails, so no result may come from such an
+// evaluation.
+#pragma once
+
+#include <functional>
+#include <map>
+#include <set>
+#include <string>
+#include <tuple>
+
+#include "ir/program/program.h"
+#include "passes/analysis/secret_classifier.h"
+
+namespace pravo::passes {
+
+class SecretMarker {
+ public:
+  explicit SecretMarker(const Program& program) : program_(&program) {}
+
+  // The value of an instruction with further marks. A variable and an output have no operands.
+  Value operator()(const ModuleBody& body, InstId id, ValueRefs operands, const Value& value);
+  // A value from outside of the configuration. Keys stay unmarked, so that instances can be named.
+  Value mark_input(const Value& value, Suspicion suspicion) { return mark(value, suspicion, true); }
+
+  // Told of each string or number that is taken for a secret: as a whole, or for its secret_parts().
+  std::function<void(const Value&, bool is_whole)> on_secret = [](const Value&, bool) {};
+  // The strings that `nonsensitive` has returned, with which users correct a guess.
+  std::set<std::string, std::less<>> released;
+
+ private:
+  struct FileText {
+    Str text;  // held, so that no other string gets its address
+    Suspicion of_path = Suspicion::None;
+    bool is_declared = false;  // it had a mark already
+  };
+
+  Value mark(const Value& value, Suspicion suspicion, bool is_input);
+  Value mark_scalar(const Value& value, Suspicion suspicion, bool is_input) const;
+  Value mark_selected(std::string_view name, const Value& value);
+  Value mark_file(std::string_view path, const Value& value);
+  Value mark_decoded(const Value& text, const Value& value);
+
+  const Program* program_;
+  std::map<const char*, FileText> files_;
+  // Many instances get one shared value. The original is held, so that no other gets its bits.
+  std::map<std::tuple<std::pair<uint64_t, uint64_t>, Suspicion, bool>, std::pair<Value, Value>> marked_;
+};
+
+}  // namespace pravo::passes
