@@ -221,11 +221,6 @@ void report_action_cycles(const Plan& plan, Order& order, std::span<const NameHa
   }
 }
 
-void record_warnings(const Diagnostics& diags, Plan& plan) {
-  for (const Diagnostic& d : diags.all())
-    if (d.kind.has(diag::kReviewed)) plan.warnings.push_back({std::string(diagnostic_id(d.kind)), d.message});
-}
-
 // What all walks of a plan start from.
 Plan empty_plan(const RunContext& context, const provider::Registry& providers, const PlanOptions& options,
                 const ProviderAddresses& needed) {
@@ -333,7 +328,6 @@ PlanResult make_plan(const RunContext& context, provider::Registry& providers, c
     refuse_uses_of_ignored_refreshes(plan, context.order->graph, found);
     report_diverging_secrets(plan, *context.order, providers, found);
   }
-  record_warnings(found, plan);
   builtin::withhold_credentials(plan);
   if (options.is<ImportPlan>()) {
     // Nothing else is told, and nothing else changes.

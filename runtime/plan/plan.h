@@ -2,6 +2,7 @@
 #pragma once
 
 #include <map>
+#include <memory>
 #include <optional>
 #include <set>
 #include <string>
@@ -13,6 +14,7 @@
 #include "runtime/plan/change.h"
 #include "runtime/plan/deferrals.h"
 #include "runtime/plan/preflight_results.h"
+#include "runtime/plan/review_record.h"
 #include "runtime/provider/provider.h"
 #include "runtime/state/state.h"
 
@@ -47,11 +49,7 @@ struct PlannedFile {
   bool sensitive = false;          // the path is
 };
 
-// A warning about the changes that whoever approves a saved plan has to see too.
-struct PlanWarning {
-  std::string id;  // of its diagnostic
-  std::string message;
-};
+struct SecretFlow;
 
 // Why something changes, for `pravoc why`.
 struct Explanation {
@@ -105,7 +103,8 @@ struct Plan {
   // be secret, so a saved plan has none.
   std::map<std::pair<std::string, InstId>, Value> promised_outputs;
   std::vector<PlannedFile> files;
-  std::vector<PlanWarning> warnings;
+  ReviewRecord review;
+  std::shared_ptr<SecretFlow> secret_flow;  // where PlanOptions ask for it; not saved
   // Of a specification with drift: the attributes that the changes refer to. No path has more than one step.
   std::optional<std::vector<RelevantAttribute>> relevant;
   std::vector<GeneratedConfig> generated;  // where PlanOptions ask for it

@@ -29,6 +29,8 @@ class PlanBuilder {
   void add_invocation(ActionInvocation invocation) { plan_.invocations.push_back(std::move(invocation)); }
   void add_generated(GeneratedConfig config) { plan_.generated.push_back(std::move(config)); }
 
+  void set_secret_flow(std::shared_ptr<SecretFlow> flow) { plan_.secret_flow = std::move(flow); }
+
   // --- what the apply may rely on
   void add_expansion(const std::string& address, PlannedExpansion keys) { plan_.expansions[address] = std::move(keys); }
   void add_same_endpoint(const std::string& provider) { plan_.same_endpoints.push_back(provider); }

@@ -234,9 +234,12 @@ void stream_records(const Plan& plan, StateSchemas& schemas, TextSink sink) {
       record.text("reading", plan.reading == ReadScope::Minimal ? "minimal" : "incremental");
       record.count("unread", plan.unread);
     }
+    // For earlier releases.
     std::vector<std::string> warnings;
-    for (const PlanWarning& warning : plan.warnings) warnings.push_back(warning.id + ' ' + warning.message);
+    for (const PlanFinding& one : plan.review.findings)
+      if (one.severity == Severity::Warning) warnings.push_back(one.id + ' ' + one.message);
     record.texts("warnings", warnings);
+    if (plan.review.redactions.is_present) append_review_record(record.raw("review"), plan.review);
     if (plan.relevant) record.texts_or_none("relevant", relevant_texts(*plan.relevant));
     // A field and no record of its own, so that the format stays readable for programs that do not know it.
     if (!plan.files.empty()) append_files(record.raw("files"), plan.files);

@@ -170,8 +170,10 @@ class PlanParser {
         read_elements(reader_, [&] {
           const std::string text = read_text(reader_);  // ID MESSAGE
           const size_t space = text.find(' ');
-          plan_.warnings.push_back({text.substr(0, space), text.substr(space + 1)});
+          plan_.review.findings.push_back({text.substr(0, space), text.substr(space + 1)});
         });
+      } else if (key == "review") {
+        plan_.review = read_review_record(reader_, shapes_);
       } else if (key == "files") {
         read_elements(reader_, [&] { read_planned_file(); });
       } else if (key == "preflight") {

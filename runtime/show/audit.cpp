@@ -3,17 +3,11 @@
 #include <algorithm>
 #include <set>
 #include <tuple>
-#include <unordered_map>
 
 #include <fmt/format.h>
 
-#include "ir/base/secret_literals.h"
-#include "ir/base/trim.h"
 #include "ir/value/json_codec.h"
 #include "runtime/plan/rules.h"
-#include "runtime/redact/public_words.h"
-#include "runtime/redact/readings.h"
-#include "runtime/redact/secret_filter.h"
 #include "runtime/state/registry_schemas.h"
 
 namespace pravo::runtime {
@@ -33,39 +27,6 @@ std::string_view reason_text(RecordedSecret::Reason reason) {
 }
 
 namespace {
-
-// Shorter texts stand in many places that have nothing to do with each other, unless they are a word of their own
-// there, with letters and digits.
-constexpr size_t kShortestCopy = 8;
-constexpr size_t kShortestWord = 5;
-constexpr size_t kShortestPlainLine = 16;
-constexpr std::string_view kLayout = " \t\r\n";
-
-bool is_letter(char c) { return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z'); }
-bool is_digit(char c) { return c >= '0' && c <= '9'; }
-
-bool is_telling_word(std::string_view text) {
-  return text.size() >= kShortestWord && std::any_of(text.begin(), text.end(), is_letter) &&
-         std::any_of(text.begin(), text.end(), is_digit);
-}
-
-// Unrelated scripts and keys have lines in common, such as `set -e` and `-----BEGIN CERTIFICATE-----`.
-bool is_telling_line(std::string_view line) {
-  return looks_secret("", line) ||
-         (line.size() >= kShortestPlainLine && line.find_first_of(kLayout) == std::string_view::npos);
-}
-
-std::string without_layout(std::string_view text) {
-  std::string out(text);
-  std::erase_if(out, [](char c) { return kLayout.find(c) != std::string_view::npos; });
-  return out;
-}
-
-// Whether [at, at + length) is a word, or several, of a text.
-bool stands_alone(std::string_view text, size_t at, size_t length) {
-  auto is_part = [&](size_t i) { return i < text.size() && (is_letter(text[i]) || is_digit(text[i])); };
-  return (at == 0 || !is_part(at - 1)) && !is_part(at + length);
-}
 
 // Whether there is something in it that somebody could want to keep secret.
 bool holds_something(const Value& value) {
@@ -143,20 +104,7 @@ class Auditor {
     return std::move(found_);
   }
 
-  // Secrets that the plan no longer records can still have copies.
-  void former(const Value& value) {
-    for_each_secret(value,
-                    [&](std::span<const PathStep>, const Value& secret) { add_texts(secret, "a former value"); });
-  }
-
-  // After finish().
-  bool holds_secret(std::string_view text) const {
-    bool found = false;
-    if (!texts_.empty() && text.size() >= kShortestWord)
-      for_each_reading(text, words_.empty() ? kShortestCopy : kShortestWord,
-                       [&](const Reading& reading) { found = found || secret_in(reading.text) != nullptr; });
-    return found;
-  }
+  SecretCopies copies;
 
  private:
   struct Recorded {
@@ -168,7 +116,7 @@ class Auditor {
   // One plan can hold the same object twice: as it is, and as it will be.
   void add(const RecordedSecret& secret, const Value& value) {
     std::string where = secret.address + secret.place;
-    add_texts(value, where);
+    copies.add(value, where);
     if (marked_.insert(where).second) found_.push_back(secret);
   }
 
@@ -179,35 +127,6 @@ class Auditor {
     found.place = path_to_string(path);
     found.reason = RecordedSecret::Reason::Store;
     add(found, *output);
-  }
-
-  // What may have copies: texts, long numbers, and what stands in JSON.
-  void add_texts(const Value& value, const std::string& where) {
-    value.walk([&](std::span<const PathStep>, const Value& part) {
-      std::string text;
-      if (part.kind() == ValueKind::String) text = part.as_string();
-      if (part.kind() == ValueKind::Number) text = part.as_number().to_string();
-      if ((text.size() < kShortestCopy && !is_telling_word(text)) || is_common_word(text)) return true;
-      if (text.starts_with('{') || text.starts_with('['))
-        if (Result<Value> json = decode_json(text); json.ok()) add_texts(*json, where);
-      if (text.find_first_of(kLayout) != std::string::npos) add_parts(text, where);
-      texts_.try_emplace(std::move(text), where);
-      return true;
-    });
-  }
-
-  // What is left of a text after `trimspace`, `indent`, `yamlencode` or `split`.
-  void add_parts(std::string_view text, const std::string& where) {
-    std::string dense = without_layout(text);
-    if ((dense.size() >= kShortestCopy || is_telling_word(dense)) && !is_common_word(dense)) {
-      ignore_layout_ = true;
-      texts_.try_emplace(std::move(dense), where);
-    }
-    for (size_t begin = 0, end = 0; begin < text.size(); begin = end + 1) {
-      end = std::min(text.find_first_of("\r\n", begin), text.size());
-      const std::string_view line = trim(text.substr(begin, end - begin));
-      if (is_telling_line(line)) texts_.try_emplace(std::string(line), where);
-    }
   }
 
   // `password_wo` for `.password`, where the block has it.
@@ -232,26 +151,14 @@ class Auditor {
     return schema != nullptr && schema->ephemeral_resources.find(type) != nullptr ? type : "";
   }
 
-  // Secrets that also stand where nothing marks them: in a connection string, in user data, encoded or not. A text is
-  // looked for by its first bytes, so that the time does not grow with the number of secrets.
+  // Secrets that also stand where nothing marks them: in a connection string, in user data, encoded or not.
   void find_copies() {
-    if (texts_.empty()) return;
-    size_t shortest = kShortestCopy;
-    for (const auto& entry : texts_) {
-      const std::string_view text = entry.first;
-      const bool is_word = text.size() < kShortestCopy;
-      (is_word ? words_ : starts_).emplace(text.substr(0, is_word ? kShortestWord : kShortestCopy), &entry);
-      if (is_word) shortest = kShortestWord;
-    }
+    if (copies.empty()) return;
     for (const Recorded& recorded : all_) {
       for_each_text(recorded.value, [&](std::string_view text, std::span<const PathStep> at) {
-        if (text.size() < shortest) return;
         std::string place = path_to_string(at);
         if (is_marked(recorded.address, place)) return;
-        const std::string* secret = nullptr;
-        for_each_reading(text, shortest, [&](const Reading& reading) {
-          if (secret == nullptr) secret = secret_in(reading.text);
-        });
+        const std::string* secret = copies.find(text);
         if (secret == nullptr) return;
         RecordedSecret copy;
         copy.address = recorded.address;
@@ -262,27 +169,6 @@ class Auditor {
         if (marked_.insert(copy.address + copy.place).second) found_.push_back(std::move(copy));
       });
     }
-  }
-
-  // Where the secret was met that a text holds; null: it holds none.
-  const std::string* secret_in(std::string_view text) const {
-    const std::string* found = exact_secret_in(text);
-    if (found != nullptr || !ignore_layout_ || text.find_first_of(kLayout) == std::string_view::npos) return found;
-    return exact_secret_in(without_layout(text));
-  }
-
-  const std::string* exact_secret_in(std::string_view text) const {
-    for (size_t i = 0; i + kShortestWord <= text.size(); ++i) {
-      auto [first, last] = starts_.equal_range(text.substr(i, kShortestCopy));
-      for (; first != last; ++first)
-        if (text.substr(i).starts_with(first->second->first)) return &first->second->second;
-      auto [word, end] = words_.equal_range(text.substr(i, kShortestWord));
-      for (; word != end; ++word) {
-        const std::string& secret = word->second->first;
-        if (text.substr(i).starts_with(secret) && stands_alone(text, i, secret.size())) return &word->second->second;
-      }
-    }
-    return nullptr;
   }
 
   // Whether the place, or one that it is in, was reported.
@@ -297,12 +183,7 @@ class Auditor {
   provider::Registry& providers_;
   RegistrySchemas schemas_;
   std::vector<RecordedSecret> found_;
-  std::set<std::string> marked_;                        // address and place of each
-  std::unordered_map<std::string, std::string> texts_;  // what is secret, and where it was met first
-  using ByStart = std::unordered_multimap<std::string_view, const std::pair<const std::string, std::string>*>;
-  ByStart starts_;  // those of kShortestCopy bytes or more
-  ByStart words_;
-  bool ignore_layout_ = false;  // some secret has white space
+  std::set<std::string> marked_;  // address and place of each
   std::vector<Recorded> all_;
 };
 
@@ -342,51 +223,6 @@ void add_plan(Auditor& auditor, const Plan& plan, provider::Registry& providers)
   add_state(auditor, plan.prior, providers);
 }
 
-class Concealer {
- public:
-  explicit Concealer(const Auditor& auditor) : auditor_(auditor) {}
-
-  void text(std::string& text) {
-    if (!auditor_.holds_secret(text)) return;
-    text = SecretFilter::kShown;
-    ++copies;
-  }
-
-  // The attribute names of a resource come from its schema; other keys may come from values.
-  void value(Value& value, bool is_resource) {
-    std::vector<PathMarks> found;
-    value.walk([&](std::span<const PathStep> path, const Value& part) {
-      if (any(part.marks())) return false;
-      if ((is_resource && path.empty()) || !is_copy(part)) return true;
-      found.push_back({Path(path.begin(), path.end()), MarkSet::Sensitive});
-      return false;
-    });
-    if (!found.empty()) value = value.mark_with_paths(found);
-    copies += found.size();
-  }
-
-  void change(InstanceChange& change) {
-    if (change.is_import() && auditor_.holds_secret(change.import.text())) {
-      change.import = {std::string(SecretFilter::kShown), Value()};
-      ++copies;
-    }
-    value(change.before, true);
-    value(change.after, true);
-  }
-
-  size_t copies = 0;
-
- private:
-  bool is_copy(const Value& part) const {
-    if (part.kind() == ValueKind::String) return auditor_.holds_secret(part.as_string());
-    if (part.kind() == ValueKind::Number) return auditor_.holds_secret(part.as_number().to_string());
-    if (part.kind() != ValueKind::Map && part.kind() != ValueKind::Object) return false;
-    return std::ranges::any_of(part.keys().all(), [&](const Str& key) { return auditor_.holds_secret(key.view()); });
-  }
-
-  const Auditor& auditor_;
-};
-
 }  // namespace
 
 std::vector<RecordedSecret> audit_state(const State& state, provider::Registry& providers) {
@@ -401,31 +237,12 @@ std::vector<RecordedSecret> audit_plan(const Plan& plan, provider::Registry& pro
   return auditor.finish();
 }
 
-ConcealedPlan conceal_secret_copies(Plan& plan, provider::Registry& providers) {
+SecretCopies declared_secrets(const Plan& plan, provider::Registry& providers) {
   Auditor auditor(providers);
   add_plan(auditor, plan, providers);
-  for (const InstanceChange& change : plan.drift) auditor.former(change.before);
-  std::vector<RecordedSecret> secrets = auditor.finish();
-  Concealer conceal(auditor);
-  for (InstanceChange& change : plan.changes)
-    if (change.is_news()) conceal.change(change);
-  for (InstanceChange& change : plan.drift) conceal.change(change);
-  for (ActionInvocation& invocation : plan.invocations) conceal.value(invocation.config, true);
-  for (OutputChange& change : plan.outputs) {
-    if (change.sensitive || change.action == Action::NoOp) continue;
-    conceal.value(change.before, false);
-    conceal.value(change.after, false);
-  }
-  for (PreflightResult& result : plan.preflight.checks) conceal.text(result.message);
-  for (CheckRecord& check : plan.checks)
-    for (CheckObject& object : check.objects)
-      for (std::string& message : object.messages) conceal.text(message);
-  // A path can lead through a key that is a copy.
-  for (RecordedSecret& secret : secrets) {
-    if (auditor.holds_secret(secret.place)) secret.place.clear();
-    if (auditor.holds_secret(secret.copy_of)) secret.copy_of = "another secret";
-  }
-  return {std::move(secrets), conceal.copies};
+  for (const InstanceChange& change : plan.drift)
+    for_each_secret(change.before, [&](std::span<const PathStep>, const Value& secret) { auditor.copies.add(secret); });
+  return std::move(auditor.copies);
 }
 
 }  // namespace pravo::runtime

@@ -7,6 +7,7 @@
 
 #include "runtime/plan/plan.h"
 #include "runtime/provider/provider.h"
+#include "runtime/redact/secret_copies.h"
 #include "runtime/state/state.h"
 
 namespace pravo::runtime {
@@ -33,12 +34,7 @@ std::vector<RecordedSecret> audit_state(const State& state, provider::Registry& 
 // What is planned; variables, and the state that the plan holds, too.
 std::vector<RecordedSecret> audit_plan(const Plan& plan, provider::Registry& providers);
 
-struct ConcealedPlan {
-  std::vector<RecordedSecret> secrets;  // as audit_plan() finds them
-  size_t copies = 0;                    // unmarked values and messages that were hidden
-};
-// Prepares a plan for publication: values that contain one of its secrets become sensitive, and such import keys and
-// messages are replaced. The plan must not be applied or saved afterwards.
-ConcealedPlan conceal_secret_copies(Plan& plan, provider::Registry& providers);
+// The marked values of a plan, also those that only its drift still has.
+SecretCopies declared_secrets(const Plan& plan, provider::Registry& providers);
 
 }  // namespace pravo::runtime

@@ -5,6 +5,7 @@
 #include <fmt/format.h>
 
 #include "ir/base/text_encoding.h"
+#include "ir/schema/builtin_schemas.h"
 #include "ir/value/json_codec.h"
 #include "runtime/backend/kinds/kinds.h"
 #include "runtime/plan/plan_file.h"
@@ -135,7 +136,22 @@ bool is_remote_location(const Value& arguments) {
   return backend != nullptr && backend->kind() == ValueKind::String && backend->as_string() != kLocalBackend;
 }
 
-std::shared_ptr<const OtherState> OtherStates::read(const Value& arguments) {
+std::map<InstanceAddress, Value> recorded_remote_outputs(const runtime::State& state) {
+  std::map<InstanceAddress, Value> out;
+  const Schema& schema = *find_builtin_provider(kBuiltinProvider)->data_sources.find("terraform_remote_state");
+  state.for_each([&](const runtime::StateResource& resource) {
+    if (resource.address.type != "terraform_remote_state") return;
+    for (const runtime::StateInstance& instance : resource.instances)
+      if (instance.current) {
+        const Result<Value> object = runtime::decode_object(*instance.current, schema.block);
+        out[{resource.address, instance.key}] =
+            object.ok() && object->is_compound() ? *object->find("outputs") : Value();
+      }
+  });
+  return out;
+}
+
+std::shared_ptr<const OtherState> OtherStates::look_up(const Value& arguments, bool may_fetch) {
   const Value& workspace = *arguments.find("workspace");
   const Location location{setting_text(arguments, "backend"), *arguments.find("config"),
                           std::string(workspace.is_null() ? kDefaultWorkspace : workspace.as_string())};
@@ -145,6 +161,7 @@ std::shared_ptr<const OtherState> OtherStates::read(const Value& arguments) {
                   settings_key(remote::find_backend_kind(location.backend), location.settings, location.workspace));
   std::promise<std::shared_ptr<const OtherState>> promise;
   std::unique_lock lock(mutex_);
+  if (!may_fetch && !fetches_.contains(key)) return nullptr;
   const auto [entry, is_first] = fetches_.try_emplace(key, promise.get_future());
   const auto result = entry->second;
   lock.unlock();
@@ -209,6 +226,7 @@ std::optional<OtherState> OtherStates::decode(const std::string& name, std::stri
   }
   if (state->lineage.empty() && state->empty()) return std::nullopt;
   OtherState out{std::nullopt, name, std::move(state->outputs), std::nullopt, state->lineage};
+  out.inputs = recorded_remote_outputs(*state);
   if (!of_specification) return out;
   const auto files = runtime::split_bundle(without_byte_order_mark(*text));
   for (const runtime::BundledFile& file : files.value_or(std::vector<runtime::BundledFile>()))

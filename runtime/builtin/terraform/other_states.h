@@ -23,8 +23,12 @@ struct OtherState {
   std::map<std::string, runtime::StateOutput> outputs;
   std::optional<std::string> outputs_file;  // outputs.json, if it is the state of a specification
   std::string lineage{};
-  bool is_missing = false;  // that is the error
+  bool is_missing = false;                    // that is the error
+  std::map<InstanceAddress, Value> inputs{};  // its own recorded_remote_outputs()
 };
+
+// What each `terraform_remote_state` of a state has read.
+std::map<InstanceAddress, Value> recorded_remote_outputs(const runtime::State& state);
 
 // Here and below, `arguments` is the object of a data source, with `backend`, `config` and `workspace`. Unknown values
 // pass. It makes no request and does not look at the environment, so it does not miss required settings.
@@ -48,13 +52,16 @@ class OtherStates {
   const std::string& directory() const { return options_.directory; }
   // For known arguments that have passed validate_state_location(). Callers with the same backend, settings and
   // workspace share one fetch, and its failure.
-  std::shared_ptr<const OtherState> read(const Value& arguments);
+  std::shared_ptr<const OtherState> read(const Value& arguments) { return look_up(arguments, true); }
+  // The result of an earlier read(), or null.
+  std::shared_ptr<const OtherState> find(const Value& arguments) { return look_up(arguments, false); }
   // Later reads fetch again.
   void expire();
 
  private:
   struct Location;
 
+  std::shared_ptr<const OtherState> look_up(const Value& arguments, bool may_fetch);
   OtherState fetch(const Location& location);
   // Nothing if the document is no more than a placeholder.
   std::optional<OtherState> decode(const std::string& name, std::string document);

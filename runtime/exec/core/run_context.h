@@ -103,6 +103,7 @@ struct PlanOptions {
   bool allows_deferral = false;
   bool withholds_reads = false;       // from a provider whose configuration waits for a planned change
   UpstreamRoots* upstream = nullptr;  // in a plan of several roots, which is never applied
+  bool traces_secrets = false;        // for Plan::secret_flow
 
   template <class Kind>
   bool is() const {

@@ -21,10 +21,7 @@ Step<> plan_output(const PlanParts& with, TaskId id) {
   if (!with.walk.is_recordable(result.value, body.use_range(info.inst, 0), local)) return Halt::Failed;
   const bool is_unapplied = PRAVO_AWAIT(reads_unapplied_argument(with, id, info.inst));
   bool declared = with.walk.shown_as_sensitive(module, info);
-  // The plan of this root alone gets no marks from other roots, so they only hide the value.
-  const bool is_hidden = with.upstream.has_marks && any(result.value.deep_marks());
-  Value after =
-      PRAVO_AWAIT(with.walk.output_to_record(info, is_hidden ? result.value.without_deep_marks() : result.value));
+  Value after = PRAVO_AWAIT(with.walk.output_to_record(info, result.value));
   PRAVOC_CHECK(!any(result.value.deep_marks() & MarkSet::Ephemeral));
   const auto found = with.plan.prior.outputs.find(name);
   const StateOutput* recorded = found == with.plan.prior.outputs.end() ? nullptr : &found->second;
@@ -35,9 +32,7 @@ Step<> plan_output(const PlanParts& with, TaskId id) {
   // An output that was unknown at plan is recorded with all digits.
   if (!with.has_paths && (recorded == nullptr || !recorded->value.without_deep_marks().equals_raw(after)))
     after = with_planned_fractions(after);
-  OutputChange change = make_output_change(std::move(name), recorded, std::move(after), declared);
-  change.sensitive |= is_hidden;
-  with.builder.add_output(std::move(change));
+  with.builder.add_output(make_output_change(std::move(name), recorded, std::move(after), declared));
   return {};
 }
 

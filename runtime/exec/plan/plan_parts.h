@@ -13,7 +13,6 @@ namespace pravo::runtime {
 struct UpstreamReads {
   std::map<InstanceAddress, const PlannedRoot*> roots;
   bool has_changes = false;
-  bool has_marks = false;
 };
 
 struct PlanParts {

@@ -6,6 +6,7 @@
 #include "ir/diagnostics/lower.h"
 #include "ir/diagnostics/runtime.h"
 #include "ir/program/language_traits.h"
+#include "runtime/builtin/terraform/other_states.h"
 #include "runtime/exec/plan/causes.h"
 #include "runtime/exec/plan/deferred_destroys.h"
 #include "runtime/exec/plan/lists.h"
@@ -13,6 +14,7 @@
 #include "runtime/exec/plan/outputs.h"
 #include "runtime/exec/plan/read_planner.h"
 #include "runtime/exec/plan/resource_planner.h"
+#include "runtime/exec/plan/secret_trace.h"
 #include "runtime/exec/plan/target_checks.h"
 #include "runtime/exec/providers/destroy_providers.h"
 
@@ -32,7 +34,11 @@ class PlanWalk : public Walk {
   bool make() {
     if (!metas_.valid()) return true;
     if (PathChanges* paths = moves_.paths()) paths->settle_paths(moves_.record());
+    // The walk overwrites these records.
+    std::map<InstanceAddress, Value> remote_outputs;
+    if (options_.traces_secrets) remote_outputs = builtin::recorded_remote_outputs(plan_.prior);
     std::visit([this](const auto& kind) { plan(kind); }, options_.kind);
+    if (options_.traces_secrets && !is_void_) builder_.set_secret_flow(trace_secrets(parts_, remote_outputs));
     return !is_interrupted();
   }
   FoundObstacles take_obstacles() { return std::move(found_obstacles_); }

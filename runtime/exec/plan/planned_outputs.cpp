@@ -59,10 +59,7 @@ std::optional<StateIdentity> identify_state(builtin::OtherStates& states, const 
   const std::shared_ptr<const builtin::OtherState> state = states.read(arguments);
   if (state->error && !state->is_missing) return std::nullopt;
   const bool is_remote = builtin::is_remote_location(arguments);
-  StateIdentity out{is_remote ? state->name : real_state_path(states, state->name), state->lineage, is_remote};
-  for (const auto& [name, output] : state->outputs)
-    if (output.sensitive) out.sensitive_outputs.push_back(output.value.with_marks(MarkSet::Sensitive));
-  return out;
+  return StateIdentity{is_remote ? state->name : real_state_path(states, state->name), state->lineage, is_remote};
 }
 
 std::optional<Value> read_planned_outputs(const PlannedRoot& root, const Value& arguments, bool of_specification) {
@@ -77,7 +74,7 @@ std::optional<Value> read_planned_outputs(const PlannedRoot& root, const Value& 
     // No state records a null output.
     if (output.value.is_null()) continue;
     if (!of_specification)
-      outputs[name] = output.value.with_marks(output.sensitive ? MarkSet::Sensitive : MarkSet::None);
+      outputs[name] = output.value;
     else if (!output.sensitive)
       outputs[unquoted_output_name(name, root)] = as_json_would_give(output.value);
   }

@@ -148,7 +148,6 @@ bool ReadPlanner::takes_planned_outputs(TaskId id, const StateIdentity& state, c
       answer.root == nullptr ? std::nullopt : read_planned_outputs(*answer.root, config, with_.has_paths);
   if (!value) return false;
   with_.upstream.roots[where] = answer.root;
-  with_.upstream.has_marks |= any(value->find("outputs")->deep_marks());
   if (std::ranges::any_of(answer.root->outputs, [](const auto& output) { return output.second.changes; })) {
     with_.upstream.has_changes = true;
     pending_.add_input(with_.walk.node(id));

@@ -177,12 +177,6 @@ Step<> ResourcePlanner::add_change(const ManagedInstance& instance, const PlanOu
   change.previous_address = records_.moves.previous_address(instance.address);
   change.provider = with_.walk.config_name(n);
   change.provider_key = with_.provider_of(instance.task).key;
-  // The plan of this root alone gets no marks from other roots.
-  if (with_.upstream.has_marks && answer.action == Action::NoOp &&
-      with_sensitive_of(change.after, before).equals_raw(change.after)) {
-    change.action = Action::NoOp;
-    change.before = change.after;
-  }
   warn_of_surprising_change(with_, n, change, instance.config);
   const bool is_no_op = change.action == Action::NoOp;
   // What `-replace` names may be a no-op otherwise.

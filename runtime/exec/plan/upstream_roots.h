@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "ir/value/value.h"
+#include "runtime/plan/secret_flow.h"
 
 namespace pravo::runtime {
 
@@ -14,7 +15,6 @@ struct StateIdentity {
   std::string name;     // a real path, or what its backend calls it
   std::string lineage;  // empty: there is no state yet, or it was not read
   bool is_remote = false;
-  std::vector<Value> sensitive_outputs{};  // as stored, and marked
 };
 
 struct PlannedOutput {
@@ -28,6 +28,7 @@ struct PlannedRoot {
   std::string name;
   bool is_specification = false;
   std::map<std::string, PlannedOutput> outputs;
+  TextSet secrets{};  // of its SecretFlow
 };
 
 class UpstreamRoots {

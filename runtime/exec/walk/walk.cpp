@@ -22,18 +22,6 @@ constexpr uint32_t kFirstRank = 0;
 // A task that was asked so often waits for everything that its resource needs, instead of what it found missing.
 constexpr uint8_t kMaxAttempts = 8;
 
-WorldHost::Options host_options(const RunContext& context, const Plan& plan, bool applying) {
-  WorldHost::Options options;
-  options.dialect = context.program.dialect;
-  options.directory = context.directory;
-  options.environment = context.environment;
-  options.compiler = context.compiler;
-  options.stop = context.stop;
-  options.defer_impure = !applying;
-  options.plan_moment.seconds = seconds_of_utc(plan.created).value_or(0);
-  return options;
-}
-
 // The plan of a destroy has configured its providers from the records of objects that it then found deleted, such as a
 // local kubeconfig file. Its apply needs the same values. Nothing if there are no such objects.
 std::optional<State> with_vanished_objects(const Plan& plan) {
@@ -49,6 +37,18 @@ std::optional<State> with_vanished_objects(const Plan& plan) {
 }
 
 }  // namespace
+
+WorldHost::Options host_options(const RunContext& context, const Plan& plan, bool applying) {
+  WorldHost::Options options;
+  options.dialect = context.program.dialect;
+  options.directory = context.directory;
+  options.environment = context.environment;
+  options.compiler = context.compiler;
+  options.stop = context.stop;
+  options.defer_impure = !applying;
+  options.plan_moment.seconds = seconds_of_utc(plan.created).value_or(0);
+  return options;
+}
 
 InterpreterOptions interpreter_options(const RunContext& context, bool applying) {
   InterpreterOptions options;

@@ -23,6 +23,7 @@
 
 namespace pravo::runtime {
 
+WorldHost::Options host_options(const RunContext& context, const Plan& plan, bool applying);
 InterpreterOptions interpreter_options(const RunContext& context, bool applying);
 
 // Running providers whose configuration refers to no resource, and so is the same in the next walk.

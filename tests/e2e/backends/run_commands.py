@@ -167,7 +167,8 @@ class Others(WorkingDirectory):
             self.assertIn("encrypted_data", json.loads(data))
         self.refused("decryption-failed", "plan -out=terraform.tfstate", TF_ENCRYPTION=encryption("x" * 20))
         self.refused("decryption-failed", "plan -out=p", TF_ENCRYPTION="")
-        self.assertEqual([(self.path / name).exists() for name in ("p", "terraform.tfstate")], [False, True])
+        self.refused("plan-incomplete", "apply p", TF_ENCRYPTION="")
+        self.assertIn("encrypted_data", (self.path / "terraform.tfstate").read_text())
         self.assertNotIn(self.name, HTTP.locks)
 
 

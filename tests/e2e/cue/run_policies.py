@@ -96,8 +96,8 @@ def moments(work: Directory) -> None:
     work.says("plan -destroy", "Policy policy/keep.cue is satisfied.")
     work.says("apply -auto-approve", "Policy policy/keep.cue is satisfied.")
     work.says("plan -destroy -out=refused", '`change.actions[0]` is "delete"', "1 to destroy", code=1)
-    expect("a refused plan is not saved", not (work.path / "refused").exists(), "it is")
     work.remove("policy/keep.cue")
+    work.says("apply refused", "plan-incomplete", code=1)
     work.run("plan", "-destroy", "-out=saved")
     work.write("policy/keep.cue", KEEP)
     for command in ("apply saved", "destroy -auto-approve", "apply -destroy -auto-approve"):

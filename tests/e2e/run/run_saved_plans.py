@@ -184,7 +184,7 @@ resource "terraform_data" "b" {
     d.write(main_tf=good + "\nresource {")
     d.run("plan", "-out=p")
     d.write(main_tf=good)
-    d.refuses("plan-unreadable", "apply", "p")
+    d.refuses("plan-incomplete", "apply", "p")
     d.write(notes="not a plan")
     d.write(main_tf=good + "\nresource {")
     d.run("plan", "-out=notes")

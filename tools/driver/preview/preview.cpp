@@ -11,11 +11,9 @@
 
 #include "ir/diagnostics/runtime.h"
 #include "ir/diagnostics/staging.h"
-#include "runtime/redact/secret_filter.h"
 #include "runtime/support/visible.h"
-#include "tools/driver/compile/secret_text.h"
 #include "tools/driver/preview/root_queue.h"
-#include "tools/driver/preview/upstream_secrets.h"
+#include "tools/driver/run/plan_review.h"
 
 namespace pravo::driver {
 
@@ -53,27 +51,8 @@ std::map<std::string, runtime::PlannedOutput> outputs_after(const runtime::Plan&
   return out;
 }
 
-std::vector<Str> secrets_in_outputs(const runtime::Plan& plan) {
-  std::vector<Value> values;
-  for (const runtime::OutputChange& change : plan.outputs)
-    if (change.sensitive) values.push_back(change.after.with_marks(MarkSet::Sensitive));
-  return runtime::secret_texts(values);
-}
-
-bool records_other_state(const runtime::State& state) {
-  return std::ranges::any_of(state.address_order(), [](const runtime::StateResource* resource) {
-    return resource->address.type == "terraform_remote_state";
-  });
-}
-
 // For errors that the root may not have when it is planned alone.
 std::string_view advice_to_reader(const Diagnostic& d, bool has_unknown_inputs) {
-  const bool is_about_mark = d.message.find("sensitive") != std::string::npos;
-  if (d.kind == diag::InvalidForEach.kind && is_about_mark)
-    return "a preview keeps the outputs of other roots sensitive. If the keys are no secret, use `nonsensitive(SET)`, "
-           "or use `nonsensitive(toset(keys(MAP)))` and replace every `each.value` with `MAP[each.key]`";
-  if (d.kind == diag::ImportIdInvalid.kind && is_about_mark)
-    return "a preview keeps the outputs of other roots sensitive. If the id is no secret, use `nonsensitive(ID)`";
   if (has_unknown_inputs && (d.kind == diag::PreventDestroy.kind || d.kind == diag::DeferralRefused.kind))
     return "an output of another root is known only after its apply, and may keep its value. Keep `prevent_destroy`, "
            "review the changes of that root, and plan this one again after they are applied";
@@ -89,6 +68,9 @@ class RootAttempt : public RunListener, public runtime::UpstreamRoots {
   void run(const RunRequest& request) {
     std::optional<RootQueue::Result> result = plan(request);
     if (is_early_) return queue_.put_back(index_);
+    add_review_findings(out_.review, findings_);
+    for (const runtime::PlanFinding& finding : findings_)
+      if (finding.severity == Severity::Error) out_.errors.push_back(runtime::visible_line(finding.text()));
     if (!result) out_.status = is_blocked_ ? PreviewStatus::Blocked : PreviewStatus::Failed;
     queue_.finish(index_, std::move(result));
   }
@@ -113,22 +95,27 @@ class RootAttempt : public RunListener, public runtime::UpstreamRoots {
     std::optional<runtime::PlanOptions> options =
         run ? plan_options(request, run->addresses(), run->diags) : std::nullopt;
     if (!options) return std::nullopt;
-    options->allows_deferral = options->withholds_reads = true;
+    options->allows_deferral = options->withholds_reads = options->traces_secrets = true;
     options->upstream = this;
     std::optional<runtime::State> stored = run->read_state();
     if (!stored) return std::nullopt;
-    reads_other_state_ = records_other_state(*stored);
-    const runtime::PlanResult planned = run->plan(*options, std::move(*stored));
-    if (!planned.ok || !run->satisfies_policies(*planned.plan)) return std::nullopt;
+    runtime::PlanResult planned = run->plan(*options, std::move(*stored));
+    plan_ = std::move(planned.plan);
+    if (!plan_) return std::nullopt;
+    runtime::Plan& plan = *plan_;
+    if (!planned.ok || !run->satisfies_policies(plan)) {
+      // What a policy or `prevent_destroy` refuses is among these.
+      plan.errored = true;
+      if (!is_early_) out_.review = review_plan(plan, run->schemas());
+      return std::nullopt;
+    }
     for (const std::string& name : run->policy_names())
       host.notice(fmt::format("Policy {} is satisfied{}.", runtime::visible_line(name),
-                              planned.plan->deferrals.empty() ? "" : " by what is not deferred"));
-    runtime::Plan& plan = *planned.plan;
-    RootQueue::Result result{{out_.directory, run->compilation().is_specification(), outputs_after(plan)},
-                             plan.prior.lineage,
-                             out_.unresolved.empty(),
-                             secrets_in_outputs(plan)};
-    llvm::append_range(result.secrets, upstream_secrets_);
+                              plan.deferrals.empty() ? "" : " by what is not deferred"));
+    RootQueue::Result result{
+        {out_.directory, run->compilation().is_specification(), outputs_after(plan), plan.secret_flow->secrets},
+        plan.prior.lineage,
+        out_.unresolved.empty()};
     out_.status = plan.applyable() || !plan.deferrals.empty() ? PreviewStatus::Changes
                   : result.is_certain                         ? PreviewStatus::Unchanged
                                                               : PreviewStatus::Unresolved;
@@ -140,18 +127,12 @@ class RootAttempt : public RunListener, public runtime::UpstreamRoots {
       row.address = runtime::visible_line(run->addresses().named(NameKind::Output, name));
       row.reasons = {"it is deferred, and may change"};
     }
-    // Nothing proves that its state has no unmarked copy of a former, or indirectly read, sensitive output.
-    if (reads_other_state_)
-      for (ReviewChange& change : out_.review.changes) change.diff.clear();
-    redact_upstream_secrets(out_.review, upstream_secrets_);
     return run->close() ? std::optional(std::move(result)) : std::nullopt;
   }
 
   Answer find(const runtime::StateIdentity& state, const std::string& reader) override {
     using Kind = RootQueue::Link::Kind;
     const RootQueue::Link link = queue_.resolve(index_, state);
-    reads_other_state_ = true;
-    llvm::append_range(upstream_secrets_, runtime::secret_texts(state.sensitive_outputs));
     const auto note = [](std::vector<std::string>& list, const std::string& text) {
       if (std::ranges::count(list, text) == 0) list.insert(std::ranges::lower_bound(list, text), text);
     };
@@ -176,7 +157,6 @@ class RootAttempt : public RunListener, public runtime::UpstreamRoots {
         break;
     }
     note(out_.reads, link.writer);
-    llvm::append_range(upstream_secrets_, link.result->secrets);
     for (const auto& [name, output] : link.result->planned.outputs)
       has_unknown_inputs_ |= !output.value.is_wholly_known();
     if (!link.result->is_certain)
@@ -186,17 +166,14 @@ class RootAttempt : public RunListener, public runtime::UpstreamRoots {
 
   void report(const Compilation& compilation, const Diagnostics& reported) override {
     if (is_early_) return;
-    const Diagnostics redacted = redact_upstream_secrets(reported, upstream_secrets_);
-    SecretText secrets(compilation.sources);
+    const Diagnostics published = published_diagnostics(compilation, reported, plan_.get());
     Diagnostics diags;
-    for (const Diagnostic& d : redacted.all()) {
-      const std::string advice(reads_other_state_ ? advice_to_reader(d, has_unknown_inputs_) : "");
+    for (const Diagnostic& d : published.all()) {
       auto added = diags.add(d);
-      if (!advice.empty()) added.help(advice);
-      if (d.severity == Severity::Error)
-        out_.errors.push_back(runtime::visible_line(fmt::format(
-            "{}{}{} [{}]", secrets.shown(d).message, advice.empty() ? "" : "; ", advice, diagnostic_id(d.kind))));
+      if (const std::string_view advice = advice_to_reader(d, has_unknown_inputs_); !advice.empty())
+        added.help(std::string(advice));
     }
+    add_findings(compilation, diags, findings_);
     const std::lock_guard lock(host_mutex_);
     host_.report(out_.directory, compilation, diags);
   }
@@ -208,9 +185,9 @@ class RootAttempt : public RunListener, public runtime::UpstreamRoots {
   RootPreview& out_;
   bool is_early_ = false;  // it reads a root that is still to be planned
   bool is_blocked_ = false;
-  bool reads_other_state_ = false;  // now, or at its last apply
   bool has_unknown_inputs_ = false;
-  std::vector<Str> upstream_secrets_;
+  std::unique_ptr<runtime::Plan> plan_;
+  std::vector<runtime::PlanFinding> findings_;
 };
 
 // The selected ones come first, as listed.

@@ -24,8 +24,7 @@ class RootQueue {
   struct Result {
     runtime::PlannedRoot planned;
     std::string lineage;
-    bool is_certain = true;      // false: it has a link that is not resolved
-    std::vector<Str> secrets{};  // in its planned outputs, and in those that it reads
+    bool is_certain = true;  // false: it has a link that is not resolved
   };
   struct Link {
     enum class Kind : uint8_t { Stored, Planned, Pending, Failed, Cycle, NoWriter };

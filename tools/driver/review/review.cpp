@@ -2,6 +2,8 @@
 
 #include <algorithm>
 #include <array>
+#include <map>
+#include <set>
 #include <utility>
 
 #include <fmt/format.h>
@@ -9,10 +11,13 @@
 #include "ir/diagnostics/commands.h"
 #include "ir/program/cue_addresses.h"
 #include "ir/program/language_traits.h"
+#include "runtime/builtin/terraform/other_states.h"
+#include "runtime/plan/rules.h"
 #include "runtime/show/audit.h"
 #include "runtime/show/change_text.h"
 #include "runtime/show/invocations.h"
 #include "runtime/show/likely_moves.h"
+#include "runtime/show/publication.h"
 #include "runtime/support/visible.h"
 
 namespace pravo::driver {
@@ -64,13 +69,16 @@ bool only_emptiness_changes(const runtime::InstanceChange& change) {
   return change.action == runtime::Action::Update && normalized(change.before).equals_raw(normalized(change.after));
 }
 
-std::string listed_diff(const runtime::ListedChange& change, const runtime::RenderOptions& options) {
+std::string listed_diff(const runtime::Plan& plan, const runtime::ListedChange& change,
+                        const runtime::RenderOptions& options) {
   if (const auto* output = std::get_if<const runtime::OutputChange*>(&change.source))
-    return runtime::output_diff(**output, options);
+    return runtime::output_diff(as_published(plan, **output), options);
   if (const auto* invocation = std::get_if<const runtime::ActionInvocation*>(&change.source))
-    return runtime::invocation_block(**invocation, options);
+    return runtime::invocation_block(as_published(plan, **invocation), options);
   if (std::holds_alternative<const runtime::DeferredChange*>(change.source)) return {};
-  return runtime::change_diff(*std::get<const runtime::InstanceChange*>(change.source), options);
+  const bool is_drift = change.row.kind == runtime::RowKind::Drift || plan.mode == runtime::PlanMode::RefreshOnly;
+  return runtime::change_diff(as_published(plan, *std::get<const runtime::InstanceChange*>(change.source), is_drift),
+                              options);
 }
 
 void add_review_changes(Review& review, const runtime::Plan& plan, runtime::RegistrySchemas& schemas) {
@@ -85,7 +93,7 @@ void add_review_changes(Review& review, const runtime::Plan& plan, runtime::Regi
       return change.action == runtime::Action::NoOp || only_emptiness_changes(change);
     });
   for (runtime::ListedChange& change : runtime::list_changes(plan, drift, runtime::ReasonDetail::Full)) {
-    const std::string diff = listed_diff(change, options);
+    const std::string diff = listed_diff(plan, change, options);
     review.changes.push_back({std::move(change.row), uncolored_lines(diff)});
   }
   for (const runtime::InstanceChange& change : plan.changes)
@@ -101,10 +109,10 @@ void add_review_warnings(Review& review, const runtime::Plan& plan) {
     for (const TargetAddress& address : addresses) out += (out.empty() ? "" : ", ") + address.to_string();
     return out;
   };
-  const std::string_view of_tags = diagnostic_id(diag::TagsChanged.kind);
-  for (const runtime::PlanWarning& warning : plan.warnings)
-    if (warning.id == of_tags) warn("Check the -t options:", warning.message);
-  if (plan.errored) warn("This plan is incomplete because planning failed. It cannot be applied.");
+  add_review_findings(review, plan.review.findings);
+  // Earlier releases recorded neither the root nor the errors.
+  const bool has_errors = plan.errored && !plan.review.root.empty();
+  if (plan.errored && !has_errors) warn("This plan is incomplete because planning failed. It cannot be applied.");
   if (plan.is_invoke())
     warn("This plan only updates the state and invokes:", listed(plan.targets));
   else if (!plan.targets.empty())
@@ -120,14 +128,13 @@ void add_review_warnings(Review& review, const runtime::Plan& plan) {
   for (const runtime::LikelyMove& move : likely.moves)
     warn("This looks like a rename; declare a move to keep the object:", fmt::format("{} -> {}", move.from, move.to));
   if (!likely.left_out.empty()) warn("These would be destroyed even with those moves:", choices({}, likely.left_out));
-  for (const runtime::PlanWarning& warning : plan.warnings)
-    if (warning.id != of_tags) warn("Planning gave a warning:", fmt::format("{} [{}]", warning.message, warning.id));
   for (const runtime::InstanceChange& change : plan.changes)
     if (runtime::destroys_imported(change))
       warn("This plan imports an object and then destroys it:", change.address.to_string());
   for (const runtime::CheckRecord& check : plan.checks)
     for (const runtime::CheckObject& object : check.objects)
-      if (object.status == runtime::CheckStatus::Fail || object.status == runtime::CheckStatus::Error)
+      if ((object.status == runtime::CheckStatus::Fail || object.status == runtime::CheckStatus::Error) &&
+          (check.kind == runtime::CheckKind::Check || !has_errors))
         warn(object.status == runtime::CheckStatus::Fail ? "A condition failed:" : "A condition has an error:",
              fmt::format("{}{}{}", object.address, object.messages.empty() ? "" : ": ",
                          fmt::join(object.messages, "; ")));
@@ -157,7 +164,80 @@ std::string stored_reason(const runtime::RecordedSecret& secret) {
   return runtime::visible_line(out);
 }
 
+void add_stored_secrets(Review& review, const runtime::Plan& plan, provider::Registry& providers) {
+  const runtime::SecretCopies declared = runtime::declared_secrets(plan, providers);
+  std::set<std::string> earlier;
+  for (const runtime::RecordedSecret& secret : runtime::audit_state(plan.prior, providers))
+    earlier.insert(secret.address + secret.place);
+  std::map<std::string, bool> written;  // whether it is imported, which puts it into the prior state
+  for (const runtime::InstanceChange& change : plan.changes)
+    if (change.is_news() && !change.after.is_null()) written[change.address.to_string()] = change.is_import();
+  for (const runtime::OutputChange& change : plan.outputs)
+    if (change.action != runtime::Action::NoOp && !change.after.is_null()) written["output." + change.name] = false;
+  for (runtime::RecordedSecret& secret : runtime::audit_plan(plan, providers)) {
+    const bool is_new = written.contains(secret.address) &&
+                        (written[secret.address] || !earlier.contains(secret.address + secret.place));
+    // A path can lead through a key that is a copy.
+    if (declared.find(secret.place) != nullptr) secret.place.clear();
+    if (declared.find(secret.copy_of) != nullptr) secret.copy_of = "another secret";
+    review.stored.push_back({runtime::visible_line(secret.address + secret.place), stored_reason(secret), is_new});
+  }
+}
+
+// A path into a withheld map would name its key.
+void shorten_replace_paths(runtime::Plan& plan) {
+  for (runtime::InstanceChange& change : plan.changes) {
+    if (change.replace_paths.empty()) continue;
+    const runtime::InstanceChange shown = as_published(plan, change, false);
+    for (Path& path : change.replace_paths)
+      for (size_t length = 1; length < path.size(); ++length)
+        for (const Value* side : {&shown.before, &shown.after})
+          if (const Value* part = runtime::follow_path(*side, std::span(path).first(length));
+              part != nullptr && any(part->marks()))
+            path.resize(length);
+  }
+}
+
+void redact_instance_keys(Review& review, const std::vector<std::string>& keys) {
+  const auto redact = [&](auto&... texts) { ((texts = runtime::without_keys(std::move(texts), keys)), ...); };
+  for (ReviewChange& change : review.changes) {
+    redact(change.address, change.block);
+    for (std::string& reason : change.reasons) redact(reason);
+    if (!change.diff.empty()) redact(change.diff.front().text);
+  }
+  for (ReviewWarning& warning : review.warnings) redact(warning.detail);
+  for (runtime::PreflightResult& result : review.preflight.checks) redact(result.address);
+  for (ReviewStoredSecret& secret : review.stored) redact(secret.address, secret.reason);
+}
+
 }  // namespace
+
+void add_review_findings(Review& review, const std::vector<runtime::PlanFinding>& findings) {
+  for (const runtime::PlanFinding& finding : findings) {
+    const std::string text = runtime::visible_line(finding.text());
+    if (finding.severity == Severity::Error)
+      review.errors.push_back(
+          {"Error:",
+           finding.address.empty() ? text : fmt::format("{}, {}", runtime::visible_line(finding.address), text),
+           runtime::visible_line(finding.help)});
+    else if (finding.id == diagnostic_id(diag::TagsChanged.kind))
+      review.warnings.push_back({"Check the -t options:", runtime::visible_line(finding.message)});
+    else
+      review.warnings.push_back({"Planning gave a warning:", text});
+  }
+}
+
+std::string Review::withheld_note() const {
+  std::vector<std::string> parts;
+  if (withheld_secrets > 0) parts.push_back(fmt::format("{} as likely secrets", withheld_secrets));
+  if (withheld_old_values > 0)
+    parts.push_back(fmt::format("{} as old values that may have come from a secret", withheld_old_values));
+  if (parts.empty()) return {};
+  return fmt::format(
+      "Values withheld, changed or not: {}. The text of `pravoc plan` has them. To show a new value that is no secret, "
+      "pass it through `nonsensitive`.",
+      fmt::join(parts, ", and "));
+}
 
 size_t Review::count(runtime::RowKind kind) const {
   return static_cast<size_t>(std::ranges::count(changes, kind, &ReviewChange::kind));
@@ -165,10 +245,19 @@ size_t Review::count(runtime::RowKind kind) const {
 
 Review review_plan(runtime::Plan& plan, runtime::RegistrySchemas& schemas) {
   Review review;
-  const runtime::ConcealedPlan concealed = runtime::conceal_secret_copies(plan, schemas.registry());
-  review.hidden_copies = concealed.copies;
-  for (const runtime::RecordedSecret& secret : concealed.secrets)
-    review.stored.push_back({runtime::visible_line(secret.address + secret.place), stored_reason(secret)});
+  runtime::Redactions& redactions = plan.review.redactions;
+  if (!redactions.is_present) {
+    runtime::SecretFlow flow;
+    flow.has_other_readers = !builtin::recorded_remote_outputs(plan.prior).empty();
+    redactions = runtime::find_redactions(plan, flow, schemas.registry());
+    review.warnings.push_back({"An earlier release made this plan, so undeclared secrets were not traced.", ""});
+  }
+  runtime::redact_messages(plan);
+  shorten_replace_paths(plan);
+  add_stored_secrets(review, plan, schemas.registry());
+  review.withheld_secrets = redactions.secrets;
+  review.withheld_old_values = redactions.old_values;
+  review.root = runtime::visible_line(plan.review.root);
   review.failed = plan.errored;
   review.partial = plan.partial() && !plan.is_invoke();
   review.summary = plan.errored ? "Planning failed." : runtime::plan_summary(plan);
@@ -178,6 +267,7 @@ Review review_plan(runtime::Plan& plan, runtime::RegistrySchemas& schemas) {
   review.preflight = findings_first(plan.preflight);
   add_review_warnings(review, plan);
   add_review_changes(review, plan, schemas);
+  redact_instance_keys(review, redactions.keys);
   return review;
 }
 

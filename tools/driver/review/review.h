@@ -27,6 +27,7 @@ struct ReviewChange : runtime::ChangeRow {
 struct ReviewWarning {
   std::string sentence;  // our own words
   std::string detail;    // may hold the user's
+  std::string help{};    // so may this
 };
 
 // A resource block with all its instances.
@@ -61,17 +62,21 @@ struct ReviewSecret {
 struct ReviewStoredSecret {
   std::string address;
   std::string reason;
+  bool is_new = false;  // the state does not hold one there yet
 };
 
 struct Review {
   std::string summary;  // "Plan: 1 to add, 0 to change, 0 to destroy.", or that planning failed
+  std::string root;
   std::string workspace;
   std::string created;
   bool specification = false;
   bool failed = false;   // planning did not finish, so a missing change means nothing
   bool partial = false;  // limited by -target, -exclude or deferral
   size_t unchanged = 0;
-  size_t hidden_copies = 0;
+  size_t withheld_secrets = 0;  // as in runtime::Redactions
+  size_t withheld_old_values = 0;
+  std::vector<ReviewWarning> errors;
   std::vector<ReviewWarning> warnings;
   std::vector<ReviewChange> changes;    // by kind, then address
   runtime::PreflightResults preflight;  // findings first
@@ -86,9 +91,12 @@ struct Review {
   std::string footer;  // of a comment about several roots, in place of the workspace and the time
 
   size_t count(runtime::RowKind kind) const;
+  // Empty if nothing is withheld.
+  std::string withheld_note() const;
 };
 
-// Changes `plan` as runtime::conceal_secret_copies() does.
+void add_review_findings(Review& review, const std::vector<runtime::PlanFinding>& findings);
+// Redacts `plan`, which must not be applied or saved afterwards.
 Review review_plan(runtime::Plan& plan, runtime::RegistrySchemas& schemas);
 // Compiles the working directory, since a saved plan holds no source.
 void add_review_sources(Review& review, const runtime::Plan& plan, provider::Registry& providers);

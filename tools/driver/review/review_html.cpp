@@ -25,6 +25,7 @@ class ReviewJson {
   void write(const Review& review) {
     json_.open('{');
     json_.member("summary", review.summary);
+    json_.member("root", review.root);
     json_.member("workspace", review.workspace);
     json_.member("created", review.created);
     json_.member("missingSources", review.missing_sources);
@@ -33,11 +34,9 @@ class ReviewJson {
     flag("partial", review.partial);
     flag("allPaths", review.all_paths);
     number("unchanged", review.unchanged);
-    number("hiddenCopies", review.hidden_copies);
-    objects("warnings", review.warnings, [&](const ReviewWarning& warning) {
-      json_.member("sentence", warning.sentence);
-      json_.member("detail", warning.detail);
-    });
+    json_.member("withheld", review.withheld_note());
+    objects("errors", review.errors, [&](const ReviewWarning& item) { warning(item); });
+    objects("warnings", review.warnings, [&](const ReviewWarning& item) { warning(item); });
     objects("changes", review.changes, [&](const ReviewChange& item) { change(item); });
     objects("nodes", review.nodes, [&](const ReviewNode& item) { node(item); });
     objects("secrets", review.secrets, [&](const ReviewSecret& item) { secret(item); });
@@ -52,6 +51,12 @@ class ReviewJson {
   }
 
  private:
+  void warning(const ReviewWarning& warning) {
+    json_.member("sentence", warning.sentence);
+    json_.member("detail", warning.detail);
+    json_.member("help", warning.help);
+  }
+
   void change(const ReviewChange& change) {
     json_.member("kind", runtime::row_kind_text(change.kind));
     json_.member("address", change.address);
@@ -150,7 +155,8 @@ std::string scriptless_summary(const Review& review) {
     html << "</" << tag << ">\n";
   };
   element("h1", review.summary);
-  for (const ReviewWarning& warning : review.warnings) element("p", warning.sentence + " " + warning.detail);
+  for (const auto* list : {&review.errors, &review.warnings})
+    for (const ReviewWarning& warning : *list) element("p", warning.sentence + " " + warning.detail);
   html << "<ul>\n";
   for (const ReviewChange& change : review.changes)
     if (change.destroys())

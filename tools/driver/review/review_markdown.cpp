@@ -78,8 +78,9 @@ struct CommentSection {
   void add_diffs(size_t& room, size_t reserve) {
     for (; with_diff < std::min(listed, changes.size()); ++with_diff) {
       if (changes[with_diff]->diff.empty()) continue;
-      const std::string diff = fmt::format("  <details><summary>Diff</summary>\n\n{}\n  </details>\n",
-                                           fenced_diff(changes[with_diff]->diff));
+      std::string diff = fenced_diff(changes[with_diff]->diff);
+      // One click shows any diff.
+      if (!folded) diff = fmt::format("  <details><summary>Diff</summary>\n\n{}\n  </details>\n", diff);
       if (diff.size() + reserve > room) return;
       room -= diff.size();
       entries[with_diff] += diff;
@@ -106,8 +107,17 @@ struct CommentSection {
 std::string change_entry(const ReviewChange& change) {
   std::string out = fmt::format("- **{}** {}", runtime::row_kind_text(change.kind), comment_code(change.address));
   if (!change.type.empty()) out += fmt::format(" ({})", comment_code(change.type));
-  if (!change.reasons.empty()) out += ": " + comment_code(fmt::format("{}", fmt::join(change.reasons, "; ")));
+  const bool names_attributes = !change.attributes.empty() && !change.destroys();
+  if (names_attributes) out += ": " + comment_code(change.attributes);
+  if (!change.reasons.empty())
+    out += (names_attributes ? " — " : ": ") + comment_code(fmt::format("{}", fmt::join(change.reasons, "; ")));
   return out + "\n";
+}
+
+std::string warning_entry(const ReviewWarning& warning) {
+  return fmt::format("- **{}**{}{}\n", warning.sentence,
+                     warning.detail.empty() ? "" : " " + comment_code(warning.detail),
+                     warning.help.empty() ? "" : " — " + comment_code(warning.help));
 }
 
 std::string comment_heading(const Review& review) {
@@ -118,8 +128,14 @@ std::string comment_heading(const Review& review) {
     out += fmt::format("> [!CAUTION]\n> **This plan destroys {}{} {}**: {} without a replacement, {} with one.\n\n",
                        review.failed ? "at least " : "", destroyed + replaced,
                        destroyed + replaced == 1 ? "object" : "objects", destroyed, replaced);
+  if (review.footer.empty())
+    out += fmt::format("{} {}.\n\n",
+                       review.root.empty() ? "Workspace" : "Root " + comment_code(review.root) + ", workspace",
+                       comment_code(review.workspace));
   if (review.failed && review.footer.empty())
-    out += "Only the changes that were planned before the failure are listed.\n\n";
+    out += review.changes.empty()
+               ? "It cannot be applied.\n\n"
+               : "It cannot be applied. Only the changes that were planned before the failure are listed.\n\n";
   else if (review.changes.empty() && review.footer.empty())
     out += review.partial ? "No changes to the objects that this plan is limited to.\n\n" : "No changes.\n\n";
   return out;
@@ -130,35 +146,35 @@ std::string comment_footer(const Review& review, const std::vector<std::string>&
   if (!omissions.empty())
     out += fmt::format("**Left out to fit in a comment:** {}. `pravoc {}` shows everything.\n\n",
                        fmt::join(omissions, "; "), review.footer.empty() ? "show -html" : "plan DIR/...");
-  if (review.hidden_copies > 0)
-    out += fmt::format("Unmarked values that are hidden because they contain a secret: {}.\n\n", review.hidden_copies);
+  if (const std::string note = review.withheld_note(); !note.empty()) out += note + "\n\n";
   if (!review.footer.empty()) return out + review.footer;
-  return out + fmt::format("Pre-flight: {}. Workspace {}, planned at {}.\n",
-                           review.preflight.empty() ? "no results were recorded" : review.preflight.summary(),
-                           comment_code(review.workspace), comment_code(review.created));
+  if (!review.preflight.empty()) out += fmt::format("Pre-flight: {}. ", review.preflight.summary());
+  return out + fmt::format("Planned at {}.\n", comment_code(review.created));
 }
 
 }  // namespace
 
 std::string review_markdown(const Review& review) {
+  CommentSection errors{"Errors", "errors", false};
   CommentSection warnings{"Warnings", "warnings", false};
   CommentSection destroys{"Destroys and replacements", "destroys and replacements", false};
   CommentSection findings{"Pre-flight findings", "pre-flight findings", false};
   CommentSection actions{"Actions to invoke", "actions", false};
   CommentSection deferred{"Deferred", "deferred blocks", false};
+  CommentSection updates{"Updates", "updates", false};
   CommentSection others{"Other changes", "other changes"};
   CommentSection outputs{"Outputs", "outputs"};
   CommentSection drift{"Changed outside of this configuration", "outside changes"};
-  CommentSection stored{"Secrets stored in the plan or the state", "stored secrets"};
-  for (const ReviewWarning& warning : review.warnings)
-    warnings.entries.push_back(fmt::format("- **{}**{}\n", warning.sentence,
-                                           warning.detail.empty() ? "" : " " + comment_code(warning.detail)));
+  CommentSection stored{"Secrets that this plan adds to the state", "stored secrets"};
+  std::ranges::transform(review.errors, std::back_inserter(errors.entries), warning_entry);
+  std::ranges::transform(review.warnings, std::back_inserter(warnings.entries), warning_entry);
   for (const ReviewChange& change : review.changes) {
     if (change.kind == runtime::RowKind::Defer) {
       deferred.entries.push_back(change_entry(change));
       continue;
     }
     CommentSection& section = change.destroys()                         ? destroys
+                              : change.kind <= runtime::RowKind::Update ? updates
                               : change.kind == runtime::RowKind::Invoke ? actions
                               : change.kind == runtime::RowKind::Output ? outputs
                               : change.kind == runtime::RowKind::Drift  ? drift
@@ -171,20 +187,23 @@ std::string review_markdown(const Review& review) {
       findings.entries.push_back(fmt::format("- **{}** {}: {}\n", runtime::preflight_status_text(result.status),
                                              comment_code(result.address), comment_code(result.message)));
   for (const ReviewStoredSecret& secret : review.stored)
-    stored.entries.push_back(fmt::format("- {}: {}\n", comment_code(secret.address), comment_code(secret.reason)));
+    if (secret.is_new)
+      stored.entries.push_back(fmt::format("- {}: {}\n", comment_code(secret.address), comment_code(secret.reason)));
 
   // In the order of importance. Except for the list of destroys, no part may take all the room on its first turn.
   size_t room = kCommentEntryBytes;
+  errors.list(room, room - room / 5);
   warnings.list(room, room - room / 10);
   destroys.list(room, 0);
   findings.list(room, room / 2);
   actions.list(room, room / 2);
   deferred.list(room, room / 2);
   destroys.add_diffs(room, room / 2);
+  updates.list(room, room / 4);
   others.list(room, room / 4);
   for (CommentSection* section : {&outputs, &drift, &stored}) section->list(room, room - room / 4);
   for (CommentSection* section :
-       {&warnings, &findings, &destroys, &actions, &deferred, &others, &outputs, &drift, &stored}) {
+       {&errors, &warnings, &findings, &destroys, &actions, &deferred, &updates, &others, &outputs, &drift, &stored}) {
     section->list(room, 0);
     section->add_diffs(room, 0);
   }
@@ -192,7 +211,7 @@ std::string review_markdown(const Review& review) {
   std::string out = comment_heading(review);
   std::vector<std::string> omissions;
   for (const CommentSection* section :
-       {&warnings, &destroys, &findings, &actions, &deferred, &others, &outputs, &drift, &stored}) {
+       {&errors, &warnings, &destroys, &findings, &actions, &deferred, &updates, &others, &outputs, &drift, &stored}) {
     out += section->text();
     section->add_omissions(omissions);
   }

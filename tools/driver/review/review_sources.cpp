@@ -10,6 +10,7 @@
 #include "runtime/exec/core/order.h"
 #include "runtime/exec/graph/lifetimes.h"
 #include "runtime/plugins.h"
+#include "runtime/show/publication.h"
 #include "runtime/support/visible.h"
 #include "tools/driver/compile/compile.h"
 #include "tools/driver/compile/key_recipients.h"
@@ -66,7 +67,8 @@ LifetimesByDeclaration ephemeral_lifetimes(const runtime::RunContext& context, p
           lifetime.first == lifetime.last
               ? "open only during " + first
               : fmt::format("opened before {}, and closed after {}", first, operation_list(graph, lifetime.last));
-      out[declaration->second].push_back(runtime::visible_line(fmt::format("`{}` is {}.", lifetime.address, span)));
+      out[declaration->second].push_back(runtime::visible_line(
+          runtime::without_keys(fmt::format("`{}` is {}.", lifetime.address, span), plan.review.redactions.keys)));
     }
   }
   for (auto& [declaration, sentences] : out)
@@ -136,6 +138,8 @@ void add_review_secrets(Review& review, Compilation& compilation, const Lifetime
 }  // namespace
 
 void add_review_sources(Review& review, const runtime::Plan& plan, provider::Registry& providers) {
+  // The run has failed before it could plan anything.
+  if (plan.source_digest.empty()) return;
   const std::unique_ptr<SchemaSource> schemas = runtime::live_schemas(providers);
   CompileOptions options;
   options.schemas = schemas.get();

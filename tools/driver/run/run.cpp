@@ -14,6 +14,7 @@
 #include "runtime/plan/no_op_invalidation.h"
 #include "runtime/plan/plan_file.h"
 #include "runtime/plugins.h"
+#include "runtime/show/publication.h"
 #include "runtime/support/digest.h"
 #include "runtime/support/visible.h"
 #include "runtime/unevaluated_code.h"
@@ -28,6 +29,7 @@
 #include "tools/driver/install/chosen_providers.h"
 #include "tools/driver/install/start_providers.h"
 #include "tools/driver/run/incremental_plan.h"
+#include "tools/driver/run/plan_review.h"
 #include "tools/driver/run/provider_log.h"
 #include "tools/driver/run/specification_relevance.h"
 #include "tools/driver/run/unconfirmed_creates.h"
@@ -171,6 +173,7 @@ bool Run::open() {
                  "declare the resource, and give it `$import`");
   const bool is_valid = host_.around_compile(c, [this] { return compile(); });
   host_.listener.compiled(c);
+  keep_errors(c.diags);
   if (!is_valid) return false;
   if (purpose_.needs_files && !c.configuration->has_files()) {
     diags.emit({}, diag::NothingToRun,
@@ -200,7 +203,15 @@ bool Run::report() {
   diags = Diagnostics();
   if (compilation_->is_specification()) use_specification_help(fresh);
   host_.listener.report(*compilation_, fresh);
+  keep_errors(fresh);
   return is_good;
+}
+
+void Run::keep_errors(const Diagnostics& reported) {
+  if (purpose_.failure == nullptr || !reported.has_errors()) return;
+  if (!workspace_.empty()) purpose_.failure->workspace = workspace_;
+  add_findings(*compilation_, published_diagnostics(*compilation_, reported, nullptr),
+               purpose_.failure->review.findings);
 }
 
 bool Run::close() {
@@ -339,8 +350,7 @@ void Run::annotate_for_specification(runtime::Plan& plan) {
   if (has_other_tags()) {
     Diagnostics told;
     told.emit({}, diag::TagsChanged, tags_.description);
-    plan.warnings.insert(plan.warnings.begin(),
-                         {std::string(diagnostic_id(diag::TagsChanged.kind)), told.all().front().message});
+    plan.review.findings.push_back({std::string(diagnostic_id(diag::TagsChanged.kind)), told.all().front().message});
   }
   if (!plan.drift.empty()) plan.relevant = specification_relevance(context_->program, plan);
 }
@@ -364,6 +374,11 @@ runtime::PlanResult Run::plan(runtime::PlanOptions options, runtime::State prior
   runtime::PlanResult result = make_plan(options, std::move(prior));
   if (result.plan) {
     if (compilation_->is_specification()) annotate_for_specification(*result.plan);
+    result.plan->review.root = name_of_root(host_.environment);
+    if (options.traces_secrets) {
+      if (!result.plan->secret_flow) result.plan->secret_flow = std::make_shared<runtime::SecretFlow>();
+      result.plan->review.redactions = runtime::find_redactions(*result.plan, *result.plan->secret_flow, *providers_);
+    }
     result.plan->backend_digest = backend_digest();
     result.plan->local_state = local_state_of(place_, workspace_);
     result.plan->backend_is_complete = place_ && place_->is_complete;

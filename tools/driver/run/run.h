@@ -56,6 +56,7 @@ struct RunPurpose {
   bool shows_progress = true;
   const InputsByName* inputs = nullptr;  // read earlier; a variable file may be a pipe
   const SavedPlan* saved = nullptr;      // the run opens only if this plan fits it
+  runtime::Plan* failure = nullptr;      // takes the errors, for the case that the run ends without a plan
 };
 
 // The runtime's view of a compilation, which must outlive it.
@@ -74,7 +75,7 @@ class Run {
   // The two halves of plan(). Unconfirmed objects are reported by the second, which may settle them.
   std::optional<runtime::State> read_state(std::optional<runtime::Recovery> recovery = std::nullopt);
   runtime::PlanResult plan(runtime::PlanOptions options, runtime::State prior);
-  // Whether every policy accepts a plan. One that is refused must be neither saved nor applied.
+  // Whether every policy accepts a plan. One that is refused must not be applied.
   bool satisfies_policies(const runtime::Plan& plan) {
     return policies_.accept(plan, host_.environment, *schemas_, diags);
   }
@@ -111,6 +112,7 @@ class Run {
   bool compile();
   bool open_state();
   bool lock();
+  void keep_errors(const Diagnostics& reported);
   void record_local_backend();
   // Checks that the plan fits this configuration, state and policies, and takes its variables.
   bool accept_saved_plan(const SavedPlan& saved);

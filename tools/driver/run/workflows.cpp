@@ -1,9 +1,11 @@
 #include "tools/driver/run/workflows.h"
 
 #include <algorithm>
+#include <array>
 #include <filesystem>
 
 #include <fmt/format.h>
+#include <llvm/ADT/STLExtras.h>
 
 #include "ir/base/side_by_side.h"
 #include "ir/diagnostics/commands.h"
@@ -17,8 +19,10 @@
 #include "runtime/support/digest.h"
 #include "runtime/support/file_io.h"
 #include "runtime/support/paths.h"
+#include "runtime/support/utc.h"
 #include "runtime/support/visible.h"
 #include "tools/driver/run/generate_config.h"
+#include "tools/driver/run/plan_review.h"
 #include "tools/driver/run/rounds.h"
 #include "tools/driver/run/unattended_refresh.h"
 
@@ -44,6 +48,32 @@ void save_plan(Run& run, const runtime::Plan& plan, const std::string& path, Dia
   runtime::write_plan(plan, run.schemas(), run.host().environment.resolve(path), diags, run.plan_cipher());
 }
 
+void record_findings(const Run& run, runtime::Plan& plan) {
+  add_findings(run.compilation(), published_diagnostics(run.compilation(), run.diags, &plan), plan.review.findings);
+}
+
+// Reviewers get a comment from it. It has no value and no state, so it needs no encryption.
+void save_failure(runtime::Plan failure, const RunRequest& request, const RunHost& host) {
+  const std::string path = host.environment.resolve(request.out);
+  // Without a run, nothing has checked that this path is free for a plan.
+  constexpr auto kTaken =
+      std::to_array<std::string_view>({".cue", ".hcl", ".json", ".tf", ".tfstate", ".tfvars", ".tofu", ".state"});
+  const auto is_taken = [&](const std::filesystem::path& part) {
+    return llvm::is_contained(kTaken, part.extension().string());
+  };
+  if (std::error_code ignored; failure.review.findings.empty() || std::filesystem::exists(path, ignored) ||
+                               request.out == request.state_path ||
+                               std::ranges::any_of(std::filesystem::path(request.out), is_taken))
+    return;
+  failure.errored = failure.review.redactions.is_present = true;
+  failure.created = runtime::format_utc(std::chrono::system_clock::now());
+  failure.review.root = name_of_root(host.environment);
+  provider::Registry none;
+  runtime::RegistrySchemas schemas(none);
+  Diagnostics unreported;  // the run has failed already
+  runtime::write_plan(failure, schemas, path, unreported, nullptr);
+}
+
 // Null after an error.
 std::unique_ptr<runtime::Plan> plan_with_options(Run& run, const RunRequest& request,
                                                  const runtime::PlanOptions& options) {
@@ -62,12 +92,15 @@ std::unique_ptr<runtime::Plan> plan_with_options(Run& run, const RunRequest& req
   const auto is_change = [](const runtime::InstanceChange& change) { return change.action != runtime::Action::NoOp; };
   if (!result.interrupted && std::ranges::any_of(result.plan->changes, is_change))
     listener.partly_planned(*result.plan);
-  if (!request.out.empty()) save_plan(run, *result.plan, request.out, run.diags);
+  if (request.out.empty()) return nullptr;
+  record_findings(run, *result.plan);
+  save_plan(run, *result.plan, request.out, run.diags);
   return nullptr;
 }
 
 std::unique_ptr<runtime::Plan> plan_as_requested(Run& run, const RunRequest& request) {
-  const std::optional<runtime::PlanOptions> options = plan_options(request, run.addresses(), run.diags);
+  std::optional<runtime::PlanOptions> options = plan_options(request, run.addresses(), run.diags);
+  if (options) options->traces_secrets = !request.out.empty();
   return options ? plan_with_options(run, request, *options) : nullptr;
 }
 
@@ -98,10 +131,11 @@ void tell_policies(Run& run) {
 }
 
 // False: a policy refuses it, or it could not be saved.
-bool show_and_save(Run& run, const RunRequest& request, const runtime::Plan& plan) {
+bool show_and_save(Run& run, const RunRequest& request, runtime::Plan& plan) {
   constexpr size_t kChangesWorthAThread = 200;
   const bool accepted = run.satisfies_policies(plan);
   const bool saves = accepted && !request.out.empty();
+  if (!request.out.empty()) record_findings(run, plan);
   Diagnostics of_saving;
   // A special file may be the stream that the plan is printed to.
   side_by_side(
@@ -115,6 +149,9 @@ bool show_and_save(Run& run, const RunRequest& request, const runtime::Plan& pla
     std::string lines = runtime::lifetimes_text(runtime::applying_graph(run.context(), run.providers(), plan));
     if (!lines.empty()) run.host().listener.lifetimes(lines);
   }
+  // Reviewers get a comment from it, and no release applies an errored plan.
+  plan.errored |= !accepted;
+  if (!accepted && !request.out.empty()) save_plan(run, plan, request.out, of_saving);
   const bool good = accepted && !of_saving.has_errors();
   if (saves && good && run.plan_exposes_state()) of_saving.emit({}, diag::NotEncrypted, "plan");
   run.diags.append(std::move(of_saving));
@@ -202,10 +239,14 @@ std::unique_ptr<runtime::Plan> plan_changes(const RunRequest& request, const Run
     if (!with_run(request, host, {.operation = RunOperation::Plan, .shows_progress = false}, generate)) return nullptr;
     purpose.inputs = &generation.inputs;
   }
+  runtime::Plan failure;
+  if (!request.out.empty()) purpose.failure = &failure;
   const load::ScopedAddedFiles with_generated(&generation.outside);
   std::unique_ptr<runtime::Plan> plan;
+  bool is_path_refused = false;
   const bool is_good = with_run(request, host, purpose, [&](Run& run) {
-    if (check_plan_path(run, request.out)) plan = plan_as_requested(run, request);
+    is_path_refused = !check_plan_path(run, request.out);
+    if (!is_path_refused) plan = plan_as_requested(run, request);
     if (!plan) return false;
     plan->generated = std::move(generation.blocks);
     // The root alone must not apply this plan: it would import undeclared objects, which the next plan destroys.
@@ -213,6 +254,7 @@ std::unique_ptr<runtime::Plan> plan_changes(const RunRequest& request, const Run
       plan->source_digest = runtime::sha256_hex(plan->source_digest + file.text);
     return show_and_save(run, request, *plan);
   });
+  if (!is_good && !plan && !is_path_refused) save_failure(std::move(failure), request, host);
   return is_good ? std::move(plan) : nullptr;
 }
 

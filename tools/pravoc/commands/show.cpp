@@ -54,14 +54,16 @@ void show_review(runtime::Plan plan, const ShowOptions& options, ProviderSchemas
 
 void show_plan_with_warnings(const runtime::Plan& plan, const runtime::RenderOptions& render, Session& session) {
   const std::string_view of_tags = diagnostic_id(diag::TagsChanged.kind);
-  const auto text = [](const runtime::PlanWarning& warning) {
-    return runtime::visible(fmt::format("warning: {} [{}]\n", warning.message, warning.id));
+  const auto text = [](const runtime::PlanFinding& finding) {
+    return runtime::visible(fmt::format("{}: {}\n{}", finding.severity == Severity::Error ? "error" : "warning",
+                                        finding.text(),
+                                        finding.help.empty() ? "" : "  = help: " + finding.help + '\n'));
   };
-  for (const runtime::PlanWarning& warning : plan.warnings)
-    if (warning.id == of_tags) session.err().write(text(warning) + "\n");
+  for (const runtime::PlanFinding& finding : plan.review.findings)
+    if (finding.id == of_tags) session.err().write(text(finding) + "\n");
   show_plan(plan, render, session);
-  for (const runtime::PlanWarning& warning : plan.warnings)
-    if (warning.id != of_tags) session.err().write("\n" + text(warning));
+  for (const runtime::PlanFinding& finding : plan.review.findings)
+    if (finding.id != of_tags) session.err().write("\n" + text(finding));
   if (plan.errored)
     session.err().write("\nwarning: this plan is incomplete because planning failed; it cannot be applied\n");
   else if (plan.is_limited() && !plan.is_invoke())

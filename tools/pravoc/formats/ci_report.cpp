@@ -11,6 +11,7 @@
 #include <fmt/format.h>
 
 #include "ir/base/environment.h"
+#include "ir/base/working_directory.h"
 #include "runtime/support/paths.h"
 #include "runtime/support/visible.h"
 #include "tools/driver/check/finding_classes.h"
@@ -19,14 +20,6 @@
 namespace pravo::cli {
 
 namespace {
-
-// `.git` is a file in a worktree or a submodule.
-std::optional<std::string> git_top_of(std::filesystem::path directory) {
-  for (std::error_code ignored; !std::filesystem::exists(directory / ".git", ignored);
-       directory = directory.parent_path())
-    if (!directory.has_relative_path()) return std::nullopt;
-  return directory;
-}
 
 std::string repository_top(const std::string& checked) {
   std::string working = driver::real_directory(".");

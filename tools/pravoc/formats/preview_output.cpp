@@ -36,6 +36,12 @@ std::string preview_summary(const driver::Preview& preview) {
                      fmt::join(parts, ", "), total.add, total.change, total.destroy, deferred);
 }
 
+std::string root_label(const RootPreview& root) {
+  const std::string& workspace = root.review.workspace;
+  return runtime::visible_line(root.directory) +
+         (workspace.empty() || workspace == "default" ? "" : " (workspace " + workspace + ")");
+}
+
 std::string root_headline(const RootPreview& root) {
   switch (root.status) {
     case RootPreview::Status::Unchanged:
@@ -70,7 +76,7 @@ std::string preview_root_json(const RootPreview& root) {
 std::string preview_text(const driver::Preview& preview) {
   std::string out;
   for (const RootPreview& root : preview.roots) {
-    out += fmt::format("{}: {}\n", runtime::visible_line(root.directory), root_headline(root));
+    out += fmt::format("{}: {}\n", root_label(root), root_headline(root));
     for (const std::string& error : root.errors) out += fmt::format("  error: {}\n", error);
     for (const std::string& link : root.unresolved)
       out += fmt::format("  unresolved: {}\n", runtime::visible_line(link));
@@ -98,17 +104,22 @@ std::string preview_markdown(const driver::Preview& preview) {
   for (const std::string& directory : preview.listing.deleted)
     all.warnings.push_back({"A root was deleted, and no plan destroys its objects:", runtime::visible_line(directory)});
   for (const RootPreview& root : preview.roots) {
-    const std::string prefix = runtime::visible_line(root.directory) + ": ";
+    const std::string prefix = root_label(root) + ": ";
     all.failed |= !root.has_plan();
-    if (!root.has_plan())
-      all.warnings.push_back({root_headline(root), prefix + (root.errors.empty() ? "" : root.errors.front())});
+    for (const driver::ReviewWarning& error : root.review.errors)
+      all.errors.push_back({root_headline(root), prefix + error.detail, error.help});
+    if (!root.has_plan() && root.review.errors.empty())
+      all.errors.push_back({root_headline(root), prefix + (root.errors.empty() ? "" : root.errors.front())});
     for (const std::string& link : root.unresolved)
       all.warnings.push_back({"A link is not resolved, so more may change:", prefix + runtime::visible_line(link)});
   }
   for (const RootPreview& root : preview.roots) {
-    const std::string prefix = runtime::visible_line(root.directory) + ": ";
+    const std::string prefix = root_label(root) + ": ";
     const driver::Review& review = root.review;
-    all.hidden_copies += review.hidden_copies;
+    all.withheld_secrets += review.withheld_secrets;
+    all.withheld_old_values += review.withheld_old_values;
+    for (const driver::ReviewStoredSecret& secret : review.stored)
+      all.stored.emplace_back(secret).address.insert(0, prefix);
     for (const driver::ReviewWarning& warning : review.warnings)
       all.warnings.push_back(
           {warning.sentence, warning.detail.empty() ? runtime::visible_line(root.directory) : prefix + warning.detail});

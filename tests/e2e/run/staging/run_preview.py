@@ -1,6 +1,5 @@
 #!/usr/bin/env python3
 """`plan DIR/...` gives each root the planned outputs of those that it reads."""
-import re
 import subprocess
 import unittest
 
@@ -96,24 +95,11 @@ class Previews(StagedCase):
         self.apply(cwd="up")
         self.apply(cwd="down")
 
-    def test_the_remedy_for_keys_from_a_sensitive_output(self):
+    def test_keys_from_a_sensitive_output_fail_no_preview(self):
         self.keyed_by_a_sensitive_output()
-        self.assertIn("`nonsensitive(SET)`", self.out("plan", "-markdown", "./...", code=1))
-        self.write({"down/main.tf": self.read("down/main.tf").replace("toset(", "nonsensitive(toset(").replace(
-            '"public"])', '"public"]))')})
         self.pravoc("plan", "-detailed-exitcode", "./...")
-        self.pravoc("plan", "-detailed-exitcode", cwd="down")
-
-    def test_the_remedy_for_a_sensitive_map_keeps_its_values(self):
-        value = "data.terraform_remote_state.up.outputs.o"
-        self.write({"up/main.tf": block('output "o"', f'value = {{ alice = "{SECRET}" }}', "sensitive = true"),
-                    "down/main.tf": reads("up") + data("r", f"for_each = {value}", "input = each.value")})
-        self.apply(cwd="up")
-        self.apply(cwd="down")
-        advice = re.search(r"or use `(.*)` and replace every `(.*)` with `(.*)`", self.out("plan", "./...", code=1))
-        keys, old, new = (part.replace("MAP", value) for part in advice.groups())
-        self.write({"down/main.tf": self.read("down/main.tf").replace(value, keys).replace(old, new)})
-        self.pravoc("plan", "-detailed-exitcode", "./...")
+        self.write({"up/main.tf": block('output "o"', f'value = "{SECRET}2"', "sensitive = true")})
+        self.assertEqual([c["address"] for c in self.roots()["down"]["changes"]], ['terraform_data.r["..."]'] * 4)
 
     def test_a_stored_key_with_a_sensitive_output_is_redacted(self):
         self.keyed_by_a_sensitive_output()

@@ -1,6 +1,6 @@
 // The lists of changes, with their search and filters.
 import {KINDS, SYMBOLS, hasKind} from './data.js';
-import {badge, button, byId, disclosure, element, formatCount, highlighted, pagedList, togglePressed} from './dom.js';
+import {badge, button, byId, disclosure, element, formatCount, highlighted, pagedList, togglePressed, withCode} from './dom.js';
 
 /** @import {Change, Kind} from './data.js' */
 
@@ -140,7 +140,7 @@ export class ChangeLists {
     const label = element('span', 'label', element('code', 'address', highlighted(change.address, pattern)));
     if (change.type) label.append(' ', element('code', 'muted', highlighted(change.type, pattern)));
     if (change.attributes) label.append(element('code', 'attributes', highlighted(change.attributes, pattern)));
-    if (change.reasons.length > 0) label.append(element('span', 'note', highlighted(change.reasons.join('; '), pattern)));
+    if (change.reasons.length > 0) label.append(element('span', 'note', withCode(change.reasons.join('; '), pattern)));
     return disclosure([badge(change.kind, `${SYMBOLS[change.kind]} ${change.kind}`), label], () => [
       diffBlock(change, pattern),
       change.block ? button('link locate', () => this.onLocate(change.block), 'Show in the graph') : '',

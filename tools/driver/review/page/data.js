@@ -20,8 +20,10 @@
  * @typedef {{kind: string, name: string, trusted: string, path: {location: string, message: string}[]}} Destination
  * @typedef {{name: string, location: string, ephemeral: boolean, lifetime: string[], destinations: Destination[]}} Secret
  * @typedef {{address: string, rule: string, status: string, message: string}} PreflightResult
+ * @typedef {{sentence: string, detail: string, help: string}} Warning
  *
  * @typedef {object} Review
+ * @property {string} root
  * @property {string} workspace
  * @property {string} created
  * @property {string} missingSources
@@ -30,8 +32,9 @@
  * @property {boolean} partial The plan is limited by -target or -exclude.
  * @property {boolean} allPaths
  * @property {number} unchanged
- * @property {number} hiddenCopies
- * @property {{sentence: string, detail: string}[]} warnings
+ * @property {string} withheld
+ * @property {Warning[]} errors
+ * @property {Warning[]} warnings
  * @property {Change[]} changes
  * @property {Block[]} nodes
  * @property {Secret[]} secrets

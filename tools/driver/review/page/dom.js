@@ -118,3 +118,13 @@ export function highlighted(text, pattern) {
   parts.forEach((part, i) => result.append(i % 2 ? element('mark', '', part) : part));
   return result;
 }
+
+/**
+ * Shows the names that a message quotes in backticks as code.
+ * @param {string} message
+ * @param {RegExp|null} [pattern] What to highlight.
+ */
+export function withCode(message, pattern = null) {
+  const parts = message.split(/`([^`]*)`/).map((part) => highlighted(part, pattern));
+  return element('span', '', ...parts.map((part, i) => i % 2 ? element('code', '', part) : part));
+}

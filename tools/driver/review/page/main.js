@@ -1,6 +1,6 @@
 // Reads the embedded data and builds the page.
 import {ChangeLists} from './changes.js';
-import {byId, element, plural} from './dom.js';
+import {byId, element, plural, withCode} from './dom.js';
 import {GraphView} from './graph_view.js';
 import {renderPreflight} from './preflight.js';
 import {renderSecrets} from './secrets.js';
@@ -9,14 +9,17 @@ import {renderSecrets} from './secrets.js';
 
 /** @param {Review} review */
 function renderHeader(review) {
+  if (review.root) byId('about').append('Root ', element('code', '', review.root), ' · ');
   byId('about').append('Workspace ', element('code', '', review.workspace),
     ` · planned at ${review.created} · ${plural(review.unchanged, 'unchanged resource')}`);
   /** @param {...(Node|string)} parts */
   const warn = (...parts) => byId('warnings').append(element('li', '', ...parts));
-  for (const {sentence, detail} of review.warnings) warn(`${sentence} `, element('code', '', detail));
+  for (const {sentence, detail, help} of [...review.errors, ...review.warnings])
+    warn(element('strong', '', sentence), ' ', withCode(detail), help ? element('div', '', withCode(help)) : '');
+  if (review.withheld) warn(withCode(review.withheld));
   if (review.preflight.results.some(({status}) => status === 'failed' || status === 'warned'))
     warn(Object.assign(element('a', '', 'Pre-flight'), {href: '#preflight'}), `: ${review.preflightSummary}.`);
-  if (review.missingSources) warn(`${review.missingSources[0].toUpperCase()}${review.missingSources.slice(1)}.`);
+  if (review.missingSources) warn(withCode(`${review.missingSources.replace(/^./, (c) => c.toUpperCase())}.`));
 }
 
 /** @param {Review} review */

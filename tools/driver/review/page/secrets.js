@@ -1,5 +1,5 @@
 // The secrets of the configuration with their paths and lifetimes, and those that the plan stores.
-import {badge, byId, disclosure, element, formatCount, pagedList, plural} from './dom.js';
+import {badge, byId, disclosure, element, formatCount, pagedList, plural, withCode} from './dom.js';
 
 /** @import {Destination, Review, Secret} from './data.js' */
 
@@ -10,14 +10,6 @@ const DESTINATION_NOTES = {
   'condition': 'only pass or fail is stored',
   'declassified': 'the result is no longer marked',
 };
-
-/**
- * Shows the names that a message quotes in backticks as code.
- * @param {string} message
- */
-function withCode(message) {
-  return element('span', '', ...message.split(/`([^`]*)`/).map((part, i) => i % 2 ? element('code', '', part) : part));
-}
 
 /** @param {Destination} destination */
 function destinationPath(destination) {
@@ -62,6 +54,4 @@ export function renderSecrets(review) {
       element('div', 'row plain', element('span', 'label', element('code', '', secret.address),
         element('span', 'note', secret.reason))))]));
   }
-  if (review.hiddenCopies > 0)
-    remark(`Unmarked values that are hidden because they contain a secret: ${formatCount(review.hiddenCopies)}.`);
 }

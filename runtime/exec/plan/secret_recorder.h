@@ -1,0 +1,49 @@
+// Watches an evaluation with marks on likely secrets, and records which texts are secret and what may be shown of them.
+#pragma once
+
+#include "ir/eval/eval_host.h"
+#include "passes/analysis/secret_marker.h"
+#include "runtime/plan/secret_flow.h"
+#include "runtime/redact/secret_copies.h"
+
+namespace pravo::runtime {
+
+class SecretRecorder {
+ public:
+  SecretRecorder(const Program& program, EvalHost& host, SecretFlow& flow);
+  SecretRecorder(const SecretRecorder&) = delete;
+
+  // A ValueMarker.
+  Value mark(const ModuleBody& body, InstId id, ValueRefs operands, const Value& value);
+  Value mark_input(const Value& value, passes::Suspicion suspicion) { return marker_.mark_input(value, suspicion); }
+  // Another root has declared it, so `nonsensitive` does not release it here.
+  Value mark_foreign(const Value& value);
+  bool holds_secret(std::string_view text) const {
+    return flow_.secrets.contains(text) || copies_.find(text) != nullptr;
+  }
+  // In the form of SecretFlow::configs.
+  Value as_config(const Value& value);
+  // Adds the texts of its marked parts to the secrets.
+  void record(const Value& value, bool is_marked = false);
+  void finish();
+
+ private:
+  bool is_public(std::string_view text) const { return neighbours_.contains(text) && !flow_.secrets.contains(text); }
+  void add_secret(const std::string& text);
+  void add_outline(const std::string& text, const std::string& outline);
+  void add_neighbours(const Value& value, bool is_released);
+  Value masked(const Value& value, bool is_marked = false) const;
+  std::optional<std::string> outline_of(const Inst& inst, ValueRefs operands);
+
+  const Program& program_;
+  EvalHost& host_;
+  SecretFlow& flow_;
+  passes::SecretMarker marker_;
+  TextSet sources_;     // secrets as a whole, which get no outline
+  TextSet neighbours_;  // marked only because a function has put them into one collection with a secret
+  SecretCopies copies_;
+  SecretCopies foreign_;
+  std::map<std::pair<uint64_t, uint64_t>, Value> recorded_;  // by Value::bits()
+};
+
+}  // namespace pravo::runtime

@@ -1,0 +1,106 @@
+#include "runtime/plan/review_record.h"
+
+#include <fmt/format.h>
+
+#include "ir/value/json_codec.h"
+#include "runtime/support/json_fields.h"
+
+namespace pravo::runtime {
+
+namespace {
+
+template <class Items, class Append>
+void append_review_list(std::string& out, std::string_view name, const Items& items, const Append& append) {
+  out += fmt::format(R"(,"{}":[)", name);
+  for (const auto& item : items) {
+    if (out.back() != '[') out += ',';
+    append(item);
+  }
+  out += ']';
+}
+
+std::map<std::string, std::string> read_review_texts(JsonReader& reader) {
+  std::map<std::string, std::string> out;
+  read_members(reader, [&](std::string_view key) { out[std::string(key)] = read_text(reader); });
+  return out;
+}
+
+void read_redacted_values(JsonReader& reader, KnownShapes& shapes, Redactions& out) {
+  std::string of;
+  std::pair<Value, Value> values;
+  read_members(reader, [&](std::string_view key) {
+    if (key == "of")
+      of = read_text(reader);
+    else if (key == "before" || key == "after")
+      (key == "before" ? values.first : values.second) = read_value(reader, shapes);
+    else
+      reader.skip_value();
+  });
+  out.values.emplace(std::move(of), std::move(values));
+}
+
+}  // namespace
+
+std::string PlanFinding::text() const {
+  return fmt::format("{}{}{} [{}]", place, place.empty() ? "" : ": ", message, id);
+}
+
+void append_review_record(std::string& out, const ReviewRecord& record) {
+  const Redactions& redactions = record.redactions;
+  out += fmt::format(R"({{"secrets":{},"old_values":{},"root":)", redactions.secrets, redactions.old_values);
+  append_json_string(out, record.root, false);
+  append_review_list(out, "findings", record.findings, [&](const PlanFinding& one) {
+    out += format_text_fields({{"id", one.id},
+                               {"message", one.message},
+                               {"severity", one.severity == Severity::Error ? "error" : "warning"},
+                               {"place", one.place},
+                               {"address", one.address},
+                               {"help", one.help}});
+  });
+  append_review_list(out, "values", redactions.values, [&](const auto& entry) {
+    append_json_string(out += R"({"of":)", entry.first, false);
+    append_value(out += R"(,"before":)", entry.second.first);
+    append_value(out += R"(,"after":)", entry.second.second);
+    out += '}';
+  });
+  append_review_list(out, "texts", redactions.texts, [&](const auto& entry) {
+    out += format_text_fields({{"of", entry.first}, {"shown", entry.second}});
+  });
+  append_review_list(out, "keys", redactions.keys,
+                     [&](const std::string& key) { append_json_string(out, key, false); });
+  out += '}';
+}
+
+ReviewRecord read_review_record(JsonReader& reader, KnownShapes& shapes) {
+  ReviewRecord record;
+  Redactions& redactions = record.redactions;
+  redactions.is_present = true;
+  read_members(reader, [&](std::string_view key) {
+    if (key == "root") {
+      record.root = read_text(reader);
+    } else if (key == "secrets" || key == "old_values") {
+      (key == "secrets" ? redactions.secrets : redactions.old_values) = read_count(reader);
+    } else if (key == "findings") {
+      read_elements(reader, [&] {
+        auto one = read_review_texts(reader);
+        record.findings.push_back({one["id"], one["message"],
+                                   one["severity"] == "error" ? Severity::Error : Severity::Warning, one["place"],
+                                   one["address"], one["help"]});
+      });
+    } else if (key == "values") {
+      read_elements(reader, [&] { read_redacted_values(reader, shapes, redactions); });
+    } else if (key == "texts") {
+      read_elements(reader, [&] {
+        auto one = read_review_texts(reader);
+        redactions.texts.emplace(one["of"], one["shown"]);
+      });
+    } else if (key == "keys") {
+      read_elements(reader, [&] { redactions.keys.push_back(read_text(reader)); });
+    } else {
+      reader.skip_value();
+    }
+  });
+  return record;
+}
+
+}  // namespace pravo::runtime

@@ -1,0 +1,35 @@
+// What comments, pages and previews show of a plan (docs/guide/security.md#what-is-published).
+#pragma once
+
+#include "runtime/plan/plan.h"
+#include "runtime/plan/secret_flow.h"
+#include "runtime/redact/secret_filter.h"
+
+namespace pravo::runtime {
+
+// The messages of a plan, which providers, policies and conditions have worded from unmarked values.
+class MessageRedactor {
+ public:
+  // `keys` are those of Redactions.
+  MessageRedactor(const SecretFlow& flow, std::vector<std::string> keys);
+
+  std::string shown(std::string text, std::string_view address = {}) const;
+  Diagnostic shown(Diagnostic diagnostic) const;
+
+ private:
+  const SecretFlow& flow_;
+  std::vector<std::string> keys_;
+  SecretFilter filter_{SecretFilter::Sizes{.whole = 4, .piece = 7}};
+};
+
+Redactions find_redactions(const Plan& plan, const SecretFlow& flow, provider::Registry& providers);
+
+// These apply them.
+InstanceChange as_published(const Plan& plan, InstanceChange change, bool is_drift);
+OutputChange as_published(const Plan& plan, OutputChange change);
+ActionInvocation as_published(const Plan& plan, const ActionInvocation& invocation);
+void redact_messages(Plan& plan);
+// Shows each of these instance keys as `["..."]`.
+std::string without_keys(std::string text, const std::vector<std::string>& keys);
+
+}  // namespace pravo::runtime

@@ -1,0 +1,62 @@
+#include "tools/driver/run/plan_review.h"
+
+#include <filesystem>
+
+#include <fmt/format.h>
+
+#include "ir/base/working_directory.h"
+#include "passes/analysis/secret_marker.h"
+#include "runtime/show/publication.h"
+#include "tools/driver/compile/secret_text.h"
+
+namespace pravo::driver {
+
+namespace {
+
+runtime::SecretFlow secrets_of_inputs(const Compilation& compilation) {
+  runtime::SecretFlow flow;
+  if (!compilation.program) return flow;
+  passes::SecretMarker marker(*compilation.program);
+  marker.on_secret = [&](const Value& value, bool /*is_whole*/) { flow.secrets.insert(runtime::scalar_text(value)); };
+  for (const auto& [name, input] : compilation.inputs)
+    if (!any(input.value.deep_marks()))
+      marker.mark_input(input.value, passes::suspicion_of(compilation.names.text(name)));
+  return flow;
+}
+
+}  // namespace
+
+std::string name_of_root(const Environment& environment) {
+  const std::filesystem::path root = logical_directory(environment);
+  const std::string below = root.lexically_relative(git_top_of(root).value_or(original_directory(environment)));
+  return below == "." || below.starts_with("..") ? root.filename().string() : "./" + below;
+}
+
+Diagnostics published_diagnostics(const Compilation& compilation, const Diagnostics& diags, const runtime::Plan* plan) {
+  Diagnostics out;
+  if (diags.empty()) return out;
+  const bool has_flow = plan != nullptr && plan->secret_flow;
+  const runtime::SecretFlow of_inputs = has_flow ? runtime::SecretFlow() : secrets_of_inputs(compilation);
+  const runtime::MessageRedactor redactor(has_flow ? *plan->secret_flow : of_inputs,
+                                          has_flow ? plan->review.redactions.keys : std::vector<std::string>());
+  for (const Diagnostic& d : diags.all())
+    if (!is_lint(d.kind)) out.add(redactor.shown(d));
+  return out;
+}
+
+void add_findings(const Compilation& compilation, const Diagnostics& published,
+                  std::vector<runtime::PlanFinding>& out) {
+  const SourceManager& sources = compilation.sources;
+  SecretText literals(sources);
+  for (const Diagnostic& one : published.all()) {
+    if (one.severity != Severity::Error && !one.kind.has(diag::kReviewed)) continue;
+    const Diagnostic d = literals.shown(one);
+    const std::string place = d.range.valid() ? fmt::format("{}:{}", sources.name(d.range.file),
+                                                            sources.position(d.range.file, d.range.begin).line)
+                                              : "";
+    out.push_back({std::string(diagnostic_id(d.kind)), d.message, d.severity, place, d.address,
+                   d.severity == Severity::Error ? d.help : ""});
+  }
+}
+
+}  // namespace pravo::driver
