@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <array>
 #include <set>
-#include <unordered_set>
 #include <utility>
 
 #include <fmt/format.h>
@@ -13,6 +12,8 @@
 #include "ir/program/cue_addresses.h"
 #include "ir/program/language_traits.h"
 #include "runtime/plan/rules.h"
+#include "runtime/redact/secret_filter.h"
+#include "runtime/show/change_remarks.h"
 #include "runtime/show/change_text.h"
 #include "runtime/show/diff.h"
 #include "runtime/show/invocations.h"
@@ -66,6 +67,11 @@ std::string replacement_reason(const InstanceChange& change) {
   return fmt::format("because {} cannot be updated in place", fmt::join(paths, ", "));
 }
 
+// The id of a `random_password` is the password.
+bool is_secret_id(const InstanceChange& change) {
+  return std::ranges::count(secret_texts({&change.before, 1}), change.import.id, &Str::view) > 0;
+}
+
 std::vector<std::string> change_reasons(const Plan& plan, const InstanceChange& change, ReasonDetail detail) {
   std::vector<std::string> reasons;
   std::string reason = reason_sentence(change);
@@ -81,8 +87,8 @@ std::vector<std::string> change_reasons(const Plan& plan, const InstanceChange& 
   if (change.action == Action::ForgetThenCreate)
     reasons.emplace_back("the old object is removed from the state, but not destroyed");
   if (change.is_import())
-    reasons.push_back(
-        fmt::format("imported {} {}", change.import.id.empty() ? "by identity" : "from", change.import.text()));
+    reasons.push_back(fmt::format("imported {} {}", change.import.id.empty() ? "by identity" : "from",
+                                  is_secret_id(change) ? std::string(SecretFilter::kShown) : change.import.text()));
   if (destroys_imported(change)) reasons.emplace_back(kDestroysImported);
   if (change.has_moved() && change.reason != ActionReason::DeleteBecauseNoMoveTarget)
     reasons.push_back(fmt::format("moved from {}", change.previous_address));
@@ -109,6 +115,10 @@ std::string changed_attribute_names(const InstanceChange& change) {
     const Value& after = change.after.element(i);
     const bool same = before == nullptr || before->is_null() ? after.is_null() : same_value(*before, after);
     if (same || forcing.contains(name)) continue;
+    // The old SDK reads a zero value for each argument that is not set.
+    if (is_replace(change.action) && before != nullptr && !before->is_null() && !after.has_type(TypeKind::Dynamic) &&
+        before->deep_marks() == after.deep_marks() && same_but_for_unset(*before, after))
+      continue;
     // A replacement makes every computed attribute unknown, and some types have dozens.
     if (after.is_unknown() && is_replace(change.action))
       ++unknown;
@@ -162,14 +172,11 @@ std::string_view row_kind_text(RowKind kind) {
 std::vector<ListedChange> list_changes(const Plan& plan, std::span<const InstanceChange> drift, ReasonDetail detail) {
   std::vector<ListedChange> list;
   for (const InstanceChange& change : drift) list.push_back({drift_row(plan, change), &change});
-  std::unordered_set<std::string> deleted_outside;
-  for (const InstanceChange& change : plan.drift)
-    if (change.action == Action::Delete && change.deposed.empty()) deleted_outside.insert(change.address.to_string());
+  const ChangeRemarks remarks(plan);
   for (const InstanceChange& change : plan.changes) {
     if (!change.is_news()) continue;
     ChangeRow row = instance_row(plan, change, detail);
-    if (row.kind == RowKind::Create && deleted_outside.contains(change.address.to_string()))
-      row.reasons.emplace_back("the object in the state no longer exists");
+    std::ranges::move(remarks.of(change), std::back_inserter(row.reasons));
     list.push_back({std::move(row), &change});
   }
   for (const DeferredChange& change : plan.deferrals.changes) {

@@ -1,6 +1,5 @@
 #include <algorithm>
 #include <set>
-#include <unordered_set>
 
 #include <fmt/format.h>
 
@@ -8,6 +7,7 @@
 #include "ir/program/language_traits.h"
 #include "runtime/plan/destroy_sequence.h"
 #include "runtime/plan/rules.h"
+#include "runtime/show/change_remarks.h"
 #include "runtime/show/change_text.h"
 #include "runtime/show/diff.h"
 #include "runtime/show/drift.h"
@@ -110,8 +110,8 @@ bool destroys_imported(const InstanceChange& change) { return change.is_import()
 
 namespace {
 
-// `remark`: what else is to be known of it.
-std::string render_change(const InstanceChange& change, const RenderOptions& options, std::string_view remark = {}) {
+std::string render_change(const InstanceChange& change, const RenderOptions& options,
+                          const std::vector<std::string>& remarks = {}) {
   ActionLook how = look(change.action);
   std::string out = "  ";
   // Nothing but the address changes.
@@ -138,7 +138,7 @@ std::string render_change(const InstanceChange& change, const RenderOptions& opt
   if (!reason.empty() && change.action != Action::Forget) out += fmt::format("  # ({})\n", reason);
   if (!change.cause.empty()) out += fmt::format("  # (cause: {})\n", visible_line(change.cause));
   if (change.keeps_deposed) out += fmt::format("  # ({})\n", kKeepsDeposed);
-  if (!remark.empty()) out += fmt::format("  # ({})\n", remark);
+  for (const std::string& remark : remarks) out += fmt::format("  # ({})\n", remark);
   if (only_marks_change(change)) out += "  # (only sensitivity changes; the values are unchanged)\n";
 
   return out + change_diff(change, options);
@@ -326,6 +326,12 @@ std::string plan_summary(const Plan& plan) {
       plan.deferrals.changes.empty() ? "" : fmt::format(" Deferred: {}.", plan.deferrals.changes.size()));
 }
 
+std::string moves_summary(const Plan& plan) {
+  const auto moves =
+      std::ranges::count_if(plan.mode == PlanMode::RefreshOnly ? plan.drift : plan.changes, &InstanceChange::has_moved);
+  return moves == 0 ? "" : fmt::format("Moves: {}.", moves);
+}
+
 void render_plan(const Plan& plan, const RenderOptions& options, TextSink sink) {
   std::string out;
   auto bold = [&](std::string_view text) {
@@ -373,13 +379,10 @@ void render_plan(const Plan& plan, const RenderOptions& options, TextSink sink) 
     out += render_invoked(plan, options);
     const InvocationsByResource triggered = group_by_resource(plan.invocations);
     const InvocationsByResource of_destroys = group_by_resource(plan.invocations, TriggeredBy::Destroy);
-    std::unordered_set<std::string> gone;
-    for (const InstanceChange& change : plan.drift)
-      if (change.action == Action::Delete) gone.insert(change.address.to_string());
+    const ChangeRemarks remarks(plan);
     for (const InstanceChange& change : plan.changes) {
       if (!change.is_news()) continue;
-      const bool again = change.action == Action::Create && gone.contains(change.address.to_string());
-      out += render_change(change, options, again ? "the object in the state no longer exists" : "") + "\n";
+      out += render_change(change, options, remarks.of(change)) + "\n";
       if (const auto sequence = destroy_sequence(of_destroys, change); !sequence.empty())
         out += render_triggered(sequence, options);
       if (!triggered.empty() && change.deposed.empty())

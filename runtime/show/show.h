@@ -36,6 +36,8 @@ Value as_shown(const Value& value, const RenderOptions& options);
 void render_plan(const Plan& plan, const RenderOptions& options, TextSink sink);
 // "Plan: 1 to add, 0 to change, 0 to destroy."
 std::string plan_summary(const Plan& plan);
+// "Moves: 2.", which that line leaves out; empty if there are none.
+std::string moves_summary(const Plan& plan);
 std::string render_state(const State& state, RegistrySchemas& schemas, const RenderOptions& options);
 // One object of a state as its resource would be written, without what is null; `deposed` is empty for the current one.
 std::string render_object(const InstanceAddress& address, const InstanceObject& object, std::string_view deposed,

@@ -64,6 +64,7 @@ std::string summary_footer(const Plan& plan, bool changes_objects, const RenderO
     out += summary_style("1", plan_summary(plan), options) + '\n';
   else if (!plan.errored)
     out += "Applying this plan updates the state without changing infrastructure.\n";
+  if (const std::string moves = moves_summary(plan); !moves.empty()) out += moves + '\n';
   out += options.after_summary;
   if (options.after_summary.empty() && plan.reading != ReadScope::All) out += count_graph(plan).summary() + ".\n";
   return plan.unread == 0 ? out : fmt::format("{}{}\n", out, kUnreadDrift);

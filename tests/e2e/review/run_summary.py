@@ -127,7 +127,7 @@ class Summary(Case):
     def test_keys_stay_on_their_line(self):
         work = plans.hostile(self.home)
         text = work.show("-summary")
-        self.assertEqual(text.count("\n"), 2 * len(plans.hostile_strings(1)) + 4, text)
+        self.assertEqual(text.count("\n"), 2 * len(plans.hostile_strings(1)) + 5, text)
         self.assertNotRegex(text, "[\x1b\r\u202e]")
 
     def test_incomplete_plans(self):

@@ -261,6 +261,8 @@ Review review_plan(runtime::Plan& plan, runtime::RegistrySchemas& schemas) {
   review.failed = plan.errored;
   review.partial = plan.partial() && !plan.is_invoke();
   review.summary = plan.errored ? "Planning failed." : runtime::plan_summary(plan);
+  if (const std::string moves = runtime::moves_summary(plan); !moves.empty() && !plan.errored)
+    review.summary += ' ' + moves;
   review.workspace = runtime::visible_line(plan.workspace);
   review.created = runtime::visible_line(plan.created);
   review.specification = is_cue(plan.addresses());

@@ -314,6 +314,10 @@ ApplyOutcome apply_saved_plan(const RunRequest& request, const RunHost& host) {
     }
     if (!accepts_upstream_outputs(run, request, plan)) return false;
     if (run.has_other_tags()) run.report();
+    for (const runtime::PreflightResult& result : plan.preflight.checks)
+      if (result.status == runtime::PreflightStatus::Warned)
+        host.listener.warning(
+            printable(fmt::format("pre-flight finding of the plan for `{}`: {}", result.address, result.message)));
     tell_policies(run);
     host.listener.applying(plan);
     return apply_and_report(run, request, plan);

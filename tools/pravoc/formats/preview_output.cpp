@@ -18,12 +18,14 @@ using driver::RootPreview;
 std::string preview_summary(const driver::Preview& preview) {
   runtime::PlanCounts total;
   size_t deferred = 0;
+  size_t moves = 0;
   std::map<RootPreview::Status, size_t> roots;
   for (const RootPreview& root : preview.roots) {
     ++roots[root.status];
     total.add += root.counts.add;
     total.change += root.counts.change;
     total.destroy += root.counts.destroy;
+    moves += static_cast<size_t>(std::ranges::count_if(root.review.changes, &driver::ReviewChange::moved));
     deferred += root.review.count(runtime::RowKind::Defer);
   }
   std::vector<std::string> parts;
@@ -32,8 +34,9 @@ std::string preview_summary(const driver::Preview& preview) {
     parts.push_back(
         fmt::format("{} {}", count, status == RootPreview::Status::Changes ? "with changes" : status_text(status)));
   if (parts.empty()) return "No root is selected.";
-  return fmt::format("Roots: {}. In total: {} to add, {} to change, {} to destroy, {} deferred.",
-                     fmt::join(parts, ", "), total.add, total.change, total.destroy, deferred);
+  return fmt::format("Roots: {}. In total: {} to add, {} to change, {} to destroy, {} deferred.{}",
+                     fmt::join(parts, ", "), total.add, total.change, total.destroy, deferred,
+                     moves == 0 ? "" : fmt::format(" Moves: {}.", moves));
 }
 
 std::string root_label(const RootPreview& root) {

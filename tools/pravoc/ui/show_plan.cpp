@@ -4,6 +4,7 @@
 
 #include "ir/program/language_traits.h"
 #include "runtime/show/summary_text.h"
+#include "runtime/support/visible.h"
 #include "tools/driver/run/plan_sources.h"
 #include "tools/pravoc/terminal/program_name.h"
 
@@ -23,6 +24,11 @@ void show_plan(const runtime::Plan& plan, runtime::RenderOptions options, Sessio
     }
   const auto render = session.display.summary ? runtime::render_summary : runtime::render_plan;
   render(plan, options, [&](std::string_view part) { session.out().write(part); });
+  // Tools parse Terraform's text, and a repository with one root and one workspace needs neither name.
+  const std::string& root = plan.review.root;
+  if (!root.empty() && (session.display.summary || (stands_in_for() == Dialect::NotChosen &&
+                                                    (root.starts_with("./") || plan.workspace != "default"))))
+    session.out().write(runtime::visible_line("Root " + root + ", workspace " + plan.workspace + '.') + '\n');
 }
 
 }  // namespace pravo::cli

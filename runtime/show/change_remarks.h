@@ -1,0 +1,26 @@
+// What every view of a plan says beside a change: that it undoes drift, and what pre-flight checks found.
+#pragma once
+
+#include <map>
+#include <string>
+#include <vector>
+
+#include "runtime/plan/plan.h"
+
+namespace pravo::runtime {
+
+// Whether two values differ only in null against empty, zero or false, which many providers do not tell apart.
+bool same_but_for_unset(const Value& a, const Value& b);
+
+class ChangeRemarks {
+ public:
+  explicit ChangeRemarks(const Plan& plan);
+  // Each is one line.
+  std::vector<std::string> of(const InstanceChange& change) const;
+
+ private:
+  std::map<InstanceAddress, const InstanceChange*> drift_;
+  std::multimap<std::string, const PreflightResult*> findings_;
+};
+
+}  // namespace pravo::runtime
