@@ -3,7 +3,10 @@
 #include <algorithm>
 
 #include "ir/value/json_codec.h"
+#include "ir/value/with_elements.h"
+#include "passes/analysis/secret_classifier.h"
 #include "runtime/plan/object_parts.h"
+#include "runtime/plan/secret_flow.h"
 
 namespace pravo::runtime {
 
@@ -34,6 +37,27 @@ std::string difference_text(const Value& value, bool is_secret) {
   if (is_secret) return "(sensitive value)";
   const Result<std::string> text = encode_json(value.unknown_as_null());
   return text.ok() && value.is_known() ? *text : "(known after apply)";
+}
+
+// The marks of a stranger's object are in another state, so only single words of it are shown.
+Value without_free_text(const Value& value, const Value& configured, passes::Suspicion suspicion) {
+  if (value.is_compound()) {
+    std::vector<Value> parts;
+    parts.reserve(value.length());
+    for (size_t i = 0; i < value.length(); ++i)
+      parts.push_back(
+          without_free_text(value.element(i), configured, passes::suspicion_of_element(value, i, suspicion)));
+    return with_elements(value, std::move(parts));
+  }
+  if (value.kind() != ValueKind::String) return value;
+  constexpr size_t kLongestWord = 40;
+  const std::string_view text = value.as_string();
+  bool is_shown = passes::is_identifier_text(text) ||
+                  (text.size() <= kLongestWord && text.find_first_of(" \t\n=:") == std::string_view::npos &&
+                   !passes::has_random_word(text));
+  configured.walk([&](std::span<const PathStep>, const Value& part) { return !(is_shown |= part.equals_raw(value)); });
+  return is_shown && !passes::is_named_secret(value, suspicion) ? Value::string(without_secret_parts(text))
+                                                                : Value::string(kWithheldText);
 }
 
 }  // namespace
@@ -75,8 +99,13 @@ std::vector<ArgumentDifference> argument_differences(const SchemaBlock& schema, 
     // An attribute that is not configured may repeat any argument, as `tags_all` does.
     const bool is_secret = any((argument.is_null() ? config : argument).deep_marks() | wanted.deep_marks() |
                                actual.deep_marks() | config.marks() | found.marks());
-    out.push_back({std::string(name.view()), difference_text(wanted, is_secret),
-                   difference_text(actual, is_secret || hides_found), replaces});
+    const passes::Suspicion suspicion = passes::suspicion_of(name);
+    const bool is_script = name.view().starts_with("user_data") || name.view() == "custom_data";
+    out.push_back(
+        {std::string(name.view()), difference_text(without_free_text(wanted, wanted, suspicion), is_secret),
+         difference_text(without_free_text(actual, wanted, is_script ? passes::Suspicion::Password : suspicion),
+                         is_secret || hides_found),
+         replaces});
   }
   return out;
 }

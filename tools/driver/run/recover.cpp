@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "ir/diagnostics/runtime.h"
+#include "runtime/show/publication.h"
 #include "runtime/support/visible.h"
 
 namespace pravo::driver {
@@ -59,10 +60,16 @@ bool Recoverer::survey(runtime::Recovery recovery, std::span<const RecoveryReque
   options.survey = &survey_;
   // A staged apply may have been killed in its first round.
   options.allows_deferral = true;
+  options.traces_secrets = true;
   const runtime::PlanResult result = run_.plan(options, std::move(*state));
   if (!result.ok) return false;
   for (const runtime::InstanceChange& change : result.plan->changes)
     if (!change.previous_address.empty()) pending_moves_[change.address.to_string()] = change.previous_address;
+  const runtime::MessageRedactor redactor(*result.plan->secret_flow, {});
+  for (Create& create : survey_.creates)
+    for (runtime::RecoveryCandidate& candidate : create.candidates)
+      for (runtime::ArgumentDifference& difference : candidate.differences)
+        for (std::string* text : {&difference.configured, &difference.found}) *text = redactor.shown(*text);
   std::ranges::stable_sort(survey_.creates, {}, &Create::address);
   return true;
 }
