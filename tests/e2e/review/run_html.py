@@ -14,7 +14,7 @@ from browser import ENTER, ESCAPE, TAB, Browser
 RELEASED = pathlib.Path(__file__).resolve().parents[1] / "released/1180351/saved"
 # Everything that the page's own code creates.
 TAGS = set("a b button code details div footer h1 h2 header input li main mark nav ol p path pre script section span "
-           "summary svg ul".split())
+           "strong summary svg ul".split())
 OVERLAPS = """
   const overlaps = [];
   for (const area of document.querySelectorAll('.children')) {
@@ -87,7 +87,7 @@ class Page(unittest.TestCase):
         self.assertEqual(self.browser.texts("#destroys .note"),
                          ["because terraform_data.obsolete is not in configuration",
                           "because triggers_replace cannot be updated in place; "
-                          "cause: `triggers_replace` differs from the state; candidates: `var.table`, "
+                          "cause: triggers_replace differs from the state; candidates: var.table, "
                           "an edit or a value that the provider read"])
         self.assertEqual(self.browser.texts("#filters button"),
                          ["1 destroy", "1 replace", "1 forget", "3 update", "4 create", "1 import",
@@ -247,7 +247,7 @@ class Page(unittest.TestCase):
         shutil.copytree(RELEASED, work.path, dirs_exist_ok=True)
         self.open(work)
         self.assertEqual(work.stderr, "")
-        self.assertIn("No results were recorded", self.text("#preflight"))
+        self.assertIn("Nothing was checked", self.text("#preflight"))
         self.assertIn("Nothing is destroyed", self.text("#destroys"))
         resources = json.loads((work.path / "terraform.tfstate").read_text())["resources"]
         password = next(r for r in resources if r["type"] == "random_password")["instances"][0]["attributes"]["result"]
@@ -263,7 +263,7 @@ class Page(unittest.TestCase):
         self.assertEqual(self.browser.texts("#destroys .note"), ["as requested with -destroy"] * 2)
         work.write(plans.data("a", "triggers_replace = 1", "lifecycle { prevent_destroy = true }"))
         self.open(work.plan(code=1))
-        self.assertIn("planning failed", self.text("#warnings"))
+        self.assertRegex(self.text("#warnings"), r"Error: .*main\.tf:\d")
         self.assertEqual(self.text("h1"), "Planning failed.")
         self.assertEqual(self.text("#others .muted"), "None were planned before the failure.")
         work.write("")

@@ -42,7 +42,7 @@ class Markdown(Case):
     def test_every_kind_of_change(self):
         comment = Comment(plans.every_kind(self.home).show("-markdown"))
         self.assertRegex(comment.source,
-                         r"^### Plan: 1 to import, 5 to add, 3 to change, 2 to destroy.\n\n> \[!CAUTION\]")
+                         r"^### Plan: 1 to import, 5 to add, 3 to change, 2 to destroy. Moves: 1.\n\n> \[!CAUTION\]")
         self.assertEqual(list(dict.fromkeys(re.findall(r"^- \*\*(\w+)\*\*", comment.source, re.M))),
                          "destroy replace warned forget update create import move output drift".split())
         self.assertEqual(comment.tags.count("pre"), 15)
@@ -53,7 +53,7 @@ class Markdown(Case):
     def test_text_stays_in_code(self):
         comment = Comment(plans.hostile(self.home).show("-markdown"))
         count = 2 * len(plans.hostile_strings(1))
-        self.assertEqual([comment.tags.count(tag) for tag in ("h3", "h4", "pre", "li")], [1, 2, count, count + 4])
+        self.assertEqual([comment.tags.count(tag) for tag in ("h3", "h4", "pre", "li")], [1, 2, count, count + 1])
         self.assertNotRegex(comment.prose, r"[@#<>`|\\~*_]|example|heading|smile|team")
         self.assertIn('terraform_data.each["` @team `"]', comment.code)
         self.assertNotRegex(comment.source, "[\x00-\x08\x0b-\x1f\u202e]|not-shown")
@@ -62,13 +62,13 @@ class Markdown(Case):
         work = plans.specification(self.home)
         self.assertRegex(Comment(work.show("-markdown")).source,
                          r"- \*\*replace\*\* `name` \(`random_pet`\): `+ ?"
-                         r"because length cannot be updated in place; cause: ")
+                         r"because length cannot be updated in place`")
 
     def test_what_does_not_fit_is_counted(self):
         work = plans.large(self.home)
         comment = Comment(work.show("-markdown"))
         self.assertEqual(len(re.findall(r"^- \*\*(?:destroy|replace)\*\*.*\n  <details>", comment.source, re.M)), 11)
-        self.assertIn(f"{1989 - comment.source.count('- **update**')} of 1989 other changes", comment.prose)
+        self.assertIn(f"{1989 - comment.source.count('- **update**')} of 1989 updates", comment.prose)
         comment = Comment(work.plan("-destroy").show("-markdown"))
         self.assertIn("This plan destroys 2000 objects", comment.prose[:200])
         self.assertIn(f"{2000 - comment.source.count('- **destroy**')} of 2000 destroys and replacements",
@@ -88,6 +88,7 @@ class Markdown(Case):
                    'resource "random_password" "a" { length = 15 }\n')
         source = work.plan().show("-markdown")
         self.assertIn("imported from (sensitive value)", source)
+        self.assertIn("imported from (sensitive value)", work.show("-summary"))
         self.assertEqual(plans.leaked(source), [])
 
     def test_a_secret_in_another_layout_is_hidden(self):

@@ -5,6 +5,8 @@ import random
 import re
 import signal
 
+import botocore.session
+
 from aws_server import Server
 from project_case import ProjectCase
 from slow_network import SlowNetwork
@@ -88,9 +90,9 @@ class OnSlowNetwork(ProjectCase):
         self.pravoc("init")
 
     def client(self, service):
-        import boto3  # pylint: disable=import-outside-toplevel
-        return boto3.client(service, region_name="eu-west-1", endpoint_url=self.moto.url, aws_access_key_id="test",
-                            aws_secret_access_key="test")
+        return botocore.session.get_session().create_client(
+            service, region_name="eu-west-1", endpoint_url=self.moto.url, aws_access_key_id="test",
+            aws_secret_access_key="test")
 
 
 def decision(create):

@@ -1,0 +1,164 @@
+#!/usr/bin/env python3
+"""What reviews and findings withhold, and what they keep."""
+import json
+import unittest
+
+from plans import data
+from project_case import ProjectCase, block
+
+SECRET = "marmot-glacier-quilt"
+PASSWORD = 'variable "db_password" {}\n'
+READER = block('data "terraform_remote_state" "up"', 'backend = "local"', 'config = { path = "up/terraform.tfstate" }')
+OUTPUTS = "data.terraform_remote_state.up.outputs"
+
+
+class Published(ProjectCase):
+    def setUp(self):
+        super().setUp()
+        self.environment["TF_VAR_db_password"] = SECRET
+
+    def comment(self, *arguments, **options):
+        self.pravoc("plan", "-out=saved", *arguments, **options)
+        text = self.out("show", "-markdown", "saved")
+        self.assertNotIn("marmot", (text + self.out("show", "-html", "saved")).lower())
+        return text
+
+    def test_a_guess_changes_only_the_review(self):
+        self.write(PASSWORD + data("a", 'input = [issensitive(var.db_password), "pg://u:${var.db_password}@db"]') +
+                   data("b", 'for_each = toset([var.db_password, "guest"])') + 'output "o" { value = var.db_password }')
+        comment = self.comment()
+        for text in ('"pg://u:(withheld 1)@db"', 'b["..."]', 'b["guest"]', "3 as likely secrets"):
+            self.assertIn(text, comment)
+        self.assertIn(SECRET, self.out("show", "saved"))
+        self.pravoc("apply", "saved")
+        self.assertEqual(self.instances("a")[0]["sensitive_attributes"], [])
+        self.assertIs(self.instances("a")[0]["attributes"]["input"]["value"][0], False)
+        self.comment("-destroy")
+
+    def test_the_neighbour_in_a_document_keeps_its_old_value(self):
+        text = PASSWORD + data("a", 'input = jsonencode([{ image = "shop:%d", env = [{ value = var.db_password }] }])')
+        self.write(text % 1)
+        self.apply()
+        self.write(text % 2)
+        self.assertIn('"shop:1" -> "shop:2"', self.comment())
+        self.assertIn('"(withheld 1)" -> "(withheld 2)"', self.comment(TF_VAR_db_password=SECRET + "s"))
+
+    def test_an_edit_of_an_encoded_script(self):
+        text = PASSWORD + data("a", r'input = base64encode("set -e\nrun app:v%d\nenter ${var.db_password}\n")')
+        self.write(text % 1)
+        self.apply()
+        self.write(text % 2)
+        self.assertRegex(self.comment(TF_VAR_db_password=SECRET + "s"), r"(?s)- +run app:v1.*\+ +run app:v2")
+
+    def test_secrets_in_files(self):
+        self.write(data("a", 'input = file("app.conf")'))
+        for text in ("SECRET_KEY_BASE=%s", "MAIL_KEY=%s-9f3k2j1h", "DSN=app:%s@tcp(db)/x", "password: |\n  %s",
+                     "passwords:\n- one\n- %s", "<password>%s</password>", "- name: API_TOKEN\n  value: %s"):
+            self.write("app.conf", text % SECRET + "\nlevel: verbose\n")
+            self.assertIn("level: verbose", self.comment(), text)
+
+    def test_a_secret_file_that_changes_as_its_reader_goes(self):
+        for source in ('locals { s = trimspace(file("token.txt")) }\n',
+                       'data "local_file" "f" { filename = "token.txt" }\nlocals { s = data.local_file.f.content }\n'):
+            self.write({"token.txt": SECRET, "main.tf": source + data("a", 'input = "enter ${local.s}"')})
+            self.comment()
+            self.apply()
+            self.write({"token.txt": "another", "main.tf": source})
+            self.assertNotIn("adds to the state", self.comment())
+            self.apply()
+
+    def test_a_password_that_is_deleted_with_its_variable(self):
+        self.write(PASSWORD + data("a", 'input = ["mysql -uroot -p${var.db_password}", "production-database"]'))
+        self.apply(TF_VAR_db_password="Marmot26")
+        self.write("")
+        self.assertIn("production-database", self.comment())
+
+    def test_no_digest_lets_a_reader_try_passwords(self):
+        self.write(PASSWORD + block('resource "local_file" "a"', 'filename = "a"', 'content = "p ${var.db_password}"'))
+        self.apply()
+        self.assertNotRegex(self.comment("-replace=local_file.a"), "[0-9a-f]{32}")
+
+    def test_nonsensitive_corrects_a_guess(self):
+        text = 'variable "page_token" { default = "first-page" }\n' + data("a", "input = { token = %s }")
+        self.write(text % "var.page_token")
+        self.assertNotIn("first-page", self.comment())
+        self.write(text % "nonsensitive(var.page_token)")
+        self.assertNotIn("withheld", self.comment())
+
+    def test_settings_and_ids_are_shown(self):
+        values = {"http_tokens": "optional", "subnet_key": "subnet-0a1b2c3d4e5f", "commit": "9fceb02d0ae5" * 3 + "98e9",
+                  "secrets": [{"name": "DB", "valueFrom": "arn:aws:ssm:eu-west-1:1:parameter/db"}],
+                  "attached": "AmazonEC2ContainerRegistryReadOnly", "script": "TOKEN=$(curl meta)\nrun $TOKEN\n"}
+        self.write(f"locals {{ all = {json.dumps(values)} }}\n" + data("a", "input = local.all"))
+        self.assertNotIn("withheld", self.comment())
+
+    def test_old_values_are_withheld_only_downstream_of_a_secret(self):
+        text = READER + data("a", f'input = [{OUTPUTS}.vpc, "%s reader"]') + data("b", 'input = "%s other"')
+        self.write({"up/main.tf": 'output "vpc" { value = "main network" }\n', "main.tf": text % ("former", "former")})
+        self.apply(cwd="up")
+        self.apply()
+        self.write(text % ("new", "new"))
+        self.assertNotIn("withheld", self.comment())
+        self.write("up/more.tf", block('output "o"', f'value = "{SECRET}"', "sensitive = true"))
+        self.apply(cwd="up")
+        comment = self.comment()
+        self.assertEqual([w in comment for w in ("former reader", "new reader", "former other", "1 as old values")],
+                         [False, True, True, True])
+
+    def test_only_added_secrets_are_listed(self):
+        self.write(data("a", 'input = sensitive("one")'))
+        self.apply()
+        self.write("b.tf", data("b", 'input = sensitive("two")'))
+        self.assertRegex(self.comment(), r"adds to the state \(1\).*\n\n- `terraform_data.b.input`")
+
+    def test_every_failure_gives_a_comment(self):
+        text = PASSWORD + data("a", "triggers_replace = %s", block("lifecycle", "prevent_destroy = true"))
+        self.write(text % 1)
+        self.apply()
+        policy = '@pravo(policy)\nresource_changes: [...{change: after: input: null}]\n'
+        for files, error in (({"main.tf": text % 2}, r"main.tf:\d: .*\[prevent-destroy\]"),
+                             ({"main.tf": text % "var.absent"}, r"main.tf:3: .*\[undeclared-variable\]"),
+                             ({"main.tf": text % 1 + data("b", "input = var.db_password"), "policy/p.cue": policy},
+                              r"policy/p.cue:2: .*\[policy-refused\]")):
+            self.write(files)
+            self.assertRegex(self.comment(code=1), error)
+            self.assertRegex(self.out("plan", "-markdown", "./...", code=1), error)
+            for form in ("-no-color", "-summary", "-html"):
+                self.assertRegex(self.says(f"show {form} saved"), error)
+            self.refused("plan-incomplete", "apply", "saved")
+
+    def test_a_failure_overwrites_no_file(self):
+        self.write({"main.tf": "invalid", "notes": "kept"})
+        for name in ("notes", "new.tf", "terraform.tfstate"):
+            self.pravoc("plan", f"-out={name}", code=1)
+        self.assertEqual({file.name: file.read_text() for file in self.path.iterdir()},
+                         {"main.tf": "invalid", "notes": "kept"})
+
+    def test_a_message_starts_no_workflow_command(self):
+        self.write(block('variable "db_password"', block(
+            "validation", 'condition = var.db_password == ""', r'error_message = "no\n::add-mask::x\n ::error::y"')))
+        done = self.pravoc("plan", "./...", code=1)
+        self.assertIn("::add-mask::x", done.stderr)
+        self.assertNotRegex(done.stdout + done.stderr, r"(?m)^\s*::")
+
+    def test_an_error_of_check_hides_a_secret_attribute(self):
+        self.write(block('variable "db"', "type = any", block(
+            "validation", "condition = var.db.size > 9", "error_message = jsonencode(var.db)")))
+        self.assertNotIn(SECRET, self.says("check", "validation-failed", code=1,
+                                           TF_VAR_db=f'{{ size = 5, password = "{SECRET}" }}'))
+
+    def test_a_finding_keeps_names_and_ids(self):
+        self.write({"t.tpl": "${p} ${log_level}", "main.tf": f'locals {{ password = "{SECRET}" }}\n' +
+                    data("a", 'input = templatefile("t.tpl", { p = local.password })')})
+        self.says("check", "log_level", code=1)
+        self.write('variable "subnet_key" { default = "privat" }\n' + data(
+            "a", 'for_each = toset(["subnet-0a1b2c3d4e5f"])', "input = { private = 1 }[var.subnet_key]"))
+        self.says("check -compact", "`privat`", 'a["subnet-0a1b2c3d4e5f"]')
+
+    def test_a_proof_says_that_other_roots_can_read_an_output(self):
+        self.write('variable "s" { sensitive = true }\n' + block('output "o"', "value = var.s", "sensitive = true"))
+        self.says("check -prove", "`terraform_remote_state` reads it without its mark")
+
+
+if __name__ == "__main__":
+    unittest.main()
