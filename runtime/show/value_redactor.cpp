@@ -78,6 +78,8 @@ bool loses_possible_password(llvm::StringRef text, const TextSet& kept, bool has
 bool is_edit_of_any(std::string_view text, const TextSet& others) {
   constexpr size_t kMostEdited = 3;
   return text.size() >= 2 * kMostEdited && std::ranges::any_of(others, [&](std::string_view other) {
+           // `admin123` is no edit of the user name beside it.
+           if (other.size() != text.size()) return false;
            const auto start = static_cast<size_t>(std::ranges::mismatch(text, other).in1 - text.begin());
            return start + kMostEdited >= text.size() || other.ends_with(text.substr(start + kMostEdited));
          });

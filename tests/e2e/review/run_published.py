@@ -73,6 +73,11 @@ class Published(ProjectCase):
         self.write("")
         self.assertIn("production-database", self.comment())
 
+    def test_an_old_password_that_extends_a_public_word(self):
+        self.write(PASSWORD + data("a", 'input = ["admin", var.db_password]'))
+        self.apply(TF_VAR_db_password="admin123")
+        self.assertNotIn("admin123", self.comment())
+
     def test_no_digest_lets_a_reader_try_passwords(self):
         self.write(PASSWORD + block('resource "local_file" "a"', 'filename = "a"', 'content = "p ${var.db_password}"'))
         self.apply()
