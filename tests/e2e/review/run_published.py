@@ -132,6 +132,12 @@ class Published(ProjectCase):
                 self.assertRegex(self.says(f"show {form} saved"), error)
             self.refused("plan-incomplete", "apply", "saved")
 
+    def test_a_refused_plan_warns_that_it_is_not_encrypted(self):
+        self.write({"main.tf": data("a"), "policy/p.cue": "@pravo(policy)\nerrored: true\n"})
+        self.says("plan -out=saved", "[policy-refused]", "[not-encrypted]", code=1, TF_ENCRYPTION=(
+            f'key_provider "pbkdf2" "k" {{ passphrase = "{SECRET}" }}\n'
+            'method "aes_gcm" "m" { keys = key_provider.pbkdf2.k }\nstate { method = method.aes_gcm.m }\n'))
+
     def test_a_failure_overwrites_no_file(self):
         self.write({"main.tf": "invalid", "notes": "kept"})
         for name in ("notes", "new.tf", "terraform.tfstate"):

@@ -153,7 +153,8 @@ bool show_and_save(Run& run, const RunRequest& request, runtime::Plan& plan) {
   plan.errored |= !accepted;
   if (!accepted && !request.out.empty()) save_plan(run, plan, request.out, of_saving);
   const bool good = accepted && !of_saving.has_errors();
-  if (saves && good && run.plan_exposes_state()) of_saving.emit({}, diag::NotEncrypted, "plan");
+  if (!request.out.empty() && !of_saving.has_errors() && run.plan_exposes_state())
+    of_saving.emit({}, diag::NotEncrypted, "plan");
   run.diags.append(std::move(of_saving));
   run.report();
   if (accepted) tell_policies(run);
