@@ -83,6 +83,9 @@ void add_assigned_secrets(llvm::StringRef text, std::vector<std::string_view>& o
     of_entry = name == "name" ? suspicion_of(assigned_text(rest)) : Suspicion::None;
     if (suspicion < Suspicion::IfRandom) continue;
     llvm::StringRef value = assigned_text(rest);
+    const bool is_in_query = begin > 0 && (before[begin - 1] == '?' || before[begin - 1] == '&') &&
+                             before.substr(before.find_last_of(" \n") + 1).contains("://");
+    if (is_in_query) value = value.split('&').first;
     const bool opens_block =
         value.empty() ? suspicion == Suspicion::Password : value.find_first_not_of("|>+-") == llvm::StringRef::npos;
     if (opens_block && text[at] == ':')
@@ -129,6 +132,10 @@ Suspicion suspicion_of_path(std::string_view path) {
   llvm::SplitString(path, words, "/.");
   const auto is_secret = [](llvm::StringRef word) { return suspicion_of(word) >= Suspicion::Token || word == "key"; };
   return llvm::any_of(words, is_secret) ? Suspicion::Token : Suspicion::None;
+}
+
+bool names_script(std::string_view argument) {
+  return argument.starts_with("user_data") || argument == "custom_data" || argument.ends_with("startup_script");
 }
 
 bool is_named_secret(const Value& value, Suspicion suspicion) {

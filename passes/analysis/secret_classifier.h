@@ -23,6 +23,8 @@ Suspicion suspicion_of_element(const Value& compound, size_t index, Suspicion ou
 // Of an attribute of a resource: `random_string.db_password.result` is a secret by its label.
 Suspicion suspicion_of_attribute(std::string_view type, std::string_view label, std::string_view attribute);
 Suspicion suspicion_of_path(std::string_view path);
+// User data and the like, which often holds secrets of no particular shape.
+bool names_script(std::string_view argument);
 
 // Whether a string or number is a secret as a whole, by its name.
 bool is_named_secret(const Value& value, Suspicion suspicion);

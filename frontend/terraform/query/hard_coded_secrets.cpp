@@ -21,12 +21,11 @@ using llvm::StringRef;
 
 class HardCodedFinder {
  public:
-  HardCodedFinder(const SourceManager& sources, const hcl::SyntaxTree& tree, SourceRange within)
-      : sources_(sources), tree_(tree), within_(within) {}
+  HardCodedFinder(const SourceManager& sources, const hcl::SyntaxTree& tree, Diagnostics& diags)
+      : sources_(sources), tree_(tree), diags_(diags) {}
 
-  std::vector<HardCodedSecret> run() {
+  void run() {
     if (tree_.root) walk(tree_.root, {});
-    return std::move(found_);
   }
 
  private:
@@ -98,9 +97,6 @@ class HardCodedFinder {
     for (uint32_t i = 0; i < tree_.child_count(node); ++i) {
       const NodeId child = tree_.child(node, i);
       if (tree_.child_count(child) == 0) continue;
-      const SourceRange range = tree_.range(child);
-      if (range.begin >= within_.end) break;
-      if (range.end <= within_.begin) continue;
       const NodeKind inner = tree_.kind(child);
       if (inner == NodeKind::Attribute || inner == NodeKind::ObjectItem || inner == NodeKind::Block)
         walk_item(node, child, place);
@@ -125,31 +121,24 @@ class HardCodedFinder {
                is_credential_text(NameMeaning::Token, text))
         add(text, "a secret");
       else if (constexpr size_t kShortestText = 12; text.size() >= kShortestText)
-        for (ShapedSecret& secret : find_shaped_secrets(text, is_last)) add(secret.text, std::move(secret.what));
+        for (const ShapedSecret& secret : find_shaped_secrets(text, is_last)) add(secret.text, secret.what);
     }
   }
 
-  void add(StringRef text, std::string what) {
+  void add(StringRef text, const std::string& what) {
     const auto begin = static_cast<uint32_t>(text.data() - sources_.text(tree_.file).data());
-    found_.push_back({{tree_.file, begin, begin + static_cast<uint32_t>(text.size())}, std::move(what)});
+    diags_.emit({tree_.file, begin, begin + static_cast<uint32_t>(text.size())}, diag::HardCodedSecret, what);
   }
 
   const SourceManager& sources_;
   const hcl::SyntaxTree& tree_;
-  SourceRange within_;
-  std::vector<HardCodedSecret> found_;
+  Diagnostics& diags_;
 };
 
 }  // namespace
 
-std::vector<HardCodedSecret> find_hard_coded_secrets(const SourceManager& sources, const hcl::SyntaxTree& tree,
-                                                     SourceRange within) {
-  return HardCodedFinder(sources, tree, within).run();
-}
-
 void report_hard_coded_secrets(const SourceManager& sources, const hcl::SyntaxTree& tree, Diagnostics& diags) {
-  for (const HardCodedSecret& secret : find_hard_coded_secrets(sources, tree, {tree.file, 0, UINT32_MAX}))
-    diags.emit(secret.range, diag::HardCodedSecret, secret.what);
+  HardCodedFinder(sources, tree, diags).run();
 }
 
 }  // namespace pravo::query

@@ -1,5 +1,6 @@
 #!/usr/bin/env python3
 """What reviews and findings withhold, and what they keep."""
+import itertools
 import json
 import unittest
 
@@ -157,6 +158,21 @@ class Published(ProjectCase):
             "validation", "condition = var.db.size > 9", "error_message = jsonencode(var.db)")))
         self.assertNotIn(SECRET, self.says("check", "validation-failed", code=1,
                                            TF_VAR_db=f'{{ size = 5, password = "{SECRET}" }}'))
+
+    def test_no_failure_quotes_a_literal_secret(self):
+        sources = ("local.password", "var.api_token", "local.env[0].value", "local.url", "local.secrets.mail",
+                   f'"pg://u:{SECRET}@db"', f'{{ password = "{SECRET}" }}.password', f'"DB_PASSWORD={SECRET}1"')
+        failures = ("tonumber(%s)", "{ a = 1 }[%s]", "file(%s)", "cidrhost(%s, 1)", "1 + %s", "var.m[%s]",
+                    "{ for x in [1, 2] : (%s) => x }", 'lookup(var.m, "${var.n}${%s}")')
+        head = block("locals", f'password = "{SECRET}"', f'url = "pg://u:{SECRET}@db"',
+                     f'env = [{{ name = "DB_PASSWORD", value = "{SECRET}" }}]', f'secrets = {{ mail = "{SECRET}" }}')
+        head += f'variable "api_token" {{ default = "{SECRET}" }}\n'
+        head += 'variable "m" { default = {} }\nvariable "n" { default = 1 }\n'
+        for source, failure in itertools.product(sources, failures):
+            with self.subTest(failure % source):
+                self.write(head + data("a", "input = " + failure % source))
+                self.assertNotIn("marmot", self.says("check -all", "main.tf:11", code=None))
+                self.comment(code=1)
 
     def test_a_finding_keeps_names_and_ids(self):
         self.write({"t.tpl": "${p} ${log_level}", "main.tf": f'locals {{ password = "{SECRET}" }}\n' +

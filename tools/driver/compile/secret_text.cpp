@@ -6,11 +6,11 @@
 
 #include "frontend/hcl/parse.h"
 #include "frontend/terraform/load/file_names.h"
-#include "frontend/terraform/query/comment_secrets.h"
 #include "frontend/terraform/query/find_secrets.h"
-#include "frontend/terraform/query/hard_coded_secrets.h"
-#include "frontend/terraform/query/likely_secrets.h"
+#include "ir/base/secret_shapes.h"
+#include "runtime/redact/secret_filter.h"
 #include "tools/driver/compile/compile.h"
+#include "tools/driver/compile/excerpt_masks.h"
 
 namespace pravo::driver {
 
@@ -23,6 +23,16 @@ void hide_text(std::string_view text, std::string& message) {
   if (text.size() < kShortestQuoted) return;
   for (size_t at = message.find(text); at != std::string::npos; at = message.find(text, at + 3))
     message.replace(at, text.size(), "...");
+}
+
+// A literal gets a mark only where it gets a name. The source tells its shape if the message has only its start.
+void hide_unnamed_literals(std::string_view source, std::string& message) {
+  llvm::SmallVector<llvm::StringRef> texts{source};
+  llvm::StringRef(message).split(texts, '`');
+  std::vector<Str> secrets;
+  for (const llvm::StringRef text : texts)
+    for (const ShapedSecret& secret : find_shaped_secrets(text, true)) secrets.emplace_back(secret.text);
+  runtime::SecretFilter(secrets).hide(message, "...");
 }
 
 }  // namespace
@@ -44,14 +54,14 @@ std::vector<SourceRange> SecretText::masked_ranges(SourceRange within) {
   if (json || load::is_configuration_name(name) || name.ends_with(".hcl")) {
     if (Diagnostics ignored; !tree_.root || tree_.file != within.file)
       tree_ = hcl::parse_file(sources_, within.file, ignored);
-    query::add_likely_secrets(sources_, tree_, within, out);
+    add_literal_masks(sources_, tree_, within, out);
   }
-  query::add_url_credentials(sources_, within, out);
+  add_url_masks(sources_, within, out);
   const auto [comments, fresh] = comments_.try_emplace(within.file);
-  if (fresh) comments->second = query::comment_lines(sources_, within.file);
+  if (fresh) comments->second = comment_lines(sources_, within.file);
   for (auto line = std::ranges::upper_bound(comments->second, within.begin, {}, &SourceRange::end);
        line != comments->second.end() && line->begin < within.end; ++line)
-    query::add_comment_secrets(sources_, *line, out);
+    add_comment_masks(sources_, *line, out);
   std::sort(out.begin(), out.end(), [](const auto& a, const auto& b) { return a.begin < b.begin; });
   return out;
 }
@@ -99,40 +109,6 @@ void SecretText::hide(FileId file, std::string& message) {
   }
 }
 
-const std::vector<std::string_view>& SecretText::hard_coded() {
-  if (hard_coded_) return *hard_coded_;
-  hard_coded_.emplace();
-  for (uint32_t i = 0; i < sources_.size(); ++i) {
-    const FileId file(i);
-    const std::string_view name = sources_.name(file);
-    if (!load::is_configuration_name(name) && name.find(".tfvars") == std::string_view::npos) continue;
-    Diagnostics ignored;
-    const hcl::SyntaxTree tree = hcl::parse_file(sources_, file, ignored);
-    for (const query::HardCodedSecret& secret : query::find_hard_coded_secrets(sources_, tree, {file, 0, UINT32_MAX}))
-      hard_coded_->push_back(sources_.text(secret.range));
-  }
-  return *hard_coded_;
-}
-
-// A message may quote only the start of a value, and a value may come from any file.
-void SecretText::hide_quoted_values(std::string& message) {
-  for (size_t open = message.find('`'); open != std::string::npos;) {
-    const size_t close = message.find('`', open + 1);
-    if (close == std::string::npos) break;
-    llvm::StringRef quoted = llvm::StringRef(message).slice(open + 1, close);
-    const bool is_cut = quoted.consume_back("...");
-    const llvm::StringRef end = quoted.take_back(kShortestQuoted);
-    const bool reveals = std::ranges::any_of(hard_coded(), [&](llvm::StringRef secret) {
-      return quoted == secret || (secret.size() >= kShortestQuoted && quoted.contains(secret)) ||
-             (is_cut && secret.contains(end));
-    });
-    if (reveals) message.replace(open + 1, close - open - 1, "...");
-    open = message.find('`', message.find('`', open + 1) + 1);
-  }
-  // Providers and validations quote in their own ways.
-  for (const std::string_view secret : hard_coded()) hide_text(secret, message);
-}
-
 std::string SecretText::shown(std::string text) {
   for (uint32_t file = 0; file < sources_.size(); ++file) hide(FileId(file), text);
   return text;
@@ -147,15 +123,14 @@ Diagnostic SecretText::shown(Diagnostic d) {
   };
   if (std::ranges::any_of(secrets(file), holds_range)) hide_text(sources_.text(d.range), d.message);
   hide(file, d.message);
-  if (d.kind.has(diag::kQuotesValues)) {
-    hide_quoted_values(d.message);
-    hide_quoted_values(d.help);
-    for (DiagnosticNote& note : d.notes) hide_quoted_values(note.message);
-  }
+  hide_unnamed_literals(sources_.text(d.range), d.message);
   hide(file, d.help);
   hide(file, d.fix_obstacle);
   for (DiagnosticNote& note : d.notes) hide(file, note.message);
-  for (TraceStep& step : d.trace) hide(file, step.message);
+  for (TraceStep& step : d.trace) {
+    hide(file, step.message);
+    hide_unnamed_literals({}, step.message);
+  }
   for (FixEdit& fix : d.fixes) hide(file, fix.description);
   return d;
 }

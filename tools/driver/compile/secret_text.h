@@ -3,7 +3,6 @@
 
 #include <cstdint>
 #include <map>
-#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -30,16 +29,13 @@ class SecretText {
 
  private:
   const std::vector<SourceRange>& secrets(FileId file);
-  const std::vector<std::string_view>& hard_coded();
-  void hide_quoted_values(std::string& message);
   bool is_public_word(std::string_view word);
   void hide(FileId file, std::string& message);
 
   const SourceManager& sources_;
-  std::map<FileId, std::vector<SourceRange>> found_;         // in the order of the text
-  std::map<FileId, std::vector<SourceRange>> comments_;      // likewise
-  std::optional<std::vector<std::string_view>> hard_coded_;  // of all files
-  hcl::SyntaxTree tree_;                                     // of the last file, since diagnostics are sorted by file
+  std::map<FileId, std::vector<SourceRange>> found_;     // in the order of the text
+  std::map<FileId, std::vector<SourceRange>> comments_;  // likewise
+  hcl::SyntaxTree tree_;                                 // of the last file, since diagnostics are sorted by file
 };
 
 }  // namespace pravo::driver

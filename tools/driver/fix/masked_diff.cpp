@@ -6,8 +6,8 @@
 #include <string_view>
 #include <vector>
 
-#include "frontend/terraform/query/comment_secrets.h"
 #include "runtime/support/visible.h"
+#include "tools/driver/compile/excerpt_masks.h"
 #include "tools/driver/compile/secret_text.h"
 #include "tools/driver/fix/line_diff.h"
 
@@ -52,7 +52,7 @@ std::string masked_diff(const FixedFile& file) {
     };
     for (const std::string_view secret : known[1 - side])
       if (!known[side].contains(secret)) hide_copies(secret, sources.text(sides[side]), 0);
-    for (const SourceRange comment : query::comment_lines(sources, sides[side]))
+    for (const SourceRange comment : comment_lines(sources, sides[side]))
       for (const std::string_view secret : known[side]) hide_copies(secret, sources.text(comment), comment.begin);
   }
   const std::string before = with_masks(file.before, hidden[0]);
