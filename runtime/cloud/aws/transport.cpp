@@ -64,9 +64,9 @@ Outcome<std::string> Transport::fetch(const Request& request, std::string_view r
 }
 
 void Transport::conceal(const std::string& secret) {
-  if (secret.empty()) return;
+  const Str text(secret);
   const std::lock_guard lock(mutex_);
-  if (secrets_.insert(secret).second) secrets_.insert(escape_component(secret));
+  secrets_.add({&text, 1});
 }
 
 // Empty if the text seems to echo a request.
@@ -75,12 +75,8 @@ std::string Transport::quotable(std::string text) const {
   text = text.substr(0, text.find('\n'));
   if (text.size() > kLongest || text.find('{') != std::string::npos || text.find("Signature=") != std::string::npos)
     return {};
-  constexpr std::string_view kMask = "***";
   const std::lock_guard lock(mutex_);
-  // Backwards, so that a secret goes before one that is its beginning.
-  for (auto secret = secrets_.rbegin(); secret != secrets_.rend(); ++secret)
-    for (size_t at = text.find(*secret); at != std::string::npos; at = text.find(*secret, at + kMask.size()))
-      text.replace(at, secret->size(), kMask);
+  secrets_.hide(text, "***");
   return runtime::visible_line(text);
 }
 

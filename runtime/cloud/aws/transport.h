@@ -3,12 +3,12 @@
 
 #include <atomic>
 #include <mutex>
-#include <set>
 #include <string>
 #include <string_view>
 
 #include "runtime/cloud/aws/credentials.h"
 #include "runtime/cloud/aws/endpoints.h"
+#include "runtime/redact/secret_filter.h"
 
 namespace pravo::remote::aws {
 
@@ -35,7 +35,7 @@ class Transport {
   Web web_;
   std::atomic<int64_t> clock_offset_{0};  // seconds by which the servers are ahead
   mutable std::mutex mutex_;
-  std::set<std::string> secrets_;
+  runtime::SecretFilter secrets_{runtime::SecretFilter::Sizes{.whole = 3, .piece = 7}};
 };
 
 }  // namespace pravo::remote::aws
