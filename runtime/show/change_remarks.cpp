@@ -9,12 +9,6 @@ namespace pravo::runtime {
 
 namespace {
 
-bool is_unset_value(const Value& value) {
-  return value.is_null() || (value.is_compound() && value.length() == 0) ||
-         (value.kind() == ValueKind::String && value.as_string().empty()) ||
-         (value.kind() == ValueKind::Bool && !value.as_bool()) || value.equals_raw(Value::number(0));
-}
-
 // Whether the plan changes a part that was changed outside. A value that the provider will compute says nothing.
 bool overwrites_drift(const Value& recorded, const Value& found, const Value& planned) {
   if (planned.is_unknown() || same_but_for_unset(recorded, found) || same_but_for_unset(found, planned)) return false;
@@ -28,8 +22,14 @@ bool overwrites_drift(const Value& recorded, const Value& found, const Value& pl
 
 }  // namespace
 
+bool is_zero_value(const Value& value) {
+  return value.is_null() || (value.is_compound() && value.length() == 0) ||
+         (value.kind() == ValueKind::String && value.as_string().empty()) ||
+         (value.kind() == ValueKind::Bool && !value.as_bool()) || value.equals_raw(Value::number(0));
+}
+
 bool same_but_for_unset(const Value& a, const Value& b) {
-  if (a.is_null() || b.is_null()) return is_unset_value(a) && is_unset_value(b);
+  if (a.is_null() || b.is_null()) return is_zero_value(a) && is_zero_value(b);
   if (!a.is_compound() || a.kind() != b.kind())
     return same_value(a.without_deep_marks(MarkSet::Sensitive), b.without_deep_marks(MarkSet::Sensitive));
   return (!is_keyed(a) || std::ranges::equal(a.keys().all(), b.keys().all())) &&

@@ -9,7 +9,9 @@
 
 namespace pravo::runtime {
 
-// Whether two values differ only in null against empty, zero or false, which many providers do not tell apart.
+// Null, empty, zero or false, which many providers do not tell apart.
+bool is_zero_value(const Value& value);
+// Whether two values differ only in null against a zero value.
 bool same_but_for_unset(const Value& a, const Value& b);
 
 class ChangeRemarks {

@@ -74,6 +74,12 @@ bool loses_possible_password(llvm::StringRef text, const TextSet& kept, bool has
           loses(" \t\"',.:;=/", [](llvm::StringRef word) { return word.size() >= kShortestPassphrase; }));
 }
 
+bool is_free_text(std::string_view text) {
+  constexpr size_t kLongestWord = 40;
+  return (text.size() > kLongestWord || text.find_first_of(" \t\n=:") != std::string_view::npos) &&
+         !passes::is_identifier_text(text);
+}
+
 // As `run app:v1` is of `run app:v2`: what differs is too short for a secret.
 bool is_edit_of_any(std::string_view text, const TextSet& others) {
   constexpr size_t kMostEdited = 3;
@@ -164,26 +170,38 @@ Value ValueRedactor::scalar(const Value& value, Place place) {
                : scalar(Value::string(std::string(kDecodedLine) + decoded), place);
   const bool is_public = public_.contains(text) && (place.given.empty() || !secrets_.flow.secrets.contains(text));
   place.is_old &= !is_public && !kept_.contains(text);
+  if (place.is_old && change_.is_foreign && is_free_text(text)) return withhold(value, place);
   if (std::optional<Value> parts = document(text, place))
     // A secret may span several parts.
     if (parts->as_string() != text || !is_copy(text)) return *parts;
   const std::string by_shape = without_secret_parts(text);
   if (is_public) return by_shape == text ? value : withhold(value, place, by_shape);
-  const bool has_public_neighbour = !std::ranges::all_of(place.given, is_secret_argument);
-  if (place.is_old && (place.given.empty() || has_public_neighbour) && by_shape == text && !is_copy(text) &&
-      is_edit_of_any(text, public_))
-    return value;
-  if (!place.given.empty() || numbers_.contains(text) || is_copy(text)) {
-    if (place.is_old && !place.given.empty() && !has_public_neighbour) secrets_.likely.add(value);
-    const auto outline = secrets_.flow.outlines.find(text);
-    return outline == secrets_.flow.outlines.end() ? withhold(value, place) : withhold(value, place, outline->second);
-  }
+  if (!place.given.empty() || numbers_.contains(text) || is_copy(text)) return in_secret_place(value, place);
   if (by_shape != text) return withhold(value, place);
-  if (!place.is_old || value.kind() != ValueKind::String) return value;
-  if (place.suspicion != passes::Suspicion::Setting && passes::has_random_word(text)) return withhold(value, place);
-  const bool is_doubted = place.is_doubted || (place.suspicion != passes::Suspicion::Setting &&
-                                               loses_possible_password(text, kept_, secrets_.flow.has_secret_inputs));
-  if (!is_doubted || passes::is_identifier_text(trim(text))) return value;
+  return place.is_old && value.kind() == ValueKind::String ? untraced(value, place) : value;
+}
+
+// A value where the configuration has a secret, or a copy of one.
+Value ValueRedactor::in_secret_place(const Value& value, const Place& place) {
+  const std::string text = scalar_text(value);
+  if (place.is_old && !place.given.empty()) {
+    if (std::ranges::all_of(place.given, is_secret_argument))
+      secrets_.likely.add(value);
+    else if (is_edit_of_any(text, public_) && passes::secret_parts(text).empty() && !is_copy(text))
+      return value;
+  }
+  const auto outline = secrets_.flow.outlines.find(text);
+  return outline == secrets_.flow.outlines.end() ? withhold(value, place) : withhold(value, place, outline->second);
+}
+
+// An old string of which the configuration tells nothing.
+Value ValueRedactor::untraced(const Value& value, const Place& place) {
+  const std::string_view text = value.as_string();
+  if (passes::is_identifier_text(trim(text)) || is_edit_of_any(text, public_)) return value;
+  const bool may_be_secret = place.suspicion != passes::Suspicion::Setting || change_.is_foreign;
+  if (may_be_secret && passes::has_random_word(text)) return withhold(value, place);
+  if (!place.is_doubted && !(may_be_secret && loses_possible_password(text, kept_, secrets_.flow.has_secret_inputs)))
+    return value;
   ++in_doubt_;
   return withhold(value, place);
 }

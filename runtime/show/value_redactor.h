@@ -27,6 +27,7 @@ class ValueRedactor {
     std::string_view label{};
     bool is_doubted = false;  // old values may come from a secret of another state
     bool is_drift = false;    // both sides are old
+    bool is_foreign = false;  // `before` may be an object of another state, so only single words of it are shown
   };
 
   ValueRedactor(PlanSecrets& secrets, Change change);
@@ -52,6 +53,8 @@ class ValueRedactor {
   Value object(const Value& value, bool is_old);
   Value part(const Value& value, const Place& place);
   Value scalar(const Value& value, Place place);
+  Value in_secret_place(const Value& value, const Place& place);
+  Value untraced(const Value& value, const Place& place);
   std::optional<Value> document(const std::string& text, Place place);
   bool is_copy(const std::string& text) const;
   Value withhold(const Value& value, const Place& place, std::string outline = std::string(kWithheldText));

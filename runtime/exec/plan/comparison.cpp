@@ -7,17 +7,12 @@
 #include "passes/analysis/secret_classifier.h"
 #include "runtime/plan/object_parts.h"
 #include "runtime/plan/secret_flow.h"
+#include "runtime/show/change_remarks.h"
+#include "runtime/show/value_redactor.h"
 
 namespace pravo::runtime {
 
 namespace {
-
-// Providers of the old SDK do not tell null from the zero value.
-bool is_zero_value(const Value& value) {
-  return value.is_null() || (value.is_compound() && value.length() == 0) ||
-         (value.kind() == ValueKind::String && value.as_string().empty()) ||
-         (value.kind() == ValueKind::Bool && !value.as_bool()) || value.equals_raw(Value::number(0));
-}
 
 bool contradicts(const Value& planned, const Value& found) {
   if (planned.is_unknown() || (is_zero_value(planned) && is_zero_value(found))) return false;
@@ -34,30 +29,23 @@ bool contradicts(const Value& planned, const Value& found) {
 }
 
 std::string difference_text(const Value& value, bool is_secret) {
-  if (is_secret) return "(sensitive value)";
+  if (is_secret || any(value.deep_marks())) return "(sensitive value)";
   const Result<std::string> text = encode_json(value.unknown_as_null());
   return text.ok() && value.is_known() ? *text : "(known after apply)";
 }
 
-// The marks of a stranger's object are in another state, so only single words of it are shown.
-Value without_free_text(const Value& value, const Value& configured, passes::Suspicion suspicion) {
-  if (value.is_compound()) {
-    std::vector<Value> parts;
-    parts.reserve(value.length());
-    for (size_t i = 0; i < value.length(); ++i)
-      parts.push_back(
-          without_free_text(value.element(i), configured, passes::suspicion_of_element(value, i, suspicion)));
-    return with_elements(value, std::move(parts));
-  }
-  if (value.kind() != ValueKind::String) return value;
-  constexpr size_t kLongestWord = 40;
-  const std::string_view text = value.as_string();
-  bool is_shown = passes::is_identifier_text(text) ||
-                  (text.size() <= kLongestWord && text.find_first_of(" \t\n=:") == std::string_view::npos &&
-                   !passes::has_random_word(text));
-  configured.walk([&](std::span<const PathStep>, const Value& part) { return !(is_shown |= part.equals_raw(value)); });
-  return is_shown && !passes::is_named_secret(value, suspicion) ? Value::string(without_secret_parts(text))
-                                                                : Value::string(kWithheldText);
+// The found and the configured value. The marks of a stranger's object are in another state.
+std::pair<Value, Value> published_difference(const Str& name, const Value& found, const Value& configured) {
+  const SecretFlow none;
+  PlanSecrets secrets{none, {}};
+  const Value config = Value::object({{name, configured}});
+  const auto [before, after] = ValueRedactor(secrets, {.before = Value::object({{name, found}}),
+                                                       .after = config,
+                                                       .config = config,
+                                                       .is_doubted = passes::names_script(name),
+                                                       .is_foreign = true})
+                                   .redact();
+  return {before.element(0), after.element(0)};
 }
 
 }  // namespace
@@ -99,13 +87,9 @@ std::vector<ArgumentDifference> argument_differences(const SchemaBlock& schema, 
     // An attribute that is not configured may repeat any argument, as `tags_all` does.
     const bool is_secret = any((argument.is_null() ? config : argument).deep_marks() | wanted.deep_marks() |
                                actual.deep_marks() | config.marks() | found.marks());
-    const passes::Suspicion suspicion = passes::suspicion_of(name);
-    const bool is_script = name.view().starts_with("user_data") || name.view() == "custom_data";
-    out.push_back(
-        {std::string(name.view()), difference_text(without_free_text(wanted, wanted, suspicion), is_secret),
-         difference_text(without_free_text(actual, wanted, is_script ? passes::Suspicion::Password : suspicion),
-                         is_secret || hides_found),
-         replaces});
+    const auto [there, here] = published_difference(name, actual, wanted);
+    out.push_back({std::string(name.view()), difference_text(here, is_secret),
+                   difference_text(there, is_secret || hides_found), replaces});
   }
   return out;
 }

@@ -33,7 +33,7 @@ class Review(interrupted_network.OnSlowNetwork):
             self.project, lambda sent: "request" if "CreateRole" in sent else None, signal.SIGKILL))
         self.client("iam").create_role(RoleName="app", Path="/other/", Description=f"enter {SECRET}",
                                        AssumeRolePolicyDocument="{}")
-        self.says("recover", 'description: found "(withheld)"', 'found "/other/"', code=None)
+        self.says("recover", 'description: found "(withheld 1)"', 'found "/other/"', code=None)
 
     def test_a_replacement_names_no_untouched_attribute(self):
         self.start('variable "n" {}\n' + block('resource "aws_vpc" "a"', 'cidr_block = "10.${var.n}.0.0/16"'))
