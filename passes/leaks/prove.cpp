@@ -166,7 +166,7 @@ class Prover {
         if (module.index != 0) return;
         arrives(module, body.operand(id, 0), MarkSet::Sensitive,
                 {PlaceKind::Recorded, fmt::format("output `{}`", program_.text(NameId(inst.payload))), "",
-                 body.use_range(id, 0)});
+                 body.use_range(id, 0), false, SecretPlace::Holder::Output});
         return;
       case OpKind::Call:
         removed(module, id);
@@ -249,6 +249,7 @@ class Prover {
           InstId value = body.operand(object, field);
           SecretPlace place{PlaceKind::Recorded, address(module, fmt::format("{}.{}{}", name, path, argument)),
                             provider, body.use_range(object, field)};
+          if (info.mode == ResourceMode::Action) place.holder = SecretPlace::Holder::Action;
           if (is_store_input(info, path, argument)) {
             takes(module, value, place);
             return arrives(module, value, MarkSet::Ephemeral, {PlaceKind::Removed, "`store`", "", place.range});

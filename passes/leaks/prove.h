@@ -33,6 +33,7 @@ struct SecretPlace {
   std::string trusted;  // who is handed the value there, in the same way; empty: nobody
   SourceRange range;
   bool assumed = false;  // write-only by its name alone: no schema says so
+  enum class Holder : uint8_t { Object, Output, Action } holder = Holder::Object;  // of a recorded value
 };
 
 struct Secret {

@@ -52,6 +52,8 @@ bool is_single(NestingMode nesting) { return nesting == NestingMode::Single || n
 
 class PlanFaults : public FaultList {
  public:
+  bool quotes_numbers = false;
+
   void object(const SchemaBlock& schema, const Value& prior, const Value& config, const Value& planned) {
     if (planned.is_null() != config.is_null()) {
       add(planned.is_null() ? "planned as absent, but it is configured"
@@ -101,7 +103,7 @@ class PlanFaults : public FaultList {
     const auto is_long = [](const Value& value) {
       return value.kind() == ValueKind::Number && value.as_number().to_string().size() >= kShortestShown;
     };
-    if (!schema.sensitive && is_long(planned) && is_long(config))
+    if (quotes_numbers && !schema.sensitive && is_long(planned) && is_long(config))
       return add(fmt::format("planned value {} does not match config value {}", planned.as_number().to_string(),
                              config.as_number().to_string()));
     add("the planned value differs from the configured value");
@@ -366,8 +368,9 @@ class ShapeFaults : public FaultList {
 }  // namespace
 
 std::vector<std::string> plan_faults(const SchemaBlock& schema, const Value& prior, const Value& config,
-                                     const Value& planned) {
+                                     const Value& planned, bool quotes_numbers) {
   PlanFaults faults;
+  faults.quotes_numbers = quotes_numbers;
   faults.object(schema, prior, config, planned);
   return faults.take();
 }

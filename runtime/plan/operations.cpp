@@ -55,8 +55,15 @@ bool plan_once(provider::Provider& provider, std::string_view type, const Schema
   // Providers of the old SDK cannot always tell null from empty, and say so. What is to be there must be planned.
   if (faults.empty() && response.legacy_type_system && response.planned.is_null() != config.is_null())
     faults.push_back("`the object`: planned as absent, but it is configured");
-  if (faults.empty() && !response.legacy_type_system) faults = plan_faults(schema, prior, config, response.planned);
   provider_fault(messages, "during plan", faults, DiagnosticCause::InvalidPlan);
+  if (faults.empty() && !response.legacy_type_system) {
+    faults = plan_faults(schema, prior, config, response.planned, true);
+    size_t next = messages.size();
+    provider_fault(messages, "during plan", faults, DiagnosticCause::InvalidPlan);
+    if (!faults.empty())
+      for (std::string& fault : plan_faults(schema, prior, config, response.planned))
+        messages[next++].detail_without_values = std::move(fault);
+  }
   if (!faults.empty() || response.planned_identity.is_null()) return faults.empty();
   return checked_identity(identity_schema(provider, type), response.planned_identity, "during plan", messages)
       .has_value();
@@ -90,7 +97,7 @@ Value without_rewritten(const Value& planned, const Value& prior, const Value& c
     const std::string twin = std::string(planned.key(i).view()) + "_wo";
     const Value* secret = config.find(twin);
     const Value* version = planned.find(twin + "_version");
-    if (secret != nullptr && !secret->is_null() && version != nullptr && !version->is_null() &&
+    if (secret != nullptr && !secret->is_null() && version != nullptr && version->is_known() && !version->is_null() &&
         !version->equals_raw(*prior.find(twin + "_version")))
       parts[i] = Value::null(parts[i].type());
   }

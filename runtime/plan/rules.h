@@ -37,7 +37,7 @@ Value ignore_all_changes(const SchemaBlock& schema, const Value& prior);
 
 // What is wrong with a planned object, given what was proposed from `prior` and `config`.
 std::vector<std::string> plan_faults(const SchemaBlock& schema, const Value& prior, const Value& config,
-                                     const Value& planned);
+                                     const Value& planned, bool quotes_numbers = false);
 
 // Why `actual` is not what `planned` promised: known parts must be equal, unknown ones may be anything that fits.
 std::vector<std::string> compatibility_faults(const SchemaBlock& schema, const Value& planned, const Value& actual);

@@ -33,7 +33,8 @@ struct Message {
   bool own_summary = false;  // the summary is about the provider, in words of ours: nothing in it is secret
   bool timed_out = false;    // the call was cancelled after the `timeout` of its request
   DiagnosticCause cause = DiagnosticCause::Unspecified;
-  bool own_detail = false;  // like `own_summary`
+  bool own_detail = false;              // like `own_summary`
+  std::string detail_without_values{};  // if set, it replaces `detail` in a call with a secret
 };
 using Messages = std::vector<Message>;
 

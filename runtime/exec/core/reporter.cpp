@@ -64,10 +64,7 @@ bool Reporter::report(const provider::Messages& messages, const ModuleBody& body
   for (provider::Message& message : shown) {
     if (message.last_words) hide_all_secrets(message.detail);
     // A rounded copy of a secret number has most of its digits, and no filter finds it.
-    const size_t values = message.detail.rfind("planned value ");
-    if (has_marks && message.cause == DiagnosticCause::InvalidPlan && values != std::string::npos)
-      message.detail.replace(values, message.detail.find(';', values) - values,
-                             "planned value differs from the configured value");
+    if (has_marks && !message.detail_without_values.empty()) message.detail = message.detail_without_values;
   }
   const std::vector<Str> readable = readable_in_call(secrets.empty() ? Value() : secrets.front(), hidden);
   auto hide = [&](std::string& text) { filter.hide_with(secrets_.coarse(), text, readable); };

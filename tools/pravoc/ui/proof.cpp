@@ -21,15 +21,6 @@ std::string_view mark_word(const Secret& secret) {
   return secret.mark == MarkSet::Ephemeral ? "ephemeral" : "sensitive";
 }
 
-// `name` is an address in backticks. A resource may have a nested block named `action`.
-bool is_argument_of_action(std::string_view name) {
-  constexpr std::string_view kModule = "module.";
-  name.remove_prefix(name.starts_with('`') ? 1 : 0);
-  while (name.starts_with(kModule) && name.find('.', kModule.size()) != std::string_view::npos)
-    name.remove_prefix(name.find('.', kModule.size()) + 1);
-  return name.starts_with("action.");
-}
-
 // What follows the name of a place.
 std::string_view explanation(const SecretPlace& place) {
   if (place.assumed) return ", assumed write-only from its name";
@@ -41,9 +32,9 @@ std::string_view explanation(const SecretPlace& place) {
     case PlaceKind::Removed:
       return ": the result is explicitly declassified";
     case PlaceKind::Recorded:
-      if (place.name.starts_with("output "))
+      if (place.holder == passes::SecretPlace::Holder::Output)
         return ", stored in state, from which `terraform_remote_state` reads it without its mark";
-      return is_argument_of_action(place.name) ? ", stored in saved plans" : ", stored in state";
+      return place.holder == passes::SecretPlace::Holder::Action ? ", stored in saved plans" : ", stored in state";
     case PlaceKind::Unseen:
       return ", which is not installed";
     case PlaceKind::Provider:
