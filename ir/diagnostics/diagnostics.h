@@ -41,9 +41,18 @@ enum Flag : uint32_t {
   kSafeFix = 1U << 13U,  // `check -fix` applies it
   kFixById = 1U << 14U,  // it changes behaviour, so `check -fix` applies it only if its id is given
 
-  kIfEvaluated = 1U << 15U,   // an error only in code that a run evaluates (docs/decisions/certain-errors.md)
-  kReviewed = 1U << 16U,      // a warning that a saved plan keeps for its reviewers
-  kQuotesValues = 1U << 17U,  // the others quote only names
+  kIfEvaluated = 1U << 15U,  // an error only in code that a run evaluates (docs/decisions/certain-errors.md)
+  kReviewed = 1U << 16U,     // a warning that a saved plan keeps for its reviewers
+
+  kUndeclared = 1U << 17U,      // a name that its own module does not declare
+  kNotInInterface = 1U << 18U,  // a variable or output that a module lacks, as seen from outside
+  kUnreadFile = 1U << 19U,      // nothing of its file is loaded
+  kRelativePath = 1U << 20U,    // it quotes a path from the root, which differs between callers
+  kRootOnly = 1U << 21U,        // the same code is valid in a module that has a caller
+  kAfterInit = 1U << 22U,       // it does not stop the installation of modules
+  kExpectable = 1U << 23U,      // a test can name it in `expect_failures`
+  kNeedsConstant = 1U << 24U,   // a constant in place of a pending value may resolve it
+  kIncomplete = 1U << 25U,      // the value of a tag may resolve it
 };
 
 constexpr Flag operator|(Flag a, Flag b) { return static_cast<Flag>(unsigned{a} | unsigned{b}); }

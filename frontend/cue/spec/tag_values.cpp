@@ -99,8 +99,7 @@ class TagDomain {
 };
 
 bool is_about_incomplete_value(const Diagnostic& d) {
-  return d.kind == diag::CueIncomplete.kind || d.kind == diag::CueUndefinedField.kind ||
-         d.kind == diag::SpecNotChecked.kind;
+  return d.kind.has(diag::kIncomplete) || d.kind == diag::SpecNotChecked.kind;
 }
 
 bool has_diagnostic(const Diagnostics& diags, const Diagnostic& d) {

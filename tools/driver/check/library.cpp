@@ -64,10 +64,7 @@ bool is_module_repository(const std::filesystem::path& directory) {
 }
 
 bool is_root_error(const Diagnostic& diagnostic, const load::Module& root) {
-  const DiagnosticKind kind = diagnostic.kind;
-  return diagnostic.severity == Severity::Error &&
-         (kind == diag::SensitiveInOutput.kind || kind == diag::EphemeralRootOutput.kind ||
-          kind == diag::DeprecatedRootOutput.kind || kind == diag::ProviderNotConfigured.kind) &&
+  return diagnostic.severity == Severity::Error && diagnostic.kind.has(diag::kRootOnly) &&
          std::ranges::count(root.files, diagnostic.range.file) > 0;
 }
 

@@ -18,12 +18,7 @@ std::string variant_text(const TagVariant& variant) {
   return variant.assumptions.empty() ? "no further tag" : fmt::format("{}", fmt::join(variant.assumptions, " and "));
 }
 
-// Whether a constant in place of a pending value could resolve the error.
-bool may_need_constant(const Diagnostic& d) {
-  return d.kind == diag::CuePendingValue.kind || d.kind == diag::SpecPendingObject.kind ||
-         d.kind == diag::SpecInvalidObject.kind || d.kind == diag::SpecSecondName.kind ||
-         d.kind == diag::SpecTemplateUsed.kind;
-}
+bool may_need_constant(const Diagnostic& d) { return d.kind.has(diag::kNeedsConstant); }
 
 bool is_unchecked_part(const Diagnostic& d) { return d.kind == diag::SpecNotChecked.kind; }
 

@@ -20,15 +20,6 @@
 
 namespace pravo::driver {
 
-namespace {
-
-bool is_undeclared_name(DiagnosticKind kind) {
-  return kind == diag::UndeclaredVariable.kind || kind == diag::UndeclaredLocal.kind ||
-         kind == diag::UndeclaredModule.kind || kind == diag::UndeclaredResource.kind;
-}
-
-}  // namespace
-
 void TerragruntFiles::add_to(std::unique_ptr<Compilation>& compilation,
                              const std::function<std::unique_ptr<Compilation>()>& load, bool for_fixes) {
   added_.directory = compilation->terraform().root().canonical;
@@ -117,7 +108,7 @@ void TerragruntFiles::excuse_errors(Compilation& compilation) const {
     const bool is_error = d.severity == Severity::Error;
     if (is_error && origin_of(d.range) != nullptr) continue;
     if (incomplete_ && std::ranges::count(own_files, d.range.file) > 0) {
-      if (is_error && is_undeclared_name(d.kind)) {
+      if (is_error && d.kind.has(diag::kUndeclared)) {
         auto report = kept.emit(d.range, diag::PossiblyGenerated, d.message);
         // It may name what was meant.
         if (!d.help.empty()) report.note({}, "if it does not: " + d.help);

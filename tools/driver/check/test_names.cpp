@@ -163,8 +163,7 @@ class TestNameCheck {
         return other.range.file == d.range.file && other.range.begin == d.range.begin;
       };
       if (d.kind == diag::InvalidTestReference.kind && std::ranges::none_of(found_.all(), overlaps)) found_.add(d);
-      if (d.kind == diag::UndeclaredLocal.kind || d.kind == diag::UndeclaredModule.kind ||
-          d.kind == diag::UndeclaredResource.kind || d.kind == diag::UndeclaredOutput.kind)
+      if (d.kind.has(diag::kUndeclared | diag::kNotInInterface) && d.kind != diag::UndeclaredVariable.kind)
         found_.emit(d.range, diag::InvalidTestReference, c_.sources.text(d.range), d.message).help(d.help);
     }
   }

@@ -12,12 +12,6 @@ namespace pravo::driver {
 
 namespace {
 
-// These messages have a path that is relative to the root, so they differ between the callers of one module.
-bool quotes_relative_path(DiagnosticKind kind) {
-  return kind == diag::ModuleDirectoryMissing.kind || kind == diag::MissingFile.kind ||
-         kind == diag::FileUnreadable.kind || kind == diag::FileNotText.kind;
-}
-
 bool is_stored_secret(DiagnosticKind kind) {
   return kind == diag::SecretInState.kind || kind == diag::SecretStaysInState.kind;
 }
@@ -27,7 +21,7 @@ std::string finding_identity(const Finding& finding, const std::string& root) {
   if (at.path.empty()) return fmt::format("{}\n{}\n{}", diagnostic_id(finding.kind), root, finding.message);
   std::string out = fmt::format("{}\n{}\n{}-{}\n", diagnostic_id(finding.kind), at.path, at.begin.byte, at.end.byte);
   if (is_stored_secret(finding.kind)) return out;
-  if (!quotes_relative_path(finding.kind)) out += finding.message;
+  if (!finding.kind.has(diag::kRelativePath)) out += finding.message;
   // Two secrets of one name that reach the same argument are two leaks.
   if (!finding.trace.empty())
     out += fmt::format("\n{}\n{}", finding.trace.front().location.path, finding.trace.front().location.begin.byte);

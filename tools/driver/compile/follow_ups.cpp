@@ -1,7 +1,6 @@
 #include "tools/driver/compile/follow_ups.h"
 
 #include <algorithm>
-#include <initializer_list>
 #include <iterator>
 #include <map>
 #include <set>
@@ -19,14 +18,9 @@ namespace pravo::driver {
 
 namespace {
 
-bool is_one_of(DiagnosticKind kind, std::initializer_list<DiagnosticKind> kinds) {
-  return std::find(kinds.begin(), kinds.end(), kind) != kinds.end();
-}
-
 // A file of a configuration that is not looked at at all.
 bool is_lost_file(const Diagnostic& d, const SourceManager& sources) {
-  if (!d.range.valid() || !is_one_of(d.kind, {diag::FileUnreadable.kind, diag::FileNotText.kind, diag::Utf16.kind}))
-    return false;
+  if (!d.range.valid() || !d.kind.has(diag::kUnreadFile)) return false;
   return load::is_configuration_name(sources.name(d.range.file));
 }
 
@@ -39,12 +33,9 @@ void drop_what_may_be_declared(Diagnostics& diags, const SourceManager& sources)
     if (is_lost_file(d, sources)) modules.insert(directory_of(sources.name(d.range.file)));
   if (modules.empty()) return;
   auto may_be_declared = [&](const Diagnostic& d) {
-    if (is_one_of(d.kind, {diag::UndeclaredOutput.kind, diag::UnknownModuleArgument.kind,
-                           diag::UndeclaredVariableValue.kind, diag::UndeclaredVarOption.kind}))
-      return true;
+    if (d.kind.has(diag::kNotInInterface)) return true;
     return d.range.valid() && modules.contains(directory_of(sources.name(d.range.file))) &&
-           is_one_of(d.kind, {diag::UndeclaredVariable.kind, diag::UndeclaredLocal.kind, diag::UndeclaredModule.kind,
-                              diag::UndeclaredResource.kind});
+           d.kind.has(diag::kUndeclared);
   };
   Diagnostics kept;
   for (const Diagnostic& d : diags.all())

@@ -31,8 +31,7 @@ void note_excluded_files(Compilation& compilation) {
   const Diagnostics found = std::exchange(compilation.diags, {});
   for (const Diagnostic& d : found.all()) {
     Diagnostics::Builder added = compilation.diags.add(d);
-    if (d.kind == diag::CueUndeclared.kind || d.kind == diag::CueUndefinedField.kind ||
-        d.kind == diag::CueIncomplete.kind)
+    if (d.kind == diag::CueUndeclared.kind || d.kind.has(diag::kIncomplete))
       for (const cue::Identifier& tag : std::exchange(tags, {}))
         added.note(tag.range, fmt::format("the tag `{0}` is not set; `-t {0}` selects other files", tag.text));
   }

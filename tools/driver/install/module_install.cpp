@@ -25,14 +25,6 @@ namespace {
 
 namespace fs = std::filesystem;
 
-// What `validate` is for: arguments of modules are compared with their variables once all of them are there, and
-// outputs are about values. The backend is looked up only if it is initialized.
-bool is_for_validate(DiagnosticKind kind) {
-  return kind == diag::UnknownModuleArgument.kind || kind == diag::MissingModuleArgument.kind ||
-         kind == diag::EphemeralRootOutput.kind || kind == diag::DeprecatedRootOutput.kind ||
-         kind == diag::UnknownBackend.kind;
-}
-
 // Takes the errors out that do not stand in the way; says whether there were any. That modules are missing is no news
 // to who is about to `fetch` them.
 bool drop_other_errors(Compilation& compilation, bool fetch) {
@@ -40,7 +32,7 @@ bool drop_other_errors(Compilation& compilation, bool fetch) {
   bool dropped = false;
   for (const Diagnostic& diagnostic : compilation.diags.all()) {
     if (fetch && diagnostic.kind == diag::ModuleNotInstalled.kind) continue;
-    const bool drop = diagnostic.severity == Severity::Error && is_for_validate(diagnostic.kind);
+    const bool drop = diagnostic.severity == Severity::Error && diagnostic.kind.has(diag::kAfterInit);
     if (!drop) kept.add(diagnostic);
     dropped |= drop;
   }

@@ -36,10 +36,7 @@ std::vector<ExpectedFailure> expected_failures(const SourceManager& sources, con
 }
 
 bool is_failure_of(const Diagnostic& diagnostic, const ExpectedFailure& expected) {
-  const DiagnosticKind kind = diagnostic.kind;
-  if (kind != diag::ValidationFailed.kind && kind != diag::ConditionFailed.kind && kind != diag::CheckFailed.kind &&
-      kind != diag::ConditionUnknown.kind)
-    return false;
+  if (!diagnostic.kind.has(diag::kExpectable)) return false;
   return diagnostic.address == expected.address || diagnostic.address.starts_with(expected.address + "[");
 }
 
