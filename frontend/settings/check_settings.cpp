@@ -6,6 +6,7 @@
 #include <fmt/format.h>
 
 #include "frontend/hcl/parse.h"
+#include "frontend/settings/repository_settings.h"
 #include "frontend/settings/settings_file.h"
 #include "frontend/terraform/load/body.h"
 #include "frontend/terraform/load/files.h"
@@ -13,7 +14,6 @@
 #include "ir/diagnostics/commands.h"
 #include "ir/diagnostics/load.h"
 #include "ir/diagnostics/suppressible.h"
-#include "ir/functions/glob.h"
 
 namespace pravo::settings {
 
@@ -39,20 +39,8 @@ void read_exclude_patterns(load::FileContext& context, load::Expr list, CheckSet
     const load::Expr element{&tree, tree.child(list.node, i)};
     const std::optional<std::string> written = load::constant_string(context.sources, element, context.diags);
     if (!written) continue;
-    std::string pattern = load::join_path(".", *written);
-    std::string_view problem;
-    if (written->empty())
-      problem = "the pattern is empty";
-    else if (written->starts_with('/') || pattern == ".." || pattern.starts_with("../"))
-      problem = "a pattern must be relative to the directory of this file, and stay inside it";
-    else if (written->starts_with('!'))
-      problem = "a pattern cannot be negated";
-    else if (pattern == "..." || pattern.ends_with("/..."))
-      problem = "a pattern takes no `...`; a directory excludes everything below it";
-    else if (functions::glob_match(pattern, "") == functions::GlobMatch::Malformed)
-      problem = "the pattern has an invalid `[...]`, `{...}` or `\\`";
-    if (problem.empty())
-      out.exclude.push_back(std::move(pattern));
+    if (const std::string_view problem = pattern_problem(*written); problem.empty())
+      out.exclude.push_back(load::join_path(".", *written));
     else
       context.diags.emit(element.range(), diag::InvalidCheckSetting, problem);
   }
@@ -128,11 +116,7 @@ void read_environment_block(load::FileContext& context, const load::RawBlock& ra
 
 }  // namespace
 
-bool CheckSettings::excludes(std::string_view path) const {
-  return std::ranges::any_of(exclude, [&](const std::string& pattern) {
-    return pattern == "." || functions::glob_match(pattern + "/**", path) == functions::GlobMatch::Yes;
-  });
-}
+bool CheckSettings::excludes(std::string_view path) const { return is_below_any(exclude, path); }
 
 CheckSettings read_check_settings(const SourceManager& sources, FileId file, Names& names, Diagnostics& diags,
                                   Diagnostics& file_diags) {
@@ -145,9 +129,15 @@ CheckSettings read_check_settings(const SourceManager& sources, FileId file, Nam
   CheckSettings out;
   SourceRange first;
   const load::Content top = load::read_body(of_file, load::file_body(of_file), settings_file_schema());
-  for (const char* name : {"accept_version", "dialect", "workspace_tag"})
-    if (const load::Attribute* setting = top.find(name)) out.for_root.emplace_back(name, setting->range);
+  for (const load::RawBlock& raw : top.blocks)
+    if (raw.row->name == "roots") out.root_patterns.emplace_back(names.text(raw.labels[0].id), raw.header);
+  for (const std::string_view name : {"accept_version", "dialect", "workspace_tag"})
+    if (const load::Attribute* setting = top.find(name);
+        setting != nullptr && (out.root_patterns.empty() || name == "workspace_tag"))
+      out.for_root.emplace_back(name, setting->range);
+  if (const load::Expr list = top.value("exclude")) read_exclude_patterns(context, list, out);
   for (const load::RawBlock& raw : top.blocks) {
+    if (raw.row->name == "roots") continue;
     if (raw.row->name != "check") {
       out.for_root.emplace_back(raw.row->name, raw.header);
       continue;

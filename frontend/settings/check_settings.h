@@ -25,6 +25,7 @@ struct CheckSettings {
   std::vector<std::string> exclude;
   std::optional<bool> conventions;
   std::vector<EnvironmentSetting> environments;
+  std::vector<std::pair<std::string, SourceRange>> root_patterns;  // the labels of its `roots` blocks
   // The other settings of the file, which apply only to a root in the same directory.
   std::vector<std::pair<std::string_view, SourceRange>> for_root;
 

@@ -17,9 +17,11 @@ using load::BodySchema;
 constexpr auto kRequired = load::Presence::Required;
 
 constexpr std::string_view kNameLabel[] = {"name"};
+constexpr std::string_view kPatternLabel[] = {"pattern"};
 constexpr load::BlockRow kSettingsBlocks[] = {{"preflight"},
                                               {"check"},
                                               {"plan"},
+                                              {"roots", kPatternLabel},
                                               {"backend", kNameLabel},
                                               {"location", kNameLabel},
                                               {"read_errors", kNameLabel},
@@ -32,7 +34,8 @@ constexpr load::BlockRow kSettingsBlocks[] = {{"preflight"},
                                               {"must_be_unused", kNameLabel},
                                               {"must_be_empty", kNameLabel}};
 // Each has a reader of its own.
-constexpr ArgumentRow kSettingsArguments[] = {{"accept_version"}, {"dialect"}, {"workspace_tag"}};
+constexpr ArgumentRow kSettingsArguments[] = {
+    {"accept_version"}, {"dialect"}, {"exclude"}, {"external_states"}, {"workspace_tag"}};
 constexpr ArgumentRow kPreflightArguments[] = {{"mode"}, {"timeout"}, {"request_timeout"}, {"skip"}};
 constexpr ArgumentRow kLocationArguments[] = {{"argument", kRequired}, {"import_id"}};
 constexpr ArgumentRow kReadErrorsArguments[] = {{"present", kRequired}};
@@ -66,7 +69,7 @@ SettingsFile read_settings_file(const SourceManager& sources, FileId file, Names
   std::map<std::string, SourceRange> declared;
   for (const load::RawBlock& raw : load::read_body(context, load::file_body(context), kSettingsBody).blocks) {
     const std::string_view type = raw.row->name;
-    if (type == "backend" || type == "check") continue;  // see backend_settings.h and check_settings.h
+    if (type == "backend" || type == "check" || type == "roots") continue;  // each has a reader of its own
     const std::string name(raw.labels.empty() ? type : names.text(raw.labels[0].id));
     const std::string_view what = raw.labels.empty() ? "block" : type.starts_with("must_") ? "rule" : type;
     const std::string subject = fmt::format("pre-flight {} `{}`", what, name);

@@ -70,6 +70,7 @@ struct Plan {
   bool errored = false;
   std::string created;  // RFC 3339
   std::string workspace = "default";
+  std::string environment;  // of -environment
   Dialect dialect = Dialect::NotChosen;
   std::vector<TargetAddress> targets;                  // -target, or the action of -invoke; none: everything
   std::vector<TargetAddress> excludes;                 // -exclude

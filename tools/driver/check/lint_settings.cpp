@@ -9,6 +9,7 @@
 #include "ir/base/trim.h"
 #include "ir/diagnostics/commands.h"
 #include "ir/diagnostics/load.h"
+#include "ir/diagnostics/repository.h"
 #include "ir/diagnostics/syntax.h"
 #include "runtime/support/file_io.h"
 #include "tools/driver/compile/language.h"
@@ -69,7 +70,18 @@ const LintSettings::Level& LintSettings::level_of(const std::string& directory) 
   for (const std::string_view name : {".tflint.hcl", "terragrunt.hcl"})
     warn_if_misread(join_path(directory, name), root_, sources_, diags_);
   if (!level.settings.for_root.empty() && directory != root_ && !has_sources(directory))
-    for (const auto& [name, range] : level.settings.for_root) diags_.emit(range, diag::SettingNotInherited, name);
+    for (const auto& [name, range] : level.settings.for_root) {
+      auto warning = diags_.emit(range, diag::SettingNotInherited, name);
+      if (name == "dialect" || name == "accept_version" || name == "environment")
+        warning.help("describe the roots that share it with a `roots` block in this file");
+    }
+  for (const auto& [pattern, header] : level.settings.root_patterns) {
+    const size_t wildcard = pattern.find_first_of("*?[{\\");
+    const std::string start =
+        wildcard == std::string::npos ? pattern : pattern.substr(0, pattern.rfind('/', wildcard) + 1);
+    if (load::file_kind(load::join_path(directory, start)) != load::FileKind::Directory)
+      diags_.emit(header, diag::RootsUnmatched, start);
+  }
   if (directory != "/" && load::file_kind(directory + "/.git") == load::FileKind::Missing)
     level.parent = &level_of(runtime::directory_of(directory));
   return level;

@@ -15,6 +15,7 @@
 #include "ir/diagnostics/dialect.h"
 #include "runtime/install/lock_file.h"
 #include "runtime/support/visible.h"
+#include "tools/driver/compile/root_description.h"
 
 namespace pravo::driver {
 
@@ -79,15 +80,22 @@ DialectChoice infer_dialect(const std::string& directory, const Environment& env
   return choice;
 }
 
-// The environment variable takes precedence over the argument in the settings file.
+// The environment variable takes precedence over the root's settings file, and that over the file which describes the
+// root.
 std::optional<settings::TextSetting> find_setting(std::string_view variable, std::string_view argument,
                                                   const std::string& directory, const Environment& environment,
                                                   SourceManager& sources, Names& names, Diagnostics& diags) {
   if (std::string text = environment.get(variable); !text.empty()) return settings::TextSetting{std::move(text), {}};
   std::string text = regular_file_text(environment.resolve(directory), settings::kSettingsFileName);
-  if (text.find(argument) == std::string::npos) return std::nullopt;
-  const FileId file = sources.add(std::string(settings::kSettingsFileName), std::move(text));
-  return settings::read_text_setting(argument, sources, file, names, diags);
+  if (text.find(argument) != std::string::npos) {
+    const FileId file = sources.add(std::string(settings::kSettingsFileName), std::move(text));
+    if (auto own = settings::read_text_setting(argument, sources, file, names, diags)) return own;
+  }
+  // Whoever needs the environments reports their errors.
+  Diagnostics ignored;
+  const FileId shared = describe_root(environment.resolve(directory), sources, names, ignored).file;
+  if (!shared.valid() || diags.has_errors()) return std::nullopt;
+  return settings::read_text_setting(argument, sources, shared, names, diags);
 }
 
 std::string quote_setting(const settings::TextSetting& setting, std::string_view variable) {

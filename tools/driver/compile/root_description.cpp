@@ -1,0 +1,280 @@
+#include "tools/driver/compile/root_description.h"
+
+#include <algorithm>
+#include <array>
+#include <filesystem>
+
+#include <fmt/format.h>
+#include <llvm/ADT/StringRef.h>
+#include <re2/re2.h>
+
+#include "frontend/settings/check_settings.h"
+#include "frontend/settings/preflight_settings.h"
+#include "frontend/settings/repository_settings.h"
+#include "frontend/terraform/load/file_system.h"
+#include "frontend/terraform/lower/standalone.h"
+#include "ir/base/path.h"
+#include "ir/diagnostics/load.h"
+#include "ir/diagnostics/lower.h"
+#include "ir/diagnostics/repository.h"
+#include "ir/functions/glob.h"
+#include "ir/value/json_codec.h"
+#include "runtime/interp/standalone.h"
+#include "runtime/support/visible.h"
+#include "tools/driver/compile/source_files.h"
+#include "tools/driver/compile/workspaces.h"
+
+namespace pravo::driver {
+
+namespace {
+
+// Evaluates a `roots` block for one root. An invalid argument is reported, and counts as absent.
+struct RootsEvaluator {
+  // False if the block takes its environments from files, and the root has none of them.
+  bool add_environments(std::vector<RootEnvironment>& out) {
+    std::vector<std::string> listed = texts("environments");
+    if (block.arguments.value("environments_from")) {
+      const std::string pattern = text("environments_from");
+      if (std::ranges::count(pattern, '*') != 1) return refuse("environments_from", "must be a path with one `*`");
+      listed = names_in_paths(directory, pattern);
+      if (listed.empty()) return false;
+    } else if (!block.arguments.value("environments")) {
+      RootEnvironment unnamed = settings_of("");
+      if (unnamed.sets_backend() || !unnamed.var_files.empty() || !unnamed.tags.empty() || !unnamed.workspace.empty())
+        add(std::move(unnamed), out);
+      return true;
+    }
+    if (listed.empty()) refuse("environments", "is empty; to leave a root out, add it to `exclude`");
+    for (const std::string& name : listed) {
+      if (!is_workspace_name(name))
+        return refuse("environments", fmt::format("cannot have the name `{}`", printable(name)));
+      add(settings_of(name), out);
+    }
+    return true;
+  }
+
+  void add(RootEnvironment added, std::vector<RootEnvironment>& out) const {
+    for (const RootEnvironment& other : out)
+      if (other.name == added.name || other.name.empty() || added.name.empty())
+        diags.emit(block.header, diag::InvalidRootsSetting, "the blocks of one pattern must name each environment once")
+            .note(other.header, "first declared here");
+    out.push_back(std::move(added));
+  }
+
+  RootEnvironment settings_of(const std::string& name) {
+    environment = name;
+    return {name,
+            texts("var_files"),
+            texts("backend_files"),
+            assignments("backend"),
+            assignments("tags"),
+            text("workspace"),
+            block.header};
+  }
+
+  std::string text(std::string_view argument) {
+    const Value value = evaluate(argument);
+    if (value.kind() == ValueKind::String && !value.as_string().empty()) return std::string(value.as_string());
+    if (!value.is_null()) refuse(argument, "must be a string that is not empty");
+    return {};
+  }
+
+  std::vector<std::string> texts(std::string_view argument) {
+    const Value list = evaluate(argument);
+    std::vector<std::string> out;
+    for (size_t i = 0; list.is_compound() && i < list.length(); ++i)
+      if (list.element(i).kind() == ValueKind::String) out.emplace_back(list.element(i).as_string());
+    if (!list.is_null() && (!list.is_compound() || has_keys(list) || out.size() < list.length()))
+      refuse(argument, "must be a list of strings");
+    return out;
+  }
+
+  std::vector<std::string> assignments(std::string_view argument) {
+    const Value object = evaluate(argument);
+    std::vector<std::string> out;
+    if (!object.is_null() && !has_keys(object)) refuse(argument, "must be an object");
+    for (size_t i = 0; has_keys(object) && i < object.length(); ++i) {
+      const Value& value = object.element(i);
+      const Result<std::string> json = encode_json(value);
+      if (!json.ok()) refuse(argument, "has an invalid value");
+      if (json.ok() && !value.is_null())
+        out.push_back(
+            fmt::format("{}={}", object.key(i).view(), value.kind() == ValueKind::String ? value.as_string() : *json));
+    }
+    return out;
+  }
+
+  Value evaluate(std::string_view argument) {
+    const load::Expr written = block.arguments.value(argument);
+    if (!written || diags.has_errors()) return {};
+    std::vector<std::pair<Str, Value>> scope{{Str("root"), Value::string(relative_path(top, directory))},
+                                             {Str("top"), Value::string(relative_path(directory, top))},
+                                             {Str("environment"), Value::string(environment)}};
+    if (environment.empty()) scope.pop_back();
+    const std::array<std::string, 3> variables{"environment", "root", "top"};
+    Diagnostics found;
+    const Program program =
+        lower::lower_standalone(written, std::span(variables).last(scope.size()), sources, names, found);
+    for (const Diagnostic& d : found.all()) {
+      if (d.kind == diag::UndeclaredTemplateVariable.kind)
+        refuse(argument, "can use only `root`, `top` and, once the block has named its environments, `environment`");
+      else if (d.severity == Severity::Error)
+        diags.add(d);
+    }
+    if (diags.has_errors()) return {};
+    SourceFiles files(directory, {}, Dialect::Terraform);
+    const Result<Value> value = runtime::evaluate_standalone(program, Value::object(std::move(scope)), files);
+    if (value.ok() && value->is_wholly_known() && !any(value->deep_marks())) return *value;
+    refuse(argument, value.ok()
+                         ? "must be known and not sensitive"
+                         : fmt::format("fails for `{}`: {}", relative_path(top, directory), value.error().text()));
+    return {};
+  }
+
+  bool refuse(std::string_view argument, std::string_view why) const {
+    const load::Expr written = block.arguments.value(argument);
+    if (!diags.has_errors())
+      diags.emit(written ? written.range() : block.header, diag::InvalidRootsSetting,
+                 fmt::format("`{}` {}", argument, why));
+    return true;
+  }
+
+  static bool has_keys(const Value& value) {
+    return value.kind() == ValueKind::Object || value.kind() == ValueKind::Map;
+  }
+
+  const settings::RootsBlock& block;
+  const std::string& top;  // the directory of the file
+  const std::string& directory;
+  const SourceManager& sources;
+  Names& names;
+  Diagnostics& diags;
+  std::string environment{};
+};
+
+struct RootDescriber {
+  void read_file_in(const std::string& top) {
+    // A file with other settings stops no run below it. A zero byte is a sign of UTF-16.
+    static const RE2 kDescribes(R"((^|[\r\n]|\xBF|\*/)[ \t]*(roots?[ \t"]|external_states)|\x00)", RE2::Latin1);
+    const std::string path = load::join_path(top, settings::kSettingsFileName);
+    if (load::file_kind(path) != load::FileKind::Regular) return;
+    const load::FileText read = load::read_file(path);
+    if (!read.error.empty()) diags.emit({}, diag::FileUnreadable, relative_path(directory, path), read.error);
+    const bool describes = RE2::PartialMatch(read.text, kDescribes);
+    const bool may_list = top == directory && read.text.find("environment") != std::string::npos;
+    if (!describes && !may_list && read.text.find("exclude") == std::string::npos) return;
+    const FileId file = add_once(relative_path(directory, path), read.text);
+    Diagnostics for_check;
+    if (may_list) add_optional(settings::read_check_settings(sources, file, names, for_check, for_check));
+    const auto declared = settings::read_repository_settings(sources, file, names, describes ? diags : for_check);
+    out.is_excluded |= settings::is_below_any(declared.exclude, relative_path(top, directory));
+    out.external_states.insert(out.external_states.end(), declared.external_states.begin(),
+                               declared.external_states.end());
+    if (!out.file.valid() && add_last_match(declared.roots, top)) out.file = file;
+  }
+
+  FileId add_once(const std::string& name, const std::string& text) const {
+    for (uint32_t i = 0; i < sources.size(); ++i)
+      if (sources.name(FileId(i)) == name && sources.text(FileId(i)) == text) return FileId(i);
+    return sources.add(name, text);
+  }
+
+  void add_optional(const settings::CheckSettings& check) {
+    for (const settings::EnvironmentSetting& listed : check.environments) {
+      if (!is_workspace_name(listed.name)) continue;
+      out.optional_environments.push_back(
+          {.name = listed.name, .workspace = listed.workspace, .header = listed.header});
+      for (const auto& [path, range] : listed.var_files) out.optional_environments.back().var_files.push_back(path);
+    }
+  }
+
+  bool add_last_match(const std::vector<settings::RootsBlock>& blocks, const std::string& top) {
+    const std::string path = relative_path(top, directory);
+    // Terragrunt passes the settings of its units itself, also in its copies of them.
+    if (blocks.empty() || path.find(".terragrunt-cache/") != std::string::npos ||
+        load::file_kind(directory + "/terragrunt.hcl") != load::FileKind::Missing)
+      return false;
+    bool matches = false;
+    for (auto last = blocks.rbegin(); last != blocks.rend() && !matches; ++last) {
+      if (path == "." ? last->pattern != "." && last->pattern != "**"
+                      : functions::glob_match(last->pattern, path) != functions::GlobMatch::Yes)
+        continue;
+      for (const settings::RootsBlock& block : blocks)
+        if (block.pattern == last->pattern)
+          matches |= RootsEvaluator{block, top, directory, sources, names, diags}.add_environments(out.environments);
+    }
+    return matches;
+  }
+
+  std::string directory;
+  SourceManager& sources;
+  Names& names;
+  Diagnostics diags{};
+  RootDescription out{};
+};
+
+// Anyone can put a file into `/tmp`, and it must not select a state. A volume with a clone may have the same mode.
+bool is_shared_directory(const std::string& directory) {
+  std::error_code ignored;
+  return (std::filesystem::status(directory, ignored).permissions() & std::filesystem::perms::sticky_bit) !=
+             std::filesystem::perms::none &&
+         load::file_kind(directory + "/.git") == load::FileKind::Missing;
+}
+
+}  // namespace
+
+std::vector<std::string> RootEnvironment::backend_arguments(const std::string& directory) const {
+  std::vector<std::string> out = backend_files;
+  for (std::string& path : out) path = load::join_path(directory, path);
+  out.insert(out.end(), backend_values.begin(), backend_values.end());
+  return out;
+}
+
+std::vector<frontend::VarArgument> RootEnvironment::variable_arguments(const std::string& directory) const {
+  std::vector<frontend::VarArgument> out;
+  out.reserve(var_files.size());
+  for (const std::string& path : var_files) out.push_back({true, load::join_path(directory, path)});
+  return out;
+}
+
+RootDescription describe_root(const std::string& directory, SourceManager& sources, Names& names, Diagnostics& diags) {
+  RootDescriber describer{load::real_path(directory).value_or(""), sources, names};
+  for (std::filesystem::path top = describer.directory; top.has_relative_path() && !is_shared_directory(top);
+       top = top.parent_path()) {
+    describer.read_file_in(top);
+    if (load::file_kind(top / ".git") != load::FileKind::Missing) break;
+  }
+  if (describer.diags.has_errors()) describer.out.environments.clear();
+  diags.append(std::move(describer.diags));
+  return std::move(describer.out);
+}
+
+RootDescription describe_root(const std::string& directory) {
+  SourceManager sources;
+  Names names;
+  Diagnostics ignored;
+  return describe_root(directory, sources, names, ignored);
+}
+
+std::vector<std::string> names_in_paths(const std::string& directory, const std::string& pattern) {
+  const size_t star = pattern.find('*');
+  const size_t begin = pattern.rfind('/', star) + 1;
+  const size_t end = std::min(pattern.find('/', star), pattern.size());
+  const std::string parent = load::join_path(directory, pattern.substr(0, begin) + '.');
+  std::vector<std::string> out;
+  std::error_code ignored;
+  for (const load::DirectoryEntry& entry : load::directory_entries(parent, ignored)) {
+    // Every environment loads these.
+    const bool is_automatic = begin == 0 && (entry.name.starts_with("terraform.tfvars") ||
+                                             entry.name.find(".auto.tfvars") != std::string::npos);
+    llvm::StringRef name = entry.name;
+    if (!is_automatic && !entry.name.starts_with('.') && name.consume_front(pattern.substr(begin, star - begin)) &&
+        name.consume_back(pattern.substr(star + 1, end - star - 1)) && !name.empty() &&
+        load::file_kind(load::join_path(parent, entry.name + pattern.substr(end))) != load::FileKind::Missing)
+      out.push_back(name.str());
+  }
+  std::ranges::sort(out);
+  return out;
+}
+
+}  // namespace pravo::driver

@@ -1,0 +1,51 @@
+// What the `pravoc.hcl` files in and above a root declare of it (docs/guide/repository.md).
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "tools/driver/compile/compile.h"
+
+namespace pravo::driver {
+
+// The options that select one state of a root and its values. Paths start at the root.
+struct RootEnvironment {
+  std::string name;  // empty for the settings of a root without environments
+  std::vector<std::string> var_files{};
+  std::vector<std::string> backend_files{};
+  std::vector<std::string> backend_values{};  // "NAME=VALUE"
+  std::vector<std::string> tags{};            // likewise
+  std::string workspace{};
+  SourceRange header{};
+
+  bool sets_backend() const { return !backend_files.empty() || !backend_values.empty(); }
+  // Empty if the user still selects it.
+  std::string fixed_workspace() const { return workspace.empty() && !name.empty() ? "default" : workspace; }
+  // As those of `-backend-config` and `-var-file`, for a root in `directory`.
+  std::vector<std::string> backend_arguments(const std::string& directory) const;
+  std::vector<frontend::VarArgument> variable_arguments(const std::string& directory) const;
+};
+
+struct RootDescription {
+  FileId file;  // with the `roots` block that matches; invalid if none does
+  std::vector<RootEnvironment> environments;
+  // Those of its `check` block, if no `roots` block has any. A run uses one only if it is asked to.
+  std::vector<RootEnvironment> optional_environments;
+  std::vector<std::string> external_states;
+  bool is_excluded = false;
+
+  // Those among which `-environment=NAME` chooses. The name is empty without that option.
+  const std::vector<RootEnvironment>& choices_for(const std::string& name) const {
+    return name.empty() || !environments.empty() ? environments : optional_environments;
+  }
+};
+
+// The files become sources, named relative to the root.
+RootDescription describe_root(const std::string& directory, SourceManager& sources, Names& names, Diagnostics& diags);
+// Without errors and source ranges.
+RootDescription describe_root(const std::string& directory);
+
+// The texts that the one `*` of a pattern stands for in the paths that exist, sorted.
+std::vector<std::string> names_in_paths(const std::string& directory, const std::string& pattern);
+
+}  // namespace pravo::driver
