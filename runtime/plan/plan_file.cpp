@@ -212,6 +212,7 @@ void stream_records(const Plan& plan, StateSchemas& schemas, TextSink sink) {
     record.text("mode", mode_text(plan.mode));
     record.text("created", plan.created);
     record.text("workspace", plan.workspace);
+    if (!plan.environment.empty()) record.text("environment", plan.environment);
     if (plan.dialect != Dialect::NotChosen) record.text("dialect", dialect_keyword(plan.dialect));
     if (plan.prior.one_line) record.flag("state_on_one_line", true);
     // One member, because released versions read it so, and must keep refusing a plan for another backend.

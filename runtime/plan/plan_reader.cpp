@@ -124,6 +124,8 @@ class PlanParser {
                                               : PlanMode::Normal;
       } else if (key == "created") {
         plan_.created = read_text(reader_);
+      } else if (key == "environment") {
+        plan_.environment = read_text(reader_);
       } else if (key == "workspace") {
         plan_.workspace = read_text(reader_);
       } else if (key == "dialect") {

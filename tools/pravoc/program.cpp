@@ -30,6 +30,7 @@
 #include "tools/pravoc/options/arguments.h"
 #include "tools/pravoc/options/dialect_options.h"
 #include "tools/pravoc/options/display_flags.h"
+#include "tools/pravoc/options/environment_option.h"
 #include "tools/pravoc/options/help.h"
 #include "tools/pravoc/options/json_into.h"
 #include "tools/pravoc/options/left_out.h"
@@ -176,6 +177,7 @@ int run_program(Session& session, int argc, char** argv) {
   else
     add_commands(app, session);
   add_dialect_option(app, stands_in_for());
+  add_environment_options(app);
   add_static_variable_options(app, session);
   add_display_flags(app, session.display);
   JsonInto json_into(app, session);

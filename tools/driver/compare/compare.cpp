@@ -14,6 +14,7 @@
 #include "tools/driver/compare/peer.h"
 #include "tools/driver/compare/planner.h"
 #include "tools/driver/compile/language.h"
+#include "tools/driver/compile/selected_environment.h"
 
 namespace pravo::compare {
 
@@ -43,7 +44,9 @@ class RootComparer {
   }
 
   RootComparison run() {
-    if (check_directory() && choose_peer() && check_workspace() && plan_both() && compare_changes()) compare_order();
+    if (check_directory() && choose_peer() && pass_environment() && check_workspace() && plan_both() &&
+        compare_changes())
+      compare_order();
     if (interrupts_ != 0) out_.failure = {"interrupted"};
     // They would be those of a program that may not be the right one for this root.
     if (out_.peer.planned != true) out_.settings.clear();
@@ -88,6 +91,22 @@ class RootComparer {
     return true;
   }
 
+  // The peer gets what `-environment` stands for.
+  bool pass_environment() {
+    const std::string name = request_.environment.get(driver::kEnvironmentVariable);
+    const Environment here = driver::in_root(request_.environment, out_.directory, name);
+    const std::optional<driver::RootEnvironment> selected = driver::selected_environment(here);
+    // Only pravoc's plan runs, which lists the environments.
+    if (!selected) return name.empty() || plan(ours_, out_.pravoc) || give_up(ours_);
+    out_.environment = selected->name;
+    for (const std::string& path : selected->var_files) peer_.variable_files.push_back("-var-file=" + path);
+    if (!selected->fixed_workspace().empty()) peer_.variables.push_back("TF_WORKSPACE=" + selected->fixed_workspace());
+    if (std::error_code ignored;
+        selected->sets_backend() || std::filesystem::exists(driver::record_directory(here), ignored))
+      peer_.variables.push_back("TF_DATA_DIR=" + driver::record_directory(here));
+    return true;
+  }
+
   // Terraform is the default peer, so only -with shows that it is the program which manages the root.
   Dialect peer_dialect() const {
     if (peer_.name == dialect_title(Dialect::OpenTofu)) return Dialect::OpenTofu;
@@ -117,6 +136,7 @@ class RootComparer {
     for (std::string line, name; std::getline(lines, line);)
       if (RE2::FullMatch(line, R"([* ] (\S+))", &name))
         (line[0] == '*' ? out_.workspace : out_.other_workspaces.emplace_back()) = name;
+    if (!out_.environment.empty()) out_.other_workspaces.clear();
     return !out_.workspace.empty() ||
            give_up("the selected workspace does not exist; correct TF_WORKSPACE, or select another");
   }

@@ -51,6 +51,7 @@ struct RootComparison {
   }
 
   std::string directory;
+  std::string environment;
   std::string workspace;
   std::vector<std::string> other_workspaces;
   bool has_empty_state = false;

@@ -12,6 +12,7 @@
 #include "frontend/settings/preflight_settings.h"
 #include "frontend/settings/repository_settings.h"
 #include "frontend/terraform/load/file_system.h"
+#include "frontend/terraform/load/files.h"
 #include "frontend/terraform/lower/standalone.h"
 #include "ir/base/path.h"
 #include "ir/diagnostics/load.h"

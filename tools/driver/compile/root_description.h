@@ -18,6 +18,8 @@ struct RootEnvironment {
   std::string workspace{};
   SourceRange header{};
 
+  // Among several roots. Those without environments serve them all.
+  bool is_selected_by(const std::string& option) const { return option.empty() || name.empty() || name == option; }
   bool sets_backend() const { return !backend_files.empty() || !backend_values.empty(); }
   // Empty if the user still selects it.
   std::string fixed_workspace() const { return workspace.empty() && !name.empty() ? "default" : workspace; }
@@ -47,5 +49,10 @@ RootDescription describe_root(const std::string& directory);
 
 // The texts that the one `*` of a pattern stands for in the paths that exist, sorted.
 std::vector<std::string> names_in_paths(const std::string& directory, const std::string& pattern);
+
+// For messages: "live/app (prod)".
+inline std::string with_environment(const std::string& root, const std::string& name) {
+  return name.empty() ? root : root + " (" + name + ')';
+}
 
 }  // namespace pravo::driver

@@ -10,8 +10,10 @@
 
 #include "ir/base/text_encoding.h"
 #include "ir/diagnostics/commands.h"
+#include "ir/diagnostics/repository.h"
 #include "runtime/support/file_io.h"
 #include "runtime/support/visible.h"
+#include "tools/driver/compile/selected_environment.h"
 
 namespace pravo::driver {
 
@@ -36,6 +38,8 @@ std::string data_directory(const Environment& environment) {
 bool workspace_is_overridden(const Environment& environment) { return !environment.get("TF_WORKSPACE").empty(); }
 
 std::string current_workspace(const Environment& environment) {
+  if (const auto selected = selected_environment(environment); selected && !selected->fixed_workspace().empty())
+    return selected->fixed_workspace();
   if (std::string name = environment.get("TF_WORKSPACE"); !name.empty()) return name;
   runtime::FileError ignored;
   std::optional<std::string> text = runtime::read_file(data_directory(environment) + "/environment", ignored);
@@ -54,7 +58,9 @@ std::optional<std::string> selected_workspace(std::string_view tag, const std::v
   };
   const std::string start = fmt::format("{}=", tag);
   std::optional<std::string> name;
-  for (const std::string& given : tags) {
+  std::vector<std::string> all = selected_environment(environment).value_or(RootEnvironment()).tags;
+  all.insert(all.end(), tags.begin(), tags.end());
+  for (const std::string& given : all) {
     if (!given.starts_with(start)) continue;
     if (name && start + *name != given) return refuse("it has two values", "pass one of them");
     name = given.substr(start.size());
@@ -68,6 +74,14 @@ std::optional<std::string> selected_workspace(std::string_view tag, const std::v
 }
 
 bool choose_workspace(std::string_view name, const Environment& environment, Diagnostics& diags) {
+  if (const auto selected = selected_environment(environment); selected && !selected->fixed_workspace().empty()) {
+    if (name == selected->fixed_workspace()) return true;
+    diags
+        .emit({}, diag::EnvironmentConflict,
+              fmt::format("`pravoc.hcl` selects the workspace `{}`", selected->fixed_workspace()))
+        .help("declare an environment for the other workspace, and pass `-environment`");
+    return false;
+  }
   std::string directory = data_directory(environment);
   std::error_code error;
   std::filesystem::create_directories(directory, error);

@@ -15,7 +15,8 @@ namespace pravo::driver {
 // `.terraform`, or what TF_DATA_DIR names in its place.
 std::string data_directory(const Environment& environment);
 
-// The name of the current workspace: TF_WORKSPACE, else `.terraform/environment`, else "default".
+// The name of the current workspace: that of `-environment`, else TF_WORKSPACE, else `.terraform/environment`, else
+// "default".
 std::string current_workspace(const Environment& environment);
 // The workspace of a command: the value of `tag` among the `tags` of -t, or the current one if `tag` is empty. Nothing,
 // after an error, if the tag does not name exactly one.

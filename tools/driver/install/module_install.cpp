@@ -1,4 +1,5 @@
 #include "tools/driver/install/module_install.h"
+#include "tools/driver/compile/selected_environment.h"
 #include "tools/driver/compile/workspaces.h"
 
 #include <cstdlib>
@@ -154,6 +155,7 @@ class ModuleLoader {
     compile_options.test_directory = options_.test_directory;
     compile_options.tags = options_.tags;
     compile_options.variables = options_.variables;
+    add_environment_inputs(options_.environment, compile_options.variables, compile_options.tags);
     compile_options.ask = options_.ask;
     compile_options.sources = CompileOptions::Sources::Installing;
     manifest_ = read_manifest();

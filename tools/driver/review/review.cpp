@@ -19,6 +19,7 @@
 #include "runtime/show/likely_moves.h"
 #include "runtime/show/publication.h"
 #include "runtime/support/visible.h"
+#include "tools/driver/compile/root_description.h"
 
 namespace pravo::driver {
 
@@ -257,7 +258,7 @@ Review review_plan(runtime::Plan& plan, runtime::RegistrySchemas& schemas) {
   add_stored_secrets(review, plan, schemas.registry());
   review.withheld_secrets = redactions.secrets;
   review.withheld_old_values = redactions.old_values;
-  review.root = runtime::visible_line(plan.review.root);
+  review.root = runtime::visible_line(with_environment(plan.review.root, plan.environment));
   review.failed = plan.errored;
   review.partial = plan.partial() && !plan.is_invoke();
   review.summary = plan.errored ? "Planning failed." : runtime::plan_summary(plan);

@@ -8,6 +8,7 @@
 #include "ir/diagnostics/encryption.h"
 #include "ir/diagnostics/load.h"
 #include "ir/diagnostics/lower.h"
+#include "ir/diagnostics/repository.h"
 #include "ir/diagnostics/runtime.h"
 #include "runtime/exec/apply/account_check.h"
 #include "runtime/exec/plan/shared_secrets.h"
@@ -34,6 +35,7 @@
 #include "tools/driver/run/specification_relevance.h"
 #include "tools/driver/run/unconfirmed_creates.h"
 #include "tools/driver/state/backend_record.h"
+#include "tools/driver/state/environment_guard.h"
 #include "tools/driver/state/missing_workspace.h"
 
 namespace pravo::driver {
@@ -161,6 +163,9 @@ std::unique_ptr<Run> open_run(RunSettings settings, const RunHost& host, const R
     host.listener.report(Compilation(), of_log);
     return nullptr;
   }
+  // A saved plan has all other values.
+  if (purpose.saved == nullptr || !purpose.saved->plan.ephemeral_given.empty())
+    add_environment_inputs(host.environment, settings.variables, settings.tags);
   std::unique_ptr<Run> run(new Run(std::move(settings), host, purpose, std::move(log)));
   return run->open() ? std::move(run) : nullptr;
 }
@@ -209,6 +214,7 @@ bool Run::report() {
 
 void Run::keep_errors(const Diagnostics& reported) {
   if (purpose_.failure == nullptr || !reported.has_errors()) return;
+  purpose_.failure->environment = environment_;
   if (!workspace_.empty()) purpose_.failure->workspace = workspace_;
   add_findings(*compilation_, published_diagnostics(*compilation_, reported, nullptr),
                purpose_.failure->review.findings);
@@ -225,6 +231,13 @@ bool Run::close() {
 bool Run::select_workspace() {
   Compilation& c = *compilation_;
   const size_t errors = c.diags.error_count();
+  if (!check_environment(c, settings_.variables, c.diags)) return false;
+  environment_ = selected_environment(c.environment).value_or(RootEnvironment()).name;
+  if (!environment_.empty() && !settings_.state_path.empty())
+    c.diags
+        .emit({}, diag::EnvironmentConflict,
+              fmt::format("environment `{}` selects the state, so `-state` cannot be used", environment_))
+        .help("omit the option");
   workspace_tag_ = workspace_tag(c, c.diags);
   workspace_ = selected_workspace(workspace_tag_, settings_.tags, c.environment, c.diags).value_or("");
   if (!workspace_tag_.empty() && !settings_.state_path.empty())
@@ -374,6 +387,7 @@ runtime::PlanResult Run::plan(runtime::PlanOptions options, runtime::State prior
   runtime::PlanResult result = make_plan(options, std::move(prior));
   if (result.plan) {
     if (compilation_->is_specification()) annotate_for_specification(*result.plan);
+    result.plan->environment = environment_;
     result.plan->review.root = name_of_root(host_.environment);
     if (options.traces_secrets) {
       if (!result.plan->secret_flow) result.plan->secret_flow = std::make_shared<runtime::SecretFlow>();

@@ -90,6 +90,8 @@ class Run {
   // Whether the last read has warned of other tags than those of the last apply.
   bool has_other_tags() const { return !tags_.changed.empty(); }
   std::vector<std::string> policy_names() const { return policies_.names(); }
+  // Nothing if the host supplies the backend.
+  const std::optional<StatePlace>& place() const { return place_; }
   const RunHost& host() const { return host_; }
   const Compilation& compilation() const { return *compilation_; }
   provider::Registry& providers() { return *providers_; }
@@ -145,6 +147,7 @@ class Run {
   std::unique_ptr<Compilation> compilation_;
   std::string workspace_tag_;  // empty: no tag selects the workspace
   std::string workspace_;
+  std::string environment_;  // its name
   std::optional<StatePlace> place_;
   TagComparison tags_;  // of the last read_state()
   TofuGuard tofu_;

@@ -57,6 +57,9 @@ struct RunHost : Host {
   frontend::InputAsker ask;
   std::function<bool(const runtime::Plan&)> approve;
 
+  // Sets kEnvironmentVariable to the name in a saved plan. A copy of `environment` would keep its secrets in memory.
+  std::function<void(const std::string&)> select_environment = [](const std::string&) {};
+
   // The lines of TF_LOG.
   std::function<void(std::string_view)> log_provider = [](std::string_view) {};
   std::function<void(std::string_view)> log_stage = [](std::string_view) {};

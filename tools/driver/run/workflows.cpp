@@ -10,6 +10,7 @@
 #include "ir/base/side_by_side.h"
 #include "ir/diagnostics/commands.h"
 #include "ir/diagnostics/encryption.h"
+#include "ir/diagnostics/repository.h"
 #include "ir/diagnostics/runtime.h"
 #include "ir/diagnostics/staging.h"
 #include "ir/program/language_traits.h"
@@ -21,6 +22,7 @@
 #include "runtime/support/paths.h"
 #include "runtime/support/utc.h"
 #include "runtime/support/visible.h"
+#include "tools/driver/compile/selected_environment.h"
 #include "tools/driver/run/generate_config.h"
 #include "tools/driver/run/plan_review.h"
 #include "tools/driver/run/rounds.h"
@@ -72,6 +74,19 @@ void save_failure(runtime::Plan failure, const RunRequest& request, const RunHos
   runtime::RegistrySchemas schemas(none);
   Diagnostics unreported;  // the run has failed already
   runtime::write_plan(failure, schemas, path, unreported, nullptr);
+}
+
+// False after an error.
+bool select_planned_environment(const runtime::Plan& plan, const RunHost& host) {
+  if (host.environment.get(kEnvironmentVariable).empty()) host.select_environment(plan.environment);
+  const std::string name = host.environment.get(kEnvironmentVariable);
+  if (name == plan.environment) return true;
+  Diagnostics diags;
+  diags.emit({}, diag::EnvironmentConflict, fmt::format("the plan was not made for environment `{}`", printable(name)))
+      .help(plan.environment.empty() ? "run `pravoc plan` again with this environment"
+                                     : fmt::format("it is for `{}`", printable(plan.environment)));
+  host.listener.report(Compilation(), diags);
+  return false;
 }
 
 // Null after an error.
@@ -306,6 +321,7 @@ ApplyOutcome apply_saved_plan(const RunRequest& request, const RunHost& host) {
   const std::optional<SavedPlan> saved = read_saved_plan(request.plan_file, request.variables, host);
   if (!saved) return ApplyOutcome::Failed;
   const runtime::Plan& plan = saved->plan;
+  if (!select_planned_environment(plan, host)) return ApplyOutcome::Failed;
   RunRequest planned = request;
   if (traits_of(plan.addresses()).takes_tags) planned.tags = plan.tags;
   const bool is_applied = with_run(planned, host, {.needs_files = false, .saved = &*saved}, [&](Run& run) {

@@ -19,6 +19,7 @@
 #include "runtime/state/state.h"
 #include "runtime/support/file_io.h"
 #include "runtime/support/visible.h"
+#include "tools/driver/compile/selected_environment.h"
 #include "tools/driver/compile/workspaces.h"
 #include "tools/driver/state/migrate_states.h"
 #include "tools/driver/state/remote_backend.h"
@@ -108,8 +109,9 @@ bool was_initialized_with_arguments(const Compilation& compilation) {
 }  // namespace
 
 void advise_on_backend_change(const Compilation& compilation, Diagnostics::Builder report, bool may_lack_arguments,
-                              InitAdvice advice) {
-  if (may_lack_arguments && was_initialized_with_arguments(compilation))
+                              const InitAdvice& advice) {
+  if (may_lack_arguments && !selected_environment(compilation.environment) &&
+      was_initialized_with_arguments(compilation))
     report.help(
         "the last `init` had `-backend-config`, which may select the state: pass those options to `init` again. Only "
         "if the block now has all settings, use `-migrate-state` to move the state, or `-reconfigure` to leave it");
@@ -140,7 +142,7 @@ void warn_if_state_is_elsewhere(const Compilation& compilation, const StatePlace
     diags.emit({}, diag::StateLeftBehind, place_name(local, workspace), "the backend has no state");
   // Terraform refuses this, but released scripts use a local backend without `init`.
   if (!has_terraform_blocks(compilation) || place.remote || !compilation.terraform().root().backend ||
-      !read_record(compilation).is_null())
+      !read_record(compilation).is_null() || compilation.backend_arguments.given)
     return;
   Diagnostics uninitialized;
   uninitialized
@@ -168,7 +170,7 @@ bool is_record_current(const Compilation& compilation) {
          own["hash"] == record.value("hash", Json());
 }
 
-bool check_record_readable(const Compilation& compilation, Diagnostics& diags, InitAdvice advice) {
+bool check_record_readable(const Compilation& compilation, Diagnostics& diags, const InitAdvice& advice) {
   if (!check_record_access(compilation, diags)) return false;
   const std::string path = backend_record_path(compilation);
   if (std::error_code ignored; !std::filesystem::exists(path, ignored)) return true;
@@ -227,7 +229,7 @@ void record_backend(const Compilation& compilation, bool reconfigure, Diagnostic
   }
   if (!reconfigure && before.is_object() && before.value("hash", Json()) == now["hash"]) return;
   const Json record{{"version", 3}, {"terraform_version", runtime::kTerraformVersion}, {"backend", now}};
-  std::filesystem::create_directories(data_directory(compilation.environment), failure);
+  make_record_directory(compilation.environment);
   runtime::WriteOptions options;
   options.new_mode = 0644;
   runtime::FileError error;

@@ -22,7 +22,7 @@ std::optional<load::LocalBackend> settled_backend(const Compilation& compilation
 // Replaces the help of an error about a changed backend if the cause may be how pravoc was called. Migrating or
 // reconfiguring would then abandon the real state.
 void advise_on_backend_change(const Compilation& compilation, Diagnostics::Builder report,
-                              bool may_lack_arguments = false, InitAdvice advice = {});
+                              bool may_lack_arguments = false, const InitAdvice& advice = {});
 
 // Where the configuration says that the states are, with what `init` is told beyond it.
 load::LocalBackend configured_backend(const Compilation& compilation, Diagnostics& diags);
@@ -32,7 +32,7 @@ std::optional<load::LocalBackend> recorded_backend(const Compilation& compilatio
 // Whether the block of the local backend is the recorded one, so that the arguments of an earlier `init` still apply.
 bool is_record_current(const Compilation& compilation);
 // False, after an error, if there is a record that cannot be read. It may name another state.
-bool check_record_readable(const Compilation& compilation, Diagnostics& diags, InitAdvice advice = {});
+bool check_record_readable(const Compilation& compilation, Diagnostics& diags, const InitAdvice& advice = {});
 
 // Records what the configuration says now, once settled_backend() has agreed. What `init` was told beyond the block
 // stays, unless `reconfigure`. A configuration without a backend block has no record.

@@ -11,6 +11,7 @@ namespace pravo::driver {
 
 struct InitAdvice {
   bool has_backend_config = false;
+  std::string environment{};
 
   // Each `{}` in `text` becomes the command with the next of `options`.
   template <class... Options>
@@ -22,7 +23,8 @@ struct InitAdvice {
 
  private:
   std::string command(std::string_view options) const {
-    return fmt::format("`pravoc init {}{}`", options, has_backend_config ? " -backend-config=..." : "");
+    return fmt::format("`pravoc init {}{}{}`", options, environment.empty() ? "" : " -environment=" + environment,
+                       has_backend_config ? " -backend-config=..." : "");
   }
 };
 

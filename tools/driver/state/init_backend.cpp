@@ -14,6 +14,7 @@
 #include "tools/driver/compile/settings_backend.h"
 #include "tools/driver/compile/workspaces.h"
 #include "tools/driver/state/backend_record.h"
+#include "tools/driver/state/environment_guard.h"
 #include "tools/driver/state/missing_workspace.h"
 #include "tools/driver/state/remote_backend.h"
 
@@ -96,12 +97,7 @@ std::optional<BackendTarget> remote_target(Compilation& c, load::BackendBlock bl
   const remote::BackendKind* kind = find_kind(block.type, block.header, c.diags);
   const std::optional<Value> own = kind == nullptr ? std::nullopt : conform_block(*kind, block, c.diags);
   if (!own) return std::nullopt;
-  auto is_compound = [&](std::string_view name) {
-    const auto setting = std::ranges::find(kind->settings, name, &remote::Setting::name);
-    return setting != kind->settings.end() && !setting->type.is_primitive();
-  };
-  for (const std::string& given : options.arguments)
-    load::add_backend_config(block, given, is_compound, c.sources, c.names, c.diags);
+  add_backend_options(block, options.arguments, c, c.diags);
   if (c.diags.has_errors()) return std::nullopt;
   const bool valid = record && is_record_of(*record, *kind, *own);
   // What an earlier `init` was told beyond the block stays, unless this one is told something.
@@ -219,7 +215,9 @@ class BackendChange {
 
   bool refuse(const std::string& before, const std::string& now) {
     auto report = c_.diags.emit(range_, diag::BackendChanged, before, now);
-    report.help(options_.advice().help("run {} to switch to another environment, or {} to move this one's state",
+    report.help(options_.advice().help(selected_environment(c_.environment)
+                                           ? "run {} to leave the state behind, or {} to move it"
+                                           : "run {} to switch to another environment, or {} to move this one's state",
                                        "-reconfigure", "-migrate-state"));
     advise_on_backend_change(c_, report, range_.valid() && options_.arguments.empty(), options_.advice());
     if (!target_.changed.empty()) report.note({}, fmt::format("changed: {}", fmt::join(target_.changed, ", ")));
@@ -291,7 +289,8 @@ InitializedBackend settle_backend(Compilation& c, const BackendInitOptions& opti
   const SourceRange header = block ? block->header : local_block_header(c);
   BackendChange change(c, record, *target, header, options);
   // As in Terraform, only a directory with a `backend` block is asked for its workspace.
-  if (change.run()) out.state = read_selected_state(c, target->place, header.valid() ? options.ask : nullptr);
+  const bool may_ask = header.valid() && !selected_environment(c.environment);
+  if (change.run()) out.state = read_selected_state(c, target->place, may_ask ? options.ask : nullptr);
   if (out.state) record_target(c, *target, options.reconfigure);
   if (std::optional<StateMigration>& migration = change.migration()) {
     if (out.state && !c.diags.has_errors()) migration->retire_sources();
@@ -303,7 +302,11 @@ InitializedBackend settle_backend(Compilation& c, const BackendInitOptions& opti
 
 }  // namespace
 
-InitializedBackend initialize_backend(Compilation& c, const BackendInitOptions& options) {
+InitializedBackend initialize_backend(Compilation& c, BackendInitOptions options) {
+  options.repeated = {!options.arguments.empty(), c.environment.get(kEnvironmentVariable)};
+  if (check_environment(c, c.variable_arguments, c.diags))
+    options.arguments = backend_arguments_of_init(c, options.arguments);
+  if (c.diags.has_errors()) return {.state = {}, .copied = {}, .valid_arguments = false, .configured = {}};
   const auto recorded = [&] {
     runtime::FileError ignored;  // settle_backend() reports it
     return runtime::read_file(backend_record_path(c), ignored).value_or("");

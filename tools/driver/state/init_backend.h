@@ -23,6 +23,6 @@ struct InitializedBackend {
 };
 
 // Reports to the compilation's diagnostics.
-InitializedBackend initialize_backend(Compilation& compilation, const BackendInitOptions& options);
+InitializedBackend initialize_backend(Compilation& compilation, BackendInitOptions options);
 
 }  // namespace pravo::driver

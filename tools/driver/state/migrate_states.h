@@ -19,8 +19,9 @@ struct MigrateOptions {
   bool reconfigure = false;            // `force_copy` then overwrites nothing
   frontend::InputAsker ask;            // empty without a terminal
   const std::atomic<int>* stop = nullptr;
+  InitAdvice repeated;  // the options that a further `init` needs again
 
-  InitAdvice advice() const { return {!arguments.empty()}; }
+  const InitAdvice& advice() const { return repeated; }
 };
 
 class StateMigration {

@@ -8,6 +8,7 @@
 #include "ir/diagnostics/remote.h"
 #include "ir/program/target.h"
 #include "runtime/support/visible.h"
+#include "tools/driver/compile/selected_environment.h"
 #include "tools/driver/compile/workspaces.h"
 
 namespace pravo::driver {
@@ -41,7 +42,10 @@ bool check_workspace_exists(const StatePlace& place, const std::string& workspac
   const std::optional<std::vector<std::string>> names = list_workspaces(place, ignored);
   if (!names || std::ranges::count(*names, workspace) > 0) return false;
   if (ask && names->size() > 1) return ask_for_workspace(place.environment, *names, workspace, diags, ask);
-  diags.emit({}, diag::NewWorkspace, printable(workspace), runtime::visible_line(choices(workspace, *names)));
+  auto warning =
+      diags.emit({}, diag::NewWorkspace, printable(workspace), runtime::visible_line(choices(workspace, *names)));
+  if (const auto selected = selected_environment(place.environment); selected && !selected->workspace.empty())
+    warning.help("its state starts empty; if you meant another, correct `workspace` in `pravoc.hcl`");
   return false;
 }
 

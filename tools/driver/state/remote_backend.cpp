@@ -12,6 +12,7 @@
 #include "tools/driver/compile/settings_backend.h"
 #include "tools/driver/compile/workspaces.h"
 #include "tools/driver/state/backend_record.h"
+#include "tools/driver/state/environment_guard.h"
 
 namespace pravo::driver {
 
@@ -115,8 +116,9 @@ std::optional<StatePlace> settled_remote_place(const Compilation& compilation,
     return place;
   }
   if (!record && !check_record_access(compilation, diags)) return std::nullopt;
-  const auto report = diags.emit(block->header, diag::BackendNotInitialized, block->type,
-                                 record ? "has changed since `init`" : "is not initialized");
+  auto report = diags.emit(block->header, diag::BackendNotInitialized, block->type,
+                           record ? "has changed since `init`" : "is not initialized");
+  report.help(advice_to_initialize(compilation));
   if (record) advise_on_backend_change(compilation, report);
   return std::nullopt;
 }

@@ -17,6 +17,7 @@
 #include "runtime/backend/kinds/kinds.h"
 #include "runtime/state/state.h"
 #include "runtime/support/file_io.h"
+#include "tools/driver/compile/selected_environment.h"
 #include "tools/driver/compile/workspaces.h"
 
 namespace pravo::driver {
@@ -117,7 +118,7 @@ bool may_hold_credentials(const RemoteRecord& record) {
 }  // namespace
 
 std::string backend_record_path(const Compilation& compilation) {
-  return data_directory(compilation.environment) + "/" + std::string(compilation.traits().backend_record);
+  return record_directory(compilation.environment) + "/" + std::string(compilation.traits().backend_record);
 }
 
 std::optional<RemoteRecord> read_remote_record(const Compilation& compilation) {
@@ -178,8 +179,7 @@ bool write_remote_record(const Compilation& compilation, const RemoteRecord& rec
       "\"config\": {},\n    \"hash\": {}\n  }}\n}}\n",
       runtime::kTerraformVersion, record.type, *config, record.hash);
   const std::string path = backend_record_path(compilation);
-  std::error_code ignored;  // the write reports a missing directory
-  std::filesystem::create_directories(data_directory(compilation.environment), ignored);
+  make_record_directory(compilation.environment);
   // It may hold credentials, and a file that is replaced keeps its mode.
   ::chmod(path.c_str(), 0600);
   runtime::FileError error;

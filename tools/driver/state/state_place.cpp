@@ -17,6 +17,7 @@
 #include "tools/driver/compile/workspaces.h"
 #include "tools/driver/state/backend_record.h"
 #include "tools/driver/state/encryption.h"
+#include "tools/driver/state/environment_guard.h"
 #include "tools/driver/state/remote_backend.h"
 
 namespace pravo::driver {
@@ -117,6 +118,7 @@ std::unique_ptr<Compilation> load_for_state(const Environment& environment, Diag
   options.run_lowering = false;
   options.read_variables = false;
   options.variables = variables;
+  add_environment_inputs(environment, options.variables, options.tags);
   options.sources = CompileOptions::Sources::Optional;
   std::unique_ptr<Compilation> compilation = compile(options);
   if (compilation->configuration->readable()) return compilation;
@@ -140,13 +142,22 @@ StatePlace default_place(const Compilation& compilation) {
 
 std::optional<StatePlace> find_backend(Compilation& compilation, Diagnostics& diags, bool is_complete) {
   const size_t errors = diags.error_count();
-  const std::optional<load::BackendBlock> block = find_remote_block(compilation, diags);
+  if (!check_environment(compilation, compilation.variable_arguments, diags)) return std::nullopt;
+  std::optional<load::BackendBlock> block = find_remote_block(compilation, diags);
   if (diags.error_count() > errors) return std::nullopt;
   const std::optional<RemoteRecord> record = read_remote_record(compilation);
-  if (block && !record && is_complete) return remote_place(compilation, block->type, block->object(), *block, diags);
+  if (block && !record && is_complete) {
+    add_backend_options(*block, environment_backend_arguments(compilation), compilation, diags);
+    if (diags.error_count() > errors) return std::nullopt;
+    return remote_place(compilation, block->type, block->object(), *block, diags);
+  }
+  if (block && record && !check_recorded_environment(compilation, *block, *record, diags)) return std::nullopt;
   if (block || record) return settled_remote_place(compilation, block, record, diags);
   StatePlace place = default_place(compilation);
   if (!has_terraform_blocks(compilation)) return place;
+  if (const std::vector<std::string> arguments = environment_backend_arguments(compilation); !arguments.empty())
+    compilation.backend_arguments =
+        load::read_backend_arguments(arguments, compilation.terraform(), compilation.sources, compilation.names, diags);
   const load::LocalBackend configured = configured_backend(compilation, diags);
   if (diags.error_count() > errors) return std::nullopt;
   std::optional<load::LocalBackend> settled = settled_backend(compilation, configured, diags);

@@ -15,8 +15,10 @@
 #include "ir/diagnostics/runtime.h"
 #include "runtime/support/visible.h"
 #include "tools/driver/compare/child.h"
+#include "tools/driver/compile/selected_environment.h"
 #include "tools/pravoc/commands/state_session.h"
 #include "tools/pravoc/formats/compare_output.h"
+#include "tools/pravoc/options/environment_option.h"
 #include "tools/pravoc/options/run_flags.h"
 #include "tools/pravoc/options/target_files.h"
 #include "tools/pravoc/process/bundle.h"
@@ -77,13 +79,32 @@ compare::CompareRequest make_compare_request(const CLI::App& command, const Comp
   return request;
 }
 
+// Each root with the name of each of its environments that `-environment` allows.
+std::vector<std::pair<std::string, std::string>> compared_environments(const std::vector<std::string>& roots,
+                                                                       const std::vector<std::string>& arguments) {
+  const std::string name = Environment().get(driver::kEnvironmentVariable);
+  std::vector<std::pair<std::string, std::string>> out;
+  for (const std::string& directory : roots) {
+    const driver::RootDescription root = driver::describe_root(directory);
+    if (root.is_excluded && !arguments.empty() && std::ranges::count(arguments, directory) == 0) continue;
+    if (root.choices_for(name).empty()) out.emplace_back(directory, "");
+    for (const driver::RootEnvironment& one : root.choices_for(name))
+      if (one.is_selected_by(name)) out.emplace_back(directory, one.name);
+  }
+  // The first root then reports the unknown name.
+  if (!name.empty() && !roots.empty() && std::ranges::none_of(out, [&](const auto& one) { return one.second == name; }))
+    return {{roots.front(), name}};
+  return out;
+}
+
 void run_compare(const CLI::App& command, const CompareOptions& options, Session& session) {
   std::vector<compare::MemoryFile> copies;
   const compare::CompareRequest request = make_compare_request(command, options, copies);
   const compare::ComparedRoots selection = compare::select_roots(options.directories);
   const InterruptWatch interrupts;
   RootComparisons results;
-  for (const std::string& directory : selection.roots) {
+  for (const auto& [directory, environment] : compared_environments(selection.roots, options.directories)) {
+    set_environment_option(environment);
     results.push_back(compare::compare_root(directory, request, interrupts.count()));
     if (options.json) continue;
     session.out().write(comparison_text(results.back()));

@@ -2,6 +2,7 @@
 
 #include <fmt/format.h>
 
+#include "tools/pravoc/options/environment_option.h"
 #include "tools/pravoc/process/core_log.h"
 #include "tools/pravoc/process/freed_memory.h"
 #include "tools/pravoc/process/host.h"
@@ -35,7 +36,8 @@ std::unique_ptr<RunUi> make_run_ui(Session& session, const RunOptions& options, 
 bool ask_for_approval(Session& session, const runtime::Plan& plan) {
   const bool destroy = plan.mode == runtime::PlanMode::Destroy;
   const std::string& workspace = plan.workspace;
-  const std::string where = workspace == "default" ? "" : fmt::format(" in workspace \"{}\"", printable(workspace));
+  std::string where = workspace == "default" ? "" : fmt::format(" in workspace \"{}\"", printable(workspace));
+  if (!plan.environment.empty()) where = fmt::format(" in environment \"{}\"", printable(plan.environment));
   auto ask = [&] {
     // Wrappers wait for Terraform's prompt.
     if (stands_in_for() != Dialect::NotChosen)
@@ -64,6 +66,7 @@ RunSession::RunSession(Session& session, const RunOptions& options, bool only_pl
     progress.make_room();
     session.err().write(line);
   };
+  host.select_environment = set_environment_option;
   host.log_stage = log_stage;
   host.before_decrypting = overwrite_freed_memory;
   host.around_compile = compile_privately;

@@ -15,6 +15,7 @@
 #include "runtime/plan/planned_state.h"
 #include "tools/driver/compile/follow_ups.h"
 #include "tools/driver/compile/required_provider.h"
+#include "tools/driver/compile/selected_environment.h"
 #include "tools/driver/compile/workspaces.h"
 #include "tools/driver/install/chosen_providers.h"
 #include "tools/driver/install/start_providers.h"
@@ -103,6 +104,7 @@ std::unique_ptr<ExpressionSession> ExpressionSession::open(const ExpressionOptio
                                                            std::unique_ptr<driver::Compilation>& compilation) {
   driver::CompileOptions compile_options;
   compile_options.variables = options.variables;
+  driver::add_environment_inputs(Environment(), compile_options.variables, compile_options.tags);
   compile_options.run_lowering = false;
   std::unique_ptr<ExpressionSession> session(new ExpressionSession(driver::compile(compile_options)));
   if (session->prepare(options, problems)) return session;

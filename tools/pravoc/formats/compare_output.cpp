@@ -9,6 +9,7 @@
 #include "ir/base/check.h"
 #include "ir/value/json_shapes.h"
 #include "runtime/support/visible.h"
+#include "tools/driver/compile/root_description.h"
 
 namespace pravo::cli {
 
@@ -87,6 +88,7 @@ void write_root_comparison(JsonWriter& w, const RootComparison& result) {
   write_unless_empty(w, "reason", result.failure.reason);
   write_unless_empty(w, "detail", result.failure.detail);
   write_unless_empty(w, "deviation", result.failure.deviation);
+  if (!result.environment.empty()) w.member("environment", result.environment);
   write_unless_empty(w, "workspace", result.workspace);
   w.key("empty_state");
   w.raw(fmt::format("{}", result.has_empty_state));
@@ -172,7 +174,7 @@ std::string comparison_text(const RootComparison& result) {
   std::string verdict(verdict_word(result.verdict()));
   if (!result.failure.reason.empty()) verdict += ": " + result.failure.reason;
   if (result.verdict() == Verdict::Equal && !result.unsteady.empty()) verdict += ", apart from what is left out";
-  line(fmt::format("{}: {}", result.directory, verdict));
+  line(fmt::format("{}: {}", driver::with_environment(result.directory, result.environment), verdict));
   std::istringstream detail(result.failure.detail);
   for (std::string text; std::getline(detail, text);) line(text.empty() ? text : "  " + text);
   if (!result.failure.deviation.empty()) line(fmt::format("  documented deviation: {}", result.failure.deviation));

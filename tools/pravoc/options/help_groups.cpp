@@ -14,7 +14,7 @@ constexpr HelpGroup kCommandGroups[] = {
     {"Other commands", ""},
 };
 constexpr HelpGroup kRunOptionGroups[] = {
-    {"Main options", "out summary auto-approve var var-file t destroy refresh-only detailed-exitcode"},
+    {"Main options", "out summary auto-approve environment var var-file t destroy refresh-only detailed-exitcode"},
     {"Selection options", "target exclude target-file exclude-file replace invoke allow-deferral since"},
     {"Refresh options", "refresh minimal-refresh incremental"},
     {"Check options", "policy preflight preflight-timeout"},
@@ -32,7 +32,7 @@ constexpr HelpGroup kCheckOptionGroups[] = {
 };
 constexpr HelpGroup kInitOptionGroups[] = {
     {"Installation options", "upgrade lockfile plugin-dir get from-module"},
-    {"Backend options", "backend backend-config reconfigure migrate-state force-copy lock lock-timeout"},
+    {"Backend options", "environment backend backend-config reconfigure migrate-state force-copy lock lock-timeout"},
     {"Other options", ""},
 };
 constexpr HelpGroup kUngroupedCommands[] = {{"Subcommands", ""}};

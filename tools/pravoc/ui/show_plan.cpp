@@ -5,6 +5,7 @@
 #include "ir/program/language_traits.h"
 #include "runtime/show/summary_text.h"
 #include "runtime/support/visible.h"
+#include "tools/driver/compile/root_description.h"
 #include "tools/driver/run/plan_sources.h"
 #include "tools/pravoc/terminal/program_name.h"
 
@@ -26,9 +27,12 @@ void show_plan(const runtime::Plan& plan, runtime::RenderOptions options, Sessio
   render(plan, options, [&](std::string_view part) { session.out().write(part); });
   // Tools parse Terraform's text, and a repository with one root and one workspace needs neither name.
   const std::string& root = plan.review.root;
-  if (!root.empty() && (session.display.summary || (stands_in_for() == Dialect::NotChosen &&
-                                                    (root.starts_with("./") || plan.workspace != "default"))))
-    session.out().write(runtime::visible_line("Root " + root + ", workspace " + plan.workspace + '.') + '\n');
+  if (!root.empty() && (session.display.summary ||
+                        (stands_in_for() == Dialect::NotChosen &&
+                         (root.starts_with("./") || plan.workspace != "default" || !plan.environment.empty()))))
+    session.out().write(runtime::visible_line("Root " + driver::with_environment(root, plan.environment) +
+                                              ", workspace " + plan.workspace + '.') +
+                        '\n');
 }
 
 }  // namespace pravo::cli

@@ -1,0 +1,57 @@
+#include "tools/driver/compile/selected_environment.h"
+
+#include <algorithm>
+#include <filesystem>
+
+#include <fmt/format.h>
+
+#include "tools/driver/compile/workspaces.h"
+
+namespace pravo::driver {
+
+const RootEnvironment* find_environment(const RootDescription& root, const std::string& name) {
+  const std::vector<RootEnvironment>& all = root.choices_for(name);
+  if (name.empty()) return all.size() == 1 ? all.data() : nullptr;
+  const auto found = std::ranges::find(all, name, &RootEnvironment::name);
+  return found == all.end() ? nullptr : &*found;
+}
+
+std::optional<RootEnvironment> selected_environment(const Environment& process) {
+  const RootDescription root = describe_root(process.resolve("."));
+  const RootEnvironment* found = find_environment(root, process.get(kEnvironmentVariable));
+  return found == nullptr ? std::nullopt : std::optional(*found);
+}
+
+void add_environment_inputs(const Environment& process, std::vector<frontend::VarArgument>& variables,
+                            std::vector<std::string>& tags) {
+  std::optional<RootEnvironment> selected = selected_environment(process);
+  if (!selected) return;
+  const std::vector<frontend::VarArgument> files = selected->variable_arguments(".");
+  variables.insert(variables.begin(), files.begin(), files.end());
+  std::erase_if(selected->tags, [&](const std::string& tag) { return std::ranges::count(tags, tag) > 0; });
+  tags.insert(tags.begin(), selected->tags.begin(), selected->tags.end());
+}
+
+std::string record_directory(const Environment& process) {
+  const std::optional<RootEnvironment> selected = selected_environment(process);
+  if (!selected || selected->name.empty()) return data_directory(process);
+  return fmt::format("{}/environments/{}", data_directory(process), selected->name);
+}
+
+void make_record_directory(const Environment& process) {
+  const std::filesystem::path directory = record_directory(process);
+  std::error_code ignored;
+  std::filesystem::create_directories(directory, ignored);
+  if (directory == data_directory(process)) return;
+  for (const char* name : {"modules", "providers"})
+    std::filesystem::create_directory_symlink(std::filesystem::path("../..") / name, directory / name, ignored);
+}
+
+Environment in_root(const Environment& process, const std::string& directory, const std::string& name) {
+  const std::vector<const char*> others = process.without({std::string(kEnvironmentVariable)}).entries();
+  std::vector<std::string> entries(others.begin(), others.end());
+  if (!name.empty()) entries.push_back(fmt::format("{}={}", kEnvironmentVariable, name));
+  return {std::move(entries), process.resolve(directory)};
+}
+
+}  // namespace pravo::driver

@@ -1,0 +1,32 @@
+// The environment that `-environment` selects for the root in the working directory.
+#pragma once
+
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "tools/driver/compile/root_description.h"
+
+namespace pravo::driver {
+
+// `-environment` sets it, so that it reaches all that reads TF_WORKSPACE.
+inline constexpr std::string_view kEnvironmentVariable = "PRAVO_ENVIRONMENT";
+
+// The one of this name or, without a name, the only one that is declared. Null if there is none.
+const RootEnvironment* find_environment(const RootDescription& root, const std::string& name);
+// Also nothing if the choice is invalid, which check_environment() reports before any state is opened.
+std::optional<RootEnvironment> selected_environment(const Environment& process);
+
+// Puts its variable files and tags before those of the command line.
+void add_environment_inputs(const Environment& process, std::vector<frontend::VarArgument>& variables,
+                            std::vector<std::string>& tags);
+
+// Where `init` records the backend. An environment has a directory of its own, so no record serves two.
+std::string record_directory(const Environment& process);
+// With links that make it a TF_DATA_DIR for Terraform. The write of the record reports a failure.
+void make_record_directory(const Environment& process);
+
+// The same variables for another root and environment.
+Environment in_root(const Environment& process, const std::string& directory, const std::string& name);
+
+}  // namespace pravo::driver
