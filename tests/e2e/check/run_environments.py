@@ -271,10 +271,10 @@ class Environments(Checked):
         self.pravoc("plan", "-var-file=env/dev.tfvars")
 
     def test_bad_settings(self):
-        self.write({"main.tf": DISABLED, "bad.tfvars": "on = []"})
+        self.write({"main.tf": DISABLED, "bad.values": "on = []"})
         for line, id_, file in (('var_files = ["gone.tfvars"]', "file-unreadable", "pravoc.hcl"),
-                                ('var_files = ["bad.tfvars"]', "invalid-variable-value", "bad.tfvars"),
-                                ('var_files = "bad.tfvars"', "invalid-check-setting", "pravoc.hcl"),
+                                ('var_files = ["bad.values"]', "invalid-variable-value", "bad.values"),
+                                ('var_files = "bad.values"', "invalid-check-setting", "pravoc.hcl"),
                                 ('workspace = ""', "invalid-check-setting", "pravoc.hcl")):
             self.write("pravoc.hcl", block("check", block('environment "a"', line)))
             self.assertEqual(self.finds(id_, "", code=1)["range"]["filename"], file)

@@ -14,7 +14,9 @@
 #include "ir/diagnostics/evaluation.h"
 #include "ir/diagnostics/load.h"
 #include "runtime/support/visible.h"
+#include "tools/driver/check/guessed_values.h"
 #include "tools/driver/check/partial_checkout.h"
+#include "tools/driver/compile/root_description.h"
 
 namespace pravo::driver {
 
@@ -29,6 +31,25 @@ std::vector<EnvironmentSetting> listed_environments(Compilation& c) {
     if (c.sources.name(FileId(i)) == settings::kSettingsFileName)
       return settings::read_check_settings(c.sources, FileId(i), c.names, reported_later, reported_later).environments;
   return {};
+}
+
+// Those of `roots` blocks come first.
+void add_declared_environments(const RootDescription& root, std::vector<EnvironmentSetting>& all) {
+  std::vector<EnvironmentSetting> declared;
+  for (const RootEnvironment& one : root.environments) {
+    declared.push_back({one.name, {}, one.fixed_workspace(), one.header});
+    for (const std::string& path : one.var_files) declared.back().var_files.emplace_back(path, one.header);
+  }
+  all.insert(all.begin(), declared.begin(), declared.end());
+}
+
+// A secret comes from the environment, and does not suggest that another file follows.
+bool lacks_plain_value(const Compilation& c, const frontend::Inputs& inputs) {
+  const ModuleBody& root = c.program->body(ModuleId(0));
+  return std::ranges::any_of(root.variables, [&](const VariableInfo& variable) {
+    return declared_default(root, variable) == nullptr && !any(root.inst(variable.inst).marks) &&
+           !inputs.contains(variable.name);
+  });
 }
 
 bool is_empty_default(const Value& value) {
@@ -75,7 +96,7 @@ std::optional<frontend::Inputs> read_environment_inputs(Compilation& c, const Ro
     if (file.error.empty())
       *arguments.emplace_back(frontend::VarArgument{true, argument}).piped = std::move(file.text);
     else
-      found.emit(range, diag::FileUnreadable, path, file.error);
+      found.emit(range, diag::FileUnreadable, range == environment.header ? argument : path, file.error);
   }
   std::ranges::remove_copy_if(options.variables, std::back_inserter(arguments), &frontend::VarArgument::is_file);
   frontend::Inputs inputs = c.configuration->read_inputs(arguments, nullptr, found);
@@ -154,14 +175,8 @@ const Value* declared_default(const ModuleBody& root, const VariableInfo& variab
 
 bool has_only_environments(const RootOptions& options) {
   if (std::ranges::any_of(options.variables, &frontend::VarArgument::is_file)) return false;
-  load::FileText file =
-      load::read_file(options.environment.resolve(load::join_path(options.directory, settings::kSettingsFileName)));
-  if (!file.error.empty()) return false;
-  SourceManager sources;
-  Names names;
-  Diagnostics reported_later;
-  const FileId id = sources.add(std::string(settings::kSettingsFileName), std::move(file.text));
-  return !settings::read_check_settings(sources, id, names, reported_later, reported_later).environments.empty();
+  const RootDescription root = describe_root(options.environment.resolve(options.directory));
+  return !root.environments.empty() || !root.optional_environments.empty();
 }
 
 std::vector<ValueSet> read_value_sets(Compilation& c, const RootOptions& options, bool library) {
@@ -170,29 +185,35 @@ std::vector<ValueSet> read_value_sets(Compilation& c, const RootOptions& options
     for (const EnvironmentSetting& environment : std::exchange(environments, {}))
       c.diags.emit(environment.header, diag::NotForSpecification, "an `environment` block",
                    "remove it; `check` tries each value of a tag that lists its values");
+  const RootDescription declared = describe_root(c.environment.resolve(options.directory), c.sources, c.names, c.diags);
+  if (!c.is_specification()) add_declared_environments(declared, environments);
+  for (const RootEnvironment& one : declared.environments)
+    for (const std::string& path : one.backend_files)
+      if (load::file_kind(c.environment.resolve(load::join_path(options.directory, path))) == load::FileKind::Missing)
+        c.diags.emit(one.header, diag::FileUnreadable, load::join_path(options.directory, path),
+                     "no such file or directory");
   const std::string workspace = c.environment.get("TF_WORKSPACE");
   const bool has_file = std::ranges::any_of(options.variables, &frontend::VarArgument::is_file);
   std::vector<ValueSet> sets;
   if (environments.empty() || has_file) {
-    const ModuleBody& root = c.program->body(ModuleId(0));
-    const bool lacks_value = std::ranges::any_of(root.variables, [&](const VariableInfo& variable) {
-      // A secret comes from the environment, and does not suggest that another file follows.
-      return declared_default(root, variable) == nullptr && !any(root.inst(variable.inst).marks) &&
-             !c.inputs.contains(variable.name);
-    });
-    const bool others_follow = !has_file && (library || lacks_value || !c.unit_directories.empty());
+    const bool others_follow = !has_file && (library || lacks_plain_value(c, c.inputs) || !c.unit_directories.empty());
     std::string description = c.tags.empty() ? describe_inputs(c) : fmt::format("`-t {}`", fmt::join(c.tags, " -t "));
     if (!workspace.empty()) description += fmt::format(" in workspace `{}`", workspace);
     sets.push_back(
         {std::move(description), values_or_unknowns(c, c.inputs, others_follow), workspace, !others_follow, has_file});
     if (has_file) report_values_of_other_files(c, options);
   }
+  if (environments.empty() && !has_file && c.is_terraform() && !c.diags.has_errors())
+    for (GuessedValues& guess : guess_values(c, options))
+      sets.push_back({std::move(guess.description),
+                      values_or_unknowns(c, guess.inputs, lacks_plain_value(c, guess.inputs)), "", false});
   std::vector<EnvironmentInputs> all;
   for (const EnvironmentSetting& environment : environments) {
     std::optional<frontend::Inputs> inputs = read_environment_inputs(c, options, environment);
     if (!inputs) continue;
-    sets.push_back({fmt::format("environment `{}`", environment.name), values_or_unknowns(c, *inputs, false),
-                    environment.workspace, true, true});
+    sets.push_back(
+        {environment.name.empty() ? "the files of `pravoc.hcl`" : fmt::format("environment `{}`", environment.name),
+         values_or_unknowns(c, *inputs, false), environment.workspace, true, true});
     all.emplace_back(&environment, std::move(*inputs));
   }
   report_lacking_values(c, all);

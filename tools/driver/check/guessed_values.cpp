@@ -1,0 +1,165 @@
+#include "tools/driver/check/guessed_values.h"
+
+#include <algorithm>
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include "frontend/hcl/parse.h"
+#include "frontend/terraform/load/file_names.h"
+#include "frontend/terraform/load/file_system.h"
+#include "frontend/terraform/load/files.h"
+#include "frontend/terraform/load/literal.h"
+#include "ir/base/path.h"
+#include "ir/diagnostics/evaluation.h"
+#include "ir/diagnostics/repository.h"
+#include "ir/program/target.h"
+#include "ir/value/convert.h"
+#include "tools/driver/estate/discovery.h"
+#include "tools/driver/estate/module_units.h"
+
+namespace pravo::driver {
+
+namespace {
+
+// Each costs one evaluation of the root.
+constexpr size_t kMostGuesses = 12;
+
+struct UnitInputs {
+  std::map<std::string, Value, std::less<>> values;  // unknown unless they are constants
+  bool has_others = false;                           // possibly
+};
+
+UnitInputs read_unit_inputs(const std::string& path) {
+  SourceManager sources;
+  Diagnostics ignored;
+  const FileId file = sources.add(path, load::read_file(path).text, true);
+  const hcl::SyntaxTree tree = hcl::parse_native(sources, file, ignored);
+  const auto mentions = [&](std::string_view word) { return sources.text(file).find(word) != std::string_view::npos; };
+  // Variable files override inputs.
+  if (ignored.has_errors() || !tree.root || mentions("extra_arguments")) return {{}, true};
+  UnitInputs out{{}, mentions("include")};
+  for (uint32_t i = 0; i < tree.child_count(tree.root); ++i) {
+    const hcl::NodeId item = tree.child(tree.root, i);
+    if (tree.kind(item) != hcl::NodeKind::Attribute || sources.text(tree.range(tree.child(item, 0))) != "inputs")
+      continue;
+    hcl::NodeId object = tree.child(item, 1);
+    if (tree.kind(object) == hcl::NodeKind::Call && sources.text(tree.range(tree.child(object, 0))) == "merge") {
+      object = tree.child(object, tree.child_count(object) - 1);
+      out.has_others = true;
+    }
+    if (tree.kind(object) != hcl::NodeKind::Object) return {{}, true};
+    for (uint32_t n = 0; n < tree.child_count(object); ++n) {
+      const hcl::NodeId entry = tree.child(object, n);
+      std::string name;
+      if (!hcl::literal_text(sources, tree, tree.child(entry, 0), &name)) return {{}, true};
+      const Value value = load::evaluate_constant(sources, {&tree, tree.child(entry, 1)}, ignored).value_or(Value());
+      out.values[name] = value.is_null() || (value.is_compound() && mentions("\"deep")) ? Value::unknown() : value;
+    }
+  }
+  return out;
+}
+
+class ValueGuesser {
+ public:
+  ValueGuesser(Compilation& c, const RootOptions& options) : c_(c), options_(options), root_(c.terraform().root()) {}
+
+  std::vector<GuessedValues> run() {
+    if (root_.variables.empty()) return {};
+    estate::Discovery found = estate::discover_environments(c_);
+    for (const RootEnvironment& environment : found.environments)
+      if (!environment.var_files.empty() && !add_files(environment))
+        found.unassigned.push_back(environment.var_files.back());
+    if (!found.unassigned.empty())
+      note(choices({}, found.unassigned))
+          .help("declare its environments in `pravoc.hcl`; `pravoc discover` prints a draft");
+    add_units();
+    return std::move(out_);
+  }
+
+ private:
+  Diagnostics::Builder note(const std::string& what) {
+    return c_.diags.emit(root_.variables.front().header, diag::ValuesNotEvaluated, what);
+  }
+
+  bool add_files(const RootEnvironment& environment) {
+    std::vector<frontend::VarArgument> arguments = environment.variable_arguments(options_.directory);
+    const auto is_regular = [&](const frontend::VarArgument& file) {
+      return load::file_kind(c_.environment.resolve(file.text)) == load::FileKind::Regular;
+    };
+    if (out_.size() == kMostGuesses || !std::ranges::all_of(arguments, is_regular)) return false;
+    arguments.insert(arguments.end(), options_.variables.begin(), options_.variables.end());
+    Diagnostics found;
+    frontend::Inputs inputs = c_.configuration->read_inputs(arguments, nullptr, found);
+    const std::string description = fmt::format("`{}`", fmt::join(environment.var_files, "` and `"));
+    if (!found.has_errors()) out_.push_back({description, std::move(inputs)});
+    const auto error = std::ranges::find(found.all(), Severity::Error, &Diagnostic::severity);
+    if (error == found.all().end()) return true;
+    if (error->kind.has(diag::kUnreadFile)) return false;
+    c_.diags.emit(error->range, diag::PlanWouldFail, error->message, "with " + description);
+    return true;
+  }
+
+  void add_units() {
+    const std::string top = estate::repository_top(root_.canonical);
+    std::vector<std::string> units;
+    if (load::file_kind(root_.canonical + "/terragrunt.hcl") == load::FileKind::Regular)
+      units = {root_.canonical};
+    else if (!top.empty() && (!root_.backend || root_.backend->config.attributes.empty()))
+      units = estate::units_of_module(root_.canonical, top);
+    std::vector<std::string> partial;
+    for (const std::string& unit : units) {
+      const std::string name = relative_path(top.empty() ? unit : top, unit);
+      if (out_.size() == kMostGuesses || !add_unit(read_unit_inputs(unit + "/terragrunt.hcl"), name))
+        partial.push_back(name);
+    }
+    if (!partial.empty())
+      note("all inputs of " + choices({}, partial))
+          .help(fmt::format("only the constants in the own `inputs` of {} units are known", kMostGuesses));
+  }
+
+  // False if an input that the unit may give stays unknown.
+  bool add_unit(const UnitInputs& unit, const std::string& name) {
+    GuessedValues guess{fmt::format("the inputs of `{}`", name), c_.inputs};
+    bool is_whole = true;
+    bool has_constant = false;
+    for (const load::Variable& variable : root_.variables) {
+      const auto given = unit.values.find(c_.names.text(variable.name.id));
+      if (c_.inputs.contains(variable.name.id) || (given == unit.values.end() && !unit.has_others)) continue;
+      const Value value =
+          converted(given == unit.values.end() ? Value::unknown() : given->second, variable, guess.description);
+      is_whole &= value.is_known();
+      has_constant |= value.is_known();
+      guess.inputs[variable.name.id].value = value.with_marks(variable.sensitive ? MarkSet::Sensitive : MarkSet::None);
+    }
+    if (has_constant) out_.push_back(std::move(guess));
+    return is_whole;
+  }
+
+  // An input arrives as the text of TF_VAR_*, which is parsed only for a type that is not primitive.
+  Value converted(const Value& value, const load::Variable& variable, const std::string& description) {
+    const Type type = variable.type.type;
+    const bool is_text = !variable.type_expr || type.is_primitive();
+    const bool is_kept =
+        value.kind() == ValueKind::String ? is_text : !is_text || (!value.is_compound() && type.is_primitive());
+    if (value.is_known() && is_kept) {
+      if (const Result<Value> result = convert_with_defaults(value, variable.type); result.ok()) return *result;
+      c_.diags.emit(variable.header, diag::PlanWouldFail, "the value does not have the type of this variable",
+                    "with " + description);
+    }
+    return Value::unknown(type.without_optional());
+  }
+
+  Compilation& c_;
+  const RootOptions& options_;
+  const load::Module& root_;
+  std::vector<GuessedValues> out_;
+};
+
+}  // namespace
+
+std::vector<GuessedValues> guess_values(Compilation& compilation, const RootOptions& options) {
+  return ValueGuesser(compilation, options).run();
+}
+
+}  // namespace pravo::driver

@@ -1,0 +1,21 @@
+// The values that a root probably gets, although nothing declares them: from its variable files, and from the
+// Terragrunt units that run it.
+#pragma once
+
+#include <map>
+#include <string>
+#include <vector>
+
+#include "tools/driver/check/check_root.h"
+
+namespace pravo::driver {
+
+struct GuessedValues {
+  std::string description;  // as in ValueSet
+  frontend::Inputs inputs;
+};
+
+// It reports no error, and a note for what it leaves out.
+std::vector<GuessedValues> guess_values(Compilation& compilation, const RootOptions& options);
+
+}  // namespace pravo::driver

@@ -1,0 +1,19 @@
+// Guesses the environments of a root from the names of its files. No run uses the result.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "tools/driver/compile/root_description.h"
+
+namespace pravo::estate {
+
+struct Discovery {
+  std::vector<driver::RootEnvironment> environments;  // by name
+  std::vector<std::string> unassigned;                // variable files of the root that belong to none of them
+};
+
+// Of a readable configuration in the Terraform language.
+Discovery discover_environments(const driver::Compilation& compilation);
+
+}  // namespace pravo::estate
