@@ -8,10 +8,12 @@
 #include <utility>
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include "frontend/terraform/load/disk_cache.h"
 #include "frontend/terraform/load/files.h"
 #include "frontend/terraform/load/syntax_cache.h"
+#include "runtime/support/visible.h"
 #include "tools/driver/affected/change_index.h"
 #include "tools/driver/affected/deleted.h"
 #include "tools/driver/affected/levels.h"
@@ -19,6 +21,9 @@
 #include "tools/driver/affected/selection.h"
 #include "tools/driver/affected/shared_settings.h"
 #include "tools/driver/affected/survey.h"
+#include "tools/driver/check/find_roots.h"
+#include "tools/driver/compile/language.h"
+#include "tools/driver/estate/link_resolver.h"
 #include "tools/driver/estate/pattern.h"
 
 namespace pravo::affected {
@@ -40,26 +45,31 @@ struct Root {
   std::vector<Reason> reasons = {};
   size_t reason_count = 0;
 
+  std::string environment() const { return survey.environment ? survey.environment->name : ""; }
   bool is_affected() const { return deleted || reason_count > 0; }
   bool is_listed() const { return selected && !deleted && is_affected(); }
   bool counts_another() { return ++reason_count <= kMostReasons; }
 };
 
 struct Link {
-  Dependency dependency;
+  Dependency dependency;  // a likely one counts as certain, since no order is better
+  estate::Evidence evidence;
   std::string_view block;  // that reads the state; empty for a dependency of Terragrunt
 };
 
-std::vector<Survey> survey_all(const Selection& selection, const Repository& repository) {
-  std::vector<Survey> out;
-  for (const auto& [directory, candidate] : selection.candidates) out.emplace_back().directory = directory;
+std::vector<Survey> survey_all(const Selection& selection, const Repository& repository,
+                               const std::string& environment) {
+  std::vector<std::vector<Survey>> found;
+  for (const auto& [directory, candidate] : selection.candidates) found.emplace_back(1).front().directory = directory;
   load::DiskCache disk;
   load::SyntaxCache syntax(kSharedSyntaxBytes);
-  load::parallel_for(out.size(), 0, [&](size_t i) {
+  load::parallel_for(found.size(), 0, [&](size_t i) {
     const load::ScopedDiskCache scoped_disk(&disk);
     const load::ScopedSyntaxCache scoped_syntax(&syntax);
-    out[i] = survey_directory(out[i].directory, repository);
+    found[i] = survey_directory(found[i].front().directory, repository, environment);
   });
+  std::vector<Survey> out;
+  for (std::vector<Survey>& surveys : found) std::ranges::move(surveys, std::back_inserter(out));
   return out;
 }
 
@@ -75,18 +85,19 @@ class Reach {
   Reach(const Repository& repository, const DeletedDirectories& deleted)
       : repository_(repository), index_(repository, deleted.all) {}
 
-  void add_roots(const Selection& selection) {
-    std::vector<Survey> surveys = survey_all(selection, repository_);
+  void add_roots(const Selection& selection, const std::string& environment) {
+    std::vector<Survey> surveys = survey_all(selection, repository_, environment);
     const std::map<std::string, Role> roles = find_roles(surveys, selection);
     for (Survey& survey : surveys) {
       const Candidate& candidate = selection.candidates.at(survey.directory);
       const Role role = roles.at(survey.directory);
-      if (role == Role::Part) continue;
+      if (role == Role::Part || (survey.is_excluded && !candidate.named)) continue;
+      const bool is_chosen = !survey.environment || survey.environment->is_selected_by(environment);
       for (const std::string& link : candidate.links) survey.inputs.insert({Input::Kind::Read, link, ""});
       // Templates and archived code need not load.
       if (role != Role::Root || candidate.hidden) survey.failure.clear();
       roots_.push_back({.survey = std::move(survey),
-                        .selected = candidate.selected && role == Role::Root,
+                        .selected = candidate.selected && role == Role::Root && is_chosen,
                         .is_probably_part = role != Role::Root,
                         .omission = omission_of(candidate, role)});
     }
@@ -95,6 +106,19 @@ class Reach {
     for (const Root& root : roots_) surveyed.push_back(&root.survey);
     settings_ = find_shared_settings(repository_, index_, surveyed);
     for (Root& root : roots_) add_own_reasons(root);
+  }
+
+  // Empty if the roots can be listed.
+  std::string error(const std::string& environment) const {
+    std::set<std::string> known;
+    for (const Root& root : roots_) {
+      if (root.selected && !root.survey.settings_error.empty()) return root.survey.settings_error;
+      if (!root.environment().empty()) known.insert(root.environment());
+    }
+    if (environment.empty() || known.contains(environment)) return {};
+    return fmt::format("no root has the environment `{}`; {}", printable(environment),
+                       known.empty() ? "`pravoc discover` prints a `pravoc.hcl` that declares some"
+                                     : fmt::format("there are `{}`", fmt::join(known, "`, `")));
   }
 
   // Its backend is gone with it, so it may have written any state that no other root surely writes.
@@ -128,24 +152,51 @@ class Reach {
     for (uint32_t i = 0; i < roots_.size(); ++i) {
       const Root& root = roots_[i];
       if (root.deleted && root.selected) out.deleted.push_back(name_of(i));
-      if (root.omission && root.is_affected()) out.omitted.push_back({name_of(i), *root.omission});
+      if (root.omission && root.is_affected() && (out.omitted.empty() || out.omitted.back().directory != name_of(i)))
+        out.omitted.push_back({name_of(i), *root.omission});
       if (listed[i]) out.roots.push_back(describe(i, levels, after[i]));
+      // Its links may be in the part that does not load.
+      out.is_order_proved &= !listed[i] || root.survey.failure.empty();
     }
-    std::ranges::sort(out.roots, [](const AffectedRoot& a, const AffectedRoot& b) {
+    std::ranges::stable_sort(out.roots, [](const AffectedRoot& a, const AffectedRoot& b) {
       return std::tie(a.level, a.directory) < std::tie(b.level, b.directory);
     });
     for (const Levels::Loop& loop : levels.loops) {
       if (std::ranges::none_of(loop.nodes, [&](uint32_t node) -> bool { return listed[node]; })) continue;
       Cycle& cycle = out.cycles.emplace_back();
-      cycle.certain = loop.certain;
-      for (const uint32_t node : loop.nodes) cycle.roots.push_back(name_of(node));
+      cycle.certain = loop.certain && std::ranges::none_of(links, [&](const Link& link) {
+                        return link.evidence == estate::Evidence::Likely &&
+                               std::ranges::count(loop.nodes, link.dependency.consumer) > 0;
+                      });
+      for (const uint32_t node : loop.nodes) cycle.roots.push_back(label_of(node));
       std::ranges::sort(cycle.roots);
     }
+    out.shared_states = shared_states();
+    out.is_order_proved &= out.cycles.empty() && out.shared_states.empty();
     return out;
   }
 
  private:
   std::string name_of(uint32_t root) const { return repository_.shown(roots_[root].survey.directory); }
+
+  std::string label_of(uint32_t root) const {
+    return driver::with_environment(name_of(root), roots_[root].environment());
+  }
+
+  // A `key` without `${root}` makes each root destroy the objects of the others.
+  std::vector<std::string> shared_states() const {
+    std::vector<std::string> out;
+    for (uint32_t a = 0; a < roots_.size(); ++a)
+      for (uint32_t b = 0; b < a && roots_[a].survey.environment; ++b)
+        if (roots_[b].survey.environment && (roots_[a].is_listed() || roots_[b].is_listed()) &&
+            roots_[a].survey.directory != roots_[b].survey.directory &&
+            estate::is_same_state(roots_[a].survey.written, roots_[b].survey.written)) {
+          out.push_back(fmt::format("`{}` and `{}` have the same state, so each would destroy the objects of the other",
+                                    label_of(b), label_of(a)));
+          break;
+        }
+    return out;
+  }
 
   AffectedRoot describe(uint32_t index, const Levels& levels, const std::vector<Dependency>& after) const {
     const Root& root = roots_[index];
@@ -161,9 +212,14 @@ class Reach {
       while (out.reasons.size() > 1 && !out.reasons.back().root.empty()) out.reasons.pop_back();
     }
     out.more_reasons = root.reason_count - out.reasons.size();
-    for (const Dependency& dependency : after)
-      if (!orders_nothing(dependency) || out.more_after == 0) out.after.push_back(name_of(dependency.producer));
-    std::ranges::sort(out.after);
+    out.environment = root.environment();
+    out.has_own_state = root.survey.has_own_state || root.survey.environment;
+    std::set<std::string> directories;
+    for (const Dependency& dependency : after) {
+      if (!orders_nothing(dependency) || out.more_after == 0) directories.insert(name_of(dependency.producer));
+      if (levels.of_node[dependency.producer] < out.level) out.earlier.push_back(label_of(dependency.producer));
+    }
+    out.after.assign(directories.begin(), directories.end());
     return out;
   }
 
@@ -184,7 +240,8 @@ class Reach {
       for (const Input& input : survey.inputs)
         if ((input.kind == Input::Kind::Directory) == directories)
           for (const std::string& path : index_.changes_of(input))
-            add(path, directories || input.how.empty() ? "file" : "read", input.how);
+            if (!directories || !survey.foreign_files.contains(path))
+              add(path, directories || input.how.empty() ? "file" : "read", input.how);
     for (const SharedSettings& file : settings_)
       if (!root.is_probably_part && file.may_reach(survey))
         add(file.path, "read", ", and a command line may pass it to any root");
@@ -199,19 +256,22 @@ class Reach {
     std::vector<Link> out;
     for (uint32_t consumer = 0; consumer < roots_.size(); ++consumer) {
       std::map<uint32_t, Link> by_producer;
-      const auto add = [&](size_t index, bool certain, std::string_view block) {
+      const auto add = [&](size_t index, estate::Evidence evidence, std::string_view block) {
+        const bool certain = evidence == estate::Evidence::Certain;
         const auto producer = static_cast<uint32_t>(index);
         if (producer == consumer || (!certain && roots_[producer].is_probably_part)) return;
-        const Link link{{consumer, producer, certain}, block};
+        const Link link{{consumer, producer, evidence != estate::Evidence::Possible}, evidence, block};
         Link& known = by_producer.try_emplace(producer, link).first->second;
-        if (certain && !known.dependency.certain) known = link;
+        if (evidence > known.evidence) known = link;
       };
       for (const std::string& pattern : roots_[consumer].survey.dependencies)
         for (size_t i = 0; i < roots_.size(); ++i)
-          if (estate::overlap(pattern, roots_[i].survey.directory)) add(i, estate::is_exact(pattern), "");
+          if (estate::overlap(pattern, roots_[i].survey.directory))
+            add(i, estate::is_exact(pattern) ? estate::Evidence::Certain : estate::Evidence::Possible, "");
       for (const estate::StateRead& read : roots_[consumer].survey.reads) {
-        const estate::StateWriters writers = estate::find_writers(read.address, written);
-        for (const size_t i : writers.indexes) add(i, writers.certain, read.block);
+        const bool is_external = estate::is_external(read.address, roots_[consumer].survey.external_states);
+        for (const estate::StateLink& link : estate::resolve_link(read.address, written))
+          if (!is_external || link.evidence == estate::Evidence::Certain) add(link.writer, link.evidence, read.block);
       }
       for (const auto& [producer, link] : by_producer) out.push_back(link);
     }
@@ -235,9 +295,9 @@ class Reach {
 
   Reason reason_of(const Link& link) const {
     const std::string producer = name_of(link.dependency.producer);
-    const std::string subject = fmt::format("`{}`, which {}", producer,
+    const std::string subject = fmt::format("`{}`, which {}", label_of(link.dependency.producer),
                                             roots_[link.dependency.producer].deleted ? "was deleted" : "is affected");
-    const bool certain = link.dependency.certain;
+    const bool certain = link.evidence == estate::Evidence::Certain;
     if (link.block.empty())
       return {"dependency", fmt::format("it {} on {}", certain ? "depends" : "may depend", subject), {}, producer};
     return {"state",
@@ -258,21 +318,48 @@ AffectedRoots refusal(std::string error) {
   return out;
 }
 
+Repository changes_since(const std::vector<std::string>& commits, std::string start) {
+  Repository out;
+  if (commits.empty()) {
+    out.top = "/";
+    out.working_directory = load::real_path(".").value_or("/");
+    return out;
+  }
+  // The change may have deleted the directory.
+  while (start != "/" && load::file_kind(start) != load::FileKind::Directory) start = estate::parent_of(start);
+  out = read_repository(start, commits.front());
+  for (size_t i = 1; i < commits.size() && out.error.empty(); ++i) {
+    Repository other = read_repository(start, commits[i]);
+    if (!other.error.empty() || !other.unreadable_base.empty()) return other;
+    out.changes.merge(other.changes);
+  }
+  return out;
+}
+
+// Without Git's list of files, only the directories with sources are candidates.
+void add_omitted_units(const std::vector<std::string>& arguments, AffectedRoots& out) {
+  for (const std::string& file : driver::find_source_directories(arguments).hcl_files)
+    if (const std::string directory = load::join_path(file, ".."); estate::last_name(file) == "terragrunt.hcl" &&
+                                                                   !driver::has_sources(directory) &&
+                                                                   !driver::describe_root(directory).is_excluded)
+      out.omitted.push_back({directory, OmittedRoot::Kind::Unit});
+}
+
 }  // namespace
 
-AffectedRoots find_affected(const std::string& since, const std::vector<std::string>& arguments) {
-  const std::vector<Scope> scopes(arguments.begin(), arguments.end());
-  // The change may have deleted the directory.
-  std::string start = scopes.front().directory;
-  while (start != "/" && load::file_kind(start) != load::FileKind::Directory) start = estate::parent_of(start);
-  const Repository repository = read_repository(start, since);
+std::string AffectedRoot::label() const { return driver::with_environment(directory, environment); }
+
+AffectedRoots find_affected(const RootQuery& query) {
+  const std::vector<Scope> scopes(query.arguments.begin(), query.arguments.end());
+  const Repository repository = changes_since(query.since, scopes.front().directory);
   if (!repository.error.empty()) return refusal(repository.error);
   const DeletedDirectories deleted = find_deleted(repository);
   const Selection selection = select_directories(scopes, repository, deleted.all);
   if (!selection.error.empty()) return refusal(selection.error);
-
   Reach reach(repository, deleted);
-  reach.add_roots(selection);
+  reach.add_roots(selection, query.environment);
+  if (std::string error = reach.error(query.environment); !error.empty()) return refusal(std::move(error));
+  if (query.since.empty()) reach.affect_all();
   for (const std::string& directory : deleted.roots)
     reach.add_deleted(directory,
                       !selection.absent.contains(directory) &&
@@ -280,20 +367,8 @@ AffectedRoots find_affected(const std::string& since, const std::vector<std::str
   AffectedRoots out = reach.finish();
   for (const std::string& directory : selection.absent)
     out.omitted.push_back({repository.shown(directory), OmittedRoot::Kind::Absent});
+  if (query.since.empty()) add_omitted_units(query.arguments, out);
   return out;
-}
-
-AffectedRoots list_roots(const std::vector<std::string>& arguments) {
-  Repository anywhere;
-  anywhere.top = "/";
-  anywhere.working_directory = load::real_path(".").value_or("/");
-  const Selection selection = select_directories({arguments.begin(), arguments.end()}, anywhere, {});
-  if (!selection.error.empty()) return refusal(selection.error);
-  const DeletedDirectories none;
-  Reach reach(anywhere, none);
-  reach.add_roots(selection);
-  reach.affect_all();
-  return reach.finish();
 }
 
 }  // namespace pravo::affected

@@ -26,11 +26,17 @@ struct AffectedRoot {
   std::vector<Reason> reasons;
   size_t more_reasons = 0;  // that are left out
   size_t more_after = 0;    // uncertain dependencies within a cycle that are left out
+  std::string environment{};
+  std::vector<std::string> earlier{};  // the labels of the roots in earlier levels that it may read
+  bool has_own_state = false;          // a backend, an environment or a state file
+
+  // "live/app (prod)"
+  std::string label() const;
 };
 
 // A directory that may be an affected root, and is not listed.
 struct OmittedRoot {
-  enum class Kind : uint8_t { Hidden, Library, Module, Absent };
+  enum class Kind : uint8_t { Hidden, Library, Module, Absent, Unit, Example };
   std::string directory;
   Kind kind;
 };
@@ -48,11 +54,18 @@ struct AffectedRoots {
   std::vector<std::string> deleted;
   std::vector<OmittedRoot> omitted;
   std::vector<Cycle> cycles;
+  std::vector<std::string> shared_states;  // a sentence for each declared root that has the state of another
+  bool is_order_proved = true;             // no listed root can read the state of one in the same or a later level
 };
 
-// Each of `arguments`, of which there is at least one, is a directory or `DIR/...`.
-AffectedRoots find_affected(const std::string& since, const std::vector<std::string>& arguments);
-// All roots that the arguments select, in the same order. It needs no repository.
-AffectedRoots list_roots(const std::vector<std::string>& arguments);
+struct RootQuery {
+  std::vector<std::string> arguments;  // at least one; each is a directory or `DIR/...`
+  // The changes since any of these commits count. Without one, all roots are listed, and no repository is needed.
+  std::vector<std::string> since;
+  std::string environment;  // empty: all
+};
+
+// A root is listed once for each of its environments.
+AffectedRoots find_affected(const RootQuery& query);
 
 }  // namespace pravo::affected

@@ -111,8 +111,8 @@ bool fits_backend(const SharedSettings& file, const std::string& type) {
 }  // namespace
 
 bool SharedSettings::may_reach(const Survey& root) const {
-  // Terragrunt's own files name the command line.
-  if (root.kind == "terragrunt") return false;
+  // Terragrunt's own files name the command line, and so does an environment.
+  if (root.kind == "terragrunt" || root.environment) return false;
   if (!owner.empty() && !estate::is_within(root.directory, owner)) return count_common(undeclared, root.variables) > 0;
   if (root.has_backend && (is_backend_file(path) || fits_backend(*this, root.written.backend))) return true;
   if (is_variable_file(path) && owner.empty()) return !root.variables.empty();

@@ -15,6 +15,7 @@
 #include "tools/driver/affected/unit_overlay.h"
 #include "tools/driver/check/library.h"
 #include "tools/driver/check/used_directories.h"
+#include "tools/driver/compile/secret_text.h"
 #include "tools/driver/compile/settings_backend.h"
 #include "tools/driver/estate/pattern.h"
 #include "tools/driver/estate/terragrunt_unit.h"
@@ -41,9 +42,19 @@ driver::CompileOptions survey_options(const std::string& directory) {
   return options;
 }
 
+std::set<std::string> files_of_environment(const driver::RootEnvironment& environment, const std::string& directory) {
+  std::set<std::string> out;
+  for (const auto* paths : {&environment.var_files, &environment.backend_files})
+    for (const std::string& path : *paths) out.insert(load::join_path(directory, path));
+  return out;
+}
+
 class Surveyor {
  public:
-  Surveyor(const std::string& directory, const Repository& repository) : repository_(repository) {
+  Surveyor(const std::string& directory, const Repository& repository,
+           std::optional<driver::RootEnvironment> environment)
+      : repository_(repository) {
+    out_.environment = std::move(environment);
     out_.directory = directory;
   }
 
@@ -128,13 +139,15 @@ class Surveyor {
   // Terragrunt adds generated files to a configuration, so what is missing from it is no error there. Files that
   // Terragrunt copies over a source are not even `whole`.
   void add_configuration(const std::string& directory, bool in_unit, bool whole = true) {
+    const driver::RootEnvironment* environment = out_.environment ? &*out_.environment : nullptr;
     driver::CompileOptions options = survey_options(directory);
+    if (environment != nullptr) options.tags = environment->tags;
     const std::unique_ptr<driver::Compilation> c = driver::load_sources(options);
     if (whole) note_failure(*c, directory, in_unit);
     if (c->is_specification() && !in_unit) out_.kind = "specification";
     if (!c->configuration->readable()) return;
     if (whole || (c->is_terraform() && c->terraform().root().backend))
-      out_.written = estate::written_state(*c, directory);
+      out_.written = estate::written_state(*c, directory, environment);
     for (std::string& used : driver::used_directories(*c)) out_.modules.insert(std::move(used));
     if (c->is_terraform()) add_terraform(*c, directory, in_unit);
     const bool has_tags = !c->is_terraform() && add_specification(directory);
@@ -146,11 +159,13 @@ class Surveyor {
     // Without its tags a specification may be incomplete.
     if (!in_unit && !has_tags) note_failure(*c, directory, false);
     if (!c->program || c->program->bodies.empty()) return;
-    Diagnostics ignored;
+    Diagnostics of_values;
+    if (environment != nullptr) options.variables = environment->variable_arguments(directory);
     estate::ProgramShapes shapes(
         *c->program, directory,
-        c->is_terraform() ? c->configuration->read_inputs({}, nullptr, ignored) : frontend::Inputs(),
+        c->is_terraform() ? c->configuration->read_inputs(options.variables, nullptr, of_values) : frontend::Inputs(),
         repository_.working_directory);
+    if (environment != nullptr && !of_values.has_errors()) shapes.fix_environment(environment->fixed_workspace());
     add_program_reads(shapes, c->sources, repository_, out_.inputs);
     for (estate::StateRead& read : estate::read_states(shapes)) out_.reads.push_back(std::move(read));
   }
@@ -191,7 +206,7 @@ class Surveyor {
     out_.configures_providers = !root.providers.empty();
     out_.configures_backend = root.backend && !root.backend->config.attributes.empty();
     out_.does_nothing = !out_.has_backend && root.resources.empty() && root.calls.empty() && root.outputs.empty();
-    out_.is_library = driver::looks_like_library(c);
+    out_.is_library = !out_.environment && driver::looks_like_library(c);
     if (!configuration.root_tests.empty() || has_entry_in(directory, "tests")) add_test_modules();
   }
 
@@ -206,13 +221,13 @@ class Surveyor {
         if (estate::is_within(module.canonical, out_.directory + "/tests")) out_.modules.insert(module.canonical);
   }
 
-  // Returns whether it has tags.
+  // Returns whether it has tags that no environment sets.
   bool add_specification(const std::string& directory) {
     CueSources sources = find_cue_sources(directory);
     out_.inputs.merge(sources.inputs);
     out_.has_backend = driver::has_settings_backend(directory);
     out_.has_own_state = out_.has_backend;
-    if (!sources.has_tags) return false;
+    if (!sources.has_tags || (out_.environment && !out_.environment->tags.empty())) return false;
     if (sources.reads_states) out_.reads.push_back({{}, "#RemoteOutputs"});
     for (const std::string& path : sources.outer_paths)
       out_.inputs.insert({Input::Kind::Read, estate::absolute_pattern(directory, path),
@@ -226,8 +241,34 @@ class Surveyor {
 
 }  // namespace
 
-Survey survey_directory(const std::string& directory, const Repository& repository) {
-  return Surveyor(directory, repository).run();
+std::vector<Survey> survey_directory(const std::string& directory, const Repository& repository,
+                                     const std::string& option) {
+  driver::Compilation settings;
+  const driver::RootDescription root =
+      driver::describe_root(directory, settings.sources, settings.names, settings.diags);
+  std::vector<Survey> out;
+  for (const driver::RootEnvironment& environment : root.choices_for(option)) {
+    Survey& survey = out.emplace_back(Surveyor(directory, repository, environment).run());
+    for (const driver::RootEnvironment& other : root.choices_for(option))
+      survey.foreign_files.merge(files_of_environment(other, directory));
+    // Every environment loads these, whichever names them.
+    std::erase_if(survey.foreign_files, [&](const std::string& path) {
+      return estate::parent_of(path) == directory &&
+             (estate::last_name(path).starts_with("terraform.") || path.find(".auto.") != std::string::npos);
+    });
+    for (const std::string& path : files_of_environment(environment, directory))
+      survey.inputs.insert({Input::Kind::Read, path, ""});
+  }
+  if (out.empty()) out.push_back(Surveyor(directory, repository, std::nullopt).run());
+  for (Survey& survey : out) {
+    survey.is_excluded = root.is_excluded;
+    survey.external_states = root.external_states;
+  }
+  const auto error = std::ranges::find(settings.diags.all(), Severity::Error, &Diagnostic::severity);
+  if (error != settings.diags.all().end())
+    out.front().settings_error = fmt::format("{}: {}", place_in(repository, directory, settings.sources, error->range),
+                                             driver::SecretText(settings.sources).shown(*error).message);
+  return out;
 }
 
 }  // namespace pravo::affected

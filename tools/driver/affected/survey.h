@@ -1,4 +1,4 @@
-// All that can reach one directory if it is a root: files, states and other roots.
+// All that can reach one environment of a directory if it is a root: files, states and other roots.
 #pragma once
 
 #include <set>
@@ -15,6 +15,11 @@ namespace pravo::affected {
 // Directories are absolute, and without symbolic links.
 struct Survey {
   std::string directory;
+  std::optional<driver::RootEnvironment> environment;  // if one is declared
+  std::set<std::string> foreign_files;                 // that only its other environments name
+  std::string settings_error;                          // in the `pravoc.hcl` that describes it
+  std::vector<std::string> external_states;
+  bool is_excluded = false;
   std::string_view kind = "terraform";
   std::string failure;  // why it does not load, without any value; empty if it does
   bool is_library = false;
@@ -32,6 +37,8 @@ struct Survey {
   std::set<std::string> wrapped;       // a Terragrunt unit's source and includes, which are never roots themselves
 };
 
-Survey survey_directory(const std::string& directory, const Repository& repository);
+// At least one. `option` is the value of `-environment`.
+std::vector<Survey> survey_directory(const std::string& directory, const Repository& repository,
+                                     const std::string& option);
 
 }  // namespace pravo::affected

@@ -12,6 +12,7 @@
 #include "frontend/terraform/load/files.h"
 #include "ir/diagnostics/flow.h"
 #include "tools/driver/check/suppress.h"
+#include "tools/driver/estate/link_resolver.h"
 #include "tools/driver/estate/pattern.h"
 
 namespace pravo::driver {
@@ -24,6 +25,14 @@ ExportedSecret as_read(ExportedSecret secret, const StateUse& read, const StateS
   secret.trace.emplace_back(read.place, fmt::format("`{}` reads {}the outputs of `{}`", read.block,
                                                     stores ? "and stores all " : "", writer.directory));
   return secret;
+}
+
+// A finding must be right, so it takes evidence for one root and for no other.
+std::optional<size_t> only_writer(const std::vector<estate::StateLink>& links, const std::vector<size_t>& owners) {
+  std::set<size_t> found;
+  for (const estate::StateLink& link : links)
+    if (link.evidence != estate::Evidence::Possible) found.insert(owners[link.writer]);
+  return found.size() == 1 ? std::optional(*found.begin()) : std::nullopt;
 }
 
 class ReaderCheck {
@@ -127,12 +136,11 @@ LinkedStates::LinkedStates(std::vector<StateSummary> summaries)
   std::vector<size_t> owners;
   for (size_t i = 0; i < summaries_.size(); ++i) {
     StateSummary& summary = summaries_[i];
-    if (!summary.written) continue;
     // The configuration in the directory of a unit is a part of that unit.
     const auto unit = units.find(summary.real);
-    if (unit != units.end() && unit->second != i && summaries_[unit->second].written) continue;
-    owners.push_back(unit == units.end() ? i : unit->second);
-    written.push_back(*summary.written);
+    if (unit != units.end() && unit->second != i && !summaries_[unit->second].written.empty()) continue;
+    written.insert(written.end(), summary.written.begin(), summary.written.end());
+    owners.resize(written.size(), unit == units.end() ? i : unit->second);
   }
   std::set<size_t> writers;
   for (size_t i = 0; i < summaries_.size(); ++i) {
@@ -140,10 +148,9 @@ LinkedStates::LinkedStates(std::vector<StateSummary> summaries)
       std::optional<size_t>& writer = links_[i].emplace_back();
       if (read.kind == StateUse::Kind::Dependency) {
         if (const auto unit = units.find(read.unit); unit != units.end()) writer = unit->second;
-      } else if (const std::optional<size_t> found = estate::find_evident_writer(read.address, written)) {
+      } else if (const std::optional<size_t> found = only_writer(estate::resolve_link(read.address, written), owners)) {
         // `terraform_remote_state` cannot read the state of a specification.
-        if (read.kind != StateUse::Kind::RemoteState || !summaries_[owners[*found]].is_specification)
-          writer = owners[*found];
+        if (read.kind != StateUse::Kind::RemoteState || !summaries_[*found].is_specification) writer = found;
       }
       if (writer && (read.kind == StateUse::Kind::RemoteState || !read.outputs.empty())) writers.insert(*writer);
     }

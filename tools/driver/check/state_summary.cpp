@@ -36,6 +36,24 @@ std::vector<OutputUse> output_uses(const SourceManager& sources, const std::stri
   return out;
 }
 
+void add_reads_of_shapes(const Compilation& compilation, estate::ProgramShapes& shapes, StateSummary& summary) {
+  const Program& program = shapes.program();
+  std::vector<estate::StateRead> reads = estate::read_states(shapes);
+  const auto block_of = [&](const estate::StateRead& read) {
+    return resource_of(shapes.modules().body(read.module), read.inst);
+  };
+  std::erase_if(reads, [&](const estate::StateRead& read) {
+    return block_of(read)->mode != ResourceMode::Data || program.text(block_of(read)->type) == "tfe_outputs";
+  });
+  const std::vector<std::vector<estate::OutputReference>> references = estate::find_output_references(shapes, reads);
+  for (size_t i = 0; i < reads.size(); ++i)
+    summary.reads.push_back(
+        {compilation.is_specification() ? StateUse::Kind::RemoteOutputs : StateUse::Kind::RemoteState,
+         std::move(reads[i].address), "", reads[i].block,
+         file_place(compilation.sources, compilation.prefix, block_of(reads[i])->range),
+         output_uses(compilation.sources, compilation.prefix, references[i])});
+}
+
 std::string repository_top_of(std::string directory) {
   while (directory != "/" && load::file_kind(load::join_path(directory, ".git")) == load::FileKind::Missing)
     directory = estate::parent_of(directory);
@@ -54,7 +72,10 @@ StateSummary summarise_loaded_root(CheckedRoot& root) {
   Compilation& compilation = *root.compilation;
   StateSummary out = summary_for(root.directory);
   if (out.real.empty() || root.library || !compilation.configuration->readable()) return out;
-  out.written = estate::written_state(compilation, out.real);
+  out.environments = describe_root(out.real).environments;
+  for (const RootEnvironment& one : out.environments)
+    out.written.push_back(estate::written_state(compilation, out.real, &one));
+  if (out.written.empty()) out.written = {estate::written_state(compilation, out.real, nullptr)};
   out.configurations = {root.directory};
   out.is_specification = compilation.is_specification();
   return out;
@@ -62,22 +83,18 @@ StateSummary summarise_loaded_root(CheckedRoot& root) {
 
 void add_state_reads(const Compilation& compilation, StateSummary& summary) {
   if (summary.real.empty() || !compilation.program || !estate::reads_states(*compilation.program)) return;
-  const Program& program = *compilation.program;
-  estate::ProgramShapes shapes(program, summary.real, {});
-  std::vector<estate::StateRead> reads = estate::read_states(shapes);
-  const auto block_of = [&](const estate::StateRead& read) {
-    return resource_of(shapes.modules().body(read.module), read.inst);
-  };
-  std::erase_if(reads, [&](const estate::StateRead& read) {
-    return block_of(read)->mode != ResourceMode::Data || program.text(block_of(read)->type) == "tfe_outputs";
-  });
-  const std::vector<std::vector<estate::OutputReference>> references = estate::find_output_references(shapes, reads);
-  for (size_t i = 0; i < reads.size(); ++i)
-    summary.reads.push_back(
-        {compilation.is_specification() ? StateUse::Kind::RemoteOutputs : StateUse::Kind::RemoteState,
-         std::move(reads[i].address), "", reads[i].block,
-         file_place(compilation.sources, compilation.prefix, block_of(reads[i])->range),
-         output_uses(compilation.sources, compilation.prefix, references[i])});
+  if (summary.environments.empty() || compilation.is_specification()) {
+    estate::ProgramShapes shapes(*compilation.program, summary.real, {});
+    return add_reads_of_shapes(compilation, shapes, summary);
+  }
+  for (const RootEnvironment& environment : summary.environments) {
+    Diagnostics reported_before;
+    estate::ProgramShapes shapes(
+        *compilation.program, summary.real,
+        compilation.configuration->read_inputs(environment.variable_arguments(summary.real), nullptr, reported_before));
+    shapes.fix_environment(environment.fixed_workspace());
+    add_reads_of_shapes(compilation, shapes, summary);
+  }
 }
 
 std::vector<std::string> find_linked_units(const std::vector<std::string>& hcl_files, bool has_readers) {
@@ -101,7 +118,7 @@ StateSummary summarise_unit(const std::string& directory) {
   if (unit.unreadable || unit.opaque) return out;
   SourceManager sources;
   const estate::UnitOutputs outputs = estate::read_unit_outputs(out.real, unit, sources);
-  out.written = unit.state;
+  if (unit.state) out.written = {*unit.state};
   // Terragrunt copies the files of the unit over those of its source.
   if (unit.modules.size() == 1) out.configurations.push_back(*unit.modules.begin());
   if (has_sources(out.real) && !unit.modules.contains(out.real)) out.configurations.push_back(out.real);

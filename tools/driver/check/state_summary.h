@@ -47,9 +47,10 @@ struct StateUse {
 struct StateSummary {
   std::string directory;  // as it is reported
   std::string real;
-  std::optional<estate::StateAddress> written;
-  std::vector<std::string> configurations;  // the directories that declare its outputs
-  bool has_other_outputs = false;           // possibly
+  std::vector<RootEnvironment> environments;
+  std::vector<estate::StateAddress> written;  // of each, or one without them
+  std::vector<std::string> configurations;    // the directories that declare its outputs
+  bool has_other_outputs = false;             // possibly
   bool is_unit = false;
   bool is_specification = false;
   std::vector<StateUse> reads;

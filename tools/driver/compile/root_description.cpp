@@ -224,6 +224,12 @@ bool is_shared_directory(const std::string& directory) {
 
 }  // namespace
 
+std::string RootEnvironment::fixed_workspace(std::string_view tag) const {
+  if (tag.empty()) return workspace.empty() && !name.empty() ? "default" : workspace;
+  const auto given = std::ranges::find(tags, tag, variable_name);
+  return given == tags.end() ? "" : given->substr(tag.size() + 1);
+}
+
 std::vector<std::string> RootEnvironment::backend_arguments(const std::string& directory) const {
   std::vector<std::string> out = backend_files;
   for (std::string& path : out) path = load::join_path(directory, path);

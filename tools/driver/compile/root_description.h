@@ -21,8 +21,8 @@ struct RootEnvironment {
   // Among several roots. Those without environments serve them all.
   bool is_selected_by(const std::string& option) const { return option.empty() || name.empty() || name == option; }
   bool sets_backend() const { return !backend_files.empty() || !backend_values.empty(); }
-  // Empty if the user still selects it.
-  std::string fixed_workspace() const { return workspace.empty() && !name.empty() ? "default" : workspace; }
+  // Empty if the user still selects it. `tag` is the `workspace_tag` of a specification.
+  std::string fixed_workspace(std::string_view tag = {}) const;
   // As those of `-backend-config` and `-var-file`, for a root in `directory`.
   std::vector<std::string> backend_arguments(const std::string& directory) const;
   std::vector<frontend::VarArgument> variable_arguments(const std::string& directory) const;

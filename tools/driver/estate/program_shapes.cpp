@@ -149,6 +149,8 @@ Shape ProgramShapes::variable(uint32_t module, InstId id) {
   const Shape fallback = (flags & kHasDefault) != 0 ? of(module, body.operand(id, 0)) : Shape::unknown();
   if (module == 0) {
     const auto given = inputs_.find(info->name);
+    if (workspace_ && given != inputs_.end() && given->second.origin != frontend::VariableOrigin::Environment)
+      return Shape::of(given->second.value);
     return Shape::unknown() | fallback | (given != inputs_.end() ? Shape::of(given->second.value) : Shape());
   }
   const uint32_t parent = modules_[module].parent;
@@ -162,6 +164,7 @@ Shape ProgramShapes::meta(const ModuleBody& body, InstId id) const {
   const std::string_view name = program().text(NameId(body.inst(id).payload));
   if (name == "path.root") return Shape::text(".");
   if (name == "path.cwd") return Shape::one_of({directory_, chdir_from_.empty() ? directory_ : chdir_from_});
+  if (name.ends_with(".workspace") && workspace_ && !workspace_->empty()) return Shape::text(*workspace_);
   if (name != "path.module") return Shape::text({kAnyName});
   // The start tells a path from other text.
   const bool evident = body.directory == "." || body.directory.starts_with("..") || body.directory.starts_with('/');

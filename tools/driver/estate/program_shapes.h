@@ -3,6 +3,7 @@
 
 #include <cstdint>
 #include <memory>
+#include <optional>
 #include <string>
 #include <unordered_map>
 #include <vector>
@@ -21,6 +22,9 @@ class ProgramShapes {
   // `inputs` are alternatives, since they may lead out of a directory, which an unknown part is not taken to do.
   // `chdir_from` is a directory from which runs may reach the root with -chdir, and so an alternative for `path.cwd`.
   ProgramShapes(const Program& program, std::string directory, frontend::Inputs inputs, std::string chdir_from = {});
+
+  // For a declared environment: nothing overrides the values of its files. The workspace may be empty.
+  void fix_environment(std::string workspace) { workspace_ = std::move(workspace); }
 
   const Program& program() const { return modules_.program(); }
   const passes::StaticModules& modules() const { return modules_; }
@@ -49,6 +53,7 @@ class ProgramShapes {
   std::string directory_;
   std::string chdir_from_;
   frontend::Inputs inputs_;
+  std::optional<std::string> workspace_;  // of fix_environment()
   passes::ConstantBudget budget_;
   std::vector<ModuleShapes> shapes_;
   std::unordered_map<const ModuleBody*, std::vector<RegionId>> regions_;

@@ -1,5 +1,7 @@
 #include "tools/driver/estate/state_links.h"
 
+#include <fnmatch.h>
+
 #include <algorithm>
 #include <optional>
 #include <string_view>
@@ -7,10 +9,15 @@
 
 #include <fmt/format.h>
 
+#include "frontend/terraform/load/file_system.h"
+#include "frontend/terraform/load/files.h"
 #include "ir/program/address_syntax.h"
 #include "tools/driver/compile/settings_backend.h"
+#include "tools/driver/compile/workspaces.h"
+#include "tools/driver/estate/discovery.h"
 #include "tools/driver/estate/pattern.h"
 #include "tools/driver/estate/syntax_shapes.h"
+#include "tools/driver/state/environment_guard.h"
 
 namespace pravo::estate {
 
@@ -86,16 +93,54 @@ StateAddress local_address(const Shape& paths, const std::string& directory) {
   return {"local", {{"path", absolute_paths(paths, directory)}}};
 }
 
+// Most backends make the workspace a part of one setting, and a reader may spell that out.
+StateAddress::Settings stored_settings(const std::string& type, const Shape& arguments, const Shape& workspace,
+                                       const std::string& directory) {
+  Shape::Texts named = workspace.texts();
+  const bool may_be_default =
+      std::ranges::any_of(named, [](const std::string& name) { return overlap(name, "default"); });
+  named.erase("default");
+  const Shape others = Shape::one_of(named);
+  if (type == "local")
+    return local_address((may_be_default ? local_state_file(arguments) : Shape()) |
+                             (named.empty() ? Shape() : local_workspace_file(arguments, others)),
+                         directory)
+        .settings;
+  StateAddress::Settings out = remote_address(type, arguments).settings;
+  const auto rename = [&](Shape::Texts& texts, const Shape& before, const Shape& after) {
+    Shape::Texts renamed = before.followed_by(Shape::one_of(texts)).followed_by(after).texts();
+    if (!may_be_default) texts.clear();
+    if (!named.empty()) texts.merge(renamed);
+  };
+  const Shape slash = Shape::text("/");
+  if (type == "s3")
+    rename(out["key"],
+           or_else(arguments.at("workspace_key_prefix"), Shape::text("env:"))
+               .followed_by(slash)
+               .followed_by(others)
+               .followed_by(slash),
+           Shape::text(""));
+  else if (type == "azurerm")
+    rename(out["key"], Shape::text(""), Shape::text("env:").followed_by(others));
+  else if (type == "consul")
+    rename(out["path"], Shape::text(""), Shape::text("-env:").followed_by(others));
+  else if (!out.empty())
+    out.try_emplace("workspace", workspace.texts());
+  return out;
+}
+
 StateAddress state_of_reader(const Shape& data, const std::string& directory) {
   const Shape backend = data.at("backend");
   if (backend.texts().empty()) return local_address(or_else(data.at("path"), Shape::unknown()), directory);
   if (backend.exact() == nullptr) return {};
   const Shape arguments = data.at("config");
-  if (*backend.exact() != "local") return remote_address(*backend.exact(), arguments);
   const Shape workspace = data.at("workspace");
   // `workspace_dir` alone leaves the default workspace in the reader's own directory.
   const Shape others = workspace.texts().empty() ? Shape() : local_workspace_file(arguments, workspace);
-  return local_address(local_state_file(arguments) | others, directory);
+  StateAddress out = *backend.exact() == "local" ? local_address(local_state_file(arguments) | others, directory)
+                                                 : remote_address(*backend.exact(), arguments);
+  out.stored = stored_settings(*backend.exact(), arguments, or_else(workspace, Shape::text("default")), directory);
+  return out;
 }
 
 Shape body_shape(const load::Body& body, const driver::Compilation& c, const std::string& directory) {
@@ -113,53 +158,38 @@ Shape body_shape(const load::Body& body, const driver::Compilation& c, const std
   return Shape::object(std::move(fields));
 }
 
-bool may_be_same(const StateAddress& a, const StateAddress& b) {
-  if (a.backend.empty() || b.backend.empty()) return true;
-  return a.backend == b.backend && std::ranges::all_of(a.settings, [&](const auto& setting) {
-           const auto other = b.settings.find(setting.first);
-           return other == b.settings.end() || std::ranges::any_of(setting.second, [&](const std::string& text) {
-                    return std::ranges::any_of(other->second, [&](const std::string& t) { return overlap(text, t); });
-                  });
-         });
+// Of the block and, on top of it, the settings of an environment.
+Shape with_settings(const Shape& block, const std::string& type, const driver::RootEnvironment& environment,
+                    const std::string& directory) {
+  driver::Compilation files;
+  load::BackendBlock added{type, {}, {}};
+  for (const std::string& path : environment.backend_files)
+    if (load::file_kind(load::join_path(directory, path)) != load::FileKind::Regular) return Shape::unknown();
+  driver::add_backend_options(added, environment.backend_arguments(directory), files, files.diags);
+  Shape::Fields fields = block.fields();
+  for (const load::BackendArgument& argument : added.arguments) fields[argument.name] = Shape::of(argument.value);
+  return files.diags.has_errors() ? Shape::unknown() : Shape::object(std::move(fields));
 }
 
-bool is_surely_written(const StateAddress& read, const StateAddress& written) {
-  return read.backend == written.backend && !read.settings.empty() &&
-         std::ranges::all_of(read.settings, [&](const auto& setting) {
-           const auto other = written.settings.find(setting.first);
-           return other != written.settings.end() && setting.second.size() == 1 && is_exact(*setting.second.begin()) &&
-                  other->second.contains(*setting.second.begin());
-         });
+StateAddress declared_state(const std::string& type, const Shape& block, const driver::RootEnvironment& environment,
+                            const std::string& workspace, const std::string& directory) {
+  const Shape arguments = with_settings(block, type, environment, directory);
+  StateAddress out = written_state(Shape::text(type), arguments, directory);
+  if (!workspace.empty()) out.stored = stored_settings(type, arguments, Shape::text(workspace), directory);
+  return out;
 }
 
-// Whether both name the same, apart from the workspace.
-bool is_spelt_out(const Shape::Texts& read, const Shape::Texts& written) {
-  if (read.size() != 1 || read.begin()->find(kAnyText) != std::string::npos) return false;
-  const std::string& name = *read.begin();
-  return written.contains(name) || (is_exact(name) && std::ranges::any_of(written, [&](const std::string& text) {
-                                      return text.find(kAnyText) == std::string::npos && overlap(name, text);
-                                    }));
-}
-
-// The place that holds the state, such as a bucket, often comes from a variable or from `-backend-config`. The name of
-// the state is then enough, unless it is one that everybody uses.
-bool is_evidently_written(const StateAddress& read, const StateAddress& written) {
-  constexpr std::string_view kPlaces[] = {"bucket", "container_name", "organization", "storage_account_name"};
-  constexpr std::string_view kCommonNames[] = {"state", "terraform", "terraform.tfstate", "terraform/state", "tfstate"};
-  if (read.backend != written.backend || read.settings.empty()) return false;
-  bool same_place = true;
-  bool common_name = false;
-  for (const auto& [name, texts] : read.settings) {
-    const auto other = written.settings.find(name);
-    const bool same = other != written.settings.end() && is_spelt_out(texts, other->second);
-    if (std::ranges::count(kPlaces, name) > 0)
-      same_place &= same;
-    else if (!same)
-      return false;
-    else
-      common_name |= std::ranges::count(kCommonNames, *texts.begin()) > 0;
-  }
-  return (same_place || !common_name) && may_be_same(read, written);
+StateAddress state_of_specification(driver::Compilation& c, const std::string& directory,
+                                    const driver::RootEnvironment& environment) {
+  Diagnostics diags;
+  const std::optional<load::BackendBlock> block = driver::specification_block(c, diags);
+  const std::string workspace = environment.fixed_workspace(driver::workspace_tag(c, diags));
+  if (diags.has_errors()) return {};
+  if (block) return declared_state(block->type, Shape::of(block->object()), environment, workspace, directory);
+  const auto path_of = [](const std::string& name) {
+    return Shape::text(driver::workspace_state_path(driver::specification_backend(), name));
+  };
+  return local_address(workspace.empty() ? path_of("default") | path_of({kAnyName}) : path_of(workspace), directory);
 }
 
 bool is_state_reader(std::string_view type) {
@@ -176,35 +206,25 @@ StateAddress written_state(const Shape& backend, const Shape& arguments, const s
     return local_address(or_else(arguments.at("path"), Shape::unknown()) | local_workspace_file(arguments, workspace),
                          directory);
   StateAddress out = remote_address(type, arguments);
-  // A reader may spell out the name under which the backend stores a workspace.
-  const auto add_workspaces = [&](const std::string& name, const Shape& before, const Shape& after) {
-    Shape::Texts& texts = out.settings[name];
-    texts.merge(before.followed_by(Shape::one_of(texts)).followed_by(after).texts());
-  };
-  if (type == "s3") {
-    const Shape prefix = or_else(arguments.at("workspace_key_prefix"), Shape::text("env:"));
-    add_workspaces("key", prefix.followed_by(Shape::text({'/', kAnyName, '/'})), Shape::text(""));
-  } else if (type == "azurerm") {
-    add_workspaces("key", Shape::text(""), Shape::text("env:").followed_by(workspace));
-  } else if (type == "consul") {
-    add_workspaces("path", Shape::text(""), Shape::text("-env:").followed_by(workspace));
-  }
+  for (auto& [name, texts] : stored_settings(type, arguments, workspace, directory))
+    if (out.settings.contains(name)) out.settings[name].merge(texts);
   return out;
 }
 
-StateAddress written_state(driver::Compilation& compilation, const std::string& directory) {
-  if (compilation.is_terraform()) {
-    const std::optional<load::Backend>& backend = compilation.terraform().root().backend;
-    if (backend)
-      return written_state(Shape::text(backend->type), body_shape(backend->config, compilation, directory), directory);
-    return written_state(Shape::text("local"), Shape::object({{"path", local_state_file({})}}), directory);
-  }
-  Diagnostics diags;
-  const std::optional<load::BackendBlock> block = driver::specification_block(compilation, diags);
-  if (diags.has_errors()) return {};
-  if (block) return written_state(Shape::text(block->type), Shape::of(block->object()), directory);
-  return local_address(Shape::one_of({"pravo.state", fmt::format("pravo.state.d/{}/pravo.state", kAnyName)}),
-                       directory);
+StateAddress written_state(driver::Compilation& compilation, const std::string& directory,
+                           const driver::RootEnvironment* environment) {
+  const driver::RootEnvironment declared = environment == nullptr ? driver::RootEnvironment() : *environment;
+  if (!compilation.is_terraform()) return state_of_specification(compilation, directory, declared);
+  const std::optional<load::Backend>& backend = compilation.terraform().root().backend;
+  const std::string type = backend ? backend->type : "local";
+  const Shape block =
+      backend ? body_shape(backend->config, compilation, directory) : Shape::object({{"path", local_state_file({})}});
+  StateAddress out = declared_state(type, block, declared, declared.fixed_workspace(), directory);
+  const auto is_named = [](const auto& setting) { return std::ranges::any_of(setting.second, is_exact); };
+  if (environment == nullptr && !std::ranges::all_of(out.settings, is_named))
+    for (const driver::RootEnvironment& guess : discover_environments(compilation).environments)
+      if (guess.sets_backend()) out.guesses.push_back(declared_state(type, block, guess, "", directory).settings);
+  return out;
 }
 
 std::vector<StateRead> read_states(ProgramShapes& shapes) {
@@ -228,27 +248,26 @@ std::vector<StateRead> read_states(ProgramShapes& shapes) {
   return out;
 }
 
-StateWriters find_writers(const StateAddress& read, const std::vector<StateAddress>& written) {
-  StateWriters sure{{}, true};
-  StateWriters possible;
-  for (size_t i = 0; i < written.size(); ++i) {
-    if (is_surely_written(read, written[i]))
-      sure.indexes.push_back(i);
-    else if (may_be_same(read, written[i]))
-      possible.indexes.push_back(i);
-  }
-  // Two roots do not share a state, so one whose backend is partial has another.
-  return sure.indexes.empty() ? possible : sure;
+bool is_external(const std::string& name, const std::vector<std::string>& patterns) {
+  const auto without_scheme = [](const std::string& text) {
+    const size_t end = text.find("://");
+    return text.c_str() + (end == std::string::npos ? 0 : end + 3);
+  };
+  return std::ranges::any_of(patterns, [&](const std::string& pattern) {
+    return ::fnmatch(without_scheme(pattern), without_scheme(name), 0) == 0;
+  });
 }
 
-std::optional<size_t> find_evident_writer(const StateAddress& read, const std::vector<StateAddress>& written) {
-  for (const auto is_writer : {is_surely_written, is_evidently_written}) {
-    std::vector<size_t> writers;
-    for (size_t i = 0; i < written.size(); ++i)
-      if (is_writer(read, written[i])) writers.push_back(i);
-    if (!writers.empty()) return writers.size() == 1 ? std::optional(writers[0]) : std::nullopt;
+bool is_external(const StateAddress& read, const std::vector<std::string>& patterns) {
+  if (patterns.empty() || read.stored.empty()) return false;
+  Shape name = read.backend == "local" ? Shape::one_of(read.stored.at("path")) : Shape();
+  for (const NamingSetting& setting : kNamingSettings) {
+    if (setting.backend != read.backend) continue;
+    const Shape part = Shape::one_of(read.stored.at(std::string(setting.name)));
+    name = name.texts().empty() ? part : name.followed_by(Shape::text("/")).followed_by(part);
   }
-  return std::nullopt;
+  // Only a `*` matches an unknown part.
+  return std::ranges::all_of(name.texts(), [&](const std::string& text) { return is_external(text, patterns); });
 }
 
 bool reads_states(const Program& program) {

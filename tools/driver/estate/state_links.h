@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "tools/driver/compile/compile.h"
+#include "tools/driver/compile/root_description.h"
 #include "tools/driver/estate/program_shapes.h"
 #include "tools/driver/estate/shape.h"
 
@@ -19,7 +20,11 @@ struct StateAddress {
   std::string backend;  // empty: not known
   // The settings that tell the states of a backend apart; never a credential. One that is absent may be anything.
   // A local `path` is absolute.
-  std::map<std::string, Shape::Texts> settings;
+  using Settings = std::map<std::string, Shape::Texts>;
+  Settings settings;
+  // The same for one workspace, as the backend stores it. Empty for a writer whose workspace is not declared.
+  Settings stored{};
+  std::vector<Settings> guesses{};  // `settings` with each backend file that discovery has found
 };
 
 struct StateRead {
@@ -31,20 +36,18 @@ struct StateRead {
 
 // Of a backend's type and arguments. Those that it lacks may come from `-backend-config` or the environment.
 StateAddress written_state(const Shape& backend, const Shape& arguments, const std::string& directory);
-// Of a readable configuration in the absolute `directory`.
-StateAddress written_state(driver::Compilation& compilation, const std::string& directory);
+// Of a readable configuration in the absolute `directory`. `environment` is null if none is declared.
+StateAddress written_state(driver::Compilation& compilation, const std::string& directory,
+                           const driver::RootEnvironment* environment);
 // By `terraform_remote_state`, `tfe_outputs` and `#RemoteOutputs`, in all modules.
 std::vector<StateRead> read_states(ProgramShapes& shapes);
 
-struct StateWriters {
-  std::vector<size_t> indexes;
-  bool certain = false;  // false: each of them may be the writer, and so may a root that is not among them
-};
-StateWriters find_writers(const StateAddress& read, const std::vector<StateAddress>& written);
-// For findings, which must be right: the only one whose backend spells out the name of the state that is read.
-std::optional<size_t> find_evident_writer(const StateAddress& read, const std::vector<StateAddress>& written);
-
 // Whether read_states() finds any. It is much faster.
 bool reads_states(const Program& program);
+
+// Whether all that it may be matches a pattern of `external_states`.
+bool is_external(const StateAddress& read, const std::vector<std::string>& patterns);
+// The same for the name that its backend gives a state.
+bool is_external(const std::string& name, const std::vector<std::string>& patterns);
 
 }  // namespace pravo::estate

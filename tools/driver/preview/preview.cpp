@@ -4,7 +4,6 @@
 #include <array>
 #include <filesystem>
 #include <map>
-#include <thread>
 
 #include <fmt/format.h>
 #include <llvm/ADT/STLExtras.h>
@@ -12,6 +11,8 @@
 #include "ir/diagnostics/runtime.h"
 #include "ir/diagnostics/staging.h"
 #include "runtime/support/visible.h"
+#include "tools/driver/compile/selected_environment.h"
+#include "tools/driver/estate/state_links.h"
 #include "tools/driver/preview/root_queue.h"
 #include "tools/driver/run/plan_review.h"
 
@@ -20,11 +21,6 @@ namespace pravo::driver {
 namespace {
 
 using PreviewStatus = RootPreview::Status;
-
-Environment environment_in(const Environment& outer, const std::string& directory) {
-  const std::vector<const char*> entries = outer.entries();
-  return {{entries.begin(), entries.end()}, outer.resolve(directory)};
-}
 
 // Empty if it cannot be told. The plan of the root reports why.
 std::string name_of_written_state(const Environment& environment, const RunRequest& request) {
@@ -62,8 +58,8 @@ std::string_view advice_to_reader(const Diagnostic& d, bool has_unknown_inputs) 
 // One attempt to plan a root.
 class RootAttempt : public RunListener, public runtime::UpstreamRoots {
  public:
-  RootAttempt(size_t index, RootQueue& queue, const PreviewHost& host, std::mutex& host_mutex, RootPreview& out)
-      : index_(index), queue_(queue), host_(host), host_mutex_(host_mutex), out_(out) {}
+  RootAttempt(size_t index, RootQueue& queue, RootRuns& runs, const affected::AffectedRoot& root, RootPreview& out)
+      : index_(index), queue_(queue), runs_(runs), root_(root), out_(out) {}
 
   void run(const RunRequest& request) {
     std::optional<RootQueue::Result> result = plan(request);
@@ -77,27 +73,13 @@ class RootAttempt : public RunListener, public runtime::UpstreamRoots {
 
  private:
   std::optional<RootQueue::Result> plan(const RunRequest& request) {
-    const Host& shared = host_;
-    RunHost host(*this, shared);
-    host.environment = environment_in(host_.environment, out_.directory);
-    host.notice = [this](std::string_view text) {
-      const std::lock_guard lock(host_mutex_);
-      host_.notice(fmt::format("{}: {}", runtime::visible_line(out_.directory), text));
-    };
-    host.before_decrypting = host_.before_reading_secrets;
-    host.around_compile = [this](const Compilation& c, llvm::function_ref<bool()> compile) {
-      if (c.configuration->readable() && c.configuration->has_ephemeral_values()) host_.before_reading_secrets();
-      return compile();
-    };
-    const RunSettings& settings = request;
-    const std::unique_ptr<Run> run =
-        open_run(settings, host, {.operation = RunOperation::Plan, .shows_progress = false});
+    const std::unique_ptr<Run> run = runs_.open(root_, request, *this);
     std::optional<runtime::PlanOptions> options =
         run ? plan_options(request, run->addresses(), run->diags) : std::nullopt;
     if (!options) return std::nullopt;
     options->allows_deferral = options->withholds_reads = options->traces_secrets = true;
     options->upstream = this;
-    std::optional<runtime::State> stored = run->read_state();
+    std::optional<runtime::State> stored = read_intended_state(*run);
     if (!stored) return std::nullopt;
     runtime::PlanResult planned = run->plan(*options, std::move(*stored));
     plan_ = std::move(planned.plan);
@@ -110,10 +92,10 @@ class RootAttempt : public RunListener, public runtime::UpstreamRoots {
       return std::nullopt;
     }
     for (const std::string& name : run->policy_names())
-      host.notice(fmt::format("Policy {} is satisfied{}.", runtime::visible_line(name),
-                              plan.deferrals.empty() ? "" : " by what is not deferred"));
+      run->host().notice(fmt::format("Policy {} is satisfied{}.", runtime::visible_line(name),
+                                     plan.deferrals.empty() ? "" : " by what is not deferred"));
     RootQueue::Result result{
-        {out_.directory, run->compilation().is_specification(), outputs_after(plan), plan.secret_flow->secrets},
+        {root_.label(), run->compilation().is_specification(), outputs_after(plan), plan.secret_flow->secrets},
         plan.prior.lineage,
         out_.unresolved.empty()};
     out_.status = plan.applyable() || !plan.deferrals.empty() ? PreviewStatus::Changes
@@ -138,13 +120,13 @@ class RootAttempt : public RunListener, public runtime::UpstreamRoots {
     };
     switch (link.kind) {
       case Kind::Stored:
-        if (link.writer != out_.directory) note(out_.reads, link.writer);
+        if (link.writer != root_.label()) note(out_.reads, link.writer);
         return {};
       case Kind::NoWriter:
-        note(out_.unresolved,
-             fmt::format(
-                 "`{}` reads a state that no single selected root writes; if it is of a root here, select that one too",
-                 reader));
+        if (estate::is_external(state.name, describe_root(root_.directory).external_states)) return {};
+        note(out_.unresolved, fmt::format("`{}` reads a state that no single selected root writes; "
+                                          "select its root too, or add it to `external_states` in `pravoc.hcl`",
+                                          reader));
         return {};
       case Kind::Cycle:
         note(out_.unresolved, fmt::format("`{}` reads `{}`, which depends on this root", reader, link.writer));
@@ -174,14 +156,13 @@ class RootAttempt : public RunListener, public runtime::UpstreamRoots {
         added.help(std::string(advice));
     }
     add_findings(compilation, diags, findings_);
-    const std::lock_guard lock(host_mutex_);
-    host_.report(out_.directory, compilation, diags);
+    runs_.report(root_, compilation, diags);
   }
 
   const size_t index_;
   RootQueue& queue_;
-  const PreviewHost& host_;
-  std::mutex& host_mutex_;
+  RootRuns& runs_;
+  const affected::AffectedRoot& root_;
   RootPreview& out_;
   bool is_early_ = false;  // it reads a root that is still to be planned
   bool is_blocked_ = false;
@@ -197,13 +178,13 @@ std::vector<RootQueue::Root> queued_roots(const affected::AffectedRoots& selecte
   std::map<std::string, size_t> earlier;
   for (const affected::AffectedRoots* listing : {&selected, &all}) {
     for (const affected::AffectedRoot& root : listing->roots) {
-      if (earlier.contains(root.directory)) continue;
-      RootQueue::Root queued{root.directory, "", listing == &selected};
+      if (earlier.contains(root.label())) continue;
+      RootQueue::Root queued{root.label(), "", listing == &selected};
       if (root.kind != "terragrunt")
-        queued.state = name_of_written_state(environment_in(environment, root.directory), request);
-      for (const std::string& dependency : root.after)
-        if (const auto found = earlier.find(dependency); found != earlier.end()) queued.after.insert(found->second);
-      earlier.emplace(root.directory, out.size());
+        queued.state = name_of_written_state(in_root(environment, root.directory, root.environment), request);
+      for (const std::string& dependency : root.earlier)
+        if (const auto found = earlier.find(dependency); found != earlier.end()) queued.expected.insert(found->second);
+      earlier.emplace(root.label(), out.size());
       out.push_back(std::move(queued));
     }
   }
@@ -217,37 +198,28 @@ std::string_view status_text(RootPreview::Status status) {
   return kNames[static_cast<size_t>(status)];
 }
 
-Preview preview_roots(const std::vector<std::string>& arguments, const std::string& since, const RunRequest& request,
-                      const PreviewHost& host) {
-  const affected::AffectedRoots all = affected::list_roots(arguments);
-  Preview out{since.empty() ? all : affected::find_affected(since, arguments), {}};
+Preview preview_roots(const affected::RootQuery& query, const RunRequest& request, const PreviewHost& host) {
+  Preview out{find_runnable_roots(query), {}};
   if (!out.listing.error.empty()) return out;
+  const affected::AffectedRoots all =
+      query.since.empty() ? out.listing : affected::find_affected({query.arguments, {}, query.environment});
   out.roots.resize(out.listing.roots.size());
   RootQueue queue(queued_roots(out.listing, all, request, host.environment));
-  const std::shared_ptr<void> signal_watch = host.signals.watch();
-  PreviewHost of_roots = host;
-  of_roots.signals.watch = Signals().watch;
-  std::mutex host_mutex;
-  const auto work = [&] {
+  RootRuns runs(host);
+  RootRuns::on_workers([&] {
     while (const std::optional<size_t> index = queue.take()) {
+      const affected::AffectedRoot& listed = out.listing.roots[*index];
       RootPreview& root = out.roots[*index] = {};
-      root.directory = out.listing.roots[*index].directory;
-      if (out.listing.roots[*index].kind == "terragrunt")
-        root.errors.emplace_back("it is a Terragrunt unit, which only Terragrunt can plan");
-      else if (host.signals.stop != nullptr && *host.signals.stop > 0)
-        root.errors.emplace_back("the command was interrupted");
-      if (root.errors.empty())
-        RootAttempt(*index, queue, of_roots, host_mutex, root).run(request);
-      else
+      root.directory = listed.directory;
+      root.environment = listed.environment;
+      if (std::string obstacle = runs.obstacle(listed); !obstacle.empty()) {
+        root.errors.push_back(std::move(obstacle));
         queue.finish(*index, std::nullopt);
+      } else {
+        RootAttempt(*index, queue, runs, listed, root).run(request);
+      }
     }
-  };
-  // Roots mostly wait for APIs, but each has providers of its own, which may take hundreds of megabytes.
-  constexpr unsigned kFewestWorkers = 4;
-  constexpr unsigned kMostWorkers = 8;
-  std::vector<std::thread> workers(std::clamp(std::thread::hardware_concurrency(), kFewestWorkers, kMostWorkers));
-  for (std::thread& worker : workers) worker = std::thread(work);
-  for (std::thread& worker : workers) worker.join();
+  });
   return out;
 }
 

@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "tools/driver/affected/affected.h"
+#include "tools/driver/preview/root_runs.h"
 #include "tools/driver/review/review.h"
 #include "tools/driver/run/workflows.h"
 
@@ -22,6 +23,7 @@ struct RootPreview {
     Failed,
   };
   std::string directory;
+  std::string environment;
   Status status = Status::Failed;
   std::vector<std::string> reads;       // the roots whose outputs it has got
   std::vector<std::string> unresolved;  // a sentence for each link
@@ -38,14 +40,6 @@ struct Preview {
   std::vector<RootPreview> roots;  // as listed
 };
 
-struct PreviewHost : Host {
-  // These are called on any thread, one at a time.
-  std::function<void(const std::string& root, const Compilation&, const Diagnostics&)> report;
-  std::function<void()> before_reading_secrets = [] {};
-};
-
-// Each of `arguments` is a directory or `DIR/...`. With `since`, only the affected roots are planned.
-Preview preview_roots(const std::vector<std::string>& arguments, const std::string& since, const RunRequest& request,
-                      const PreviewHost& host);
+Preview preview_roots(const affected::RootQuery& query, const RunRequest& request, const PreviewHost& host);
 
 }  // namespace pravo::driver

@@ -7,14 +7,24 @@ namespace pravo::driver {
 std::optional<size_t> RootQueue::take() {
   std::unique_lock lock(mutex_);
   const auto is_done = [&](size_t root) { return !roots_[root].is_selected || progress_[root].is_done; };
+  const auto start = [&](size_t root) {
+    progress_[root].is_taken = true;
+    return root;
+  };
   while (true) {
     bool is_any_left = false;
+    bool is_any_running = false;
+    std::optional<size_t> ready;
     for (size_t i = 0; i < roots_.size(); ++i) {
-      is_any_left |= !is_done(i);
-      if (is_done(i) || progress_[i].is_taken || !std::ranges::all_of(roots_[i].after, is_done)) continue;
-      progress_[i].is_taken = true;
-      return i;
+      if (is_done(i)) continue;
+      is_any_left = true;
+      is_any_running |= progress_[i].is_taken;
+      if (progress_[i].is_taken || !std::ranges::all_of(roots_[i].after, is_done)) continue;
+      if (std::ranges::all_of(roots_[i].expected, is_done)) return start(i);
+      if (!ready) ready = i;
     }
+    // A read has contradicted the expected order.
+    if (ready && !is_any_running) return start(*ready);
     if (!is_any_left) return std::nullopt;
     changed_.wait(lock);
   }
@@ -35,7 +45,7 @@ RootQueue::Link RootQueue::resolve(size_t reader, const runtime::StateIdentity& 
   const auto writes_it = [&](const Root& root) { return root.state == state.name; };
   if (std::ranges::count_if(roots_, writes_it) != 1) return {Link::Kind::NoWriter};
   const auto writer = static_cast<size_t>(std::ranges::find_if(roots_, writes_it) - roots_.begin());
-  const std::string& name = roots_[writer].directory;
+  const std::string& name = roots_[writer].label;
   if (writer == reader || !roots_[writer].is_selected) return {Link::Kind::Stored, name};
   if (!progress_[writer].is_done) {
     if (waits_for(writer, reader)) return {Link::Kind::Cycle, name};

@@ -16,10 +16,11 @@ namespace pravo::driver {
 class RootQueue {
  public:
   struct Root {
-    std::string directory;
-    std::string state;         // as in StateIdentity; empty: not known
-    bool is_selected = true;   // false: it is not affected, so its stored outputs hold
-    std::set<size_t> after{};  // indexes; they form no cycle
+    std::string label;
+    std::string state;            // as in StateIdentity; empty: not known
+    bool is_selected = true;      // false: it is not affected, so its stored outputs hold
+    std::set<size_t> expected{};  // the indexes of the roots that it may read, by its sources
+    std::set<size_t> after{};     // of those that it has tried to read; they form no cycle
   };
   struct Result {
     runtime::PlannedRoot planned;

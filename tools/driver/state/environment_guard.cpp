@@ -45,7 +45,7 @@ class EnvironmentGuard {
         tag_(workspace_tag(c, ignored_)) {}
 
   void check_alone() {
-    const std::string workspace = workspace_of(selected_);
+    const std::string workspace = selected_.fixed_workspace(tag_);
     if (const std::string forced = c_.environment.get("TF_WORKSPACE");
         !forced.empty() && !workspace.empty() && forced != workspace)
       refuse(fmt::format("has the workspace `{}`, but TF_WORKSPACE is `{}`", workspace, printable(forced)),
@@ -68,7 +68,7 @@ class EnvironmentGuard {
                "omit this `-var-file`");
     // Its variables may select the state.
     if (terraform_backend() != nullptr && !terraform_backend()->computed.empty()) return;
-    if (!ignored_.has_errors() && workspace_of(other) == workspace_of(selected_) &&
+    if (!ignored_.has_errors() && other.fixed_workspace(tag_) == selected_.fixed_workspace(tag_) &&
         place_of(other) == place_of(selected_))
       refuse(fmt::format("would share its state with `{}`", other.name),
              "give each its own `workspace`, or its own state in `backend` or `backend_files` of a `roots` block");
@@ -81,12 +81,6 @@ class EnvironmentGuard {
     return backend ? &*backend : nullptr;
   }
 
-  std::string workspace_of(const RootEnvironment& environment) const {
-    for (const std::string& tag : environment.tags)
-      if (variable_name(tag) == tag_) return tag.substr(tag_.size() + 1);
-    return tag_.empty() ? environment.fixed_workspace() : "";
-  }
-
   // The settings that can tell two states apart. A role, a region or a lock table cannot.
   std::string place_of(const RootEnvironment& environment) {
     static const RE2 kNames(
@@ -95,7 +89,7 @@ class EnvironmentGuard {
     load::BackendBlock block = block_.value_or(load::BackendBlock());
     Diagnostics unreadable;
     add_backend_options(block, environment.backend_arguments(c_.environment.resolve(".")), c_, unreadable);
-    const bool is_default = workspace_of(environment) == "default";
+    const bool is_default = environment.fixed_workspace(tag_) == "default";
     std::erase_if(block.arguments, [&](const load::BackendArgument& one) {
       return !RE2::FullMatch(one.name, kNames) || (is_default && one.name.starts_with("workspace_"));
     });

@@ -29,7 +29,14 @@ constexpr OmissionText kOmissionTexts[] = {
     {affected::OmittedRoot::Kind::Module, "module",
      "affected and configured like a root, but used as a module; name a root as an argument to list it"},
     {affected::OmittedRoot::Kind::Absent, "absent", "not checked out, so not analysed"},
+    {affected::OmittedRoot::Kind::Unit, "unit", "a Terragrunt unit, which only Terragrunt can run"},
+    {affected::OmittedRoot::Kind::Example, "example",
+     "in `check.exclude`, and without a state; name a root as an argument to list it"},
 };
+
+std::string line_of_root(const affected::AffectedRoot& root) {
+  return runtime::visible_line(root.directory) + (root.environment.empty() ? "" : '\t' + root.environment);
+}
 
 void write_omitted(JsonWriter& w, const std::vector<affected::OmittedRoot>& roots) {
   w.open('[');
@@ -50,6 +57,7 @@ void write_directories(JsonWriter& w, const std::vector<std::string>& directorie
 
 void write_matrix_members(JsonWriter& w, const affected::AffectedRoot& root) {
   w.member("directory", root.directory);
+  if (!root.environment.empty()) w.member("environment", root.environment);
   w.member("kind", root.kind);
   w.key("level");
   w.number(root.level);
@@ -80,7 +88,9 @@ void write_affected_root(JsonWriter& w, const affected::AffectedRoot& root) {
 
 void write_levels(JsonWriter& w, const std::vector<affected::AffectedRoot>& roots) {
   std::vector<std::vector<std::string>> levels(roots.empty() ? 0 : roots.back().level + 1);
-  for (const affected::AffectedRoot& root : roots) levels[root.level].push_back(root.directory);
+  for (const affected::AffectedRoot& root : roots)
+    if (std::vector<std::string>& level = levels[root.level]; level.empty() || level.back() != root.directory)
+      level.push_back(root.directory);
   w.open('[');
   for (const std::vector<std::string>& level : levels) write_directories(w, level);
   w.close(']');
@@ -104,7 +114,7 @@ void write_matrix(JsonWriter& w, const std::vector<affected::AffectedRoot>& root
 std::string affected_text(const affected::AffectedRoots& result, bool with_reasons) {
   std::string out;
   for (const affected::AffectedRoot& root : result.roots) {
-    out += runtime::visible_line(root.directory) + "\n";
+    out += line_of_root(root) + "\n";
     if (!with_reasons) continue;
     for (const affected::Reason& reason : root.reasons) out += "  " + runtime::visible_line(reason.message) + "\n";
     if (root.more_reasons > 0) out += fmt::format("  and {} more\n", root.more_reasons);
@@ -124,6 +134,8 @@ std::string affected_json(const affected::AffectedRoots& result) {
   w.open('[');
   for (const affected::AffectedRoot& root : result.roots) write_affected_root(w, root);
   w.close(']');
+  w.key("order_proved");
+  w.flag(result.is_order_proved);
   w.key("levels");
   write_levels(w, result.roots);
   w.key("matrix");
@@ -158,7 +170,7 @@ std::string affected_matrix(const affected::AffectedRoots& result) {
   for (size_t job = 0; job < jobs; ++job) {
     std::vector<std::string> lines;
     for (size_t i = job * count / jobs; i < (job + 1) * count / jobs; ++i)
-      lines.push_back(runtime::visible_line(result.roots[i].directory));
+      lines.push_back(line_of_root(result.roots[i]));
     w.open('{');
     w.member("name",
              lines.size() == 1 ? lines.front() : fmt::format("{} and {} more", lines.front(), lines.size() - 1));
@@ -194,7 +206,8 @@ std::string affected_warnings(const affected::AffectedRoots& result, bool with_j
     warn(fmt::format("`{}` {}", fmt::join(cycle.roots, "`, `"),
                      cycle.certain ? "depend on each other in a cycle, so no order of them is right"
                                    : "may depend on each other, since an address is not fully known; their order "
-                                     "follows only the certain dependencies"));
+                                     "is not proved until `pravoc.hcl` declares their environments"));
+  for (const std::string& text : result.shared_states) warn(text);
   return out;
 }
 

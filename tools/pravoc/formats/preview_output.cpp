@@ -8,6 +8,7 @@
 
 #include "runtime/state/cue/json_members.h"
 #include "runtime/support/visible.h"
+#include "tools/driver/compile/root_description.h"
 
 namespace pravo::cli {
 
@@ -40,6 +41,8 @@ std::string preview_summary(const driver::Preview& preview) {
 }
 
 std::string root_label(const RootPreview& root) {
+  if (!root.environment.empty())
+    return runtime::visible_line(driver::with_environment(root.directory, root.environment));
   const std::string& workspace = root.review.workspace;
   return runtime::visible_line(root.directory) +
          (workspace.empty() || workspace == "default" ? "" : " (workspace " + workspace + ")");
@@ -68,10 +71,12 @@ std::string preview_change_json(const driver::ReviewChange& change) {
 
 std::string preview_root_json(const RootPreview& root) {
   const auto texts = [](const std::vector<std::string>& list) { return runtime::json_list(list, runtime::json_text); };
-  return fmt::format(R"({{"directory":{},"status":"{}","reads":{},"unresolved":{},"errors":{},"changes":{}}})",
-                     runtime::json_text(root.directory), status_text(root.status), texts(root.reads),
-                     texts(root.unresolved), texts(root.errors),
-                     runtime::json_list(root.review.changes, preview_change_json));
+  return fmt::format(
+      R"({{"directory":{},{}"status":"{}","reads":{},"unresolved":{},"errors":{},"changes":{}}})",
+      runtime::json_text(root.directory),
+      root.environment.empty() ? "" : fmt::format(R"("environment":{},)", runtime::json_text(root.environment)),
+      status_text(root.status), texts(root.reads), texts(root.unresolved), texts(root.errors),
+      runtime::json_list(root.review.changes, preview_change_json));
 }
 
 }  // namespace
@@ -104,6 +109,11 @@ std::string preview_markdown(const driver::Preview& preview) {
   driver::Review all;
   all.summary = preview_summary(preview);
   all.footer = "This is a preview. Each root is planned again before it is applied.\n";
+  for (const std::string& text : preview.listing.shared_states)
+    all.warnings.push_back({"Correct the backend settings:", runtime::visible_line(text)});
+  for (const affected::OmittedRoot& root : preview.listing.omitted)
+    if (root.kind == affected::OmittedRoot::Kind::Unit)
+      all.warnings.push_back({"Only Terragrunt can plan this unit:", runtime::visible_line(root.directory)});
   for (const std::string& directory : preview.listing.deleted)
     all.warnings.push_back({"A root was deleted, and no plan destroys its objects:", runtime::visible_line(directory)});
   for (const RootPreview& root : preview.roots) {
@@ -124,8 +134,7 @@ std::string preview_markdown(const driver::Preview& preview) {
     for (const driver::ReviewStoredSecret& secret : review.stored)
       all.stored.emplace_back(secret).address.insert(0, prefix);
     for (const driver::ReviewWarning& warning : review.warnings)
-      all.warnings.push_back(
-          {warning.sentence, warning.detail.empty() ? runtime::visible_line(root.directory) : prefix + warning.detail});
+      all.warnings.push_back({warning.sentence, warning.detail.empty() ? root_label(root) : prefix + warning.detail});
     for (const driver::ReviewChange& change : review.changes)
       all.changes.emplace_back(change).address.insert(0, prefix);
     for (const runtime::PreflightResult& result : review.preflight.checks)

@@ -60,7 +60,7 @@ class Previews(StagedCase):
         self.applied_chain()
         found = self.json("plan", "-json", "db", "app")["roots"]
         self.assertEqual([r["status"] for r in found], ["unresolved", "unresolved"])
-        self.assertIn("select that one too", found[0]["unresolved"][0])
+        self.assertIn("select its root too", found[0]["unresolved"][0])
         self.pravoc("plan", "-detailed-exitcode", "net", "db", "app")
 
     def test_a_link_that_only_evaluation_finds(self):

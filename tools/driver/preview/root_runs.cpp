@@ -1,0 +1,88 @@
+#include "tools/driver/preview/root_runs.h"
+
+#include <algorithm>
+#include <filesystem>
+#include <thread>
+
+#include <fmt/format.h>
+
+#include "ir/diagnostics/repository.h"
+#include "runtime/support/visible.h"
+#include "tools/driver/check/lint_settings.h"
+#include "tools/driver/compile/selected_environment.h"
+#include "tools/driver/compile/workspaces.h"
+
+namespace pravo::driver {
+
+affected::AffectedRoots find_runnable_roots(const affected::RootQuery& query) {
+  affected::AffectedRoots out = affected::find_affected(query);
+  Compilation files;
+  LintSettings settings("/", files.sources, files.names, files.diags);
+  std::erase_if(out.roots, [&](const affected::AffectedRoot& root) {
+    std::error_code error;
+    const std::string real = std::filesystem::canonical(root.directory, error);
+    if (error || root.has_own_state || root.kind != "terraform" ||
+        std::ranges::count(query.arguments, root.directory) > 0 || !settings.is_excluded(real, ""))
+      return false;
+    out.omitted.push_back({root.directory, affected::OmittedRoot::Kind::Example});
+    return true;
+  });
+  return out;
+}
+
+void RootRuns::on_workers(const std::function<void()>& work) {
+  // Roots mostly wait for APIs, but each has providers of its own, which may take hundreds of megabytes.
+  constexpr unsigned kFewestWorkers = 4;
+  constexpr unsigned kMostWorkers = 8;
+  std::vector<std::thread> workers(std::clamp(std::thread::hardware_concurrency(), kFewestWorkers, kMostWorkers));
+  for (std::thread& worker : workers) worker = std::thread(work);
+  for (std::thread& worker : workers) worker.join();
+}
+
+std::string RootRuns::obstacle(const affected::AffectedRoot& root) const {
+  if (root.kind == "terragrunt") return "it is a Terragrunt unit, which only Terragrunt can plan";
+  return host_.signals.stop != nullptr && *host_.signals.stop > 0 ? "the command was interrupted" : "";
+}
+
+std::unique_ptr<Run> RootRuns::open(const affected::AffectedRoot& root, const RunSettings& settings,
+                                    RunListener& listener) {
+  const Host& shared = host_;
+  RunHost host(listener, shared);
+  host.signals.watch = Signals().watch;
+  host.environment = in_root(host_.environment, root.directory, root.environment);
+  host.notice = [this, &root](std::string_view text) {
+    const std::lock_guard lock(mutex_);
+    host_.notice(fmt::format("{}: {}", runtime::visible_line(root.label()), text));
+  };
+  host.before_decrypting = host_.before_reading_secrets;
+  host.around_compile = [this](const Compilation& c, llvm::function_ref<bool()> compile) {
+    if (c.configuration->readable() && c.configuration->has_ephemeral_values()) host_.before_reading_secrets();
+    return compile();
+  };
+  return open_run(settings, host, {.operation = RunOperation::Plan, .shows_progress = false});
+}
+
+void RootRuns::report(const affected::AffectedRoot& root, const Compilation& compilation, const Diagnostics& diags) {
+  const std::lock_guard lock(mutex_);
+  host_.report(root, compilation, diags);
+}
+
+std::optional<runtime::State> read_intended_state(Run& run) {
+  std::optional<runtime::State> state = run.read_state();
+  const Environment& process = run.host().environment;
+  const std::optional<StatePlace>& place = run.place();
+  if (!state || !state->empty() || !place || run.context().workspace != "default" || workspace_is_overridden(process) ||
+      !selected_environment(process).value_or(RootEnvironment()).workspace.empty())
+    return state;
+  Diagnostics ignored;  // credentials for one state may not allow a listing
+  std::vector<std::string> others = list_workspaces(*place, ignored).value_or(std::vector<std::string>());
+  std::erase(others, "default");
+  if (others.empty()) return state;
+  run.diags
+      .emit({}, diag::EnvironmentNotSelected,
+            fmt::format("the workspace `default` is empty, and this root also has {}", printable(choices({}, others))))
+      .help("name each `workspace` in a `roots` block of `pravoc.hcl`, or set TF_WORKSPACE");
+  return std::nullopt;
+}
+
+}  // namespace pravo::driver

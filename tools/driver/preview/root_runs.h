@@ -1,0 +1,45 @@
+// What the commands that plan many roots in one process share.
+#pragma once
+
+#include <functional>
+#include <mutex>
+#include <string>
+
+#include "tools/driver/affected/affected.h"
+#include "tools/driver/run/run.h"
+
+namespace pravo::driver {
+
+struct PreviewHost : Host {
+  // These are called on any thread, one at a time.
+  std::function<void(const affected::AffectedRoot&, const Compilation&, const Diagnostics&)> report;
+  std::function<void()> before_reading_secrets = [] {};
+};
+
+// As find_affected(), without the examples that `check.exclude` names: they have no state, and often no values.
+affected::AffectedRoots find_runnable_roots(const affected::RootQuery& query);
+
+// Signals are watched while it lives.
+class RootRuns {
+ public:
+  explicit RootRuns(const PreviewHost& host) : host_(host), signal_watch_(host.signals.watch()) {}
+
+  // Calls it on several threads.
+  static void on_workers(const std::function<void()>& work);
+
+  // Why the root must not be opened; empty if it may.
+  std::string obstacle(const affected::AffectedRoot& root) const;
+  // Null after the listener was told why. The root must outlive the run.
+  std::unique_ptr<Run> open(const affected::AffectedRoot& root, const RunSettings& settings, RunListener& listener);
+  void report(const affected::AffectedRoot& root, const Compilation& compilation, const Diagnostics& diags);
+
+ private:
+  const PreviewHost& host_;
+  std::shared_ptr<void> signal_watch_;
+  std::mutex mutex_;
+};
+
+// Nothing after an error, also if nobody has selected a workspace and only other ones than `default` are in use.
+std::optional<runtime::State> read_intended_state(Run& run);
+
+}  // namespace pravo::driver
