@@ -1,9 +1,12 @@
 #include "runtime/exec/core/selected_outputs.h"
 
+#include <algorithm>
 #include <map>
 #include <optional>
 #include <utility>
 #include <vector>
+
+#include "ir/program/walk.h"
 
 namespace pravo::runtime {
 
@@ -19,16 +22,32 @@ std::optional<std::string> selected_name(const Program& program, const ModuleBod
   return std::string(body.constant(key).as_string());
 }
 
-}  // namespace
+bool calls_any(const Program& program, const Inst& inst, std::initializer_list<std::string_view> functions) {
+  return inst.kind == OpKind::Call && std::ranges::count(functions, program.text(NameId(inst.payload))) > 0;
+}
 
-SelectedOutputs selected_outputs(const Program& program, const ModuleBody& body, InstId data) {
+SelectedOutputs follow_outputs(const Program& program, const ModuleBody& body, InstId start, bool starts_at_outputs);
+
+bool callee_enumerates(const Program& program, const ModuleBody& body, InstId argument, bool is_outputs) {
+  for (const ModuleCallInfo& call : body.calls)
+    for (const auto& [name, inst] : call.args) {
+      if (inst != argument || !call.target.valid()) continue;
+      const ModuleBody& callee = program.body(call.target);
+      const auto variable = std::ranges::find(callee.variables, name, &VariableInfo::name);
+      return variable != callee.variables.end() &&
+             follow_outputs(program, callee, variable->inst, is_outputs).is_enumerated;
+    }
+  return false;
+}
+
+SelectedOutputs follow_outputs(const Program& program, const ModuleBody& body, InstId start, bool starts_at_outputs) {
   std::multimap<uint32_t, InstId> users;
   for (uint32_t i = 0; i < body.insts.size(); ++i)
     for (const uint32_t operand : body.operand_indexes(InstId(i))) users.emplace(operand, InstId(i));
   SelectedOutputs out;
   std::set<std::pair<uint32_t, bool>> seen;
   // With each value, whether it is the outputs, or something that holds them.
-  for (std::vector<std::pair<uint32_t, bool>> todo{{data.index, false}}; !todo.empty();) {
+  for (std::vector<std::pair<uint32_t, bool>> todo{{start.index, starts_at_outputs}}; !todo.empty();) {
     const auto [value, is_outputs] = todo.back();
     todo.pop_back();
     if (!seen.emplace(value, is_outputs).second) continue;
@@ -45,11 +64,23 @@ SelectedOutputs selected_outputs(const Program& program, const ModuleBody& body,
                  user.kind == OpKind::Collect) {
         todo.emplace_back(at->second.index, is_outputs || (user.kind == OpKind::Attr && name == "outputs"));
       } else {
-        return {.names = {}, .is_whole = true};
+        out.is_whole = true;
+        if (user.kind == OpKind::Convert || calls_any(program, user, {"merge", "tomap"}))
+          todo.emplace_back(at->second.index, is_outputs);
+        const bool enumerates = user.kind == OpKind::ForList || user.kind == OpKind::ForObject ||
+                                is_expand(user.kind) || calls_any(program, user, {"keys", "length", "values"});
+        out.is_enumerated |= (is_outputs && enumerates) || (user.kind == OpKind::ModuleArg &&
+                                                            callee_enumerates(program, body, at->second, is_outputs));
       }
     }
   }
   return out;
+}
+
+}  // namespace
+
+SelectedOutputs selected_outputs(const Program& program, const ModuleBody& body, InstId data) {
+  return follow_outputs(program, body, data, false);
 }
 
 }  // namespace pravo::runtime

@@ -12,7 +12,8 @@ namespace pravo::runtime {
 struct SelectedOutputs {
   std::set<std::string, std::less<>> names;
   bool has_computed_name = false;
-  bool is_whole = false;  // the module does more with the outputs than to select some
+  bool is_whole = false;       // the module does more with the outputs than to select some
+  bool is_enumerated = false;  // it, or a module that it passes them to, asks which ones exist
 
   bool may_include(std::string_view name) const { return is_whole || has_computed_name || names.contains(name); }
 };

@@ -42,7 +42,8 @@ std::string real_state_path(const builtin::OtherStates& states, std::string_view
 
 Value with_uncertain_names(const Value& object, const Program& program, const ModuleBody& body, InstId data) {
   const Value& outputs = *object.find("outputs");
-  if (std::ranges::none_of(outputs.elements(), &Value::is_unknown) || !selected_outputs(program, body, data).is_whole)
+  if (std::ranges::none_of(outputs.elements(), &Value::is_unknown) ||
+      !selected_outputs(program, body, data).is_enumerated)
     return object;
   std::vector<Value> members(object.elements().begin(), object.elements().end());
   members[object.keys().find("outputs")] = Value::unknown();

@@ -13,8 +13,8 @@ namespace pravo::runtime {
 std::optional<StateIdentity> identify_state(builtin::OtherStates& states, const Value& arguments);
 // The object of the data source; nothing if it cannot read such a root.
 std::optional<Value> read_planned_outputs(const PlannedRoot& root, const Value& arguments, bool of_specification);
-// An unknown output may turn out null, and then it is absent. So all outputs are unknown to a module that does more
-// with them than to select some by name.
+// An unknown output may turn out null, and then it is absent. So all outputs are unknown to a module that asks
+// which ones exist.
 Value with_uncertain_names(const Value& object, const Program& program, const ModuleBody& body, InstId data);
 
 }  // namespace pravo::runtime
