@@ -153,26 +153,13 @@ class ProgramReads {
     }
   }
 
-  // A template may read files itself.
   void add_template(const std::string& path, const Shape& variables, const std::string& reader, unsigned nesting) {
     constexpr unsigned kDeepestTemplate = 3;
-    if (load::file_kind(path) != load::FileKind::Regular) return;
-    std::string text = load::read_file(path).text;
-    if (text.find("file") == std::string::npos) return;
-    SourceManager sources;
-    Diagnostics diags;
-    const hcl::SyntaxTree tree = hcl::parse_template(sources, sources.add(path, std::move(text), true), diags);
-    if (diags.has_errors() || !tree.root) return;
-    estate::SyntaxShapes shapes(sources, tree, shapes_.directory());
-    shapes.lookup = [&](std::string_view name, std::string_view attribute) {
-      const Shape value = variables.at(std::string(name));
-      return attribute.empty() ? value : value.at(std::string(attribute));
-    };
-    shapes.on_call = [&](std::string_view function, const std::vector<Shape>& arguments) {
+    const auto on_call = [&](std::string_view function, const std::vector<Shape>& arguments) {
       add_call(function, nesting < kDeepestTemplate ? arguments : std::vector{Shape::unknown()}, reader, nesting + 1);
       return std::optional<Shape>();
     };
-    shapes.of(tree.root);
+    estate::visit_template_calls(path, variables, shapes_.directory(), on_call);
   }
 
   void add_block(uint32_t module, std::string_view owner, InstId config) {

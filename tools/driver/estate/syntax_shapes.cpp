@@ -1,6 +1,8 @@
 #include "tools/driver/estate/syntax_shapes.h"
 
 #include "frontend/hcl/parse.h"
+#include "frontend/terraform/load/file_system.h"
+#include "frontend/terraform/load/files.h"
 #include "tools/driver/estate/shape_functions.h"
 
 namespace pravo::estate {
@@ -109,6 +111,24 @@ Shape SyntaxShapes::of_loop(NodeId node) {
   if (tree_.kind(node) == NodeKind::ForTuple) return Shape::sequence(results[0]);
   if (tree_.kind(node) == NodeKind::TemplateFor || tree_.has(node, hcl::kGroup)) return Shape::unknown();
   return Shape::collection(results[0], results[1]);
+}
+
+void visit_template_calls(const std::string& path, const Shape& variables, const std::string& directory,
+                          decltype(SyntaxShapes::on_call) on_call) {
+  if (load::file_kind(path) != load::FileKind::Regular) return;
+  std::string text = load::read_file(path).text;
+  if (text.find("file") == std::string::npos) return;
+  SourceManager sources;
+  Diagnostics diags;
+  const hcl::SyntaxTree tree = hcl::parse_template(sources, sources.add(path, std::move(text), true), diags);
+  if (diags.has_errors() || !tree.root) return;
+  SyntaxShapes shapes(sources, tree, directory);
+  shapes.lookup = [&](std::string_view name, std::string_view attribute) {
+    const Shape value = variables.at(std::string(name));
+    return attribute.empty() ? value : value.at(std::string(attribute));
+  };
+  shapes.on_call = std::move(on_call);
+  shapes.of(tree.root);
 }
 
 }  // namespace pravo::estate

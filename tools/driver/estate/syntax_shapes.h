@@ -44,4 +44,8 @@ class SyntaxShapes {
   std::vector<std::pair<std::string_view, Shape>> bound_;  // by loops, the innermost last
 };
 
+// A template may read files itself. One that cannot is skipped.
+void visit_template_calls(const std::string& path, const Shape& variables, const std::string& directory,
+                          decltype(SyntaxShapes::on_call) on_call);
+
 }  // namespace pravo::estate

@@ -202,8 +202,18 @@ class UnitReader {
       add_files(arguments[0].texts(), context);
     if (function == "mark_as_read") return arguments[0];
     if (function == "mark_glob_as_read") add_files(files_of_call("fileset", {Shape::text(""), arguments[0]}), context);
-    add_files(files_of_call(function, arguments), context);
+    for (const std::string& path : add_files(files_of_call(function, arguments), context))
+      if (function == "templatefile" && arguments.size() > 1) add_template(path, arguments[1], context);
     return std::nullopt;
+  }
+
+  void add_template(const std::string& path, const Shape& variables, const Context& context) {
+    if (!rendering_.insert(path).second) return;
+    visit_template_calls(path, variables, context.directory,
+                         [&](std::string_view function, const std::vector<Shape>& arguments) {
+                           return call(function, arguments, context);
+                         });
+    rendering_.erase(path);
   }
 
   void add_source(std::string source, const Context& context) {
@@ -253,6 +263,7 @@ class UnitReader {
   const std::string directory_;
   const std::string top_;
   TerragruntUnit unit_;
+  std::set<std::string> rendering_;  // the templates that are being read
   Shape backend_;
   Shape backend_arguments_;
   std::map<std::pair<std::string, std::string>, Shape> known_;  // by file and directory
