@@ -83,6 +83,8 @@ class Fetch {
     result_.other_platforms = !offer_.sha256.empty();
     result_.hashes = offer_.all_hashes;
     result_.hashes.push_back(hash);
+    result_.own_hashes = {hash};
+    if (!archive_hash.empty()) result_.own_hashes.push_back(archive_hash);
     return true;
   }
 

@@ -25,8 +25,9 @@ struct FetchOptions {
 struct FetchedPackage {
   // What the lock file may hold of it from now on: its own checksum, and what the source knows of it.
   std::vector<std::string> hashes;
-  bool checked = false;          // against a checksum of the source
-  bool other_platforms = false;  // the source names checksums of other platforms' packages, too
+  std::vector<std::string> own_hashes;  // those that were computed here
+  bool checked = false;                 // against a checksum of the source
+  bool other_platforms = false;         // the source names checksums of other platforms' packages, too
   bool wrong_checksum = false;
   std::string fault;  // empty: it is in its place. With `wrong_checksum`: what it should have matched
 };

@@ -11,6 +11,7 @@
 #include "runtime/install/fetch_package.h"
 #include "runtime/install/hash.h"
 #include "runtime/install/opentofu.h"
+#include "runtime/install/shared_downloads.h"
 #include "runtime/install/staging.h"
 #include "runtime/support/parallel.h"
 
@@ -68,7 +69,7 @@ class Installer {
     // Checksums belong to a version.
     const bool same = locked != nullptr && locked->version.to_string() == out.lock.version.to_string();
     if (same) out.lock.hashes = locked->hashes;
-    if (!is_present(address, out.lock)) fetch_once(address, out);
+    if (!is_shared(address, out) && !is_present(address, out.lock)) fetch_once(address, out);
     return out;
   }
 
@@ -129,6 +130,23 @@ class Installer {
     std::string fault;
     return has_hash(lock.hashes, cached_package_hash(directory, address.type, options_.hash_cache, lock.hashes,
                                                      options_.stop, fault));
+  }
+
+  // Whether this command has downloaded it for another root, and this lock file accepts it too.
+  bool is_shared(const ProviderAddress& address, Outcome& out) {
+    if (options_.shared == nullptr) return false;
+    const std::optional<FetchedPackage> package =
+        options_.shared->providers.find(place(options_.cache, address, out.lock));
+    const auto is_accepted = [&](const std::string& hash) {
+      return out.lock.hashes.empty() || has_hash(out.lock.hashes, hash);
+    };
+    if (!package || std::ranges::none_of(package->own_hashes, is_accepted) ||
+        !link_from_cache(address, out.lock).empty())
+      return false;
+    out.lock.add_hashes(package->hashes);
+    out.one_platform = !package->other_platforms && out.lock.hashes.size() == 1;
+    tell(Event::Linked, address, out.lock.version.to_string(), options_.cache);
+    return true;
   }
 
   // Whether a package that the lock file knows is in its place, or in the cache.
@@ -201,6 +219,7 @@ class Installer {
     }
     out.lock.add_hashes(package.hashes);
     if (cached) {
+      if (options_.shared != nullptr) options_.shared->providers.add(place(options_.cache, address, out.lock), package);
       if (std::string why = link_from_cache(address, out.lock); !why.empty()) {
         failed(out, Outcome::Fault::Failed, version, std::move(why));
         return;

@@ -15,6 +15,8 @@
 
 namespace pravo::install {
 
+struct SharedDownloads;
+
 struct InstallOptions {
   std::string directory = ".terraform/providers";
   std::string platform = current_platform();
@@ -23,6 +25,7 @@ struct InstallOptions {
   std::string hash_cache;             // the user's cache directory, for checksums; empty: none
   bool upgrade = false;               // look for newer versions than those of the lock file
   unsigned parallelism = 8;
+  SharedDownloads* shared = nullptr;
   const std::atomic<int>* stop = nullptr;
 };
 

@@ -16,6 +16,7 @@
 #include "ir/diagnostics/install.h"
 #include "runtime/install/json_document.h"
 #include "runtime/install/module_fetch.h"
+#include "runtime/install/shared_downloads.h"
 #include "runtime/install/staging.h"
 #include "runtime/support/parallel.h"
 #include "runtime/support/process.h"
@@ -180,11 +181,7 @@ class ModuleInstaller {
     };
     if (options_.stop != nullptr && *options_.stop != 0) return fail_all("interrupted");
     if (!staging.fault().empty()) return fail_all(staging.fault());
-    for (const Job* job : group) tell(Event::ModuleFetching, *job, shown_source(*job));
-    const ModuleFetch result = fetch_module(first.remote, staging.path("0"), prompts_, services_.http(), options_.stop,
-                                            [&](uint64_t received, uint64_t total) {
-                                              tell(Event::ModuleFetching, first, shown_source(first), received, total);
-                                            });
+    const ModuleFetch result = copy_or_fetch(group, staging.path("0"));
     if (!result.fault.empty()) return fail_all(result.fault);
     if (result.needs_terminal) {
       const std::lock_guard lock(mutex_);
@@ -201,6 +198,27 @@ class ModuleInstaller {
       if (job.fault.empty()) job.fault = staging.publish(std::to_string(i), place(job));
       if (job.fault.empty()) tell(Event::ModuleInstalled, job, join(place(job), job.directory));
     }
+    if (std::error_code ignored; options_.shared != nullptr && first.open())
+      options_.shared->modules.add(first.remote.package(), {fs::absolute(place(first), ignored), result.directory});
+  }
+
+  ModuleFetch copy_or_fetch(const std::vector<Job*>& group, const std::string& target) {
+    const Job& first = *group[0];
+    const std::string package = first.remote.package();
+    // Anything but a URL may be relative to its root.
+    const bool is_shared = options_.shared != nullptr && package.find("://") != std::string::npos;
+    if (const auto earlier = is_shared ? options_.shared->modules.find(package) : std::nullopt) {
+      ModuleFetch out;
+      out.directory = earlier->directory;
+      if (const std::error_code error = copy(earlier->place, target))
+        out.fault = "cannot copy its package: " + error.message();
+      return out;
+    }
+    for (const Job* job : group) tell(Event::ModuleFetching, *job, shown_source(*job));
+    return fetch_module(first.remote, target, prompts_, services_.http(), options_.stop,
+                        [&](uint64_t received, uint64_t total) {
+                          tell(Event::ModuleFetching, first, shown_source(first), received, total);
+                        });
   }
 
   // A package for another call, without what its version control keeps beside it.

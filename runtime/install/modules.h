@@ -27,10 +27,13 @@ struct ModuleRequest {
   SourceRange place;    // of `source`
 };
 
+struct SharedDownloads;
+
 struct ModuleOptions {
   std::string directory = ".terraform/modules";
   const std::atomic<int>* stop = nullptr;
   unsigned parallelism = 8;
+  SharedDownloads* shared = nullptr;
 };
 
 // Whether a module lies where the manifest says, from the source and in a version that the call asks for.

@@ -213,6 +213,7 @@ class ModuleLoader {
     install::ModuleOptions options;
     options.directory = directory_;
     options.stop = options_.stop;
+    options.shared = options_.shared;
     install::install_modules(missing, options, services_, ui_, manifest_, diags);
     for (const install::ModuleRequest& request : missing) fresh_.insert(request.key);
   }

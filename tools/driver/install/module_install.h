@@ -8,6 +8,7 @@
 
 #include "runtime/install/modules.h"
 #include "runtime/install/services.h"
+#include "runtime/install/shared_downloads.h"
 #include "tools/driver/compile/compile.h"
 #include "tools/driver/install/install_reporter.h"
 
@@ -21,6 +22,7 @@ struct ModuleInstallOptions {
   std::vector<std::string> tags;  // of -t
   std::vector<frontend::VarArgument> variables;
   frontend::InputAsker ask;
+  install::SharedDownloads* shared = nullptr;
   const std::atomic<int>* stop = nullptr;
 };
 

@@ -129,7 +129,9 @@ void InstallSession::install_providers(Compilation& compilation, const runtime::
 
   install::InstallOptions install_options;
   install_options.directory = data_directory(compilation.environment) + "/providers";
-  install_options.cache = settings_.plugin_cache;
+  install_options.shared = options.shared;
+  install_options.cache =
+      settings_.plugin_cache.empty() && options.shared != nullptr ? options.shared->cache : settings_.plugin_cache;
   install_options.cache_may_break_lock = settings_.cache_may_break_lock;
   install_options.hash_cache = provider::cache_directory(compilation.environment);
   install_options.upgrade = options.upgrade;
@@ -157,7 +159,7 @@ void InstallSession::install_providers(Compilation& compilation, const runtime::
   // Others work without the variables and overrides of this user: what they need of the lock file stays.
   const runtime::ProviderAddresses used = used_providers(compilation, state);
   for (const auto& locked : before.providers)
-    if (used.contains(locked.first.to_string()) && !result.own.contains(locked.first))
+    if ((options.keeps_locked || used.contains(locked.first.to_string())) && !result.own.contains(locked.first))
       result.lock.providers.insert(locked);
   // Who insists on the lock file wants nothing in the place of what it lacks.
   if (options.read_only_lock && !result.own.empty()) {

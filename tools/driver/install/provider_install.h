@@ -9,6 +9,7 @@
 #include "runtime/install/installer.h"
 #include "runtime/install/services.h"
 #include "runtime/install/settings.h"
+#include "runtime/install/shared_downloads.h"
 #include "runtime/state/state.h"
 #include "tools/driver/compile/compile.h"
 #include "tools/driver/install/install_reporter.h"
@@ -19,6 +20,8 @@ struct ProviderInstallOptions {
   bool upgrade = false;
   bool read_only_lock = false;
   std::vector<std::string> plugin_directories;  // the only sources, where there are any
+  bool keeps_locked = false;                    // the state of another environment may need them
+  install::SharedDownloads* shared = nullptr;
 };
 
 class InstallSession {

@@ -20,6 +20,8 @@
 #include "tools/driver/run/tofu_guard.h"
 #include "tools/driver/state/init_backend.h"
 #include "tools/driver/state/state_place.h"
+#include "tools/pravoc/commands/affected.h"
+#include "tools/pravoc/commands/init_roots.h"
 #include "tools/pravoc/commands/install_commands.h"
 #include "tools/pravoc/commands/state_session.h"
 #include "tools/pravoc/options/arguments.h"
@@ -49,6 +51,11 @@ struct InitOptions : driver::BackendInitOptions {
   std::string test_directory = "tests";
   std::vector<std::string> plugin_directories;
   std::vector<std::string> tags;
+
+  std::vector<std::string> roots;  // each is `DIR/...`
+  std::string since;
+  install::SharedDownloads* shared = nullptr;
+  bool is_repeated = false;  // for a further environment of the directory
 };
 
 // What contradicts itself on the command line, or is not there yet.
@@ -56,6 +63,12 @@ std::string fault_of(const InitOptions& options) {
   if (!options.lockfile.empty() && options.lockfile != "readonly") return "-lockfile only accepts `readonly`";
   if (options.upgrade && !options.lockfile.empty()) return "-upgrade and -lockfile=readonly are mutually exclusive";
   if (options.migrate && options.reconfigure) return "-migrate-state and -reconfigure are mutually exclusive";
+  if (options.roots.empty() && !options.since.empty()) return "-since needs roots, such as `./...`";
+  if (!options.roots.empty() && (options.migrate || options.force_copy || !options.from_module.empty()))
+    return "-migrate-state, -force-copy and -from-module are for one root; use -chdir=DIR";
+  if (const std::string data = Environment().get("TF_DATA_DIR");
+      !options.roots.empty() && (data.starts_with('/') || data.starts_with("..")))
+    return "several roots cannot share TF_DATA_DIR; unset it, or name a directory inside each root";
   for (const std::string& directory : options.plugin_directories)
     if (!std::filesystem::is_directory(directory))
       return fmt::format("-plugin-dir: `{}` is not a directory", directory);
@@ -167,6 +180,7 @@ void initialize(const InitOptions& options, const InterruptWatch& interrupts, Se
   modules.upgrade = options.upgrade;
   modules.test_directory = options.test_directory;
   modules.tags = options.tags;
+  modules.shared = options.shared;
   modules.variables = session.variables;
   modules.ask = variable_asker(session, options.input && options.backend && !options.json);
   modules.stop = &interrupts.count();
@@ -205,6 +219,8 @@ void initialize(const InitOptions& options, const InterruptWatch& interrupts, Se
       options.json ? ui.say(*notice) : print_note(*notice);
   driver::ProviderInstallOptions providers;
   providers.upgrade = options.upgrade;
+  providers.shared = options.shared;
+  providers.keeps_locked = options.is_repeated;
   providers.read_only_lock = !options.lockfile.empty();
   providers.plugin_directories = options.plugin_directories;
   announce_providers(*compilation, ui);
@@ -218,17 +234,33 @@ void initialize(const InitOptions& options, const InterruptWatch& interrupts, Se
   const bool providers_work = learn_schemas(*compilation, state ? &*state : nullptr, schemas, ui);
   if (specification && !generate_packages(*compilation, schemas.providers, ui)) return;
   session.exit_code = kOk;
+  if (!options.roots.empty()) return;
   if (specification)
     return ui.step("output_init_success_message",
                    R"(pravo has been initialised. Run "pravoc plan" to see what it would do.)");
   report_success(*compilation, faults, providers_work, options.json || session.json_into, session, ui);
 }
 
-void run_init(const InitOptions& options, Session& session) {
+void run_init(InitOptions options, Session& session) {
   InstallUi ui(session, options.json ? InstallWording::Json : InstallWording::Text);
   session.exit_code = kError;
   if (std::string fault = fault_of(options); !fault.empty()) return ui.usage_error(fault);
-  initialize(options, InterruptWatch(), session, ui);
+  const InterruptWatch interrupts;
+  if (options.roots.empty()) return initialize(options, interrupts, session, ui);
+  install::SharedDownloads shared;
+  shared.cache = Environment().absolute_directory() + "/.terraform/packages";
+  options.shared = &shared;
+  options.input = false;
+  for (std::string& directory : options.plugin_directories) directory = std::filesystem::absolute(directory);
+  const bool are_ready = initialize_roots(root_query(options.roots, options.since), interrupts.count(), session, ui,
+                                          [&](bool is_repeated) {
+                                            options.is_repeated = is_repeated;
+                                            initialize(options, interrupts, session, ui);
+                                            return std::exchange(session.exit_code, kError) == kOk;
+                                          });
+  if (!are_ready) return;
+  session.exit_code = kOk;
+  ui.step("output_init_success_message", "Ready. Run `pravoc plan DIR/...` to preview changes.");
 }
 
 struct GetOptions {
@@ -258,6 +290,11 @@ void run_get(const GetOptions& options, Session& session) {
 }
 
 void add_init_options(CLI::App& command, InitOptions& options) {
+  command.validate_positionals();
+  command.add_option("DIR", options.roots, "DIR/... initializes every root in and below DIR, in each environment")
+      ->check([](const std::string& text) { return text == "..." || text.ends_with("/...") ? "" : "no pattern"; });
+  command.add_option("--since", options.since, "With DIR/..., only the roots that the changes since this commit reach")
+      ->type_name("GIT_REF");
   command.add_flag("--upgrade", options.upgrade, "Install the newest versions that the configuration allows");
   command
       .add_option("--lockfile", options.lockfile,
