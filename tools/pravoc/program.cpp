@@ -26,6 +26,7 @@
 #include "runtime/provider/reattach.h"
 #include "tools/pravoc/commands/affected.h"
 #include "tools/pravoc/commands/compare.h"
+#include "tools/pravoc/commands/discover.h"
 #include "tools/pravoc/commands/install_commands.h"
 #include "tools/pravoc/options/arguments.h"
 #include "tools/pravoc/options/dialect_options.h"
@@ -124,6 +125,7 @@ std::string fault_of_own_providers() {
 void add_commands(CLI::App& app, Session& session) {
   add_check_command(app, session);
   add_affected_command(app, session);
+  add_discover_command(app, session);
   add_audit_command(app, session);
   add_init_command(app, session);
   add_get_command(app, session);

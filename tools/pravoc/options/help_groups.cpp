@@ -7,7 +7,7 @@ namespace {
 // tools/package/command_tree.py recognizes a list of commands by the last word of its title.
 constexpr HelpGroup kCommandGroups[] = {
     {"Main commands", "init check plan apply destroy"},
-    {"Configuration commands", "validate fmt test get providers modules"},
+    {"Configuration commands", "validate fmt test get providers modules discover"},
     {"Review commands", "show output why graph audit compare affected"},
     {"State commands", "state workspace import query refresh recover taint untaint force-unlock"},
     {"Language commands", "console eval functions cue ir metadata lsp"},

@@ -1,0 +1,169 @@
+#include "tools/driver/affected/draft_settings.h"
+
+#include <algorithm>
+#include <map>
+#include <set>
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+#include <re2/re2.h>
+
+#include "ir/functions/glob.h"
+#include "ir/value/quoted.h"
+#include "runtime/support/visible.h"
+#include "tools/driver/estate/discovery.h"
+
+namespace pravo::affected {
+
+namespace {
+
+using DraftTexts = std::vector<std::string>;
+
+struct DraftBlock {
+  std::string body;
+  std::string from;  // its `environments_from`, if it has one
+
+  bool operator<(const DraftBlock& other) const { return body < other.body; }
+};
+
+// With `hole` for each occurrence of the name as a whole word.
+std::string with_hole(std::string text, const std::string& name, const std::string& hole) {
+  const RE2 word("(^|[^[:alnum:]])" + RE2::QuoteMeta(name) + "($|[^[:alnum:]])");
+  // Twice, since two matches may share a separator.
+  for (int pass = 0; pass < 2 && !name.empty(); ++pass) RE2::GlobalReplace(&text, word, "\\1" + hole + "\\2");
+  return text;
+}
+
+std::string draft_list(DraftTexts texts, const std::string& name = {}) {
+  for (std::string& text : texts) text = with_hole(hcl_string(text), name, "${environment}");
+  return fmt::format("[{}]", fmt::join(texts, ", "));
+}
+
+// A path whose `*` stands for just these names; empty if there is none.
+std::string naming_path(const driver::RootEnvironment& first, const DraftTexts& names, const std::string& directory) {
+  for (const DraftTexts* paths : {&first.backend_files, &first.var_files})
+    for (const std::string& path : *paths)
+      if (std::string pattern = with_hole(path, names.front(), "*");
+          std::ranges::count(pattern, '*') == 1 && driver::names_in_paths(directory, pattern) == names)
+        return pattern;
+  return {};
+}
+
+// One for each layout among the environments of a root.
+std::vector<DraftBlock> draft_blocks(const estate::Discovery& found, const std::string& directory) {
+  using Arguments = std::vector<std::pair<std::string, std::string>>;
+  std::map<Arguments, std::vector<driver::RootEnvironment>> layouts;
+  for (const driver::RootEnvironment& one : found.environments) {
+    Arguments arguments;
+    if (one.sets_backend()) arguments.emplace_back("backend_files", draft_list(one.backend_files, one.name));
+    if (!one.var_files.empty()) arguments.emplace_back("var_files", draft_list(one.var_files, one.name));
+    layouts[arguments].push_back(one);
+  }
+  std::vector<DraftBlock> out;
+  for (const auto& [layout, group] : layouts) {
+    Arguments arguments = layout;
+    DraftTexts names;
+    for (const driver::RootEnvironment& one : group) names.push_back(one.name);
+    auto& [body, from] = out.emplace_back();
+    from = naming_path(group.front(), names, directory);
+    if (!from.empty())
+      arguments.emplace(arguments.begin(), "environments_from", hcl_string(from));
+    else if (!names.front().empty())
+      arguments.emplace(arguments.begin(), "environments", draft_list(names));
+    size_t width = 0;
+    for (const auto& [name, value] : arguments) width = std::max(width, name.size());
+    for (const auto& [name, value] : arguments) body += fmt::format("  {:<{}} = {}\n", name, width, value);
+    if (!group.front().name.empty() && !group.front().sets_backend())
+      body += "  # What selects the state? Add `workspace = environment`, or `backend = { ... }`.\n";
+  }
+  return out;
+}
+
+// With a `*` for as many of its last names as it can have, so that it matches more of `roots` and none of `others`.
+std::string widened_pattern(std::string root, const DraftTexts& roots, const DraftTexts& others) {
+  RE2::GlobalReplace(&root, R"([*?\[\]{},\\])", R"(\\\0)");
+  const auto count = [](const DraftTexts& paths, const std::string& pattern) {
+    return std::ranges::count_if(paths, [&](const std::string& path) {
+      return functions::glob_match(pattern, path) == functions::GlobMatch::Yes;
+    });
+  };
+  std::string best = root;
+  for (std::string stars = "*"; !root.empty(); stars += "/*") {
+    root.pop_back();
+    root.erase(root.rfind('/') + 1);
+    if (count(others, root + stars) > 0) break;
+    if (count(roots, root + stars) > count(roots, best)) best = root + stars;
+  }
+  return best;
+}
+
+std::string draft_pattern(const DraftTexts& roots, const DraftTexts& others) {
+  std::set<std::string> patterns;
+  for (const std::string& root : roots) patterns.insert(widened_pattern(root, roots, others));
+  if (patterns.size() == 1) return *patterns.begin();
+  std::string start = *patterns.begin();
+  start.erase(std::ranges::mismatch(start, *patterns.rbegin()).in1, start.end());
+  start.erase(start.rfind('/') + 1);
+  DraftTexts rests(patterns.begin(), patterns.end());
+  for (std::string& rest : rests) rest.erase(0, start.size());
+  return fmt::format("{}{{{}}}", start, fmt::join(rests, ","));
+}
+
+// The other roots that a block must not match. With `environments_from`, it matches none that lacks such a file.
+DraftTexts roots_to_avoid(const std::set<std::string>& all, const DraftTexts& roots,
+                          const std::vector<DraftBlock>& blocks) {
+  DraftTexts out;
+  std::ranges::set_difference(all, roots, std::back_inserter(out));
+  std::erase_if(out, [&](const std::string& other) {
+    return std::ranges::all_of(blocks, [&](const DraftBlock& block) {
+      return !block.from.empty() && driver::names_in_paths(other, block.from).empty();
+    });
+  });
+  return out;
+}
+
+}  // namespace
+
+std::string draft_settings(const AffectedRoots& listing) {
+  std::set<std::string> all;
+  for (const AffectedRoot& root : listing.roots)
+    if (root.kind != "terragrunt") all.insert(root.directory);
+  std::map<std::vector<DraftBlock>, DraftTexts> layouts;
+  std::string out = "# Guessed from the names of files. Compare it with the options that your pipeline passes.\n";
+  const auto remark = [&](const std::string& directory, const std::string& text) {
+    out += runtime::visible_line(fmt::format("# {}: {}", directory, text)) + '\n';
+  };
+  for (const std::string& directory : all) {
+    if (!driver::describe_root(directory).environments.empty()) continue;
+    driver::CompileOptions options;
+    options.directory = directory;
+    options.sources = driver::CompileOptions::Sources::Optional;
+    const std::unique_ptr<driver::Compilation> c = driver::load_sources(options);
+    if (!c->configuration->readable() || !c->is_terraform()) continue;
+    const estate::Discovery found = estate::discover_environments(*c);
+    if (!found.unassigned.empty()) remark(directory, "no environment has " + draft_list(found.unassigned));
+    const load::Module& root = c->terraform().root();
+    const auto reads_workspace = [&](FileId file) {
+      return c->sources.text(file).find("terraform.workspace") != std::string_view::npos;
+    };
+    if (!found.environments.empty())
+      layouts[draft_blocks(found, directory)].push_back(directory);
+    else if (root.backend && root.backend->config.attributes.empty() && root.backend->type != "local")
+      remark(directory, "no file has the settings of its backend");
+    if (std::ranges::any_of(root.files, reads_workspace))
+      remark(directory, "it uses workspaces; declare each `workspace`");
+  }
+  if (layouts.empty()) out += "# No further environment was found.\n";
+  for (auto& [blocks, roots] : layouts) {
+    DraftTexts patterns;
+    // No other pattern matches the directory of the file.
+    if (std::erase(roots, ".") > 0) patterns.emplace_back(".");
+    if (!roots.empty()) patterns.push_back(draft_pattern(roots, roots_to_avoid(all, roots, blocks)));
+    for (const std::string& pattern : patterns)
+      for (const DraftBlock& block : blocks)
+        out += fmt::format("\nroots {} {{\n{}}}\n", hcl_string(pattern), block.body);
+  }
+  return out;
+}
+
+}  // namespace pravo::affected
