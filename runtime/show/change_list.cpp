@@ -153,6 +153,7 @@ ChangeRow drift_row(const Plan& plan, const InstanceChange& change) {
   ChangeRow row = instance_row(plan, change, ReasonDetail::Brief);
   if (change.action == Action::NoOp) return row;
   row.kind = RowKind::Drift;
+  row.is_gone = change.action == Action::Delete;
   // Other plans have their moves among the changes.
   row.moved = row.moved && plan.mode == PlanMode::RefreshOnly;
   row.reasons = {

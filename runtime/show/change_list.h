@@ -38,6 +38,7 @@ struct ChangeRow {
   std::string type;    // of the resource, if the address does not contain it
   bool imported = false;
   bool moved = false;
+  bool is_gone = false;    // of drift: the object was deleted
   std::string attributes;  // "ami (forces replacement), tags"; empty unless an object is updated or replaced
   std::vector<std::string> reasons;
 

@@ -7,21 +7,6 @@
 
 namespace pravo::runtime {
 
-namespace {
-
-// Whether the plan changes a part that was changed outside. A value that the provider will compute says nothing.
-bool overwrites_drift(const Value& recorded, const Value& found, const Value& planned) {
-  if (planned.is_unknown() || same_but_for_unset(recorded, found) || same_but_for_unset(found, planned)) return false;
-  if (!is_keyed(recorded) || !is_keyed(found) || !is_keyed(planned)) return true;
-  const auto overwrites = [&](const Str& key) {
-    const auto at = [&](const Value& side) { return side.find(key) != nullptr ? *side.find(key) : Value(); };
-    return overwrites_drift(at(recorded), at(found), at(planned));
-  };
-  return std::ranges::any_of(recorded.keys().all(), overwrites) || std::ranges::any_of(found.keys().all(), overwrites);
-}
-
-}  // namespace
-
 bool is_zero_value(const Value& value) {
   return value.is_null() || (value.is_compound() && value.length() == 0) ||
          (value.kind() == ValueKind::String && value.as_string().empty()) ||
@@ -34,6 +19,16 @@ bool same_but_for_unset(const Value& a, const Value& b) {
     return same_value(a.without_deep_marks(MarkSet::Sensitive), b.without_deep_marks(MarkSet::Sensitive));
   return (!is_keyed(a) || std::ranges::equal(a.keys().all(), b.keys().all())) &&
          std::ranges::equal(a.elements(), b.elements(), same_but_for_unset);
+}
+
+bool overwrites_drift(const Value& recorded, const Value& found, const Value& planned) {
+  if (planned.is_unknown() || same_but_for_unset(recorded, found) || same_but_for_unset(found, planned)) return false;
+  if (!is_keyed(recorded) || !is_keyed(found) || !is_keyed(planned)) return true;
+  const auto overwrites = [&](const Str& key) {
+    const auto at = [&](const Value& side) { return side.find(key) != nullptr ? *side.find(key) : Value(); };
+    return overwrites_drift(at(recorded), at(found), at(planned));
+  };
+  return std::ranges::any_of(recorded.keys().all(), overwrites) || std::ranges::any_of(found.keys().all(), overwrites);
 }
 
 ChangeRemarks::ChangeRemarks(const Plan& plan) {

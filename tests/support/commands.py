@@ -5,7 +5,7 @@ FAILING_PEER = pathlib.Path(__file__).resolve().with_name("failing_peer.sh")
 
 # With the arguments that bring each closest to providers and values. The commands that change the state come last.
 COMMANDS = {
-    "affected": ["-since=HEAD -json"], "compare": ["-with=PEER"],
+    "affected": ["-since=HEAD -json"], "compare": ["-with=PEER"], "discover": [""], "drift": ["", "-json", "-markdown"],
     "check": ["", "-prove"], "audit": [""], "init": [""], "get": [""], "validate": [""], "fmt": ["-check"],
     "providers": ["", "schema -json"], "modules": ["-json"],
     "plan": ["", "-incremental", "-minimal-refresh", "-summary"],

@@ -43,7 +43,7 @@ FOLDERS = """
     runtime runtime/testing runtime/testing/providers
     tools/driver/compile tools/driver/install tools/driver/state tools/driver/run tools/driver/estate
     tools/driver/check tools/driver/tftest tools/driver/affected tools/driver/compare
-    tools/driver/review tools/driver/preview tools/driver/fix
+    tools/driver/review tools/driver/preview tools/driver/drift tools/driver/fix
     tools/driver/editor/analysis tools/driver/editor tools/driver/editor/*
     tools/pravoc/terminal tools/pravoc/process tools/pravoc/options tools/pravoc/ui tools/pravoc/formats
     tools/pravoc/lsp tools/pravoc/console tools/pravoc/commands tools/pravoc tools/*

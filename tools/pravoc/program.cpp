@@ -27,6 +27,7 @@
 #include "tools/pravoc/commands/affected.h"
 #include "tools/pravoc/commands/compare.h"
 #include "tools/pravoc/commands/discover.h"
+#include "tools/pravoc/commands/drift.h"
 #include "tools/pravoc/commands/install_commands.h"
 #include "tools/pravoc/options/arguments.h"
 #include "tools/pravoc/options/dialect_options.h"
@@ -126,6 +127,7 @@ void add_commands(CLI::App& app, Session& session) {
   add_check_command(app, session);
   add_affected_command(app, session);
   add_discover_command(app, session);
+  add_drift_command(app, session);
   add_audit_command(app, session);
   add_init_command(app, session);
   add_get_command(app, session);

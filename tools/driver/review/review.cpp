@@ -11,6 +11,7 @@
 #include "ir/diagnostics/commands.h"
 #include "ir/program/cue_addresses.h"
 #include "ir/program/language_traits.h"
+#include "ir/value/with_elements.h"
 #include "runtime/builtin/terraform/other_states.h"
 #include "runtime/plan/rules.h"
 #include "runtime/show/audit.h"
@@ -82,11 +83,16 @@ std::string listed_diff(const runtime::Plan& plan, const runtime::ListedChange& 
                               options);
 }
 
-void add_review_changes(Review& review, const runtime::Plan& plan, runtime::RegistrySchemas& schemas) {
+runtime::RenderOptions diff_options(const runtime::Plan& plan, runtime::RegistrySchemas& schemas) {
   runtime::RenderOptions options;
   options.color = true;
   options.schemas = &schemas;
   options.syntax = traits_of(plan.addresses()).values;
+  return options;
+}
+
+void add_review_changes(Review& review, const runtime::Plan& plan, runtime::RegistrySchemas& schemas) {
+  const runtime::RenderOptions options = diff_options(plan, schemas);
   std::vector<runtime::InstanceChange> drift = plan.drift;
   // Other plans have their moves among the changes.
   if (plan.mode != runtime::PlanMode::RefreshOnly)
@@ -272,6 +278,28 @@ Review review_plan(runtime::Plan& plan, runtime::RegistrySchemas& schemas) {
   add_review_changes(review, plan, schemas);
   redact_instance_keys(review, redactions.keys);
   return review;
+}
+
+std::vector<ReviewChange> review_drift(const runtime::Plan& plan, const std::vector<runtime::InstanceChange>& drift,
+                                       runtime::RegistrySchemas& schemas) {
+  Review review;
+  for (runtime::ListedChange& listed : runtime::list_changes(plan, drift, runtime::ReasonDetail::Brief)) {
+    if (listed.row.kind != runtime::RowKind::Drift) continue;
+    ReviewChange& row = review.changes.emplace_back(ReviewChange{std::move(listed.row), {}});
+    if (row.is_gone) continue;
+    const runtime::InstanceChange& change = *std::get<const runtime::InstanceChange*>(listed.source);
+    runtime::InstanceChange shown = as_published(plan, change, true);
+    std::vector<Value> attributes(shown.after.elements().begin(), shown.after.elements().end());
+    for (size_t i = 0; i < attributes.size(); ++i)
+      if (change.after.element(i).equals_raw(change.before.element(i)))
+        attributes[i] = shown.before.element(i);
+      else
+        row.drifted.emplace_back(change.after.key(i).view());
+    shown.after = with_elements(shown.after, std::move(attributes));
+    row.diff = uncolored_lines(runtime::change_diff(shown, diff_options(plan, schemas)));
+  }
+  redact_instance_keys(review, plan.review.redactions.keys);
+  return std::move(review.changes);
 }
 
 }  // namespace pravo::driver

@@ -22,6 +22,7 @@ struct ReviewLine {
 
 struct ReviewChange : runtime::ChangeRow {
   std::vector<ReviewLine> diff;
+  std::vector<std::string> drifted{};  // the names of attributes, from review_drift()
 };
 
 struct ReviewWarning {
@@ -88,7 +89,8 @@ struct Review {
   bool all_paths = true;        // false: the analysis did not follow every path of the secrets
   std::string missing_sources;  // why there are no secrets and the graph comes from the state
 
-  std::string footer;  // of a comment about several roots, in place of the workspace and the time
+  bool is_about_drift = false;  // a comment then does not fold it
+  std::string footer;           // of a comment about several roots, in place of the workspace and the time
 
   size_t count(runtime::RowKind kind) const;
   // Empty if nothing is withheld.
@@ -98,6 +100,10 @@ struct Review {
 void add_review_findings(Review& review, const std::vector<runtime::PlanFinding>& findings);
 // Redacts `plan`, which must not be applied or saved afterwards.
 Review review_plan(runtime::Plan& plan, runtime::RegistrySchemas& schemas);
+// The rows of some objects of the plan's drift, in which some attributes may have their old values again.
+std::vector<ReviewChange> review_drift(const runtime::Plan& plan, const std::vector<runtime::InstanceChange>& drift,
+                                       runtime::RegistrySchemas& schemas);
+
 // Compiles the working directory, since a saved plan holds no source.
 void add_review_sources(Review& review, const runtime::Plan& plan, provider::Registry& providers);
 

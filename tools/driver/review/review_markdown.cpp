@@ -145,7 +145,10 @@ std::string comment_footer(const Review& review, const std::vector<std::string>&
   std::string out;
   if (!omissions.empty())
     out += fmt::format("**Left out to fit in a comment:** {}. `pravoc {}` shows everything.\n\n",
-                       fmt::join(omissions, "; "), review.footer.empty() ? "show -html" : "plan DIR/...");
+                       fmt::join(omissions, "; "),
+                       review.footer.empty()   ? "show -html"
+                       : review.is_about_drift ? "drift"
+                                               : "plan DIR/...");
   if (const std::string note = review.withheld_note(); !note.empty()) out += note + "\n\n";
   if (!review.footer.empty()) return out + review.footer;
   if (!review.preflight.empty()) out += fmt::format("Pre-flight: {}. ", review.preflight.summary());
@@ -164,7 +167,7 @@ std::string review_markdown(const Review& review) {
   CommentSection updates{"Updates", "updates", false};
   CommentSection others{"Other changes", "other changes"};
   CommentSection outputs{"Outputs", "outputs"};
-  CommentSection drift{"Changed outside of this configuration", "outside changes"};
+  CommentSection drift{"Changed outside of this configuration", "outside changes", !review.is_about_drift};
   CommentSection stored{"Secrets that this plan adds to the state", "stored secrets"};
   std::ranges::transform(review.errors, std::back_inserter(errors.entries), warning_entry);
   std::ranges::transform(review.warnings, std::back_inserter(warnings.entries), warning_entry);

@@ -8,7 +8,7 @@ namespace {
 constexpr HelpGroup kCommandGroups[] = {
     {"Main commands", "init check plan apply destroy"},
     {"Configuration commands", "validate fmt test get providers modules discover"},
-    {"Review commands", "show output why graph audit compare affected"},
+    {"Review commands", "show output why graph audit compare affected drift"},
     {"State commands", "state workspace import query refresh recover taint untaint force-unlock"},
     {"Language commands", "console eval functions cue ir metadata lsp"},
     {"Other commands", ""},

@@ -21,8 +21,8 @@ namespace pravo::cli {
 namespace {
 
 constexpr auto kCommands =
-    std::to_array<std::string_view>({"apply", "destroy", "get", "import", "init", "output", "plan", "refresh", "show",
-                                     "state show", "test", "validate", "workspace list"});
+    std::to_array<std::string_view>({"apply", "destroy", "drift", "get", "import", "init", "output", "plan", "refresh",
+                                     "show", "state show", "test", "validate", "workspace list"});
 
 std::filesystem::path resolved(const std::filesystem::path& path) {
   std::error_code ignored;

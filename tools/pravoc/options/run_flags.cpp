@@ -52,25 +52,6 @@ void add_recover_flags(CLI::App& command, RunOptions& options) {
   command.add_flag("--json", options.json, "Print the result as JSON; disables prompts");
 }
 
-void add_parallelism_flag(CLI::App& command, RunOptions& options) {
-  const auto set = [&options](const std::string& text) {
-    options.widens_reads = text == "auto";
-    if (text != "auto") CLI::detail::lexical_cast(text, options.parallelism);
-  };
-  const CLI::Validator number_or_auto(
-      [](std::string& text) {
-        const std::string problem = text == "auto" ? "" : CLI::Range(0U, 10000U)(text);
-        return problem.empty() ? problem : problem + " or auto";
-      },
-      "");
-  command
-      .add_option_function<std::string>(
-          "--parallelism", set, "Maximum number of concurrent operations; `auto` lets the reads of a plan exceed 10")
-      ->check(number_or_auto)
-      ->type_name("N")
-      ->default_str("10");
-}
-
 void refuse_contradictions_of_preview(const RunOptions& options) {
   const auto refuse = [](const std::string& why) { throw CLI::ValidationError(why); };
   if (options.roots.empty()) {
@@ -93,6 +74,25 @@ void refuse_contradictions_of_preview(const RunOptions& options) {
 }
 
 }  // namespace
+
+void add_parallelism_flag(CLI::App& command, RunOptions& options) {
+  const auto set = [&options](const std::string& text) {
+    options.widens_reads = text == "auto";
+    if (text != "auto") CLI::detail::lexical_cast(text, options.parallelism);
+  };
+  const CLI::Validator number_or_auto(
+      [](std::string& text) {
+        const std::string problem = text == "auto" ? "" : CLI::Range(0U, 10000U)(text);
+        return problem.empty() ? problem : problem + " or auto";
+      },
+      "");
+  command
+      .add_option_function<std::string>(
+          "--parallelism", set, "Maximum number of concurrent operations; `auto` lets the reads of a plan exceed 10")
+      ->check(number_or_auto)
+      ->type_name("N")
+      ->default_str("10");
+}
 
 void add_run_flags(CLI::App& command, RunCommand kind, RunOptions& options) {
   const bool destroy = kind == RunCommand::Destroy;

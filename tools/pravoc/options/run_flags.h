@@ -25,4 +25,6 @@ void refuse_contradictions(RunCommand kind, const RunOptions& options);
 // -lock and -lock-timeout.
 void add_lock_flags(CLI::App& command, driver::StateOptions& options);
 
+void add_parallelism_flag(CLI::App& command, RunOptions& options);
+
 }  // namespace pravo::cli
