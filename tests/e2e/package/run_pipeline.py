@@ -1,0 +1,126 @@
+#!/usr/bin/env python3
+# ctest-labels: aws terraform
+# ctest-cost: 150
+# ctest-timeout: 1200
+"""The example pipeline under `act`, on moto: three roots with partial s3 backends, in two environments."""
+import json
+import re
+import unittest
+
+import boto3
+
+import aws_server
+from harness import PRAVOC, SOURCE, Case, peers
+from project_case import block
+
+ENVIRONMENTS = ("dev", "prod")
+SETTINGS = block('roots "live/*"', 'environments = ["dev", "prod"]', 'var_files = ["${top}/${environment}.tfvars"]',
+                 'backend_files = ["${top}/s3.tfbackend"]',
+                 'backend = { bucket = "states-${environment}", key = basename(root) }')
+
+
+def root(name, source, text):
+    """It appends its text to the output of the source. Only `db` needs a provider."""
+    out = 'variable "env" {}\n' + block("terraform", 'backend "s3" {}')
+    value = f'"${{{"data.terraform_remote_state.up.outputs.o" if source else "var.env"}}} {text}"'
+    if source:
+        out += block('data "terraform_remote_state" "up"', 'backend = "s3"',
+                     f'config = {{ bucket = "states-${{var.env}}", key = "{source}", use_path_style = true }}')
+    if name == "db":
+        out += 'data "aws_ssm_parameter" "gate" { name = "gate-${var.env}" }\n' + block(
+            'resource "aws_ssm_parameter" "a"', "name = var.env", 'type = "String"', f"insecure_value = {value}")
+    return {f"live/{name}/main.tf": out + f'output "o" {{ value = {value} }}\n'}
+
+
+class Pipeline(Case):
+    def setUp(self):
+        super().setUp()
+        url = self.enterContext(aws_server.Server()).url
+        self.s3, self.ssm = (boto3.client(name, "us-east-1", endpoint_url=url, aws_access_key_id="x",
+                                          aws_secret_access_key="y") for name in ("s3", "ssm"))
+        for name in ENVIRONMENTS:
+            self.s3.create_bucket(Bucket=f"states-{name}")
+            self.put(f"gate-{name}", "open")
+        mirror = peers.aws_5_mirror() or peers.skip("there is no mirror with hashicorp/aws 5")
+        self.project.environment |= {
+            "AWS_ENDPOINT_URL": url, "AWS_REGION": "us-east-1", "AWS_ACCESS_KEY_ID": "x", "AWS_SECRET_ACCESS_KEY": "y",
+            "AWS_EC2_METADATA_DISABLED": "true", "TF_CLI_ARGS_init": f"-plugin-dir={mirror}", "HTTPS_PROXY": url,
+            "ACT_DISABLE_VERSION_CHECK": "1", "XDG_CACHE_HOME": str(self.home / "cache")}
+        # run_setup.py tests the set-up action, and `gh` needs GitHub.
+        self.tools = self.new_project({
+            "gh": f'#!/bin/bash\ncp "${{@: -1}}" {self.home}/comment\n',
+            "event.json": json.dumps({"pull_request": {"number": 1, "base": {"ref": "main"}, "head": {"ref": "w"}}})})
+        (self.tools.path / "gh").chmod(0o755)
+        (self.tools.path / "pravoc").symlink_to(PRAVOC)
+        self.tools.write("setup/action.yml", json.dumps({"name": "stand-in", "description": "", "runs": {
+            "using": "composite", "steps": [{"shell": "sh", "run": f'echo {self.tools.path} >>"$GITHUB_PATH"'}]}}))
+        origin = f"{self.home}/origin"
+        self.shell(f"git init -qb main; git init -q --bare {origin}; git remote add origin {origin}")
+        self.commit({f".github/workflows/{file.name}": file.read_text()
+                     for file in (SOURCE / "docs/examples/pipeline").glob("*.yml")})
+        self.shell("git push -q origin HEAD:refs/tags/applied")
+
+    def shell(self, script):
+        return self.project.run("-ec", script, program="sh").stdout
+
+    def put(self, name, value):
+        self.ssm.put_parameter(Name=name, Type="String", Value=value, Overwrite=True)
+
+    def commit(self, files):
+        self.project.write(files)
+        self.shell("git add -A; git -c user.name=test -c user.email=test@example.test commit -qm change")
+
+    def act(self, event, code=0):
+        # `act` copies this clone where GitHub would make a new one.
+        self.shell("git fetch -q --force --prune --prune-tags --tags origin")
+        action, = set(re.findall(r"OWNER/pravo@\S+", self.project.read(".github/workflows/deploy.yml")))
+        done = self.project.run(
+            event, "-P", "ubuntu-latest=-self-hosted", "--no-cache-server", "--container-daemon-socket=-",
+            "--artifact-server-addr=127.0.0.1", f"--local-repository={action}={self.tools.path}/setup",
+            *[f"--eventpath={self.tools.path}/event.json"] * (event == "pull_request"),
+            program=peers.program("act"), code=code)
+        return done.stdout
+
+    def deployed(self, name="app"):
+        return [json.load(self.s3.get_object(Bucket=f"states-{one}", Key=name)["Body"])["outputs"]["o"]["value"]
+                for one in ENVIRONMENTS]
+
+    def test_from_a_clone_to_production(self):
+        self.commit(root("vpc", "", "v1") | root("db", "vpc", "d1") | root("app", "db", "a1") |
+                    {f"{name}.tfvars": f'env = "{name}"\n' for name in ENVIRONMENTS} |
+                    {"s3.tfbackend": "use_path_style = true\nuse_lockfile = true\n"})
+        self.assertIn("The order of the roots is not proved", self.act("push", code=1))
+        self.assertEqual(self.s3.list_objects_v2(Bucket="states-prod")["KeyCount"], 0)
+        self.commit({"pravoc.hcl": SETTINGS})
+        self.act("push")
+        self.assertEqual(self.deployed(), ["dev v1 d1 a1", "prod v1 d1 a1"])
+        self.shell("git push -q origin main")
+
+        self.commit(root("vpc", "", "v2"))
+        self.commit(root("app", "db", "a2"))
+        self.s3.put_object(Bucket="states-prod", Key="db.tflock", Body=b'{"ID": "another run"}')
+        self.act("pull_request")
+        self.assertRegex((self.home / "comment").read_text(), r"(?s)live/app \(prod\).*prod v2 d1 a2")
+        self.s3.delete_object(Bucket="states-prod", Key="db.tflock")
+
+        self.ssm.delete_parameter(Name="gate-prod")
+        self.act("push", code=1)
+        self.assertEqual(self.deployed("vpc"), ["dev v2", "prod v2"])
+        self.assertEqual(self.deployed()[1], "prod v1 d1 a1")
+        self.put("gate-prod", "open")
+        self.act("push")
+        self.assertEqual(self.deployed(), ["dev v2 d1 a2", "prod v2 d1 a2"])
+        self.assertEqual(self.shell("git ls-remote --tags origin").split(),
+                         [self.shell("git rev-parse HEAD").strip(), "refs/tags/applied"])
+
+        self.assertIn("0 with drift, 6 clean", self.act("schedule"))
+        self.put("prod", "by hand")
+        self.assertRegex(self.act("schedule", code=1), r"(?s)1 with drift.*live/db \(prod\): aws_ssm_parameter.a")
+
+        self.shell("git reset -q --hard origin/main")
+        self.assertIn("A later commit has been deployed", self.act("push", code=1))
+        self.assertEqual(self.deployed("vpc"), ["dev v2", "prod v2"])
+
+
+if __name__ == "__main__":
+    unittest.main()
