@@ -1,0 +1,312 @@
+#!/usr/bin/env python3
+# ctest-labels: core terraform
+"""One pravoc.hcl declares the environments of a repository, and every command uses them."""
+import json
+import random
+import unittest
+
+from estates import CUE_MODULE, EMPTY, EstateCase, backend, call, output, reader, specification
+
+import fixture_http
+import peers
+from advice import follow
+from project_case import block, needs
+
+BOTH = 'environments = ["dev", "prod"]'
+FILES = 'var_files = ["${environment}.tfvars"]'
+SIZED = ('variable "size" {}\nvariable "env" {}\n' + block('resource "terraform_data" "a"', "count = var.size")
+         + output('"${var.env} ${terraform.workspace}"'))
+PARTIAL = 'backend = { path = "${environment}.tfstate" }'
+
+
+def roots(pattern, *lines):
+    return block(f'roots "{pattern}"', *lines)
+
+
+def root(name, text=""):
+    return {f"{name}/main.tf": SIZED + text, f"{name}/dev.tfvars": 'size = 1\nenv = "dev"\n',
+            f"{name}/prod.tfvars": 'size = 3\nenv = "prod"\n', ".gitignore": ".terraform\n*.tfstate*\n"}
+
+
+class Repository(EstateCase):
+    def says(self, *arguments, **options):
+        return self.estate.says(*arguments, **options)
+
+    def app(self, *arguments, **options):
+        return self.says(*arguments, cwd="app", **options)
+
+
+class Runs(Repository):
+    def setUp(self):
+        super().setUp()
+        self.server = self.enterContext(fixture_http.Fixture())
+        settings = json.dumps(self.server.settings("${environment}"))
+        self.layouts = {"": "workspace = environment", "local": PARTIAL,
+                        "http": f"backend = {settings}"}
+
+    def declare(self, kind, name="app"):
+        self.estate.write(root(name, kind and backend(kind)) |
+                          {"pravoc.hcl": roots(name, BOTH, FILES, self.layouts[kind])})
+
+    def test_each_environment_keeps_its_state(self):
+        for kind in self.layouts:
+            name = kind or "plain"
+            self.declare(kind, name)
+            self.says(f"init {name}/...", f"Root {name} (prod):")
+            for command, text in (("plan -environment=prod -out=saved", f"{name} (prod)"),
+                                  ("apply -environment=dev -auto-approve", "1 added"), ("apply saved", "3 added"),
+                                  ("state list -environment=prod", "a[2]"), ("output -environment=dev", '"dev '),
+                                  ("show -markdown saved", "(prod)"), ("eval -environment=prod var.size", "3")):
+                self.says(command, text, cwd=name)
+            self.says(f"plan -detailed-exitcode {name}/...", "2 unchanged")
+            self.says("destroy -auto-approve", "1 destroyed", cwd=name, PRAVO_ENVIRONMENT="dev")
+            self.says(f"plan -environment=prod {name}/...", "Roots: 1 unchanged.")
+
+    @needs("terraform-1.15")
+    def test_compare_gives_terraform_the_same_environment(self):
+        for kind in self.layouts:
+            name = kind or "plain"
+            self.declare(kind, name)
+            self.says(f"init {name}/...")
+            for environment in ("dev", "prod"):
+                self.estate.apply(f"-environment={environment}", cwd=name)
+            command = f"compare -with={peers.program('terraform-1.15')} {name}/..."
+            self.says(command, "(dev): equal", "(prod): equal")
+            self.says(command + " -environment=qa", "`dev`, `prod`", code=1)
+
+    def test_a_run_never_guesses(self):
+        self.declare("http")
+        for command in ("init", "plan", "apply", "state list", "output", "force-unlock -force x"):
+            for option in ("", " -environment=prd"):
+                self.app(command + option, "[environment-not-selected]", "`dev`, `prod`", code=1)
+        for command in ("init", "plan", "drift", "affected -all"):
+            self.says(command + " -environment=prd ./...", "`dev`, `prod`", code=1)
+        for command in ("init -backend=false", "validate", "fmt"):
+            self.app(command)
+        self.estate.write("dns/main.tf", EMPTY)
+        self.says("plan -environment=prod", "it has none", cwd="dns", code=1)
+
+    def test_options_that_contradict_the_environment(self):
+        self.declare("http")
+        self.says("init ./...")
+        self.app("plan -environment=prod -out=saved -var-file=prod.tfvars -var=size=2", "2 to add")
+        for command in ("plan -var-file=../app/prod.tfvars", "plan -state=x", "apply saved",
+                        "init -reconfigure -backend-config=address=http://127.0.0.1:1/x"):
+            self.app(command + " -environment=dev", "[environment-conflict]", code=1)
+        self.app("state list -environment=dev", "[environment-conflict]", code=1, TF_WORKSPACE="prod")
+        self.app("init -environment=dev -reconfigure -backend-config=retry_max=1")
+
+    def test_changed_settings_need_init(self):
+        self.declare("http")
+        self.app("plan -environment=dev", "`pravoc init -environment=dev`", code=1)
+        self.says("init ./...")
+        self.app("apply -auto-approve -environment=dev")
+        self.estate.write("pravoc.hcl", self.estate.read("pravoc.hcl").replace("/${environment}", "/${environment}2"))
+        self.app("plan -environment=dev", "other settings", code=1)
+        self.says("init ./...", "[roots-failed]", code=1)
+        follow(self.estate, self.app("init -environment=dev", code=1),
+               "run {} to leave the state behind, or {} to move it", cwd="app")
+        self.app("plan -environment=dev -detailed-exitcode")
+
+    def test_one_state_is_never_shared(self):
+        for text, setting in (("", ""), (backend("s3"), 'backend = { bucket = "b", key = "k", profile = environment }'),
+                              ("", PARTIAL)):
+            self.estate.write(root("app", text) | {"pravoc.hcl": roots("*", BOTH, FILES, setting)})
+            self.app("apply -environment=dev", "[environment-conflict]", code=1)
+        self.estate.write(root("app", backend("local")) | root("db", backend("local")) | {
+            "pravoc.hcl": roots("*", BOTH, FILES, PARTIAL.replace('"$', '"../$'))})
+        self.says("init ./...", "`app (dev)` and `db (dev)` have the same state", code=1)
+        self.says("affected -all -json", '"order_proved":false')
+
+    def test_a_check_block_counts_only_on_request(self):
+        self.estate.write(root("app") | {"dns/main.tf": EMPTY, "app/pravoc.hcl": block(
+            "check", 'environment "prod" { var_files = ["prod.tfvars"] }')})
+        self.app("plan -var-file=dev.tfvars", "1 to add")
+        self.says("plan -environment=prod ./...", "app (prod): Plan: 3", "dns: Plan: 1")
+
+    def test_the_tags_of_a_specification(self):
+        self.estate.write({
+            "cue.mod/module.cue": CUE_MODULE, "app/pravoc.hcl": 'workspace_tag = "stage"\n',
+            "app/main.cue": specification('_s: "dev" | "prod" @tag(stage)\no: pravo.#Output & {value: _s}'),
+            "pravoc.hcl": roots("app", BOTH, "tags = { stage = environment }")})
+        self.says("init ./...")
+        self.app("plan -environment=prod -out=saved")
+        self.app("apply saved")
+        self.app("output -environment=prod", '"prod"')
+        self.app("plan -environment=prod -t stage=dev", "[environment-conflict]", code=1)
+        self.says("plan ./...", "app (prod): No changes", "1 with changes")
+
+
+class Settings(Repository):
+    def test_the_last_pattern_decides(self):
+        self.estate.write(root("a") | root("b") | root("old/c") | {"d/main.tf": EMPTY, "pravoc.hcl": (
+            'exclude = ["old"]\n' + roots("**", 'environments_from = "*.tfvars"') +
+            roots("b", 'environments = ["x"]') + roots("b", "environments = [upper(root)]"))})
+        self.assertEqual(self.estate.run("affected", "-all").stdout, "a\tdev\na\tprod\nb\tx\nb\tB\nd\n")
+
+    def test_invalid_settings_stop_every_command(self):
+        self.estate.write(root("app"))
+        for text in (*(roots("*", line) for line in (
+                'var_files = "x"', FILES, "environments = []", 'environments = ["a/b"]', 'environments = ["a", "a"]',
+                'environments_from = "x"', "backend = []", 'workspace = ""', "workspace = {}[root]",
+                "workspace = timestamp()")), roots("../x"), roots("a/..."), 'external_states = "x"\n'):
+            self.estate.write("pravoc.hcl", text)
+            for command in ("plan", "init", "state list", "check"):
+                self.app(command, "[invalid-roots-setting]", "pravoc.hcl:", code=1)
+            self.says("affected -all", "pravoc.hcl:", code=1)
+        for text in ('root "*" {}\n', 'roots "*" {\n', roots("*", "var_file = []")):
+            self.estate.write("pravoc.hcl", text)
+            self.app("plan", "pravoc.hcl:", code=1)
+        self.estate.write("pravoc.hcl", roots("aps/*"))
+        self.says("check ./...", "[roots-unmatched]")
+
+    def test_only_declared_roots_share_the_dialect(self):
+        shared = 'dialect = "opentofu"\naccept_version = "1.9.8"\n'
+        self.estate.write({"app/main.tf": 'terraform { required_version = "1.9.8" }\n', "app/more.tofu": EMPTY,
+                           "pravoc.hcl": shared})
+        self.app("plan", "[unsupported-version]", code=1)
+        self.estate.write("pravoc.hcl", shared + roots("*"))
+        self.app("plan", "1 to add")
+        self.says("check -strict ./...")
+
+
+class Discovery(Repository):
+    PICKS = 'variable "tier" {}\n' + output("{ small = 1 }[var.tier]")
+
+    def test_the_usual_layouts(self):
+        for i, (values, settings) in enumerate((
+                ("%s.tfvars", "%s.tfbackend"), ("envs/%s.tfvars", "backends/%s.hcl"),
+                ("env/%s/terraform.tfvars", "env/%s/backend.tfvars"), ("terraform-%s.tfvars", "backend-%s.conf"),
+                ("../environments/%s/app.tfvars", "../environments/%s/backend.hcl"))):
+            files = {"main.tf": self.PICKS + backend("local")}
+            for name, tier in (("dev", "small"), ("prod", "huge")):
+                files |= {values % name: f'tier = "{tier}"\n', settings % name: f'path = "{name}.tfstate"\n'}
+            self.estate.write({f"{i}/app/{name}": text for name, text in files.items()})
+            self.says("check ./...", f"(with `{values % 'prod'}`) [plan-would-fail]", cwd=str(i))
+            self.says("plan ./...", "[missing-variable]", code=1, cwd=str(i))
+            self.estate.write(f"{i}/pravoc.hcl", self.says("discover", cwd=str(i)))
+            self.says("check ./...", "(with environment `prod`)", cwd=str(i))
+            self.estate.apply("-environment=dev", cwd=f"{i}/app")
+            self.assertIn('"o"', self.estate.read(f"{i}/app/dev.tfstate"))
+
+    def test_a_guess_gives_no_error(self):
+        self.estate.write({"main.tf": self.PICKS, "bad.tfvars": "tier = hunter2\n", "secrets.tfvars": ""})
+        self.assertNotIn("hunter2", self.says("check", "bad.tfvars:1", "`secrets.tfvars` [values-not-evaluated]"))
+
+    def test_the_constant_inputs_of_units(self):
+        unit = 'terraform { source = "../../modules//m" }\ninputs = { tier = %s }\n'
+        self.estate.write({"modules/m/main.tf": self.PICKS, "live/a/terragrunt.hcl": unit % '"small"',
+                           "live/b/terragrunt.hcl": unit % '"huge"', "live/c/terragrunt.hcl": unit % "local.x"})
+        self.says("check ./...", "(with the inputs of `live/b`)", "all inputs of `live/c` [values-not-evaluated]")
+        self.says("plan -markdown ./...", "Only Terragrunt can plan this unit:** `live/a`")
+        self.says("drift ./...", "3 not read completely", code=1)
+
+
+class Links(Repository):
+    def levels(self, *arguments, **options):
+        report = self.estate.report(*arguments, **options)
+        return report["order_proved"], {(r["directory"], r.get("environment")): r["level"] for r in report["roots"]}
+
+    def test_generated_repositories(self):
+        """An edit of one environment lists exactly its readers, each after what it reads."""
+        layouts = (('backend = { bucket = environment, key = basename(root) }', 'bucket = var.env, key = "%s"', ""),
+                   ('backend = { bucket = "b", key = basename(root) }\nworkspace = environment',
+                    'bucket = "b", key = "env:/${terraform.workspace}/%s"', ""),
+                   ('backend = { bucket = "b", key = "k", workspace_key_prefix = basename(root) }\n'
+                    "workspace = environment", 'bucket = "b", key = "k", workspace_key_prefix = "%s"',
+                    "workspace = var.env"))
+        for seed in range(40):
+            rng = random.Random(seed)
+            setting, config, workspace = rng.choice(layouts)
+            names = rng.sample("abcdef", 6)
+            reads = {name: rng.sample(names[:i], rng.randint(0, min(i, 2))) for i, name in enumerate(names)}
+            for name in names:
+                self.estate.write(root(name, backend("s3") + "".join(
+                    reader("s3", config % other, workspace, name=other) for other in reads[name])))
+            self.estate.commit({"pravoc.hcl": roots("*", BOTH, FILES, setting)})
+            edited, environment = rng.choice(names), rng.choice(["dev", "prod"])
+            self.estate.write(f"{edited}/{environment}.tfvars", f'size = 9\nenv = "{environment}"\n')
+            wanted = {edited: 0}
+            for name in names:
+                if earlier := [wanted[other] for other in reads[name] if other in wanted]:
+                    wanted[name] = max(earlier) + 1
+            self.assertEqual(self.levels(), (True, {(name, environment): n for name, n in wanted.items()}), seed)
+
+    def test_backend_files_give_an_order_but_no_proof(self):
+        for name, source in (("vpc", ""), ("db", "vpc"), ("app", "db")):
+            value = "data.terraform_remote_state.r.outputs.o" if source else "1"
+            self.estate.write({f"{name}/prod.tfbackend": f'path = "../{name}.tfstate"\n', f"{name}/main.tf": (
+                backend("local") + (source and reader("local", f'path = "../{source}.tfstate"')) +
+                block('resource "terraform_data" "a"', f"triggers_replace = {value}") + output("terraform_data.a.id"))})
+            self.says("init -backend-config=prod.tfbackend", cwd=name)
+            self.estate.apply(cwd=name)
+        self.estate.commit()
+        self.estate.write("vpc/main.tf", self.estate.read("vpc/main.tf").replace("= 1", "= 2"))
+        self.assertEqual(self.levels(), (False, {("vpc", None): 0, ("db", None): 1, ("app", None): 2}))
+        draft = self.says("discover")
+        self.estate.git("rm", "-q", "*.tfbackend")
+        self.assertNotIn("unresolved", self.says("plan ./...", "3 to destroy"))
+        self.estate.git("checkout", "HEAD", "*.tfbackend")
+        self.estate.write("pravoc.hcl", draft)
+        self.assertTrue(self.levels()[0])
+
+    def test_check_follows_a_declared_link(self):
+        self.estate.write(root("db", backend("local")) | {"pravoc.hcl": roots("*", BOTH, FILES, PARTIAL)} | root(
+            "app", backend("local") + reader("local", 'path = "../db/${var.env}.tfstate"') +
+            output("data.terraform_remote_state.r.outputs.absent", "p")))
+        self.assertEqual(self.says("check ./...").count("[remote-output-missing]"), 1)
+
+    def test_an_external_state(self):
+        self.project.write(output(1))
+        self.project.apply()
+        text = backend("local") + reader("local", f'path = "{self.project.path}/terraform.tfstate"')
+        self.estate.write({"a/main.tf": text, "b/main.tf": text})
+        for setting, status, proved in (("", "unresolved", "false"),
+                                        (f'external_states = ["{self.project.path}/*"]\n', "unchanged", "true")):
+            self.estate.write("pravoc.hcl", setting)
+            self.says("plan ./...", f"2 {status}")
+            self.says("affected -all -json", f'"order_proved":{proved}')
+
+    def test_a_reverted_attempt_counts(self):
+        for text in (EMPTY, "", EMPTY):
+            self.estate.commit({"a/main.tf": text})
+        self.assertEqual(self.estate.roots(since="HEAD~2"), [])
+        self.assertEqual(self.estate.roots("-also-since=HEAD~1", since="HEAD~2"), ["a"])
+
+    def test_what_a_unit_reads_indirectly(self):
+        self.estate.commit({
+            "modules/m/main.tf": output('file("notes.md")'), "u/notes.md": "", "parts/p.sh": "",
+            "t/boot.tpl": '${file("${parts}/p.sh")}', "u/terragrunt.hcl": 'terraform { source = "../modules//m" }\n'
+            'inputs = { s = templatefile("../t/boot.tpl", { parts = "${get_repo_root()}/parts" }) }\n'})
+        self.check_reach({"parts/p.sh": "u", "u/notes.md": "u", "parts/other.sh": ""})
+
+
+class Previews(Repository):
+    def test_the_empty_default_workspace_is_no_guess(self):
+        self.estate.write("app/main.tf", EMPTY)
+        self.estate.apply(cwd="app", TF_WORKSPACE="prod")
+        self.says("plan ./...", "also has `prod`", code=1)
+        self.says("plan ./...", "1 to add", TF_WORKSPACE="default")
+
+    def test_examples_and_deleted_roots(self):
+        self.estate.commit({"examples/a/main.tf": SIZED, "old/main.tf": EMPTY + backend("local"),
+                            "pravoc.hcl": 'check { exclude = ["examples", "old"] }\n'})
+        self.says("plan ./...", "not listed: `examples/a`", "old: Plan: 1")
+        self.estate.remove("old/main.tf")
+        self.says("plan -since=HEAD -detailed-exitcode ./...", "`old` was deleted", code=2)
+
+    def test_kept_outputs_stay_known(self):
+        self.estate.write({
+            "net/main.tf": block('output "o"', "value = { names = { a = 1 } }", "sensitive = true"),
+            "app/m/main.tf": 'variable "net" {}\n' + block(
+                'resource "terraform_data" "a"', "for_each = var.net.o.names", "triggers_replace = var.net.o"),
+            "app/main.tf": reader("local", 'path = "../net/terraform.tfstate"') + call(
+                "./m", "net = merge(data.terraform_remote_state.r.outputs, {})")})
+        for name in ("net", "app"):
+            self.estate.apply(cwd=name)
+        self.estate.write("net/more.tf", EMPTY + output("terraform_data.a.id", "new"))
+        self.says("plan ./...", "app: No changes")
+
+
+if __name__ == "__main__":
+    unittest.main()
