@@ -149,15 +149,15 @@ class Site:
     def json(self, path, document, status=200):
         self.pages[path] = (status, {"Content-Type": "application/json"}, json.dumps(document).encode())
 
-    def provider(self, space, kind, versions, platforms=(PLATFORM, "darwin_arm64")):
-        """Publishes versions of a provider in the registry."""
+    def provider(self, space, kind, versions, platforms=(PLATFORM, "darwin_arm64"), archive=None):
+        """Publishes versions of a provider in the registry, each as `archive` if that is given."""
         base = f"/providers/{space}/{kind}"
         self.json(f"{base}/versions", {"versions": [
             {"version": version, "protocols": ["5.0"],
              "platforms": [dict(zip(("os", "arch"), platform.split("_"))) for platform in platforms]}
             for version in versions]})
         for version in versions:
-            archives = {f"terraform-provider-{kind}_{version}_{platform}.zip":
+            archives = {f"terraform-provider-{kind}_{version}_{platform}.zip": archive or
                         zip_of({**provider_files(kind, version), "PLATFORM": platform}) for platform in platforms}
             sums = "".join(f"{hashlib.sha256(body).hexdigest()}  {name}\n" for name, body in archives.items()).encode()
             files = f"/files/{space}/{kind}/{version}"
