@@ -109,7 +109,14 @@ Suspicion suspicion_of(std::string_view name, Suspicion outer) {
 }
 
 Suspicion suspicion_of_element(const Value& compound, size_t index, Suspicion outer) {
-  if (compound.kind() != ValueKind::Object && compound.kind() != ValueKind::Map) return outer;
+  if (compound.kind() != ValueKind::Object && compound.kind() != ValueKind::Map) {
+    // As in `["--password", "..."]`.
+    const bool follows_text = index > 0 && compound.element(index - 1).kind() == ValueKind::String;
+    const std::string_view option = follows_text ? compound.element(index - 1).as_string() : "";
+    return option.starts_with("--") && option.find('=') == std::string_view::npos && names_credential(option)
+               ? std::max(outer, Suspicion::Token)
+               : outer;
+  }
   const llvm::StringRef key = compound.key(index).view();
   if (key.equals_insensitive("value"))
     for (const std::string_view label : {"name", "Name", "key", "Key"})
@@ -173,8 +180,12 @@ std::vector<std::string_view> secret_parts(std::string_view text) {
   add_assigned_secrets(text, out);
   static const RE2 kLogin(R"(://[^\s:/@"]*:([^\s/"$(][^\s/"]*)@)");
   static const RE2 kElement(R"((?i)<[\w.-]*(?:password|secret|token|apikey)>([^<$(][^<]*)</)");
-  for (const RE2* pattern : {&kLogin, &kElement})
-    if (text.find_first_of("@<") != std::string_view::npos)
+  static const RE2 kOption(
+      R"((?:--[\w-]*(?:password|secret|token|api-key) +["']?|(?: -u|--user) ["']?[\w.@-]+:)([^\s"'$(\\-][^\s"']{5,}))");
+  static const RE2 kHeader(R"(\b(?:Bearer|Basic) ([\w.~+/=-]{16,}))");
+  static const RE2 kStatement(R"((?i)(?:password|identified by) '([^'$(][^']*)')");
+  for (const RE2* pattern : {&kLogin, &kElement, &kOption, &kHeader, &kStatement})
+    if (text.find_first_of("@< ") != std::string_view::npos)
       for (re2::StringPiece rest(text.data(), text.size()), found; RE2::FindAndConsume(&rest, *pattern, &found);)
         out.emplace_back(found.data(), found.size());
   std::ranges::sort(out, {}, [](std::string_view part) { return part.data(); });

@@ -54,9 +54,12 @@ class Published(ProjectCase):
     def test_secrets_in_files(self):
         self.write(data("a", 'input = file("app.conf")'))
         for text in ("SECRET_KEY_BASE=%s", "MAIL_KEY=%s-9f3k2j1h", "DSN=app:%s@tcp(db)/x", "password: |\n  %s",
-                     "passwords:\n- one\n- %s", "<password>%s</password>", "- name: API_TOKEN\n  value: %s"):
+                     "passwords:\n- one\n- %s", "<password>%s</password>", "- name: API_TOKEN\n  value: %s",
+                     "Authorization: Bearer %s", "app --password %s", "curl -u admin:%s", "USER a PASSWORD '%s'"):
             self.write("app.conf", text % SECRET + "\nlevel: verbose\n")
             self.assertIn("level: verbose", self.comment(), text)
+        self.write(data("a", f'input = ["--password", "{SECRET}", "--level", "verbose"]'))
+        self.assertIn("verbose", self.comment())
 
     def test_a_secret_file_that_changes_as_its_reader_goes(self):
         for source in ('locals { s = trimspace(file("token.txt")) }\n',
