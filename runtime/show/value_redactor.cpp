@@ -11,6 +11,7 @@
 #include "ir/value/json_codec.h"
 #include "ir/value/with_elements.h"
 #include "runtime/show/diff.h"
+#include "runtime/show/old_texts.h"
 
 namespace pravo::runtime {
 
@@ -38,57 +39,12 @@ void add_flattened(const Value& value, std::vector<const Value*>& out) {
 bool is_secret_argument(const Value* given) { return any(given->marks()); }
 bool is_keyed_argument(const Value* given) { return is_keyed(*given); }
 
-// The text that user data encodes, or an empty one.
-std::string decoded_text(std::string_view text) {
-  constexpr size_t kShortest = 16;
-  const std::optional<Str> decoded = text.size() < kShortest ? std::nullopt : decode_base64(text);
-  return std::string(decoded && is_valid_utf8(*decoded) ? decoded->view() : "");
-}
-
 // With the rest of a template in view, its digest lets anyone try passwords.
 bool is_digest_attribute(llvm::StringRef name, const Value& value) {
   constexpr size_t kSha1 = 40;
   const std::string text = scalar_text(value);
   return name.contains("md5") || name.contains("sha1") || name.contains("sha256") || name.contains("sha512") ||
          (name == "id" && text.size() >= kSha1 && llvm::all_of(text, llvm::isHexDigit));
-}
-
-// An edit can delete a secret together with all evidence of it, so in any root an old text is judged by the words that
-// it loses. Where the root has an undeclared secret, a long word is enough.
-bool loses_possible_password(llvm::StringRef text, const TextSet& kept, bool has_secret_inputs) {
-  constexpr size_t kShortestPassword = 8;
-  constexpr size_t kShortestPassphrase = 12;
-  const auto loses = [&](llvm::StringRef separators, llvm::function_ref<bool(llvm::StringRef)> is_possible) {
-    llvm::SmallVector<llvm::StringRef> words;
-    llvm::SplitString(text, words, separators);
-    return std::ranges::any_of(words, [&](llvm::StringRef word) {
-      return is_possible(word) && std::ranges::none_of(kept, [&](llvm::StringRef one) { return one.contains(word); });
-    });
-  };
-  const auto is_password = [](llvm::StringRef word) {
-    return word.size() >= kShortestPassword && word.upper() != word && !llvm::all_of(word, llvm::isHexDigit) &&
-           word.drop_front().find_first_of("0123456789!#$%&") != llvm::StringRef::npos;
-  };
-  return loses(" \t\"',.:;=/-_(){}", is_password) ||
-         (has_secret_inputs &&
-          loses(" \t\"',.:;=/", [](llvm::StringRef word) { return word.size() >= kShortestPassphrase; }));
-}
-
-bool is_free_text(std::string_view text) {
-  constexpr size_t kLongestWord = 40;
-  return (text.size() > kLongestWord || text.find_first_of(" \t\n=:") != std::string_view::npos) &&
-         !passes::is_identifier_text(text);
-}
-
-// As `run app:v1` is of `run app:v2`: what differs is too short for a secret.
-bool is_edit_of_any(std::string_view text, const TextSet& others) {
-  constexpr size_t kMostEdited = 3;
-  return text.size() >= 2 * kMostEdited && std::ranges::any_of(others, [&](std::string_view other) {
-           // `admin123` is no edit of the user name beside it.
-           if (other.size() != text.size()) return false;
-           const auto start = static_cast<size_t>(std::ranges::mismatch(text, other).in1 - text.begin());
-           return start + kMostEdited >= text.size() || other.ends_with(text.substr(start + kMostEdited));
-         });
 }
 
 }  // namespace
@@ -129,6 +85,10 @@ Value ValueRedactor::object(const Value& value, bool is_old) {
     if (any(change_.config.deep_marks()) && is_digest_attribute(name, value.element(i)))
       place.suspicion = passes::Suspicion::Token;
     place.is_doubted = name != "id" && (change_.is_doubted || (is_removed && secrets_.flow.has_secret_inputs));
+    const Value* earlier = is_keyed(change_.before) ? change_.before.find(name) : nullptr;
+    unrotated_.clear();
+    if (!place.given.empty() && !place.is_doubted && !change_.is_drift && earlier != nullptr && planned != nullptr)
+      unrotated_ = unrotated_secrets(*earlier, *planned, secrets_.flow, public_);
     attributes.push_back(part(value.element(i), place));
   }
   return with_elements(value, std::move(attributes));
@@ -184,6 +144,8 @@ Value ValueRedactor::scalar(const Value& value, Place place) {
 // A value where the configuration has a secret, or a copy of one.
 Value ValueRedactor::in_secret_place(const Value& value, const Place& place) {
   const std::string text = scalar_text(value);
+  if (!unrotated_.empty() && value.kind() == ValueKind::String)
+    if (std::optional<Value> shown = around_unrotated(text, place)) return *shown;
   if (place.is_old && !place.given.empty()) {
     if (std::ranges::all_of(place.given, is_secret_argument))
       secrets_.likely.add(value);
@@ -194,13 +156,38 @@ Value ValueRedactor::in_secret_place(const Value& value, const Place& place) {
   return outline == secrets_.flow.outlines.end() ? withhold(value, place) : withhold(value, place, outline->second);
 }
 
+// The text with the number of each unchanged secret in its place, unless the rest is in doubt.
+std::optional<Value> ValueRedactor::around_unrotated(const std::string& text, const Place& place) {
+  const auto replaced = [&](llvm::function_ref<std::string(const std::string&)> shown) {
+    std::string out = text;
+    for (const std::string& secret : unrotated_) {
+      llvm::SmallVector<llvm::StringRef> pieces;
+      llvm::StringRef(out).split(pieces, secret);
+      if (pieces.size() > 1) out = llvm::join(pieces, shown(secret));
+    }
+    return out;
+  };
+  const std::string rest = replaced([](const std::string&) { return std::string(kWithheldText); });
+  const auto outline = secrets_.flow.outlines.find(text);
+  const bool is_part_of_secret =
+      std::ranges::any_of(unrotated_, [&](llvm::StringRef secret) { return secret.contains(text); });
+  const bool is_public = outline != secrets_.flow.outlines.end()
+                             ? outline->second == rest
+                             : place.is_old && !is_part_of_secret && !secrets_.flow.secrets.contains(text) &&
+                                   !is_copy(rest) && without_secret_parts(rest) == rest &&
+                                   loses_only_plain_words(rest, kept_, true);
+  if (!is_public) return std::nullopt;
+  return Value::string(
+      replaced([&](const std::string& secret) { return scalar_text(withhold(Value::string(secret), place)); }));
+}
+
 // An old string of which the configuration tells nothing.
 Value ValueRedactor::untraced(const Value& value, const Place& place) {
   const std::string_view text = value.as_string();
   if (passes::is_identifier_text(trim(text)) || is_edit_of_any(text, public_)) return value;
   const bool may_be_secret = place.suspicion != passes::Suspicion::Setting || change_.is_foreign;
   if (may_be_secret && passes::has_random_word(text)) return withhold(value, place);
-  if (!place.is_doubted && !(may_be_secret && loses_possible_password(text, kept_, secrets_.flow.has_secret_inputs)))
+  if (!place.is_doubted && (!may_be_secret || loses_only_plain_words(text, kept_, secrets_.flow.has_secret_inputs)))
     return value;
   ++in_doubt_;
   return withhold(value, place);

@@ -54,6 +54,7 @@ class ValueRedactor {
   Value part(const Value& value, const Place& place);
   Value scalar(const Value& value, Place place);
   Value in_secret_place(const Value& value, const Place& place);
+  std::optional<Value> around_unrotated(const std::string& text, const Place& place);
   Value untraced(const Value& value, const Place& place);
   std::optional<Value> document(const std::string& text, Place place);
   bool is_copy(const std::string& text) const;
@@ -61,8 +62,9 @@ class ValueRedactor {
 
   PlanSecrets& secrets_;
   Change change_;
-  TextSet public_;  // the texts that the configuration gives without a mark
-  TextSet kept_;    // the texts of the new side
+  TextSet public_;                      // the texts that the configuration gives without a mark
+  TextSet kept_;                        // the texts of the new side
+  std::vector<std::string> unrotated_;  // of the attribute that is being redacted
   std::map<std::string, size_t> numbers_;
   size_t in_doubt_ = 0;
 };

@@ -72,10 +72,21 @@ class Published(ProjectCase):
             self.apply()
 
     def test_a_password_that_is_deleted_with_its_variable(self):
-        self.write(PASSWORD + data("a", 'input = ["mysql -uroot -p${var.db_password}", "production-database"]'))
-        self.apply(TF_VAR_db_password="Marmot26")
-        self.write("")
-        self.assertIn("production-database", self.comment())
+        for password in ("Marmot26", "Marmot_Prod_2024!", "Marmot.2025", "marmot2", "marmot-db-2024", "mar&marmot"):
+            self.write(PASSWORD + data("a", 'input = [var.db_password, "production-database on t3.micro"]'))
+            self.apply(TF_VAR_db_password=password)
+            self.write("")
+            self.assertIn("production-database on t3.micro", self.comment())
+
+    def test_what_is_removed_beside_an_unchanged_secret(self):
+        text = PASSWORD + data("a", r'triggers_replace = ["pg://u:${var.db_password}@db%s", '
+                                    r'"set -e\n%senter ${var.db_password}\n"]')
+        self.write(text % ("?sslmode=require", r"ufw enable\n"))
+        self.apply()
+        self.write(text % ("", ""))
+        self.assertRegex(self.comment(), r"(?s)u:\(withheld 1\)@db\?sslmode=require.*ufw enable")
+        self.assertNotIn("withheld 2", self.comment())
+        self.assertNotIn("ufw", self.comment(TF_VAR_db_password="rotated"))
 
     def test_an_old_password_that_extends_a_public_word(self):
         self.write(PASSWORD + data("a", 'input = ["admin", var.db_password]'))
