@@ -13,9 +13,9 @@ from advice import follow
 from project_case import block, needs
 
 BOTH = 'environments = ["dev", "prod"]'
-FILES = 'var_files = ["${environment}.tfvars"]'
-SIZED = ('variable "size" {}\nvariable "env" {}\n' + block('resource "terraform_data" "a"', "count = var.size")
-         + output('"${var.env} ${terraform.workspace}"'))
+FILES = 'var_files = ["${environment}.tfvars"]\nvariables = { env = environment }'
+SIZED = ('variable "size" {}\nvariable "env" { default = "" }\n' +
+         block('resource "terraform_data" "a"', "count = var.size") + output('"${var.env} ${terraform.workspace}"'))
 PARTIAL = 'backend = { path = "${environment}.tfstate" }'
 
 
@@ -24,8 +24,8 @@ def roots(pattern, *lines):
 
 
 def root(name, text=""):
-    return {f"{name}/main.tf": SIZED + text, f"{name}/dev.tfvars": 'size = 1\nenv = "dev"\n',
-            f"{name}/prod.tfvars": 'size = 3\nenv = "prod"\n', ".gitignore": ".terraform\n*.tfstate*\n"}
+    return {f"{name}/main.tf": SIZED + text, f"{name}/dev.tfvars": "size = 1\n",
+            f"{name}/prod.tfvars": "size = 3\n", ".gitignore": ".terraform\n*.tfstate*\n"}
 
 
 class Repository(EstateCase):
@@ -225,7 +225,7 @@ class Links(Repository):
                     reader("s3", config % other, workspace, name=other) for other in reads[name])))
             self.estate.commit({"pravoc.hcl": roots("*", BOTH, FILES, setting)})
             edited, environment = rng.choice(names), rng.choice(["dev", "prod"])
-            self.estate.write(f"{edited}/{environment}.tfvars", f'size = 9\nenv = "{environment}"\n')
+            self.estate.write(f"{edited}/{environment}.tfvars", "size = 9\n")
             wanted = {edited: 0}
             for name in names:
                 if earlier := [wanted[other] for other in reads[name] if other in wanted]:

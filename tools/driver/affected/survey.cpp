@@ -206,7 +206,7 @@ class Surveyor {
     out_.configures_providers = !root.providers.empty();
     out_.configures_backend = root.backend && !root.backend->config.attributes.empty();
     out_.does_nothing = !out_.has_backend && root.resources.empty() && root.calls.empty() && root.outputs.empty();
-    out_.is_library = !out_.environment && driver::looks_like_library(c);
+    out_.is_library = driver::looks_like_library(c);
     if (!configuration.root_tests.empty() || has_entry_in(directory, "tests")) add_test_modules();
   }
 

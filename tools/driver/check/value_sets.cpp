@@ -37,7 +37,7 @@ std::vector<EnvironmentSetting> listed_environments(Compilation& c) {
 void add_declared_environments(const RootDescription& root, std::vector<EnvironmentSetting>& all) {
   std::vector<EnvironmentSetting> declared;
   for (const RootEnvironment& one : root.environments) {
-    declared.push_back({one.name, {}, one.fixed_workspace(), one.header});
+    declared.push_back({one.name, {}, one.fixed_workspace(), one.header, one.variables});
     for (const std::string& path : one.var_files) declared.back().var_files.emplace_back(path, one.header);
   }
   all.insert(all.begin(), declared.begin(), declared.end());
@@ -98,6 +98,7 @@ std::optional<frontend::Inputs> read_environment_inputs(Compilation& c, const Ro
     else
       found.emit(range, diag::FileUnreadable, range == environment.header ? argument : path, file.error);
   }
+  for (const std::string& assignment : environment.variables) arguments.push_back({false, assignment});
   std::ranges::remove_copy_if(options.variables, std::back_inserter(arguments), &frontend::VarArgument::is_file);
   frontend::Inputs inputs = c.configuration->read_inputs(arguments, nullptr, found);
   const bool usable = !found.has_errors();
@@ -185,7 +186,9 @@ std::vector<ValueSet> read_value_sets(Compilation& c, const RootOptions& options
     for (const EnvironmentSetting& environment : std::exchange(environments, {}))
       c.diags.emit(environment.header, diag::NotForSpecification, "an `environment` block",
                    "remove it; `check` tries each value of a tag that lists its values");
-  const RootDescription declared = describe_root(c.environment.resolve(options.directory), c.sources, c.names, c.diags);
+  RootDescription declared = describe_root(c.environment.resolve(options.directory), c.sources, c.names, c.diags);
+  // A wide pattern does not make it a root.
+  if (library) declared.environments.clear();
   if (!c.is_specification()) add_declared_environments(declared, environments);
   for (const RootEnvironment& one : declared.environments)
     for (const std::string& path : one.backend_files)

@@ -99,7 +99,8 @@ class RootComparer {
     // Only pravoc's plan runs, which lists the environments.
     if (!selected) return name.empty() || plan(ours_, out_.pravoc) || give_up(ours_);
     out_.environment = selected->name;
-    for (const std::string& path : selected->var_files) peer_.variable_files.push_back("-var-file=" + path);
+    for (const std::string& path : selected->var_files) peer_.declared_values.push_back("-var-file=" + path);
+    for (const std::string& assignment : selected->variables) peer_.declared_values.push_back("-var=" + assignment);
     if (!selected->fixed_workspace().empty()) peer_.variables.push_back("TF_WORKSPACE=" + selected->fixed_workspace());
     if (std::error_code ignored;
         selected->sets_backend() || std::filesystem::exists(driver::record_directory(here), ignored))

@@ -40,7 +40,7 @@ bool Planner::plan() {
   plan_ = MemoryFile();
   if (!plan_.valid()) return fail({"cannot create a file in memory"});
   Words arguments{"plan", "-no-color", "-input=false", "-out=" + plan_.path()};
-  llvm::append_range(arguments, variable_files);
+  llvm::append_range(arguments, declared_values);
   llvm::append_range(arguments, request_.variables);
   llvm::append_range(arguments, request_.shared_options);
   if (!is_peer()) llvm::append_range(arguments, request_.own_options);
@@ -66,9 +66,9 @@ std::optional<std::string> Planner::graph() {
 // Reading a plan needs variables if module sources or the encryption use them. Older releases refuse them.
 std::optional<std::string> Planner::inspect(Words arguments) {
   ChildResult result = run(arguments);
-  if (result.exit_code > 0 && (!request_.variables.empty() || !variable_files.empty())) {
+  if (result.exit_code > 0 && (!request_.variables.empty() || !declared_values.empty())) {
     arguments.insert(arguments.begin() + 1, request_.variables.begin(), request_.variables.end());
-    arguments.insert(arguments.begin() + 1, variable_files.begin(), variable_files.end());
+    arguments.insert(arguments.begin() + 1, declared_values.begin(), declared_values.end());
     if (ChildResult again = run(arguments); again.exit_code == 0) result = std::move(again);
   }
   if (result.exit_code == 0) return std::move(result.output);

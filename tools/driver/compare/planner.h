@@ -27,8 +27,8 @@ class Planner {
 
   std::string name = "pravoc";
   std::string program;
-  Words variable_files;  // options before those of the request
-  Words variables;       // of the environment, as "NAME=VALUE"
+  Words declared_values;  // options before those of the request
+  Words variables;        // of the environment, as "NAME=VALUE"
 
   // Of the last plan.
   std::optional<double> seconds;

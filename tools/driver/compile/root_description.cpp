@@ -41,7 +41,8 @@ struct RootsEvaluator {
       if (listed.empty()) return false;
     } else if (!block.arguments.value("environments")) {
       RootEnvironment unnamed = settings_of("");
-      if (unnamed.sets_backend() || !unnamed.var_files.empty() || !unnamed.tags.empty() || !unnamed.workspace.empty())
+      if (unnamed.sets_backend() || !unnamed.variable_arguments(".").empty() || !unnamed.tags.empty() ||
+          !unnamed.workspace.empty())
         add(std::move(unnamed), out);
       return true;
     }
@@ -69,6 +70,7 @@ struct RootsEvaluator {
             texts("backend_files"),
             assignments("backend"),
             assignments("tags"),
+            assignments("variables"),
             text("workspace"),
             block.header};
   }
@@ -239,8 +241,9 @@ std::vector<std::string> RootEnvironment::backend_arguments(const std::string& d
 
 std::vector<frontend::VarArgument> RootEnvironment::variable_arguments(const std::string& directory) const {
   std::vector<frontend::VarArgument> out;
-  out.reserve(var_files.size());
+  out.reserve(var_files.size() + variables.size());
   for (const std::string& path : var_files) out.push_back({true, load::join_path(directory, path)});
+  for (const std::string& assignment : variables) out.push_back({false, assignment});
   return out;
 }
 

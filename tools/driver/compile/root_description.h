@@ -15,6 +15,7 @@ struct RootEnvironment {
   std::vector<std::string> backend_files{};
   std::vector<std::string> backend_values{};  // "NAME=VALUE"
   std::vector<std::string> tags{};            // likewise
+  std::vector<std::string> variables{};       // likewise
   std::string workspace{};
   SourceRange header{};
 
@@ -23,7 +24,7 @@ struct RootEnvironment {
   bool sets_backend() const { return !backend_files.empty() || !backend_values.empty(); }
   // Empty if the user still selects it. `tag` is the `workspace_tag` of a specification.
   std::string fixed_workspace(std::string_view tag = {}) const;
-  // As those of `-backend-config` and `-var-file`, for a root in `directory`.
+  // As those of `-backend-config`, and of `-var-file` and `-var`, for a root in `directory`.
   std::vector<std::string> backend_arguments(const std::string& directory) const;
   std::vector<frontend::VarArgument> variable_arguments(const std::string& directory) const;
 };
