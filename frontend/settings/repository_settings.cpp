@@ -17,8 +17,8 @@ namespace pravo::settings {
 namespace {
 
 constexpr load::ArgumentRow kRootsArguments[] = {{"backend"},           {"backend_files"}, {"environments"},
-                                                 {"environments_from"}, {"tags"},          {"var_files"},
-                                                 {"variables"},         {"workspace"}};
+                                                 {"environments_from"}, {"reads"},         {"tags"},
+                                                 {"var_files"},         {"variables"},     {"workspace"}};
 constexpr load::BodySchema kRootsBody{"a `roots` block", kRootsArguments};
 
 std::vector<std::string> constant_texts(load::FileContext& context, const load::Content& content,

@@ -5,7 +5,7 @@ import json
 import random
 import unittest
 
-from estates import CUE_MODULE, EMPTY, EstateCase, backend, call, output, reader, specification
+from estates import CUE_MODULE, EMPTY, EstateCase, backend, call, output, reader, s3, s3_reader, specification
 
 import fixture_http
 import peers
@@ -149,7 +149,8 @@ class Settings(Repository):
         for text in (*(roots("*", line) for line in (
                 'var_files = "x"', FILES, "environments = []", 'environments = ["a/b"]', 'environments = ["a", "a"]',
                 'environments_from = "x"', "backend = []", 'workspace = ""', "workspace = {}[root]",
-                "workspace = timestamp()")), roots("../x"), roots("a/..."), 'external_states = "x"\n'):
+                "workspace = timestamp()", 'reads = ["absent"]')),
+                roots("../x"), roots("a/..."), 'external_states = "x"\n'):
             self.estate.write("pravoc.hcl", text)
             for command in ("plan", "init", "state list", "check"):
                 self.app(command, "[invalid-roots-setting]", "pravoc.hcl:", code=1)
@@ -266,6 +267,20 @@ class Links(Repository):
             self.estate.write("pravoc.hcl", setting)
             self.says("plan ./...", f"2 {status}")
             self.says("affected -all -json", f'"order_proved":{proved}')
+
+    def test_reads_limits_a_computed_address(self):
+        text = 'variable "p" {}\n' + reader("local", "path = var.p")
+        self.estate.commit()
+        self.estate.write({"a/main.tf": text, "b/main.tf": text})
+        self.assertFalse(self.levels()[0])
+        self.estate.write("pravoc.hcl", roots("a", 'reads = ["${top}/b"]') + roots("b", "reads = []"))
+        self.assertEqual(self.levels(), (True, {("b", None): 0, ("a", None): 1}))
+
+    def test_a_guess_does_not_undo_a_certain_link(self):
+        self.estate.commit()
+        self.estate.write({"a/main.tf": backend("s3", 'key = "a"') + s3_reader("b"),
+                           "b/main.tf": s3("b") + s3_reader("a")})
+        self.assertEqual(self.levels(), (False, {("b", None): 0, ("a", None): 1}))
 
     def test_a_reverted_attempt_counts(self):
         for text in (EMPTY, "", EMPTY):

@@ -13,6 +13,7 @@
 #include "frontend/terraform/load/disk_cache.h"
 #include "frontend/terraform/load/files.h"
 #include "frontend/terraform/load/syntax_cache.h"
+#include "ir/functions/glob.h"
 #include "runtime/support/visible.h"
 #include "tools/driver/affected/change_index.h"
 #include "tools/driver/affected/deleted.h"
@@ -52,8 +53,7 @@ struct Root {
 };
 
 struct Link {
-  Dependency dependency;  // a likely one counts as certain, since no order is better
-  estate::Evidence evidence;
+  Dependency dependency;
   std::string_view block;  // that reads the state; empty for a dependency of Terragrunt
 };
 
@@ -78,6 +78,15 @@ std::optional<OmittedRoot::Kind> omission_of(const Candidate& candidate, Role ro
   if (!candidate.selected) return OmittedRoot::Kind::Hidden;
   if (role == Role::Root) return std::nullopt;
   return role == Role::Library ? OmittedRoot::Kind::Library : OmittedRoot::Kind::Module;
+}
+
+// By the `reads` of its environment.
+bool may_read(const Survey& reader, const Survey& writer) {
+  if (!reader.environment || !reader.environment->reads) return true;
+  return std::ranges::any_of(*reader.environment->reads, [&](const std::string& pattern) {
+    return functions::glob_match(load::join_path(reader.directory, pattern), writer.directory) !=
+           functions::GlobMatch::No;
+  });
 }
 
 class Reach {
@@ -164,10 +173,7 @@ class Reach {
     for (const Levels::Loop& loop : levels.loops) {
       if (std::ranges::none_of(loop.nodes, [&](uint32_t node) -> bool { return listed[node]; })) continue;
       Cycle& cycle = out.cycles.emplace_back();
-      cycle.certain = loop.certain && std::ranges::none_of(links, [&](const Link& link) {
-                        return link.evidence == estate::Evidence::Likely &&
-                               std::ranges::count(loop.nodes, link.dependency.consumer) > 0;
-                      });
+      cycle.certain = loop.certain;
       for (const uint32_t node : loop.nodes) cycle.roots.push_back(label_of(node));
       std::ranges::sort(cycle.roots);
     }
@@ -203,7 +209,7 @@ class Reach {
     AffectedRoot out{name_of(index), root.survey.kind, levels.of_node[index], {}, root.reasons};
     // Programs order their runs by `after`, so it keeps every dependency that decides the order.
     const auto orders_nothing = [&](const Dependency& one) {
-      return !one.certain && levels.of_node[one.producer] >= out.level;
+      return one.evidence != estate::Evidence::Certain && levels.of_node[one.producer] >= out.level;
     };
     const auto uncertain = static_cast<size_t>(std::ranges::count_if(after, orders_nothing));
     if (uncertain > kMostUncertainDependencies) {
@@ -260,9 +266,9 @@ class Reach {
         const bool certain = evidence == estate::Evidence::Certain;
         const auto producer = static_cast<uint32_t>(index);
         if (producer == consumer || (!certain && roots_[producer].is_probably_part)) return;
-        const Link link{{consumer, producer, evidence != estate::Evidence::Possible}, evidence, block};
+        const Link link{{consumer, producer, evidence}, block};
         Link& known = by_producer.try_emplace(producer, link).first->second;
-        if (evidence > known.evidence) known = link;
+        if (evidence > known.dependency.evidence) known = link;
       };
       for (const std::string& pattern : roots_[consumer].survey.dependencies)
         for (size_t i = 0; i < roots_.size(); ++i)
@@ -271,7 +277,9 @@ class Reach {
       for (const estate::StateRead& read : roots_[consumer].survey.reads) {
         const bool is_external = estate::is_external(read.address, roots_[consumer].survey.external_states);
         for (const estate::StateLink& link : estate::resolve_link(read.address, written))
-          if (!is_external || link.evidence == estate::Evidence::Certain) add(link.writer, link.evidence, read.block);
+          if (link.evidence == estate::Evidence::Certain ||
+              (!is_external && may_read(roots_[consumer].survey, roots_[link.writer].survey)))
+            add(link.writer, link.evidence, read.block);
       }
       for (const auto& [producer, link] : by_producer) out.push_back(link);
     }
@@ -297,7 +305,7 @@ class Reach {
     const std::string producer = name_of(link.dependency.producer);
     const std::string subject = fmt::format("`{}`, which {}", label_of(link.dependency.producer),
                                             roots_[link.dependency.producer].deleted ? "was deleted" : "is affected");
-    const bool certain = link.evidence == estate::Evidence::Certain;
+    const bool certain = link.dependency.evidence == estate::Evidence::Certain;
     if (link.block.empty())
       return {"dependency", fmt::format("it {} on {}", certain ? "depends" : "may depend", subject), {}, producer};
     return {"state",

@@ -5,12 +5,14 @@
 #include <cstdint>
 #include <vector>
 
+#include "tools/driver/estate/link_resolver.h"
+
 namespace pravo::affected {
 
 struct Dependency {
   uint32_t consumer;
   uint32_t producer;
-  bool certain;
+  estate::Evidence evidence;
 };
 
 struct Levels {
@@ -23,7 +25,7 @@ struct Levels {
 };
 
 // A node that is not `listed` passes dependencies on, and takes no level of its own. Within a cycle only the certain
-// dependencies count; the nodes of a cycle of those share a level.
+// dependencies count, and the likely ones that close no cycle. The nodes of a cycle of certain ones share a level.
 Levels find_levels(const std::vector<bool>& listed, const std::vector<Dependency>& dependencies);
 
 }  // namespace pravo::affected

@@ -42,7 +42,7 @@ struct RootsEvaluator {
     } else if (!block.arguments.value("environments")) {
       RootEnvironment unnamed = settings_of("");
       if (unnamed.sets_backend() || !unnamed.variable_arguments(".").empty() || !unnamed.tags.empty() ||
-          !unnamed.workspace.empty())
+          !unnamed.workspace.empty() || unnamed.reads)
         add(std::move(unnamed), out);
       return true;
     }
@@ -65,6 +65,11 @@ struct RootsEvaluator {
 
   RootEnvironment settings_of(const std::string& name) {
     environment = name;
+    for (const std::string& path : texts("reads"))
+      if (path.find_first_of("*?[{") == std::string::npos &&
+          load::file_kind(load::join_path(directory, path)) != load::FileKind::Directory)
+        refuse("reads", fmt::format("names `{}`, which is no directory as seen from `{}`", printable(path),
+                                    relative_path(top, directory)));
     return {name,
             texts("var_files"),
             texts("backend_files"),
@@ -72,7 +77,8 @@ struct RootsEvaluator {
             assignments("tags"),
             assignments("variables"),
             text("workspace"),
-            block.header};
+            block.header,
+            block.arguments.value("reads") ? std::optional(texts("reads")) : std::nullopt};
   }
 
   std::string text(std::string_view argument) {

@@ -1,6 +1,7 @@
 // What the `pravoc.hcl` files in and above a root declare of it (docs/guide/repository.md).
 #pragma once
 
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -18,6 +19,7 @@ struct RootEnvironment {
   std::vector<std::string> variables{};       // likewise
   std::string workspace{};
   SourceRange header{};
+  std::optional<std::vector<std::string>> reads{};  // patterns of the roots that a computed address may lead to
 
   // Among several roots. Those without environments serve them all.
   bool is_selected_by(const std::string& option) const { return option.empty() || name.empty() || name == option; }

@@ -206,7 +206,7 @@ std::string affected_warnings(const affected::AffectedRoots& result, bool with_j
     warn(fmt::format("`{}` {}", fmt::join(cycle.roots, "`, `"),
                      cycle.certain ? "depend on each other in a cycle, so no order of them is right"
                                    : "may depend on each other, since an address is not fully known; their order "
-                                     "is not proved until `pravoc.hcl` declares their environments"));
+                                     "is not proved until `pravoc.hcl` declares their environments, or their `reads`"));
   for (const std::string& text : result.shared_states) warn(text);
   return out;
 }
