@@ -16,9 +16,8 @@ namespace pravo::settings {
 
 namespace {
 
-constexpr load::ArgumentRow kRootsArguments[] = {{"backend"},           {"backend_files"}, {"environments"},
-                                                 {"environments_from"}, {"reads"},         {"tags"},
-                                                 {"var_files"},         {"variables"},     {"workspace"}};
+constexpr load::ArgumentRow kRootsArguments[] = {{"backend"}, {"backend_files"}, {"environments"}, {"reads"},
+                                                 {"tags"},    {"var_files"},     {"variables"},    {"workspace"}};
 constexpr load::BodySchema kRootsBody{"a `roots` block", kRootsArguments};
 
 std::vector<std::string> constant_texts(load::FileContext& context, const load::Content& content,
@@ -81,9 +80,6 @@ RepositorySettings read_repository_settings(const SourceManager& sources, FileId
     if (raw.row->name != "roots") continue;
     out.roots.push_back({pattern_of(std::string(names.text(raw.labels[0].id)), raw.header), raw.header,
                          load::read_body(context, raw.body, kRootsBody)});
-    if (out.roots.back().arguments.value("environments") && out.roots.back().arguments.value("environments_from"))
-      diags.emit(raw.header, diag::InvalidRootsSetting,
-                 "`environments` and `environments_from` are mutually exclusive");
   }
   if (diags.error_count() > errors) return {};
   return out;

@@ -140,7 +140,7 @@ class Runs(Repository):
 class Settings(Repository):
     def test_the_last_pattern_decides(self):
         self.estate.write(root("a") | root("b") | root("old/c") | {"d/main.tf": EMPTY, "pravoc.hcl": (
-            'exclude = ["old"]\n' + roots("**", 'environments_from = "*.tfvars"') +
+            'exclude = ["old"]\n' + roots("**", BOTH) + roots("d", "environments = null") +
             roots("b", 'environments = ["x"]') + roots("b", "environments = [upper(root)]"))})
         self.assertEqual(self.estate.run("affected", "-all").stdout, "a\tdev\na\tprod\nb\tx\nb\tB\nd\n")
 
@@ -148,9 +148,9 @@ class Settings(Repository):
         self.estate.write(root("app"))
         for text in (*(roots("*", line) for line in (
                 'var_files = "x"', FILES, "environments = []", 'environments = ["a/b"]', 'environments = ["a", "a"]',
-                'environments_from = "x"', "backend = []", 'workspace = ""', "workspace = {}[root]",
+                "backend = []", 'workspace = ""', "workspace = {}[root]",
                 "workspace = timestamp()", 'reads = ["absent"]')),
-                roots("../x"), roots("a/..."), 'external_states = "x"\n'):
+                roots("*", BOTH) + roots("a*"), roots("../x"), roots("a/..."), 'external_states = "x"\n'):
             self.estate.write("pravoc.hcl", text)
             for command in ("plan", "init", "state list", "check"):
                 self.app(command, "[invalid-roots-setting]", "pravoc.hcl:", code=1)

@@ -19,38 +19,19 @@ namespace {
 
 using DraftTexts = std::vector<std::string>;
 
-struct DraftBlock {
-  std::string body;
-  std::string from;  // its `environments_from`, if it has one
-
-  bool operator<(const DraftBlock& other) const { return body < other.body; }
-};
-
-// With `hole` for each occurrence of the name as a whole word.
-std::string with_hole(std::string text, const std::string& name, const std::string& hole) {
-  const RE2 word("(^|[^[:alnum:]])" + RE2::QuoteMeta(name) + "($|[^[:alnum:]])");
-  // Twice, since two matches may share a separator.
-  for (int pass = 0; pass < 2 && !name.empty(); ++pass) RE2::GlobalReplace(&text, word, "\\1" + hole + "\\2");
-  return text;
-}
-
+// With a reference for each occurrence of the name as a whole word.
 std::string draft_list(DraftTexts texts, const std::string& name = {}) {
-  for (std::string& text : texts) text = with_hole(hcl_string(text), name, "${environment}");
+  const RE2 word("([^[:alnum:]{])" + RE2::QuoteMeta(name) + "([^[:alnum:]])");
+  for (std::string& text : texts) {
+    text = hcl_string(text);
+    // Twice, since two matches may share a separator.
+    for (int pass = 0; pass < 2 && !name.empty(); ++pass) RE2::GlobalReplace(&text, word, R"(\1${environment}\2)");
+  }
   return fmt::format("[{}]", fmt::join(texts, ", "));
 }
 
-// A path whose `*` stands for just these names; empty if there is none.
-std::string naming_path(const driver::RootEnvironment& first, const DraftTexts& names, const std::string& directory) {
-  for (const DraftTexts* paths : {&first.backend_files, &first.var_files})
-    for (const std::string& path : *paths)
-      if (std::string pattern = with_hole(path, names.front(), "*");
-          std::ranges::count(pattern, '*') == 1 && driver::names_in_paths(directory, pattern) == names)
-        return pattern;
-  return {};
-}
-
-// One for each layout among the environments of a root.
-std::vector<DraftBlock> draft_blocks(const estate::Discovery& found, const std::string& directory) {
+// The body of one block for each layout among the environments of a root.
+DraftTexts draft_blocks(const estate::Discovery& found) {
   using Arguments = std::vector<std::pair<std::string, std::string>>;
   std::map<Arguments, std::vector<driver::RootEnvironment>> layouts;
   for (const driver::RootEnvironment& one : found.environments) {
@@ -59,17 +40,13 @@ std::vector<DraftBlock> draft_blocks(const estate::Discovery& found, const std::
     if (!one.var_files.empty()) arguments.emplace_back("var_files", draft_list(one.var_files, one.name));
     layouts[arguments].push_back(one);
   }
-  std::vector<DraftBlock> out;
+  DraftTexts out;
   for (const auto& [layout, group] : layouts) {
     Arguments arguments = layout;
     DraftTexts names;
     for (const driver::RootEnvironment& one : group) names.push_back(one.name);
-    auto& [body, from] = out.emplace_back();
-    from = naming_path(group.front(), names, directory);
-    if (!from.empty())
-      arguments.emplace(arguments.begin(), "environments_from", hcl_string(from));
-    else if (!names.front().empty())
-      arguments.emplace(arguments.begin(), "environments", draft_list(names));
+    std::string& body = out.emplace_back();
+    if (!names.front().empty()) arguments.emplace(arguments.begin(), "environments", draft_list(names));
     size_t width = 0;
     for (const auto& [name, value] : arguments) width = std::max(width, name.size());
     for (const auto& [name, value] : arguments) body += fmt::format("  {:<{}} = {}\n", name, width, value);
@@ -109,26 +86,13 @@ std::string draft_pattern(const DraftTexts& roots, const DraftTexts& others) {
   return fmt::format("{}{{{}}}", start, fmt::join(rests, ","));
 }
 
-// The other roots that a block must not match. With `environments_from`, it matches none that lacks such a file.
-DraftTexts roots_to_avoid(const std::set<std::string>& all, const DraftTexts& roots,
-                          const std::vector<DraftBlock>& blocks) {
-  DraftTexts out;
-  std::ranges::set_difference(all, roots, std::back_inserter(out));
-  std::erase_if(out, [&](const std::string& other) {
-    return std::ranges::all_of(blocks, [&](const DraftBlock& block) {
-      return !block.from.empty() && driver::names_in_paths(other, block.from).empty();
-    });
-  });
-  return out;
-}
-
 }  // namespace
 
 std::string draft_settings(const AffectedRoots& listing) {
   std::set<std::string> all;
   for (const AffectedRoot& root : listing.roots)
     if (root.kind != "terragrunt") all.insert(root.directory);
-  std::map<std::vector<DraftBlock>, DraftTexts> layouts;
+  std::map<DraftTexts, DraftTexts> layouts;
   std::string out = "# Guessed from the names of files. Compare it with the options that your pipeline passes.\n";
   const auto remark = [&](const std::string& directory, const std::string& text) {
     out += runtime::visible_line(fmt::format("# {}: {}", directory, text)) + '\n';
@@ -147,7 +111,7 @@ std::string draft_settings(const AffectedRoots& listing) {
       return c->sources.text(file).find("terraform.workspace") != std::string_view::npos;
     };
     if (!found.environments.empty())
-      layouts[draft_blocks(found, directory)].push_back(directory);
+      layouts[draft_blocks(found)].push_back(directory);
     else if (root.backend && root.backend->config.attributes.empty() && root.backend->type != "local")
       remark(directory, "no file has the settings of its backend");
     if (std::ranges::any_of(root.files, reads_workspace))
@@ -156,12 +120,13 @@ std::string draft_settings(const AffectedRoots& listing) {
   if (layouts.empty()) out += "# No further environment was found.\n";
   for (auto& [blocks, roots] : layouts) {
     DraftTexts patterns;
+    DraftTexts others;
+    std::ranges::set_difference(all, roots, std::back_inserter(others));
     // No other pattern matches the directory of the file.
     if (std::erase(roots, ".") > 0) patterns.emplace_back(".");
-    if (!roots.empty()) patterns.push_back(draft_pattern(roots, roots_to_avoid(all, roots, blocks)));
+    if (!roots.empty()) patterns.push_back(draft_pattern(roots, others));
     for (const std::string& pattern : patterns)
-      for (const DraftBlock& block : blocks)
-        out += fmt::format("\nroots {} {{\n{}}}\n", hcl_string(pattern), block.body);
+      for (const std::string& body : blocks) out += fmt::format("\nroots {} {{\n{}}}\n", hcl_string(pattern), body);
   }
   return out;
 }

@@ -5,7 +5,6 @@
 #include <filesystem>
 
 #include <fmt/format.h>
-#include <llvm/ADT/StringRef.h>
 #include <re2/re2.h>
 
 #include "frontend/settings/check_settings.h"
@@ -31,28 +30,23 @@ namespace {
 
 // Evaluates a `roots` block for one root. An invalid argument is reported, and counts as absent.
 struct RootsEvaluator {
-  // False if the block takes its environments from files, and the root has none of them.
-  bool add_environments(std::vector<RootEnvironment>& out) {
-    std::vector<std::string> listed = texts("environments");
-    if (block.arguments.value("environments_from")) {
-      const std::string pattern = text("environments_from");
-      if (std::ranges::count(pattern, '*') != 1) return refuse("environments_from", "must be a path with one `*`");
-      listed = names_in_paths(directory, pattern);
-      if (listed.empty()) return false;
-    } else if (!block.arguments.value("environments")) {
+  void add_environments(std::vector<RootEnvironment>& out) {
+    const std::vector<std::string> listed = texts("environments");
+    if (listed.empty() && evaluate("environments").is_null()) {
       RootEnvironment unnamed = settings_of("");
       if (unnamed.sets_backend() || !unnamed.variable_arguments(".").empty() || !unnamed.tags.empty() ||
           !unnamed.workspace.empty() || unnamed.reads)
         add(std::move(unnamed), out);
-      return true;
+      return;
     }
-    if (listed.empty()) refuse("environments", "is empty; to leave a root out, add it to `exclude`");
+    if (listed.empty())
+      refuse("environments", fmt::format("is empty for `{}`; make it null, or add the root to `exclude`",
+                                         relative_path(top, directory)));
     for (const std::string& name : listed) {
       if (!is_workspace_name(name))
         return refuse("environments", fmt::format("cannot have the name `{}`", printable(name)));
       add(settings_of(name), out);
     }
-    return true;
   }
 
   void add(RootEnvironment added, std::vector<RootEnvironment>& out) const {
@@ -140,12 +134,11 @@ struct RootsEvaluator {
     return {};
   }
 
-  bool refuse(std::string_view argument, std::string_view why) const {
+  void refuse(std::string_view argument, std::string_view why) const {
     const load::Expr written = block.arguments.value(argument);
     if (!diags.has_errors())
       diags.emit(written ? written.range() : block.header, diag::InvalidRootsSetting,
                  fmt::format("`{}` {}", argument, why));
-    return true;
   }
 
   static bool has_keys(const Value& value) {
@@ -203,16 +196,24 @@ struct RootDescriber {
     if (blocks.empty() || path.find(".terragrunt-cache/") != std::string::npos ||
         load::file_kind(directory + "/terragrunt.hcl") != load::FileKind::Missing)
       return false;
-    bool matches = false;
-    for (auto last = blocks.rbegin(); last != blocks.rend() && !matches; ++last) {
-      if (path == "." ? last->pattern != "." && last->pattern != "**"
-                      : functions::glob_match(last->pattern, path) != functions::GlobMatch::Yes)
-        continue;
-      for (const settings::RootsBlock& block : blocks)
-        if (block.pattern == last->pattern)
-          matches |= RootsEvaluator{block, top, directory, sources, names, diags}.add_environments(out.environments);
+    const auto matches = [&](const settings::RootsBlock& block) {
+      return path == "." ? block.pattern == "." || block.pattern == "**"
+                         : functions::glob_match(block.pattern, path) == functions::GlobMatch::Yes;
+    };
+    const auto last = std::find_if(blocks.rbegin(), blocks.rend(), matches);
+    if (last == blocks.rend()) return false;
+    for (const settings::RootsBlock& block : blocks) {
+      if (block.arguments.value("environments") && !last->arguments.value("environments") && matches(block))
+        diags
+            .emit(last->header, diag::InvalidRootsSetting,
+                  fmt::format("this block would take the environments of `{}` away", path))
+            .note(block.header, "it replaces this one")
+            .help("repeat the settings that the root needs, or write `environments = null`");
+      if (block.pattern == last->pattern && !diags.has_errors())
+        RootsEvaluator{block, top, directory, sources, names, diags}.add_environments(out.environments);
     }
-    return matches;
+    out.top = top;
+    return true;
   }
 
   std::string directory;
@@ -270,27 +271,6 @@ RootDescription describe_root(const std::string& directory) {
   Names names;
   Diagnostics ignored;
   return describe_root(directory, sources, names, ignored);
-}
-
-std::vector<std::string> names_in_paths(const std::string& directory, const std::string& pattern) {
-  const size_t star = pattern.find('*');
-  const size_t begin = pattern.rfind('/', star) + 1;
-  const size_t end = std::min(pattern.find('/', star), pattern.size());
-  const std::string parent = load::join_path(directory, pattern.substr(0, begin) + '.');
-  std::vector<std::string> out;
-  std::error_code ignored;
-  for (const load::DirectoryEntry& entry : load::directory_entries(parent, ignored)) {
-    // Every environment loads these.
-    const bool is_automatic = begin == 0 && (entry.name.starts_with("terraform.tfvars") ||
-                                             entry.name.find(".auto.tfvars") != std::string::npos);
-    llvm::StringRef name = entry.name;
-    if (!is_automatic && !entry.name.starts_with('.') && name.consume_front(pattern.substr(begin, star - begin)) &&
-        name.consume_back(pattern.substr(star + 1, end - star - 1)) && !name.empty() &&
-        load::file_kind(load::join_path(parent, entry.name + pattern.substr(end))) != load::FileKind::Missing)
-      out.push_back(name.str());
-  }
-  std::ranges::sort(out);
-  return out;
 }
 
 }  // namespace pravo::driver

@@ -32,7 +32,8 @@ struct RootEnvironment {
 };
 
 struct RootDescription {
-  FileId file;  // with the `roots` block that matches; invalid if none does
+  FileId file;      // with the `roots` block that matches; invalid if none does
+  std::string top;  // its directory
   std::vector<RootEnvironment> environments;
   // Those of its `check` block, if no `roots` block has any. A run uses one only if it is asked to.
   std::vector<RootEnvironment> optional_environments;
@@ -49,9 +50,6 @@ struct RootDescription {
 RootDescription describe_root(const std::string& directory, SourceManager& sources, Names& names, Diagnostics& diags);
 // Without errors and source ranges.
 RootDescription describe_root(const std::string& directory);
-
-// The texts that the one `*` of a pattern stands for in the paths that exist, sorted.
-std::vector<std::string> names_in_paths(const std::string& directory, const std::string& pattern);
 
 // For messages: "live/app (prod)".
 inline std::string with_environment(const std::string& root, const std::string& name) {
