@@ -90,7 +90,10 @@ class Runs(Repository):
         self.declare("http")
         self.says("init ./...")
         self.app("plan -environment=prod -out=saved -var-file=prod.tfvars -var=size=2", "2 to add")
-        for command in ("plan -var-file=../app/prod.tfvars", "plan -state=x", "apply saved",
+        self.estate.write({"app/qa.tfvars": "size = 2\n", "more.tfvars": "other = 1\n"})
+        self.app("plan -environment=dev -var-file=../more.tfvars")
+        self.app("check", "`qa.tfvars` [values-not-evaluated]")
+        for command in ("plan -var-file=../app/prod.tfvars", "plan -var-file=qa.tfvars", "plan -state=x", "apply saved",
                         "init -reconfigure -backend-config=address=http://127.0.0.1:1/x"):
             self.app(command + " -environment=dev", "[environment-conflict]", code=1)
         self.app("state list -environment=dev", "[environment-conflict]", code=1, TF_WORKSPACE="prod")
@@ -113,9 +116,13 @@ class Runs(Repository):
                               ("", PARTIAL)):
             self.estate.write(root("app", text) | {"pravoc.hcl": roots("*", BOTH, FILES, setting)})
             self.app("apply -environment=dev", "[environment-conflict]", code=1)
+            self.says("check ./...", "[environment-conflict]", code=1)
+            self.says("affected -all -json", '"order_proved":false')
         self.estate.write(root("app", backend("local")) | root("db", backend("local")) | {
             "pravoc.hcl": roots("*", BOTH, FILES, PARTIAL.replace('"$', '"../$'))})
-        self.says("init ./...", "`app (dev)` and `db (dev)` have the same state", code=1)
+        for command in ("init", "check", "plan", "drift"):
+            self.says(f"{command} ./...", "`app (dev)` and `db (dev)` have the same state", code=1)
+        self.app("init -environment=prod", "`../db (prod)` have the same state", code=1)
         self.says("affected -all -json", '"order_proved":false')
 
     def test_a_check_block_counts_only_on_request(self):
@@ -281,6 +288,20 @@ class Links(Repository):
         self.estate.write({"a/main.tf": backend("s3", 'key = "a"') + s3_reader("b"),
                            "b/main.tf": s3("b") + s3_reader("a")})
         self.assertEqual(self.levels(), (False, {("b", None): 0, ("a", None): 1}))
+
+    def test_an_edit_of_the_declarations(self):
+        settings = roots("*", BOTH, FILES, 'backend_files = ["${environment}.hcl"]')
+        self.estate.commit(root("a", backend("local")) | {
+            "pravoc.hcl": settings, "a/dev.hcl": 'path = "d"', "a/prod.hcl": 'path = "p"',
+            "x/y/main.tf": reader("local", 'path = "../../a/p"')})
+        for files, listed, abandoned in (
+                ({"pravoc.hcl": settings + "# remark\n"}, ["x/y"], []),
+                ({"pravoc.hcl": settings.replace(', "prod"', "")}, ["x/y"], ["a (prod)"]),
+                ({"a/prod.hcl": 'path = "q"'}, ["a", "x/y"], ["a (prod)"]), ({"a/dev.hcl": 'path="d"'}, ["a"], [])):
+            self.estate.write(files)
+            self.assertEqual((self.estate.roots(), self.estate.report()["abandoned"]), (listed, abandoned))
+            self.assertEqual("no longer used" in self.says("plan -since=HEAD -markdown a/..."), bool(abandoned))
+            self.estate.git("checkout", ".")
 
     def test_a_reverted_attempt_counts(self):
         for text in (EMPTY, "", EMPTY):

@@ -129,7 +129,7 @@ class Output(EstateCase):
     def test_json(self):
         self.assertEqual(self.estate.report(), {
             "format_version": "1.0", "merge_base": self.estate.git("rev-parse", "HEAD").strip(), "count": 0,
-            "roots": [],
+            "roots": [], "order_proved": True, "abandoned": [],
             "levels": [], "matrix": {"include": []}, "deleted": [], "omitted": [], "cycles": []})
         self.estate.write({f"app/{n:02}.tf": "" for n in range(12)})
         root, = self.estate.report()["roots"]

@@ -17,6 +17,7 @@
 #include "runtime/support/visible.h"
 #include "tools/driver/affected/change_index.h"
 #include "tools/driver/affected/deleted.h"
+#include "tools/driver/affected/former_environments.h"
 #include "tools/driver/affected/levels.h"
 #include "tools/driver/affected/roles.h"
 #include "tools/driver/affected/selection.h"
@@ -97,6 +98,7 @@ class Reach {
   void add_roots(const Selection& selection, const std::string& environment) {
     std::vector<Survey> surveys = survey_all(selection, repository_, environment);
     const std::map<std::string, Role> roles = find_roles(surveys, selection);
+    std::vector<Survey> abandoned = compare_with_former_environments(surveys, repository_);
     for (Survey& survey : surveys) {
       const Candidate& candidate = selection.candidates.at(survey.directory);
       const Role role = roles.at(survey.directory);
@@ -115,6 +117,13 @@ class Reach {
     for (const Root& root : roots_) surveyed.push_back(&root.survey);
     settings_ = find_shared_settings(repository_, index_, surveyed);
     for (Root& root : roots_) add_own_reasons(root);
+    for (Survey& survey : abandoned) {
+      if (roles.at(survey.directory) != Role::Root || !survey.environment) continue;
+      const bool is_selected =
+          selection.candidates.at(survey.directory).selected && survey.environment->is_selected_by(environment);
+      survey.reads.clear();
+      roots_.push_back({std::move(survey), is_selected, true});
+    }
   }
 
   // Empty if the roots can be listed.
@@ -160,12 +169,12 @@ class Reach {
     out.unreadable_base = repository_.unreadable_base;
     for (uint32_t i = 0; i < roots_.size(); ++i) {
       const Root& root = roots_[i];
-      if (root.deleted && root.selected) out.deleted.push_back(name_of(i));
+      if (root.deleted && root.selected) (root.survey.environment ? out.abandoned : out.deleted).push_back(label_of(i));
       if (root.omission && root.is_affected() && (out.omitted.empty() || out.omitted.back().directory != name_of(i)))
         out.omitted.push_back({name_of(i), *root.omission});
       if (listed[i]) out.roots.push_back(describe(i, levels, after[i]));
       // Its links may be in the part that does not load.
-      out.is_order_proved &= !listed[i] || root.survey.failure.empty();
+      out.is_order_proved &= !listed[i] || (root.survey.failure.empty() && out.roots.back().shared_state.empty());
     }
     std::ranges::stable_sort(out.roots, [](const AffectedRoot& a, const AffectedRoot& b) {
       return std::tie(a.level, a.directory) < std::tie(b.level, b.directory);
@@ -177,8 +186,7 @@ class Reach {
       for (const uint32_t node : loop.nodes) cycle.roots.push_back(label_of(node));
       std::ranges::sort(cycle.roots);
     }
-    out.shared_states = shared_states();
-    out.is_order_proved &= out.cycles.empty() && out.shared_states.empty();
+    out.is_order_proved &= out.cycles.empty();
     return out;
   }
 
@@ -190,18 +198,14 @@ class Reach {
   }
 
   // A `key` without `${root}` makes each root destroy the objects of the others.
-  std::vector<std::string> shared_states() const {
-    std::vector<std::string> out;
-    for (uint32_t a = 0; a < roots_.size(); ++a)
-      for (uint32_t b = 0; b < a && roots_[a].survey.environment; ++b)
-        if (roots_[b].survey.environment && (roots_[a].is_listed() || roots_[b].is_listed()) &&
-            roots_[a].survey.directory != roots_[b].survey.directory &&
-            estate::is_same_state(roots_[a].survey.written, roots_[b].survey.written)) {
-          out.push_back(fmt::format("`{}` and `{}` have the same state, so each would destroy the objects of the other",
-                                    label_of(b), label_of(a)));
-          break;
-        }
-    return out;
+  std::string shared_state(uint32_t index) const {
+    const Survey& own = roots_[index].survey;
+    for (uint32_t i = 0; i < roots_.size() && own.environment; ++i)
+      if (const Root& other = roots_[i]; !other.deleted && !other.is_probably_part &&
+                                         other.survey.directory != own.directory &&
+                                         estate::is_same_state(own.written, other.survey.written))
+        return estate::shared_state_text(label_of(index), label_of(i));
+    return {};
   }
 
   AffectedRoot describe(uint32_t index, const Levels& levels, const std::vector<Dependency>& after) const {
@@ -218,6 +222,7 @@ class Reach {
       while (out.reasons.size() > 1 && !out.reasons.back().root.empty()) out.reasons.pop_back();
     }
     out.more_reasons = root.reason_count - out.reasons.size();
+    out.shared_state = shared_state(index);
     out.environment = root.environment();
     out.has_own_state = root.survey.has_own_state || root.survey.environment;
     std::set<std::string> directories;

@@ -28,6 +28,7 @@ struct AffectedRoot {
   size_t more_after = 0;    // uncertain dependencies within a cycle that are left out
   std::string environment{};
   std::vector<std::string> earlier{};  // the labels of the roots in earlier levels that it may read
+  std::string shared_state{};          // a sentence, if it is declared and has the state of another root
   bool has_own_state = false;          // a backend, an environment or a state file
 
   // "live/app (prod)"
@@ -54,8 +55,8 @@ struct AffectedRoots {
   std::vector<std::string> deleted;
   std::vector<OmittedRoot> omitted;
   std::vector<Cycle> cycles;
-  std::vector<std::string> shared_states;  // a sentence for each declared root that has the state of another
-  bool is_order_proved = true;             // no listed root can read the state of one in the same or a later level
+  std::vector<std::string> abandoned;  // the labels of former environments whose state no root has any more
+  bool is_order_proved = true;         // no listed root can read the state of one in the same or a later level
 };
 
 struct RootQuery {

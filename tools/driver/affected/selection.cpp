@@ -11,6 +11,7 @@
 #include "frontend/terraform/load/files.h"
 #include "tools/driver/affected/change_index.h"
 #include "tools/driver/check/find_roots.h"
+#include "tools/driver/compile/root_description.h"
 #include "tools/driver/estate/pattern.h"
 #include "tools/driver/estate/terragrunt_unit.h"
 
@@ -38,6 +39,16 @@ std::set<std::string> absent_directories(const std::vector<Scope>& scopes, const
            std::ranges::none_of(scopes, [&](const Scope& scope) { return scope.covers(directory); });
   });
   return out;
+}
+
+// Without Git's list of files. The other roots of a `pravoc.hcl` may have the state of a selected one.
+void add_declared_neighbours(Selection& selection) {
+  std::set<std::string> tops;
+  for (const auto& [directory, candidate] : selection.candidates) tops.insert(driver::describe_root(directory).top);
+  tops.erase("");
+  for (const std::string& top : tops)
+    for (const std::string& directory : driver::find_source_directories({top + "/..."}).directories)
+      selection.candidates.try_emplace(estate::without_links(directory));
 }
 
 }  // namespace
@@ -101,6 +112,7 @@ Selection select_directories(const std::vector<Scope>& scopes, const Repository&
       if (scope.absolute != scope.directory) candidate.links.insert(scope.absolute);
     }
   }
+  if (repository.files.empty()) add_declared_neighbours(out);
   return out;
 }
 

@@ -19,6 +19,7 @@
 #include "tools/driver/compile/settings_backend.h"
 #include "tools/driver/estate/pattern.h"
 #include "tools/driver/estate/terragrunt_unit.h"
+#include "tools/driver/state/environment_guard.h"
 
 namespace pravo::affected {
 
@@ -52,8 +53,8 @@ std::set<std::string> files_of_environment(const driver::RootEnvironment& enviro
 class Surveyor {
  public:
   Surveyor(const std::string& directory, const Repository& repository,
-           std::optional<driver::RootEnvironment> environment)
-      : repository_(repository) {
+           std::optional<driver::RootEnvironment> environment, const std::vector<driver::RootEnvironment>& all)
+      : repository_(repository), all_(all) {
     out_.environment = std::move(environment);
     out_.directory = directory;
   }
@@ -143,6 +144,8 @@ class Surveyor {
     driver::CompileOptions options = survey_options(directory);
     if (environment != nullptr) options.tags = environment->tags;
     const std::unique_ptr<driver::Compilation> c = driver::load_sources(options);
+    if (environment != nullptr && c->configuration->readable())
+      driver::check_declaration(*c, directory, *environment, all_, c->diags);
     if (whole) note_failure(*c, directory, in_unit);
     if (c->is_specification() && !in_unit) out_.kind = "specification";
     if (!c->configuration->readable()) return;
@@ -236,6 +239,7 @@ class Surveyor {
   }
 
   const Repository& repository_;
+  const std::vector<driver::RootEnvironment>& all_;  // of the root
   Survey out_;
 };
 
@@ -248,7 +252,7 @@ std::vector<Survey> survey_directory(const std::string& directory, const Reposit
       driver::describe_root(directory, settings.sources, settings.names, settings.diags);
   std::vector<Survey> out;
   for (const driver::RootEnvironment& environment : root.choices_for(option)) {
-    Survey& survey = out.emplace_back(Surveyor(directory, repository, environment).run());
+    Survey& survey = out.emplace_back(Surveyor(directory, repository, environment, root.choices_for(option)).run());
     for (const driver::RootEnvironment& other : root.choices_for(option))
       survey.foreign_files.merge(files_of_environment(other, directory));
     // Every environment loads these, whichever names them.
@@ -259,7 +263,7 @@ std::vector<Survey> survey_directory(const std::string& directory, const Reposit
     for (const std::string& path : files_of_environment(environment, directory))
       survey.inputs.insert({Input::Kind::Read, path, ""});
   }
-  if (out.empty()) out.push_back(Surveyor(directory, repository, std::nullopt).run());
+  if (out.empty()) out.push_back(Surveyor(directory, repository, std::nullopt, {}).run());
   for (Survey& survey : out) {
     survey.is_excluded = root.is_excluded;
     survey.external_states = root.external_states;

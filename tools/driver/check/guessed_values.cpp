@@ -1,6 +1,7 @@
 #include "tools/driver/check/guessed_values.h"
 
 #include <algorithm>
+#include <set>
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
@@ -160,6 +161,20 @@ class ValueGuesser {
 
 std::vector<GuessedValues> guess_values(Compilation& compilation, const RootOptions& options) {
   return ValueGuesser(compilation, options).run();
+}
+
+void note_undeclared_files(Compilation& c, const std::vector<RootEnvironment>& declared) {
+  const load::Module& root = c.terraform().root();
+  std::set<std::string> files;
+  for (const RootEnvironment& found : estate::discover_environments(c).environments)
+    for (const std::string& path : found.var_files)
+      if (!path.starts_with("..")) files.insert(path);
+  for (const RootEnvironment& one : declared)
+    for (const std::string& path : one.var_files)
+      files.erase(relative_path(root.canonical, load::join_path(root.canonical, path)));
+  if (!files.empty() && !root.variables.empty())
+    c.diags.emit(root.variables.front().header, diag::ValuesNotEvaluated, choices({}, {files.begin(), files.end()}))
+        .help("no environment of `pravoc.hcl` has these files");
 }
 
 }  // namespace pravo::driver

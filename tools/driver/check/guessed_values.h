@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "tools/driver/check/check_root.h"
+#include "tools/driver/compile/root_description.h"
 
 namespace pravo::driver {
 
@@ -17,5 +18,8 @@ struct GuessedValues {
 
 // It reports no error, and a note for what it leaves out.
 std::vector<GuessedValues> guess_values(Compilation& compilation, const RootOptions& options);
+
+// For the variable files in a root that look like those of a further environment.
+void note_undeclared_files(Compilation& compilation, const std::vector<RootEnvironment>& declared);
 
 }  // namespace pravo::driver

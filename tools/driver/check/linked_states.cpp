@@ -11,6 +11,7 @@
 
 #include "frontend/terraform/load/files.h"
 #include "ir/diagnostics/flow.h"
+#include "ir/diagnostics/repository.h"
 #include "tools/driver/check/suppress.h"
 #include "tools/driver/estate/link_resolver.h"
 #include "tools/driver/estate/pattern.h"
@@ -33,6 +34,18 @@ std::optional<size_t> only_writer(const std::vector<estate::StateLink>& links, c
   for (const estate::StateLink& link : links)
     if (link.evidence != estate::Evidence::Possible) found.insert(owners[link.writer]);
   return found.size() == 1 ? std::optional(*found.begin()) : std::nullopt;
+}
+
+Diagnostics shared_states_of(const StateSummary& root, std::span<const StateSummary> earlier) {
+  Diagnostics out;
+  for (const StateSummary& other : earlier)
+    for (size_t a = 0; a < root.environments.size(); ++a)
+      for (size_t b = 0; b < other.environments.size(); ++b)
+        if (out.empty() && estate::is_same_state(root.written[a], other.written[b]))
+          out.emit({}, diag::EnvironmentConflict,
+                   estate::shared_state_text(with_environment(other.directory, other.environments[b].name),
+                                             with_environment(root.directory, root.environments[a].name)));
+  return out;
 }
 
 class ReaderCheck {
@@ -232,7 +245,7 @@ void LinkedStates::follow_exports() {
 
 std::unique_ptr<CheckedRoot> LinkedStates::check_reader(size_t reader, const Environment& environment) const {
   const StateSummary& summary = summaries_[reader];
-  if (summary.reads.empty()) return nullptr;
+  if (summary.reads.empty() && summary.environments.empty()) return nullptr;
   auto root = std::make_unique<CheckedRoot>();
   root->directory = summary.directory;
   root->compilation = std::make_unique<Compilation>();
@@ -243,14 +256,14 @@ std::unique_ptr<CheckedRoot> LinkedStates::check_reader(size_t reader, const Env
   for (size_t n = 0; n < summary.reads.size(); ++n)
     if (const std::optional<size_t> writer = links_[reader][n])
       check.check(summary.reads[n], summaries_[*writer], outputs_[*writer]);
-  if (compilation.diags.empty()) return nullptr;
+  Diagnostics own = shared_states_of(summary, std::span(summaries_).first(reader));
+  if (compilation.diags.empty() && own.empty()) return nullptr;
   compilation.diags.sort(compilation.sources);
 
   // The checks of the roots have reported invalid comments and settings already.
   root->suppressed = apply_suppressions(compilation, summary.real);
   std::erase_if(root->suppressed,
                 [](const std::string& key) { return !is_about_other_state(key.substr(0, key.find('\n'))); });
-  Diagnostics own;
   for (const Diagnostic& diagnostic : compilation.diags.all())
     if (is_about_other_state(diagnostic_id(diagnostic.kind))) own.add(diagnostic);
   compilation.diags = std::move(own);

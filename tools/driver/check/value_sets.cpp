@@ -17,6 +17,7 @@
 #include "tools/driver/check/guessed_values.h"
 #include "tools/driver/check/partial_checkout.h"
 #include "tools/driver/compile/root_description.h"
+#include "tools/driver/state/environment_guard.h"
 
 namespace pravo::driver {
 
@@ -31,6 +32,20 @@ std::vector<EnvironmentSetting> listed_environments(Compilation& c) {
     if (c.sources.name(FileId(i)) == settings::kSettingsFileName)
       return settings::read_check_settings(c.sources, FileId(i), c.names, reported_later, reported_later).environments;
   return {};
+}
+
+RootDescription checked_description(Compilation& c, const RootOptions& options) {
+  const std::string directory = c.environment.resolve(options.directory);
+  RootDescription root = describe_root(directory, c.sources, c.names, c.diags);
+  for (const RootEnvironment& one : root.environments) {
+    for (const std::string& path : one.backend_files)
+      if (load::file_kind(load::join_path(directory, path)) == load::FileKind::Missing)
+        c.diags.emit(one.header, diag::FileUnreadable, load::join_path(options.directory, path),
+                     "no such file or directory");
+    if (!c.diags.has_errors()) check_declaration(c, directory, one, root.environments, c.diags);
+  }
+  if (!root.environments.empty() && c.is_terraform()) note_undeclared_files(c, root.environments);
+  return root;
 }
 
 // Those of `roots` blocks come first.
@@ -186,15 +201,9 @@ std::vector<ValueSet> read_value_sets(Compilation& c, const RootOptions& options
     for (const EnvironmentSetting& environment : std::exchange(environments, {}))
       c.diags.emit(environment.header, diag::NotForSpecification, "an `environment` block",
                    "remove it; `check` tries each value of a tag that lists its values");
-  RootDescription declared = describe_root(c.environment.resolve(options.directory), c.sources, c.names, c.diags);
-  // A wide pattern does not make it a root.
-  if (library) declared.environments.clear();
+  // A wide pattern does not make a library a root.
+  const RootDescription declared = library ? RootDescription() : checked_description(c, options);
   if (!c.is_specification()) add_declared_environments(declared, environments);
-  for (const RootEnvironment& one : declared.environments)
-    for (const std::string& path : one.backend_files)
-      if (load::file_kind(c.environment.resolve(load::join_path(options.directory, path))) == load::FileKind::Missing)
-        c.diags.emit(one.header, diag::FileUnreadable, load::join_path(options.directory, path),
-                     "no such file or directory");
   const std::string workspace = c.environment.get("TF_WORKSPACE");
   const bool has_file = std::ranges::any_of(options.variables, &frontend::VarArgument::is_file);
   std::vector<ValueSet> sets;

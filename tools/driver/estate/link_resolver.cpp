@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <optional>
 
+#include <fmt/format.h>
+
 #include "tools/driver/estate/pattern.h"
 
 namespace pravo::estate {
@@ -79,12 +81,20 @@ std::vector<StateLink> resolve_link(const StateAddress& read, const std::vector<
   return out;
 }
 
+bool is_same_address(const StateAddress& a, const StateAddress& b) {
+  return a.backend == b.backend && a.server == b.server &&
+         (a.stored.empty() ? a.settings : a.stored) == (b.stored.empty() ? b.settings : b.stored);
+}
+
 bool is_same_state(const StateAddress& a, const StateAddress& b) {
-  constexpr std::string_view kGlobal[] = {"azurerm", "gcs", "local", "s3"};
+  constexpr std::string_view kGlobal[] = {"azurerm", "gcs", "http", "local", "s3"};
   const auto is_named = [](const auto& setting) { return std::ranges::any_of(setting.second, is_exact); };
-  const StateAddress::Settings& own = a.stored.empty() ? a.settings : a.stored;
-  return a.backend == b.backend && own == (b.stored.empty() ? b.settings : b.stored) &&
-         std::ranges::count(kGlobal, a.backend) > 0 && std::ranges::all_of(own, is_named);
+  return is_same_address(a, b) && std::ranges::count(kGlobal, a.backend) > 0 &&
+         std::ranges::all_of(a.stored.empty() ? a.settings : a.stored, is_named);
+}
+
+std::string shared_state_text(const std::string& a, const std::string& b) {
+  return fmt::format("`{}` and `{}` have the same state, so each would destroy the objects of the other", a, b);
 }
 
 }  // namespace pravo::estate

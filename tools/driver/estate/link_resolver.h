@@ -22,7 +22,12 @@ struct StateLink {
 // Either certain links, or all that are not ruled out. In the second case, the writer may also be elsewhere.
 std::vector<StateLink> resolve_link(const StateAddress& read, const std::vector<StateAddress>& written);
 
+// Whether two writers are spelt alike.
+bool is_same_address(const StateAddress& a, const StateAddress& b);
 // Whether two writers certainly have one state. It cannot tell where a name is unique only on its server.
 bool is_same_state(const StateAddress& a, const StateAddress& b);
+
+// The message for two such roots.
+std::string shared_state_text(const std::string& a, const std::string& b);
 
 }  // namespace pravo::estate

@@ -175,6 +175,9 @@ StateAddress declared_state(const std::string& type, const Shape& block, const d
                             const std::string& workspace, const std::string& directory) {
   const Shape arguments = with_settings(block, type, environment, directory);
   StateAddress out = written_state(Shape::text(type), arguments, directory);
+  for (const std::string& url :
+       (arguments.at("address") | arguments.at("endpoint") | arguments.at("endpoints").at("s3")).texts())
+    out.server ^= std::hash<std::string>()(url);
   if (!workspace.empty()) out.stored = stored_settings(type, arguments, Shape::text(workspace), directory);
   return out;
 }

@@ -24,6 +24,7 @@ struct StateAddress {
   Settings settings;
   // The same for one workspace, as the backend stores it. Empty for a writer whose workspace is not declared.
   Settings stored{};
+  size_t server = 0;                // a hash of the endpoints of a writer
   std::vector<Settings> guesses{};  // `settings` with each backend file that discovery has found
 };
 

@@ -41,6 +41,7 @@ void RootRuns::on_workers(const std::function<void()>& work) {
 
 std::string RootRuns::obstacle(const affected::AffectedRoot& root) const {
   if (root.kind == "terragrunt") return "it is a Terragrunt unit, which only Terragrunt can plan";
+  if (!root.shared_state.empty()) return runtime::visible_line(root.shared_state);
   return host_.signals.stop != nullptr && *host_.signals.stop > 0 ? "the command was interrupted" : "";
 }
 

@@ -31,50 +31,88 @@ void report_no_selection(const std::vector<RootEnvironment>& all, const std::str
       .emit({}, diag::EnvironmentNotSelected,
             name.empty() ? "this root has several environments"
                          : fmt::format("this root has no environment `{}`", printable(name)))
-      .help(known.empty() ? "it has none; omit `-environment`, or run `pravoc discover` at the top of the repository"
-                          : fmt::format("pass `-environment=NAME` with one of `{}`", fmt::join(known, "`, `")));
+      .help(
+          known.empty()
+              ? "it has none; pass `-environment=` with no name, or run `pravoc discover` at the top of the repository"
+              : fmt::format("pass `-environment=NAME` with one of `{}`", fmt::join(known, "`, `")));
+}
+
+// Each argument is "NAME=VALUE" or a file of assignments. Empty if `given` changes no value of `declared`.
+std::string overridden_name(const std::vector<std::string>& declared, std::vector<std::string> given) {
+  // A pipe can be read only once.
+  std::erase_if(given, [](const std::string& path) {
+    std::error_code ignored;
+    return std::filesystem::is_other(path, ignored);
+  });
+  Compilation files;
+  load::BackendBlock values;
+  add_backend_options(values, declared, files, files.diags);
+  const Value before = values.object();
+  add_backend_options(values, given, files, files.diags);
+  const Value after = values.object();
+  for (size_t i = 0; i < before.length(); ++i)
+    if (!before.element(i).equals_raw(*after.find(before.key(i)))) return printable(before.key(i));
+  return {};
 }
 
 class EnvironmentGuard {
  public:
-  EnvironmentGuard(Compilation& c, const RootEnvironment& selected, Diagnostics& diags)
+  EnvironmentGuard(Compilation& c, std::string directory, const RootEnvironment& selected, Diagnostics& diags)
       : c_(c),
+        directory_(std::move(directory)),
         selected_(selected),
         diags_(diags),
         block_(find_remote_block(c, ignored_)),
         tag_(workspace_tag(c, ignored_)) {}
 
-  void check_alone() {
+  void check_declaration(const std::vector<RootEnvironment>& all) {
+    const std::string workspace = selected_.fixed_workspace(tag_);
+    if (!tag_.empty() && !selected_.name.empty() && (workspace.empty() || !selected_.workspace.empty()))
+      return refuse(fmt::format("must select its workspace with the tag `{}`", tag_),
+                    "set it in `tags`, and no `workspace`");
+    if (selected_.sets_backend() && !block_ && !ignored_.has_errors() && terraform_backend() == nullptr &&
+        !c_.diags.has_errors())
+      return refuse("has backend settings, but there is no `backend` block", "add the block, which may be empty");
+    // Its variables may select the state.
+    if (ignored_.has_errors() || (terraform_backend() != nullptr && !terraform_backend()->computed.empty())) return;
+    const std::string place = place_of(selected_);
+    for (const RootEnvironment& other : all)
+      if (other.name != selected_.name && other.fixed_workspace(tag_) == workspace && place_of(other) == place)
+        return refuse(
+            fmt::format("would share its state with `{}`", other.name),
+            "give each its own `workspace`, or its own state in `backend` or `backend_files` of a `roots` block");
+  }
+
+  void check_options(const std::vector<RootEnvironment>& all, const std::vector<frontend::VarArgument>& variables) {
     const std::string workspace = selected_.fixed_workspace(tag_);
     if (const std::string forced = c_.environment.get("TF_WORKSPACE");
         !forced.empty() && !workspace.empty() && forced != workspace)
       refuse(fmt::format("has the workspace `{}`, but TF_WORKSPACE is `{}`", workspace, printable(forced)),
              "unset TF_WORKSPACE");
-    if (!tag_.empty() && !selected_.name.empty() && (workspace.empty() || !selected_.workspace.empty()))
-      refuse(fmt::format("must select its workspace with the tag `{}`", tag_), "set it in `tags`, and no `workspace`");
     for (const std::string& own : selected_.tags)
       for (const std::string& given : c_.tags)
         if (given != own && variable_name(given) == variable_name(own))
           refuse(fmt::format("gives the tag `{}` another value", printable(variable_name(own))), "omit this `-t`");
-    if (selected_.sets_backend() && !block_ && !ignored_.has_errors() && terraform_backend() == nullptr &&
-        !c_.diags.has_errors())
-      refuse("has backend settings, but this root has no `backend` block", "add the block, which may be empty");
-  }
-
-  void check_against(const RootEnvironment& other, const std::vector<frontend::VarArgument>& variables) {
     for (const frontend::VarArgument& given : variables)
-      if (given.is_file && has_file(other, given.text) && !has_file(selected_, given.text))
-        refuse(fmt::format("is selected, but `{}` belongs to `{}`", printable(given.text), other.name),
-               "omit this `-var-file`");
-    // Its variables may select the state.
-    if (terraform_backend() != nullptr && !terraform_backend()->computed.empty()) return;
-    if (!ignored_.has_errors() && other.fixed_workspace(tag_) == selected_.fixed_workspace(tag_) &&
-        place_of(other) == place_of(selected_))
-      refuse(fmt::format("would share its state with `{}`", other.name),
-             "give each its own `workspace`, or its own state in `backend` or `backend_files` of a `roots` block");
+      if (given.is_file && !selected_.name.empty() && !has_file(selected_, given.text))
+        check_added_file(all, given.text);
   }
 
  private:
+  void check_added_file(const std::vector<RootEnvironment>& all, const std::string& path) {
+    for (const RootEnvironment& other : all)
+      if (has_file(other, path))
+        return refuse(fmt::format("is selected, but `{}` belongs to `{}`", printable(path), other.name),
+                      "omit this `-var-file`");
+    // It may be that of an environment which is not declared, or of another root.
+    std::vector<std::string> declared = selected_.var_files;
+    for (std::string& own : declared) own = c_.environment.resolve(own);
+    declared.insert(declared.end(), selected_.variables.begin(), selected_.variables.end());
+    if (const std::string name = overridden_name(declared, {c_.environment.resolve(path)}); !name.empty())
+      refuse(fmt::format("sets `{}`, which `{}` overrides", name, printable(path)),
+             "omit this `-var-file`; if you mean it, add it to `var_files`, or use `-var`");
+  }
+
   const load::Backend* terraform_backend() const {
     if (!has_terraform_blocks(c_)) return nullptr;
     const std::optional<load::Backend>& backend = c_.terraform().root().backend;
@@ -87,14 +125,14 @@ class EnvironmentGuard {
         "address|bucket|config_(context.*|path.*)|conn_str|container_name|datacenter|.*endpoints?|host|key|"
         "namespace|path|prefix|schema_name|secret_suffix|storage_account_name|table_name|workspace_.*");
     load::BackendBlock block = block_.value_or(load::BackendBlock());
-    Diagnostics unreadable;
-    add_backend_options(block, environment.backend_arguments(c_.environment.resolve(".")), c_, unreadable);
+    Compilation files;
+    add_backend_options(block, environment.backend_arguments(directory_), files, files.diags);
     const bool is_default = environment.fixed_workspace(tag_) == "default";
     std::erase_if(block.arguments, [&](const load::BackendArgument& one) {
       return !RE2::FullMatch(one.name, kNames) || (is_default && one.name.starts_with("workspace_"));
     });
     const Result<std::string> text = encode_json(block.object());
-    return text.ok() && !unreadable.has_errors() ? *text : environment.name;
+    return text.ok() && !files.diags.has_errors() ? *text : environment.name;
   }
 
   bool has_file(const RootEnvironment& environment, const std::string& path) const {
@@ -105,11 +143,15 @@ class EnvironmentGuard {
   }
 
   void refuse(std::string_view fact, std::string help) {
-    diags_.emit(selected_.header, diag::EnvironmentConflict, fmt::format("{} {}", environment_title(selected_), fact))
+    diags_
+        .emit(selected_.header, diag::EnvironmentConflict,
+              fmt::format("{}{} {}", c_.prefix.empty() ? "" : fmt::format("in `{}`, ", c_.prefix),
+                          environment_title(selected_), fact))
         .help(std::move(help));
   }
 
   Compilation& c_;
+  std::string directory_;
   const RootEnvironment& selected_;
   Diagnostics& diags_;
   Diagnostics ignored_;  // find_backend() reports these
@@ -131,10 +173,9 @@ bool check_environment(Compilation& c, const std::vector<frontend::VarArgument>&
     report_no_selection(all, name, diags);
     return false;
   }
-  EnvironmentGuard guard(c, *selected, diags);
-  guard.check_alone();
-  for (const RootEnvironment& other : all)
-    if (&other != selected && diags.error_count() == errors) guard.check_against(other, variables);
+  EnvironmentGuard guard(c, c.environment.resolve("."), *selected, diags);
+  guard.check_declaration(all);
+  guard.check_options(all, variables);
   return diags.error_count() == errors;
 }
 
@@ -157,24 +198,12 @@ std::vector<std::string> environment_backend_arguments(const Compilation& c) {
 std::vector<std::string> backend_arguments_of_init(Compilation& c, const std::vector<std::string>& given) {
   std::vector<std::string> out = environment_backend_arguments(c);
   if (out.empty()) return given;
-  Diagnostics reported_later;
-  load::BackendBlock block;
-  add_backend_options(block, out, c, reported_later);
-  const Value declared = block.object();
-  for (const std::string& argument : given) {
-    // A pipe can be read only once. Every run compares the record with the environment, too.
-    if (std::error_code ignored; !std::filesystem::is_fifo(argument, ignored))
-      add_backend_options(block, {argument}, c, reported_later);
-    out.push_back(argument);
-  }
-  const Value merged = block.object();
-  for (size_t i = 0; i < declared.length(); ++i)
-    if (!declared.element(i).equals_raw(*merged.find(declared.key(i))))
-      c.diags
-          .emit({}, diag::EnvironmentConflict,
-                fmt::format("`-backend-config` overrides `{}`, which `pravoc.hcl` sets for this root",
-                            printable(declared.key(i))))
-          .help("omit the option, or select the other state with `-environment`");
+  if (const std::string name = overridden_name(out, given); !name.empty())
+    c.diags
+        .emit({}, diag::EnvironmentConflict,
+              fmt::format("`-backend-config` overrides `{}`, which `pravoc.hcl` sets for this root", name))
+        .help("omit the option, or select the other state with `-environment`");
+  out.insert(out.end(), given.begin(), given.end());
   return out;
 }
 
@@ -193,7 +222,7 @@ bool check_recorded_environment(Compilation& c, const load::BackendBlock& block,
     return value == nullptr || value->equals_raw(*before.value.find(one.name));
   };
   if (!before.failure && std::ranges::all_of(declared.arguments, is_recorded)) return true;
-  diags.emit(block.header, diag::BackendNotInitialized, block.type, "has other settings in `pravoc.hcl` than at `init`")
+  diags.emit(block.header, diag::BackendNotInitialized, block.type, "has other settings than at `init`")
       .help(advice_to_initialize(c));
   return false;
 }
@@ -201,6 +230,11 @@ bool check_recorded_environment(Compilation& c, const load::BackendBlock& block,
 std::string advice_to_initialize(const Compilation& c) {
   const std::string name = c.environment.get(kEnvironmentVariable);
   return fmt::format("run `pravoc init{}{}`", name.empty() ? "" : " -environment=", name);
+}
+
+void check_declaration(Compilation& c, const std::string& directory, const RootEnvironment& environment,
+                       const std::vector<RootEnvironment>& all, Diagnostics& diags) {
+  EnvironmentGuard(c, directory, environment, diags).check_declaration(all);
 }
 
 }  // namespace pravo::driver

@@ -32,4 +32,8 @@ bool check_recorded_environment(Compilation& compilation, const load::BackendBlo
 // "run `pravoc init`", with the option that the command had.
 std::string advice_to_initialize(const Compilation& compilation);
 
+// For `check` and `affected`: the faults for which every run in this environment of the root would be refused.
+void check_declaration(Compilation& compilation, const std::string& directory, const RootEnvironment& environment,
+                       const std::vector<RootEnvironment>& all, Diagnostics& diags);
+
 }  // namespace pravo::driver

@@ -246,6 +246,7 @@ void run_init(InitOptions options, Session& session) {
   session.exit_code = kError;
   if (std::string fault = fault_of(options); !fault.empty()) return ui.usage_error(fault);
   const InterruptWatch interrupts;
+  if (options.roots.empty() && options.backend && !check_state_is_own(ui)) return;
   if (options.roots.empty()) return initialize(options, interrupts, session, ui);
   install::SharedDownloads shared;
   shared.cache = Environment().absolute_directory() + "/.terraform/packages";

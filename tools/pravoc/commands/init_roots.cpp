@@ -11,6 +11,7 @@
 #include "ir/diagnostics/repository.h"
 #include "runtime/support/visible.h"
 #include "tools/driver/compile/choose_dialect.h"
+#include "tools/driver/compile/selected_environment.h"
 #include "tools/driver/preview/root_runs.h"
 #include "tools/pravoc/formats/affected_output.h"
 #include "tools/pravoc/options/dialect_options.h"
@@ -21,9 +22,10 @@ namespace pravo::cli {
 bool initialize_roots(const affected::RootQuery& query, const std::atomic<int>& interrupts, Session& session,
                       InstallUi& ui, llvm::function_ref<bool(bool is_repeated)> initialize) {
   affected::AffectedRoots listing = driver::find_runnable_roots(query);
-  if (!listing.error.empty()) ui.error(diag::AffectedFailed.kind, listing.error);
-  for (const std::string& text : listing.shared_states) ui.error(diag::EnvironmentConflict.kind, text);
-  if (!listing.error.empty() || !listing.shared_states.empty()) return false;
+  if (!listing.error.empty()) {
+    ui.error(diag::AffectedFailed.kind, listing.error);
+    return false;
+  }
   listing.cycles.clear();
   session.err().write(affected_warnings(listing, false));
   // A relative path in a variable such as TF_CLI_CONFIG_FILE starts where the command was typed.
@@ -43,13 +45,27 @@ bool initialize_roots(const affected::RootQuery& query, const std::atomic<int>& 
     }
     std::filesystem::current_path(start / root.directory, error);
     set_environment_option(root.environment);
-    if (error || !initialize(!visited.insert(root.directory).second)) failed.push_back(label);
+    if (error || !root.shared_state.empty() || !initialize(!visited.insert(root.directory).second))
+      failed.push_back(label);
     // The state of this root may have chosen one.
     if (!has_dialect) set_dialect_option(Dialect::NotChosen);
   }
   if (!failed.empty())
     ui.error(diag::RootsFailed.kind, fmt::format("`init` failed in `{}`", fmt::join(failed, "`, `")));
   return failed.empty();
+}
+
+bool check_state_is_own(InstallUi& ui) {
+  const driver::RootDescription own = driver::describe_root(".");
+  const driver::RootEnvironment* selected =
+      driver::find_environment(own, Environment().get(driver::kEnvironmentVariable));
+  if (selected == nullptr || own.top.empty()) return true;
+  for (const affected::AffectedRoot& root : affected::find_affected({{"."}, {}, selected->name}).roots)
+    if (!root.shared_state.empty()) {
+      ui.error(diag::EnvironmentConflict.kind, root.shared_state);
+      return false;
+    }
+  return true;
 }
 
 }  // namespace pravo::cli

@@ -49,8 +49,8 @@ bool run_preview(const RunOptions& options, Session& session) {
   const auto is_unchanged = [](const driver::RootPreview& root) {
     return root.status == driver::RootPreview::Status::Unchanged;
   };
-  if (options.detailed_exitcode &&
-      (!std::ranges::all_of(preview.roots, is_unchanged) || !preview.listing.deleted.empty()))
+  if (options.detailed_exitcode && (!std::ranges::all_of(preview.roots, is_unchanged) ||
+                                    !preview.listing.deleted.empty() || !preview.listing.abandoned.empty()))
     session.exit_code = kChanges;
   return std::ranges::all_of(preview.roots, &driver::RootPreview::has_plan);
 }

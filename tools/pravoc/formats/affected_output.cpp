@@ -142,6 +142,8 @@ std::string affected_json(const affected::AffectedRoots& result) {
   write_matrix(w, result.roots);
   w.key("deleted");
   write_directories(w, result.deleted);
+  w.key("abandoned");
+  write_directories(w, result.abandoned);
   w.key("omitted");
   write_omitted(w, result.omitted);
   w.key("cycles");
@@ -207,7 +209,12 @@ std::string affected_warnings(const affected::AffectedRoots& result, bool with_j
                      cycle.certain ? "depend on each other in a cycle, so no order of them is right"
                                    : "may depend on each other, since an address is not fully known; their order "
                                      "is not proved until `pravoc.hcl` declares their environments, or their `reads`"));
-  for (const std::string& text : result.shared_states) warn(text);
+  for (const affected::AffectedRoot& root : result.roots)
+    if (!root.shared_state.empty()) warn(root.shared_state);
+  for (const std::string& label : result.abandoned)
+    warn(fmt::format(
+        "no root has the former state of `{}`; unless it was migrated or destroyed, its objects are left behind",
+        label));
   return out;
 }
 

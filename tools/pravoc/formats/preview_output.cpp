@@ -99,9 +99,10 @@ std::string preview_text(const driver::Preview& preview) {
 
 std::string preview_json(const driver::Preview& preview) {
   const bool errored = !std::ranges::all_of(preview.roots, &RootPreview::has_plan);
-  return fmt::format(R"({{"format_version":"1.0","errored":{},"roots":{},"deleted":{}}})", errored,
+  return fmt::format(R"({{"format_version":"1.0","errored":{},"roots":{},"deleted":{},"abandoned":{}}})", errored,
                      runtime::json_list(preview.roots, preview_root_json),
-                     runtime::json_list(preview.listing.deleted, runtime::json_text)) +
+                     runtime::json_list(preview.listing.deleted, runtime::json_text),
+                     runtime::json_list(preview.listing.abandoned, runtime::json_text)) +
          '\n';
 }
 
@@ -109,8 +110,10 @@ std::string preview_markdown(const driver::Preview& preview) {
   driver::Review all;
   all.summary = preview_summary(preview);
   all.footer = "This is a preview. Each root is planned again before it is applied.\n";
-  for (const std::string& text : preview.listing.shared_states)
-    all.warnings.push_back({"Correct the backend settings:", runtime::visible_line(text)});
+  for (const std::string& label : preview.listing.abandoned)
+    all.warnings.push_back(
+        {"A state is no longer used. Unless it was migrated or destroyed, its objects are left behind:",
+         runtime::visible_line(label)});
   for (const affected::OmittedRoot& root : preview.listing.omitted)
     if (root.kind == affected::OmittedRoot::Kind::Unit)
       all.warnings.push_back({"Only Terragrunt can plan this unit:", runtime::visible_line(root.directory)});
