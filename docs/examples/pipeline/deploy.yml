@@ -3,11 +3,14 @@ on:
   push:
     branches: [main]
 permissions:
-  contents: write # for the tags `applied` and `applying/COMMIT`
+  contents: read
+  id-token: write
 concurrency: deploy
 jobs:
   list:
     runs-on: ubuntu-latest
+    permissions:
+      contents: write # for the tags `applied` and `applying/COMMIT`
     outputs:
       levels: ${{ steps.list.outputs.levels }}
     steps:
@@ -68,6 +71,8 @@ jobs:
     needs: [list, level-0, level-1, level-2, level-3, level-4]
     if: ${{ !cancelled() && !contains(needs.*.result, 'failure') && !contains(needs.*.result, 'cancelled') }}
     runs-on: ubuntu-latest
+    permissions:
+      contents: write # for the tags `applied` and `applying/COMMIT`
     steps:
       - uses: actions/checkout@v4
         with:

@@ -2,6 +2,7 @@ name: pull request
 on: pull_request
 permissions:
   contents: read
+  id-token: write
   pull-requests: write
 concurrency:
   group: preview-${{ github.ref }}
