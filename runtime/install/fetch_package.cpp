@@ -41,6 +41,7 @@ class Fetch {
     if (hash.empty()) return failed(std::move(fault));
     if (!check(hash, "zh:" + sum) || !has_program(staging_.path("package"))) return result_;
     if (fault = staging_.publish("package", place_); !fault.empty()) return failed(std::move(fault));
+    remember_package_hash(place_, type_, options_.hash_cache, hash);
     return std::move(result_);
   }
 

@@ -2,6 +2,7 @@
 
 #include <fcntl.h>
 #include <unistd.h>
+#include <optional>
 
 #include <algorithm>
 #include <cerrno>
@@ -16,8 +17,27 @@
 #include "runtime/provider/schema_cache.h"
 #include "runtime/support/digest.h"
 #include "runtime/support/file_io.h"
+#include "runtime/support/named_lock.h"
 
 namespace pravo::install {
+
+namespace {
+
+// Nothing if the package cannot be read.
+std::optional<provider::FileCache> hash_entry(const std::string& directory, std::string_view type,
+                                              const std::string& cache_directory) {
+  // Without links, so that all users of a mirror or a plugin cache share one entry.
+  std::error_code error;
+  const std::string real = std::filesystem::canonical(directory, error).string();
+  if (error) return std::nullopt;
+  std::string fault;
+  std::vector<std::string> files = package_files(real, fault);
+  if (!fault.empty()) return std::nullopt;
+  for (std::string& file : files) file = fmt::format("{}/{}", real, file);
+  return provider::FileCache(cache_directory, provider::kPackageHash, find_executable(real, type), files);
+}
+
+}  // namespace
 
 std::string file_sha256(const std::string& path, const std::atomic<int>* stop, std::string& fault) {
   return file_digest(path, "sha256", stop, fault);
@@ -84,19 +104,20 @@ std::string package_hash(const std::string& directory, const std::atomic<int>* s
 std::string cached_package_hash(const std::string& directory, std::string_view type, const std::string& cache_directory,
                                 std::span<const std::string> expected, const std::atomic<int>* stop,
                                 std::string& fault) {
-  // Without links, so that all users of a mirror or a plugin cache share one entry.
-  std::error_code error;
-  const std::string real = std::filesystem::canonical(directory, error).string();
-  if (error) return package_hash(directory, stop, fault);
-  std::vector<std::string> files = package_files(real, fault);
-  if (!fault.empty()) return {};
-  for (std::string& file : files) file = fmt::format("{}/{}", real, file);
-  const provider::FileCache cache(cache_directory, provider::kPackageHash, find_executable(real, type), files);
-  std::string hash = cache.read_text();
+  const std::optional<provider::FileCache> cache = hash_entry(directory, type, cache_directory);
+  if (!cache) return package_hash(directory, stop, fault);
+  const auto lock = runtime::lock_by_name(fmt::format("checksum of {}", type));
+  std::string hash = cache->read_text();
   if (expected.empty() ? hash.starts_with("h1:") && hash.ends_with('=') : has_hash(expected, hash)) return hash;
   hash = package_hash(directory, stop, fault);
-  if (!hash.empty()) cache.write_text(hash);
+  if (!hash.empty()) cache->write_text(hash);
   return hash;
+}
+
+void remember_package_hash(const std::string& directory, std::string_view type, const std::string& cache_directory,
+                           const std::string& hash) {
+  if (const std::optional<provider::FileCache> cache = hash_entry(directory, type, cache_directory))
+    cache->write_text(hash);
 }
 
 bool has_hash(std::span<const std::string> hashes, std::string_view hash) {

@@ -27,6 +27,10 @@ std::string cached_package_hash(const std::string& directory, std::string_view t
                                 std::span<const std::string> expected, const std::atomic<int>* stop,
                                 std::string& fault);
 
+// For a package that was hashed in a private directory, and then moved here.
+void remember_package_hash(const std::string& directory, std::string_view type, const std::string& cache_directory,
+                           const std::string& hash);
+
 // Whether one of the checksums is `hash`; of another scheme none is.
 bool has_hash(std::span<const std::string> hashes, std::string_view hash);
 

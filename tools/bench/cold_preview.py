@@ -33,7 +33,7 @@ OF_TERRAFORM = """ls | xargs -P4 -n1 sh -c 'cd "$1" && "$0" init && "$0" plan -d
 def registry_settings(site: Site, mirror: pathlib.Path) -> str:
     package = max(mirror.glob(f"{HOST}/hashicorp/aws/*/{PLATFORM}"))
     content = io.BytesIO()
-    with zipfile.ZipFile(content, "w", zipfile.ZIP_DEFLATED) as archive:
+    with zipfile.ZipFile(content, "w", zipfile.ZIP_DEFLATED, compresslevel=1) as archive:
         for file in package.iterdir():
             archive.write(file, file.name)
     site.provider("hashicorp", "aws", [package.parent.name], [PLATFORM], content.getvalue())

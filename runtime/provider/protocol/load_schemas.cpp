@@ -8,6 +8,7 @@
 #include "runtime/provider/protocol/convert.h"
 #include "runtime/provider/protocol/session.h"
 #include "runtime/provider/schema_cache.h"
+#include "runtime/support/named_lock.h"
 
 namespace pravo::provider {
 
@@ -76,6 +77,7 @@ void Plugin::load_locked() {
     return schema_.has_value();
   };
   std::string fault;
+  const auto filling = runtime::lock_by_name("schemas of " + options_.address);
   FileCache cache(options_.cache_directory, kSchemas, options_.executable);
   if (std::shared_ptr<const SchemaStore> cached = cache.read_schemas())
     if (open(std::move(cached), fault) && !may_depend_on_environment(*schema_)) return;
