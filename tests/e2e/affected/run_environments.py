@@ -83,7 +83,8 @@ class Runs(Repository):
             self.says(command + " -environment=prd ./...", "`dev`, `prod`", code=1)
         for command in ("init -backend=false", "validate", "fmt"):
             self.app(command)
-        self.estate.write("dns/main.tf", EMPTY)
+        self.estate.write({"dns/main.tf": EMPTY, "pravoc.hcl": roots("app", 'environments = ["prod"]')})
+        self.app("destroy -auto-approve", "[environment-not-selected]", code=1)
         self.says("plan -environment=prod", "it has none", cwd="dns", code=1)
 
     def test_options_that_contradict_the_environment(self):
@@ -93,7 +94,8 @@ class Runs(Repository):
         self.estate.write({"app/qa.tfvars": "size = 2\n", "more.tfvars": "other = 1\n"})
         self.app("plan -environment=dev -var-file=../more.tfvars")
         self.app("check", "`qa.tfvars` [values-not-evaluated]")
-        for command in ("plan -var-file=../app/prod.tfvars", "plan -var-file=qa.tfvars", "plan -state=x", "apply saved",
+        for command in ("plan -var-file=../app/prod.tfvars", "plan -var-file=qa.tfvars",
+                        "plan -var-file=prod.secrets.tfvars", "plan -state=x", "apply saved",
                         "init -reconfigure -backend-config=address=http://127.0.0.1:1/x"):
             self.app(command + " -environment=dev", "[environment-conflict]", code=1)
         self.app("state list -environment=dev", "[environment-conflict]", code=1, TF_WORKSPACE="prod")
@@ -162,7 +164,7 @@ class Settings(Repository):
             for command in ("plan", "init", "state list", "check"):
                 self.app(command, "[invalid-roots-setting]", "pravoc.hcl:", code=1)
             self.says("affected -all", "pravoc.hcl:", code=1)
-        for text in ('root "*" {}\n', 'roots "*" {\n', roots("*", "var_file = []")):
+        for text in ('root "*" {}\n', '# a\rroots "*" {}\r', 'roots "*" {\n', roots("*", "var_file = []")):
             self.estate.write("pravoc.hcl", text)
             self.app("plan", "pravoc.hcl:", code=1)
         self.estate.write("pravoc.hcl", roots("aps/*"))

@@ -34,8 +34,8 @@ struct RootsEvaluator {
     const std::vector<std::string> listed = texts("environments");
     if (listed.empty() && evaluate("environments").is_null()) {
       RootEnvironment unnamed = settings_of("");
-      if (unnamed.sets_backend() || !unnamed.variable_arguments(".").empty() || !unnamed.tags.empty() ||
-          !unnamed.workspace.empty() || unnamed.reads)
+      if (!unnamed.workspace.empty()) refuse("workspace", "needs `environments`, so that a run names what it changes");
+      if (unnamed.sets_backend() || !unnamed.variable_arguments(".").empty() || !unnamed.tags.empty() || unnamed.reads)
         add(std::move(unnamed), out);
       return;
     }

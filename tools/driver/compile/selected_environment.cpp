@@ -11,7 +11,6 @@ namespace pravo::driver {
 
 const RootEnvironment* find_environment(const RootDescription& root, const std::string& name) {
   const std::vector<RootEnvironment>& all = root.choices_for(name);
-  if (name.empty()) return all.size() == 1 ? all.data() : nullptr;
   const auto found = std::ranges::find(all, name, &RootEnvironment::name);
   return found == all.end() ? nullptr : &*found;
 }

@@ -12,7 +12,7 @@ namespace pravo::driver {
 // `-environment` sets it, so that it reaches all that reads TF_WORKSPACE.
 inline constexpr std::string_view kEnvironmentVariable = "PRAVO_ENVIRONMENT";
 
-// The one of this name or, without a name, the only one that is declared. Null if there is none.
+// Null if there is none. Even an only environment is no default: the others may have been removed.
 const RootEnvironment* find_environment(const RootDescription& root, const std::string& name);
 // Also nothing if the choice is invalid, which check_environment() reports before any state is opened.
 std::optional<RootEnvironment> selected_environment(const Environment& process);

@@ -29,12 +29,12 @@ void report_no_selection(const std::vector<RootEnvironment>& all, const std::str
     if (!one.name.empty()) known.push_back(one.name);
   diags
       .emit({}, diag::EnvironmentNotSelected,
-            name.empty() ? "this root has several environments"
+            name.empty() ? "no environment of this root is selected"
                          : fmt::format("this root has no environment `{}`", printable(name)))
-      .help(
-          known.empty()
-              ? "it has none; pass `-environment=` with no name, or run `pravoc discover` at the top of the repository"
-              : fmt::format("pass `-environment=NAME` with one of `{}`", fmt::join(known, "`, `")));
+      .help(known.empty()
+                ? "it has none; `pravoc check` finds a misspelt pattern in `pravoc.hcl`, and `pravoc discover` "
+                  "drafts one. If it needs none, omit `-environment` and PRAVO_ENVIRONMENT"
+                : fmt::format("pass `-environment=NAME` with one of `{}`", fmt::join(known, "`, `")));
 }
 
 // Each argument is "NAME=VALUE" or a file of assignments. Empty if `given` changes no value of `declared`.
@@ -100,8 +100,12 @@ class EnvironmentGuard {
 
  private:
   void check_added_file(const std::vector<RootEnvironment>& all, const std::string& path) {
+    const auto is_named_after = [&](const RootEnvironment& one) {
+      return RE2::PartialMatch(std::filesystem::path(path).filename().string(),
+                               "(^|[._-])" + RE2::QuoteMeta(one.name) + "[._-]");
+    };
     for (const RootEnvironment& other : all)
-      if (has_file(other, path))
+      if (has_file(other, path) || (is_named_after(other) && !is_named_after(selected_)))
         return refuse(fmt::format("is selected, but `{}` belongs to `{}`", printable(path), other.name),
                       "omit this `-var-file`");
     // It may be that of an environment which is not declared, or of another root.
