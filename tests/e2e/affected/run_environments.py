@@ -3,6 +3,7 @@
 """One pravoc.hcl declares the environments of a repository, and every command uses them."""
 import json
 import random
+import shutil
 import unittest
 
 from estates import CUE_MODULE, EMPTY, EstateCase, backend, call, output, reader, s3, s3_reader, specification
@@ -126,6 +127,20 @@ class Runs(Repository):
             self.says(f"{command} ./...", "`app (dev)` and `db (dev)` have the same state", code=1)
         self.app("init -environment=prod", "`../db (prod)` have the same state", code=1)
         self.says("affected -all -json", '"order_proved":false')
+
+    def test_a_copied_root_does_not_take_the_state_along(self):
+        self.declare("http")
+        self.says("init ./...")
+        self.app("apply -auto-approve -environment=dev")
+        shutil.copytree(self.estate.path / "app", self.estate.path / "db", symlinks=True)
+        settings = self.estate.read("pravoc.hcl")
+        copied = settings.replace('"app"', '"db"')
+        self.estate.write("pravoc.hcl", settings + copied)
+        self.says("apply -environment=dev", "in another root", cwd="db", code=1)
+        self.says("init -environment=dev", "have the same state", cwd="db", code=1)
+        self.estate.write("pravoc.hcl", settings + copied.replace("/${", "/db-${"))
+        self.says("init -environment=dev -migrate-state", cwd="db")
+        self.says("plan -environment=dev ./...", "app (dev): No changes", "db (dev): Plan: 1 to add")
 
     def test_a_check_block_counts_only_on_request(self):
         self.estate.write(root("app") | {"dns/main.tf": EMPTY, "app/pravoc.hcl": block(

@@ -2,12 +2,21 @@
 
 #include <algorithm>
 #include <filesystem>
+#include <fstream>
 
 #include <fmt/format.h>
 
+#include "tools/driver/compile/language.h"
 #include "tools/driver/compile/workspaces.h"
 
 namespace pravo::driver {
+
+namespace {
+
+// Beside a record: the path of its root from the `pravoc.hcl` that declares it.
+constexpr std::string_view kOwnerFile = "pravoc-root";
+
+}  // namespace
 
 const RootEnvironment* find_environment(const RootDescription& root, const std::string& name) {
   const std::vector<RootEnvironment>& all = root.choices_for(name);
@@ -41,9 +50,20 @@ void make_record_directory(const Environment& process) {
   const std::filesystem::path directory = record_directory(process);
   std::error_code ignored;
   std::filesystem::create_directories(directory, ignored);
+  if (const RootDescription root = describe_root(process.resolve(".")); !root.environments.empty())
+    std::ofstream(directory / kOwnerFile)
+        << std::filesystem::relative(process.resolve("."), root.top, ignored).string();
   if (directory == data_directory(process)) return;
   for (const char* name : {"modules", "providers"})
     std::filesystem::create_directory_symlink(std::filesystem::path("../..") / name, directory / name, ignored);
+}
+
+bool has_copied_record(const Environment& process) {
+  std::string name;
+  if (!std::getline(std::ifstream(std::filesystem::path(record_directory(process)) / kOwnerFile), name)) return false;
+  const std::filesystem::path owner = std::filesystem::path(describe_root(process.resolve(".")).top) / name;
+  std::error_code ignored;
+  return has_sources(owner) && !std::filesystem::equivalent(owner, process.resolve("."), ignored);
 }
 
 Environment in_root(const Environment& process, const std::string& directory, const std::string& name) {

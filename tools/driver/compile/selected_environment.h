@@ -23,8 +23,12 @@ void add_environment_inputs(const Environment& process, std::vector<frontend::Va
 
 // Where `init` records the backend. An environment has a directory of its own, so no record serves two.
 std::string record_directory(const Environment& process);
-// With links that make it a TF_DATA_DIR for Terraform. The write of the record reports a failure.
+// With links that make it a TF_DATA_DIR for Terraform, and the path of its root. The write of the record reports a
+// failure.
 void make_record_directory(const Environment& process);
+
+// Whether the record was made in another declared root, which still exists. It is then about the state of that one.
+bool has_copied_record(const Environment& process);
 
 // The same variables for another root and environment.
 Environment in_root(const Environment& process, const std::string& directory, const std::string& name);

@@ -307,12 +307,16 @@ InitializedBackend initialize_backend(Compilation& c, BackendInitOptions options
   if (check_environment(c, c.variable_arguments, c.diags))
     options.arguments = backend_arguments_of_init(c, options.arguments);
   if (c.diags.has_errors()) return {.state = {}, .copied = {}, .valid_arguments = false, .configured = {}};
+  if (std::error_code ignored; has_copied_record(c.environment))
+    std::filesystem::remove(backend_record_path(c), ignored);
   const auto recorded = [&] {
     runtime::FileError ignored;  // settle_backend() reports it
     return runtime::read_file(backend_record_path(c), ignored).value_or("");
   };
   const std::string before = recorded();
   InitializedBackend out = settle_backend(c, options);
+  // The root may have been renamed since the record was written.
+  if (out.state && !before.empty()) make_record_directory(c.environment);
   out.was_recorded = !before.empty();
   if (const std::string after = recorded(); out.state && !after.empty() && (after != before || options.reconfigure)) {
     const std::optional<RemoteRecord> record = read_remote_record(c);

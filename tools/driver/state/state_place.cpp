@@ -146,6 +146,11 @@ std::optional<StatePlace> find_backend(Compilation& compilation, Diagnostics& di
   std::optional<load::BackendBlock> block = find_remote_block(compilation, diags);
   if (diags.error_count() > errors) return std::nullopt;
   const std::optional<RemoteRecord> record = read_remote_record(compilation);
+  if (record && has_copied_record(compilation.environment)) {
+    diags.emit({}, diag::BackendNotInitialized, record->type, "was initialized in another root")
+        .help(advice_to_initialize(compilation));
+    return std::nullopt;
+  }
   if (block && !record && is_complete) {
     add_backend_options(*block, environment_backend_arguments(compilation), compilation, diags);
     if (diags.error_count() > errors) return std::nullopt;
