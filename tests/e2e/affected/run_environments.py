@@ -214,6 +214,11 @@ class Discovery(Repository):
             self.estate.apply("-environment=dev", cwd=f"{i}/app")
             self.assertIn('"o"', self.estate.read(f"{i}/app/dev.tfstate"))
 
+    def test_only_a_partial_backend_takes_shared_files(self):
+        self.estate.write(root("app", backend("s3")) | {"db/main.tf": s3("db")} | {
+            f"backends/{name}.tfbackend": f'bucket = "{name}"\n' for name in ("dev", "prod", "qa")})
+        self.assertNotIn("db", self.says("discover", BOTH, "../backends/${environment}.tfbackend"))
+
     def test_a_guess_gives_no_error(self):
         self.estate.write({"main.tf": self.PICKS, "bad.tfvars": "tier = hunter2\n", "secrets.tfvars": ""})
         self.assertNotIn("hunter2", self.says("check", "bad.tfvars:1", "`secrets.tfvars` [values-not-evaluated]"))

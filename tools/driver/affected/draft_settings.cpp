@@ -117,7 +117,7 @@ std::string draft_settings(const AffectedRoots& listing) {
     if (std::ranges::any_of(root.files, reads_workspace))
       remark(directory, "it uses workspaces; declare each `workspace`");
   }
-  if (layouts.empty()) out += "# No further environment was found.\n";
+  if (layouts.empty()) out += "# No undeclared root has files of an environment.\n";
   for (auto& [blocks, roots] : layouts) {
     DraftTexts patterns;
     DraftTexts others;

@@ -37,9 +37,10 @@ class Discoverer {
     const std::string top = repository_top(root_.canonical);
     constexpr int kMostLevels = 3;
     std::string above = root_.canonical;
-    for (int level = 0; level < kMostLevels && named_.empty() && root_.backend && !top.empty() && above != top;
+    for (int level = 0; level < kMostLevels && lacks_files() && root_.backend && !top.empty() && above != top;
          ++level) {
       above = parent_of(above);
+      has_names_ = !named_.empty();
       for (const char* name : {"backends", "config", "env", "environments", "envs", "tfvars", "variables", "vars"})
         if (const std::string place = load::join_path(above, name); !is_within(root_.canonical, place))
           search(relative_path(root_.canonical, place), "", 1);
@@ -56,6 +57,20 @@ class Discoverer {
   }
 
  private:
+  bool lacks_files() const {
+    return named_.empty() || (lacks_place() && std::ranges::none_of(named_, [](const auto& entry) {
+                                return entry.second.sets_backend();
+                              }));
+  }
+
+  // Only such a backend takes its settings from a shared file.
+  bool lacks_place() const {
+    constexpr std::string_view kPlaces[] = {"address", "bucket", "conn_str", "path", "storage_account_name"};
+    return root_.backend && std::ranges::none_of(root_.backend->config.attributes, [&](const load::Attribute& one) {
+             return std::ranges::count(kPlaces, c_.names.text(one.name.id)) > 0;
+           });
+  }
+
   // `name` is the one that the directory suggests.
   void search(const std::string& directory, const std::string& name, int depth) {
     static const RE2 kSkipped(R"(\..*|docs|examples?|modules|node_modules|tests|terraform\.tfstate\.d)");
@@ -92,7 +107,8 @@ class Discoverer {
     const bool is_outside = path.starts_with("../");
     // Outside of the root, `prod/db.tfvars` is for the root `db`.
     if (is_outside && ((own != name && own != last_name(root_.canonical) && !RE2::FullMatch(own, kCommon)) ||
-                       (!is_backend && !sets_a_variable(path))))
+                       !(is_backend ? lacks_place() && (!has_names_ || named_.contains(name))
+                                    : !has_names_ && sets_a_variable(path))))
       return;
     if (RE2::FullMatch(own, kPartial) || (!name.empty() && !driver::is_workspace_name(name))) {
       if (!is_backend && !is_outside) out_.unassigned.push_back(path);
@@ -118,6 +134,7 @@ class Discoverer {
   const load::Module& root_;
   driver::RootEnvironment common_;
   std::map<std::string, driver::RootEnvironment> named_;
+  bool has_names_ = false;  // nearer files have given them
   Discovery out_;
 };
 
