@@ -13,12 +13,12 @@
 #include "frontend/terraform/load/disk_cache.h"
 #include "frontend/terraform/load/files.h"
 #include "frontend/terraform/load/syntax_cache.h"
-#include "ir/functions/glob.h"
 #include "runtime/support/visible.h"
 #include "tools/driver/affected/change_index.h"
 #include "tools/driver/affected/deleted.h"
 #include "tools/driver/affected/former_environments.h"
 #include "tools/driver/affected/levels.h"
+#include "tools/driver/affected/links.h"
 #include "tools/driver/affected/roles.h"
 #include "tools/driver/affected/selection.h"
 #include "tools/driver/affected/shared_settings.h"
@@ -53,11 +53,6 @@ struct Root {
   bool counts_another() { return ++reason_count <= kMostReasons; }
 };
 
-struct Link {
-  Dependency dependency;
-  std::string_view block;  // that reads the state; empty for a dependency of Terragrunt
-};
-
 std::vector<Survey> survey_all(const Selection& selection, const Repository& repository,
                                const std::string& environment) {
   std::vector<std::vector<Survey>> found;
@@ -79,15 +74,6 @@ std::optional<OmittedRoot::Kind> omission_of(const Candidate& candidate, Role ro
   if (!candidate.selected) return OmittedRoot::Kind::Hidden;
   if (role == Role::Root) return std::nullopt;
   return role == Role::Library ? OmittedRoot::Kind::Library : OmittedRoot::Kind::Module;
-}
-
-// By the `reads` of its environment.
-bool may_read(const Survey& reader, const Survey& writer) {
-  if (!reader.environment || !reader.environment->reads) return true;
-  return std::ranges::any_of(*reader.environment->reads, [&](const std::string& pattern) {
-    return functions::glob_match(load::join_path(reader.directory, pattern), writer.directory) !=
-           functions::GlobMatch::No;
-  });
 }
 
 class Reach {
@@ -112,10 +98,7 @@ class Reach {
                         .is_probably_part = role != Role::Root,
                         .omission = omission_of(candidate, role)});
     }
-    std::vector<const Survey*> surveyed;
-    surveyed.reserve(roots_.size());
-    for (const Root& root : roots_) surveyed.push_back(&root.survey);
-    settings_ = find_shared_settings(repository_, index_, surveyed);
+    settings_ = find_shared_settings(repository_, index_, all_surveys());
     for (Root& root : roots_) add_own_reasons(root);
     for (Survey& survey : abandoned) {
       if (roles.at(survey.directory) != Role::Root || !survey.environment) continue;
@@ -151,7 +134,10 @@ class Reach {
   }
 
   AffectedRoots finish() {
-    const std::vector<Link> links = find_links();
+    std::vector<Link> links = find_links(all_surveys());
+    std::erase_if(links, [&](const Link& link) {
+      return link.dependency.evidence != estate::Evidence::Certain && roots_[link.dependency.producer].is_probably_part;
+    });
     spread(links);
     std::vector<bool> listed;
     for (const Root& root : roots_) listed.push_back(root.is_listed());
@@ -260,34 +246,10 @@ class Reach {
     if (!survey.failure.empty() && !survey.has_backend && !seen.empty()) survey.written = {};
   }
 
-  std::vector<Link> find_links() const {
-    std::vector<estate::StateAddress> written;
-    written.reserve(roots_.size());
-    for (const Root& root : roots_) written.push_back(root.survey.written);
-    std::vector<Link> out;
-    for (uint32_t consumer = 0; consumer < roots_.size(); ++consumer) {
-      std::map<uint32_t, Link> by_producer;
-      const auto add = [&](size_t index, estate::Evidence evidence, std::string_view block) {
-        const bool certain = evidence == estate::Evidence::Certain;
-        const auto producer = static_cast<uint32_t>(index);
-        if (producer == consumer || (!certain && roots_[producer].is_probably_part)) return;
-        const Link link{{consumer, producer, evidence}, block};
-        Link& known = by_producer.try_emplace(producer, link).first->second;
-        if (evidence > known.dependency.evidence) known = link;
-      };
-      for (const std::string& pattern : roots_[consumer].survey.dependencies)
-        for (size_t i = 0; i < roots_.size(); ++i)
-          if (estate::overlap(pattern, roots_[i].survey.directory))
-            add(i, estate::is_exact(pattern) ? estate::Evidence::Certain : estate::Evidence::Possible, "");
-      for (const estate::StateRead& read : roots_[consumer].survey.reads) {
-        const bool is_external = estate::is_external(read.address, roots_[consumer].survey.external_states);
-        for (const estate::StateLink& link : estate::resolve_link(read.address, written))
-          if (link.evidence == estate::Evidence::Certain ||
-              (!is_external && may_read(roots_[consumer].survey, roots_[link.writer].survey)))
-            add(link.writer, link.evidence, read.block);
-      }
-      for (const auto& [producer, link] : by_producer) out.push_back(link);
-    }
+  std::vector<const Survey*> all_surveys() const {
+    std::vector<const Survey*> out;
+    out.reserve(roots_.size());
+    for (const Root& root : roots_) out.push_back(&root.survey);
     return out;
   }
 

@@ -1,0 +1,20 @@
+// Which roots depend on which, through states and the dependencies of Terragrunt.
+#pragma once
+
+#include <string_view>
+#include <vector>
+
+#include "tools/driver/affected/levels.h"
+#include "tools/driver/affected/survey.h"
+
+namespace pravo::affected {
+
+struct Link {
+  Dependency dependency;
+  std::string_view block;  // that reads the state; empty for a dependency of Terragrunt
+};
+
+// One for each pair, with the best evidence. They point into the surveys.
+std::vector<Link> find_links(const std::vector<const Survey*>& roots);
+
+}  // namespace pravo::affected
