@@ -11,6 +11,7 @@ from estates import CUE_MODULE, EMPTY, EstateCase, backend, call, output, reader
 import fixture_http
 import peers
 from advice import follow
+from lsp_client import Client
 from project_case import block, needs
 
 BOTH = 'environments = ["dev", "prod"]'
@@ -213,6 +214,19 @@ class Discovery(Repository):
             self.says("check ./...", "(with environment `prod`)", cwd=str(i))
             self.estate.apply("-environment=dev", cwd=f"{i}/app")
             self.assertIn('"o"', self.estate.read(f"{i}/app/dev.tfstate"))
+
+    def test_the_editor_follows_the_environments(self):
+        self.estate.write({"app/main.tf": self.PICKS, "app/envs/dev.tfvars": 'tier = "small"\n',
+                           "app/envs/prod.tfvars": 'tier = "huge"\n'})
+        with Client(self.estate.path) as editor:
+            editor.open("app/main.tf")
+            self.assertIn("with `envs/prod.tfvars`", str(editor.settle()))
+            self.estate.write("pravoc.hcl", self.says("discover"))
+            editor.changed_on_disk("pravoc.hcl")
+            self.assertIn("with environment `prod`", str(editor.settle()))
+            editor.open("app/envs/prod.tfvars")
+            editor.replace("app/envs/prod.tfvars", "huge", "small")
+            self.assertNotIn("plan-would-fail", str(editor.codes()))
 
     def test_only_a_partial_backend_takes_shared_files(self):
         self.estate.write(root("app", backend("s3")) | {"db/main.tf": s3("db")} | {

@@ -14,6 +14,7 @@ import tempfile
 import unittest
 
 from harness import Project
+from lsp_client import Client
 from project_case import block
 from sampling import sample_size
 
@@ -119,7 +120,9 @@ class History:
 
     def publish(self, command, expected=(), code=0):
         done = self.project.run(*command.split(), code=code)
-        text = done.stdout + done.stderr
+        self.search(command, done.stdout + done.stderr, expected)
+
+    def search(self, command, text, expected=()):
         self.leaked += [(self.seed, command, line[:300]) for line in text.splitlines()
                         if any(form in line for form in self.forms)]
         self.missing += [(self.seed, command, word) for word in expected if not re.search(word, text)]
@@ -138,6 +141,9 @@ class History:
             self.publish(f"plan {form} ./...", place, 1)
         for form in ("text", "json", "sarif", "github", "junit"):
             self.publish(f"check -all -format {form} ./...", code=None)
+        with Client(self.project.path) as editor:
+            editor.open(f"{root.name}/main.tf")
+            self.search("lsp", str(editor.settle()), [r"main\.tf"])
 
 
 @functools.cache
