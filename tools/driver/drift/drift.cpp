@@ -25,7 +25,7 @@ class DriftReader : public RunListener {
     if (!options || !state) return false;
     if (!run->state().found()) {
       out_.errors.emplace_back(
-          "it has no state; apply it, correct its backend, or add it to `exclude` in `pravoc.hcl`");
+          "it has no state; apply it, correct its backend, or leave it out with `environments` or `exclude`");
       return false;
     }
     options->allows_deferral = options->traces_secrets = true;

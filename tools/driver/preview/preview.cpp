@@ -125,7 +125,8 @@ class RootAttempt : public RunListener, public runtime::UpstreamRoots {
       case Kind::NoWriter:
         if (estate::is_external(state.name, describe_root(root_.directory).external_states)) return {};
         note(out_.unresolved, fmt::format("`{}` reads a state that no single selected root writes; "
-                                          "select its root too, or add it to `external_states` in `pravoc.hcl`",
+                                          "check its address and environment, select its root too, or add it to "
+                                          "`external_states` in `pravoc.hcl`",
                                           reader));
         return {};
       case Kind::Cycle:

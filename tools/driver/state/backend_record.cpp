@@ -109,7 +109,8 @@ bool was_initialized_with_arguments(const Compilation& compilation) {
 }  // namespace
 
 void advise_on_backend_change(const Compilation& compilation, Diagnostics::Builder report, bool may_lack_arguments,
-                              const InitAdvice& advice) {
+                              InitAdvice advice) {
+  advice.environment = compilation.environment.get(kEnvironmentVariable);
   if (may_lack_arguments && !selected_environment(compilation.environment) &&
       was_initialized_with_arguments(compilation))
     report.help(
@@ -117,8 +118,8 @@ void advise_on_backend_change(const Compilation& compilation, Diagnostics::Build
         "if the block now has all settings, use `-migrate-state` to move the state, or `-reconfigure` to leave it");
   const std::string copy_or_leave =
       advice.help("run {} to copy the state, or {} to continue without it", "-migrate-state", "-reconfigure");
-  // A first backend is no other environment.
-  if (read_record(compilation).is_null()) report.help(copy_or_leave);
+  // A first backend is no other environment, and a declared environment has its own record.
+  if (read_record(compilation).is_null() || selected_environment(compilation.environment)) report.help(copy_or_leave);
   if (!compilation.is_terraform()) return;
   const load::Module& root = compilation.terraform().root();
   std::vector<std::string> first;

@@ -22,7 +22,7 @@ std::optional<load::LocalBackend> settled_backend(const Compilation& compilation
 // Replaces the help of an error about a changed backend if the cause may be how pravoc was called. Migrating or
 // reconfiguring would then abandon the real state.
 void advise_on_backend_change(const Compilation& compilation, Diagnostics::Builder report,
-                              bool may_lack_arguments = false, const InitAdvice& advice = {});
+                              bool may_lack_arguments = false, InitAdvice advice = {});
 
 // Where the configuration says that the states are, with what `init` is told beyond it.
 load::LocalBackend configured_backend(const Compilation& compilation, Diagnostics& diags);

@@ -215,9 +215,7 @@ class BackendChange {
 
   bool refuse(const std::string& before, const std::string& now) {
     auto report = c_.diags.emit(range_, diag::BackendChanged, before, now);
-    report.help(options_.advice().help(selected_environment(c_.environment)
-                                           ? "run {} to leave the state behind, or {} to move it"
-                                           : "run {} to switch to another environment, or {} to move this one's state",
+    report.help(options_.advice().help("run {} to switch to another environment, or {} to move this one's state",
                                        "-reconfigure", "-migrate-state"));
     advise_on_backend_change(c_, report, range_.valid() && options_.arguments.empty(), options_.advice());
     if (!target_.changed.empty()) report.note({}, fmt::format("changed: {}", fmt::join(target_.changed, ", ")));
