@@ -112,11 +112,12 @@ class Runs(Repository):
         self.app("plan -environment=dev", "other settings", code=1)
         self.says("init ./...", "[roots-failed]", code=1)
         follow(self.estate, self.app("init -environment=dev", code=1),
-               "run {} to leave the state behind, or {} to move it", cwd="app")
+               "run {} to copy the state", cwd="app")
         self.app("plan -environment=dev -detailed-exitcode")
 
     def test_one_state_is_never_shared(self):
         for text, setting in (("", ""), (backend("s3"), 'backend = { bucket = "b", key = "k", profile = environment }'),
+                              (backend("local"), 'backend = { path = environment == "dev" ? "s" : "../app/./s" }'),
                               ("", PARTIAL)):
             self.estate.write(root("app", text) | {"pravoc.hcl": roots("*", BOTH, FILES, setting)})
             self.app("apply -environment=dev", "[environment-conflict]", code=1)
@@ -126,8 +127,25 @@ class Runs(Repository):
             "pravoc.hcl": roots("*", BOTH, FILES, PARTIAL.replace('"$', '"../$'))})
         for command in ("init", "check", "plan", "drift"):
             self.says(f"{command} ./...", "`app (dev)` and `db (dev)` have the same state", code=1)
-        self.app("init -environment=prod", "`../db (prod)` have the same state", code=1)
+        for command in ("init", "apply -auto-approve", "destroy -auto-approve"):
+            self.app(f"{command} -environment=prod", "`../db (prod)` have the same state", code=1)
         self.says("affected -all -json", '"order_proved":false')
+
+    def test_a_changed_local_path(self):
+        self.declare("local")
+        self.says("init ./...")
+        self.app("apply -auto-approve -environment=dev")
+        self.estate.write("pravoc.hcl", self.estate.read("pravoc.hcl").replace(".tfstate", "2.tfstate"))
+        self.app("plan -environment=dev", "`pravoc init -migrate-state -environment=dev`", code=1)
+
+    def test_a_renamed_environment_keeps_its_workspace(self):
+        self.declare("")
+        self.app("apply -auto-approve -environment=prod")
+        self.estate.write({"app/live.tfvars": "size = 3\n", "pravoc.hcl": roots(
+            "app", 'environments = ["dev", "live"]', FILES,
+            'workspace = environment == "live" ? "prod" : environment')})
+        self.app("state list -environment=live", "a[2]")
+        self.app("destroy -environment=prod", "declare it again", code=1)
 
     def test_a_copied_root_does_not_take_the_state_along(self):
         self.declare("http")
@@ -137,7 +155,7 @@ class Runs(Repository):
         settings = self.estate.read("pravoc.hcl")
         copied = settings.replace('"app"', '"db"')
         self.estate.write("pravoc.hcl", settings + copied)
-        self.says("apply -environment=dev", "in another root", cwd="db", code=1)
+        self.says("plan -environment=dev", "in another root", cwd="db", code=1)
         self.says("init -environment=dev", "have the same state", cwd="db", code=1)
         self.estate.write("pravoc.hcl", settings + copied.replace("/${", "/db-${"))
         self.says("init -environment=dev -migrate-state", cwd="db")

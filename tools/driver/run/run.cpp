@@ -20,6 +20,7 @@
 #include "runtime/support/visible.h"
 #include "runtime/unevaluated_code.h"
 #include "runtime/validate.h"
+#include "tools/driver/affected/shared_state.h"
 #include "tools/driver/compile/follow_ups.h"
 #include "tools/driver/compile/preflight.h"
 #include "tools/driver/compile/required_provider.h"
@@ -232,6 +233,9 @@ bool Run::select_workspace() {
   Compilation& c = *compilation_;
   const size_t errors = c.diags.error_count();
   if (!check_environment(c, settings_.variables, c.diags)) return false;
+  // A local backend needs no `init`, and another root may have changed since.
+  if (const std::string fault = writes_state() ? affected::find_shared_state(c.environment) : ""; !fault.empty())
+    c.diags.emit({}, diag::EnvironmentConflict, printable(fault));
   environment_ = selected_environment(c.environment).value_or(RootEnvironment()).name;
   if (!environment_.empty() && !settings_.state_path.empty())
     c.diags

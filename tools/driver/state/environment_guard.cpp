@@ -34,7 +34,8 @@ void report_no_selection(const std::vector<RootEnvironment>& all, const std::str
       .help(known.empty()
                 ? "it has none; `pravoc check` finds a misspelt pattern in `pravoc.hcl`, and `pravoc discover` "
                   "drafts one. If it needs none, omit `-environment` and PRAVO_ENVIRONMENT"
-                : fmt::format("pass `-environment=NAME` with one of `{}`", fmt::join(known, "`, `")));
+                : fmt::format("pass `-environment=NAME` with one of `{}`{}", fmt::join(known, "`, `"),
+                              name.empty() ? "" : "; to destroy a removed environment, declare it again"));
 }
 
 // Each argument is "NAME=VALUE" or a file of assignments. Empty if `given` changes no value of `declared`.
@@ -135,8 +136,19 @@ class EnvironmentGuard {
     std::erase_if(block.arguments, [&](const load::BackendArgument& one) {
       return !RE2::FullMatch(one.name, kNames) || (is_default && one.name.starts_with("workspace_"));
     });
+    if (!block_) resolve_paths(block);
     const Result<std::string> text = encode_json(block.object());
     return text.ok() && !files.diags.has_errors() ? *text : environment.name;
+  }
+
+  void resolve_paths(load::BackendBlock& local) const {
+    for (load::BackendArgument& one : local.arguments) {
+      if (one.value.kind() != ValueKind::String) continue;
+      std::error_code error;
+      const std::filesystem::path path = std::filesystem::weakly_canonical(
+          std::filesystem::absolute(directory_, error) / one.value.as_string(), error);
+      if (!error) one.value = Value::string(path.string());
+    }
   }
 
   bool has_file(const RootEnvironment& environment, const std::string& path) const {

@@ -11,7 +11,6 @@
 #include "ir/diagnostics/repository.h"
 #include "runtime/support/visible.h"
 #include "tools/driver/compile/choose_dialect.h"
-#include "tools/driver/compile/selected_environment.h"
 #include "tools/driver/preview/root_runs.h"
 #include "tools/pravoc/formats/affected_output.h"
 #include "tools/pravoc/options/dialect_options.h"
@@ -53,19 +52,6 @@ bool initialize_roots(const affected::RootQuery& query, const std::atomic<int>& 
   if (!failed.empty())
     ui.error(diag::RootsFailed.kind, fmt::format("`init` failed in `{}`", fmt::join(failed, "`, `")));
   return failed.empty();
-}
-
-bool check_state_is_own(InstallUi& ui) {
-  const driver::RootDescription own = driver::describe_root(".");
-  const driver::RootEnvironment* selected =
-      driver::find_environment(own, Environment().get(driver::kEnvironmentVariable));
-  if (selected == nullptr || own.top.empty()) return true;
-  for (const affected::AffectedRoot& root : affected::find_affected({{"."}, {}, selected->name}).roots)
-    if (!root.shared_state.empty()) {
-      ui.error(diag::EnvironmentConflict.kind, root.shared_state);
-      return false;
-    }
-  return true;
 }
 
 }  // namespace pravo::cli

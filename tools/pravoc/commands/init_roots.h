@@ -15,7 +15,4 @@ namespace pravo::cli {
 bool initialize_roots(const affected::RootQuery& query, const std::atomic<int>& interrupts, Session& session,
                       InstallUi& ui, llvm::function_ref<bool(bool is_repeated)> initialize);
 
-// For the `init` of one root. False, after an error, if another root of its `pravoc.hcl` has the same state.
-bool check_state_is_own(InstallUi& ui);
-
 }  // namespace pravo::cli
