@@ -41,8 +41,8 @@ FOLDERS = """
     runtime/exec/core runtime/exec/providers runtime/exec/conditions runtime/exec/ephemeral runtime/exec/preflight
     runtime/exec/actions runtime/exec/walk runtime/exec/plan runtime/exec/apply runtime/exec/graph runtime/partial
     runtime runtime/testing runtime/testing/providers
-    tools/driver/compile tools/driver/install tools/driver/state tools/driver/run tools/driver/estate
-    tools/driver/check tools/driver/tftest tools/driver/affected tools/driver/compare
+    tools/driver/compile tools/driver/install tools/driver/state tools/driver/estate
+    tools/driver/check tools/driver/affected tools/driver/run tools/driver/tftest tools/driver/compare
     tools/driver/review tools/driver/preview tools/driver/drift tools/driver/fix
     tools/driver/editor/analysis tools/driver/editor tools/driver/editor/*
     tools/pravoc/terminal tools/pravoc/process tools/pravoc/options tools/pravoc/ui tools/pravoc/formats

@@ -17,11 +17,11 @@
 #include "tools/driver/install/builtin_providers.h"
 #include "tools/driver/run/policies.h"
 #include "tools/driver/run/predictions.h"
-#include "tools/driver/run/recorded_tags.h"
 #include "tools/driver/run/run_host.h"
 #include "tools/driver/run/saved_plan.h"
 #include "tools/driver/run/tofu_guard.h"
 #include "tools/driver/state/encryption.h"
+#include "tools/driver/state/recorded_tags.h"
 #include "tools/driver/state/state_place.h"
 
 namespace pravo::driver {

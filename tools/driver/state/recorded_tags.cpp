@@ -1,4 +1,4 @@
-#include "tools/driver/run/recorded_tags.h"
+#include "tools/driver/state/recorded_tags.h"
 
 #include <algorithm>
 #include <map>
