@@ -10,9 +10,11 @@
 #include <string>
 #include <string_view>
 
+#include "runtime/support/log.h"
+
 namespace pravo::provider {
 
-enum class LogLevel : uint8_t { Trace, Debug, Info, Warn, Error, Off };
+using runtime::LogLevel;
 // In any case of letters; nothing for another word.
 std::optional<LogLevel> find_log_level(std::string_view name);
 
@@ -23,6 +25,8 @@ class RunLog {
   // `write` gets each line of `level` and above, with its line break.
   RunLog(LogLevel level, std::function<void(std::string_view)> write, LogFormat format = LogFormat::Text)
       : level_(level), format_(format), write_(std::move(write)) {}
+
+  LogLevel level() const { return level_; }
 
   // A line of a plugin's standard error, hclog's JSON or plain text; from any thread. Beyond 64 MiB the oldest go.
   void add(std::string_view provider, std::string_view line);

@@ -24,6 +24,7 @@
 #include "ir/diagnostics/runtime.h"
 #include "runtime/builtin/own_providers.h"
 #include "runtime/provider/reattach.h"
+#include "runtime/support/log.h"
 #include "tools/pravoc/commands/affected.h"
 #include "tools/pravoc/commands/compare.h"
 #include "tools/pravoc/commands/discover.h"
@@ -217,7 +218,8 @@ int run_program(Session& session, int argc, char** argv) {
   rewrite_version(arguments);
   if (arguments.empty()) arguments.emplace_back("--help");
   open_core_log();
-  log_stage(fmt::format("pravoc {}, command `{}`", PRAVO_VERSION, find_command(app, arguments).words));
+  write_log(runtime::LogLevel::Info,
+            fmt::format("pravoc {}, command `{}`", PRAVO_VERSION, find_command(app, arguments).words));
 
   try {
     // Otherwise `login -help` would show the general help.
@@ -243,7 +245,7 @@ int run_program(Session& session, int argc, char** argv) {
   }
   if (!json_into.finish())
     report_error(session, diag::OutputNotWritten.kind, "the file of -json-into could not be written completely");
-  log_stage(fmt::format("exiting with code {}", session.exit_code));
+  write_log(runtime::LogLevel::Info, fmt::format("exiting with code {}", session.exit_code));
   return exit_code(session);
 }
 

@@ -9,6 +9,7 @@
 #include <unistd.h>
 
 #include "runtime/provider/certificate.h"
+#include "runtime/support/activity.h"
 
 namespace pravo::provider {
 
@@ -46,6 +47,11 @@ Message timed_out(std::string_view address, Method method, std::chrono::millisec
   out.own_summary = true;
   out.timed_out = true;
   return out;
+}
+
+runtime::Activity trace_call(std::string_view address, Method method) {
+  const std::string_view path = method_path(method, 6);
+  return runtime::Activity::call(address, path.substr(path.rfind('/') + 1));
 }
 
 LaunchOptions launch_options(const PluginOptions& options, const Certificate& certificate) {
@@ -89,6 +95,7 @@ std::string temporary_directory_advice(const Environment& environment) {
 }  // namespace
 
 std::unique_ptr<PluginSession> PluginSession::open(const PluginOptions& options, Messages& messages) {
+  const runtime::Activity activity = runtime::Activity::call(options.address, "launch");
   std::unique_ptr<PluginSession> out(new PluginSession());
   out->address_ = options.address;
   out->interrupts_ = options.stop;
@@ -210,6 +217,7 @@ Message PluginSession::explain(Method method, const CallStatus& status) {
 
 bool PluginSession::stream(Method method, const std::string& request,
                            const std::function<void(std::string_view)>& on_event, Messages& messages) {
+  const runtime::Activity activity = trace_call(address_, method);
   ++under_way_;
   const CallStatus status = connection_->stream(method_path(method, protocol_), request, on_event);
   --under_way_;
@@ -221,6 +229,7 @@ bool PluginSession::call(Method method, const std::string& request, std::string&
                          bool* unknown_method, std::chrono::milliseconds timeout) {
   const bool limited = timeout.count() > 0;
   const int changes = method == Method::ApplyResourceChange ? 1 : 0;
+  runtime::Activity activity = trace_call(address_, method);
   ++under_way_;
   changes_under_way_ += changes;
   CallStatus status =
@@ -228,6 +237,7 @@ bool PluginSession::call(Method method, const std::string& request, std::string&
   changes_under_way_ -= changes;
   --under_way_;
   if (status.ok()) return true;
+  activity.result = fmt::format("gRPC status {}", static_cast<int>(status.code));
   if (status.code == CallCode::Unimplemented && unknown_method != nullptr)
     *unknown_method = true;
   else if (status.code == CallCode::DeadlineExceeded && limited)

@@ -35,6 +35,8 @@ struct Host {
   Signals signals;
   std::function<void(provider::Registry&)> add_providers;
   std::function<void(std::string_view)> notice = [](std::string_view) {};
+  // The lines of TF_LOG, on any thread.
+  std::function<void(std::string_view)> log_provider = [](std::string_view) {};
 };
 
 }  // namespace pravo::driver

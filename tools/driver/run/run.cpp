@@ -17,6 +17,7 @@
 #include "runtime/plugins.h"
 #include "runtime/show/publication.h"
 #include "runtime/support/digest.h"
+#include "runtime/support/log.h"
 #include "runtime/support/visible.h"
 #include "runtime/unevaluated_code.h"
 #include "runtime/validate.h"
@@ -187,7 +188,7 @@ bool Run::open() {
                "does not need a configuration)");
     return false;
   }
-  host_.log_stage("the configuration is valid; opening the state");
+  write_log(runtime::LogLevel::Info, "the configuration is valid; opening the state");
   if (!open_state()) return false;
   host_.listener.schemas = &schemas();
   if (c.is_specification()) host_.listener.specification = &context().program;

@@ -60,10 +60,6 @@ struct RunHost : Host {
   // Sets kEnvironmentVariable to the name in a saved plan. A copy of `environment` would keep its secrets in memory.
   std::function<void(const std::string&)> select_environment = [](const std::string&) {};
 
-  // The lines of TF_LOG.
-  std::function<void(std::string_view)> log_provider = [](std::string_view) {};
-  std::function<void(std::string_view)> log_stage = [](std::string_view) {};
-
   // Secrets enter memory in these two steps, and only the host can protect its process.
   std::function<void()> before_decrypting = [] {};
   std::function<bool(const Compilation&, llvm::function_ref<bool()>)> around_compile =

@@ -19,6 +19,7 @@
 #include "runtime/plan/plan_file.h"
 #include "runtime/support/digest.h"
 #include "runtime/support/file_io.h"
+#include "runtime/support/log.h"
 #include "runtime/support/paths.h"
 #include "runtime/support/utc.h"
 #include "runtime/support/visible.h"
@@ -98,8 +99,8 @@ std::unique_ptr<runtime::Plan> plan_with_options(Run& run, const RunRequest& req
   std::optional<runtime::State> prior = run.read_state();
   if (!prior) return nullptr;
   if (run.has_other_tags()) run.report();
-  run.host().log_stage(
-      fmt::format("planning from a state with serial {} and {} resources", prior->serial, prior->resource_count()));
+  write_log(runtime::LogLevel::Info, fmt::format("planning from a state with serial {} and {} resources", prior->serial,
+                                                 prior->resource_count()));
   listener.planning(*prior);
   runtime::PlanResult result = run.plan(options, std::move(*prior));
   if (result.ok || !result.plan) return std::move(result.plan);
@@ -211,8 +212,8 @@ runtime::ApplyResult apply_round(Run& run, const RunRequest& request, const runt
     run.diags.emit({}, diag::DestroyLeftObjects,
                    result.forgotten == 1 ? "an object was" : fmt::format("{} objects were", result.forgotten));
   run.report();
-  run.host().log_stage(
-      fmt::format("applied: {} added, {} changed, {} destroyed", result.added, result.changed, result.destroyed));
+  write_log(runtime::LogLevel::Info,
+            fmt::format("applied: {} added, {} changed, {} destroyed", result.added, result.changed, result.destroyed));
   // A transaction that could not be written has no id of its own.
   if (std::string id = run.state().last_transaction(); id != earlier) run.host().listener.transaction = std::move(id);
   return result;

@@ -3,7 +3,6 @@
 #include <fmt/format.h>
 
 #include "tools/pravoc/options/environment_option.h"
-#include "tools/pravoc/process/core_log.h"
 #include "tools/pravoc/process/freed_memory.h"
 #include "tools/pravoc/process/host.h"
 #include "tools/pravoc/process/secrecy.h"
@@ -62,12 +61,7 @@ RunSession::RunSession(Session& session, const RunOptions& options, bool only_pl
   // A saved plan has its values, and names the ephemeral ones that it needs again.
   host.ask = variable_asker(session, options.input && !options.json && options.plan_file.empty());
   if (options.input) host.approve = [&session](const runtime::Plan& plan) { return ask_for_approval(session, plan); };
-  host.log_provider = [&session, &progress = *ui](std::string_view line) {
-    progress.make_room();
-    session.err().write(line);
-  };
   host.select_environment = set_environment_option;
-  host.log_stage = log_stage;
   host.before_decrypting = overwrite_freed_memory;
   host.around_compile = compile_privately;
 }

@@ -63,8 +63,7 @@ bool run_tests(const TestOptions& options, Session& session) {
   if (const std::string fault = fault_of_test_options(options); !fault.empty())
     of_options.emit({}, diag::InvalidTestOption, fault);
   else
-    log = driver::open_provider_log(
-        Environment(), [&err = session.err()](std::string_view line) { err.write(line); }, of_options);
+    log = driver::open_provider_log(Environment(), write_log_line, of_options);
   const InterruptWatch interrupts;
   const driver::TestSettings& settings = options;
   driver::TestSuite suite(settings, {process_host(session), log.get()});

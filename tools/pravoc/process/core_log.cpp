@@ -1,6 +1,7 @@
 #include "tools/pravoc/process/core_log.h"
 
 #include <cstdio>
+#include <functional>
 #include <memory>
 
 #include "tools/driver/run/provider_log.h"
@@ -8,24 +9,13 @@
 
 namespace pravo::cli {
 
-namespace {
-
-std::unique_ptr<provider::RunLog>& core_log() {
-  static std::unique_ptr<provider::RunLog> log;
-  return log;
-}
-
-}  // namespace
-
 void open_core_log() {
-  // A log file that cannot be written fails the commands that run providers, and no others.
+  // The commands that run providers report a log file that cannot be written.
   Diagnostics ignored;
-  core_log() = driver::open_log(
-      Environment(), "TF_LOG_CORE", [](std::string_view line) { write_stream(stderr, line); }, ignored);
+  const std::shared_ptr<provider::RunLog> log = driver::open_log(Environment(), "TF_LOG_CORE", write_log_line, ignored);
+  if (log) runtime::set_log(log->level(), std::bind_front(&provider::RunLog::write_unredacted, log));
 }
 
-void log_stage(std::string_view message) {
-  if (core_log()) core_log()->write_unredacted(provider::LogLevel::Info, message);
-}
+void write_log_line(std::string_view line) { write_stream(stderr, line); }
 
 }  // namespace pravo::cli

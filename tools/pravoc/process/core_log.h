@@ -1,5 +1,4 @@
-// pravoc's own log (TF_LOG, TF_LOG_CORE): the stages of a command. Its lines are not redacted, so they hold names and
-// counts, but no values and no command-line arguments.
+// Connects the logs (runtime/support/log.h) to the process.
 #pragma once
 
 #include <string_view>
@@ -9,6 +8,7 @@ namespace pravo::cli {
 // Call it once, in the working directory of the command.
 void open_core_log();
 
-void log_stage(std::string_view message);
+// To standard error, from any thread.
+void write_log_line(std::string_view line);
 
 }  // namespace pravo::cli
