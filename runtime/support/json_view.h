@@ -17,6 +17,7 @@ class JsonView {
 
   bool exists() const { return !text_.empty() && text_ != "null"; }
   bool is_object() const { return text_.starts_with('{'); }
+  std::string_view raw() const { return text_; }
   JsonView operator[](std::string_view name) const;
   std::vector<std::string> names() const;
   std::vector<JsonView> elements() const;

@@ -5,6 +5,7 @@
 #include "ir/value/json_codec.h"
 #include "runtime/support/digest.h"
 #include "runtime/support/http.h"
+#include "runtime/support/proxy.h"
 #include "runtime/support/settings.h"
 #include "runtime/support/web.h"
 #include "runtime/support/xml.h"
@@ -52,7 +53,7 @@ TEST_CASE("downloads take the proxy and the netrc file from their environment") 
   for (const std::string variable : {"HTTP_PROXY", "http_proxy", "ALL_PROXY"}) {
     const Environment environment({variable + "=http://me:password@127.0.0.1:port", "NETRC=/dev/null/netrc"}, "/");
     const install::HttpAnswer answer = install::make_http(nullptr, environment)->get(request);
-    CHECK(answer.fault == "the URL of the proxy is malformed or not supported");
+    CHECK(answer.fault == "the URL of the proxy in " + variable + " is malformed or not supported");
     CHECK(answer.login_problem.find("/dev/null/netrc") != std::string::npos);
   }
 }
@@ -64,4 +65,24 @@ TEST_CASE("digests equal the vectors of RFC 1321 and RFC 4231") {
 }
 
 }  // namespace
+TEST_CASE("NO_PROXY covers the hosts that it covers in Go") {
+  for (const char* list : {"*", "a, EXAMPLE.test", ".example.test", "*.example.test:443", "state.example.test"})
+    CHECK(bypasses_proxy(list, "https://state.example.test/x"));
+  for (const char* list : {"", ".", "ample.test", ".state.example.test", "example.test:80", "0.0.0.0/0"})
+    CHECK_FALSE(bypasses_proxy(list, "https://state.example.test/x"));
+  for (const char* list : {"2001:db8::/33", "2001:db8:0::1", "[2001:db8::1]:80"})
+    CHECK(bypasses_proxy(list, "http://[2001:db8::1]/"));
+  for (const char* list : {"192.0.2.128/25", "2.1", "192.0.2.1/33"})
+    CHECK_FALSE(bypasses_proxy(list, "http://192.0.2.1/"));
+}
+
+TEST_CASE("a proxy without a port has that of its scheme") {
+  const auto url_of = [](const std::string& text) {
+    return choose_proxy({Environment({"HTTPS_PROXY=" + text}, "/")}, "https://state.example.test").value.url;
+  };
+  CHECK(url_of("proxy") == "http://proxy:80");
+  CHECK(url_of("https://me:a@b@proxy/") == "https://proxy:443");
+  CHECK(url_of("socks5://[::1]") == "socks5h://[::1]:1080");
+}
+
 }  // namespace pravo::remote

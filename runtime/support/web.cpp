@@ -1,7 +1,5 @@
 #include "runtime/support/web.h"
 
-#include <unistd.h>
-
 #include <algorithm>
 #include <array>
 #include <cctype>
@@ -13,8 +11,10 @@
 #include <llvm/ADT/StringRef.h>
 
 #include "ir/base/url_text.h"
-#include "runtime/support/certificate_directory.h"
+#include "runtime/support/activity.h"
+#include "runtime/support/authorities.h"
 #include "runtime/support/curl_library.h"
+#include "runtime/support/proxy.h"
 #include "runtime/support/url.h"
 
 namespace pravo::remote {
@@ -51,13 +51,13 @@ std::string curl_error_text(CURLcode code, const char* message) {
   std::string text = *message != '\0' ? message : curl().error_text(code);
   if (text.size() > 1 && std::islower(static_cast<unsigned char>(text[1])) != 0)
     text[0] = static_cast<char>(std::tolower(static_cast<unsigned char>(text[0])));
-  // libcurl quotes the URL of a proxy that it cannot use, with its password.
-  return text.find('@') == std::string::npos ? text : "the URL of the proxy is malformed or not supported";
+  return text;
 }
 
 Transfer::Cause curl_error_cause(CURLcode code) {
   switch (code) {
     case CURLE_COULDNT_RESOLVE_HOST:
+    case CURLE_COULDNT_RESOLVE_PROXY:
     case CURLE_SSL_CONNECT_ERROR:
       return Transfer::Cause::Setup;
     case CURLE_COULDNT_CONNECT:
@@ -79,88 +79,64 @@ bool has_control_character(std::string_view text) {
   return std::ranges::any_of(text, [](unsigned char c) { return (c < ' ' && c != '\t') || c == 0x7f; });
 }
 
-std::string proxy_variable(const Environment& environment, llvm::StringRef name) {
-  return environment.get(name.str(), environment.get(name.lower()));
-}
-
 void set_pem(CURL* handle, CURLoption option, const std::string& pem) {
   if (pem.empty()) return;
   curl_blob blob{const_cast<char*>(pem.data()), pem.size(), CURL_BLOB_COPY};
   curl().set(handle, option, &blob);
 }
 
-// Go programs also accept `*.DOMAIN`, `HOST:PORT`, and `*` among other entries. libcurl knows none of them.
-std::string no_proxy_for_curl(const std::string& list, const std::string& url) {
-  const auto port_of = [](llvm::StringRef host) {
-    const bool is_bare_ipv6 = host.count(':') > 1 && !host.contains(']');
-    return is_bare_ipv6 ? std::string() : host.substr(host.rfind(']') + 1).split(':').second.str();
-  };
-  const std::string host = install::url_host(url);
-  std::string port = port_of(host);
-  if (port.empty()) port = install::url_scheme(url) == "https" ? "443" : "80";
-  llvm::SmallVector<llvm::StringRef> entries;
-  llvm::SplitString(list, entries, ", \t");
-  std::string out;
-  for (const llvm::StringRef entry : entries) {
-    if (entry == "*") return "*";
-    const std::string own_port = port_of(entry);
-    std::string name = own_port.empty() && entry.front() != '[' ? entry.str() : install::host_without_port(entry);
-    const bool subdomains_only = name.starts_with("*.");
-    if (subdomains_only) name.erase(0, 2);
-    if ((own_port.empty() || own_port == port) &&
-        !(subdomains_only && llvm::StringRef(name).equals_insensitive(install::host_without_port(host))))
-      out += name + ',';
-  }
-  return out;
-}
-
-void set_proxy(CURL* handle, const WebOptions& options, const std::string& url) {
-  const Environment& environment = options.environment;
-  const bool secure = install::url_scheme(url) == "https";
-  std::optional<std::string> proxy = secure ? options.https_proxy : options.http_proxy;
-  if (!proxy && !install::is_loopback_host(install::url_host(url))) {
-    proxy = proxy_variable(environment, secure ? "HTTPS_PROXY" : "HTTP_PROXY");
-    if (proxy->empty() && options.use_all_proxy) proxy = proxy_variable(environment, "ALL_PROXY");
-  }
+void set_proxy(CURL* handle, const Proxy& proxy) {
   // Both are always set, or libcurl would read the environment of the process.
-  curl().set(handle, CURLOPT_PROXY, proxy.value_or("").c_str());
-  const std::string exceptions = options.no_proxy.value_or(proxy_variable(environment, "NO_PROXY"));
-  curl().set(handle, CURLOPT_NOPROXY, no_proxy_for_curl(exceptions, url).c_str());
-  if (!options.proxy_login.empty()) curl().set(handle, CURLOPT_PROXYUSERPWD, options.proxy_login.c_str());
+  curl().set(handle, CURLOPT_PROXY, proxy.url.c_str());
+  curl().set(handle, CURLOPT_NOPROXY, "");
+  if (!proxy.login.empty()) curl().set(handle, CURLOPT_PROXYUSERPWD, proxy.login.c_str());
 }
 
-// libcurl's default is a path of the distribution that built it, and the tarball runs on others. Null if the host has
-// no bundle: a file that does not exist would fail the request even if SSL_CERT_DIR has the authority.
-const char* host_ca_bundle(CURL* handle) {
-  const char* built_in = nullptr;
-  curl().info(handle, CURLINFO_CAINFO, &built_in);
-  for (const char* path : {built_in, "/etc/pki/ca-trust/extracted/pem/tls-ca-bundle.pem",
-                           "/etc/pki/tls/certs/ca-bundle.crt", "/etc/ssl/ca-bundle.pem", "/etc/ssl/cert.pem"})
-    if (path != nullptr && ::access(path, F_OK) == 0) return path;
-  return nullptr;
-}
-
-// The only place where certificate authorities are chosen.
-void set_tls(CURL* handle, const WebOptions& options, std::once_flag& once, std::string& with_directories) {
+void set_tls(CURL* handle, const WebOptions& options, const std::string& own_authorities, const Proxy& proxy) {
   const install::Curl& library = curl();
-  const Environment& environment = options.environment;
-  library.set(handle, CURLOPT_SSL_VERIFYPEER, options.verify ? 1L : 0L);
-  library.set(handle, CURLOPT_SSL_VERIFYHOST, options.verify ? 2L : 0L);
-  const char* bundle = host_ca_bundle(handle);
-  const std::string file = environment.get("SSL_CERT_FILE");
-  library.set(handle, CURLOPT_CAINFO, file.empty() ? bundle : file.c_str());
-  library.set(handle, CURLOPT_PROXY_CAINFO, bundle);
-  if (const std::string directory = environment.get("SSL_CERT_DIR"); !directory.empty()) {
-    library.set(handle, CURLOPT_CAPATH, directory.c_str());
-    std::call_once(once, [&] {
-      with_directories = bundle_with_directories(file.empty() && bundle != nullptr ? bundle : file, directory);
-    });
-    set_pem(handle, CURLOPT_CAINFO_BLOB, with_directories);
-  }
-  if (!options.authorities.empty()) library.set(handle, CURLOPT_CAPATH, static_cast<const char*>(nullptr));
-  set_pem(handle, CURLOPT_CAINFO_BLOB, options.authorities);
+  for (const CURLoption option : {CURLOPT_SSL_VERIFYPEER, CURLOPT_PROXY_SSL_VERIFYPEER})
+    library.set(handle, option, options.verify ? 1L : 0L);
+  for (const CURLoption option : {CURLOPT_SSL_VERIFYHOST, CURLOPT_PROXY_SSL_VERIFYHOST})
+    library.set(handle, option, options.verify ? 2L : 0L);
+  // Their defaults are paths of the distribution that built libcurl.
+  for (const CURLoption option : {CURLOPT_CAINFO, CURLOPT_CAPATH, CURLOPT_PROXY_CAINFO, CURLOPT_PROXY_CAPATH})
+    library.set(handle, option, static_cast<const char*>(nullptr));
+  const std::string& of_machine = machine_authorities(options.environment).pem;
+  set_pem(handle, CURLOPT_CAINFO_BLOB, options.authorities.empty() ? of_machine : own_authorities);
+  if (proxy.url.starts_with("https")) set_pem(handle, CURLOPT_PROXY_CAINFO_BLOB, own_authorities + of_machine);
   set_pem(handle, CURLOPT_SSLCERT_BLOB, options.client_certificate);
   set_pem(handle, CURLOPT_SSLKEY_BLOB, options.client_key);
+}
+
+// Adds which setting to look at.
+void explain_error(Transfer& failed, CURL* handle, CURLcode code, const WebOptions& options, const Proxy& proxy) {
+  long of_proxy = 0;
+  curl().info(handle, CURLINFO_HTTP_CONNECTCODE, &of_proxy);
+  if (of_proxy == 403 || of_proxy == 407) {
+    failed.cause = Transfer::Cause::Other;
+    failed.error =
+        proxy.label + (of_proxy == 403 ? " does not allow this host (403)" : " requires a valid login (407)");
+  } else if (!proxy.url.empty()) {
+    const bool is_down = code == CURLE_COULDNT_CONNECT || code == CURLE_COULDNT_RESOLVE_PROXY;
+    failed.error = fmt::format("{} {}: {}", is_down ? "cannot reach" : "through", proxy.label, failed.error);
+  }
+  if (code != CURLE_PEER_FAILED_VERIFICATION ||
+      (failed.error.find("issuer") == std::string::npos && failed.error.find("signed") == std::string::npos))
+    return;
+  const std::string& problem = machine_authorities(options.environment).problem;
+  failed.error += !options.authorities.empty() ? "; add its authority to the CA bundle of the backend"
+                  : problem.empty()            ? "; to trust its authority, name that certificate in SSL_CERT_FILE"
+                                               : "; " + problem;
+}
+
+// A query is never logged, since it may hold a signature.
+std::string logged_request(const WebRequest& request, const WebOptions& options, const Proxy& proxy) {
+  const llvm::StringRef location = llvm::StringRef(request.url).split("://").second.split('?').first;
+  const std::string_view path = location.substr(location.find('/'));
+  return fmt::format("{}{}{}, {}{}", request.method, options.logs_paths ? " " : "",
+                     options.logs_paths ? runtime::loggable_setting(path) : "",
+                     proxy.url.empty() ? "no proxy" : "through ",
+                     proxy.url.empty() ? "" : runtime::loggable_setting(proxy.label));
 }
 
 void set_request(CURL* handle, const WebOptions& options, const WebRequest& request, const TransferOptions& how) {
@@ -275,14 +251,19 @@ Transfer Web::transfer(const WebRequest& request, const TransferOptions& how) {
     library.append(headers.get(), (value.empty() ? name + ";" : fmt::format("{}: {}", name, value)).c_str());
   }
   if (!has_type) library.append(headers.get(), "Content-Type:");
+  const Outcome<Proxy> proxy = choose_proxy(options_, request.url);
+  if (proxy.failure) return {.error = proxy.failure->what};
 
   void* handle = take_handle();
   if (handle == nullptr) return {.error = "libcurl is out of memory"};
   Transfer out;
   std::array<char, CURL_ERROR_SIZE> message{};
   set_request(handle, options_, request, how);
-  set_proxy(handle, options_, request.url);
-  set_tls(handle, options_, read_directories_, authorities_);
+  set_proxy(handle, proxy.value);
+  if (install::url_scheme(request.url) == "https" || proxy.value.url.starts_with("https")) {
+    std::call_once(read_authorities_, [this] { authorities_ = valid_certificates(options_.authorities); });
+    set_tls(handle, options_, authorities_, proxy.value);
+  }
   library.set(handle, CURLOPT_ERRORBUFFER, message.data());
   library.set(handle, CURLOPT_HTTPHEADER, headers.get());
   library.set(handle, CURLOPT_HEADERFUNCTION, &take_curl_header);
@@ -292,15 +273,19 @@ Transfer Web::transfer(const WebRequest& request, const TransferOptions& how) {
     library.set(handle, CURLOPT_PREREQFUNCTION, &allow_one_attempt);
     library.set(handle, CURLOPT_PREREQDATA, &attempts);
   }
+  runtime::Activity activity = runtime::Activity::call(runtime::loggable_setting(install::url_host(request.url)),
+                                                       logged_request(request, options_, proxy.value));
   const CURLcode code = library.perform(handle);
   long status = 0;
   library.info(handle, CURLINFO_RESPONSE_CODE, &status);
   out.response.status = static_cast<int>(status);
+  activity.result = code == CURLE_OK ? fmt::format("status {}", status) : curl_error_text(code, "");
   out.url = curl_info_text(handle, CURLINFO_EFFECTIVE_URL);
   out.redirect = curl_info_text(handle, CURLINFO_REDIRECT_URL);
   if (code != CURLE_OK) {
     out.error = attempts > 1 ? "the connection was closed without a reply" : curl_error_text(code, message.data());
     out.cause = attempts > 1 ? Transfer::Cause::Connection : curl_error_cause(code);
+    explain_error(out, handle, code, options_, proxy.value);
   } else if (how.certificates_only) {
     out.certificates = server_certificates(handle);
   }

@@ -32,6 +32,7 @@ struct WebOptions {
   bool use_all_proxy = false;  // ALL_PROXY is the default of HTTP_PROXY and HTTPS_PROXY
   std::chrono::milliseconds connect_timeout = std::chrono::seconds(10);
   std::chrono::seconds stall_timeout = std::chrono::seconds(30);  // without a byte in either direction
+  bool logs_paths = false;                                        // no path holds a credential
 };
 
 struct WebRequest {
@@ -45,6 +46,7 @@ struct WebResponse {
   int status = 0;
   std::map<std::string, std::string> headers;  // names in lower case
   std::string body;                            // complete
+  std::string reason{};  // of an error, if the client of the service has found one that it can quote
 
   bool ok() const { return status >= 200 && status < 300; }
   // Empty if it is absent.
@@ -96,8 +98,8 @@ class Web {
   void* take_handle();
 
   const WebOptions options_;
-  std::once_flag read_directories_;
-  std::string authorities_;  // with those of SSL_CERT_DIR; empty if it adds none
+  std::once_flag read_authorities_;
+  std::string authorities_;  // the valid ones of the options
   std::mutex mutex_;
   std::vector<void*> idle_;  // libcurl's handles, each with its connections
 };

@@ -1,12 +1,18 @@
 #include "runtime/backend/pg/address.h"
 
+#include <sys/mman.h>
+#include <unistd.h>
+
 #include <algorithm>
+#include <mutex>
 #include <tuple>
 
 #include <llvm/ADT/StringExtras.h>
 #include <llvm/ADT/StringRef.h>
 
 #include "ir/base/encoding.h"
+#include "runtime/support/authorities.h"
+#include "runtime/support/file_io.h"
 
 namespace pravo::remote::pg {
 
@@ -93,6 +99,32 @@ bool parse_keywords(llvm::StringRef rest, Parameters& out) {
   return true;
 }
 
+// libpq takes authorities only as a file. This one is in memory, and lasts as long as the process.
+std::string machine_authorities_file(const Environment& environment) {
+  static std::mutex mutex;
+  static std::map<const Authorities*, runtime::FileHandle> files;
+  const std::lock_guard lock(mutex);
+  const Authorities& authorities = machine_authorities(environment);
+  runtime::FileHandle& file = files[&authorities];
+  if (!file.valid()) {
+    file = runtime::FileHandle(::memfd_create("authorities", MFD_CLOEXEC));
+    runtime::write_all(file.get(), authorities.pem);
+  }
+  return "/proc/self/fd/" + std::to_string(file.get());
+}
+
+void choose_authorities(Parameters& parameters, const Environment& environment) {
+  if (!parameters.contains("sslmode")) return;
+  const std::string named =
+      parameters.contains("sslrootcert") ? parameters["sslrootcert"] : environment.get("PGSSLROOTCERT");
+  const bool has_own = !named.empty() || parameters.contains("service") ||
+                       ::access((environment.get("HOME") + "/.postgresql/root.crt").c_str(), F_OK) == 0;
+  std::string& mode = parameters["sslmode"];
+  if (named == "system" && mode == "require") mode = "verify-full";
+  if (mode.starts_with("verify-") && (named == "system" || !has_own))
+    parameters["sslrootcert"] = machine_authorities_file(environment);
+}
+
 void add_defaults(Parameters& parameters, const Environment& environment) {
   const auto add = [&](const char* name, const std::string& value) {
     if (!value.empty()) parameters.try_emplace(name, value);
@@ -133,6 +165,7 @@ Outcome<Parameters> parse_connection_string(std::string_view text, const Environ
                    "conn_str"};
   std::erase_if(parameters, [](const auto& entry) { return entry.second.empty(); });
   add_defaults(parameters, environment);
+  choose_authorities(parameters, environment);
   return parameters;
 }
 

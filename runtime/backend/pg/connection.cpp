@@ -13,6 +13,7 @@
 #include <llvm/ADT/StringRef.h>
 
 #include "runtime/backend/pg/library.h"
+#include "runtime/support/activity.h"
 #include "runtime/support/visible.h"
 
 namespace pravo::remote::pg {
@@ -178,6 +179,8 @@ Status Connection::receive(Reply& reply) {
 
 std::vector<Reply> Connection::run_all(std::span<const Statement> statements) {
   std::vector<Reply> replies(statements.size());
+  runtime::Activity activity = runtime::Activity::call(runtime::loggable_setting(database_name(parameters_)),
+                                                       handle_ == nullptr ? "connect and query" : "query");
   Status failure = handle_ == nullptr ? connect() : std::nullopt;
   for (size_t sent = 0, received = 0; !failure && received < statements.size();) {
     if (sent < statements.size() && (pipelined_ || sent == received))
@@ -186,6 +189,7 @@ std::vector<Reply> Connection::run_all(std::span<const Statement> statements) {
       failure = receive(replies[received++]);
   }
   if (!failure) return replies;
+  activity.result = "failed";
   close();
   std::ranges::fill(replies, Reply{{}, failure, {}});
   return replies;

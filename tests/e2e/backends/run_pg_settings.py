@@ -146,6 +146,8 @@ class Test(SettingsCase):
             fixtures.wait_until(lambda: other.query("SHOW ssl") == ["on"], "the server has TLS")
             url = other.url().split("?")[0]
             self.assert_init_fails("certificate", conn_str=f"{url}?sslmode=verify-full")
+            for program in (None, fixtures.PEER):
+                self.ready(program, {"SSL_CERT_FILE": str(certificate)}, conn_str=f"{url}?sslmode=verify-full")
             ours = self.ready(conn_str=f"{url}?sslmode=verify-full&sslrootcert={certificate}")
             ours.write({"ballast": "x" * 8_000_000,
                         "ballast.tf": 'output "ballast" {\n  value = file("ballast")\n  sensitive = true\n}\n'})
