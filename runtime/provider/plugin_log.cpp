@@ -11,8 +11,8 @@ void PluginLog::write(std::string_view text) {
   while (!text.empty()) {
     size_t end = text.find('\n');
     std::string_view part = text.substr(0, end);
-    if (rest_.size() + part.size() > kLongest) {
-      part = part.substr(0, kLongest - rest_.size());
+    if (rest_.size() + part.size() > kLongestLogged) {
+      part = part.substr(0, kLongestLogged - rest_.size());
       too_long_ = true;
     }
     if (end == std::string_view::npos) {
@@ -34,6 +34,7 @@ void PluginLog::write(std::string_view text) {
 void PluginLog::line(std::string_view text) {
   if (text.ends_with('\r')) text.remove_suffix(1);
   if (on_line_) on_line_(text);
+  text = text.substr(0, kLongest);
   auto keep = [](std::deque<std::string>& lines, std::string line) {
     lines.push_back(std::move(line));
     if (lines.size() > kLastLines) lines.pop_front();

@@ -27,7 +27,8 @@ class PluginLog {
  private:
   void line(std::string_view text);
 
-  static constexpr size_t kLongest = 4096;  // of a line; the rest is dropped
+  static constexpr size_t kLongest = 4096;           // of a line; the rest is dropped
+  static constexpr size_t kLongestLogged = 1 << 20;  // the same for `on_line`, which needs whole objects
   static constexpr size_t kPanicLines = 12;
   static constexpr size_t kLastLines = 8;
 

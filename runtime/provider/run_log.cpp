@@ -23,40 +23,9 @@ std::string log_time() {
   return fmt::format("{}.{:03}Z", text, now.tv_nsec / 1'000'000);
 }
 
-// Go's own logger has a date in front of `[INFO]`.
-LogLevel level_of_plain(std::string_view line) {
-  const size_t open = line.substr(0, 40).find('[');
-  if (open == std::string_view::npos) return LogLevel::Debug;
-  line.remove_prefix(open + 1);
-  return find_log_level(line.substr(0, line.find(']'))).value_or(LogLevel::Debug);
-}
-
-// What a server sends may hold what an earlier run gave to a write-only argument, which this one cannot know.
-std::string log_field_text(std::string_view name, const nlohmann::json& value) {
-  if (name.ends_with("body")) return "(not shown)";
-  return value.is_string() ? value.get<std::string>() : value.dump();
-}
-
-std::pair<LogLevel, std::string> read_log_line(std::string_view line) {
-  const auto json = line.starts_with('{') ? nlohmann::json::parse(line, nullptr, false) : nlohmann::json();
-  if (!json.is_object()) return {level_of_plain(line), std::string(line)};
-  LogLevel level = LogLevel::Debug;
-  std::string words;
-  for (const auto& [name, value] : json.items()) {
-    const std::string text = log_field_text(name, value);
-    if (name == "@level") level = find_log_level(text).value_or(level);
-    if (name == "@message") words.insert(0, text);
-    if (!name.starts_with('@')) words += fmt::format(" {}={}", name, text);
-  }
-  return {level, std::move(words)};
-}
-
-bool may_be_of_a_read(std::string_view words) {
-  constexpr std::string_view kField = " tf_rpc=";
-  const size_t at = words.rfind(kField);
-  if (at == std::string_view::npos) return true;
-  words.remove_prefix(at + kField.size());
-  return words.starts_with("Read") || words.starts_with("Import");
+bool may_be_of_a_read(const LogEntry& entry) {
+  const auto call = std::ranges::find(entry.fields, "tf_rpc", &LogEntry::Field::name);
+  return call == entry.fields.end() || call->text.starts_with("Read") || call->text.starts_with("Import");
 }
 
 // In JSON it is an object that is not closed yet. `provider` is empty for a line of pravoc's own.
@@ -78,21 +47,23 @@ std::string log_member(const std::string& name, const nlohmann::json& value) {
 }
 
 // Each part is redacted before it is encoded: escapes would change the spelling of a secret.
-std::string redacted_members(const std::string& line, const std::function<void(std::string&)>& hide) {
-  auto fields = line.starts_with('{') ? nlohmann::json::parse(line, nullptr, false) : nlohmann::json();
-  if (!fields.is_object()) fields = {{"@message", line}};
-  if (!fields.contains("@message")) fields["@message"] = "";
-  std::string out;
-  for (const auto& field : fields.items()) {
-    std::string name = field.key();
-    if (name.starts_with('@') && name != "@message") continue;
-    std::string text = log_field_text(name, field.value());
-    hide(text);
-    if (name != "@message") hide(name);
-    const bool intact = !field.value().is_string() && text == field.value().dump();
-    out += log_member(name, intact ? field.value() : nlohmann::json(text));
+std::string log_tail(
+    LogFormat format, LogEntry entry, const std::function<void(std::string&)>& hide = [](std::string&) {}) {
+  if (format == LogFormat::Text) {
+    for (const LogEntry::Field& field : entry.fields) entry.message += fmt::format(" {}={}", field.name, field.text);
+    hide(entry.message);
+    return entry.message + '\n';
   }
-  return out;
+  hide(entry.message);
+  std::string out = log_member("@message", entry.message);
+  for (LogEntry::Field& field : entry.fields) {
+    std::string text = field.text;
+    hide(text);
+    hide(field.name);
+    out += log_member(field.name, field.is_json && text == field.text ? nlohmann::json::parse(text, nullptr, false)
+                                                                      : nlohmann::json(text));
+  }
+  return out + "}\n";
 }
 
 }  // namespace
@@ -105,16 +76,17 @@ std::optional<LogLevel> find_log_level(std::string_view name) {
 
 void RunLog::add(std::string_view provider, std::string_view line) {
   constexpr size_t kMostBytes = 64 << 20;
-  auto [level, words] = read_log_line(line);
-  if (level < level_ || words.empty()) return;
-  std::string head = log_head(format_, level, provider);
-  std::string original(format_ == LogFormat::Json ? line : "");
+  LogEntry entry = parse_log_entry(line);
+  if (entry.level < level_ || entry.empty()) return;
+  std::string head = log_head(format_, entry.level, provider);
+  const LogEntry brief = without_values(entry);
+  if (!brief.empty()) write_(head + log_tail(format_, brief));
+  if (brief == entry) return;
   std::lock_guard lock(mutex_);
-  bytes_ += head.size() + words.size() + original.size();
-  lines_.push_back({std::move(head), std::move(words), std::move(original)});
+  bytes_ += entry.bytes();
+  lines_.push_back({std::move(head), std::move(entry)});
   ++added_;
-  for (; bytes_ > kMostBytes; lines_.pop_front(), ++dropped_)
-    bytes_ -= lines_.front().head.size() + lines_.front().words.size() + lines_.front().original.size();
+  for (; bytes_ > kMostBytes; lines_.pop_front(), ++dropped_) bytes_ -= lines_.front().entry.bytes();
 }
 
 void RunLog::hand_on(const std::function<void(std::string&)>& hide) {
@@ -125,20 +97,17 @@ void RunLog::hand_on(const std::function<void(std::string&)>& hide) {
   size_t at = added_ - lines.size();
   const size_t withheld_from = withheld_from_;
   lock.unlock();
+  if (!lines.empty() && format_ == LogFormat::Text)
+    write_note("(the lines that were shortened or held back follow, redacted)");
   if (dropped > 0)
     write_note(fmt::format("({} earlier lines omitted; a higher log level produces fewer lines)", dropped));
   size_t withheld = 0;
   for (Line& line : lines) {
-    if (at++ >= withheld_from && may_be_of_a_read(line.words)) {
+    if (at++ >= withheld_from && may_be_of_a_read(line.entry)) {
       ++withheld;
       continue;
     }
-    if (format_ == LogFormat::Json) {
-      write_(line.head + redacted_members(line.original, hide) + "}\n");
-      continue;
-    }
-    hide(line.words);
-    write_(line.head + line.words + '\n');
+    write_(line.head + log_tail(format_, std::move(line.entry), hide));
   }
   if (withheld > 0)
     write_note(fmt::format("({} lines omitted: they may hold what a pre-flight check read; -preflight=off avoids that)",
@@ -147,9 +116,7 @@ void RunLog::hand_on(const std::function<void(std::string&)>& hide) {
 
 void RunLog::write_unredacted(LogLevel level, std::string_view message) {
   if (level < level_) return;
-  const std::string head = log_head(format_, level, {});
-  write_(format_ == LogFormat::Json ? head + log_member("@message", message) + "}\n"
-                                    : fmt::format("{}{}\n", head, message));
+  write_(log_head(format_, level, {}) + log_tail(format_, {level, std::string(message)}));
 }
 
 void RunLog::write_note(std::string_view message) {

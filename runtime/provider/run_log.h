@@ -1,5 +1,5 @@
-// What the providers of a run log, for a user who asked for it (TF_LOG). Lines are kept until somebody who knows the
-// run's secrets has taken these out.
+// What the providers of a run log, for a user who asked for it (TF_LOG). What cannot hold a value is written at once.
+// The rest is kept until somebody who knows the run's secrets has taken these out.
 #pragma once
 
 #include <cstdint>
@@ -10,7 +10,7 @@
 #include <string>
 #include <string_view>
 
-#include "runtime/support/log.h"
+#include "runtime/provider/log_entry.h"
 
 namespace pravo::provider {
 
@@ -22,7 +22,7 @@ enum class LogFormat : uint8_t { Text, Json };
 
 class RunLog {
  public:
-  // `write` gets each line of `level` and above, with its line break.
+  // `write` gets each line of `level` and above, with its line break, on any thread.
   RunLog(LogLevel level, std::function<void(std::string_view)> write, LogFormat format = LogFormat::Text)
       : level_(level), format_(format), write_(std::move(write)) {}
 
@@ -45,8 +45,7 @@ class RunLog {
  private:
   struct Line {
     std::string head;  // time, level and provider
-    std::string words;
-    std::string original;  // with LogFormat::Json: the line as the provider wrote it
+    LogEntry entry;
   };
   void write_note(std::string_view message);
 

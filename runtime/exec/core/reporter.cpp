@@ -5,6 +5,7 @@
 
 #include <llvm/ADT/StringExtras.h>
 
+#include "ir/base/secret_names.h"
 #include "ir/schema/builtin_schemas.h"
 #include "runtime/exec/core/provider_words.h"
 #include "runtime/plan/object_parts.h"
@@ -105,8 +106,13 @@ void Reporter::redact_output(const InstanceAddress& address, std::string& line) 
 }
 
 void Reporter::hide_all_secrets(std::string& text) {
-  if (!std::exchange(knows_state_secrets_, true))
+  if (!std::exchange(knows_state_secrets_, true)) {
     for (const Value& secret : prior_.secrets()) secrets_.add(secret);
+    for (const char* entry : context_.environment.entries())
+      if (const std::string_view name = variable_name(entry);
+          name != "PWD" && name != "OLDPWD" && names_credential(name))
+        secrets_.add(Value::string(context_.environment.get(name)).with_marks(MarkSet::Sensitive));
+  }
   secrets_.hide_thoroughly(text);
 }
 
