@@ -53,7 +53,7 @@ class RefusedRequests(Case):
         self.project.write(RESOURCE)
         self.refuses("test -junit-xml=absent/report.xml", "output-not-written")
         for command in ("plan", "test", "console -plan"):
-            self.refuses(command, "output-not-written", TF_LOG="debug", TF_LOG_PATH="absent/log")
+            self.project.says(command, "warning: cannot write the log", TF_LOG="debug", TF_LOG_PATH="absent/log")
         self.project.write(IMPORT)
         self.refuses("plan -generate-config-out=absent/new.tf", "output-not-written")
 

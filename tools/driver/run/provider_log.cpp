@@ -31,7 +31,11 @@ std::unique_ptr<provider::RunLog> open_log(const Environment& environment, const
     const int fd = ::open(path.c_str(), O_WRONLY | O_CREAT | O_APPEND | O_CLOEXEC, 0600);
     if (fd < 0) {
       const std::string reason = runtime::error_text(errno);
-      diags.emit({}, diag::OutputNotWritten, fmt::format("log file `{}` set by TF_LOG_PATH", printable(path)), reason);
+      Diagnostics problem;
+      problem.emit({}, diag::OutputNotWritten, fmt::format("log file `{}` set by TF_LOG_PATH", printable(path)),
+                   reason);
+      problem.set_severity(Severity::Warning);
+      diags.append(std::move(problem));
       return nullptr;
     }
     show = [file = std::make_shared<runtime::FileHandle>(fd)](std::string_view line) {

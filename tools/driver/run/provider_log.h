@@ -10,7 +10,7 @@
 
 namespace pravo::driver {
 
-// Null where none is asked for, and, after an error, where its file cannot be written. Without a file lines go to
+// Null where none is asked for, and, after a warning, where its file cannot be written. Without a file lines go to
 // `show`.
 std::unique_ptr<provider::RunLog> open_provider_log(const Environment& environment,
                                                     std::function<void(std::string_view)> show, Diagnostics& diags);

@@ -161,10 +161,7 @@ Run::Run(RunSettings settings, RunHost host, const RunPurpose& purpose, std::uni
 std::unique_ptr<Run> open_run(RunSettings settings, const RunHost& host, const RunPurpose& purpose) {
   Diagnostics of_log;
   std::unique_ptr<provider::RunLog> log = open_provider_log(host.environment, host.log_provider, of_log);
-  if (of_log.has_errors()) {
-    host.listener.report(Compilation(), of_log);
-    return nullptr;
-  }
+  if (!of_log.all().empty()) host.listener.report(Compilation(), of_log);
   // A saved plan has all other values.
   if (purpose.saved == nullptr || !purpose.saved->plan.ephemeral_given.empty())
     add_environment_inputs(host.environment, settings.variables, settings.tags);
