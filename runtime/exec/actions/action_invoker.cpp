@@ -188,7 +188,7 @@ void ActionInvoker::invoke(Invocation& invocation, provider::Provider& provider,
   const auto finish = [this, &invocation, messages, report = std::move(report), then = std::move(then)] {
     then(invoked(invocation, *messages, report));
   };
-  walk_.scheduler.call(provider.immediate(), work, finish);
+  walk_.scheduler.call(provider.immediate(), traced(invocation.planned->address, "invoke", work), finish);
 }
 
 // Returns whether the apply may go on.

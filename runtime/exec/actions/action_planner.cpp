@@ -272,9 +272,9 @@ void ActionPlanner::ask_provider(const Task& task, const ActionWalk::Call& call,
     messages->insert(messages->end(), response.messages.begin(), response.messages.end());
     if (response.deferred) messages->emplace_back().summary = "the provider deferred the action, which is not allowed";
   };
-  walk_.scheduler.call(call.provider->immediate(), ask, [this, task, call, messages, then = std::move(then)] {
-    then(!walk_.report(task, call, *messages));
-  });
+  walk_.scheduler.call(
+      call.provider->immediate(), traced(walk_.address(task), "plan", ask),
+      [this, task, call, messages, then = std::move(then)] { then(!walk_.report(task, call, *messages)); });
 }
 
 ActionInvocation ActionPlanner::invocation_of(const Task& task, const Value& config) const {

@@ -119,7 +119,7 @@ Step<> ApplyWalk::start_destroy(Destroy& destroy) {
   if (input->deposed && object != nullptr) input->prior_private = object->private_data;
   input->provider_meta = metas_.find(change.address.resource, provider_address);
   auto output = std::make_shared<ApplyOutput>();
-  call(*provider, apply_call(*provider, *intent, input, output),
+  call(*provider, traced(change.address, "destroy", apply_call(*provider, *intent, input, output)),
        [this, &destroy, output] { destroyed(destroy, *output); });
   return {};
 }

@@ -114,7 +114,7 @@ void Provisioners::provision(TaskId task) {
   auto output = std::make_shared<OutputQueue>(*this, provisioning.address, *call);
   auto result = std::make_shared<ProvisionerResult>();
   with_.scheduler.offload(
-      [this, call, output, result] { *result = run_provisioner(*call, world_, *output); },
+      traced(where, "provision", [this, call, output, result] { *result = run_provisioner(*call, world_, *output); }),
       [this, task, call, result, &provisioning, &info, where, end] {
         tell_output();
         if (with_.context.observer != nullptr)

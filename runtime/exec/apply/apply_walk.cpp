@@ -339,7 +339,7 @@ Step<> ApplyWalk::run_managed(TaskId id, Planned& planned) {
   auto since = std::chrono::steady_clock::now();
   const bool fresh = operation_of(input->action) == Observer::Operation::Create;
   reporter_.started(change.address, {}, operation_of(input->action), fresh ? std::string_view() : id_of(change.before));
-  call(*provider, apply_call(*provider, *intent, input, output),
+  call(*provider, traced(change.address, fresh ? "create" : "update", apply_call(*provider, *intent, input, output)),
        [this, id, config, output, since, &planned] { applied(id, planned, config, std::move(*output), since); });
   return {};
 }

@@ -42,6 +42,7 @@ TaskId Scheduler::add_task(uint32_t rank, uint32_t holds) {
 
 void Scheduler::release(TaskId task) {
   PRAVOC_CHECK(tasks_[task].holds > 0);
+  tasks_[task].chain = longer_chain(tasks_[task].chain, current_chain());
   if (--tasks_[task].holds == 0) make_ready(task);
 }
 
@@ -54,6 +55,7 @@ void Scheduler::signal(EventId event) {
   Event& e = events_[event];
   if (e.signaled) return;
   e.signaled = true;
+  e.chain = current_chain();
   e.signaled_in = callbacks_;
   std::vector<TaskId> waiters = std::move(e.waiters);
   e.waiters.clear();
@@ -150,6 +152,7 @@ void Scheduler::work_loop(Lane& lane) {
     Work work = std::move(lane.queue.front());
     lane.queue.pop_front();
     lock.unlock();
+    current_chain() = work.chain;
     work.work();
     work.work = nullptr;
     lock.lock();
@@ -176,6 +179,7 @@ void Scheduler::run() {
     for (Finished& done : finished) {
       --done.lane->under_way;
       ++callbacks_;
+      current_chain() = done.chain;
       done.finish();
     }
     if (!finished.empty()) continue;
@@ -188,6 +192,7 @@ void Scheduler::run() {
     ready_.pop();
     tasks_[task].ran = true;
     ++callbacks_;
+    current_chain() = tasks_[task].chain;
     runner_.run_task(task);
   }
 }

@@ -17,6 +17,7 @@
 #include <vector>
 
 #include "runtime/exec/core/read_window.h"
+#include "runtime/support/activity.h"
 
 namespace pravo::runtime {
 
@@ -49,6 +50,8 @@ class Scheduler {
   EventId new_event();
   void signal(EventId event);
   bool signaled(EventId event) const { return events_[event].signaled; }
+  // For `-timings`: what comes next depends on this event, which has happened.
+  void follow(EventId event) const { current_chain() = longer_chain(current_chain(), events_[event].chain); }
   // Runs the task again when all of the events have happened. If there are none, or all had happened before the task
   // looked, it would only find the same again: it is not run any more, and on_stall() is told.
   void wait(TaskId task, std::span<const EventId> events);
@@ -91,15 +94,18 @@ class Scheduler {
     uint32_t holds = 0;
     uint32_t turn = 0;  // when it was first ready; 0: not yet
     bool ran = false;   // the last time it was ready
+    const Span* chain = current_chain();
   };
   struct Event {
     bool signaled = false;
     uint32_t signaled_in = 0;  // the value of `callbacks_` then
     std::vector<TaskId> waiters;
+    const Span* chain = nullptr;
   };
   struct Work {
     std::function<void()> work;
     std::function<void()> finish;
+    const Span* chain = current_chain();
   };
   struct Lane {
     std::deque<Work> queue;
@@ -110,6 +116,7 @@ class Scheduler {
   struct Finished {
     Lane* lane;
     std::function<void()> finish;
+    const Span* chain = current_chain();
   };
   void make_ready(TaskId task);
   void hand_over(Lane& lane, Work work);

@@ -293,7 +293,7 @@ Step<> Ephemerals::open(Instance& e) {
     output->open &= !mocked;
   };
   auto finish = [this, index, config, output, since] { opened(index, config, std::move(*output), since); };
-  with_.scheduler.call(provider->opens_at_once(), work, finish);
+  with_.scheduler.call(provider->opens_at_once(), traced(where, "open", work), finish);
   return {};
 }
 

@@ -19,7 +19,7 @@ void Ephemerals::close(uint32_t index) {
   auto since = std::chrono::steady_clock::now();
   with_.reporter.started(where, {}, Observer::Operation::Close, {});
   auto messages = std::make_shared<provider::Messages>();
-  auto work = [this, lease, messages] { *messages = leases_.close(lease); };
+  auto work = traced(where, "close", [this, lease, messages] { *messages = leases_.close(lease); });
   auto finish = [this, index, where, messages, since] {
     take_news();  // of a renewal that was under way
     Instance& closed = instances_[index];

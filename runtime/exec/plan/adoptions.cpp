@@ -171,13 +171,13 @@ void Adoptions::inquire(const PlannedInstance& instance, const std::optional<Cla
     conclude(instance, *inquiry, index);
     inquire(instance, name, remaining);
   };
-  const auto searched = [this, provider = instance.provider, inquiry, compared] {
+  const auto searched = [this, instance, inquiry, compared] {
     inquiry->choose_candidates();
-    walk_.scheduler.call(
-        provider->immediate(), [inquiry] { inquiry->ask_for_comparisons(); }, compared);
+    walk_.scheduler.call(instance.provider->immediate(),
+                         traced(instance.address, "recover", [inquiry] { inquiry->ask_for_comparisons(); }), compared);
   };
-  walk_.scheduler.call(
-      instance.provider->immediate(), [inquiry] { inquiry->ask_for_objects(); }, searched);
+  walk_.scheduler.call(instance.provider->immediate(),
+                       traced(instance.address, "recover", [inquiry] { inquiry->ask_for_objects(); }), searched);
 }
 
 void Adoptions::conclude(const PlannedInstance& instance, CreateInquiry& inquiry, size_t index) {

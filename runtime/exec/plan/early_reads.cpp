@@ -91,10 +91,11 @@ Step<> EarlyReads::read(TaskId task, Read& read) {
                          with_.reporter.recorded_id(*input.recorded, type->block));
   with_.walk.call_reading(
       *provider, input.type,
-      [provider, input, output = read.output] {
-        *output = refresh_object(*provider, input);
-        return !output->failed;
-      },
+      traced(address, "refresh",
+             [provider, input, output = read.output] {
+               *output = refresh_object(*provider, input);
+               return !output->failed;
+             }),
       [this, &read, address, type, since = std::chrono::steady_clock::now()] {
         // A provider may have logged it, and the object may never be planned.
         const Value marked = with_marks_of_record(type->block, &*read.instance->current, read.output->current);
@@ -115,6 +116,7 @@ Step<std::optional<RefreshOutput>> EarlyReads::take(TaskId task, const InstanceO
     with_.scheduler.wait(task, {&read.done, 1});
     return Halt::Waiting;
   }
+  with_.scheduler.follow(read.done);
   return std::optional(std::move(*std::exchange(read.output, nullptr)));
 }
 

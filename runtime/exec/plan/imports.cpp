@@ -316,21 +316,21 @@ Step<> Imports::run_generation(const Generation& generation, TaskId task) {
         PRAVO_AWAIT(with_.walk.select_provider(task, with_.interpreter.root(), info.provider_key, generation.row, use));
   provider::Provider* provider = PRAVO_AWAIT(with_.walk.provider_for(task, use));
   auto output = std::make_shared<ImportOutput>();
-  with_.walk.call(
-      *provider,
-      [provider, output, key, type_name = target.resource.type, schema = type,
-       meta = with_.metas.find(target.resource, address)] {
-        *output = import_object(*provider, type_name, *schema, key, meta);
-      },
-      [this, output, id = key.id, target, schema = type, &info,
-       written = info.provider + with_.configs[use.config].key.to_string()] {
-        const std::string text = target.to_string();
-        const bool errors = with_.reporter.report(output->messages, with_.context.program.body(ModuleId(0)), InstId(),
-                                                  info.range, text, {});
-        if (errors || output->failed) return;
-        with_.builder.add_generated(
-            {text, generate_config(target.resource, schema->block, *output->object.value, id, written)});
-      });
+  with_.walk.call(*provider,
+                  traced(target, "import",
+                         [provider, output, key, type_name = target.resource.type, schema = type,
+                          meta = with_.metas.find(target.resource, address)] {
+                           *output = import_object(*provider, type_name, *schema, key, meta);
+                         }),
+                  [this, output, id = key.id, target, schema = type, &info,
+                   written = info.provider + with_.configs[use.config].key.to_string()] {
+                    const std::string text = target.to_string();
+                    const bool errors = with_.reporter.report(output->messages, with_.context.program.body(ModuleId(0)),
+                                                              InstId(), info.range, text, {});
+                    if (errors || output->failed) return;
+                    with_.builder.add_generated(
+                        {text, generate_config(target.resource, schema->block, *output->object.value, id, written)});
+                  });
   return {};
 }
 

@@ -390,7 +390,7 @@ Step<> Incremental::read(TaskId task, uint32_t index) {
     verify(index, *type, *output);
   };
   with_.reporter.started(address, {}, operation, id);
-  with_.scheduler.call(provider->immediate(), std::move(work), std::move(done));
+  with_.scheduler.call(provider->immediate(), traced(address, "refresh", std::move(work)), std::move(done));
   return {};
 }
 

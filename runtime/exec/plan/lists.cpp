@@ -175,7 +175,7 @@ Step<> run_list(const PlanParts& with, TaskId id, const ResourceInfo& info, cons
       std::make_shared<ListCall>(ListCall{where.resource.type, config.without_deep_marks(), include_resource.as_bool(),
                                           listener->wants_config(), *limit.as_number().to_int64()});
   with.walk.call(
-      *provider, [&with, provider, list] { list->run(*provider, with.context); },
+      *provider, traced(where, "list", [&with, provider, list] { list->run(*provider, with.context); }),
       [&with, listener, id, task, where, config, list, &info] {
         const ProviderSchema& schemas = *with.registry.schema(info.provider_address);
         if (schemas.resources.find(list->type) == nullptr) list->fail("a type that is no resource type of its own");

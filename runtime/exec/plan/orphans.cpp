@@ -177,7 +177,7 @@ Step<> Orphans::ask_provider(TaskId task, const Orphan& orphan) {
   };
   const auto id = [this, &orphan, type] { return with_.reporter.recorded_id(*orphan.object, type->block); };
   if (is_told) with_.reporter.started(orphan.address, orphan.deposed, Observer::Operation::Refresh, id());
-  with_.walk.call_reading(*provider, is_told ? input->type : "(not refreshed)", work,
+  with_.walk.call_reading(*provider, is_told ? input->type : "(not refreshed)", traced(orphan.address, "plan", work),
                           [=, this, &orphan, since = std::chrono::steady_clock::now()] {
                             const Value before =
                                 with_marks_of_record(type->block, orphan.object, output->refreshed.current);

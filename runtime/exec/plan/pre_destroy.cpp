@@ -184,13 +184,13 @@ class PreDestroyWalk : public Walk {
     const DataInput input = data_input(subject.address, subject.info, subject.type, subject.config);
     const auto output = std::make_shared<DataOutput>();
     reporter_.started(subject.address, {}, Observer::Operation::Read, {});
-    call_read(
-        provider, input, 0,
-        [&provider, input, output] {
-          *output = read_data(provider, input);
-          return !output->failed;
-        },
-        [this, subject, output] { conclude(subject.task, finish_read(subject, *output)); });
+    call_read(provider, input, 0,
+              traced(subject.address, "read",
+                     [&provider, input, output] {
+                       *output = read_data(provider, input);
+                       return !output->failed;
+                     }),
+              [this, subject, output] { conclude(subject.task, finish_read(subject, *output)); });
   }
 
   Step<> finish_read(const Subject& subject, const DataOutput& output) {
@@ -235,15 +235,16 @@ class PreDestroyWalk : public Walk {
     if (input.refresh.refresh)
       reporter_.started(subject.address, {}, Observer::Operation::Refresh,
                         reporter_.recorded_id(*record, subject.type.block));
-    call_reading(
-        provider, input.type,
-        [&provider, exchange] {
-          exchange->second = refresh_and_predict(provider, exchange->first);
-          return !exchange->second.failed;
-        },
-        [this, subject, record, exchange] {
-          conclude(subject.task, finish_refresh(subject, record, exchange->first.refresh.refresh, exchange->second));
-        });
+    call_reading(provider, input.type,
+                 traced(subject.address, "read",
+                        [&provider, exchange] {
+                          exchange->second = refresh_and_predict(provider, exchange->first);
+                          return !exchange->second.failed;
+                        }),
+                 [this, subject, record, exchange] {
+                   conclude(subject.task,
+                            finish_refresh(subject, record, exchange->first.refresh.refresh, exchange->second));
+                 });
   }
 
   Step<> finish_refresh(const Subject& subject, InstanceObject* record, bool was_read, const PlanOutput& output) {

@@ -130,7 +130,7 @@ Step<> ReadPlanner::read(TaskId id, const Schema& type, Value config, const std:
   const DataInput input = with_.walk.data_input(where, with_.walk.info_of(id), type, config);
   const auto state = std::make_shared<std::optional<StateIdentity>>();
   const auto identify = [=] { return (*state = identify_state(reader->states(), input.config)).has_value(); };
-  with_.walk.call_read(*provider, input, 0, identify, [=, this] {
+  with_.walk.call_read(*provider, input, 0, traced(where, "read", identify), [=, this] {
     if (!*state || !takes_planned_outputs(id, **state, config)) ask_provider(id, *provider, config, record, fallback);
   });
   return {};

@@ -67,10 +67,10 @@ Step<> ResourcePlanner::ask_provider(ManagedInstance instance, provider::Provide
   if (!input->import.empty())
     with_.reporter.started(instance.address, {}, Observer::Operation::Import, input->import.id);
   const auto output = std::make_shared<PlanOutput>();
-  const auto work = [provider, input, output] {
+  const auto work = traced(instance.address, "plan", [provider, input, output] {
     *output = plan_object(*provider, *input);
     return !output->failed;
-  };
+  });
   std::function<void()> done = [this, instance, output, refresh] {
     with_.walk.conclude(instance.task, take_answer(instance, *output, refresh));
   };

@@ -95,7 +95,8 @@ void RequestQueue::send(const JobRef& job) {
     *answer = perform(*job->provider, job->request, timeout);
     return answer->kind != Answer::Kind::Throttled && answer->kind != Answer::Kind::Unreachable;
   };
-  scheduler_.offload_read({job->provider, "preflight." + job->request.type, ask, std::move(answered)});
+  scheduler_.offload_read({job->provider, "preflight." + job->request.type,
+                           traced(job->request.type, "pre-flight", ask), std::move(answered)});
 }
 
 void RequestQueue::finish(const JobRef& job, Answer answer) {

@@ -82,7 +82,9 @@ void ProviderLifetimes::start(ProviderUse use, const Value& config,
     pool_[use].state = report(*messages) ? Status::Failed : Status::Ready;
     scheduler_.signal(pool_[use].event);
   };
-  if (!entry.provider->immediate()) return scheduler_.offload(std::move(configure), std::move(finish));
+  if (!entry.provider->immediate())
+    return scheduler_.offload(traced(configs_[use.config].recorded, "configure", std::move(configure)),
+                              std::move(finish));
   configure();
   finish();
 }
@@ -90,6 +92,7 @@ void ProviderLifetimes::start(ProviderUse use, const Value& config,
 Step<provider::Provider*> ProviderLifetimes::await(TaskId task, ProviderUse use) {
   const ProviderPool::Entry& entry = pool_[use];
   if (entry.state == Status::Failed) return Halt::Failed;
+  scheduler_.follow(entry.event);
   if (entry.state == Status::Ready) return entry.provider.get();
   scheduler_.wait(task, {&entry.event, 1});
   return Halt::Waiting;

@@ -111,6 +111,7 @@ Walk::Walk(const RunContext& context, provider::Registry& providers, Diagnostics
       ephemerals_({context, diags, *this, interpreter_, recorded_, scheduler_, tasks_, instances_, completion_,
                    providers_, reporter_},
                   applying_) {
+  if (Timeline* timeline = Timeline::active()) timeline->begin_phase(applying_ ? "apply" : "plan");
   graph_.forget_keys();
   if (applying_ && traits_of(context.program).path_addresses)
     for (const auto& [name, expansion] : plan.expansions)
@@ -248,6 +249,7 @@ void Walk::run_task(TaskId id) {
       run_expand_call(id);
       break;
     case TaskKind::Instance:
+      chains_.follow(node(id));
       if (task.module->body().resources[task.item].mode == ResourceMode::Ephemeral)
         ephemerals_.run(id);
       else
@@ -456,6 +458,7 @@ void Walk::finish_row(ModuleInstance& module, uint32_t resource, uint32_t row, V
   const bool ephemeral = graph_.is_ephemeral(n);
   if (!ephemeral) reporter_.secrets().add(value);
   withheld_.add_object(value);
+  chains_.finish(n);
   instances_.finish(module, resource, row, std::move(value), changed);
   if (!ephemeral) ephemerals_.lifetimes().user_instance_done(module, resource, row);
   completion_.finish_work(n);

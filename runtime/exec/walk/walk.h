@@ -12,6 +12,7 @@
 #include "passes/order/statement.h"
 #include "runtime/exec/actions/action_walk.h"
 #include "runtime/exec/conditions/conditions.h"
+#include "runtime/exec/core/dependency_chains.h"
 #include "runtime/exec/core/recorded_dependencies.h"
 #include "runtime/exec/core/tracking_host.h"
 #include "runtime/exec/core/value_tracer.h"
@@ -297,6 +298,7 @@ class Walk : public EffectSource, public TaskRunner, public InstanceSteps, priva
   void provider_ended(ProviderUse use) final { ephemerals_.lifetimes().provider_ended(use); }
 
   std::map<std::pair<uint32_t, uint32_t>, Surplus> surplus_;  // by module instance and resource
+  DependencyChains chains_{graph_};
   std::unordered_map<TaskId, ConfigIndex> provider_instances_;
   std::set<uint32_t> unknown_providers_;        // by ProviderUse::index()
   std::optional<size_t> changes_at_last_read_;  // of another state

@@ -40,13 +40,13 @@ void Walk::read_data_source(TaskId task, provider::Provider& provider, const Val
     if (good) value = with_schema_marks(input.schema->block, with_sensitive_of(output->state, config));
     conclude(task, then(std::move(value)));
   };
-  call_read(
-      provider, input, changes,
-      [&provider, input, output] {
-        *output = read_data(provider, input);
-        return !output->failed;
-      },
-      std::move(finish));
+  call_read(provider, input, changes,
+            traced(where, "read",
+                   [&provider, input, output] {
+                     *output = read_data(provider, input);
+                     return !output->failed;
+                   }),
+            std::move(finish));
 }
 
 bool Walk::reads_other_state(const ResourceInfo& info) const {

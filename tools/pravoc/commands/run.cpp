@@ -9,6 +9,7 @@
 #include "tools/pravoc/commands/preview.h"
 #include "tools/pravoc/commands/recover.h"
 #include "tools/pravoc/commands/run_session.h"
+#include "tools/pravoc/commands/timed_run.h"
 #include "tools/pravoc/options/arguments.h"
 #include "tools/pravoc/options/display_flags.h"
 #include "tools/pravoc/options/run_flags.h"
@@ -114,7 +115,7 @@ void add_run_commands(CLI::App& app, Session& session, std::string_view only) {
       options->destroy |= options->is_destroy_command;
       options->variables = variables.values();
       read_target_files(*options);
-      if (!row.run(*options, session)) session.exit_code = kError;
+      if (!run_with_timings(*options, session, [&] { return row.run(*options, session); })) session.exit_code = kError;
     });
   }
 }

@@ -63,6 +63,7 @@ void refuse_contradictions_of_preview(const RunOptions& options) {
            "` is no pattern; use -chdir=DIR for one root, or `DIR/...` for a preview");
   if (!options.out.empty())
     refuse("a plan of several roots is a preview, and cannot be saved; plan each root with -out");
+  if (options.timings || !options.timings_out.empty()) refuse("-timings measures one root; plan it with -chdir=DIR");
   if (options.json && options.markdown) refuse("-json and -markdown are mutually exclusive; use -json-into");
   if (options.destroy || options.refresh_only || options.incremental.value_or(false) || !options.replace.empty() ||
       !options.targets.empty() || !options.excludes.empty() || !options.target_files.empty() ||
@@ -128,6 +129,10 @@ void add_run_flags(CLI::App& command, RunCommand kind, RunOptions& options) {
     command.add_flag("--ignore-remote-version", options.ignore_remote_version)->group("");
     return add_output_flags();
   }
+  command.add_flag("--timings", options.timings,
+                   "Print the slowest objects, the critical path and each provider's time");
+  command.add_option("--timings-out", options.timings_out, "Write a trace for Perfetto to this file")
+      ->type_name("FILE");
   // What is destroyed takes along what needs it, and what is made what it needs.
   command
       .add_option(

@@ -15,6 +15,8 @@ struct RunOptions : driver::RunRequest {
   std::vector<std::string> roots;  // of `plan DIR/...`
   std::string since;
   bool markdown = false;
+  bool timings = false;
+  std::string timings_out;
   bool input = true;
   bool detailed_exitcode = false;
   bool json = false;
