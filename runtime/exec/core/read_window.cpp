@@ -23,7 +23,7 @@ bool ReadWindow::admits(const std::string& kind) {
 size_t ReadWindow::cohort_size() const { return std::max(base_, width_ / 3); }
 
 ReadWindow::Ticket ReadWindow::start(const std::string& kind, Clock::time_point now) {
-  Ticket ticket{&kinds_[kind], cohort_, std::nullopt, width_ > base_};
+  Ticket ticket{&kinds_[kind], cohort_};
   ++ticket.kind->running;
   // A width that is hardly used has not been tested.
   was_busy_ |= ++running_ * 4 >= width_ * 3;
@@ -34,25 +34,16 @@ ReadWindow::Ticket ReadWindow::start(const std::string& kind, Clock::time_point 
   return ticket;
 }
 
-bool ReadWindow::finish(const Ticket& ticket, Clock::duration latency, bool succeeded, Clock::time_point now) {
+void ReadWindow::finish(const Ticket& ticket, Clock::duration latency, Clock::time_point now) {
   Kind& kind = *ticket.kind;
   --kind.running;
   --running_;
-  if (!succeeded && (ticket.was_wide || width_ > base_)) {
-    if (width_ > base_) {
-      ceiling_ = std::max(base_, width_ / 2);
-      narrow_to(base_);
-    }
-    return true;
-  }
-  if (!succeeded) ceiling_ = base_;
-  if (succeeded && kind.measured < std::max(base_, kFewestSamples)) {
+  if (kind.measured < std::max(base_, kFewestSamples)) {
     kind.baseline = (kind.baseline * kind.measured + latency) / (kind.measured + 1);
     ++kind.measured;
   }
   if (ticket.sample && ticket.cohort == cohort_) samples_[*ticket.sample].latency = latency;
   if (samples_.size() == cohort_size()) judge(now);
-  return false;
 }
 
 void ReadWindow::judge(Clock::time_point now) {
@@ -71,7 +62,7 @@ void ReadWindow::judge(Clock::time_point now) {
   if (pause_ > 0)
     --pause_;
   else if (was_busy_ && total * 100 < expected * kSteadyLatency)
-    width_ = std::max(base_, std::min(ceiling_, narrowings_ == 0 ? width_ * 2 : width_ + width_ / 4));
+    width_ = std::max(base_, std::min(kWidest, narrowings_ == 0 ? width_ * 2 : width_ + width_ / 4));
   start_cohort();
 }
 

@@ -1,5 +1,5 @@
 // How many reads of one provider configuration may be in progress. The window widens while their latency holds, and
-// narrows when it rises or one fails (docs/decisions/adaptive-reads.md).
+// narrows when it rises (docs/decisions/adaptive-reads.md).
 #pragma once
 
 #include <chrono>
@@ -27,7 +27,6 @@ class ReadWindow {
     Kind* kind = nullptr;
     uint32_t cohort = 0;
     std::optional<size_t> sample{};
-    bool was_wide = false;
   };
 
   // It never gets narrower than `base`.
@@ -36,8 +35,7 @@ class ReadWindow {
   unsigned width() const { return width_; }
   bool admits(const std::string& kind);
   Ticket start(const std::string& kind, Clock::time_point now);
-  // True: the read has failed, perhaps because of the width, and is to be repeated.
-  bool finish(const Ticket& ticket, Clock::duration latency, bool succeeded, Clock::time_point now);
+  void finish(const Ticket& ticket, Clock::duration latency, Clock::time_point now);
 
  private:
   struct Sample {
@@ -54,7 +52,6 @@ class ReadWindow {
 
   const unsigned base_;
   unsigned width_;
-  unsigned ceiling_ = kWidest;
   unsigned running_ = 0;
   unsigned narrowings_ = 0;
   unsigned pause_ = 0;  // cohorts until it may widen again

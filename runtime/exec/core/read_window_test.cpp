@@ -16,7 +16,7 @@ unsigned settle_window(ReadWindow& window, const std::function<int(unsigned)>& m
     while (window.admits("a")) tickets.push_back(window.start("a", now));
     const std::chrono::milliseconds latency(milliseconds_at(window.width()));
     now += latency;
-    for (const ReadWindow::Ticket& ticket : tickets) CHECK_FALSE(window.finish(ticket, latency, true, now));
+    for (const ReadWindow::Ticket& ticket : tickets) window.finish(ticket, latency, now);
   }
   return window.width();
 }
@@ -28,14 +28,6 @@ TEST_CASE("a read window widens only while the latency holds") {
   CHECK(settle_window(steady, [](unsigned) { return 100; }) == ReadWindow::kWidest);
   ReadWindow limited(10);
   CHECK(settle_window(limited, [](unsigned width) { return width > 20 ? 500 : 100; }) <= 25);
-}
-
-TEST_CASE("a read that fails in a wide window is repeated once") {
-  ReadWindow window(10);
-  settle_window(window, [](unsigned) { return 100; });
-  CHECK(window.finish(window.start("a", {}), {}, false, {}));
-  CHECK(window.width() == 10);
-  CHECK_FALSE(window.finish(window.start("a", {}), {}, false, {}));
 }
 
 }  // namespace pravo::runtime

@@ -89,17 +89,21 @@ void Scheduler::offload_end(std::function<void()> work, std::function<void()> fi
 }
 
 void Scheduler::offload_read(Read read) {
-  if (!widens_reads_) return offload(std::move(read.work), std::move(read.finish));
   waiting_reads_.push_back(std::move(read));
   start_reads();
 }
 
 unsigned Scheduler::read_width(const void* provider) const {
   const auto found = windows_.find(provider);
-  return found == windows_.end() ? parallelism_ : found->second.width();
+  return !widens_reads_ || found == windows_.end() ? parallelism_ : found->second.width();
 }
 
 void Scheduler::start_reads() {
+  if (!widens_reads_) {
+    for (; reads_.under_way == 0 && !waiting_reads_.empty(); waiting_reads_.pop_front())
+      offload(std::move(waiting_reads_.front().work), std::move(waiting_reads_.front().finish));
+    return;
+  }
   for (Read& read : std::exchange(waiting_reads_, {})) {
     ReadWindow& window = windows_.try_emplace(read.provider, parallelism_).first->second;
     if (window.admits(read.kind))
@@ -125,8 +129,14 @@ void Scheduler::start_read(Read read, ReadWindow& window) {
     attempt->latency = Clock::now() - start;
   };
   const auto finish = [this, attempt, &window] {
-    const bool repeats = window.finish(attempt->ticket, attempt->latency, attempt->succeeded, Clock::now());
+    window.finish(attempt->ticket, attempt->latency, Clock::now());
+    // Providers may share a server's limit, so all of them return to the common slots.
+    widens_reads_ &= attempt->succeeded;
+    const bool repeats = !attempt->succeeded && peak_ > parallelism_;
     if (repeats) waiting_reads_.push_front(attempt->read);
+    // Lets the server close the extra connections, and refill a quota for each second.
+    if (!widens_reads_ && reads_.under_way == 0 && peak_ > parallelism_)
+      hand_over(reads_, {[] { std::this_thread::sleep_for(std::chrono::seconds(1)); }, [this] { start_reads(); }});
     start_reads();
     if (!repeats) attempt->read.finish();
   };
@@ -135,6 +145,7 @@ void Scheduler::start_read(Read read, ReadWindow& window) {
 
 void Scheduler::hand_over(Lane& lane, Work work) {
   ++lane.under_way;
+  peak_ = std::max(peak_, reads_.under_way + std::min<size_t>(operations_.under_way, parallelism_));
   {
     std::lock_guard lock(mutex_);
     lane.queue.push_back(std::move(work));
@@ -165,7 +176,8 @@ void Scheduler::run() {
   while (true) {
     // What providers have finished comes first: it makes more work ready. Nothing is handed out that could not start at
     // once: whoever is to be stopped, or fails, before its turn comes must not have been announced as begun.
-    const bool wait = ready_.empty() || operations_.under_way >= parallelism_ || waiting_reads_.size() >= parallelism_;
+    const bool wait = ready_.empty() || operations_.under_way >= parallelism_ ||
+                      waiting_reads_.size() >= parallelism_ || (!widens_reads_ && reads_.under_way > 0);
     const bool busy = operations_.under_way + ends_.under_way + reads_.under_way > 0;
     std::vector<Finished> finished;
     if (busy) {

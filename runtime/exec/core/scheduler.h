@@ -35,7 +35,7 @@ class TaskRunner {
 
 class Scheduler {
  public:
-  // With `widens_reads`, the reads of each provider have a ReadWindow in place of that limit.
+  // With `widens_reads`, the reads of each provider have a ReadWindow in place of that limit, until one fails.
   Scheduler(TaskRunner& runner, unsigned parallelism, bool widens_reads = false);
   ~Scheduler();
   Scheduler(const Scheduler&) = delete;
@@ -75,6 +75,8 @@ class Scheduler {
   void offload_read(Read read);
   // How many reads of a provider may be in progress now.
   unsigned read_width(const void* provider) const;
+  // The most operations that were in progress at once.
+  size_t peak() const { return peak_; }
   // As offload(), for what ends something. It does not wait for operations that take long, nor do they wait for it.
   void offload_end(std::function<void()> work, std::function<void()> finish);
 
@@ -127,8 +129,9 @@ class Scheduler {
   TaskRunner& runner_;
   unsigned parallelism_;
   bool widens_reads_;
+  size_t peak_ = 0;
   std::map<const void*, ReadWindow> windows_;
-  std::deque<Read> waiting_reads_;  // for room in their windows
+  std::deque<Read> waiting_reads_;  // for room in their windows, or for the wide reads to end
   std::vector<Task> tasks_;
   std::vector<Event> events_;
   // By rank, then by the order of first becoming ready: who had to wait goes on before others begin.

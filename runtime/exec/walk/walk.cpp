@@ -5,6 +5,7 @@
 #include <fmt/format.h>
 
 #include "ir/base/working_directory.h"
+#include "ir/diagnostics/remote.h"
 #include "ir/diagnostics/runtime.h"
 #include "ir/program/language_traits.h"
 #include "ir/program/walk.h"
@@ -422,6 +423,9 @@ void Walk::end() {
         report_stalled(task);
         break;
       }
+  if (context_.widens_reads && scheduler_.peak() > context_.parallelism &&
+      std::ranges::count(diags_.all(), diag::ProviderError.kind, &Diagnostic::kind) > 0)
+    diags_.emit({}, diag::WideReads, scheduler_.peak());
   reporter_.flush_provider_logs();
 }
 
