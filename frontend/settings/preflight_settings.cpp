@@ -38,6 +38,7 @@ void add_catalogue(const Catalogue& catalogue, llvm::function_ref<bool(std::stri
   for (const auto& [type, range] : file.skip) out.underived.insert(type);
   out.locations.merge(file.locations);
   out.late_errors.merge(file.late_errors);
+  out.budgets.merge(file.budgets);
   std::ranges::move(file.rule_names, std::back_inserter(rule_names));
 }
 
@@ -98,6 +99,7 @@ PreflightSettings load_preflight_settings(const SourceManager& sources, std::opt
   for (const auto& [name, range] : own.skip) skip_rule(name, range, own.rule_names, out, diags);
   for (auto& [prefix, location] : own.locations) out.locations[prefix] = std::move(location);
   for (auto& [prefix, pattern] : own.late_errors) out.late_errors[prefix] = std::move(pattern);
+  for (const auto& [prefix, budget] : own.budgets) out.budgets[prefix] = budget;
   out.mode = own.mode.value_or(out.mode);
   out.timeout = own.timeout.value_or(out.timeout);
   out.request_timeout = own.request_timeout.value_or(out.request_timeout);

@@ -25,6 +25,7 @@ constexpr load::BlockRow kSettingsBlocks[] = {{"preflight"},
                                               {"backend", kNameLabel},
                                               {"location", kNameLabel},
                                               {"read_errors", kNameLabel},
+                                              {"request_budget", kNameLabel},
                                               {"must_not_exist", kNameLabel},
                                               {"must_exist", kNameLabel},
                                               {"must_hold", kNameLabel},
@@ -40,6 +41,8 @@ constexpr ArgumentRow kPreflightArguments[] = {{"mode"}, {"timeout"}, {"request_
 constexpr ArgumentRow kLocationArguments[] = {{"argument", kRequired}, {"import_id"}};
 constexpr ArgumentRow kReadErrorsArguments[] = {{"present", kRequired}};
 
+constexpr ArgumentRow kBudgetArguments[] = {{"interval", kRequired}, {"timeout"}};
+constexpr BodySchema kBudgetBody{"a `request_budget` block", kBudgetArguments};
 constexpr BodySchema kSettingsBody{"the settings file", kSettingsArguments, kSettingsBlocks};
 constexpr BodySchema kPreflightBody{"a `preflight` block", kPreflightArguments};
 constexpr BodySchema kLocationBody{"a `location` block", kLocationArguments};
@@ -83,6 +86,10 @@ SettingsFile read_settings_file(const SourceManager& sources, FileId file, Names
     } else if (type == "location") {
       BlockReader block(context, raw, kLocationBody, subject);
       out.locations[name] = {block.text("argument").value_or(""), block.expression("import_id", {"id", "location"})};
+    } else if (type == "request_budget") {
+      BlockReader block(context, raw, kBudgetBody, subject);
+      out.budgets[name] = {block.duration("interval").value_or(std::chrono::seconds(0)),
+                           block.duration("timeout").value_or(std::chrono::seconds(7))};
     } else if (type == "read_errors") {
       out.late_errors[name] = BlockReader(context, raw, kReadErrorsBody, subject).pattern("present");
     } else {

@@ -27,6 +27,7 @@ struct SettingsFile {
   std::vector<std::string> rule_names;  // also of the rules that were left out
   std::map<std::string, LocationRule, std::less<>> locations;
   std::map<std::string, std::string, std::less<>> late_errors;
+  std::map<std::string, RequestBudget> budgets;
 };
 
 const load::BodySchema& settings_file_schema();

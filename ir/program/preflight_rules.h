@@ -102,6 +102,12 @@ struct LocationRule {
   RuleExpression import_id;  // from `id` and `location`
 };
 
+// For a service whose rate limit is low, and shared with the account's other clients.
+struct RequestBudget {
+  std::chrono::milliseconds interval{};  // between the starts of two requests
+  std::chrono::milliseconds timeout{};   // the most that these intervals add up to, for each type
+};
+
 struct PreflightSettings {
   PreflightMode mode = PreflightMode::Error;
   std::chrono::milliseconds timeout = std::chrono::seconds(60);
@@ -111,6 +117,7 @@ struct PreflightSettings {
   std::map<std::string, LocationRule, std::less<>> locations;  // by the first word of a resource type
   // Likewise. Regular expressions: errors of a read that has already found its object.
   std::map<std::string, std::string, std::less<>> late_errors;
+  std::map<std::string, RequestBudget> budgets;  // by the start of a type's name
 };
 
 }  // namespace pravo

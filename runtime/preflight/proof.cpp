@@ -78,6 +78,7 @@ Proof proof_by_listing(const BoundRule& rule, const Subject& subject, const Clai
 Request claim_request(const BoundRule& rule, const Subject& subject, const Claim& claim) {
   Request request = plain_request(rule, *subject.rules, claim);
   request.missing = rule->missing;
+  request.taken = rule->taken;
   if (rule->listing) {
     const Value listing = Scope(subject, claim.name.value).arguments(rule, rule->listing);
     if (listing.is_wholly_known()) request.listing = listing.without_deep_marks();

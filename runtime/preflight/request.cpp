@@ -178,6 +178,8 @@ std::string_view Answer::reason() const {
       return "the API was slow, unreachable or throttling";
     case Kind::OutOfTime:
       return "the pre-flight timeout expired";
+    case Kind::OverBudget:
+      return "the service has a low rate limit, and its `request_budget` is used up";
     case Kind::Interrupted:
       return "the run was interrupted";
     case Kind::Absent:

@@ -25,7 +25,8 @@ struct Request {
   // The same request for names that nobody has: the name with each of kDecoyMarks. Made only if this one finds
   // something.
   std::vector<Request> decoys{};
-  Value listing{};  // arguments of a second read of the data source, which lists the names that nest; null: none
+  Value listing{};      // arguments of a second read of the data source, which lists the names that nest; null: none
+  std::string taken{};  // as in the rule
 
   // The same for equal requests.
   std::string key() const;
@@ -48,6 +49,7 @@ struct Answer {
     Unreachable,
     TimedOut,
     OutOfTime,
+    OverBudget,
     Interrupted
   };
   Kind kind = Kind::Absent;

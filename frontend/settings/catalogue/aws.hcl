@@ -64,6 +64,12 @@ read_errors "aws" {
   present = "(?m)^listing tags for "
 }
 
+# An account may make 5 requests a second to Route 53, 10 to API Gateway and 1 to SES. A read takes about two.
+request_budget "aws_route53_" { interval = "700ms" }
+request_budget "aws_api_gateway_" { interval = "300ms" }
+request_budget "aws_apigatewayv2_" { interval = "300ms" }
+request_budget "aws_ses" { interval = "1s" }
+
 # Identity and secrets
 
 must_not_exist "aws_iam_role" {

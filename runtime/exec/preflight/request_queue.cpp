@@ -1,6 +1,7 @@
 #include "runtime/exec/preflight/request_queue.h"
 
 #include <algorithm>
+#include <thread>
 #include <utility>
 
 namespace pravo::preflight {
@@ -34,7 +35,17 @@ std::optional<Answer::Kind> RequestQueue::refusal(const Job& job) const {
   if (const Health& type = job.endpoint->types[job.request.type]; type.given_up) return type.given_up;
   if (job.endpoint->health.given_up) return job.endpoint->health.given_up;
   if (time_left().count() <= 0) return Answer::Kind::OutOfTime;
+  if (const RequestBudget* budget = budget_of(job);
+      budget != nullptr && job.endpoint->types[job.request.type].budgeted >= budget->timeout)
+    return Answer::Kind::OverBudget;
   return std::nullopt;
+}
+
+const RequestBudget* RequestQueue::budget_of(const Job& job) const {
+  const RequestBudget* longest_match = nullptr;
+  for (const auto& [prefix, budget] : context_.preflight->budgets)
+    if (job.request.type.starts_with(prefix)) longest_match = &budget;
+  return longest_match;
 }
 
 void RequestQueue::start() {
@@ -47,7 +58,7 @@ void RequestQueue::start() {
       finish(job, *job->answer);
     else if (const std::optional<Answer::Kind> kind = refusal(*job))
       finish(job, {*kind});
-    else if ((type.answers == 0 && type.in_progress > 0) ||
+    else if (((type.answers == 0 || budget_of(*job) != nullptr) && type.in_progress > 0) ||
              (endpoint.health.answers == 0 && endpoint.health.in_progress >= kProbesPerEndpoint))
       endpoint.parked.push_back(job);
     else
@@ -63,6 +74,12 @@ void RequestQueue::send(const JobRef& job) {
   Health& type = job->endpoint->types[job->request.type];
   ++endpoint.in_progress;
   ++type.in_progress;
+  Clock::time_point turn = Clock::now();
+  if (const RequestBudget* budget = budget_of(*job)) {
+    turn = std::max(turn, next_turns_[budget]);
+    next_turns_[budget] = turn + budget->interval;
+    type.budgeted += budget->interval;
+  }
   const size_t log_position = context_.log == nullptr ? 0 : context_.log->position();
   auto answer = std::make_shared<Answer>();
   auto answered = [this, job, answer, log_position, &endpoint, &type, endpoint_answers = endpoint.answers,
@@ -82,6 +99,10 @@ void RequestQueue::send(const JobRef& job) {
       ++type.answers;
       // More requests would use up the quota that the apply needs.
       if (answer->kind == Answer::Kind::Throttled) type.given_up = answer->kind;
+      // Each denial is an entry in an audit log, and may raise an alarm. After a permitted request it is about one
+      // name.
+      if (answer->kind != Answer::Kind::Denied || answer->matches(job->request.taken)) ++type.permitted;
+      if (type.permitted == 0) type.given_up = answer->kind;
     }
     // While probes fail, no new one starts until the last of them has ended.
     if (endpoint.answers > 0 || endpoint.in_progress == 0) {
@@ -91,12 +112,13 @@ void RequestQueue::send(const JobRef& job) {
     finish(job, std::move(*answer));
     start();
   };
-  const auto ask = [job, answer, timeout] {
+  const auto ask = [job, answer, timeout, turn] {
+    std::this_thread::sleep_until(turn);
     *answer = perform(*job->provider, job->request, timeout);
     return answer->kind != Answer::Kind::Throttled && answer->kind != Answer::Kind::Unreachable;
   };
   scheduler_.offload_read({job->provider, "preflight." + job->request.type,
-                           traced(job->request.type, "pre-flight", ask), std::move(answered)});
+                           runtime::traced(job->request.type, "pre-flight", ask), std::move(answered)});
 }
 
 void RequestQueue::finish(const JobRef& job, Answer answer) {

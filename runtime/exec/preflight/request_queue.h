@@ -38,7 +38,9 @@ class RequestQueue {
   // Whether requests reach something: a provider configuration, or one type of it.
   struct Health {
     size_t answers = 0;
+    size_t permitted = 0;  // of those
     size_t in_progress = 0;
+    std::chrono::milliseconds budgeted{};
     std::optional<Answer::Kind> given_up;
   };
   struct Endpoint {
@@ -58,6 +60,8 @@ class RequestQueue {
 
   std::chrono::milliseconds time_left() const;
   std::optional<Answer::Kind> refusal(const Job& job) const;
+  // Null if the type has none.
+  const RequestBudget* budget_of(const Job& job) const;
   void send(const JobRef& job);
   void finish(const JobRef& job, Answer answer);
 
@@ -65,6 +69,7 @@ class RequestQueue {
   runtime::Scheduler& scheduler_;
   std::map<passes::ConfigIndex, Endpoint> endpoints_;
   std::deque<JobRef> ready_;
+  std::map<const RequestBudget*, Clock::time_point> next_turns_;
   size_t running_ = 0;
   // The total timeout counts only the time in which a request is in progress, since an apply may take hours.
   Clock::duration spent_{};
