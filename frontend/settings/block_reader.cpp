@@ -14,7 +14,10 @@
 namespace pravo::settings {
 
 void BlockReader::refuse(SourceRange range, std::string_view why) {
-  context_.diags.emit(range, diag::InvalidPreflightRule, subject_, why);
+  if (is_plan_)
+    context_.diags.emit(range, diag::InvalidPlanSetting, subject_, why);
+  else
+    context_.diags.emit(range, diag::InvalidPreflightRule, subject_, why);
 }
 
 std::optional<std::string> BlockReader::text(std::string_view name) {

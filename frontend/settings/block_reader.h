@@ -19,7 +19,10 @@ class BlockReader {
   // `subject` names the block in messages: "rule `x`".
   BlockReader(load::FileContext& context, const load::RawBlock& block, const load::BodySchema& schema,
               std::string subject)
-      : context_(context), content_(load::read_body(context, block.body, schema)), subject_(std::move(subject)) {}
+      : context_(context),
+        content_(load::read_body(context, block.body, schema)),
+        subject_(std::move(subject)),
+        is_plan_(block.row->name == "plan") {}
 
   bool has(std::string_view name) const { return content_.find(name) != nullptr; }
   SourceRange range(std::string_view name) const { return content_.value(name).range(); }
@@ -40,6 +43,7 @@ class BlockReader {
   load::FileContext& context_;
   load::Content content_;
   std::string subject_;
+  bool is_plan_;
 };
 
 }  // namespace pravo::settings
