@@ -60,6 +60,7 @@ SchemaBlock ssh_tunnels() {
       {
           attribute("server", Type::string(), kRequired),
           attribute("username", Type::string(), kRequired),
+          attribute("host_key", Type::string(), kOptional),  // in place of known_hosts
           nested("auth_methods", NestingMode::List, kRequired,
                  {
                      attribute("password", Type::string(), kOptional | kSensitive),

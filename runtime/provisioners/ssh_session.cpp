@@ -186,7 +186,7 @@ bool Session::knows_host(const SshTarget& target, SshFault& fault) {
     if (known == SSH_KNOWN_HOSTS_OK) return true;
     const bool other = known == SSH_KNOWN_HOSTS_CHANGED || known == SSH_KNOWN_HOSTS_OTHER;
     fault = {other ? "the host key does not match the one in known_hosts; the connection may have been intercepted"
-                   : "the host key is not in known_hosts; connect once with `ssh`, or add the output of `ssh-keyscan`",
+                   : "the host key is not in known_hosts; set `host_key`, or add the output of `ssh-keyscan`",
              true};
     return false;
   }

@@ -50,7 +50,8 @@ provider::OpenResponse TunnelResource::open(const Value& config) {
   runtime::SshTarget target;
   target.port = kSshPort;
   target.user = member_text(config, "username");
-  target.known_hosts = true;
+  target.host_key = member_text(config, "host_key");
+  target.known_hosts = target.host_key.empty();
   split_host_port(member_text(config, "server"), target.host, target.port);
 
   // In the order in which they are given; each gets a connection of its own, since servers count attempts.

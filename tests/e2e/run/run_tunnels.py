@@ -69,10 +69,11 @@ class Place:
         self.echo = echo
         (self.path / "client.py").write_text(CLIENT)
 
-    def start(self, command, login, port=None, user=None, **variables):
+    def start(self, command, login, port=None, user=None, host_key="", **variables):
         (self.path / "main.tf").write_text(f"""
 ephemeral "terraform_ssh_tunnels" "main" {{
   server       = "127.0.0.1:{self.server.port}"
+  host_key     = "{host_key}"
   username     = "{user or getpass.getuser()}"
   auth_methods = [{login}]
   tcp_local_to_remote "echo" {{
@@ -127,6 +128,9 @@ def body(directory):
         place.known_hosts.write_text("")
         answer = place.run("true", key)
         expect("an unknown host", answer.returncode == 1 and "not in known_hosts" in answer.stderr, answer)
+        for name, code in (("host.pub", 0), ("other.pub", 1)):
+            answer = place.run("true", key, host_key=server.key(name).strip())
+            expect(f"host_key is {name}", answer.returncode == code, answer)
         place.known_hosts.write_text(known.replace(server.key("host.pub").split()[1], server.key("other.pub").split()[1]))
         answer = place.run("true", key)
         expect("another host", answer.returncode == 1 and "host key does not match" in answer.stderr, answer)
