@@ -78,7 +78,7 @@ std::string PluginLog::last_words() {
   }
   if (!panic_.empty()) {
     while (panic_.back().empty()) panic_.pop_back();
-    return fmt::format("{}", fmt::join(panic_, "\n"));
+    return fmt::format("{}", fmt::join(panic_, "\n  "));  // indented lines are not wrapped
   }
   return fmt::format("{}", fmt::join(errors_.empty() ? plain_ : errors_, "\n"));
 }

@@ -46,7 +46,7 @@ TEST_CASE("of a log only what may explain an end is kept") {
   log.write("ror\",\"@message\":\"it broke\"}\n");
   CHECK(log.last_words() == "it broke");
   log.write("panic: index out of range\n\ngoroutine 1 [running]:\n");
-  CHECK(log.last_words() == "panic: index out of range\n\ngoroutine 1 [running]:");
+  CHECK(log.last_words() == "panic: index out of range\n  \n  goroutine 1 [running]:");
   PluginLog endless;
   for (int i = 0; i < 100; ++i) endless.write(std::string(1000, 'x'));
   CHECK(endless.last_words().size() == 4096);
