@@ -5,10 +5,9 @@
 #include <fmt/format.h>
 
 #include "runtime/cloud/aws/metadata.h"
+#include "runtime/cloud/aws/programs.h"
 #include "runtime/cloud/aws/replies.h"
 #include "runtime/cloud/aws/sso.h"
-#include "runtime/support/json_view.h"
-#include "runtime/support/process.h"
 #include "runtime/support/visible.h"
 
 namespace pravo::remote::aws {
@@ -44,24 +43,60 @@ Status CredentialChain::check(const Settings& settings) {
 }
 
 Outcome<Credentials> CredentialChain::fetch() {
-  Outcome<Credentials> found = before_role();
-  if (const Role role = configured_role(settings_).value; !found.failure && role.is_set())
-    found = sts_.assume(role, found.value);
+  Outcome<Link> last = before_role();
+  if (const Role role = configured_role(settings_).value; role.is_set()) last = of_role(role, last);
+  if (last.failure) return *last.failure;
+  log_credentials("AWS", last.value.label);
+  Outcome<Credentials> found = cached(last.value);
   if (!found.failure) found.failure = check_account(found.value);
   return found;
 }
 
-Outcome<Credentials> CredentialChain::before_role() {
-  const Environment& environment = settings_.environment();
+Outcome<Credentials> CredentialChain::cached(const Link& link) const {
+  return KeyCache::shared(settings_.environment(), link.label + link.identity).get(link.fetch);
+}
+
+Outcome<CredentialChain::Link> CredentialChain::fixed(std::string label, const Outcome<Credentials>& keys) {
+  if (keys.failure) return *keys.failure;
+  return Link{std::move(label), keys.value.access_key + ' ' + keys.value.secret_key + ' ' + keys.value.token,
+              [keys] { return keys; }};
+}
+
+Outcome<CredentialChain::Link> CredentialChain::of_role(const Role& role, const Outcome<Link>& source) const {
+  if (source.failure) return source;
+  const auto assume = [this, role, source = source.value] {
+    Outcome<Credentials> keys = cached(source);
+    if (keys.failure) return keys;
+    Outcome<Credentials> assumed = sts_.assume(role, keys.value);
+    if (!assumed.failure || assumed.failure->what.find("ExpiredToken") == std::string::npos) return assumed;
+    // A program need not say when its keys expire.
+    KeyCache::reject_shared(keys.value);
+    keys = cached(source);
+    return keys.failure ? keys : sts_.assume(role, keys.value);
+  };
+  return Link{fmt::format("{}, then the role {}", source.value.label, role.parameters.at("RoleArn")),
+              source.value.identity + sts_.transport.url_of(Service::Sts, sts_.region) + encode_query(role.parameters),
+              assume};
+}
+
+CredentialChain::Link CredentialChain::of_web_identity(const Role& role) const {
+  const std::string token = role.token.empty() ? expand_path(role.token_file, settings_.environment()) : role.token;
+  return {"a web identity with the role " + role.parameters.at("RoleArn"),
+          token + sts_.transport.url_of(Service::Sts, sts_.region) + encode_query(role.parameters),
+          [this, role] { return sts_.assume_with_web_identity(role, settings_.environment()); }};
+}
+
+Outcome<CredentialChain::Link> CredentialChain::before_role() {
   const bool has_web_identity = settings_.has(kWebIdentity);
   if (!settings_.text("access_key").empty())
-    return Credentials{settings_.text("access_key"), settings_.text("secret_key"), settings_.text("token")};
+    return fixed("the arguments",
+                 Credentials{settings_.text("access_key"), settings_.text("secret_key"), settings_.text("token")});
   // A profile in the block takes precedence over the environment.
   if (has_web_identity || settings_.text("profile").empty()) {
-    if (Outcome<Credentials> keys = of_environment(); !has_web_identity && !keys.failure) return keys;
+    if (Outcome<Link> keys = of_environment(); !has_web_identity && !keys.failure) return keys;
     const Outcome<Role> role = web_identity_role(settings_);
     if (role.failure) return *role.failure;
-    if (role.value.is_set()) return sts_.assume_with_web_identity(role.value, environment);
+    if (role.value.is_set()) return of_web_identity(role.value);
   }
   const Outcome<Profiles> profiles = Profiles::load(settings_);
   if (profiles.failure) return *profiles.failure;
@@ -70,21 +105,22 @@ Outcome<Credentials> CredentialChain::before_role() {
   return of_profile(profiles.value, name.empty() ? "default" : name, {});
 }
 
-Outcome<Credentials> CredentialChain::of_environment() const {
+Outcome<CredentialChain::Link> CredentialChain::of_environment() const {
   const Environment& environment = settings_.environment();
-  return checked_credentials({environment.get("AWS_ACCESS_KEY_ID", environment.get("AWS_ACCESS_KEY")),
-                              environment.get("AWS_SECRET_ACCESS_KEY", environment.get("AWS_SECRET_KEY")),
-                              environment.get("AWS_SESSION_TOKEN")},
-                             "", "the environment");
+  return fixed("the environment",
+               checked_credentials({environment.get("AWS_ACCESS_KEY_ID", environment.get("AWS_ACCESS_KEY")),
+                                    environment.get("AWS_SECRET_ACCESS_KEY", environment.get("AWS_SECRET_KEY")),
+                                    environment.get("AWS_SESSION_TOKEN")},
+                                   "", "the environment"));
 }
 
 // `path` has the profiles whose `source_profile` has led here.
-Outcome<Credentials> CredentialChain::of_profile(const Profiles& profiles, const std::string& name,
-                                                 std::vector<std::string> path) {
+Outcome<CredentialChain::Link> CredentialChain::of_profile(const Profiles& profiles, const std::string& name,
+                                                           std::vector<std::string> path) {
   const Section* profile = profiles.find("profile", name);
   if (profile == nullptr) return permanent(profile_label(name) + " is not defined");
   // A source gives its keys rather than its role, so a profile can be its own source.
-  if (!path.empty() && has_keys(*profile)) return keys_of(*profile, name);
+  if (!path.empty() && has_keys(*profile)) return fixed(profile_label(name), keys_of(*profile, name));
   const bool is_cycle = std::ranges::count(path, name) > 0;
   path.push_back(name);
   if (is_cycle)
@@ -98,31 +134,36 @@ Outcome<Credentials> CredentialChain::of_profile(const Profiles& profiles, const
         profile_label(name)));
   if (!profile->get("source_profile").empty() && !profile->get("credential_source").empty())
     return permanent(profile_label(name) + " has both `source_profile` and `credential_source`");
-  if (!role.token_file.empty()) return sts_.assume_with_web_identity(role, settings_.environment());
-  Outcome<Credentials> source = of_profile_source(profiles, *profile, path);
-  return source.failure ? source : sts_.assume(role, source.value);
+  if (!role.token_file.empty()) return of_web_identity(role);
+  return of_role(role, of_profile_source(profiles, *profile, path));
 }
 
-Outcome<Credentials> CredentialChain::of_profile_source(const Profiles& profiles, const Section& profile,
-                                                        const std::vector<std::string>& path) {
+Outcome<CredentialChain::Link> CredentialChain::of_profile_source(const Profiles& profiles, const Section& profile,
+                                                                  const std::vector<std::string>& path) {
   const std::string& name = path.back();
   if (const std::string source = profile.get("source_profile"); !source.empty())
     return of_profile(profiles, source, path);
-  if (has_keys(profile)) return keys_of(profile, name);
+  if (has_keys(profile)) return fixed(profile_label(name), keys_of(profile, name));
   if (!profile.get("credential_source").empty()) return of_named_source(profile, name);
+  const Environment& environment = settings_.environment();
   if (!profile.get("sso_session").empty() || !profile.get("sso_start_url").empty())
-    return sso_credentials(sts_.transport, profiles, profile, runtime::visible_line(name), settings_.environment());
-  if (const std::string command = profile.get("credential_process"); !command.empty()) return of_process(command, name);
-  if (!profile.get("login_session").empty())
-    return permanent(
-        fmt::format("{} has `login_session`, which is not supported; use `aws configure "
-                    "export-credentials` as the `credential_process` of another profile",
-                    profile_label(name)));
+    return Link{"the SSO session of " + profile_label(name),
+                sts_.transport.url_of(Service::Sso, "any") + encode_query(profile.values), [=, this] {
+                  return sso_credentials(sts_.transport, profiles, profile, runtime::visible_line(name), environment);
+                }};
+  if (const std::string command = profile.get("credential_process"); !command.empty()) {
+    const std::string label = "the `credential_process` of " + profile_label(name);
+    return Link{label, command + (depends_on_directory(command, environment) ? environment.absolute_directory() : ""),
+                [=] { return process_credentials(command, label, environment); }};
+  }
+  if (const std::string session = profile.get("login_session"); !session.empty())
+    return Link{"`aws login` for " + profile_label(name), session,
+                [=] { return login_credentials(session, name, environment); }};
   if (path.size() > 1) return permanent(profile_label(name) + " is a `source_profile`, but has no credentials");
   return of_machine(profile);
 }
 
-Outcome<Credentials> CredentialChain::of_named_source(const Section& profile, const std::string& name) {
+Outcome<CredentialChain::Link> CredentialChain::of_named_source(const Section& profile, const std::string& name) {
   const std::string source = profile.get("credential_source");
   if (source == "Environment") return of_environment();
   if (source == "Ec2InstanceMetadata") return of_instance(profile);
@@ -133,40 +174,29 @@ Outcome<Credentials> CredentialChain::of_named_source(const Section& profile, co
   const Outcome<std::string> url = container_url(settings_.environment());
   if (url.failure) return *url.failure;
   if (url.value.empty()) return permanent(profile_label(name) + " needs a container's credentials, but there are none");
-  return container_credentials(url.value, settings_.environment());
+  return of_machine(profile);
 }
 
-// Neither the command nor what it prints is quoted, since both may hold secrets.
-Outcome<Credentials> CredentialChain::of_process(const std::string& command, const std::string& profile_name) const {
-  const std::string label = "the `credential_process` of " + profile_label(profile_name);
-  install::ProcessOptions options;
-  options.environment = settings_.environment();
-  options.directory = settings_.environment().absolute_directory();
-  options.may_prompt = true;
-  const install::ProcessResult result = install::run_process({"/bin/sh", "-c", command}, options);
-  if (!result.fault.empty()) return permanent(fmt::format("cannot run {}: {}", label, result.fault));
-  if (!result.ok())
-    return permanent(fmt::format("{} failed with exit code {}; run it to see why", label, result.exit_code));
-  if (JsonView(result.output)["Version"].text() != "1")
-    return permanent(label + " did not print a JSON object with `Version` 1");
-  return parse_credentials(result.output, "SessionToken", label);
-}
-
-Outcome<Credentials> CredentialChain::of_machine(const Section& profile) {
+Outcome<CredentialChain::Link> CredentialChain::of_machine(const Section& profile) {
   const Outcome<std::string> url = container_url(settings_.environment());
   if (url.failure) return *url.failure;
-  return url.value.empty() ? of_instance(profile) : container_credentials(url.value, settings_.environment());
+  if (url.value.empty()) return of_instance(profile);
+  return Link{"the role of the container", url.value,
+              [this, url] { return container_credentials(url.value, settings_.environment()); }};
 }
 
-Outcome<Credentials> CredentialChain::of_instance(const Section& profile) {
+Outcome<CredentialChain::Link> CredentialChain::of_instance(const Section& profile) {
   const Outcome<std::string> url = instance_url(settings_, profile);
   if (url.failure) return *url.failure;
   if (url.value.empty()) return permanent(std::string(kNoCredentials));
-  Outcome<Credentials> found = instance_credentials(url.value, settings_.environment());
-  // On a machine that is no instance, retries would only delay this error.
-  if (found.failure && !is_instance_) return permanent(fmt::format("{} ({})", kNoCredentials, found.failure->what));
-  is_instance_ = true;
-  return found;
+  const auto ask = [this, url] {
+    Outcome<Credentials> found = instance_credentials(url.value, settings_.environment(), is_instance_);
+    // On a machine that is no instance, retries would only delay this error.
+    if (found.failure && !(is_instance_ && found.failure->kind == Failure::Kind::Transient))
+      found.failure = permanent(fmt::format("{} ({})", kNoCredentials, found.failure->what));
+    return found;
+  };
+  return Link{"the role of the instance", url.value, ask};
 }
 
 Status CredentialChain::check_account(const Credentials& credentials) const {

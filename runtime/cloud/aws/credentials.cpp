@@ -43,40 +43,4 @@ Outcome<Credentials> parse_credentials(std::string_view json, std::string_view t
                              keys["Expiration"].text(), source);
 }
 
-Outcome<Credentials> CredentialCache::get() {
-  constexpr int64_t kMargin = 300;
-  constexpr int64_t kPauseAfterFailure = 10;
-  const std::lock_guard lock(mutex_);
-  if (clock_() < next_fetch_) {
-    if (current_) return *current_;
-    if (failure_) return *failure_;
-  }
-  Outcome<Credentials> fresh = source_();
-  const int64_t now = clock_();
-  if (!fresh.failure) {
-    current_ = fresh.value;
-    failure_.reset();
-    const int64_t end = fresh.value.expires.value_or(std::numeric_limits<int64_t>::max());
-    next_fetch_ = end - std::clamp<int64_t>((end - now) / 2, 0, kMargin);
-    return fresh;
-  }
-  // What has not expired yet outlasts a short outage of its source.
-  if (current_ && current_->expires.value_or(now) > now) {
-    next_fetch_ = std::min(now + kPauseAfterFailure, current_->expires.value_or(now));
-    return *current_;
-  }
-  current_.reset();
-  // Callers would take a conflict for one of their own request.
-  if (fresh.failure->kind == Failure::Kind::Conflict) fresh.failure->kind = Failure::Kind::Permanent;
-  // The threads that wait here need not each run a program that fails.
-  failure_ = fresh.failure->kind == Failure::Kind::Transient ? std::nullopt : fresh.failure;
-  next_fetch_ = now + 2;
-  return fresh;
-}
-
-void CredentialCache::reject(const Credentials& used) {
-  const std::lock_guard lock(mutex_);
-  if (current_ == used) current_.reset();
-}
-
 }  // namespace pravo::remote::aws

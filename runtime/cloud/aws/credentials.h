@@ -1,15 +1,13 @@
-// AWS credentials, and a cache that renews them.
+// AWS credentials.
 #pragma once
 
 #include <chrono>
 #include <cstdint>
-#include <functional>
-#include <mutex>
 #include <optional>
 #include <string>
 #include <string_view>
 
-#include "runtime/support/outcome.h"
+#include "runtime/support/credential_cache.h"
 
 namespace pravo::remote::aws {
 
@@ -31,25 +29,6 @@ Outcome<Credentials> checked_credentials(Credentials keys, std::string_view expi
 // Of the JSON object that processes and metadata services give. They differ in the name of the token.
 Outcome<Credentials> parse_credentials(std::string_view json, std::string_view token_name, std::string_view source);
 
-// Any thread may use it.
-class CredentialCache {
- public:
-  using Source = std::function<Outcome<Credentials>()>;
-
-  explicit CredentialCache(Source source, std::function<int64_t()> clock = seconds_now)
-      : source_(std::move(source)), clock_(std::move(clock)) {}
-
-  Outcome<Credentials> get();
-  // A server has said that these have expired.
-  void reject(const Credentials& used);
-
- private:
-  const Source source_;
-  const std::function<int64_t()> clock_;
-  std::mutex mutex_;
-  std::optional<Credentials> current_;
-  Status failure_;  // of the last fetch, if another would fail too
-  int64_t next_fetch_ = 0;
-};
+using KeyCache = CredentialCache<Credentials>;
 
 }  // namespace pravo::remote::aws

@@ -17,34 +17,33 @@ TEST_CASE("aws: credentials are renewed early, and outlast an outage of their so
   int64_t now = 1000;
   int fetches = 0;
   bool is_down = false;
-  CredentialCache cache(
-      [&]() -> Outcome<Credentials> {
-        ++fetches;
-        if (is_down) return Failure{Failure::Kind::Transient, "down"};
-        return Credentials{std::to_string(fetches), "secret", "token", now + 3600};
-      },
-      [&] { return now; });
-  const Credentials first = cache.get().value;
+  const auto fetch = [&]() -> Outcome<Credentials> {
+    ++fetches;
+    if (is_down) return Failure{Failure::Kind::Transient, "down"};
+    return Credentials{std::to_string(fetches), "secret", "token", now + 3600};
+  };
+  KeyCache cache([&] { return now; });
+  const Credentials first = cache.get(fetch).value;
   now += 3299;
-  CHECK(cache.get().value == first);
+  CHECK(cache.get(fetch).value == first);
   now += 1;
-  const Credentials second = cache.get().value;
+  const Credentials second = cache.get(fetch).value;
   CHECK(second.access_key == "2");
 
   cache.reject(first);
-  CHECK(cache.get().value == second);
+  CHECK(cache.get(fetch).value == second);
   cache.reject(second);
-  CHECK(cache.get().value.access_key == "3");
+  CHECK(cache.get(fetch).value.access_key == "3");
 
   is_down = true;
   now += 3400;
-  CHECK(cache.get().value.access_key == "3");
-  CHECK(cache.get().value.access_key == "3");
+  CHECK(cache.get(fetch).value.access_key == "3");
+  CHECK(cache.get(fetch).value.access_key == "3");
   CHECK(fetches == 4);
   now += 200;
-  CHECK(cache.get().failure.has_value());
+  CHECK(cache.get(fetch).failure.has_value());
   is_down = false;
-  CHECK(!cache.get().failure);
+  CHECK(!cache.get(fetch).failure);
 }
 
 TEST_CASE("aws: a container's token goes over plain HTTP only to a local agent") {

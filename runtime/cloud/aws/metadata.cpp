@@ -78,11 +78,12 @@ Outcome<std::string> instance_url(const Settings& settings, const Section& profi
   return address->url();
 }
 
-Outcome<Credentials> instance_credentials(const std::string& url, const Environment& environment) {
+Outcome<Credentials> instance_credentials(const std::string& url, const Environment& environment, bool& has_answered) {
   Web web(direct_options(environment, std::chrono::seconds(2)));
   const Outcome<std::string> token =
       metadata_text(web, {"PUT", url + "/latest/api/token", {{"x-aws-ec2-metadata-token-ttl-seconds", "60"}}},
                     "get a token of the instance metadata service");
+  has_answered |= !token.failure || token.failure->is_busy;
   WebRequest request{"GET", url + "/latest/meta-data/iam/security-credentials/"};
   // The token does not reach a container if the instance allows one hop only. Version 1 needs none.
   if (!token.failure)
@@ -91,6 +92,7 @@ Outcome<Credentials> instance_credentials(const std::string& url, const Environm
     return *token.failure;
   const Outcome<std::string> roles = metadata_text(web, request, "find the role of the instance");
   if (roles.failure) return token.failure.value_or(*roles.failure);
+  has_answered = true;
   request.url += escape_component(trim(roles.value.substr(0, roles.value.find('\n'))), "+=,@");
   const Outcome<std::string> answer = metadata_text(web, request, "get the credentials of the instance");
   if (answer.failure) return *answer.failure;

@@ -14,6 +14,7 @@ Outcome<Credentials> container_credentials(const std::string& url, const Environ
 
 // Empty if the metadata service is turned off.
 Outcome<std::string> instance_url(const Settings& settings, const Section& profile);
-Outcome<Credentials> instance_credentials(const std::string& url, const Environment& environment);
+// Sets `has_answered` once the service has shown that it exists.
+Outcome<Credentials> instance_credentials(const std::string& url, const Environment& environment, bool& has_answered);
 
 }  // namespace pravo::remote::aws

@@ -51,7 +51,7 @@ Failure::Kind failure_kind(int status, std::string_view code) {
     return Failure::Kind::Conflict;
   if (status == 501 || code == "NotImplemented") return Failure::Kind::Permanent;
   if (status == 408 || status == 409 || status == 429 || status >= 500 ||
-      is_one_of(code, {"BadDigest", "IDPCommunicationError", "IncompleteBody", "InternalError",
+      is_one_of(code, {"BadDigest", "IDPCommunicationError", "IncompleteBody", "InternalError", "InvalidIdentityToken",
                        "KMS.ThrottlingException", "ProvisionedThroughputExceededException", "RequestLimitExceeded",
                        "RequestTimeout", "ServiceUnavailable", "SlowDown", "Throttling", "ThrottlingException",
                        "TransactionConflictException", "XAmzContentSHA256Mismatch"}))

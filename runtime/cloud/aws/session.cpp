@@ -28,8 +28,7 @@ class SigningSession final : public Session {
         retries_(options.retries),
         may_send_token_(options.may_send_token),
         transport_(std::move(options.endpoints), std::move(options.web)),
-        chain_(settings, {transport_, std::move(options.sts_region)}),
-        credentials_([this] { return fetch_credentials(); }) {
+        chain_(settings, {transport_, std::move(options.sts_region)}) {
     transport_.conceal(settings.text("sse_customer_key", {"AWS_SSE_CUSTOMER_KEY"}));
   }
 
@@ -37,15 +36,16 @@ class SigningSession final : public Session {
   RetryPolicy retry_policy() const override { return retries_; }
 
   Outcome<WebResponse> send(const Request& request) override {
-    const Outcome<Credentials> used = credentials_.get();
+    const Outcome<Credentials> used = credentials();
     if (used.failure) return *used.failure;
     Outcome<WebResponse> response = transport_.send(request, region_, &used.value);
     if (response.failure || (response.value.status != 400 && response.value.status != 403) ||
         !means_expired(parse_error(response.value).code))
       return response;
     // The request was refused, so it is safe to repeat.
+    KeyCache::reject_shared(used.value);
     credentials_.reject(used.value);
-    const Outcome<Credentials> renewed = credentials_.get();
+    const Outcome<Credentials> renewed = credentials();
     if (renewed.failure) return *renewed.failure;
     if (renewed.value == used.value) return response;
     return transport_.send(request, region_, &renewed.value);
@@ -74,10 +74,14 @@ class SigningSession final : public Session {
   }
 
  private:
+  Outcome<Credentials> credentials() {
+    return credentials_.get([this] { return fetch_credentials(); });
+  }
+
   // A signature discloses no secret key and is valid only for its host, but a token travels as it is.
   Outcome<Credentials> fetch_credentials() {
-    Outcome<Credentials> credentials = chain_.fetch();
-    if (may_send_token_ || credentials.value.token.empty()) return credentials;
+    Outcome<Credentials> keys = chain_.fetch();
+    if (may_send_token_ || keys.value.token.empty()) return keys;
     return permanent(
         "temporary AWS credentials are not sent to another store; if they are meant for it, set AWS_ENDPOINT_URL_S3 to "
         "its URL, or else name its profile with `?aws_profile=`");
@@ -88,7 +92,7 @@ class SigningSession final : public Session {
   const bool may_send_token_;
   Transport transport_;
   CredentialChain chain_;
-  CredentialCache credentials_;
+  KeyCache credentials_;
 };
 
 // By its form, such as `eu-west-1`, since a list would not know next year's regions.
@@ -117,6 +121,7 @@ Outcome<RetryPolicy> configured_retries(const Settings& settings) {
 
 Outcome<WebOptions> configured_web(const Settings& settings, const Section& profile) {
   WebOptions web{settings.environment()};
+  web.logs_paths = true;
   web.verify = !settings.flag("insecure");
   if (settings.has("http_proxy")) web.http_proxy = settings.text("http_proxy");
   if (settings.has("https_proxy")) web.https_proxy = settings.text("https_proxy");

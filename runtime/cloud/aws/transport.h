@@ -23,6 +23,7 @@ class Transport {
                              std::string_view action);
 
   Failure failure(const WebResponse& response, std::string_view action) const;
+  std::string url_of(Service service, std::string_view region) const { return endpoints_.of(service, region).url(); }
   // Keeps a text out of all later failures, should a server echo it.
   void conceal(const std::string& secret);
 

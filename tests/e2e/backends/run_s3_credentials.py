@@ -118,6 +118,43 @@ class Credentials(s3_case.MockCase):
         self.refuses("exit code 3", profile="failing")
         self.refuses("did not print a JSON object", profile="cut")
 
+    def test_role_is_renewed_without_the_first_login(self):
+        self.environment.update(AWS_ROLE_ARN=ROLE + "ci", AWS_WEB_IDENTITY_TOKEN_FILE=str(self.write("jwt", "jwt")))
+        self.mock.intercept = lambda request: setattr(self.mock, "lifetime", 3 if request.service else 3600)
+        self.init(assume_role={"role_arn": ROLE + "state"})
+        self.apply(command="rm ~/jwt; sleep 4")
+        self.assertEqual(list(self.mock.objects), ["state"])
+
+    def test_login_is_renewed_by_the_cli(self):
+        def cached(identity, lifetime):
+            keys = dict(zip(("accessKeyId", "secretAccessKey", "sessionToken"), self.mock.issue(identity, lifetime)))
+            return json.dumps({"accessToken": keys | {"expiresAt": aws_mock.utc(lifetime)}})
+
+        self.write(".aws/config", "[default]\nlogin_session = me\n")
+        cache = self.write(f".aws/login/cache/{hashlib.sha256(b'me').hexdigest()}.json", cached("old", -5))
+        self.write("bin/aws", f"#!/bin/sh\ncp ~/renewed {cache}\n").chmod(0o700)
+        self.environment["PATH"] = f"{self.home}/bin:{self.environment['PATH']}"
+        self.refuses("have expired")
+        self.write("renewed", cached("new", 900))
+        self.check_identity("new")
+
+    def test_roots_share_a_process_unless_it_reads_their_files(self):
+        self.configure()
+        text = self.project.read("main.tf")
+        self.project.remove("main.tf")
+        for root in "abc":
+            self.project.write({f"{root}/main.tf": text.replace('"state"', f'"{root}"'), f"{root}/keys": json.dumps(
+                {"Version": 1, **self.mock.temporary(root, "SessionToken")})})
+        for file, identities in (("~/work/a/keys", "aaa"), ("keys", "abc")):
+            self.write(".aws/config", f"[default]\ncredential_process = echo >>~/runs; cat {file}\n")
+            self.ok("init", "./...")
+            runs = self.write("runs", "")
+            self.mock.requests.clear()
+            self.ok("plan", "./...")
+            self.assertEqual(len(runs.read_text()), len(set(identities)))
+            self.assertEqual({(one.key[0], one.identity) for one in self.requests("s3") if one.key},
+                             set(zip("abc", identities)))
+
     def test_credential_process_prompts_at_a_terminal(self):
         self.write("keys", json.dumps({"Version": 1, **self.mock.temporary("process", "SessionToken")}))
         self.write(".aws/config", '[default]\ncredential_process = printf Code: >&2 && read -r code && '
