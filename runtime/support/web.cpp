@@ -219,6 +219,7 @@ Failure WebResponse::failure(std::string_view action, std::string_view detail) c
                          out.kind == Failure::Kind::Denied ? fmt::format("the server denied access ({})", status)
                                                            : fmt::format("the server returned status {}", status),
                          detail.empty() ? "" : fmt::format(": {}", detail));
+  if (!reason.empty()) out.what += ": " + reason;
   return out;
 }
 

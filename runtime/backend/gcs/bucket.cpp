@@ -7,6 +7,7 @@
 #include <llvm/ADT/StringRef.h>
 
 #include "ir/base/encoding.h"
+#include "runtime/cloud/oauth/reason.h"
 #include "runtime/support/digest.h"
 #include "runtime/support/json_fields.h"
 #include "runtime/support/visible.h"
@@ -66,6 +67,7 @@ Outcome<WebResponse> Bucket::send(WebRequest request) {
     if (token.failure) return *token.failure;
     request.headers.back().second = "Bearer " + token.value;
     Outcome<WebResponse> reply = web_.send(request);
+    reply.value.reason = oauth::server_reason(request, reply.value);
     if (reply.value.status != 401 || !first || !credentials_->tokens().replace(token.value)) return reply;
   }
 }

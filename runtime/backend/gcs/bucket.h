@@ -27,7 +27,9 @@ class Bucket {
  public:
   // `credentials` is null for an emulator.
   Bucket(BucketAddress address, std::unique_ptr<google::Credentials> credentials, const Environment& environment)
-      : address_(std::move(address)), credentials_(std::move(credentials)), web_({environment}) {}
+      : address_(std::move(address)),
+        credentials_(std::move(credentials)),
+        web_({.environment = environment, .logs_paths = true}) {}
 
   std::string describe(std::string_view object) const;
   // The names that have no `/` after the prefix.

@@ -45,7 +45,7 @@ StorageAccount::StorageAccount(const Settings& settings, const WebOptions& optio
 }
 
 Outcome<std::shared_ptr<StorageAccount>> StorageAccount::configure(const Settings& settings) {
-  WebOptions options{settings.environment()};
+  WebOptions options{.environment = settings.environment(), .logs_paths = true};
   if (const int64_t seconds = settings.number("timeout_seconds", {"ARM_TIMEOUT_SECONDS"}).value_or(-1); seconds >= 0)
     options.stall_timeout = std::chrono::seconds(seconds);
   auto account = std::make_shared<StorageAccount>(settings, options);

@@ -7,6 +7,7 @@
 #include <fmt/format.h>
 #include <llvm/ADT/StringExtras.h>
 
+#include "runtime/cloud/oauth/reason.h"
 #include "runtime/support/file_io.h"
 #include "runtime/support/json_view.h"
 
@@ -77,6 +78,7 @@ Outcome<std::string> ask(Web& web, const WebRequest& request, std::string_view a
   Outcome<WebResponse> reply = web.send(request);
   if (reply.failure) return Failure{reply.failure->kind, fmt::format("cannot {}: {}", action, reply.failure->what)};
   if (reply.value.ok()) return std::move(reply.value.body);
+  reply.value.reason = server_reason(request, reply.value);
   Failure failure = reply.value.failure(action, error_code_of(JsonView(reply.value.body)));
   // It must not pass for the conflict of a write.
   if (failure.kind == Failure::Kind::Conflict) failure.kind = Failure::Kind::Permanent;

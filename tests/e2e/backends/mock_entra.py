@@ -149,7 +149,7 @@ esac
         if request.host.startswith("login."):
             if grant := self.grant(request):
                 return json_reply(self.issue(grant, request.form["scope"].removesuffix("/.default")))
-            return json_reply({"error": "invalid_client", "error_description": str(request.form),
+            return json_reply({"error": "invalid_client", "error_description": " ".join(request.form.values()),
                                "error_codes": [7000215]}, 401)
         if request.host.startswith("management."):
             return self.manage(request)

@@ -219,7 +219,7 @@ class Credentials(CloudTest):
         for settings, expected in [
                 ({"access_key": wrong}, "denied access (403)"),
                 ({"sas_token": re.sub("sig=.*", f"sig={wrong}", self.fixture.azurite.sas())}, "denied access (403)"),
-                ({**entra, "client_secret": wrong}, "invalid_client (AADSTS7000215)"),
+                ({**entra, "client_secret": wrong}, "invalid_client (AADSTS7000215): ***"),
                 ({**entra, "client_certificate_path": str(self.fixture.path / "client.pfx"),
                   "client_certificate_password": wrong}, "the password is wrong"),
                 ({**entra, "client_secret": wrong, "client_secret_file_path": self.fixture.file("other", "x")},
