@@ -100,4 +100,13 @@ std::map<std::string, std::string> Settings::text_map(std::string_view name) con
   return out;
 }
 
+std::string Settings::identity(Variables prefixes) const {
+  std::string out;
+  for (size_t i = 0; has_members(object_) && i < object_.length(); ++i)
+    if (const std::string_view name = object_.key(i).view();
+        has(name) && std::ranges::any_of(prefixes, [&](std::string_view prefix) { return name.starts_with(prefix); }))
+      out += fmt::format("{}={},{}\n", name, text(name), flag(name));
+  return out;
+}
+
 }  // namespace pravo::remote

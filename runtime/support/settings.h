@@ -47,6 +47,8 @@ class Settings {
   std::optional<int64_t> number(std::string_view name, Variables variables = {}) const;
   std::vector<std::string> texts(std::string_view name) const;
   std::map<std::string, std::string> text_map(std::string_view name) const;
+  // A text that differs if one of the arguments whose names start like this does. It holds their secrets.
+  std::string identity(Variables prefixes) const;
   // Of an argument that is an object. If it is null, so is everything in the result.
   Settings nested(std::string_view name) const { return {get(name), environment_}; }
 

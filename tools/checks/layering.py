@@ -34,7 +34,8 @@ FOLDERS = """
     passes/analysis passes/fold passes/unknowns passes/order passes/marks passes/trace passes/leaks passes/lint passes
     runtime/support runtime/redact runtime/provider runtime/provider/grpc runtime/provider/protocol
     runtime/state runtime/state/cue runtime/plan runtime/backend runtime/backend/local runtime/backend/memory
-    runtime/cloud/oauth runtime/cloud/* runtime/encryption runtime/backend/remote runtime/backend/* runtime/backend/kinds
+    runtime/cloud/oauth runtime/cloud/aws runtime/cloud/*
+    runtime/encryption runtime/backend/remote runtime/backend/* runtime/backend/kinds
     runtime/install runtime/interp runtime/provisioners
     runtime/builtin/sdk runtime/builtin/common runtime/builtin/terraform runtime/builtin/* runtime/builtin runtime/show
     runtime/preflight runtime/mocks

@@ -7,7 +7,6 @@
 #include <llvm/ADT/StringRef.h>
 
 #include "ir/base/encoding.h"
-#include "runtime/cloud/oauth/reason.h"
 #include "runtime/support/digest.h"
 #include "runtime/support/json_fields.h"
 #include "runtime/support/visible.h"
@@ -60,16 +59,7 @@ std::string Bucket::objects_url() const {
 }
 
 Outcome<WebResponse> Bucket::send(WebRequest request) {
-  if (!credentials_) return web_.send(request);
-  request.headers.emplace_back("Authorization", "");
-  for (bool first = true;; first = false) {
-    const Outcome<std::string> token = credentials_->tokens().get();
-    if (token.failure) return *token.failure;
-    request.headers.back().second = "Bearer " + token.value;
-    Outcome<WebResponse> reply = web_.send(request);
-    reply.value.reason = oauth::server_reason(request, reply.value);
-    if (reply.value.status != 401 || !first || !credentials_->tokens().replace(token.value)) return reply;
-  }
+  return credentials_ ? credentials_->send(web_, std::move(request)) : web_.send(request);
 }
 
 Failure Bucket::failure(const WebResponse& response, std::string_view verb, std::string_view object) const {

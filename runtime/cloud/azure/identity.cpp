@@ -43,6 +43,15 @@ Outcome<std::string> Identity::text_or_file(const std::string& argument, const s
 }
 
 Outcome<oauth::Token> Identity::token(const std::string& login, const std::string& resource) {
+  const std::string identity =
+      settings_.identity({"client_", "oidc_", "use_", "msi_", "ado_", "tenant_id", "subscription_id"}) +
+      text_or_file("client_id", "ARM_CLIENT_ID").value;
+  return oauth::SharedTokens::shared(settings_.environment(), login + resource + identity).get([&] {
+    return sign_in(login, resource);
+  });
+}
+
+Outcome<oauth::Token> Identity::sign_in(const std::string& login, const std::string& resource) {
   Outcome<std::string> client = text_or_file("client_id", "ARM_CLIENT_ID");
   if (client.failure) return *client.failure;
   if (client.value.empty() && uses_aks()) client.value = settings_.environment().get("AZURE_CLIENT_ID");
@@ -51,6 +60,7 @@ Outcome<oauth::Token> Identity::token(const std::string& login, const std::strin
     Outcome<oauth::Fields> form = proof(client.value, url);
     if (form.failure) return *form.failure;
     if (!form.value.empty()) {
+      log_credentials("Azure", fmt::format("a service principal with a `{}`", form.value.back().first));
       form.value.insert(
           form.value.end(),
           {{"grant_type", "client_credentials"}, {"client_id", client.value}, {"scope", resource + "/.default"}});
@@ -152,6 +162,7 @@ Outcome<oauth::Token> Identity::managed_identity_token(const std::string& client
   oauth::Fields query = {{"api-version", hosted ? "2019-08-01" : "2018-02-01"}, {"resource", resource}};
   if (!client.empty()) query.emplace_back("client_id", client);
   request.url = oauth::with_query(request.url, query);
+  log_credentials("Azure", "the managed identity");
   return oauth::ask_for_token(direct_, request, "get a token for the managed identity");
 }
 
@@ -173,6 +184,7 @@ Outcome<oauth::Token> Identity::cli_token(const std::string& resource) const {
     if (!value.empty()) command.push_back(option + value);
     return run_cli(std::move(command));
   };
+  log_credentials("Azure", "the Azure CLI");
   // It accepts only one of the two.
   Outcome<std::string> output = tenant().empty()
                                     ? ask("--subscription=", settings_.text("subscription_id", {"ARM_SUBSCRIPTION_ID"}))

@@ -20,6 +20,7 @@ class Identity {
   Outcome<std::string> subscription();
 
  private:
+  Outcome<oauth::Token> sign_in(const std::string& login, const std::string& resource);
   bool uses_aks() const;
   bool uses_cli() const;
   std::string tenant() const;

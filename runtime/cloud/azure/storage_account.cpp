@@ -102,6 +102,8 @@ Status StorageAccount::locate() {
 }
 
 Outcome<oauth::Token> StorageAccount::fetch_credential() {
+  if (method_ == Method::Key || method_ == Method::Signature)
+    log_credentials("Azure", method_ == Method::Key ? "`access_key`" : "`sas_token`");
   if (method_ == Method::Key) return oauth::Token{key_};
   if (method_ == Method::Signature) return oauth::Token{install::escape_url(signature_)};
   if (method_ == Method::Entra) return identity_.token(cloud_.login, "https://storage.azure.com");

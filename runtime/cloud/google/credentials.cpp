@@ -6,7 +6,9 @@
 
 #include "ir/base/encoding.h"
 #include "ir/base/trim.h"
+#include "runtime/cloud/google/subject_token.h"
 #include "runtime/cloud/oauth/jwt.h"
+#include "runtime/cloud/oauth/reason.h"
 #include "runtime/support/json_fields.h"
 #include "runtime/support/utc.h"
 
@@ -15,10 +17,6 @@ namespace pravo::remote::google {
 namespace {
 
 constexpr const char* kEveryApi = "https://www.googleapis.com/auth/cloud-platform";
-
-Failure unusable(std::string_view why) {
-  return {Failure::Kind::Permanent, fmt::format("cannot use the Google credentials: {}", why)};
-}
 
 Status require(const JsonView& json, std::initializer_list<std::string_view> names) {
   for (const std::string_view name : names)
@@ -46,24 +44,67 @@ Credentials::Token Credentials::fetch() {
   return impersonate(own_token(kEveryApi), url, options_.delegates, options_.scope);
 }
 
-Credentials::Token Credentials::own_token(const std::string& scope) {
+Outcome<Credentials::Document> Credentials::find_document() const {
   const Environment& environment = options_.environment;
-  if (!options_.access_token.empty()) return oauth::Token{std::string(trim(options_.access_token))};
-  if (trim(options_.credentials).starts_with('{')) return from_json(JsonView(options_.credentials), scope);
-  if (!options_.credentials.empty()) return from_file(options_.credentials, "`credentials`", scope);
+  const auto read = [&](std::string_view path, const char* origin) -> Outcome<Document> {
+    Outcome<std::string> text = oauth::read_credential_file(environment, path, origin);
+    if (text.failure) return *text.failure;
+    return Document{origin, std::move(text.value)};
+  };
+  if (!options_.access_token.empty()) return Document{"`access_token`"};
+  if (trim(options_.credentials).starts_with('{')) return Document{"`credentials`", options_.credentials};
+  if (!options_.credentials.empty()) return read(options_.credentials, "`credentials`");
   if (const std::string path = environment.get("GOOGLE_APPLICATION_CREDENTIALS"); !path.empty())
-    return from_file(path, "GOOGLE_APPLICATION_CREDENTIALS", scope);
+    return read(path, "GOOGLE_APPLICATION_CREDENTIALS");
   const std::string of_gcloud = environment.get("HOME") + "/.config/gcloud/application_default_credentials.json";
-  if (::access(environment.resolve(of_gcloud).c_str(), F_OK) == 0) return from_file(of_gcloud, "gcloud", scope);
+  if (::access(environment.resolve(of_gcloud).c_str(), F_OK) == 0) return read(of_gcloud, "gcloud");
+  return Document{"the metadata server"};
+}
+
+Outcome<WebResponse> Credentials::send(Web& web, WebRequest request) {
+  std::call_once(found_quota_project_, [this] {
+    const std::string json = options_.impersonate.empty() ? find_document().value.json.value_or("") : "";
+    quota_project_ = options_.environment.get("GOOGLE_CLOUD_QUOTA_PROJECT", JsonView(json)["quota_project_id"].text());
+  });
+  if (!quota_project_.empty()) request.headers.emplace_back("X-Goog-User-Project", quota_project_);
+  request.headers.emplace_back("Authorization", "");
+  for (bool first = true;; first = false) {
+    const Outcome<std::string> token = tokens_.get();
+    if (token.failure) return *token.failure;
+    request.headers.back().second = "Bearer " + token.value;
+    Outcome<WebResponse> reply = web.send(request);
+    reply.value.reason = oauth::server_reason(request, reply.value);
+    if (reply.value.status != 401 || !first || !tokens_.replace(token.value)) return reply;
+  }
+}
+
+Credentials::Token Credentials::own_token(const std::string& scope) {
+  const Outcome<Document> document = find_document();
+  if (document.failure) return *document.failure;
+  log_credentials("Google", document.value.origin +
+                                (options_.impersonate.empty() ? "" : ", then the account " + options_.impersonate));
+  if (document.value.json) return from_json(JsonView(*document.value.json), scope);
+  if (!options_.access_token.empty()) return oauth::Token{std::string(trim(options_.access_token))};
   return from_metadata_server();
 }
 
-Credentials::Token Credentials::from_file(std::string_view path, std::string_view origin, const std::string& scope) {
-  const Outcome<std::string> text = oauth::read_credential_file(options_.environment, path, origin);
-  return text.failure ? Token(*text.failure) : from_json(JsonView(text.value), scope);
+Credentials::Token Credentials::cached(const std::string& identity, llvm::function_ref<Token()> make) const {
+  return oauth::SharedTokens::shared(options_.environment, options_.universe + identity).get(make);
+}
+
+// A relative path names another file in each root.
+std::string Credentials::identity_of(const JsonView& json) const {
+  const JsonView source =
+      (json["source_credentials"].exists() ? json["source_credentials"] : json)["credential_source"];
+  const std::string path = source["file"].text() + source["executable"]["command"].text();
+  return std::string(json.raw()) + (path.empty() ? "" : options_.environment.resolve(path));
 }
 
 Credentials::Token Credentials::from_json(const JsonView& json, const std::string& scope) {
+  return cached(scope + identity_of(json), [&] { return sign_in(json, scope); });
+}
+
+Credentials::Token Credentials::sign_in(const JsonView& json, const std::string& scope) {
   if (!json.is_object()) return unusable("they are not a JSON object");
   const std::string type = json["type"].text();
   if (type == "service_account") return from_service_account(json, scope);
@@ -125,44 +166,28 @@ Credentials::Token Credentials::from_service_account(const JsonView& json, const
       "get a token for the service account");
 }
 
-Outcome<std::string> Credentials::subject_token(const JsonView& source) {
-  for (const std::string_view kind : {"environment_id", "executable", "certificate"})
-    if (source[kind].exists()) return unusable(fmt::format("`credential_source.{}` is not supported", kind));
-  Outcome<std::string> text = unusable("`credential_source` has neither `file` nor `url`");
-  if (const std::string path = source["file"].text(); !path.empty()) {
-    text = oauth::read_credential_file(options_.environment, path, "`credential_source.file`");
-  } else if (const std::string url = source["url"].text(); !url.empty()) {
-    WebRequest request{"GET", url};
-    for (const std::string& name : source["headers"].names())
-      request.headers.emplace_back(name, source["headers"][name].text());
-    text = oauth::ask(web_, request, "get the token of the external account");
-  }
-  if (text.failure) return text;
-  if (const JsonView format = source["format"]; format["type"].text() == "json")
-    text.value = JsonView(text.value)[format["subject_token_field_name"].text()].text();
-  if (trim(text.value).empty()) return unusable("`credential_source` gives no token");
-  return std::string(trim(text.value));
-}
-
 Credentials::Token Credentials::from_external_account(const JsonView& json, const std::string& scope) {
   if (Status missing = require(json, {"audience", "subject_token_type", "token_url"})) return *missing;
   if (json["client_id"].exists()) return unusable("`client_id` of an external account is not supported");
-  const Outcome<std::string> subject = subject_token(json["credential_source"]);
-  if (subject.failure) return *subject.failure;
   const std::string account_url = json["service_account_impersonation_url"].text();
+  if (account_url.empty()) return exchange(json, scope);
+  return impersonate(cached("federated " + identity_of(json), [&] { return exchange(json, kEveryApi); }), account_url,
+                     {}, scope,
+                     json["service_account_impersonation"]["token_lifetime_seconds"].number().value_or(3600));
+}
+
+Credentials::Token Credentials::exchange(const JsonView& json, const std::string& scope) {
+  const Outcome<std::string> subject = subject_token(json, options_.environment, web_, direct_);
+  if (subject.failure) return *subject.failure;
   oauth::Fields form = {{"grant_type", "urn:ietf:params:oauth:grant-type:token-exchange"},
                         {"audience", json["audience"].text()},
-                        {"scope", account_url.empty() ? scope : kEveryApi},
+                        {"scope", scope},
                         {"requested_token_type", "urn:ietf:params:oauth:token-type:access_token"},
                         {"subject_token", subject.value},
                         {"subject_token_type", json["subject_token_type"].text()}};
   if (const std::string project = json["workforce_pool_user_project"].text(); !project.empty())
     form.emplace_back("options", runtime::format_text_fields({{"userProject", project}}));
-  Token federated =
-      oauth::post_token_form(web_, json["token_url"].text(), form, "exchange the token of the external account");
-  if (account_url.empty()) return federated;
-  return impersonate(federated, account_url, {}, scope,
-                     json["service_account_impersonation"]["token_lifetime_seconds"].number().value_or(3600));
+  return oauth::post_token_form(web_, json["token_url"].text(), form, "exchange the token of the external account");
 }
 
 Credentials::Token Credentials::from_metadata_server() {

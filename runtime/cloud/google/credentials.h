@@ -25,18 +25,26 @@ struct CredentialOptions {
 class Credentials {
  public:
   explicit Credentials(CredentialOptions options);
-  oauth::TokenCache& tokens() { return tokens_; }
+  // With a token, which is renewed once if the server refuses it. An error has its `reason`.
+  Outcome<WebResponse> send(Web& web, WebRequest request);
 
  private:
   using Token = Outcome<oauth::Token>;
+  struct Document {
+    std::string origin;
+    std::optional<std::string> json{};
+  };
 
   Token fetch();
   Token own_token(const std::string& scope);
-  Token from_file(std::string_view path, std::string_view origin, const std::string& scope);
+  Outcome<Document> find_document() const;
+  Token cached(const std::string& identity, llvm::function_ref<Token()> make) const;
+  std::string identity_of(const JsonView& json) const;
+  Token sign_in(const JsonView& json, const std::string& scope);
   Token from_json(const JsonView& json, const std::string& scope);
   Token from_service_account(const JsonView& json, const std::string& scope);
   Token from_external_account(const JsonView& json, const std::string& scope);
-  Outcome<std::string> subject_token(const JsonView& source);
+  Token exchange(const JsonView& json, const std::string& scope);
   Token from_metadata_server();
   Token impersonate(const Token& source, const std::string& url, const std::vector<std::string>& delegates,
                     const std::string& scope, int64_t seconds = 3600);
@@ -45,6 +53,8 @@ class Credentials {
   Web web_;
   Web direct_;
   bool has_metadata_server_ = false;
+  std::once_flag found_quota_project_;
+  std::string quota_project_;
   oauth::TokenCache tokens_;
 };
 

@@ -53,6 +53,7 @@ Outcome<std::string> TokenCache::get() {
 
 bool TokenCache::replace(const std::string& text) {
   const std::lock_guard lock(mutex_);
+  SharedTokens::reject_shared({text});
   return (token_.text != text || !renew()) && token_.text != text;
 }
 

@@ -9,6 +9,7 @@
 #include <utility>
 #include <vector>
 
+#include "runtime/support/credential_cache.h"
 #include "runtime/support/web.h"
 
 namespace pravo::remote::oauth {
@@ -20,7 +21,11 @@ struct Token {
   static constexpr int64_t kNever = INT64_MAX;
   std::string text;
   int64_t expires = kNever;
+
+  bool operator==(const Token& other) const { return text == other.text; }
 };
+
+using SharedTokens = CredentialCache<Token>;
 
 // Any thread may use it.
 class TokenCache {
