@@ -64,6 +64,8 @@ MadeProvider make_pbkdf2(KeyProvider::Identity identity, const remote::Settings&
                          std::shared_ptr<KeyProvider> chain);
 std::vector<remote::Setting> external_settings();
 MadeProvider make_external(KeyProvider::Identity identity, const remote::Settings& settings);
+std::vector<remote::Setting> gcp_kms_settings();
+MadeProvider make_gcp_kms(KeyProvider::Identity identity, const remote::Settings& settings);
 std::vector<remote::Setting> aws_kms_settings();
 MadeProvider make_aws_kms(KeyProvider::Identity identity, const remote::Settings& settings);
 

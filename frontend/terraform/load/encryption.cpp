@@ -47,6 +47,7 @@ constexpr PartType kPartTypes[] = {
     {"key_provider", "pbkdf2", {"a `pbkdf2` key provider", kPbkdf2}},
     {"key_provider", "external", {"an `external` key provider", kExternal}},
     {"key_provider", "aws_kms", {"an `aws_kms` key provider", {}, {}, true}},  // the AWS client knows its settings
+    {"key_provider", "gcp_kms", {"a `gcp_kms` key provider", {}, {}, true}},
     {"method", "aes_gcm", {"an `aes_gcm` method", kAesGcm}},
     {"method", "unencrypted", {"an `unencrypted` method"}},
 };
@@ -62,7 +63,7 @@ void decode_encryption_part(FileContext& context, const RawBlock& block, Encrypt
     const bool is_method = kind == "method";
     context.diags.emit(block.labels[0].range, diag::UnsupportedEncryption,
                        is_method ? "encryption method" : "key provider", type,
-                       is_method ? "`aes_gcm` and `unencrypted`" : "`pbkdf2`, `aws_kms` and `external`");
+                       is_method ? "`aes_gcm` and `unencrypted`" : "`pbkdf2`, `aws_kms`, `gcp_kms` and `external`");
     return;
   }
   if (!check_identifier(context, block.labels[1], kind == "method" ? "a method" : "a key provider")) return;

@@ -5,7 +5,8 @@ import time
 from cloud_gateway import HOST, Gateway
 import mock_gcs
 
-HOSTS = ["storage.googleapis.com", "oauth2.googleapis.com", "sts.googleapis.com", "iamcredentials.googleapis.com"]
+HOSTS = ["storage.googleapis.com", "oauth2.googleapis.com", "sts.googleapis.com", "iamcredentials.googleapis.com",
+         "cloudkms.googleapis.com"]
 
 
 class Fixture:

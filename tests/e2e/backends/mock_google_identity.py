@@ -1,10 +1,13 @@
 """The GCS fixture with Google's token services and a metadata server, after their documentation."""
 import base64
 import json
+import os
 import re
 import secrets
 import time
+import urllib.parse
 
+from aws_mock import botocore
 from cloud_gateway import json_reply, openssl, verified_jwt
 import fixture_gcs
 
@@ -15,6 +18,7 @@ AUDIENCE = "//iam.googleapis.com/projects/1/locations/global/workloadIdentityPoo
 TOKEN_URL = "https://oauth2.googleapis.com/token"
 EVERY_API = "https://www.googleapis.com/auth/cloud-platform"
 WORKFORCE_CLIENT = "Basic " + base64.b64encode(b"gcloud:public").decode()
+CALLER_IDENTITY = "https://sts.{region}.amazonaws.com?Action=GetCallerIdentity&Version=2011-06-15"
 NO_TOKEN = {"GOOGLE_OAUTH_ACCESS_TOKEN": None}
 
 
@@ -61,7 +65,16 @@ class Fixture(fixture_gcs.Fixture):
                                    "token_url": "https://sts.googleapis.com/v1/oauthtoken"}
         (self.gateway.path / ".config/gcloud").mkdir(parents=True, exist_ok=True)
         self.file(".config/gcloud/application_default_credentials.json", user)
+        program = self.file("subject.sh", "#!/bin/sh\necho '%s'\n" % json.dumps({
+            "version": 1, "success": True, "token_type": from_file["subject_token_type"], "id_token": self.subject}))
+        os.chmod(program, 0o700)
+        from_program = self.external({"executable": {"command": program + " argument"}})
+        from_aws = self.external({"environment_id": "aws1", "regional_cred_verification_url": CALLER_IDENTITY})
         ways = {
+            "external program": ({}, {"GOOGLE_CREDENTIALS": json.dumps(from_program),
+                                      "GOOGLE_EXTERNAL_ACCOUNT_ALLOW_EXECUTABLES": "1"}, ["exchange"]),
+            "external AWS": ({}, {"GOOGLE_CREDENTIALS": json.dumps(from_aws), "AWS_REGION": "eu-west-1",
+                                  "AWS_ACCESS_KEY_ID": "AKIA1", "AWS_SECRET_ACCESS_KEY": self.job_token}, ["AWS"]),
             "key file": ({"credentials": self.file("key.json", key)}, {}, ["key"]),
             "key text": ({}, {"GOOGLE_BACKEND_CREDENTIALS": key, "GOOGLE_CREDENTIALS": user}, ["key"]),
             "gcloud": ({}, {"HOME": str(self.gateway.path)}, ["user"]),
@@ -95,14 +108,26 @@ class Fixture(fixture_gcs.Fixture):
         if form["grant_type"].endswith(":token-exchange") and (
                 form["subject_token"].strip(), form["audience"]) == (self.subject, AUDIENCE):
             return self.issue("exchange", form["scope"])
+        if form.get("subject_token", "").startswith("%7B") and self.is_signed(form["subject_token"]):
+            return self.issue("AWS", form["scope"])
         return None
+
+    def is_signed(self, subject):
+        sent = json.loads(urllib.parse.unquote_plus(subject))
+        headers = {one["key"].lower(): one["value"] for one in sent["headers"]}
+        signature = headers.pop("authorization").rpartition("=")[2]
+        request = botocore.awsrequest.AWSRequest(sent["method"], sent["url"], headers)
+        request.context["timestamp"] = headers["x-amz-date"]
+        signer = botocore.auth.SigV4Auth(botocore.credentials.Credentials("AKIA1", self.job_token), "sts", "eu-west-1")
+        expected = signer.signature(signer.string_to_sign(request, signer.canonical_request(request)), request)
+        return (signature, headers["x-goog-cloud-target-resource"]) == (expected, AUDIENCE)
 
     def serve(self, request):
         if request.host in ("oauth2.googleapis.com", "sts.googleapis.com"):
             has_client = request.path != "/v1/oauthtoken" or request.headers["Authorization"] == WORKFORCE_CLIENT
             token = has_client and self.grant(request.form)
             return json_reply(token) if token else json_reply(
-                {"error": "invalid_grant", "error_description": str(request.form)}, 400)
+                {"error": "invalid_grant", "error_description": "revoked: " + " ".join(request.form.values())}, 400)
         if request.host == "iamcredentials.googleapis.com":
             if f"https://{request.host}{request.path}" != IMPERSONATION or EVERY_API not in self.scopes[request.bearer]:
                 return json_reply({"error": {"code": 403, "status": "PERMISSION_DENIED"}}, 403)

@@ -5,7 +5,7 @@ import base64
 import json
 import time
 
-from cloud_gateway import HOST, verified_jwt
+from cloud_gateway import HOST, json_reply, verified_jwt
 from cloud_project import APPLY, PRAVOC, PROGRAMS, CloudTest, damage_reply, damage_request, lose_reply, main
 from mock_google_identity import ACCOUNT, NO_TOKEN, Fixture
 import servers
@@ -113,6 +113,42 @@ class Credentials(CloudTest):
         self.assertEqual(self.value(), "paused")
         self.assertNotIn(401, statuses)
 
+    def test_impersonation_is_renewed_without_a_new_exchange(self):
+        project = self.root(self.fixture.ways()["external URL"][1]).apply()
+        self.fixture.grants.clear()
+        with self.once(writes(".tfstate"), lambda request, serve: self.fixture.tokens.pop(request.bearer) and serve()):
+            project.run(*APPLY, "-var=value=second")
+        self.assertEqual(self.fixture.grants, ["exchange", "impersonate", "impersonate"])
+
+    def test_reason_of_a_denial(self):
+        reason = "ci@example.com lacks storage.objects.get"
+        with self.intercepted(lambda *_: json_reply({"error": {"message": reason}}, 403)):
+            self.assertIn(reason, self.root().refusal())
+
+    def test_quota_project(self):
+        login = self.fixture.file("quota.json", json.dumps(self.fixture.user() | {"quota_project_id": "billed"}))
+        for program in PROGRAMS:
+            with self.once(lambda request: request.headers["X-Goog-User-Project"] == "billed", lambda _, serve: serve()):
+                self.root({**NO_TOKEN, "GOOGLE_APPLICATION_CREDENTIALS": login}).run("init", program=program)
+
+    def test_key_provider(self):
+        keys = {}
+
+        def kms(request, serve):
+            if request.host != "cloudkms.googleapis.com" or request.bearer != self.fixture.token:
+                return serve()
+            if request.path == "/v1/projects/p/cryptoKeys/k:decrypt":
+                return json_reply(keys[json.loads(request.body)["ciphertext"]])
+            keys[name := f"{len(keys):04}"] = json.loads(request.body)
+            return json_reply({"ciphertext": name})
+
+        settings = ('key_provider "gcp_kms" "k" {\nkms_encryption_key = "projects/p/cryptoKeys/k"\nkey_length = 32\n}\n'
+                    'method "aes_gcm" "m" { keys = key_provider.gcp_kms.k }\nstate { method = method.aes_gcm.m }\n')
+        with self.intercepted(kms):
+            self.root({"TF_ENCRYPTION": settings}).apply().says("output value", "first")
+        entry = json.loads(self.fixture.stored(self.state))["meta"]["key_provider.gcp_kms.k"]
+        self.assertIn(json.loads(base64.b64decode(entry))["ciphertext"], keys)
+
     def test_revoked_token_is_replaced(self):
         project = self.root(NO_TOKEN).apply()
         with self.once(writes(".tfstate"), lambda request, serve: self.fixture.tokens.pop(request.bearer) and serve()):
@@ -134,9 +170,9 @@ class Credentials(CloudTest):
         fixture, wrong = self.fixture, "wr0ng-s3cret"
         fixture.secrets.append(wrong)
         for credentials, expected in [
-                ({**fixture.user(), "refresh_token": wrong}, "invalid_grant"),
+                ({**fixture.user(), "refresh_token": wrong}, "invalid_grant: revoked"),
                 ({**fixture.service_account(), "private_key": wrong}, "not an unencrypted key"),
-                (fixture.external({"executable": {"command": wrong}}), "executable` is not supported"),
+                (fixture.external({"executable": {"command": wrong}}), "ALLOW_EXECUTABLES=1"),
                 ({"type": "gdch_service_account"}, "`gdch_service_account` is not supported"),
                 (wrong, "cannot read the file that `credentials` names"), ('{"a": "' + wrong, "not a JSON object")]:
             text = credentials if isinstance(credentials, str) else json.dumps(credentials)

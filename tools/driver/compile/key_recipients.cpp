@@ -20,6 +20,7 @@ std::vector<passes::OutsideRecipient> key_recipients(Compilation& compilation) {
     const std::string name = fmt::format("`{}`", address);
     const std::string trusted = part.type == "external"  ? "the program run by " + name
                                 : part.type == "aws_kms" ? "the AWS endpoints of " + name
+                                : part.type == "gcp_kms" ? "the Google endpoints of " + name
                                                          : "";
     out.push_back({{passes::PlaceKind::KeyProvider, name, trusted, part.header}, sources.check_references(alone)});
   }

@@ -133,6 +133,7 @@ class CipherBuilder {
     const bool is_pbkdf2 = part.type == "pbkdf2";
     std::vector<remote::Setting> known = is_pbkdf2                 ? encryption::pbkdf2_settings()
                                          : part.type == "external" ? encryption::external_settings()
+                                         : part.type == "gcp_kms"  ? encryption::gcp_kms_settings()
                                                                    : encryption::aws_kms_settings();
     known.push_back({kAlias});
     load::Body body = part.body;
@@ -154,6 +155,7 @@ class CipherBuilder {
       return refuse(part, encryption::invalid_setting(kAlias, fmt::format("is already used by `{}`", first->second)));
     encryption::MadeProvider made = is_pbkdf2 ? encryption::make_pbkdf2(std::move(identity), settings, std::move(chain))
                                     : part.type == "external" ? encryption::make_external(std::move(identity), settings)
+                                    : part.type == "gcp_kms"  ? encryption::make_gcp_kms(std::move(identity), settings)
                                                               : encryption::make_aws_kms(std::move(identity), settings);
     if (made.failure) return refuse(part, *made.failure);
     made.value->redact(scope_.marked_texts());
