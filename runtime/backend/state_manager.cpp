@@ -65,7 +65,9 @@ bool StateManager::lock(std::string_view operation, std::chrono::milliseconds ti
     auto now = std::chrono::steady_clock::now();
     if (now >= deadline || (stop != nullptr && *stop > 0)) {
       auto report = diags.emit({}, diag::StateLocked, write_path());
-      if (!holder.id.empty())
+      if (!holder.id.empty() && holder.created.empty())
+        report.note({}, visible_line(fmt::format("held by {}, id {}", holder.who, holder.id)));
+      else if (!holder.id.empty())
         report.note({}, visible_line(fmt::format("held by {} since {} for {}, id {}", holder.who, holder.created,
                                                  holder.operation, holder.id)));
       else if (!holder.who.empty() && is_remote())

@@ -54,6 +54,13 @@ void add_backend_arguments(BackendBlock& block, const Backend& backend, const So
       block.arguments.push_back({std::string(names.text(attribute.name.id)), std::move(*value), attribute.name.range});
   for (const Block& nested : body.blocks) {
     const std::string_view name = names.text(nested.type.id);
+    if (name == "workspaces" && (block.type == "cloud" || block.type == "remote") && nested.labels.empty()) {
+      if (&nested != &body.blocks.front()) diags.emit(nested.header, diag::DuplicateDeclaration, "block", name);
+      BackendBlock inner{block.type, nested.header, {}};
+      add_backend_arguments(inner, nested.body, sources, names, diags);
+      block.arguments.push_back({std::string(name), inner.object(), nested.header});
+      continue;
+    }
     diags.emit(nested.header, diag::UnknownBlock, name, fmt::format("the `{}` backend", block.type))
         .help(fmt::format("a backend has only arguments; an object is written as `{} = {{ ... }}`", name));
   }

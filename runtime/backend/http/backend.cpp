@@ -22,7 +22,7 @@ class HttpBackend final : public Backend {
   HttpBackend(const WebOptions& options, Headers credentials, Endpoints endpoints, const RetryPolicy& retries)
       : connection_(options, std::move(credentials)), endpoints_(std::move(endpoints)), retries_(retries) {}
 
-  bool has_workspaces() const override { return false; }
+  std::string only_workspace() const override { return "default"; }
   Outcome<std::vector<std::string>> workspaces() override { return std::vector<std::string>(); }
   std::unique_ptr<Client> open(const std::string& /*workspace*/) override {
     return make_client(connection_, endpoints_);

@@ -5,6 +5,7 @@
 #include "runtime/backend/azurerm/backend.h"
 #include "runtime/backend/consul/backend.h"
 #include "runtime/backend/gcs/backend.h"
+#include "runtime/backend/hosted/backend.h"
 #include "runtime/backend/http/backend.h"
 #include "runtime/backend/pg/backend.h"
 #include "runtime/backend/s3/backend.h"
@@ -15,11 +16,13 @@ namespace {
 
 using KindGetter = const BackendKind& (*)();
 // By name, so that only the chosen backend builds its list of settings.
-constexpr std::array<std::pair<std::string_view, KindGetter>, 6> kBackendKinds = {{{"azurerm", azurerm_backend},
+constexpr std::array<std::pair<std::string_view, KindGetter>, 8> kBackendKinds = {{{"azurerm", azurerm_backend},
+                                                                                   {"cloud", cloud_backend},
                                                                                    {"consul", consul_backend},
                                                                                    {"gcs", gcs_backend},
                                                                                    {"http", http_backend},
                                                                                    {"pg", pg_backend},
+                                                                                   {"remote", remote_backend},
                                                                                    {"s3", s3_backend}}};
 
 }  // namespace

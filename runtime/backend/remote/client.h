@@ -68,6 +68,9 @@ class Client {
   // A Conflict, which says why, if the state is not locked or the lock has another id.
   virtual Status force_unlock(const std::string& id) = 0;
 
+  // The id of a lock that stays after a run could not store its state. Empty if it is released even then.
+  virtual std::string id_of_kept_lock() const { return {}; }
+
   // Null if the backend cannot hold a journal.
   virtual SideStore* side_store() { return nullptr; }
 };
@@ -76,7 +79,10 @@ class Client {
 class Backend {
  public:
   virtual ~Backend() = default;
-  virtual bool has_workspaces() const { return true; }
+  // Empty if there can be several.
+  virtual std::string only_workspace() const { return {}; }
+  bool has_workspaces() const { return only_workspace().empty(); }
+  virtual bool has_default() const { return true; }
   // Those with a state, in any order. `default` may be left out.
   virtual Outcome<std::vector<std::string>> workspaces() = 0;
   // Makes no request. The backend outlives the client.

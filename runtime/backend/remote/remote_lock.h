@@ -33,6 +33,8 @@ class RemoteLock final : public runtime::StateLock {
   bool force_unlock(const std::string& id, Diagnostics& diags) override;
 
   bool is_held() const { return held_ && !lost_; }
+  // Whether the stored state lacks changes of this run.
+  void set_outdated(bool is_outdated) { is_outdated_ = is_outdated; }
   // Before a write. A lock that was broken is taken again if it is free. A Conflict: another run has it.
   Status confirm();
 
@@ -45,6 +47,7 @@ class RemoteLock final : public runtime::StateLock {
   RetryPolicy retries_;
   LockInfo info_;
   bool held_ = false;  // as far as this run knew when it took it
+  bool is_outdated_ = false;
   std::atomic<bool> lost_ = false;
   std::mutex mutex_;
   std::condition_variable wake_;

@@ -58,6 +58,7 @@ class RemoteStore final : public runtime::StateStore {
       diags.emit({}, diag::StateReplaced, name_);
     else if (failure)
       diags.emit({}, diag::StateWriteFailed, failure->what);
+    lock_.set_outdated(failure && failure->kind != Failure::Kind::Conflict);
     return !failure;
   }
 
@@ -122,13 +123,13 @@ runtime::StateBackend remote_state(std::shared_ptr<Backend> backend, const std::
 }
 
 Outcome<std::vector<std::string>> list_workspaces(Backend& backend) {
-  Outcome<std::vector<std::string>> names = std::vector<std::string>();
-  if (backend.has_workspaces()) names = with_retries(backend.retry_policy(), [&] { return backend.workspaces(); });
+  if (!backend.has_workspaces()) return std::vector{backend.only_workspace()};
+  Outcome<std::vector<std::string>> names = with_retries(backend.retry_policy(), [&] { return backend.workspaces(); });
   if (names.failure) return names;
   std::erase(names.value, "default");
   std::ranges::sort(names.value);
   names.value.erase(std::unique(names.value.begin(), names.value.end()), names.value.end());
-  names.value.insert(names.value.begin(), "default");
+  if (backend.has_default()) names.value.insert(names.value.begin(), "default");
   return names;
 }
 

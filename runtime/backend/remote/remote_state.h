@@ -20,7 +20,7 @@ struct RemoteOptions {
 runtime::StateBackend remote_state(std::shared_ptr<Backend> backend, const std::string& workspace,
                                    const RemoteOptions& options);
 
-// "default", then the others by name. With retries.
+// "default" if the backend has it, then the others by name. With retries.
 Outcome<std::vector<std::string>> list_workspaces(Backend& backend);
 
 }  // namespace pravo::remote

@@ -100,7 +100,7 @@ class Record(WorkingDirectory):
         self.assertFalse(self.record.exists())
 
     def test_other_backends(self):
-        for text in ('backend "kubernetes" {}', 'cloud {\n workspaces {\n name = "a"\n }\n}'):
+        for text in ('backend "kubernetes" {}', 'backend "oss" {}'):
             self.write("backend.tf", f"terraform {{\n{text}\n}}\n")
             self.refused("backend-not-supported", "init")
             self.refused("backend-not-supported", "plan")

@@ -192,8 +192,8 @@ def check_settings(root, server):
     later = 'resource "terraform_data" "a" {}\n'
     for backend, config, messages in [("http", f'{{ pasword = "{server.password}" }}', ["`config`", "`password`?"]),
                                       ("http", "{ retry_max = [] }", ["`config`", "`retry_max`"]),
-                                      ("remote", f'{{ token = "{server.password}" }}',
-                                       ["backend `remote` is not available"])]:
+                                      ("oss", f'{{ token = "{server.password}" }}',
+                                       ["backend `oss` is not available"])]:
         for extra in ("", "depends_on = [terraform_data.a]"):
             root.write("main.tf", f'{later}data "terraform_remote_state" "a" {{\nbackend = "{backend}"\n'
                                   f'config = (\n{config}\n)\n{extra}\n}}\n')

@@ -134,12 +134,6 @@ class LeftOut(ProjectCase):
         self.fails_with("`login` is not supported by pravoc; ", "login", "-help")
         self.fails_with("`-install-autocomplete` is not supported by pravoc; ", "-install-autocomplete")
 
-    def test_cloud_block_says_so(self):
-        self.write('terraform {\n  cloud {\n    organization = "o"\n  }\n}\n' + CONFIGURATION)
-        for command in (["init"], ["plan"], ["apply", "-auto-approve"], ["state", "list"]):
-            self.fails_with("pravoc does not connect to HCP Terraform", *command)
-        self.out("validate")
-
 
 if __name__ == "__main__":
     unittest.main()

@@ -42,7 +42,8 @@ const SchemaBlock* backend_schema(std::string_view type) {
   static const SchemaBlock kLocal = block_of_settings(std::vector<remote::Setting>{{"path"}, {"workspace_dir"}});
   if (type == "local") return &kLocal;
   const remote::BackendKind* kind = remote::find_backend_kind(type);
-  if (kind == nullptr) return nullptr;
+  // Its `workspaces` is a block.
+  if (kind == nullptr || type == "remote") return nullptr;
   static std::mutex mutex;
   static std::map<const remote::BackendKind*, SchemaBlock> blocks;
   const std::lock_guard lock(mutex);

@@ -38,6 +38,7 @@
 #include "tools/driver/run/unconfirmed_creates.h"
 #include "tools/driver/state/backend_record.h"
 #include "tools/driver/state/environment_guard.h"
+#include "tools/driver/state/hosted_workspaces.h"
 #include "tools/driver/state/missing_workspace.h"
 
 namespace pravo::driver {
@@ -294,7 +295,8 @@ bool Run::open_state() {
     place_->cipher = encryption_.state;
     place_->stop = host_.signals.stop;
     place_->notice = host_.notice;
-    backend = driver::open_state(*place_, workspace_, settings_, StateAccess::Write, diags);
+    if (const auto access = access_of_run(*place_, workspace_, c, writes_state(), settings_.lock, diags))
+      backend = driver::open_state(*place_, workspace_, settings_, *access, diags);
     // The lock would create a local workspace. Remote ones are listed only if the read finds no state.
     if (backend && !place_->remote && workspace_tag_.empty() && settings_.state_path.empty())
       check_workspace_exists(*place_, workspace_, diags);

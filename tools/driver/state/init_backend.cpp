@@ -15,6 +15,7 @@
 #include "tools/driver/compile/workspaces.h"
 #include "tools/driver/state/backend_record.h"
 #include "tools/driver/state/environment_guard.h"
+#include "tools/driver/state/hosted_workspaces.h"
 #include "tools/driver/state/missing_workspace.h"
 #include "tools/driver/state/remote_backend.h"
 
@@ -238,8 +239,10 @@ std::optional<runtime::State> read_selected_state(Compilation& c, const StatePla
     std::optional<runtime::StateBackend> backend = open_state(place, workspace, {}, StateAccess::Read, c.diags);
     return backend ? runtime::StateManager(std::move(*backend)).read(c.diags) : std::nullopt;
   };
+  if (!select_hosted_workspace(place, c.diags))
+    return c.diags.has_errors() ? std::nullopt : std::optional(runtime::State());
   // A workspace that the backend cannot have can only be left once the backend is recorded.
-  if (place.remote && !place.remote->has_workspaces()) return read("default");
+  if (place.remote && !place.remote->has_workspaces()) return read(place.remote->only_workspace());
   const std::string workspace = likely_workspace(c);
   std::optional<runtime::State> state = read(workspace);
   if (Diagnostics ignored; !state || !state->lineage.empty() || !workspace_tag(c, ignored).empty()) return state;
@@ -257,6 +260,13 @@ void record_target(Compilation& c, const BackendTarget& target, bool reconfigure
   if (std::filesystem::exists(backend_record_path(c), failure))
     std::filesystem::remove(backend_record_path(c), failure);
   if (failure) c.diags.emit({}, diag::BackendNotRecorded, failure.message());
+}
+
+bool reads_workspace(const Compilation& c) {
+  for (uint32_t file = 0; file < c.sources.size(); ++file)
+    for (const std::string_view reference : {"terraform.workspace", "tofu.workspace"})
+      if (c.sources.text(FileId(file)).find(reference) != std::string_view::npos) return true;
+  return false;
 }
 
 SourceRange local_block_header(const Compilation& c) {
@@ -307,6 +317,7 @@ InitializedBackend initialize_backend(Compilation& c, BackendInitOptions options
   if (c.diags.has_errors()) return {.state = {}, .copied = {}, .valid_arguments = false, .configured = {}};
   if (std::error_code ignored; has_copied_record(c.environment))
     std::filesystem::remove(backend_record_path(c), ignored);
+  options.reads_workspace = reads_workspace(c);
   const auto recorded = [&] {
     runtime::FileError ignored;  // settle_backend() reports it
     return runtime::read_file(backend_record_path(c), ignored).value_or("");

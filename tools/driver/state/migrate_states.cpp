@@ -12,6 +12,7 @@
 #include "runtime/support/file_io.h"
 #include "runtime/support/visible.h"
 #include "tools/driver/compile/workspaces.h"
+#include "tools/driver/state/hosted_workspaces.h"
 #include "tools/driver/state/remote_backend.h"
 
 namespace pravo::driver {
@@ -33,7 +34,7 @@ bool is_same_file(const StatePlace& from, const std::string& source, const State
          std::filesystem::equivalent(local_path(from, source), local_path(to, destination), ignored);
 }
 
-bool has_only_default(const StatePlace& place) { return place.remote && !place.remote->has_workspaces(); }
+bool has_one_workspace(const StatePlace& place) { return place.remote && !place.remote->has_workspaces(); }
 
 bool is_successor(const State& later, const State& earlier) {
   return later.lineage == earlier.lineage && later.serial > earlier.serial;
@@ -96,6 +97,8 @@ StateMigration::StateMigration(StatePlace from, StatePlace to, bool is_implicit,
 bool StateMigration::run() {
   const std::optional<std::vector<std::string>> names = list_workspaces(from_, diags_);
   if (!names || !choose_transfers(*names)) return false;
+  for (const Transfer& transfer : transfers_)
+    if (!ensure_hosted_workspace(to_, transfer.destination, diags_)) return false;
   if (options_.ask && !options_.force_copy && !confirm(names->size() > 1)) return false;
   for (Transfer& transfer : transfers_) {
     if (options_.stop != nullptr && *options_.stop > 0) {
@@ -103,24 +106,72 @@ bool StateMigration::run() {
       return false;
     }
     if (!move_state(transfer)) return false;
+    if (transfer.is_copied) warn_of_hosted_variables(from_, transfer.source, diags_);
   }
-  if (names->size() == 1 || !has_only_default(to_)) return true;
+  if (names->size() == 1 || !has_one_workspace(to_)) return select_destination();
   for (const std::string& name : *names)
     if (transfers_.empty() || name != transfers_.front().source)
       leave_behind(name, "the new backend has no workspaces");
-  return transfers_.empty() || choose_workspace("default", from_.environment, diags_);
+  return select_destination();
+}
+
+bool StateMigration::select_destination() {
+  for (const Transfer& transfer : transfers_) {
+    const std::string name = printable(transfer.destination);
+    if (transfer.source != transfer.destination && options_.reads_workspace && transfer.arrived_serial)
+      diags_
+          .emit({}, diag::HostedWorkspace,
+                fmt::format("`terraform.workspace` changes from `{}` to `{}`", printable(transfer.source), name))
+          .help("objects that are named after it would be replaced; write the former value in its place");
+    if (has_one_workspace(from_) && !has_one_workspace(to_) && name != "default")
+      diags_.emit({}, diag::HostedWorkspace, fmt::format("the state is in the workspace `{}` of the new backend", name))
+          .help(fmt::format("a new checkout starts in `default`, which lacks it: set TF_WORKSPACE={} in pipelines, or "
+                            "`workspace` in `pravoc.hcl`",
+                            name));
+    if (transfer.source != transfer.destination && transfer.source == current_workspace(from_.environment))
+      return choose_workspace(transfer.destination, from_.environment, diags_);
+  }
+  return true;
+}
+
+// Empty if there is nothing to copy. Nothing after an error.
+std::optional<std::string> StateMigration::destination_of(const std::string& name,
+                                                          const std::vector<std::string>& names) {
+  if (has_one_workspace(to_)) return to_.remote->only_workspace();
+  // A `cloud` block selects its one workspace in every checkout. Other backends do that only for `default`.
+  if (!to_.remote || to_.remote->has_default())
+    return has_one_workspace(from_) && !options_.reads_workspace && !workspace_is_overridden(from_.environment)
+               ? "default"
+               : name;
+  // The same hosted workspaces may have other short names now, and copies of them would fork the states.
+  const auto* before = hosted_organization(from_);
+  if (before != nullptr && before->is_same_as(*hosted_organization(to_))) {
+    diags_.emit({}, diag::StateUnsupported, "`-migrate-state`", "workspaces of the same organization")
+        .help(options_.advice().help("tag or rename them on the server, and run {}; `terraform.workspace` may change",
+                                     "-reconfigure"));
+    return std::nullopt;
+  }
+  if (name != "default") return name;
+  if (std::ranges::count(abandoned_workspaces(from_, to_), name) == 0) return "";
+  if (std::string chosen = current_workspace(from_.environment); std::ranges::count(names, chosen) == 0) return chosen;
+  diags_.emit({}, diag::WorkspaceMissing, name)
+      .help("hosted workspaces have other names; repeat the command with a new name for this one in TF_WORKSPACE");
+  return std::nullopt;
 }
 
 bool StateMigration::choose_transfers(const std::vector<std::string>& names) {
-  if (names.size() == 1 || !has_only_default(to_)) {
-    for (const std::string& name : names)
-      if (!is_same_file(from_, name, to_, name))
-        transfers_.push_back({name, name, options_.force_copy && !options_.reconfigure});
+  if (names.size() <= 1 || !has_one_workspace(to_)) {
+    for (const std::string& name : names) {
+      const std::optional<std::string> destination = destination_of(name, names);
+      if (!destination) return false;
+      if (!destination->empty() && !is_same_file(from_, name, to_, *destination))
+        transfers_.push_back({name, *destination, options_.force_copy && !options_.reconfigure});
+    }
     return true;
   }
-  // Only a user can tell which workspace is to become `default`.
+  // Only a user can tell which workspace is to become the only one.
   if (options_.ask && !options_.force_copy && !from_.specification && !workspace_is_overridden(from_.environment))
-    transfers_.push_back({current_workspace(from_.environment), "default"});
+    transfers_.push_back({current_workspace(from_.environment), to_.remote->only_workspace()});
   if (!transfers_.empty() || options_.reconfigure) return true;
   diags_.emit({}, diag::WorkspacesNotSupported, to_.type, printable(names.back()))
       .help("nothing was copied; give each workspace a configuration of its own, or delete it first");
@@ -135,13 +186,13 @@ bool StateMigration::confirm(bool has_several) {
     if (!lines) return false;
     details += *lines;
   }
-  const bool drops_others = has_several && has_only_default(to_) && !transfers_.empty();
+  const bool drops_others = has_several && has_one_workspace(to_) && !transfers_.empty();
   if (details.empty() && !drops_others) return true;
   std::string question =
       has_several ? "Copy all workspaces to the new backend?" : "Copy the existing state to the new backend?";
   if (drops_others)
-    question = fmt::format("The new backend has no workspaces. Copy only the current workspace, `{}`, as `default`?",
-                           printable(transfers_.front().source));
+    question = fmt::format("The new backend has no workspaces. Copy only the current workspace, `{}`, as `{}`?",
+                           printable(transfers_.front().source), printable(transfers_.front().destination));
   details += has_several ? "Type `yes` to copy, or `no` to cancel."
                          : "Type `yes` to copy, or `no` to use the new backend as it is.";
   const std::optional<std::string> answer = options_.ask({question, details});

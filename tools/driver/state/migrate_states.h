@@ -18,6 +18,7 @@ struct MigrateOptions {
   bool force_copy = false;             // another state at the destination is overwritten, and kept as a dated backup
   bool reconfigure = false;            // `force_copy` then overwrites nothing
   frontend::InputAsker ask;            // empty without a terminal
+  bool reads_workspace = false;        // the configuration uses `terraform.workspace`
   const std::atomic<int>* stop = nullptr;
   InitAdvice repeated;  // the options that a further `init` needs again
 
@@ -48,6 +49,8 @@ class StateMigration {
   };
 
   bool choose_transfers(const std::vector<std::string>& names);
+  std::optional<std::string> destination_of(const std::string& name, const std::vector<std::string>& names);
+  bool select_destination();
   bool confirm(bool has_several);
   std::optional<std::string> describe(Transfer& transfer);
   bool move_state(Transfer& transfer);

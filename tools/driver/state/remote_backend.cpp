@@ -13,6 +13,7 @@
 #include "tools/driver/compile/workspaces.h"
 #include "tools/driver/state/backend_record.h"
 #include "tools/driver/state/environment_guard.h"
+#include "tools/driver/state/hosted_workspaces.h"
 
 namespace pravo::driver {
 
@@ -58,11 +59,7 @@ std::optional<load::BackendBlock> find_remote_block(Compilation& c, Diagnostics&
 const remote::BackendKind* find_kind(const std::string& type, SourceRange range, Diagnostics& diags) {
   const remote::BackendKind* kind = remote::find_backend_kind(type);
   if (kind != nullptr) return kind;
-  auto report = diags.emit(range, diag::BackendNotSupported, printable(type), remote::backend_names());
-  if (type == "cloud" || type == "remote")
-    report.note({},
-                "pravoc does not connect to HCP Terraform or Terraform Enterprise; use Terraform, or migrate the state "
-                "with it");
+  diags.emit(range, diag::BackendNotSupported, printable(type), remote::backend_names());
   return nullptr;
 }
 
@@ -86,6 +83,11 @@ std::optional<StatePlace> remote_place(const Compilation& compilation, const std
   StatePlace place = default_place(compilation);
   place.type = type;
   place.remote = std::move(backend.value);
+  if (place.specification && hosted_organization(place) != nullptr) {
+    diags.emit(block.header, diag::NotForSpecification, fmt::format("the `{}` backend", type),
+               "its server accepts only Terraform's states; choose another backend");
+    return std::nullopt;
+  }
   return place;
 }
 

@@ -79,14 +79,15 @@ bool append_checksum_text(std::string& out, const Value& value, const Value& lis
       complete &= value.element(i).is_null() || names.find(value.key(i).view()) != nullptr;
   } else {
     const bool map = value.kind() == ValueKind::Map;
-    out += map ? '{' : '[';
+    const std::string_view brackets = map ? "{}" : value.kind() == ValueKind::Tuple ? "<>" : "[]";
+    out += brackets[0];
     for (size_t i = 0; i < value.length(); ++i) {
       if (map) append_go_quoted(out, value.key(i).view());
       if (map) out += ':';
       append_checksum_text(out, value.element(i), Value());
       out += ';';
     }
-    out += map ? '}' : ']';
+    out += brackets[1];
   }
   return complete;
 }
@@ -104,6 +105,26 @@ Value without_unset(const Value& settings) {
   for (size_t i = 0; i < settings.length(); ++i)
     if (!settings.element(i).is_null()) entries.emplace_back(settings.key(i), settings.element(i));
   return Value::object(std::move(entries));
+}
+
+Value with_record_member(const Value& object, std::string_view name, const Value& member) {
+  std::vector<std::pair<Str, Value>> entries;
+  entries.reserve(object.length());
+  for (size_t i = 0; i < object.length(); ++i)
+    entries.emplace_back(object.key(i), object.key(i).view() == name ? member : object.element(i));
+  return Value::object(std::move(entries));
+}
+
+// In Terraform the `tags` of a `cloud` block have no fixed type, so its record has them as `value` and `type`.
+Value with_typed_tags(const Value& config, bool is_typed) {
+  const Value workspaces = record_member(config, "workspaces");
+  Value tags = record_member(workspaces, "tags");
+  if (tags.is_null()) return config;
+  if (is_typed)
+    tags = *decode_json(encode_typed_json(tags, Type::dynamic()));
+  else if (record_member(tags, "value").is_compound())
+    tags = record_member(tags, "value");
+  return with_record_member(config, "workspaces", with_record_member(workspaces, "tags", tags));
 }
 
 bool may_hold_credentials(const RemoteRecord& record) {
@@ -130,7 +151,7 @@ std::optional<RemoteRecord> read_remote_record(const Compilation& compilation) {
   const Value type = record_member(backend, "type");
   if (type.kind() != ValueKind::String || type.as_string() == "local") return std::nullopt;
   const Value hash = record_member(backend, "hash");
-  return RemoteRecord{std::string(type.as_string()), record_member(backend, "config"),
+  return RemoteRecord{std::string(type.as_string()), with_typed_tags(record_member(backend, "config"), false),
                       hash.kind() == ValueKind::Number ? hash.as_number().to_int64().value_or(-1) : -1};
 }
 
@@ -172,7 +193,7 @@ bool is_record_of(const RemoteRecord& record, const remote::BackendKind& kind, c
 }
 
 bool write_remote_record(const Compilation& compilation, const RemoteRecord& record, Diagnostics& diags) {
-  const Result<std::string> config = encode_json(record.config);
+  const Result<std::string> config = encode_json(with_typed_tags(record.config, !compilation.dialect.is_opentofu()));
   PRAVOC_CHECK(config.ok());
   const std::string text = fmt::format(
       "{{\n  \"version\": 3,\n  \"terraform_version\": \"{}\",\n  \"backend\": {{\n    \"type\": \"{}\",\n    "

@@ -18,6 +18,7 @@
 #include "tools/driver/state/backend_record.h"
 #include "tools/driver/state/encryption.h"
 #include "tools/driver/state/environment_guard.h"
+#include "tools/driver/state/hosted_workspaces.h"
 #include "tools/driver/state/remote_backend.h"
 
 namespace pravo::driver {
@@ -52,12 +53,6 @@ std::optional<runtime::StateBackend> open_local_state(const StatePlace& place, c
   return backend;
 }
 
-bool has_workspace_support(const StatePlace& place, const std::string& workspace, Diagnostics& diags) {
-  if (workspace == "default" || place.remote->has_workspaces()) return true;
-  diags.emit({}, diag::WorkspacesNotSupported, place.type, workspace);
-  return false;
-}
-
 std::optional<runtime::StateBackend> open_remote_state(const StatePlace& place, const std::string& workspace,
                                                        const StateOptions& options, StateAccess access,
                                                        Diagnostics& diags) {
@@ -70,6 +65,7 @@ std::optional<runtime::StateBackend> open_remote_state(const StatePlace& place, 
     return std::nullopt;
   }
   if (!has_workspace_support(place, workspace, diags)) return std::nullopt;
+  if (access != StateAccess::Read && !require_local_execution(place, workspace, diags)) return std::nullopt;
   remote::RemoteOptions remote;
   remote.outage->stop = place.stop;
   remote.outage->notice = place.notice;
@@ -95,6 +91,18 @@ std::optional<runtime::StateBackend> open_remote_state(const StatePlace& place, 
 }
 
 }  // namespace
+
+bool has_workspace_support(const StatePlace& place, const std::string& workspace, Diagnostics& diags) {
+  const std::string only = place.remote->only_workspace();
+  if (only.empty() ? workspace != "default" || place.remote->has_default() : workspace == only) return true;
+  if (only.empty())
+    diags.emit({}, diag::WorkspaceMissing, workspace)
+        .help("hosted workspaces have other names; run `pravoc workspace select NAME`, or set TF_WORKSPACE");
+  else if (auto report = diags.emit({}, diag::WorkspacesNotSupported, place.type, workspace); only != "default")
+    report.help(
+        fmt::format("the block names the workspace `{}`; unset TF_WORKSPACE, and run `pravoc init`", printable(only)));
+  return false;
+}
 
 bool is_state_directory(const std::string& path) {
   std::error_code ignored;
@@ -224,6 +232,9 @@ std::optional<std::vector<std::string>> list_workspaces(const StatePlace& place,
 bool create_workspace(const StatePlace& place, const std::string& name, const StateOptions& options,
                       const std::atomic<int>* stop, Diagnostics& diags) {
   if (!place.remote) return make_workspace(resolved_backend(place), name, diags);
+  if (hosted_organization(place) != nullptr)
+    return has_workspace_support(place, name, diags) && ensure_hosted_workspace(place, name, diags) &&
+           require_local_execution(place, name, diags);
   std::optional<runtime::StateBackend> backend = open_state(place, name, {}, StateAccess::Write, diags);
   if (!backend) return false;
   runtime::StateManager manager(std::move(*backend));

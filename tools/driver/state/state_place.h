@@ -68,6 +68,8 @@ std::optional<StatePlace> find_backend(Compilation& compilation, Diagnostics& di
 // Sets the cipher. False after a diagnostic.
 bool add_cipher(StatePlace& place, Compilation& compilation, Diagnostics& diags);
 
+// Whether a remote backend can have a workspace of this name. False after a diagnostic.
+bool has_workspace_support(const StatePlace& place, const std::string& workspace, Diagnostics& diags);
 // The state of a workspace, neither locked nor read. Nothing after a diagnostic.
 std::optional<runtime::StateBackend> open_state(const StatePlace& place, const std::string& workspace,
                                                 const StateOptions& options, StateAccess access, Diagnostics& diags);

@@ -36,7 +36,7 @@ Diagnostics root_faults(const Compilation& compilation) {
 bool may_hide_backend(const Compilation& compilation, const Diagnostics& faults) {
   return std::ranges::any_of(faults.all(), [&](const Diagnostic& fault) {
     const std::string_view text = compilation.sources.text(fault.range.file);
-    return text.find("backend \"") != std::string_view::npos &&
+    return (text.find("backend \"") != std::string_view::npos || text.find("cloud {") != std::string_view::npos) &&
            text.find("backend \"local\"") == std::string_view::npos;
   });
 }

@@ -111,7 +111,8 @@ bool add_workspace(const StateHost& host, const WorkspaceRequest& options) {
   if (!diags.has_errors() && llvm::is_contained(found->names, options.name))
     diags.emit({}, diag::WorkspaceExists, options.name);
   bool good = !diags.has_errors() &&
-              ((contents && found->place.remote) || create_empty_workspace(host, found->place, options, diags)) &&
+              ((contents && found->place.remote && found->place.remote->has_default()) ||
+               create_empty_workspace(host, found->place, options, diags)) &&
               (!contents || fill_workspace(options, found->place, std::move(*contents), host)) &&
               choose_workspace(options.name, host.environment, diags);
   host.report(diags);

@@ -136,7 +136,7 @@ void add_change_flags(CLI::App& command, ChangeOptions& options) {
                   "Write the backup to this file instead of a timestamped file next to the state")
       ->type_name("FILE");
   add_lock_flags(command, options);
-  // Of the `remote` backend, which pravoc does not have.
+  // Only workspaces with remote execution check the version, and pravoc does not write those.
   static bool ignored = false;
   command.add_flag("--ignore-remote-version", ignored)->group("");
 }

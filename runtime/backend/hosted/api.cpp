@@ -1,0 +1,133 @@
+#include "runtime/backend/hosted/api.h"
+
+#include <algorithm>
+#include <thread>
+
+#include <fmt/format.h>
+
+#include "runtime/cloud/oauth/reason.h"
+#include "runtime/cloud/oauth/token.h"
+#include "runtime/install/services.h"
+#include "runtime/support/url.h"
+
+namespace pravo::remote::hosted {
+
+namespace {
+
+std::string token_variable(std::string_view host) {
+  std::string out = "TF_TOKEN_";
+  for (const char c : host) out += c == '.' ? "_" : c == '-' ? "__" : std::string(1, c);
+  return out;
+}
+
+std::string first_error(const WebRequest& request, const WebResponse& response) {
+  const JsonView error = JsonView(response.body)["errors"].first();
+  return oauth::quotable_reason(
+      (!error.is_object() ? error : error[error["detail"].exists() ? "detail" : "title"]).text(), request);
+}
+
+Status require_tls(const std::string& base, const std::string& url) {
+  if (install::url_scheme(url) == "https" || install::url_scheme(base) != "https") return std::nullopt;
+  return Failure{Failure::Kind::Permanent, "the server named an address for the state that does not use HTTPS"};
+}
+
+}  // namespace
+
+Status Api::discover() {
+  const std::lock_guard lock(mutex_);
+  if (!base_.empty()) return std::nullopt;
+  const std::unique_ptr<install::Http> http = install::make_http(nullptr, environment_);
+  std::string problem;
+  for (const Dialect dialect : {Dialect::NotChosen, Dialect::OpenTofu}) {
+    SourceManager sources;
+    Diagnostics ignored;  // `init` reports them
+    const install::Settings settings = install::read_settings(sources, ignored, environment_, dialect);
+    install::Services services(settings, *http);
+    install::HttpRequest login;
+    if (token_.empty()) services.authorize(login, host_);
+    if (problem.empty()) problem = login.login_problem;
+    if (token_.empty() && login.token.empty()) continue;
+    log_credentials("hosted state", !token_.empty()                            ? "`token`"
+                                    : environment_.find(token_variable(host_)) ? token_variable(host_)
+                                                                               : "the CLI configuration");
+    if (token_.empty()) token_ = login.token;
+    for (const char* service : {"tfe.v2.1", "tfe.v2"})
+      if (base_.empty()) base_ = services.find(host_, service, problem);
+    if (!base_.empty()) return std::nullopt;
+    return Failure{Failure::Kind::Permanent, "cannot find the API for states: " + problem};
+  }
+  if (problem.empty())
+    problem = fmt::format("{}run `terraform login {}`",
+                          host_.find(':') == std::string::npos ? "set " + token_variable(host_) + ", or " : "", host_);
+  return Failure{Failure::Kind::Denied, fmt::format("there is no token for `{}`: {}", host_, problem)};
+}
+
+Outcome<WebResponse> Api::send(const std::string& method, const std::string& path, std::string_view body) {
+  constexpr int kMostThrottled = 10;
+  if (Status failure = discover()) return *failure;
+  const WebRequest request{method,
+                           base_ + path,
+                           {{"Authorization", "Bearer " + token_}, {"Content-Type", "application/vnd.api+json"}},
+                           body};
+  for (int throttled = 0;; ++throttled) {
+    Outcome<WebResponse> reply = web_.send(request);
+    if (reply.value.status != 429 || throttled == kMostThrottled) {
+      if (reply.value.status >= 400) reply.value.reason = first_error(request, reply.value);
+      return reply;
+    }
+    const double seconds = std::strtod(reply.value.header("x-ratelimit-reset").c_str(), nullptr);
+    std::this_thread::sleep_for(std::chrono::duration<double>(seconds > 0.1 ? std::min(seconds, 2.0) : 0.1));
+  }
+}
+
+Outcome<std::string> Api::fetch(const std::string& method, const std::string& path, std::string_view action,
+                                std::string_view body) {
+  Outcome<WebResponse> reply = send(method, path, body);
+  if (reply.failure) return *reply.failure;
+  if (reply.value.ok()) return std::move(reply.value.body);
+  return reply.value.failure(action, reply.value.status == 404 ? "the token may lack the permission" : "");
+}
+
+Outcome<bool> Api::list(const std::string& path, std::string_view action,
+                        const std::function<void(const JsonView&)>& visit) {
+  for (int64_t page = 1;;) {
+    const Outcome<WebResponse> reply =
+        send("GET", oauth::with_query(path, {{"page%5Bnumber%5D", std::to_string(page)}, {"page%5Bsize%5D", "100"}}));
+    if (reply.failure) return *reply.failure;
+    if (reply.value.status == 404 && page == 1) return false;
+    if (!reply.value.ok()) return reply.value.failure(action);
+    const JsonView document(reply.value.body);
+    if (!document["data"].exists())
+      return Failure{Failure::Kind::Transient, fmt::format("cannot {}: the reply is malformed", action)};
+    for (const JsonView& item : document["data"].elements()) visit(item);
+    const int64_t next = document["meta"]["pagination"]["next-page"].number().value_or(0);
+    if (next <= page) return true;
+    page = next;
+  }
+}
+
+Outcome<std::string> Api::download(const std::string& address) {
+  constexpr int kMostRedirects = 10;
+  WebRequest request{"GET", install::resolve_url(base_, address), {{"Authorization", "Bearer " + token_}}};
+  for (int redirects = 0;; ++redirects) {
+    if (Status failure = require_tls(base_, request.url)) return *failure;
+    Outcome<WebResponse> reply = storage_.send(request);
+    if (reply.failure) return *reply.failure;
+    if (reply.value.status == 200) return std::move(reply.value.body);
+    const std::string location = reply.value.header("location");
+    if (location.empty() || redirects == kMostRedirects) return reply.value.failure("download the state");
+    const std::string next = install::resolve_url(request.url, location);
+    if (install::url_host(next) != install::url_host(request.url)) request.headers.clear();
+    request.url = next;
+  }
+}
+
+Status Api::upload(const std::string& address, std::string_view data) {
+  const WebRequest request{
+      "PUT", install::resolve_url(base_, address), {{"Content-Type", "application/octet-stream"}}, data};
+  if (Status failure = require_tls(base_, request.url)) return failure;
+  const Outcome<WebResponse> reply = storage_.send(request);
+  return reply.failure || reply.value.ok() ? reply.failure : reply.value.failure("upload the state");
+}
+
+}  // namespace pravo::remote::hosted

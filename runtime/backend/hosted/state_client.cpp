@@ -1,0 +1,229 @@
+#include "runtime/backend/hosted/state_client.h"
+
+#include <algorithm>
+#include <set>
+
+#include <fmt/format.h>
+
+#include "ir/base/encoding.h"
+#include "runtime/support/digest.h"
+#include "runtime/support/json_fields.h"
+
+namespace pravo::remote::hosted {
+
+namespace {
+
+// The web interface hides an output by this mark alone.
+std::string hosted_outputs(const JsonView& state) {
+  const JsonView outputs = state["outputs"];
+  std::string members;
+  for (const std::string& name : outputs.names()) {
+    const JsonView one = outputs[name];
+    members += fmt::format(R"({}{}:{{"value":{},"type":{},"sensitive":{}}})", members.empty() ? "" : ",",
+                           json_string(name), one["value"].raw(), one["type"].raw(), one["sensitive"].raw() == "true");
+  }
+  return '{' + members + '}';
+}
+
+std::string new_state_version(std::string_view data, const Stored& base, bool is_inline) {
+  const JsonView state(data);
+  const JsonView old = base.data ? JsonView(*base.data) : JsonView();
+  const int64_t serial = state["serial"].number().value_or(0);
+  // Only `state push -force` and an approved migration write such a state.
+  const bool is_forced =
+      old.exists() && (old["lineage"].text() != state["lineage"].text() || serial <= old["serial"].number());
+  return fmt::format(R"({{"data":{{"type":"state-versions","attributes":{{"serial":{},"lineage":{},"md5":"{}",)"
+                     R"("force":{},"json-state-outputs":"{}"{}}}}}}})",
+                     serial, json_string(state["lineage"].text()), to_hex(runtime::md5(data)), is_forced,
+                     to_base64(hosted_outputs(state)),
+                     is_inline ? fmt::format(R"(,"state":"{}")", to_base64(data)) : "");
+}
+
+class StateClient final : public Client {
+ public:
+  StateClient(Organization& organization, std::string workspace)
+      : organization_(organization),
+        api_(organization.api()),
+        workspace_(std::move(workspace)),
+        id_(organization.full_name(workspace_)) {}
+
+  std::string name() const override { return api_.host() + '/' + id_; }
+  bool has_lock() const override { return true; }
+  std::string id_of_kept_lock() const override { return id_; }
+
+  Outcome<Stored> get() override {
+    const std::lock_guard lock(mutex_);
+    const Outcome<Version> version = current_version();
+    if (version.failure) return *version.failure;
+    if (superseded_.contains(version.value.id) || (!version.value.id.empty() && version.value.address.empty()))
+      return still_pending();
+    if (version.value.id.empty()) return Stored();
+    Outcome<std::string> data = api_.download(version.value.address);
+    if (data.failure) return *data.failure;
+    if (data.value.empty()) return still_pending();
+    has_objects_ = std::ranges::any_of(JsonView(data.value)["resources"].elements(),
+                                       [](const JsonView& one) { return one["mode"].text() == "managed"; });
+    return Stored{std::move(data.value), version.value.id};
+  }
+
+  Outcome<std::string> put(std::string_view data, const Stored& base) override {
+    const std::lock_guard lock(mutex_);
+    // The server would accept the lock of another job with the same token.
+    if (!is_taken_)
+      return Failure{Failure::Kind::Permanent, "a hosted state is written only under its lock; omit `-lock=false`"};
+    const Outcome<Version> current = current_version();
+    if (current.failure) return *current.failure;
+    if (current.value.id != base.version && !superseded_.contains(current.value.id))
+      return Failure{Failure::Kind::Conflict, "it has changed"};
+    const auto post = [&] {
+      return api_.fetch("POST", path_ + "/state-versions", action("write"), new_state_version(data, base, is_inline_));
+    };
+    Outcome<std::string> created = post();
+    // Older servers have no addresses for uploads.
+    if (created.failure && created.failure->what.ends_with("value is empty: state") && !std::exchange(is_inline_, true))
+      created = post();
+    if (created.failure) return created;
+    const JsonView version = JsonView(created.value)["data"];
+    const std::string address = version["attributes"]["hosted-state-upload-url"].text();
+    if (!is_inline_ && address.empty())
+      return Failure{Failure::Kind::Transient, "the server named no address for the upload"};
+    if (Status failure = is_inline_ ? std::nullopt : api_.upload(address, data)) return *failure;
+    if (version["id"].text() != base.version) superseded_.insert(base.version);
+    return version["id"].text();
+  }
+
+  // The caller has made sure that objects may be forgotten.
+  Status remove() override {
+    if (Status failure = unlock()) return failure;
+    const std::string path = organization_.path_by_name(workspace_);
+    if (!has_objects_) {
+      const Outcome<WebResponse> reply = api_.send("POST", path + "/actions/safe-delete");
+      if (reply.failure || reply.value.ok()) return reply.failure;
+      if (reply.value.status != 404) return reply.value.failure(action("delete"));
+    }
+    return api_.fetch("DELETE", path, action("delete")).failure;
+  }
+
+  Outcome<LockAttempt> lock(const LockInfo& info) override {
+    const std::lock_guard lock(mutex_);
+    if (Status failure = locate()) return *failure;
+    is_taken_ = false;
+    reason_ = fmt::format("pravoc, {}, {}, {}, {}", info.who, info.created, info.operation, info.id);
+    const Outcome<std::string> reply =
+        api_.fetch("POST", path_ + "/actions/lock", action("lock"), runtime::format_text_fields({{"reason", reason_}}));
+    if (reply.failure && reply.failure->kind != Failure::Kind::Conflict) return *reply.failure;
+    const Outcome<Workspace> now = reply.failure ? describe() : Workspace::parse(JsonView(reply.value)["data"]);
+    if (now.failure) return *now.failure;
+    // Its holder's name proves nothing, since jobs share a token.
+    is_taken_ = !reply.failure || now.value.lock_reason == reason_;
+    owner_ = now.value.locked_by;
+    return LockAttempt{is_taken_, holder_of(now.value)};
+  }
+
+  Outcome<bool> holds_lock() override {
+    const std::lock_guard lock(mutex_);
+    const Outcome<Workspace> now = describe();
+    if (now.failure) return *now.failure;
+    if (!now.value.is_locked) return is_taken_ = false;
+    if (!now.value.lock_reason.empty()) return now.value.lock_reason == reason_;
+    return is_taken_ && (owner_.empty() || now.value.locked_by == owner_);
+  }
+
+  Status unlock() override {
+    if (reason_.empty()) return std::nullopt;
+    if (const Outcome<bool> holds = holds_lock(); !holds.value) return holds.failure;
+    Status failure = api_.fetch("POST", path_ + "/actions/unlock", action("unlock")).failure;
+    if (failure) return failure->what.find("still pending") == std::string::npos ? failure : still_pending();
+    const std::lock_guard lock(mutex_);
+    reason_.clear();
+    is_taken_ = false;
+    return std::nullopt;
+  }
+
+  Outcome<std::optional<LockInfo>> holder() override {
+    const std::lock_guard lock(mutex_);
+    const Outcome<Workspace> now = describe();
+    if (now.failure) return *now.failure;
+    return now.value.is_locked ? std::optional(holder_of(now.value)) : std::nullopt;
+  }
+
+  Status force_unlock(const std::string& id) override {
+    if (id != id_) return Failure{Failure::Kind::Conflict, fmt::format("its lock has the id `{}`", id_)};
+    const std::lock_guard lock(mutex_);
+    if (Status failure = locate()) return failure;
+    return api_.fetch("POST", path_ + "/actions/force-unlock", "remove the lock").failure;
+  }
+
+ private:
+  struct Version {
+    std::string id;  // empty: there is no state
+    std::string address;
+  };
+
+  std::string action(std::string_view verb) const { return fmt::format("{} `{}`", verb, name()); }
+
+  Failure still_pending() const {
+    return {.kind = Failure::Kind::Transient,
+            .what = fmt::format("the server is still processing the last state of `{}`", name()),
+            .is_busy = true};
+  }
+
+  LockInfo holder_of(const Workspace& now) const {
+    const std::string who = now.locked_by.empty() ? "another run" : now.locked_by;
+    return {id_, "", now.lock_reason.empty() ? who : fmt::format("{} ({})", who, now.lock_reason), ""};
+  }
+
+  Status locate() {
+    if (!path_.empty()) return std::nullopt;
+    Outcome<Workspace> found = organization_.require(workspace_);
+    path_ = std::move(found.value.path);
+    return found.failure;
+  }
+
+  Outcome<Workspace> describe() {
+    if (Status failure = locate()) return *failure;
+    const Outcome<std::string> reply = api_.fetch("GET", organization_.path_by_name(workspace_), action("read"));
+    if (reply.failure) return *reply.failure;
+    Workspace now = Workspace::parse(JsonView(reply.value)["data"]);
+    if (now.path == path_) return now;
+    return Failure{Failure::Kind::Transient,
+                   fmt::format("cannot {}: the reply is not about this workspace", action("read"))};
+  }
+
+  Outcome<Version> current_version() {
+    if (Status failure = locate()) return *failure;
+    const Outcome<WebResponse> reply = api_.send("GET", path_ + "/current-state-version");
+    if (reply.failure) return *reply.failure;
+    const JsonView data = JsonView(reply.value.body)["data"];
+    if (reply.value.ok() && !data["id"].text().empty())
+      return Version{data["id"].text(), data["attributes"]["hosted-state-download-url"].text()};
+    if (reply.value.status != 404) return reply.value.failure(action("read"));
+    // That status also means "not allowed".
+    const Outcome<Workspace> now = describe();
+    if (now.failure) return *now.failure;
+    if (!now.value.may_have_state || superseded_.contains("")) return Version();
+    return Failure{Failure::Kind::Denied,
+                   fmt::format("cannot {}: the token may not read its state versions", action("read"))};
+  }
+
+  Organization& organization_;
+  Api& api_;
+  const std::string workspace_;
+  const std::string id_;
+  std::mutex mutex_;
+  std::string path_;
+  std::set<std::string> superseded_;  // by this client; the server shows them until it has processed the upload
+  bool is_inline_ = false;
+  bool has_objects_ = false;
+  bool is_taken_ = false;
+  std::string reason_;
+  std::string owner_;
+};
+
+}  // namespace
+
+std::unique_ptr<Client> open_state_client(Organization& organization, const std::string& workspace) {
+  return std::make_unique<StateClient>(organization, workspace);
+}
+
+}  // namespace pravo::remote::hosted
