@@ -6,15 +6,18 @@
 #include <utility>
 
 #include <fmt/format.h>
+#include <llvm/ADT/STLExtras.h>
 #include <re2/re2.h>
 
 #include "tools/driver/compare/change_differences.h"
 #include "tools/driver/compare/deviations.h"
+#include "tools/driver/compare/hosted_inputs.h"
 #include "tools/driver/compare/order_differences.h"
 #include "tools/driver/compare/peer.h"
 #include "tools/driver/compare/planner.h"
 #include "tools/driver/compile/language.h"
 #include "tools/driver/compile/selected_environment.h"
+#include "tools/driver/state/hosted_workspaces.h"
 
 namespace pravo::compare {
 
@@ -44,8 +47,8 @@ class RootComparer {
   }
 
   RootComparison run() {
-    if (check_directory() && choose_peer() && pass_environment() && check_workspace() && plan_both() &&
-        compare_changes())
+    if (check_directory() && choose_peer() && pass_hosted_inputs() && pass_environment() && check_workspace() &&
+        plan_both() && compare_changes())
       compare_order();
     if (interrupts_ != 0) out_.failure = {"interrupted"};
     // They would be those of a program that may not be the right one for this root.
@@ -91,6 +94,22 @@ class RootComparer {
     return true;
   }
 
+  bool pass_hosted_inputs() {
+    peer_.variables.emplace_back("TF_FORCE_LOCAL_BACKEND=1");
+    hosted_ = find_hosted_inputs(
+        driver::in_root(request_.environment, out_.directory, request_.environment.get(driver::kEnvironmentVariable)));
+    if (!hosted_.runs_remotely) return true;
+    if (!hosted_.failure.empty()) return give_up(hosted_.failure);
+    hosted_file_ = MemoryFile(hosted_.var_file);
+    hosted_.variables.push_back(fmt::format("{}=1", driver::kComparingVariable));
+    for (Planner* side : {&peer_, &ours_}) {
+      side->hosted_values = "-var-file=" + hosted_file_.path();
+      llvm::append_range(side->variables, hosted_.variables);
+    }
+    out_.unused_hosted_variables = hosted_.left_out;
+    return true;
+  }
+
   // The peer gets what `-environment` stands for.
   bool pass_environment() {
     const std::string name = request_.environment.get(driver::kEnvironmentVariable);
@@ -119,7 +138,7 @@ class RootComparer {
     own_messages_ += ours_.messages;
     out_.settings =
         switch_settings(out_.directory, request_.environment, peer_dialect(), out_.peer.version, own_messages_);
-    const size_t before = std::exchange(ours_.variables, {}).size();
+    const size_t before = std::exchange(ours_.variables, hosted_.variables).size();
     for (const SwitchSetting& setting : out_.settings)
       ours_.variables.push_back(fmt::format("{}={}", setting.variable, setting.value));
     return ours_.variables.size() > before;
@@ -128,7 +147,7 @@ class RootComparer {
   // A plan would create a missing one. Credentials for one state may not allow the listing.
   bool check_workspace() {
     ChildResult listed = ours_.run({"workspace", "list"});
-    if (listed.exit_code != 0 && !is_hosted()) listed = peer_.run({"workspace", "list", "-no-color"});
+    if (listed.exit_code != 0 && !hosted_.is_hosted) listed = peer_.run({"workspace", "list", "-no-color"});
     if (listed.exit_code != 0) {
       std::istringstream(ours_.run({"workspace", "show"}).output) >> out_.workspace;
       return true;
@@ -140,11 +159,6 @@ class RootComparer {
     if (!out_.environment.empty()) out_.other_workspaces.clear();
     return !out_.workspace.empty() ||
            give_up("the selected workspace does not exist; correct TF_WORKSPACE, or select another");
-  }
-
-  bool is_hosted() const {
-    return may_run_remotely(out_.directory, request_.environment) ||
-           RE2::PartialMatch(ours_.messages, "backend `(cloud|remote)` is not supported");
   }
 
   static bool plan(Planner& side, ProgramResult& result) {
@@ -160,8 +174,10 @@ class RootComparer {
     if (planned) return check_coverage() && (plan(peer_, out_.peer) || give_up(peer_, ", but pravoc's plan succeeded"));
     if (doubts_dialect(ours_.messages))
       return give_up(ours_, "; name the program that manages this root, with -with=terraform or -with=tofu");
-    if (is_hosted())
-      return give_up(ours_, fmt::format("; {} was not asked, since it may start a remote run", peer_.name));
+    if (hosted_.is_hosted)
+      return give_up(
+          ours_,
+          fmt::format("; {} was not asked, since it may create a hosted workspace or lack its variables", peer_.name));
     if (plan(peer_, out_.peer)) return give_up(ours_, fmt::format(", but {}'s plan succeeded", peer_.name));
     give_up(ours_, ", and " + peer_.failure.reason);
     if (!peer_.failure.detail.empty()) out_.failure.detail += fmt::format("{}: {}", peer_.name, peer_.failure.detail);
@@ -235,6 +251,8 @@ class RootComparer {
   const std::atomic<int>& interrupts_;
   Planner peer_;
   Planner ours_;
+  HostedInputs hosted_;
+  MemoryFile hosted_file_;
   std::string own_messages_;  // of all plans so far
   RootComparison out_;
 };

@@ -54,6 +54,7 @@ struct RootComparison {
   std::string environment;
   std::string workspace;
   std::vector<std::string> other_workspaces;
+  std::vector<std::string> unused_hosted_variables;  // see HostedInputs::left_out
   bool has_empty_state = false;
   ProgramResult peer;
   ProgramResult pravoc{"pravoc", PRAVO_VERSION};

@@ -37,11 +37,4 @@ std::optional<std::string> find_peer(Planner& peer, const std::string& directory
   return fail("neither `terraform` nor `tofu` is in the PATH; name the program with -with=PROGRAM");
 }
 
-bool may_run_remotely(const std::string& directory, const Environment& environment) {
-  const auto record =
-      std::filesystem::path(directory) / environment.get("TF_DATA_DIR", ".terraform") / "terraform.tfstate";
-  runtime::FileError ignored;
-  return RE2::PartialMatch(runtime::read_file(record, ignored).value_or(""), R"re("type":\s*"(cloud|remote)")re");
-}
-
 }  // namespace pravo::compare

@@ -12,7 +12,4 @@ namespace pravo::compare {
 // each root, because version managers choose the release by directory.
 std::optional<std::string> find_peer(Planner& peer, const std::string& directory, const CompareRequest& request);
 
-// Whether the peer's `init` has recorded a backend on which a plan may upload the configuration and start a run.
-bool may_run_remotely(const std::string& directory, const Environment& environment);
-
 }  // namespace pravo::compare

@@ -41,9 +41,12 @@ bool Planner::plan() {
   if (!plan_.valid()) return fail({"cannot create a file in memory"});
   Words arguments{"plan", "-no-color", "-input=false", "-out=" + plan_.path()};
   llvm::append_range(arguments, declared_values);
+  if (!hosted_values.empty()) arguments.push_back(hosted_values);
   llvm::append_range(arguments, request_.variables);
   llvm::append_range(arguments, request_.shared_options);
   if (!is_peer()) llvm::append_range(arguments, request_.own_options);
+  // A lock would hold up the team's remote runs.
+  if (!hosted_values.empty()) arguments.emplace_back("-lock=false");
   const ChildResult result = run(arguments);
   messages = result.errors;
   // TF_CLI_ARGS_plan may have -detailed-exitcode.

@@ -27,8 +27,9 @@ class Planner {
 
   std::string name = "pravoc";
   std::string program;
-  Words declared_values;  // options before those of the request
-  Words variables;        // of the environment, as "NAME=VALUE"
+  Words declared_values;      // options before those of the request
+  std::string hosted_values;  // the option after those, if the workspace has remote execution
+  Words variables;            // of the environment, as "NAME=VALUE"
 
   // Of the last plan.
   std::optional<double> seconds;

@@ -137,6 +137,9 @@ std::vector<std::string> evidence_lines(const RootComparison& result) {
   if (result.has_empty_state) out.emplace_back("the state is empty, so no existing object was compared");
   if (result.has_empty_state && !result.other_workspaces.empty())
     out.push_back(fmt::format("set TF_WORKSPACE to compare `{}`", fmt::join(result.other_workspaces, "`, `")));
+  if (!result.unused_hosted_variables.empty())
+    out.push_back(fmt::format("neither plan had the workspace's environment variables `{}`; set those that matter",
+                              fmt::join(result.unused_hosted_variables, "`, `")));
   for (const std::string& place : result.unsteady)
     out.push_back("left out, since it changed between the reads: " + place);
   out.push_back(fmt::format("compared {}, {} and the order of {}", number_of(result.objects, "object"),
