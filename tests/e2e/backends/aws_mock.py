@@ -241,7 +241,9 @@ class AwsMock:
             return 200, "imds-token", {}
         if request.path.startswith("/latest/meta-data/iam/security-credentials/"):
             version = 2 if request.headers.get("x-aws-ec2-metadata-token") == "imds-token" else 1
-            return 200, self.temporary(f"instance:v{version}") if request.path.endswith("/web") else "web\n", {}
+            if not request.path.endswith("/web"):
+                return 200, "web\n", {}
+            return 200, {"Code": "Success", **self.temporary(f"instance:v{version}")}, {}
         if request.path == "/token" and json.loads(request.body) == {
                 "clientId": "client", "clientSecret": "client-secret", "grantType": "refresh_token",
                 "refreshToken": "first-refresh"}:
