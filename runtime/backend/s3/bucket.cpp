@@ -164,7 +164,17 @@ Outcome<std::string> Bucket::put(const std::string& key, std::string_view data, 
   return etag_of(send_put(key, data, headers), key);
 }
 
+// A versioned bucket of Ceph ignores `If-None-Match`, and would overwrite another run's lock.
+Status Bucket::require_absent(const std::string& key) {
+  if (session_->is_amazon_s3()) return std::nullopt;
+  const Outcome<std::optional<Object>> now = get(key);
+  if (now.value) return Failure{Failure::Kind::Conflict, fmt::format("`{}` exists", url(key))};
+  // A role that may not list is denied what does not exist.
+  return now.failure && now.failure->kind == Failure::Kind::Transient ? now.failure : std::nullopt;
+}
+
 Outcome<std::string> Bucket::create(const std::string& key, std::string_view data, const aws::Fields& headers) {
+  if (Status taken = require_absent(key)) return *taken;
   aws::Fields conditional = headers;
   conditional["if-none-match"] = "*";
   const Outcome<WebResponse> response = send_put(key, data, conditional);
@@ -188,6 +198,7 @@ Outcome<std::string> Bucket::replace(const std::string& key, std::string_view da
     return Failure{Failure::Kind::Conflict, fmt::format("`{}` has changed", url(key))};
   };
   if (!base && !lacks_if_none_match_) {
+    if (Status taken = require_absent(key)) return *taken;
     const Outcome<WebResponse> response = put_if("if-none-match", "*");
     if (!is_not_implemented(response)) return etag_of(response, key);
     lacks_if_none_match_ = true;

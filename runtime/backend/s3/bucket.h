@@ -65,6 +65,7 @@ class Bucket {
   Outcome<WebResponse> send_put(const std::string& key, std::string_view data, const aws::Fields& headers);
   Outcome<std::string> etag_of(const Outcome<WebResponse>& response, const std::string& key) const;
   Failure failure(const WebResponse& response, std::string_view verb, std::string_view key) const;
+  Status require_absent(const std::string& key);
   Status remove_batch(std::span<const std::string> keys);
 
   const std::shared_ptr<aws::Session> session_;

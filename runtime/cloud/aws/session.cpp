@@ -33,6 +33,7 @@ class SigningSession final : public Session {
   }
 
   const std::string& region() const override { return region_; }
+  bool is_amazon_s3() const override { return transport_.url_of(Service::S3, region_).ends_with(".amazonaws.com"); }
   RetryPolicy retry_policy() const override { return retries_; }
 
   Outcome<WebResponse> send(const Request& request) override {

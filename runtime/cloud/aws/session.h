@@ -31,6 +31,8 @@ class Session {
  public:
   virtual ~Session() = default;
   virtual const std::string& region() const = 0;
+  // False for another store with the API of S3.
+  virtual bool is_amazon_s3() const { return true; }
   // As `max_retries` says.
   virtual RetryPolicy retry_policy() const = 0;
 

@@ -43,7 +43,8 @@ def once(fault, condition):
 
 
 def is_write(exchange):
-    return holds_state(exchange.request)
+    """Ceph first refuses the form of the condition."""
+    return holds_state(exchange.request) and not (exchange.reply or b"").startswith(b"HTTP/1.1 412")
 
 
 class Contract(BackendCase):

@@ -2,7 +2,7 @@
 import json
 
 from contract import Contract, is_write
-from fixtures import GATE, mentions, wait_until
+from fixtures import GATE, holds_state, mentions, wait_until
 from proxy import Fault
 
 THREE = """
@@ -123,4 +123,5 @@ class JournalContract(Contract):
         self.proxy.clear()
         checkout.apply("-var=size=401")
         self.assertEqual(sum(map(is_write, self.proxy.exchanges)), 1)
-        self.assertLess(self.proxy.uploaded, len(self.stored("w400")) + 30000)
+        attempts = sum(holds_state(exchange.request) for exchange in self.proxy.exchanges)
+        self.assertLess(self.proxy.uploaded, attempts * len(self.stored("w400")) + 30000)

@@ -38,6 +38,12 @@ class RequestCase(s3_case.MockCase):
 
 
 class Signatures(RequestCase):
+    def test_lock_holds_on_a_store_that_ignores_conditions(self):
+        self.init()
+        self.mock.objects["state.tflock"] = (b'{"ID": "other"}', {})
+        self.mock.intercept = lambda request: request.headers.pop("if-none-match", None) and None
+        self.fails("[state-locked]", "plan")
+
     def test_generated_keys(self):
         generator = random.Random(21)
         pieces = ["a", "Z", ":", "+", " ", "  ", "é", "日本", "😀", "..", "/../", "/./", "%", "%2F", "&", "=", "?", "#",
