@@ -47,6 +47,18 @@ const RE2& level_tag() {
   return kTag;
 }
 
+// Up to the end of a request line or a status line.
+const RE2& http_start() {
+  static const RE2 kStart(R"((?ms)\A(.*?(?:\b[A-Z]{3,7} \S+ HTTP/[\d.]{1,3}\r?$|^HTTP/[\d.]{1,3} \d{3}\b)))");
+  return kStart;
+}
+
+std::string without_http_dump(const std::string& message) {
+  std::string start;
+  const bool has_dump = message.find("HTTP/") != std::string::npos && RE2::PartialMatch(message, http_start(), &start);
+  return has_dump && start != message ? start.append(" ").append(kNotShown) : message;
+}
+
 std::string api_error_code(const nlohmann::json& line) {
   static const RE2 kCode(
       R"re((?:<Code>|"(?:__type|[cC]ode|reason|status)" *: *"(?:[\w.]+#)?)([A-Za-z][A-Za-z._]{2,63})[<"])re");
@@ -110,7 +122,7 @@ LogEntry parse_log_entry(std::string_view line) {
     const std::string whole = value.is_string() ? value.get<std::string>() : value.dump();
     const std::string text = is_withheld_field(name) ? std::string(kNotShown) : whole.substr(0, kLongestLogText);
     if (name == "@level") out.level = find_log_level(text).value_or(out.level);
-    if (name == "@message") out.message = text;
+    if (name == "@message") out.message = without_http_dump(text);
     if (!name.starts_with('@')) out.fields.push_back({name, text, !value.is_string() && text == whole});
   }
   if (std::string code = api_error_code(json); !code.empty()) out.fields.push_back({"api_error_code", std::move(code)});
@@ -125,6 +137,16 @@ LogEntry without_values(const LogEntry& entry) {
       out.fields.push_back(field);
   if (out.fields.empty() && (out.message == "..." || out.message.ends_with("] ..."))) out.message.clear();
   return out;
+}
+
+bool HttpDumps::hides(std::string_view line) {
+  const re2::StringPiece text(line.data(), line.size());
+  const bool is_structured = line.starts_with("{\"@");
+  if (is_open_ && !is_structured && !line.starts_with("panic: ") && !line.starts_with("fatal error: ") &&
+      !RE2::PartialMatch(text, level_tag()))
+    return true;
+  is_open_ = !is_structured && line.find("HTTP/") != std::string_view::npos && RE2::PartialMatch(text, http_start());
+  return false;
 }
 
 }  // namespace pravo::provider

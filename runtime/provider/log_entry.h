@@ -35,4 +35,13 @@ LogEntry parse_log_entry(std::string_view line);
 // operations, statuses and durations.
 LogEntry without_values(const LogEntry& entry);
 
+// Finds the headers and bodies among the plain lines of one process. They last until its next message.
+class HttpDumps {
+ public:
+  bool hides(std::string_view line);
+
+ private:
+  bool is_open_ = false;
+};
+
 }  // namespace pravo::provider

@@ -40,4 +40,18 @@ TEST_CASE("a log never gets a body or a credential's header, however long the li
   }
 }
 
+TEST_CASE("a log never gets a request or a response that is dumped as text") {
+  for (const char* dump : {"[DEBUG] Details:\nPUT /v1/a HTTP/1.1\r\nKey: sesame\r\n\r\n{\n \"a\": \"sesame\"\n}",
+                           "[DEBUG] Details:\nHTTP/2.0 200 OK\n\n{\"a\":\"sesame\"}",
+                           R"({"@level":"debug","@message":"Request:\nGET /a HTTP/1.1\r\n\r\nsesame"})"}) {
+    std::string written;
+    RunLog log(LogLevel::Trace, [&](std::string_view text) { written += text; });
+    PluginLog([&](std::string_view line) { log.add("p", line); }).write(dump + std::string("\n[INFO] a\nlater\n"));
+    log.hand_on([](std::string&) {});
+    CHECK(written.find("HTTP/") != std::string::npos);
+    CHECK(written.find("later") != std::string::npos);
+    CHECK(written.find("sesame") == std::string::npos);
+  }
+}
+
 }  // namespace pravo::provider

@@ -33,6 +33,7 @@ void PluginLog::write(std::string_view text) {
 
 void PluginLog::line(std::string_view text) {
   if (text.ends_with('\r')) text.remove_suffix(1);
+  if (dumps_.hides(text)) return;
   if (on_line_) on_line_(text);
   text = text.substr(0, kLongest);
   auto keep = [](std::deque<std::string>& lines, std::string line) {

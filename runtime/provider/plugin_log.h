@@ -9,12 +9,14 @@
 #include <string_view>
 #include <vector>
 
+#include "runtime/provider/log_entry.h"
+
 namespace pravo::provider {
 
 class PluginLog {
  public:
   using OnLine = std::function<void(std::string_view)>;
-  // `on_line` gets every line; it may be empty.
+  // `on_line` gets every line outside the dumps of requests; it may be empty.
   explicit PluginLog(OnLine on_line = {}) : on_line_(std::move(on_line)) {}
 
   // Pieces as they arrive, of any length; from any thread.
@@ -35,6 +37,7 @@ class PluginLog {
   const OnLine on_line_;
   std::mutex mutex_;
   std::string rest_;  // a line that has not ended
+  HttpDumps dumps_;
   bool too_long_ = false;
   bool panicked_ = false;
   std::vector<std::string> panic_;
