@@ -77,9 +77,12 @@ bool RemoteLock::release_or_report(Diagnostics& diags) {
   stop_watching();
   if (const std::string id = client_->id_of_kept_lock(); is_outdated_ && !id.empty()) {
     diags.emit({}, diag::StateUnlockFailed, "the lock stays, so that no run starts from the outdated state")
-        .help(fmt::format("once the server accepts states again, run `pravoc force-unlock {}`, and at once store the "
-                          "state from this directory",
-                          runtime::shell_word(id)));
+        .help(info_.operation == "migration"
+                  ? "the source is still in use; remove the lock on the server, and repeat the command"
+                  : fmt::format(
+                        "once the server accepts states again, run `pravoc force-unlock {}`, and at once store the "
+                        "state from this directory",
+                        runtime::shell_word(id)));
     return false;
   }
   const Status failure = with_retries(retries_, [&] { return client_->unlock(); });

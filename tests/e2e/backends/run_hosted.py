@@ -3,6 +3,7 @@
 """The `cloud` block and the `remote` backend, on a mock that Terraform and OpenTofu accept."""
 import json
 
+from advice import follow
 from cloud_project import APPLY, CloudTest, lose_reply, main
 from guarded_project import GuardedProject
 from harness import peers
@@ -47,7 +48,8 @@ class Hosted(CloudTest):
 
     def checkout(self, files=None, **variables):
         plain = self.new_project()
-        project = GuardedProject(plain.path, {"main.tf": MODULE} | (backend() if files is None else files), environment={
+        files = {"main.tf": MODULE} | (backend() if files is None else files)
+        project = GuardedProject(plain.path, files, environment={
             **plain.environment, **self.fixture.gateway.variables(), "TF_TOKEN_tfe_example_test": TOKEN + "ci",
             "TF_INPUT": "0", "PRAVO_OUTAGE_TIMEOUT": "2s"} | {name: text for name, text in variables.items() if text})
         project.secrets = self.fixture.secrets
@@ -113,7 +115,7 @@ class Hosted(CloudTest):
                 self.shop.variables = [variable("replicas", "1 + 2", hcl=True), variable("unused", None),
                                        variable("AWS_REGION", "x", "env"), variable("note", note)]
                 command = f"compare -with={peers.program(peer)}"
-                project.says(command, "AWS_REGION", "both plan no action")
+                project.says(command, "both plan no action", "destroy objects: AWS_REGION, note, replicas")
                 self.shop.variables[-1] = variable("note", None)
                 project.says(command, "`note` is a sensitive variable", "[hosted-variables]", code=1)
                 project.says(command, "both plan no action", TF_VAR_note=note)
@@ -181,9 +183,9 @@ class Hosted(CloudTest):
     def test_failed_upload_keeps_the_lock(self):
         project = self.deployed()
         with self.intercepted(lambda request, serve: refusal(403, "no") if is_upload(request) else serve()):
-            project.says("apply -auto-approve -var=replicas=4", "`pravoc force-unlock acme/shop`", code=1)
+            output = project.says("apply -auto-approve -var=replicas=4", code=1)
         self.assertEqual(self.shop.holder, "ci")
-        project.run("force-unlock", "-force", "acme/shop")
+        follow(project, output, "accepts states again, run `pravoc force-unlock {}`", "-force")
         project.run("state", "push", "errored.tfstate")
         project.apply("-var=replicas=4")
         self.assertEqual(project.read("created"), "3\n")
@@ -227,6 +229,41 @@ class Hosted(CloudTest):
             self.assertEqual(project.run("workspace", "show").stdout.strip(), name)
             project.run("plan", "-detailed-exitcode", "-var=replicas=3")
             self.assertEqual((len(self.shop.versions), self.shop.holder), (1, None))
+
+    def test_older_checkout_follows_a_migration(self):
+        first, second = self.deployed(), self.checkout()
+        second.run("init")
+        for project in (first, second):
+            project.write("backend.tf", block("terraform", block('backend "local"', f'path = "{first.path}/shared"')))
+        first.run("init", "-migrate-state")
+        first.apply("-var=replicas=4")
+        self.shop.holder = "admin"
+        second.says("init -migrate-state", "-lock=false", code=1)
+        second.says("init -migrate-state -lock=false", "-reconfigure", code=1)
+        second.run("init", "-reconfigure")
+        second.run("plan", "-detailed-exitcode", "-var=replicas=4")
+
+    def test_reconfigure_warns_of_another_workspace_name(self):
+        for selection, name in ((SHOP, "default"), ('prefix = "sh"', "op")):
+            self.shop.versions = []
+            project = self.deployed(backend(selection, REMOTE) | NAMED)
+            project.write(backend())
+            project.says("init -reconfigure", f"changes from `{name}` to `shop`")
+
+    def test_default_in_place_of_a_hosted_variable(self):
+        project = self.deployed()
+        self.shop.variables = [variable("replicas", "3")]
+        project.says("plan", "[hosted-variables]", "default of `replicas`")
+        self.assertNotIn("hosted-variables", project.says("plan -var=replicas=1", "2 to destroy"))
+
+    def test_migration_can_be_repeated_after_a_failed_upload(self):
+        project = self.deployed({})
+        project.write(backend())
+        with self.intercepted(lambda request, serve: refusal(403, "no") if is_upload(request) else serve()):
+            project.says("init -migrate-state", "remove the lock on the server", code=1)
+        self.shop.holder = None
+        project.run("init", "-migrate-state")
+        project.run("plan", "-detailed-exitcode", "-var=replicas=3")
 
     def test_migration_of_the_default_workspace_needs_a_name(self):
         project = self.deployed(NAMED)

@@ -106,6 +106,7 @@ class RootComparer {
       side->hosted_values = "-var-file=" + hosted_file_.path();
       llvm::append_range(side->variables, hosted_.variables);
     }
+    out_.hosted_variables = hosted_.names;
     out_.unused_hosted_variables = hosted_.left_out;
     return true;
   }

@@ -6,6 +6,7 @@
 #include <cstdint>
 #include <map>
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -54,7 +55,8 @@ struct RootComparison {
   std::string environment;
   std::string workspace;
   std::vector<std::string> other_workspaces;
-  std::vector<std::string> unused_hosted_variables;  // see HostedInputs::left_out
+  std::optional<std::set<std::string>> hosted_variables;  // of a workspace with remote execution
+  std::vector<std::string> unused_hosted_variables;       // see HostedInputs::left_out
   bool has_empty_state = false;
   ProgramResult peer;
   ProgramResult pravoc{"pravoc", PRAVO_VERSION};

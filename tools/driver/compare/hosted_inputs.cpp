@@ -34,6 +34,7 @@ void add_hosted_variables(const std::vector<remote::hosted::Variable>& variables
   std::map<std::string, std::string> values;
   for (const remote::hosted::Variable& one : variables) {
     const std::string variable = one.is_environment ? one.name : "TF_VAR_" + one.name;
+    out.names.insert(runtime::visible_line(one.name));
     // As in a remote run, the caller's values take precedence.
     if (c.environment.find(variable)) continue;
     // The server must not choose what runs on this machine, as PATH or TF_CLI_ARGS would.
@@ -57,10 +58,8 @@ HostedInputs find_hosted_inputs(const Environment& root) {
   Diagnostics ignored;  // pravoc's plan reports them
   const std::unique_ptr<driver::Compilation> c = driver::load_for_state(root, ignored);
   if (!c || !driver::has_terraform_blocks(*c)) return {};
-  const auto is_hosted = [](const auto& backend) {
-    return backend && (backend->type == "cloud" || backend->type == "remote");
-  };
-  HostedInputs out{is_hosted(c->terraform().root().backend) || is_hosted(driver::read_remote_record(*c))};
+  HostedInputs out{driver::is_hosted_backend(c->terraform().root().backend) ||
+                   driver::is_hosted_backend(driver::read_remote_record(*c))};
   const std::optional<driver::StatePlace> place = out.is_hosted ? driver::find_backend(*c, ignored) : std::nullopt;
   remote::hosted::Organization* host = place ? driver::hosted_organization(*place) : nullptr;
   if (host == nullptr) return out;

@@ -1,6 +1,7 @@
 // What a local plan of a hosted workspace needs in order to equal its remote runs.
 #pragma once
 
+#include <set>
 #include <string>
 #include <vector>
 
@@ -14,6 +15,7 @@ struct HostedInputs {
   std::string var_file{};                // its text
   std::vector<std::string> variables{};  // "TF_VAR_NAME=VALUE"
   std::vector<std::string> left_out{};   // the names of its other environment variables
+  std::set<std::string> names{};         // of all its variables
   std::string failure{};
 };
 

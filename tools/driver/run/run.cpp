@@ -400,6 +400,8 @@ runtime::PlanResult Run::plan(runtime::PlanOptions options, runtime::State prior
     result.plan->backend_digest = backend_digest();
     result.plan->local_state = local_state_of(place_, workspace_);
     result.plan->backend_is_complete = place_ && place_->is_complete;
+    if (place_ && options.is<runtime::ChangesPlan>() && count_changes(*result.plan).destroy > 0)
+      warn_of_unused_hosted_variables(*place_, workspace_, *compilation_, diags);
     if (options.survey == nullptr) warn_of_unconfirmed(unconfirmed_, *result.plan, *state_, diags);
   }
   if (result.plan && result.ok && options.is<runtime::ImportPlan>()) result.ok = is_safe(*result.plan);

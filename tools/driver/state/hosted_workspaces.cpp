@@ -24,6 +24,10 @@ bool is_passed(const Compilation& c, NameId variable) {
   });
 }
 
+bool sets_input(const remote::hosted::Variable& variable, const std::string& name) {
+  return variable.name == (variable.is_environment ? "TF_VAR_" + name : name);
+}
+
 bool has_hosted_inputs(remote::hosted::Organization& host, const std::string& workspace, const Compilation& c,
                        Diagnostics& diags) {
   const auto variables = remote::with_retries({}, [&] { return host.variables(workspace); });
@@ -32,9 +36,7 @@ bool has_hosted_inputs(remote::hosted::Organization& host, const std::string& wo
   for (const remote::hosted::Variable& variable : variables.value) {
     for (const VariableInfo& declared : c.program->body(ModuleId(0)).variables) {
       const std::string name(c.names.text(declared.name));
-      if (variable.value || variable.name != (variable.is_environment ? "TF_VAR_" + name : name) ||
-          is_passed(c, declared.name))
-        continue;
+      if (variable.value || !sets_input(variable, name) || is_passed(c, declared.name)) continue;
       missing
           .emit({}, diag::HostedVariables,
                 fmt::format("`{}` is a sensitive variable of `{}`, so its value cannot be read", name,
@@ -129,6 +131,38 @@ void warn_of_hosted_variables(const StatePlace& place, const std::string& worksp
         .help(
             "if its runs used them, set them before the next apply: defaults would stand in, which may destroy "
             "objects");
+}
+
+void warn_of_unused_hosted_variables(const StatePlace& place, const std::string& workspace,
+                                     const Compilation& compilation, Diagnostics& diags) {
+  remote::hosted::Organization* host = hosted_organization(place);
+  if (host == nullptr) return;
+  const auto variables = remote::with_retries({}, [&] { return host->variables(workspace); });
+  for (const VariableInfo& declared : compilation.program->body(ModuleId(0)).variables) {
+    const std::string name(compilation.names.text(declared.name));
+    if (std::ranges::none_of(compilation.inputs, [&](const auto& input) { return input.first == declared.name; }) &&
+        std::ranges::any_of(variables.value, [&](const auto& variable) { return sets_input(variable, name); }))
+      diags
+          .emit(declared.range, diag::HostedVariables,
+                fmt::format("this plan destroys objects, and uses the default of `{}` instead of its value in `{}`",
+                            name, host->full_name(workspace)))
+          .help("only remote runs get hosted variables; set it in a variable file, or delete the hosted one");
+  }
+}
+
+bool leave_hosted_workspace(const StatePlace& from, const StatePlace& to, Diagnostics& diags) {
+  const std::string before = hosted_organization(from) == nullptr ? "" : from.remote->only_workspace();
+  if (before != current_workspace(to.environment) || workspace_is_overridden(to.environment)) return true;
+  const std::optional<std::vector<std::string>> names = list_workspaces(to, diags);
+  if (!names || names->empty() || std::ranges::count(*names, before) > 0) return names.has_value();
+  return choose_workspace(names->size() == 1 ? names->front() : "default", to.environment, diags);
+}
+
+void warn_of_workspace_name(const std::string& before, const std::string& now, Diagnostics& diags) {
+  diags
+      .emit({}, diag::HostedWorkspace,
+            fmt::format("`terraform.workspace` changes from `{}` to `{}`", printable(before), printable(now)))
+      .help("objects that are named after it would be replaced; write the former value in its place");
 }
 
 }  // namespace pravo::driver

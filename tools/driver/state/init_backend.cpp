@@ -155,7 +155,7 @@ class BackendChange {
 
   // Migrates, or makes sure that no state is left behind unnoticed. False after an error.
   bool run() {
-    if (options_.reconfigure) return leave_default_place();
+    if (options_.reconfigure) return reset_workspace() && leave_default_place();
     if (target_.is_recorded_place) {
       if (wants_migration()) warn_of_local_states("the backend is unchanged, so nothing was migrated");
       return true;
@@ -171,6 +171,14 @@ class BackendChange {
 
   bool migrate(const StatePlace& from, bool is_implicit) {
     return migration_.emplace(from, target_.place, is_implicit, options_, c_.diags).run();
+  }
+
+  bool reset_workspace() {
+    Diagnostics ignored;
+    const auto from = record_ && is_hosted_backend(record_)
+                          ? remote_place(c_, record_->type, record_->config, {}, ignored)
+                          : std::nullopt;
+    return !from || leave_hosted_workspace(*from, target_.place, c_.diags);
   }
 
   bool leave_recorded_place() {
@@ -298,10 +306,16 @@ InitializedBackend settle_backend(Compilation& c, const BackendInitOptions& opti
   BackendChange change(c, record, *target, header, options);
   // As in Terraform, only a directory with a `backend` block is asked for its workspace.
   const bool may_ask = header.valid() && !selected_environment(c.environment);
+  const std::string selected = current_workspace(c.environment);
   if (change.run()) out.state = read_selected_state(c, target->place, may_ask ? options.ask : nullptr);
+  // A migration warns for each of its workspaces.
+  if (is_hosted_backend(record) && options.reads_workspace && !change.migration() &&
+      selected != current_workspace(c.environment))
+    warn_of_workspace_name(selected, current_workspace(c.environment), c.diags);
   if (out.state) record_target(c, *target, options.reconfigure);
   if (std::optional<StateMigration>& migration = change.migration()) {
     if (out.state && !c.diags.has_errors()) migration->retire_sources();
+    out.was_hosted = is_hosted_backend(record);
     out.copied = migration->copied();
     out.retired = migration->retired();
   }

@@ -19,7 +19,8 @@ struct InitializedBackend {
   size_t retired = 0;                   // local states that became backups
   bool valid_arguments = true;
   bool was_recorded = false;  // the directory had a backend already
-  std::string configured;     // the type of the backend, if its record is new or has changed
+  bool was_hosted = false;
+  std::string configured;  // the type of the backend, if its record is new or has changed
 };
 
 // Reports to the compilation's diagnostics.

@@ -119,10 +119,7 @@ bool StateMigration::select_destination() {
   for (const Transfer& transfer : transfers_) {
     const std::string name = printable(transfer.destination);
     if (transfer.source != transfer.destination && options_.reads_workspace && transfer.arrived_serial)
-      diags_
-          .emit({}, diag::HostedWorkspace,
-                fmt::format("`terraform.workspace` changes from `{}` to `{}`", printable(transfer.source), name))
-          .help("objects that are named after it would be replaced; write the former value in its place");
+      warn_of_workspace_name(transfer.source, transfer.destination, diags_);
     if (has_one_workspace(from_) && !has_one_workspace(to_) && name != "default")
       diags_.emit({}, diag::HostedWorkspace, fmt::format("the state is in the workspace `{}` of the new backend", name))
           .help(fmt::format("a new checkout starts in `default`, which lacks it: set TF_WORKSPACE={} in pipelines, or "
@@ -174,7 +171,11 @@ bool StateMigration::choose_transfers(const std::vector<std::string>& names) {
     transfers_.push_back({current_workspace(from_.environment), to_.remote->only_workspace()});
   if (!transfers_.empty() || options_.reconfigure) return true;
   diags_.emit({}, diag::WorkspacesNotSupported, to_.type, printable(names.back()))
-      .help("nothing was copied; give each workspace a configuration of its own, or delete it first");
+      .help(hosted_organization(to_) == nullptr
+                ? "nothing was copied; give each workspace a configuration of its own, or delete it first"
+                : options_.advice().help("nothing was copied; use `tags` or `prefix` to copy all workspaces, or run {} "
+                                         "if the named one has its state already",
+                                         "-reconfigure"));
   return false;
 }
 
@@ -258,7 +259,15 @@ bool StateMigration::move_state(Transfer& transfer) {
 std::optional<State> StateMigration::lock_and_read(StateManager& manager, Diagnostics& diags) const {
   const bool lock = options_.state.lock;
   manager.set_operation("migration");
-  if (lock && !manager.lock("migration", options_.state.lock_timeout, diags, options_.stop)) return std::nullopt;
+  Diagnostics of_lock;
+  const bool is_refused = lock && !manager.lock("migration", options_.state.lock_timeout, of_lock, options_.stop);
+  // `force-unlock` would be refused, because the backend has changed.
+  for (const Diagnostic& one : of_lock.all())
+    if (auto added = diags.add(one); one.kind == diag::StateLocked.kind && manager.is_remote())
+      added.help(fmt::format("wait for that run to finish, or pass `-lock-timeout`; if no run is alive, {}",
+                             hosted_organization(to_) != nullptr ? "remove the lock on the server"
+                                                                 : "repeat the command with `-lock=false`"));
+  if (is_refused) return std::nullopt;
   // Without the lock, the run of a journal may be alive.
   std::optional<State> state = manager.read(diags, lock ? runtime::Recovery::Written : runtime::Recovery::None);
   if (const std::string pending = state && !lock ? manager.pending_journal() : ""; !pending.empty()) {

@@ -117,6 +117,7 @@ std::string copied_text(const driver::InitializedBackend& backend) {
                            ? "the source is now a backup"
                            : fmt::format("the source was kept, so delete `{}` once you have checked the copy",
                                          fmt::join(backend.copied, "`, `"));
+  if (backend.was_hosted) advice = "the source was kept, so lock it on its server once you have checked the copy";
   if (!backend.state) advice = "the migration is incomplete, and the source is still in use";
   return fmt::format("Copied {} state{}; {}.", backend.copied.size(), backend.copied.size() == 1 ? "" : "s", advice);
 }

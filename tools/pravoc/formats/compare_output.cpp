@@ -159,6 +159,14 @@ std::string switch_settings_text(const RootComparisons& results) {
   std::string out;
   for (const auto& [lines, names] : files)
     out += fmt::format("\nTo switch to pravoc, add to {}:\n{}", fmt::join(names, ", "), lines);
+  for (const RootComparison& result : results) {
+    if (!result.hosted_variables) continue;
+    out += fmt::format("\nTo switch to pravoc, {} needs local execution or another backend.\n",
+                       runtime::visible_line(result.directory));
+    if (!result.hosted_variables->empty())
+      out += fmt::format("First set these hosted variables in the pipeline, or a plan may destroy objects: {}\n",
+                         fmt::join(*result.hosted_variables, ", "));
+  }
   if (out.empty() && overall_verdict(results) == Verdict::Equal)
     return "\nA switch to pravoc needs no further setting.\n";
   return out;
