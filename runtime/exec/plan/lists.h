@@ -1,7 +1,7 @@
 // Runs the instances of `list` blocks.
 #pragma once
 
-#include "runtime/exec/plan/plan_parts.h"
+#include "runtime/exec/plan/parts/plan_parts.h"
 
 namespace pravo::runtime {
 

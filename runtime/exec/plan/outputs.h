@@ -1,7 +1,7 @@
 // Plans the outputs of the root module.
 #pragma once
 
-#include "runtime/exec/plan/plan_parts.h"
+#include "runtime/exec/plan/parts/plan_parts.h"
 
 namespace pravo::runtime {
 

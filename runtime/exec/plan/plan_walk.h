@@ -2,7 +2,7 @@
 #pragma once
 
 #include "runtime/exec/core/run_context.h"
-#include "runtime/exec/plan/obstacle.h"
+#include "runtime/exec/plan/staging/obstacle.h"
 
 namespace pravo::runtime {
 

@@ -1,7 +1,7 @@
 // Which arguments of a provider may change without making it another endpoint, for destroys and for the no-op cache.
 #include <doctest/doctest.h>
 
-#include "runtime/exec/plan/no_op_keys.h"
+#include "runtime/exec/plan/incremental/no_op_keys.h"
 #include "runtime/exec/providers/destroy_providers.h"
 #include "runtime/testing/fake_provider.h"
 

@@ -1,7 +1,7 @@
 // Warnings about changes that are planned as Terraform plans them, and not as the configuration reads.
 #pragma once
 
-#include "runtime/exec/plan/plan_parts.h"
+#include "runtime/exec/plan/parts/plan_parts.h"
 
 namespace pravo::runtime {
 

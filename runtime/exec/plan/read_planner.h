@@ -1,8 +1,8 @@
 // What a plan reads now, and what it defers to the apply: data sources and ephemeral resources.
 #pragma once
 
-#include "runtime/exec/plan/orphans.h"
-#include "runtime/exec/plan/pending_changes.h"
+#include "runtime/exec/plan/objects/orphans.h"
+#include "runtime/exec/plan/parts/pending_changes.h"
 
 namespace pravo::runtime {
 

@@ -2,9 +2,9 @@
 // change.
 #pragma once
 
-#include "runtime/exec/plan/orphans.h"
-#include "runtime/exec/plan/pending_changes.h"
-#include "runtime/exec/plan/triggers.h"
+#include "runtime/exec/plan/objects/orphans.h"
+#include "runtime/exec/plan/parts/pending_changes.h"
+#include "runtime/exec/plan/parts/triggers.h"
 #include "runtime/exec/preflight/phases.h"
 
 namespace pravo::runtime {

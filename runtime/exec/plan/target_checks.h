@@ -2,7 +2,7 @@
 // alone.
 #pragma once
 
-#include "runtime/exec/plan/plan_parts.h"
+#include "runtime/exec/plan/parts/plan_parts.h"
 #include "runtime/state/apply_moves.h"
 
 namespace pravo::runtime {

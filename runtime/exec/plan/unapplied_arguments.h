@@ -2,7 +2,7 @@
 // differ where a run leaves an object as it is, and an output must not publish such a value.
 #pragma once
 
-#include "runtime/exec/plan/plan_parts.h"
+#include "runtime/exec/plan/parts/plan_parts.h"
 
 namespace pravo::runtime {
 

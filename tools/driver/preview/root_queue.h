@@ -9,7 +9,7 @@
 #include <string>
 #include <vector>
 
-#include "runtime/exec/plan/upstream_roots.h"
+#include "runtime/exec/plan/parts/upstream_roots.h"
 
 namespace pravo::driver {
 

@@ -2,7 +2,7 @@
 
 #include <utility>
 
-#include "runtime/exec/plan/incremental.h"
+#include "runtime/exec/plan/incremental/incremental.h"
 #include "runtime/plan/no_op_invalidation.h"
 #include "runtime/provider/schema_cache.h"
 

@@ -13,7 +13,7 @@
 #include "frontend/terraform/load/files.h"
 #include "ir/diagnostics/commands.h"
 #include "ir/schema/builtin_schemas.h"
-#include "runtime/exec/plan/endangered_objects.h"
+#include "runtime/exec/plan/staging/endangered_objects.h"
 #include "runtime/support/visible.h"
 #include "tools/driver/run/plan_document.h"
 

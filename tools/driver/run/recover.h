@@ -9,7 +9,7 @@
 #include <string>
 #include <vector>
 
-#include "runtime/exec/plan/recovery_survey.h"
+#include "runtime/exec/plan/recovery/recovery_survey.h"
 #include "tools/driver/run/run.h"
 
 namespace pravo::driver {

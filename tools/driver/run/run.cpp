@@ -11,7 +11,7 @@
 #include "ir/diagnostics/repository.h"
 #include "ir/diagnostics/runtime.h"
 #include "runtime/exec/apply/account_check.h"
-#include "runtime/exec/plan/shared_secrets.h"
+#include "runtime/exec/plan/secrets/shared_secrets.h"
 #include "runtime/plan/no_op_invalidation.h"
 #include "runtime/plan/plan_file.h"
 #include "runtime/plugins.h"

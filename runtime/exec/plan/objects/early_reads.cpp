@@ -1,0 +1,123 @@
+#include "runtime/exec/plan/objects/early_reads.h"
+
+#include <algorithm>
+#include <tuple>
+#include <unordered_set>
+#include <utility>
+
+namespace pravo::runtime {
+
+EarlyReads::EarlyReads(const PlanParts& parts, const Obstacles& obstacles) : with_(parts), obstacles_(obstacles) {
+  Order& order = *with_.context.order;
+  std::map<std::string_view, bool> is_slow;  // by provider configuration
+  with_.plan.prior.for_each([&](const StateResource& resource) {
+    const auto [slow, is_new] = is_slow.try_emplace(resource.provider, false);
+    if (const auto recorded = is_new ? ProviderConfigAddress::parse(resource.provider) : std::nullopt) {
+      const provider::Provider* provider = with_.registry.unconfigured(recorded->provider);
+      slow->second = provider != nullptr && !provider->immediate() && provider->has_objects();
+    }
+    if (!slow->second || resource.address.mode != ResourceMode::Managed) return;
+    const NodeIndex node = order.graph.find_or_match(resource.address.static_text(), resource.address.type);
+    const ConfigIndex config = node == kNoNode ? kNoConfig : order.config_of(node);
+    if (config == kNoConfig || order.configs[config].needs_key() ||
+        order.configs[config].recorded != resource.provider || order.graph.info(node).mode != ResourceMode::Managed ||
+        with_.context.program.text(order.graph.info(node).type) != resource.address.type ||
+        most_demanding(order.graph.explicit_dependencies(node)) == Named::Ephemeral)
+      return;
+    for (const StateInstance& instance : resource.instances)
+      if (instance.current && instance.current->provider_key.is_none() &&
+          (!with_.selection.active() || with_.selection.includes(node, {resource.address, instance.key})))
+        reads_.push_back({&resource, &instance, node});
+  });
+  std::ranges::stable_sort(reads_, {}, [&](const Read& read) {
+    return std::pair(order.graph.rank(read.node), std::string_view(read.resource->address.module->text()));
+  });
+  for (uint32_t i = 0; i < reads_.size(); ++i) {
+    of_object_[&*reads_[i].instance->current] = i;
+    of_provider_[order.config_of(reads_[i].node)].push_back(i);
+  }
+  for (const auto& entry : of_provider_)
+    with_.tasks.spawn([this, config = entry.first](TaskId task) { return await_provider(task, config); });
+}
+
+// Of what a `depends_on` names. A data source may prepare the access to an object, and an ephemeral resource may be the
+// tunnel to it.
+EarlyReads::Named EarlyReads::most_demanding(NodeIndex node) {
+  if (node == kNoNode) return Named::Managed;
+  const auto [known, is_new] = named_.try_emplace(node, Named::Managed);
+  const DependencyGraph& graph = with_.context.order->graph;
+  std::unordered_set<NodeIndex> seen;
+  for (std::vector<NodeIndex> todo{node}; is_new && !todo.empty();) {
+    const NodeIndex n = todo.back();
+    todo.pop_back();
+    if (!seen.insert(n).second) continue;
+    if (!graph[n].is_resource())
+      todo.insert(todo.end(), graph[n].needs.begin(), graph[n].needs.end());
+    else if (graph.info(n).mode != ResourceMode::Managed)
+      known->second = std::max(known->second, graph.is_ephemeral(n) ? Named::Ephemeral : Named::Data);
+  }
+  return known->second;
+}
+
+Step<> EarlyReads::await_provider(TaskId task, ConfigIndex config) {
+  if (is_pointless()) return {};
+  PRAVO_AWAIT(with_.walk.provider_for(task, {config, false}));
+  if (obstacles_.withholds_reads(config)) return {};
+  for (const uint32_t index : of_provider_.at(config))
+    if (!reads_[index].is_taken) with_.tasks.spawn([this, index](TaskId own) { return read(own, reads_[index]); });
+  return {};
+}
+
+Step<> EarlyReads::read(TaskId task, Read& read) {
+  if (is_pointless() || read.is_taken) return {};
+  const Order& order = *with_.context.order;
+  const NodeIndex named = order.graph.explicit_dependencies(read.node);
+  if (most_demanding(named) == Named::Data && !with_.completion.await(task, named)) return Halt::Waiting;
+  const ResourceInfo& info = order.graph.info(read.node);
+  const Schema* type = resource_schema(with_.registry, with_.context.program, info);
+  provider::Provider* provider = PRAVO_AWAIT(with_.walk.provider_for(task, {order.config_of(read.node), false}));
+  if (type == nullptr) return {};
+  const InstanceAddress address{read.resource->address, read.instance->key};
+  const RefreshInput input{read.resource->address.type,
+                           type,
+                           &*read.instance->current,
+                           true,
+                           {},
+                           {},
+                           with_.metas.find(address.resource, info.provider_address)};
+  read.done = with_.scheduler.new_event();
+  read.output = std::make_shared<RefreshOutput>();
+  with_.reporter.started(address, {}, Observer::Operation::Refresh,
+                         with_.reporter.recorded_id(*input.recorded, type->block));
+  with_.walk.call_reading(
+      *provider, input.type,
+      traced(address, "refresh",
+             [provider, input, output = read.output] {
+               *output = refresh_object(*provider, input);
+               return !output->failed;
+             }),
+      [this, &read, address, type, since = std::chrono::steady_clock::now()] {
+        // A provider may have logged it, and the object may never be planned.
+        const Value marked = with_marks_of_record(type->block, &*read.instance->current, read.output->current);
+        with_.reporter.secrets().add(marked);
+        with_.reporter.ended(address, {}, Observer::Operation::Refresh, id_of(marked), since, !read.output->failed);
+        with_.scheduler.signal(read.done);
+      });
+  return {};
+}
+
+Step<std::optional<RefreshOutput>> EarlyReads::take(TaskId task, const InstanceObject* object) {
+  const auto found = of_object_.find(object);
+  if (found == of_object_.end()) return {};
+  Read& read = reads_[found->second];
+  read.is_taken = true;
+  if (read.output == nullptr) return {};
+  if (!with_.scheduler.signaled(read.done)) {
+    with_.scheduler.wait(task, {&read.done, 1});
+    return Halt::Waiting;
+  }
+  with_.scheduler.follow(read.done);
+  return std::optional(std::move(*std::exchange(read.output, nullptr)));
+}
+
+}  // namespace pravo::runtime

@@ -1,0 +1,50 @@
+// Refreshes recorded objects in the slots that would be idle while their dependencies are planned. A read needs only
+// the record and its provider.
+#pragma once
+
+#include <functional>
+#include <map>
+#include <memory>
+#include <optional>
+#include <vector>
+
+#include <llvm/ADT/DenseMap.h>
+
+#include "runtime/exec/plan/parts/plan_parts.h"
+#include "runtime/exec/plan/staging/obstacles.h"
+
+namespace pravo::runtime {
+
+class EarlyReads {
+ public:
+  // The providers of the prior state must be held until the scheduler has run.
+  EarlyReads(const PlanParts& parts, const Obstacles& obstacles);
+
+  // For the task that plans an object. Nothing: it has to read the object itself.
+  Step<std::optional<RefreshOutput>> take(TaskId task, const InstanceObject* object);
+
+ private:
+  struct Read {
+    const StateResource* resource;
+    const StateInstance* instance;
+    NodeIndex node;
+    bool is_taken = false;
+    EventId done = kNoEvent;  // once it has begun
+    std::shared_ptr<RefreshOutput> output{};
+  };
+  enum class Named : uint8_t { Managed, Data, Ephemeral };
+
+  Named most_demanding(NodeIndex node);
+  bool is_pointless() const { return with_.context.stopping() || with_.diags.has_errors(); }
+  Step<> await_provider(TaskId task, ConfigIndex config);
+  Step<> read(TaskId task, Read& read);
+
+  const PlanParts& with_;
+  const Obstacles& obstacles_;
+  std::vector<Read> reads_;  // in topological order
+  llvm::DenseMap<const InstanceObject*, uint32_t> of_object_;
+  std::map<ConfigIndex, std::vector<uint32_t>> of_provider_;
+  llvm::DenseMap<NodeIndex, Named> named_;
+};
+
+}  // namespace pravo::runtime

@@ -1,0 +1,171 @@
+#include "runtime/exec/plan/secrets/secret_recorder.h"
+
+#include <algorithm>
+#include <array>
+
+#include <llvm/ADT/StringExtras.h>
+
+#include "ir/functions/functions.h"
+#include "ir/ops/plain_ops.h"
+#include "runtime/show/diff.h"
+
+namespace pravo::runtime {
+
+namespace {
+
+// Objects and tuples take parts of any type, and leave the marks on them.
+Value with_loose_parts(const Value& compound, llvm::function_ref<Value(const Value&)> part_of) {
+  std::vector<Value> parts;
+  parts.reserve(compound.length());
+  for (const Value& element : compound.elements()) parts.push_back(part_of(element));
+  return is_keyed(compound) ? Value::object(compound.keys(), std::move(parts)) : Value::tuple(std::move(parts));
+}
+
+Value parts_of_outline(const Value& outline) {
+  if (outline.is_compound()) return with_loose_parts(outline, parts_of_outline);
+  const std::string text = scalar_text(outline);
+  if (text.find(kWithheldText) == std::string::npos) return outline;
+  if (const Value document = json_document(text); document.is_compound()) {
+    Value parts = parts_of_outline(document);
+    // Without a mark, the secret is in a key.
+    if (any(parts.deep_marks())) return parts;
+  }
+  if (text.find('\n') == std::string::npos) return outline.with_marks(MarkSet::Sensitive);
+  std::vector<Value> lines;
+  for (const llvm::StringRef line : llvm::split(text, "\n")) lines.push_back(parts_of_outline(Value::string(line)));
+  return Value::tuple(std::move(lines));
+}
+
+}  // namespace
+
+SecretRecorder::SecretRecorder(const Program& program, EvalHost& host, SecretFlow& flow)
+    : program_(program), host_(host), flow_(flow), marker_(program) {
+  marker_.on_secret = [this](const Value& value, bool is_whole) {
+    const std::string text = scalar_text(value);
+    if (is_whole) {
+      sources_.insert(text);
+      flow_.outlines.erase(text);
+    } else {
+      for (const std::string_view part : passes::secret_parts(text)) add_secret(std::string(part));
+      add_outline(text, without_secret_parts(text));
+    }
+    add_secret(text);
+  };
+}
+
+Value SecretRecorder::mark(const ModuleBody& body, InstId id, ValueRefs operands, const Value& value) {
+  const Inst& inst = body.inst(id);
+  // Else all that `var.password == null` selects would be withheld.
+  if (value.kind() == ValueKind::Bool) return value.without_marks(MarkSet::Sensitive);
+  if (inst.kind == OpKind::MarkRemove) {
+    add_neighbours(value, true);
+    bool is_foreign = false;
+    value.walk([&](std::span<const PathStep>, const Value& part) {
+      is_foreign = is_foreign || foreign_.find(scalar_text(part)) != nullptr;
+      return !is_foreign;
+    });
+    if (is_foreign) return *operands[0];
+  }
+  if (any(value.marks()) && value.is_compound() && (inst.kind == OpKind::Call || inst.kind == OpKind::Convert))
+    for (const Value* operand : operands) add_neighbours(*operand, false);
+  if (any(value.marks()) && value.kind() == ValueKind::String)
+    if (const auto outline = outline_of(inst, operands)) add_outline(scalar_text(value), *outline);
+  Value marked = marker_(body, id, operands, value);
+  const bool is_plain_variable = inst.kind == OpKind::Variable && !any(inst.marks);
+  const bool is_input = (is_plain_variable && body.root) || inst.kind == OpKind::Call || inst.kind == OpKind::Attr ||
+                        inst.kind == OpKind::Index;
+  flow_.has_secret_inputs |= is_input && marked.is_known() && marked.deep_marks() != value.deep_marks();
+  // Its type may be a set.
+  if (is_plain_variable && any(marked.deep_marks()) && !recorded_.contains(marked.bits()))
+    add_neighbours(marked, false);
+  record(marked, inst.kind == OpKind::Variable && any(inst.marks));
+  return marked;
+}
+
+Value SecretRecorder::mark_foreign(const Value& value) {
+  foreign_.add(value);
+  record(value, true);
+  return value.with_marks(MarkSet::Sensitive);
+}
+
+void SecretRecorder::record(const Value& value, bool is_marked) {
+  if (!is_marked && !any(value.deep_marks())) return;
+  if (!value.is_compound()) {
+    if (const std::string text = scalar_text(value); !is_public(text)) add_secret(text);
+  } else if (is_marked || recorded_.try_emplace(value.bits(), value).second) {
+    for (const Value& element : value.elements()) record(element, is_marked || any(value.marks()));
+  }
+}
+
+void SecretRecorder::add_secret(const std::string& text) {
+  if (!text.empty() && flow_.secrets.insert(text).second && !flow_.outlines.contains(text))
+    copies_.add(Value::string(text));
+}
+
+void SecretRecorder::add_outline(const std::string& text, const std::string& outline) {
+  if (outline == text) neighbours_.insert(text);
+  if (sources_.contains(text) || outline.find(kWithheldText) == std::string::npos || outline == kWithheldText) return;
+  flow_.outlines.try_emplace(text, outline);
+  llvm::SmallVector<llvm::StringRef> lines;
+  llvm::SmallVector<llvm::StringRef> outlined;
+  llvm::StringRef(text).split(lines, '\n');
+  llvm::StringRef(outline).split(outlined, '\n');
+  for (size_t i = 0; lines.size() > 1 && lines.size() == outlined.size() && i < lines.size(); ++i)
+    if (lines[i] != outlined[i]) add_outline(lines[i].str(), outlined[i].str());
+}
+
+void SecretRecorder::add_neighbours(const Value& value, bool is_released) {
+  if (any(value.marks())) return;
+  for (size_t i = 0; value.is_compound() && i < value.length(); ++i) {
+    if (is_keyed(value)) neighbours_.emplace(value.key(i).view());
+    add_neighbours(value.element(i), is_released);
+  }
+  const std::string text = scalar_text(value);
+  if (text.empty() || foreign_.find(text) != nullptr) return;
+  neighbours_.insert(text);
+  if (is_released) flow_.secrets.erase(text);
+}
+
+Value SecretRecorder::masked(const Value& value, bool is_marked) const {
+  is_marked |= any(value.marks());
+  if (!is_marked && !any(value.deep_marks())) return value;
+  const auto is_public_key = [&](const Str& key) { return is_public(key) || program_.names->find(key).valid(); };
+  if (value.is_compound() && (!is_marked || !is_keyed(value) || std::ranges::all_of(value.keys().all(), is_public_key)))
+    return with_loose_parts(value, [&](const Value& part) { return masked(part, is_marked); });
+  const std::string text = scalar_text(value);
+  if (value.kind() == ValueKind::Bool || is_public(text)) return value.without_marks();
+  const auto outline = flow_.outlines.find(text);
+  return Value::string(outline != flow_.outlines.end() ? std::string_view(outline->second) : kWithheldText);
+}
+
+// It is computed without any secret, so it cannot disclose one.
+std::optional<std::string> SecretRecorder::outline_of(const Inst& inst, ValueRefs operands) {
+  constexpr std::array kFormats = {FunctionId::Jsonencode,     FunctionId::Yamlencode, FunctionId::Templatefile,
+                                   FunctionId::Templatestring, FunctionId::Format,     FunctionId::Join,
+                                   FunctionId::Trimspace,      FunctionId::Chomp,      FunctionId::Indent,
+                                   FunctionId::Replace};
+  const auto function = inst.kind == OpKind::Call ? find_function(program_.text(NameId(inst.payload))) : std::nullopt;
+  if (function == FunctionId::Base64encode || function == FunctionId::Base64gzip)
+    if (const std::string script = scalar_text(masked(*operands[0])); script.find('\n') != std::string::npos)
+      return std::string(kDecodedLine) + script;
+  const bool is_template =
+      inst.kind == OpKind::Template || inst.kind == OpKind::TemplateJoin || inst.kind == OpKind::Cue;
+  if (!is_template && !llvm::is_contained(kFormats, function)) return std::nullopt;
+  std::vector<Value> arguments;
+  arguments.reserve(operands.size());
+  for (const Value* operand : operands) arguments.push_back(masked(*operand));
+  const Result<Value> result =
+      function ? call_function(*function, arguments, host_) : evaluate_plain_op(program_, inst, arguments);
+  if (!result.ok() || result->kind() != ValueKind::String || any(result->marks())) return std::nullopt;
+  return without_secret_parts(result->as_string());
+}
+
+Value SecretRecorder::as_config(const Value& value) {
+  if (!any(value.deep_marks())) return value;
+  record(value);
+  return parts_of_outline(masked(value));
+}
+
+void SecretRecorder::finish() { flow_.released = std::move(marker_.released); }
+
+}  // namespace pravo::runtime

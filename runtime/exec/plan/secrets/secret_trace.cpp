@@ -1,0 +1,294 @@
+#include "runtime/exec/plan/secrets/secret_trace.h"
+
+#include <algorithm>
+#include <deque>
+#include <tuple>
+
+#include "ir/base/encoding.h"
+#include "ir/program/walk.h"
+#include "ir/value/with_elements.h"
+#include "runtime/exec/core/value_tracer.h"
+#include "runtime/exec/plan/secrets/remote_secrets.h"
+#include "runtime/redact/secret_filter.h"
+#include "runtime/show/diff.h"
+
+namespace pravo::runtime {
+
+namespace {
+
+// A pipe cannot be read twice.
+class RegularFilesHost : public WorldHost {
+ public:
+  using WorldHost::WorldHost;
+  Result<bool> read_file(std::string_view path, TakePart take) override {
+    if (const Result<FileKind> kind = file_kind(path); kind.ok() && *kind == FileKind::Other)
+      return fail(EvalErrorKind::Limit, "it is not a regular file");
+    return WorldHost::read_file(path, take);
+  }
+};
+
+// An argument as it bears on the `planned` attribute, which may be null.
+Value argument_to_publish(const Value& argument, const Value* planned) {
+  if (planned == nullptr || planned->is_null()) return argument;
+  // Only the walk has had the value, so nothing is known of its sources.
+  if (!argument.is_wholly_known() && planned->is_wholly_known())
+    return argument.transform([](std::span<const PathStep>, const Value& part) {
+      return part.is_unknown() ? part.with_marks(MarkSet::Sensitive) : part;
+    });
+  // Declared marks are in the plan and in the state, and hide more narrowly.
+  const std::vector<Str> declared = secret_texts({planned, 1});
+  const auto is_declared = [&](const Str& text) { return llvm::is_contained(declared, text); };
+  if (declared.empty() || !std::ranges::all_of(secret_texts({&argument, 1}), is_declared)) return argument;
+  return argument.transform([](std::span<const PathStep>, const Value& part) {
+    return any(part.marks()) && part.is_known() ? Value::null(part.type()) : part;
+  });
+}
+
+class SecretTrace final : private EffectSource {
+ public:
+  SecretTrace(const PlanParts& parts, SecretFlow& flow) : with_(parts), flow_(flow) {}
+
+  void run(const std::map<InstanceAddress, Value>& remote_outputs) {
+    // Evaluation adds modules, each after its caller.
+    for (uint32_t m = 0; m < interpreter_.module_count(); ++m) visit(interpreter_.module(m));
+    for (const InstanceChange& change : with_.plan.changes)
+      if (change.is_news()) add_config(change.address, change.after, !change.after.is_null());
+    for (const InstanceChange& change : with_.plan.drift) add_config(change.address, change.after, false);
+    for (const ActionInvocation& invocation : with_.plan.invocations)
+      add_config(invocation.address, invocation.config, true);
+    for (const OutputInfo& output : interpreter_.root().body().outputs)
+      flow_.configs[address_of(program_, NameKind::Output, output.name)] =
+          recorder_.as_config(evaluate(interpreter_.root(), output.inst));
+    remote_.finish(remote_outputs, flow_);
+    recorder_.finish();
+  }
+
+ private:
+  struct Instance {
+    ModuleInstance* module;
+    uint32_t resource;
+    uint32_t row;
+    bool is_started = false;
+    std::optional<Value> config{};
+  };
+
+  InterpreterOptions options() {
+    InterpreterOptions out = interpreter_options(with_.context, false);
+    out.oracle = nullptr;
+    // No ephemeral value may get into the flow.
+    for (RootInput& input : out.inputs)
+      for (const VariableInfo& variable : program_.body(ModuleId(0)).variables)
+        if (variable.name == input.name && !input.value.is_null() &&
+            contains(program_.body(ModuleId(0)).inst(variable.inst).marks, MarkSet::Ephemeral))
+          input.value = Value::unknown(variable.type.type.without_optional());
+    out.mark_value = std::bind_front(&SecretRecorder::mark, &recorder_);
+    return out;
+  }
+
+  // Any message of the plan may quote one of these values.
+  void visit(ModuleInstance& module) {
+    const ModuleBody& body = module.body();
+    for (uint32_t call = 0; call < body.calls.size(); ++call)
+      settle([&] { return interpreter_.expand_call(module, call); });
+    for (const InstId id : top_insts(body)) {
+      const Inst& inst = body.inst(id);
+      const ResourceInfo* block = resource_of(body, id);
+      const bool is_named = inst.kind == OpKind::Variable || inst.kind == OpKind::Local || inst.kind == OpKind::Output;
+      const bool is_argument = inst.kind == OpKind::Provider || inst.kind == OpKind::Condition ||
+                               (inst.kind == OpKind::Use && !with_.diags.empty());
+      if (block == nullptr && !is_named && !is_argument) continue;
+      for (uint32_t row = 0, rows = rows_of(module, inst.domain); row < rows; ++row) {
+        if (is_named) evaluate(module, id, row);
+        if (is_argument) evaluate(module, body.operand(id, 0), row);
+        if (inst.kind == OpKind::Condition && !with_.diags.empty()) evaluate(module, body.operand(id, 1), row);
+        if (block != nullptr && block->inst == id) resolve(instance_id(module, inst.payload, row));
+        if (block != nullptr && with_.walk.reads_other_state(*block)) evaluate(module, id, row);
+      }
+    }
+    for (const ImportInfo& import : body.imports)
+      for (uint32_t row = 0; import.id.valid() && row < rows_of(module, body.inst(import.id).domain); ++row)
+        evaluate(module, body.operand(import.id, 0), row);
+    for (const DomainState& state : module.domains)
+      for (uint32_t row = 0; any(state.domain.marks) && row < state.domain.rows; ++row)
+        if (const Value key = state.domain.key_value(row); any(recorder_.as_config(key).deep_marks()))
+          flow_.keys.insert(scalar_text(key));
+  }
+
+  uint32_t rows_of(ModuleInstance& module, InstId expand) {
+    const Domain* domain = nullptr;
+    settle([&] {
+      Evaluated result;
+      domain = interpreter_.expand(module, expand, result);
+      return result;
+    });
+    return domain == nullptr ? 0 : domain->rows;
+  }
+
+  Value evaluate(ModuleInstance& module, InstId id, uint32_t row = 0) {
+    return settle([&] { return interpreter_.evaluate(module, id, row); });
+  }
+
+  Value settle(llvm::function_ref<Evaluated()> attempt) {
+    Evaluated result = attempt();
+    for (; result.pending() && !interpreter_.waiting().empty(); result = attempt())
+      for (const uint32_t id : std::vector(interpreter_.waiting())) resolve(id);
+    return value_of(result);
+  }
+
+  // What has failed counts as a secret.
+  Value value_of(const Evaluated& result) {
+    if (result.failed()) interpreter_.report(result.fault, flow_.failures);
+    recorder_.record(result.value);
+    return result.ready() ? result.value : Value::unknown().with_marks(MarkSet::Sensitive);
+  }
+
+  uint32_t instance_id(ModuleInstance& module, uint32_t resource, uint32_t row) {
+    const auto [entry, is_new] = ids_.try_emplace({module.index, resource, row}, instances_.size());
+    if (is_new) instances_.push_back({&module, resource, row});
+    return entry->second;
+  }
+
+  // Evaluates the configuration of an instance, after those of the instances that it reads.
+  void resolve(uint32_t first) {
+    for (std::vector<uint32_t> stack{first}; !stack.empty();) {
+      Instance& instance = instances_[stack.back()];
+      if (instance.config) {
+        stack.pop_back();
+        continue;
+      }
+      instance.is_started = true;
+      const ValueRef config = config_of_instance(*instance.module, instance.resource, instance.row);
+      const Evaluated result = interpreter_.evaluate(*config.module, config.inst, config.row);
+      if (result.pending() && !interpreter_.waiting().empty())
+        llvm::append_range(stack, interpreter_.waiting());
+      else
+        instance.config = value_of(result);
+    }
+  }
+
+  void add_config(const InstanceAddress& address, const Value& planned, bool is_configured) {
+    const AddressInWalk found = find_in_walk(interpreter_, with_.graph, address);
+    Value config = Value::unknown().with_marks(MarkSet::Sensitive);
+    if (const ValueRef at = found.instance; at.module != nullptr) {
+      config = instances_[instance_id(*at.module, at.instruction().payload, at.row)].config.value_or(config);
+    } else if (!is_configured) {
+      // A key that has left a secret collection may be an earlier secret.
+      if (found.expansions.empty() ||
+          !any(domain_in(*found.expansions.back().module, found.expansions.back().inst).marks))
+        return;
+      const auto& steps = address.resource.module->steps();
+      const size_t depth = found.expansions.back().module->path->steps().size();
+      flow_.keys.emplace((depth < steps.size() ? steps[depth].key : address.key).text.view());
+      return;
+    }
+    if (config.kind() == ValueKind::Object && is_keyed(planned)) {
+      std::vector<Value> arguments;
+      arguments.reserve(config.length());
+      for (size_t i = 0; i < config.length(); ++i)
+        arguments.push_back(argument_to_publish(config.element(i), planned.find(config.key(i))));
+      config = with_elements(config, std::move(arguments));
+    }
+    flow_.configs.try_emplace(address.to_string(), recorder_.as_config(config));
+  }
+
+  // --- the objects of the walk
+
+  static const Domain& domain_in(const ModuleInstance& module, InstId expand) {
+    return module.domains[module.layout->domain_of_expand(expand)].domain;
+  }
+
+  static uint32_t walked_row(const ModuleInstance& own, const ModuleInstance& walked, InstId expand, uint32_t row) {
+    if (!expand.valid() || domain_in(own, expand).kind != Domain::Kind::ForEach) return row;
+    return domain_in(walked, expand).find(InstanceKey::named(domain_in(own, expand).keys.str(row)));
+  }
+
+  // Null if the walk has not come there.
+  ModuleInstance* walked_module(const ModuleInstance& module) const {
+    if (module.parent == nullptr) return &with_.interpreter.root();
+    const ModuleInstance* parent = walked_module(*module.parent);
+    if (parent == nullptr) return nullptr;
+    const uint32_t row = walked_row(*module.parent, *parent, parent->body().calls[module.call].expand, module.row);
+    return row < parent->children[module.call].size() ? parent->children[module.call][row] : nullptr;
+  }
+
+  EffectResult instance(ModuleInstance& module, uint32_t resource, uint32_t row) override {
+    const ResourceInfo& info = module.body().resources[resource];
+    ModuleInstance* walked = walked_module(module);
+    if (info.mode == ResourceMode::Ephemeral || walked == nullptr || !with_.instances.has_module(walked->index))
+      return {EffectResult::State::Ready, Value::unknown(), 0};
+    const uint32_t id = instance_id(module, resource, row);
+    if (!instances_[id].is_started) return {EffectResult::State::Pending, {}, id};
+    const std::vector<Row>& rows = with_.instances.group(*walked, resource).rows;
+    row = walked_row(module, *walked, info.expand, row);
+    if (row >= rows.size() || rows[row].value.kind() != ValueKind::Object)
+      return {EffectResult::State::Ready, Value::unknown(), 0};
+    const Value& object = rows[row].value;
+    return {EffectResult::State::Ready,
+            with_.walk.reads_other_state(info)
+                ? remote_.mark(instance_address(with_.interpreter, *walked, resource, row), object)
+                : with_secrets_of(info, object, instances_[id].config.value_or(Value())),
+            0};
+  }
+
+  // A provider may normalize an argument, and repeat it in any other attribute.
+  Value with_secrets_of(const ResourceInfo& info, const Value& object, const Value& config) {
+    const std::string_view type = program_.text(info.type);
+    const Value* path = info.mode == ResourceMode::Data ? object.find("filename") : nullptr;
+    const bool is_secret_file =
+        path != nullptr && passes::suspicion_of_path(scalar_text(*path)) > passes::Suspicion::None;
+    flow_.has_secret_inputs |= is_secret_file;
+    if (!any(config.deep_marks()) && !type.starts_with("random_") && !is_secret_file) return object;
+    TextSet given;
+    config.walk([&](std::span<const PathStep>, const Value& part) {
+      if (!any(part.marks())) given.insert(scalar_text(part));
+      return !any(part.marks());
+    });
+    std::vector<Value> attributes;
+    for (size_t i = 0; i < object.length(); ++i) {
+      const Value* argument = is_keyed(config) ? config.find(object.key(i)) : &config;
+      const bool is_secret = is_secret_file || (argument != nullptr && any(argument->deep_marks())) ||
+                             passes::suspicion_of_attribute(type, program_.text(info.name), object.key(i)) >
+                                 passes::suspicion_of(object.key(i));
+      const bool may_repeat = argument == nullptr && any(config.deep_marks());
+      attributes.push_back(object.element(i).transform([&](std::span<const PathStep>, const Value& part) {
+        constexpr size_t kLongerThanDigest = 128;  // such base64 may be compressed
+        const std::string text = scalar_text(part);
+        const bool repeats =
+            may_repeat && (part.is_unknown() ? info.mode == ResourceMode::Data || object.key(i).view() == "output"
+                                             : recorder_.holds_secret(text) ||
+                                                   (text.size() > kLongerThanDigest && decode_base64(text)));
+        const bool is_own = part.is_unknown() || (!text.empty() && !given.contains(text));
+        return (is_secret || repeats) && is_own ? part.with_marks(MarkSet::Sensitive) : part;
+      }));
+    }
+    return with_elements(object, std::move(attributes));
+  }
+
+  EffectResult all_instances(ModuleInstance& /*module*/, uint32_t /*resource*/) override {
+    return {EffectResult::State::Ready, {}, 0};
+  }
+  Result<Value> call_provider_function(std::string_view name, std::span<const Value> arguments) override {
+    return with_.walk.call_provider_function(name, arguments);
+  }
+
+  const PlanParts& with_;
+  SecretFlow& flow_;
+  const Program& program_ = with_.context.program;
+  RegularFilesHost host_{host_options(with_.context, with_.plan, false)};
+  SecretRecorder recorder_{program_, host_, flow_};
+  RemoteSecrets remote_{with_, recorder_};
+  Interpreter interpreter_{program_, *this, host_, options()};
+  std::deque<Instance> instances_;
+  std::map<std::tuple<uint32_t, uint32_t, uint32_t>, uint32_t> ids_;  // by module, resource and row
+};
+
+}  // namespace
+
+std::shared_ptr<SecretFlow> trace_secrets(const PlanParts& parts,
+                                          const std::map<InstanceAddress, Value>& remote_outputs) {
+  auto flow = std::make_shared<SecretFlow>();
+  SecretTrace(parts, *flow).run(remote_outputs);
+  return flow;
+}
+
+}  // namespace pravo::runtime

@@ -1,0 +1,165 @@
+#include "runtime/exec/plan/secrets/shared_secrets.h"
+
+#include <algorithm>
+#include <map>
+#include <set>
+#include <string>
+#include <vector>
+
+#include <fmt/format.h>
+
+#include "ir/diagnostics/runtime.h"
+#include "passes/analysis/config_walk.h"
+#include "runtime/exec/core/instance_table.h"
+
+namespace pravo::runtime {
+
+namespace {
+
+constexpr size_t kMostRecipientNotes = 20;
+
+bool generates_secret(std::string_view type) {
+  return type == "tls_private_key" || type.starts_with("random_") || type.ends_with("_random_password");
+}
+
+// Providers send a write-only argument again when the argument that counts its versions changes.
+std::vector<Value> write_only_versions(const Value& object) {
+  std::vector<Value> out;
+  object.walk([&](std::span<const PathStep> path, const Value& part) {
+    const std::string_view name = path.empty() ? std::string_view() : path.back().name.view();
+    const bool of_store = name == "version" && path.size() == 2 && path[0].name.view() == "store" && !part.is_null();
+    if (of_store || name.ends_with("_wo_version") || name.ends_with("_wo_revision"))
+      out.push_back(part.without_deep_marks());
+    return true;
+  });
+  return out;
+}
+
+// A provider may record the new version although its update has failed, and then no later plan shows a change.
+bool was_applied(const InstanceChange& change, const State& state, const Diagnostics& diags) {
+  const std::string address = change.address.to_string();
+  const auto is_its_error = [&](const Diagnostic& d) { return d.severity == Severity::Error && d.address == address; };
+  const StateInstance* instance = state.find(change.address);
+  if (instance == nullptr || !instance->current || std::ranges::any_of(diags.all(), is_its_error)) return false;
+  const std::optional<Value>& value = instance->current->value;
+  return value && !value->without_deep_marks().equals_raw(change.before.without_deep_marks());
+}
+
+std::vector<std::string> keys_along(const InstanceAddress& address) {
+  std::vector<std::string> keys;
+  for (const ModulePath::Step& step : address.resource.module->steps())
+    if (!step.key.is_none()) keys.push_back(step.key.to_string());
+  if (!address.key.is_none()) keys.push_back(address.key.to_string());
+  return keys;
+}
+
+// The instances that get their value from one ephemeral resource.
+class Recipients {
+ public:
+  Recipients(const Order& order, NodeIndex source) : order_(order), source_(source) {
+    const auto is_repeated = [&](uint32_t module, InstId expand) {
+      return key_kind(order.modules.body(module), expand) != InstanceKey::Kind::None;
+    };
+    levels_ = is_repeated(order.graph[source].module, order.graph.info(source).expand) ? 1 : 0;
+    for (uint32_t m = order.graph[source].module; order.modules[m].parent != UINT32_MAX; m = order.modules[m].parent) {
+      const uint32_t caller = order.modules[m].parent;
+      if (is_repeated(caller, order.modules.body(caller).calls[order.modules[m].call].expand)) ++levels_;
+    }
+  }
+
+  // A repeated source is taken to give each instance the secret with its own keys, as `ephemeral.x[each.key]` does.
+  void add(const InstanceAddress& address, bool rewritten) {
+    std::vector<std::string> keys = keys_along(address);
+    if (keys.size() < levels_) return;
+    keys.resize(levels_);
+    Group& group = groups_[keys];
+    (rewritten ? group.rewritten : group.kept).push_back(address.to_string());
+  }
+
+  void report(bool is_partial, Diagnostics& diags) const {
+    for (const auto& [keys, group] : groups_) {
+      if (group.rewritten.empty() || group.kept.empty()) continue;
+      auto report = diags.emit(order_.graph.info(source_).range, diag::SecretDiverges, order_.graph.address(source_),
+                               group.rewritten.front(), group.kept.front());
+      report.address(group.rewritten.front());
+      if (is_partial)
+        report.note({}, "each run generates another value, so `-target` and `-exclude` must leave out no recipient");
+      for (size_t i = 1; i < std::min(group.kept.size(), kMostRecipientNotes); ++i)
+        report.note({}, fmt::format("`{}` keeps the old value too", group.kept[i]));
+      if (group.kept.size() > kMostRecipientNotes)
+        report.note({}, fmt::format("and {} more", group.kept.size() - kMostRecipientNotes));
+    }
+  }
+
+ private:
+  struct Group {
+    std::vector<std::string> rewritten;
+    std::vector<std::string> kept;
+  };
+
+  const Order& order_;
+  NodeIndex source_;
+  size_t levels_ = 0;  // of repetition
+  std::map<std::vector<std::string>, Group> groups_;
+};
+
+}  // namespace
+
+bool writes_secret(const InstanceChange& change) {
+  if (change.action != Action::Update) return change.action == Action::Create || is_replace(change.action);
+  const std::vector<Value> versions = write_only_versions(change.after);
+  return versions.empty() || !Value::tuple(versions).equals_raw(Value::tuple(write_only_versions(change.before)));
+}
+
+std::set<NodeIndex> generators_of(NodeIndex resource, Order& order, provider::Registry& providers) {
+  const Program& program = order.modules.program();
+  const uint32_t module = order.graph[resource].module;
+  const ModuleBody& body = order.modules.body(module);
+  const ResourceInfo& info = order.graph.info(resource);
+  const Schema* schema = resource_schema(providers, program, info);
+  std::set<NodeIndex> out;
+  if (schema == nullptr || !schema->block.any_write_only) return out;
+  const auto visit = [&](InstId object, uint32_t field, const SchemaBlock* block, const std::string& /*path*/) {
+    const SchemaAttribute* attribute =
+        block == nullptr ? nullptr : block->attribute(program.text(body.fields(object)[field]));
+    if (attribute == nullptr ||
+        !(attribute->write_only || (attribute->nested != nullptr && attribute->nested->block.any_write_only)))
+      return;
+    for (const NodeIndex source : order.uses.of_value(module, body.operand(object, field)))
+      if (generates_secret(program.text(order.graph.info(source).type))) out.insert(source);
+  };
+  passes::for_each_argument(
+      program, body, body.operand(info.inst, 0), &schema->block, [](InstId /*value*/) { return true; }, visit);
+  return out;
+}
+
+void report_diverging_secrets(const Plan& plan, Order& order, provider::Registry& providers, Diagnostics& diags,
+                              const State* applied) {
+  if (plan.mode != PlanMode::Normal || !order.uses.any()) return;
+  std::map<NodeIndex, Recipients> by_source;
+  std::map<NodeIndex, std::set<NodeIndex>> generators;
+  const auto add = [&](const InstanceAddress& address, bool rewritten) {
+    const NodeIndex n =
+        address.resource.mode == ResourceMode::Managed ? order.graph.find(address.resource.static_text()) : kNoNode;
+    if (n == kNoNode) return;
+    if (!generators.contains(n)) generators[n] = generators_of(n, order, providers);
+    for (const NodeIndex source : generators[n])
+      by_source.try_emplace(source, order, source).first->second.add(address, rewritten);
+  };
+  std::set<InstanceAddress> planned;
+  for (const InstanceChange& change : plan.changes) {
+    if (!change.deposed.empty()) continue;
+    planned.insert(change.address);
+    if (change.action != Action::Delete && change.action != Action::Forget)
+      add(change.address, writes_secret(change) && (applied == nullptr || was_applied(change, *applied, diags)));
+  }
+  // What `-target` leaves out keeps its value too.
+  for (const StateResource* resource : plan.prior.address_order())
+    for (const StateInstance& instance : resource->instances)
+      if (const InstanceAddress address{resource->address, instance.key};
+          instance.current && !planned.contains(address))
+        add(address, false);
+  for (const auto& [source, recipients] : by_source) recipients.report(plan.is_limited(), diags);
+}
+
+}  // namespace pravo::runtime

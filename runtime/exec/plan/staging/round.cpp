@@ -1,0 +1,31 @@
+#include "runtime/exec/plan/staging/round.h"
+
+#include <algorithm>
+
+#include "runtime/exec/core/declared_block.h"
+
+namespace pravo::runtime {
+
+bool Round::awaits(NodeIndex resource) const {
+  return std::ranges::any_of(obstacles, [&](const auto& entry) {
+    const Obstacle& obstacle = entry.second;
+    const NodeIndex awaited = obstacle.instance && obstacle.awaited == kNoNode
+                                  ? declared_block(order.graph, obstacle.instance->resource)
+                                  : obstacle.awaited;
+    return order.graph.depends_on(awaited, resource);
+  });
+}
+
+const std::string* Round::deferred_by_provider() const {
+  for (const auto& [address, obstacle] : obstacles)
+    if (obstacle.reason == DeferralReason::AbsentPrerequisite) return &address;
+  return nullptr;
+}
+
+bool Round::has_effects(NodeIndex resource) const {
+  const ResourceInfo& info = order.graph.info(resource);
+  const provider::Provider* provider = providers.unconfigured(info.provider_address);
+  return provider == nullptr || provider->has_objects() || !info.provisioners.empty();
+}
+
+}  // namespace pravo::runtime
