@@ -11,8 +11,8 @@
 #include "ir/diagnostics/load.h"
 #include "ir/diagnostics/passes.h"
 #include "tools/driver/check/finding.h"
-#include "tools/driver/check/migration.h"
 #include "tools/driver/compile/compile.h"
+#include "tools/driver/migration/migration.h"
 
 namespace pravo::driver {
 

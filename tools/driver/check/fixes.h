@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "ir/diagnostics/diagnostics.h"
+#include "tools/driver/migration/options.h"
 
 namespace pravo::driver {
 
@@ -37,12 +38,6 @@ enum class FixDetail : uint8_t {
   Migrations,  // also those of `secret-in-state`, which a report ranks by them
   Edits,
   Explained,  // a finding that gets no fix has the reason in `fix_obstacle`
-};
-
-struct MigrationOptions {
-  std::set<std::string> rotate;  // the resources of the root module whose secrets may get new values
-  bool is_library = false;       // so its callers are not known
-  bool explains = true;          // attach_fixes() sets it
 };
 
 // Adds the fixes that need both the syntax and the analysis to the diagnostics of a finished compilation. Call it

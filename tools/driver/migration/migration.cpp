@@ -1,4 +1,4 @@
-#include "tools/driver/check/migration.h"
+#include "tools/driver/migration/migration.h"
 
 #include <algorithm>
 #include <map>
@@ -10,11 +10,10 @@
 
 #include "passes/analysis/slice.h"
 #include "passes/lint/stored_secrets.h"
-#include "tools/driver/check/fixes.h"
-#include "tools/driver/check/migration_argument.h"
-#include "tools/driver/check/migration_readable.h"
-#include "tools/driver/check/migration_releases.h"
 #include "tools/driver/compile/compile.h"
+#include "tools/driver/migration/argument.h"
+#include "tools/driver/migration/readable.h"
+#include "tools/driver/migration/releases.h"
 
 namespace pravo::driver {
 

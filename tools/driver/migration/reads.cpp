@@ -1,4 +1,4 @@
-#include "tools/driver/check/migration_reads.h"
+#include "tools/driver/migration/reads.h"
 
 #include <algorithm>
 #include <optional>

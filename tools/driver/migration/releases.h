@@ -10,7 +10,7 @@
 #include "frontend/terraform/edit/parsed_files.h"
 #include "ir/base/version.h"
 #include "ir/program/program.h"
-#include "tools/driver/check/migration_draft.h"
+#include "tools/driver/migration/draft.h"
 
 namespace pravo::driver {
 

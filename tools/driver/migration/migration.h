@@ -9,11 +9,11 @@
 
 #include "frontend/terraform/edit/parsed_files.h"
 #include "ir/diagnostics/diagnostics.h"
+#include "tools/driver/migration/options.h"
 
 namespace pravo::driver {
 
 struct Compilation;
-struct MigrationOptions;
 
 // Its findings are migrated together or not at all.
 struct SecretMigration {

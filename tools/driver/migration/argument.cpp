@@ -1,4 +1,4 @@
-#include "tools/driver/check/migration_argument.h"
+#include "tools/driver/migration/argument.h"
 
 #include <algorithm>
 #include <set>
@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "passes/analysis/slice.h"
-#include "tools/driver/check/migration_releases.h"
+#include "tools/driver/migration/releases.h"
 
 namespace pravo::driver {
 

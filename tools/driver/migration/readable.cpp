@@ -1,4 +1,4 @@
-#include "tools/driver/check/migration_readable.h"
+#include "tools/driver/migration/readable.h"
 
 #include <set>
 #include <string>
@@ -6,7 +6,7 @@
 #include <utility>
 #include <vector>
 
-#include "tools/driver/check/migration_table.h"
+#include "tools/driver/migration/table.h"
 
 namespace pravo::driver {
 

@@ -13,7 +13,7 @@
 
 #include "frontend/terraform/edit/layout.h"
 #include "frontend/terraform/index/document.h"
-#include "tools/driver/check/migration_table.h"
+#include "tools/driver/migration/table.h"
 
 namespace pravo::driver {
 

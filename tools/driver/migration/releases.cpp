@@ -1,4 +1,4 @@
-#include "tools/driver/check/migration_releases.h"
+#include "tools/driver/migration/releases.h"
 
 #include <algorithm>
 #include <string_view>

@@ -1,4 +1,4 @@
-#include "tools/driver/check/migration_version.h"
+#include "tools/driver/migration/version.h"
 
 #include <algorithm>
 #include <map>
@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "frontend/hcl/char_class.h"
-#include "tools/driver/check/migration_reads.h"
+#include "tools/driver/migration/reads.h"
 
 namespace pravo::driver {
 

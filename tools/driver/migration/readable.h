@@ -2,7 +2,7 @@
 #pragma once
 
 #include "passes/lint/stored_secrets.h"
-#include "tools/driver/check/migration_flow.h"
+#include "tools/driver/migration/flow.h"
 
 namespace pravo::driver {
 

@@ -1,4 +1,4 @@
-#include "tools/driver/check/migration_flow.h"
+#include "tools/driver/migration/flow.h"
 
 #include <algorithm>
 #include <set>

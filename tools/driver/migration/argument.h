@@ -4,7 +4,7 @@
 #include <string>
 
 #include "passes/lint/stored_secrets.h"
-#include "tools/driver/check/migration_version.h"
+#include "tools/driver/migration/version.h"
 
 namespace pravo::driver {
 

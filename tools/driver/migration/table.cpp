@@ -1,4 +1,4 @@
-#include "tools/driver/check/migration_table.h"
+#include "tools/driver/migration/table.h"
 
 #include <algorithm>
 #include <array>

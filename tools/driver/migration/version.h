@@ -5,8 +5,8 @@
 #include <set>
 #include <string>
 
-#include "tools/driver/check/migration_draft.h"
-#include "tools/driver/check/migration_flow.h"
+#include "tools/driver/migration/draft.h"
+#include "tools/driver/migration/flow.h"
 
 namespace pravo::driver {
 
