@@ -244,8 +244,8 @@ Plan empty_plan(const RunContext& context, const provider::Registry& providers, 
 // With deferral allowed, the errors that it resolves only distract from the others.
 Diagnostics with_deferral_advice(const Diagnostics& found, const FoundObstacles& obstacles,
                                  const PlanOptions& options) {
-  const bool is_offered = (options.is<ChangesPlan>() || options.is<RefreshPlan>()) && !options.generate_config &&
-                          options.explained_output.empty();
+  const bool is_offered =
+      rules_of(options.kind).offers_deferral && !options.generate_config && options.explained_output.empty();
   const bool has_others = found.error_count() > obstacles.errors.size();
   Diagnostics out;
   for (size_t i = 0; i < found.all().size(); ++i) {

@@ -205,8 +205,7 @@ void PlanWalk::plan_declared() {
   run();
   if (Adoptions* adoptions = source_.adoptions()) adoptions->report_refusals();
   if (!goes_on()) return;
-  // ActionPlanner::finish() looks for an action.
-  if (!options_.is<InvokePlan>()) check_named_instances(parts_, moves_.record());
+  if (parts_.rules.checks_targets) check_named_instances(parts_, moves_.record());
   check_move_sources(moves_.statements(), interpreter_, graph_, instances_, diags_);
   owners_.check_left_behind();
   imports_.finish();

@@ -94,7 +94,7 @@ Step<> ReadPlanner::defer(TaskId id, const Schema& type, const Value& config, Ac
   warn_of_nulls_in_sets(with_, task, type.block, value);
   add_read(id, reason, value);
   // A refresh has no apply that could read it.
-  if (with_.is_refresh() && !with_.options.is<ImportPlan>() && !with_.has_paths)
+  if (with_.is_refresh() && with_.rules.uses_blocks && !with_.has_paths)
     with_.instances.mark_absent(module, task.item, task.row);
   if (incremental_) incremental_->changes(id, config);
   return with_.walk.finish_instance(id, std::move(value), true);

@@ -37,7 +37,7 @@ Step<> ResourcePlanner::plan(TaskId task, const ResourceInfo& info, const Schema
 // ephemeral ones from what it reads.
 Step<Value> ResourcePlanner::evaluate(TaskId task, const Schema& type) {
   const bool may_echo = type.block.any_write_only && (with_.order.uses.any() || !with_.plan.ephemeral_given.empty());
-  if (with_.is_refresh() && (!may_echo || with_.options.is<ImportPlan>())) return empty_block(type.block);
+  if (with_.is_refresh() && (!may_echo || !with_.rules.uses_blocks)) return empty_block(type.block);
   return with_.walk.evaluate_config(task, type);
 }
 
@@ -105,7 +105,7 @@ Step<> ResourcePlanner::take_answer(const ManagedInstance& instance, const PlanO
     with_.diags.emit(instance.info.range, diag::RefreshIgnored, instance.address.to_string())
         .address(instance.address.to_string());
   update_prior(instance, answer, before);
-  if (instance.recorded != nullptr && !with_.options.is<ImportPlan>())
+  if (instance.recorded != nullptr && with_.rules.uses_blocks)
     orphans_.add_deposed(*instance.resource, *instance.recorded, false);
   return with_.is_refresh() ? finish_refresh(instance, before) : add_change(instance, answer, before, refresh.stale);
 }
@@ -136,7 +136,7 @@ void ResourcePlanner::update_prior(const ManagedInstance& instance, const PlanOu
       records_.moves.paths()->supersede_unreachable(where.resource);
       updates.count_new_object();
     }
-    if (!with_.options.is<ImportPlan>())
+    if (with_.rules.uses_blocks)
       updates.refresh_metadata(where, {}, with_.walk.node(instance.task),
                                !with_.is_refresh() && answer.action == Action::NoOp);
     if (!is_unreachable) updates.note_drift(where, instance.type, *record, answer.refreshed, before);
@@ -162,7 +162,7 @@ Step<> ResourcePlanner::finish_refresh(const ManagedInstance& instance, const Va
   const Task task = with_.tasks[instance.task];
   if (before.is_null()) with_.instances.mark_absent(*task.module, task.item, task.row);
   Value value = before.is_null() ? Value::unknown(instance.type.block.type) : before;
-  if (!with_.options.is<ImportPlan>() && !with_.walk.holds_postconditions(instance.task, value)) return Halt::Failed;
+  if (with_.rules.uses_blocks && !with_.walk.holds_postconditions(instance.task, value)) return Halt::Failed;
   with_.walk.finish_row(*task.module, task.item, task.row, std::move(value), false);
   return {};
 }

@@ -383,8 +383,7 @@ runtime::PlanResult Run::plan(runtime::PlanOptions options, runtime::State prior
     host_.notice(*notice);
   SourceFiles files(context_->directory, context_->environment, context_->program.dialect);
   runtime::UnevaluatedCode unevaluated(*context_, *providers_, files);
-  if (compilation_->is_terraform() && !options.is<runtime::ImportPlan>() && !options.is<runtime::QueryPlan>() &&
-      !unevaluated.passes_guards(options, diags))
+  if (compilation_->is_terraform() && rules_of(options.kind).validates && !unevaluated.passes_guards(options, diags))
     return {};
   if (has_unconfirmed()) options.unconfirmed = &unconfirmed_;
   if (preflight_.mode != PreflightMode::Off) add_rules_for_state(*compilation_, settings_.directory, prior, preflight_);
@@ -405,8 +404,7 @@ runtime::PlanResult Run::plan(runtime::PlanOptions options, runtime::State prior
     if (options.survey == nullptr) warn_of_unconfirmed(unconfirmed_, *result.plan, *state_, diags);
   }
   if (result.plan && result.ok && options.is<runtime::ImportPlan>()) result.ok = is_safe(*result.plan);
-  if (!result.plan || options.is<runtime::ImportPlan>() || options.generate_config || options.is<runtime::QueryPlan>())
-    return result;
+  if (!result.plan || !rules_of(options.kind).validates || options.generate_config) return result;
   // Without a configuration, a refresh must not take the outputs for removed.
   if (mode_of(options.kind) == runtime::PlanMode::RefreshOnly && !compilation_->configuration->has_files())
     result.plan->outputs.clear();

@@ -47,7 +47,7 @@ Step<Value> Imports::value_of(TaskId task, const Evaluated& result) {
 }
 
 void Imports::find_imports() {
-  if (!with_.options.is<ChangesPlan>() || with_.context.refactorings == nullptr) return;
+  if (!with_.rules.follows_import_blocks || with_.context.refactorings == nullptr) return;
   for (uint32_t& next = modules_searched_for_imports_; next < with_.interpreter.module_count(); ++next) {
     ModuleInstance& module = with_.interpreter.module(next);
     const std::vector<ImportInfo>& blocks = module.body().imports;

@@ -34,6 +34,7 @@ struct PlanParts {
   UpstreamReads& upstream;
   const bool has_paths;  // an address is a path, as in a specification, and tells neither type nor key
 
+  const PlanRules& rules = rules_of(options.kind);
   const Plan& plan = builder.plan();
   provider::Registry& registry = providers.registry();
   Order& order = *context.order;
