@@ -23,7 +23,6 @@
 #include "runtime/exec/plan/ignored_refreshes.h"
 #include "runtime/exec/plan/plan_walk.h"
 #include "runtime/exec/plan/secrets/shared_secrets.h"
-#include "runtime/exec/plan/staging/companions.h"
 #include "runtime/exec/plan/staging/pending_replacements.h"
 #include "runtime/exec/plan/staging/staging.h"
 #include "runtime/plan/verify.h"
@@ -246,7 +245,8 @@ Diagnostics with_deferral_advice(const Diagnostics& found, const FoundObstacles&
                                  const PlanOptions& options) {
   const bool is_offered =
       rules_of(options.kind).offers_deferral && !options.generate_config && options.explained_output.empty();
-  const bool has_others = found.error_count() > obstacles.errors.size();
+  const WalkErrors errors = errors_of_walk(found, obstacles);
+  const bool has_others = errors.has_conflicts || errors.has_failures;
   Diagnostics out;
   for (size_t i = 0; i < found.all().size(); ++i) {
     const bool is_deferrable = obstacles.errors.contains(i);
@@ -274,14 +274,12 @@ bool walk_in_stages(const RunContext& context, provider::Registry& providers, co
     Diagnostics found;
     FoundObstacles obstacles;
     const bool is_finished = walk_plan(context, providers, options, plan, found, obstacles) && !context.stopping();
-    const auto conflicts = static_cast<size_t>(std::ranges::count_if(found.all(), [](const Diagnostic& d) {
-      return d.severity == Severity::Error && is_conflict_with_deferred(d);
-    }));
-    const bool may_defer =
-        is_finished && options.allows_deferral && found.error_count() == obstacles.errors.size() + conflicts;
-    if (may_defer && !obstacles.errors.empty() && staging.add(obstacles.all)) continue;
-    if (may_defer && obstacles.errors.empty() && !plan.deferrals.empty() &&
-        staging.add_companions(plan, find_name_handovers(plan, context, providers), obstacles.volatile_blocks, found))
+    const WalkErrors errors = errors_of_walk(found, obstacles);
+    const bool may_defer = is_finished && options.allows_deferral && !errors.has_failures;
+    if (may_defer && errors.has_obstacles && staging.add(obstacles.all)) continue;
+    if (may_defer && !errors.has_obstacles && !plan.deferrals.empty() &&
+        staging.add_companions(plan, find_name_handovers(plan, context, providers), obstacles, errors.has_conflicts,
+                               found))
       continue;
     diags.append(with_deferral_advice(found, obstacles, options));
     // The records of all deferred blocks have been refreshed.

@@ -8,7 +8,7 @@
 #include "ir/diagnostics/runtime.h"
 #include "ir/program/cue_addresses.h"
 #include "ir/value/convert.h"
-#include "runtime/exec/plan/staging/companions.h"
+#include "runtime/exec/plan/staging/stages.h"
 #include "runtime/support/visible.h"
 
 namespace pravo::runtime {

@@ -98,9 +98,11 @@ Step<> Imports::find_import_targets(TaskId task, Import& import) {
       else if (!plain.is_unknown())
         return refuse("an instance key must be a string or a whole number");
       if (plain.is_unknown()) {
-        const Halt halt = refuse("the instance key of the import target is known only after apply");
-        obstacles_.add_import(module, info, {&module, info.keys[key - 1], row});
-        return halt;
+        import.known = true;
+        obstacles_.add_import(module, info, {&module, info.keys[key - 1], row},
+                              diagnostic_at(info.range, "", diag::EvaluationFailed,
+                                            "the instance key of the import target is known only after apply"));
+        return Halt::Failed;
       }
       at = next + 3;
     }
@@ -157,15 +159,19 @@ Step<ImportKey> Imports::read_import_key(TaskId task, const Import& import, uint
   ModuleInstance& module = *import.module;
   const InstId inst = module.body().operand(import.use, 0);
   const Value value = PRAVO_AWAIT(value_of(task, with_.interpreter.evaluate(module, inst, row)));
+  const SourceRange range = module.body().use_range(import.use, 0);
+  const auto refuse = [&](const Diagnostic& error, bool is_unknown) {
+    if (is_unknown && !any(value.deep_marks()))
+      obstacles_.add_import(module, *import.target, {&module, inst, row}, error);
+    else
+      with_.diags.add(error);
+    return Halt::Failed;
+  };
   if (imports_by_identity(with_.context.program, module.body().inst(import.use))) {
     const std::string_view fault = identity_fault(value);
     if (fault.empty()) return ImportKey{{}, value};
 
-    with_.diags.emit(module.body().use_range(import.use, 0), diag::ImportIdentityInvalid, address, fault)
-        .address(address);
-    if (!any(value.deep_marks()) && !value.is_wholly_known())
-      obstacles_.add_import(module, *import.target, {&module, inst, row});
-    return Halt::Failed;
+    return refuse(diagnostic_at(range, address, diag::ImportIdentityInvalid, address, fault), !value.is_wholly_known());
   }
   Result<Value> text = convert(value.without_deep_marks(), Type::string());
   std::string_view fault = any(value.deep_marks())     ? "is sensitive or ephemeral, and would be shown in the plan"
@@ -175,12 +181,9 @@ Step<ImportKey> Imports::read_import_key(TaskId task, const Import& import, uint
                            : text->as_string().empty() ? "is empty"
                                                        : "";
   if (fault.empty()) return ImportKey{std::string(text->as_string())};
-  auto builder =
-      with_.diags.emit(module.body().use_range(import.use, 0), diag::ImportIdInvalid, address, fault).address(address);
-  if (value.is_unknown()) builder.help("apply the resources that the id depends on first, then add the import");
-  if (value.is_unknown() && !any(value.deep_marks()))
-    obstacles_.add_import(module, *import.target, {&module, inst, row});
-  return Halt::Failed;
+  Diagnostic error = diagnostic_at(range, address, diag::ImportIdInvalid, address, fault);
+  if (value.is_unknown()) error.help = "apply the resources that the id depends on first, then add the import";
+  return refuse(error, value.is_unknown());
 }
 
 // Makes the identity of a key, if it has one, an object of the identity schema. False, after an error.

@@ -3,7 +3,6 @@
 #include <map>
 
 #include "ir/diagnostics/runtime.h"
-#include "ir/diagnostics/staging.h"
 #include "ir/program/cue_addresses.h"
 #include "runtime/exec/core/dependency_scope.h"
 #include "runtime/exec/plan/parts/dependents.h"
@@ -14,43 +13,6 @@ namespace {
 
 // Objects that are reported together, by resource and dependent.
 using Findings = std::map<std::pair<std::string, std::string>, std::vector<std::string>>;
-
-bool is_protected(const PlanParts& with, NodeIndex declared, const InstanceObject& object) {
-  // As in DestroyRules, the record counts only while the specification has a protection that may cover the object.
-  const Refactorings* settings = with.context.refactorings;
-  const bool counts_record = settings != nullptr && (settings->modules[0].switchable_protection.valid() ||
-                                                     !settings->modules[0].protections.empty());
-  return (object.prevent_destroy && counts_record) ||
-         (declared != kNoNode &&
-          (with.graph.info(declared).prevent_destroy || with.graph.info(declared).prevent_destroy_if.valid()));
-}
-
-// Whether the protected object can follow shows only in a later round, when its dependency is gone.
-void refuse_replacements_under_protected(const PlanParts& with, const Coverage& coverage) {
-  Dependents protected_users;
-  for (const StateResource* resource : with.plan.prior.address_order()) {
-    const NodeIndex declared = coverage.declared_for(resource->address);
-    for (const StateInstance& instance : resource->instances)
-      if (const InstanceAddress where{resource->address, instance.key};
-          instance.current && with.selection.deferred().has(declared, where) &&
-          is_protected(with, declared, *instance.current))
-        protected_users.add(where, *instance.current);
-  }
-  for (const InstanceChange& change : with.plan.changes) {
-    const std::string user =
-        change.action == Action::DeleteThenCreate ? protected_users.of(change.address.resource) : "";
-    if (user.empty()) continue;
-    with.diags
-        .emit(with.graph.info(coverage.declared_for(change.address.resource)).range, diag::DeferralRefused, user,
-              fmt::format("it has `prevent_destroy`, and this round would destroy its dependency `{}`",
-                          change.address.to_string()))
-        .address(change.address.to_string())
-        .help(std::string("revert the change that replaces the dependency. Only if the protected object can follow it "
-                          "in place, under the same key, set `create_before_destroy` on the dependency. Replacing it "
-                          "with `-target` may delete the protected object too") +
-              (with.has_paths ? ". The state records `prevent_destroy` until its removal has been applied" : ""));
-  }
-}
 
 }  // namespace
 
@@ -69,7 +31,6 @@ void remove_orphans_in_use(const PlanParts& with, Coverage& coverage, std::vecto
   }
   std::vector<const InstanceChange*> replacements;
   const bool is_staged = !with.plan.deferrals.empty();
-  if (is_staged) refuse_replacements_under_protected(with, coverage);
   std::map<size_t, Orphan> replaced_last;  // by the index of the change; a later round can destroy them
   for (size_t i = 0; i < with.plan.changes.size(); ++i) {
     const InstanceChange& change = with.plan.changes[i];

@@ -33,4 +33,11 @@ struct FoundObstacles {
   std::set<NodeIndex> volatile_blocks;
 };
 
+// The kinds of error that a walk has met.
+struct WalkErrors {
+  bool has_obstacles = false;
+  bool has_conflicts = false;  // with a deferred object; they may go away if their subject waits too
+  bool has_failures = false;
+};
+
 }  // namespace pravo::runtime

@@ -45,7 +45,9 @@ void Obstacles::add_expansion(ModuleInstance& module, InstId expand, const Diagn
     entries_.push_back({std::move(obstacle), {&module, expand}, {key_of(error)}});
 }
 
-void Obstacles::add_import(const ModuleInstance& module, const ImportTarget& target, ValueRef unknown) {
+void Obstacles::add_import(const ModuleInstance& module, const ImportTarget& target, ValueRef unknown,
+                           const Diagnostic& error) {
+  with_.diags.add(error);
   const NodeIndex resource = target_of(module, target);
   if (resource == kNoNode) return;
   entries_.push_back({{.resource = resource,
@@ -53,7 +55,7 @@ void Obstacles::add_import(const ModuleInstance& module, const ImportTarget& tar
                        .awaited = with_.graph.of_value(module.static_module, unknown.inst),
                        .why = "the object to import is known only after apply"},
                       unknown,
-                      {key_of(with_.diags.all().back())}});
+                      {key_of(error)}});
 }
 
 void Obstacles::add_deferred_instance(TaskId task, size_t first) {
@@ -98,10 +100,10 @@ Obstacle& Obstacles::add_for_provider(ConfigIndex config, const Diagnostic& erro
 Step<> Obstacles::require_readable(TaskId task) {
   const ConfigIndex config = with_.walk.provider_of(task);
   if (!withholds_reads(config)) return {};
-  with_.diags
-      .emit(with_.walk.info_of(task).range, diag::ProviderConfigUnknown, with_.configs[config].name, "its arguments")
-      .address(with_.walk.address(task).to_string());
-  add_for_provider(config, with_.diags.all().back()).resource = with_.walk.node(task);
+  const Diagnostic error = diagnostic_at(with_.walk.info_of(task).range, with_.walk.address(task).to_string(),
+                                         diag::ProviderConfigUnknown, with_.configs[config].name, "its arguments");
+  with_.diags.add(error);
+  add_for_provider(config, error).resource = with_.walk.node(task);
   return Halt::Failed;
 }
 

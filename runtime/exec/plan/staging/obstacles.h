@@ -13,13 +13,20 @@
 
 namespace pravo::runtime {
 
+template <class Row, class... Args>
+Diagnostic diagnostic_at(SourceRange range, std::string address, Row row, const Args&... args) {
+  Diagnostics one;
+  one.emit(range, row, args...).address(std::move(address));
+  return one.all().front();
+}
+
 class Obstacles {
  public:
   Obstacles(const PlanParts& parts, const PendingChanges& pending) : with_(parts), pending_(pending) {}
 
   void add_expansion(ModuleInstance& module, InstId expand, const Diagnostic& error);
-  // The last diagnostic is its error.
-  void add_import(const ModuleInstance& module, const ImportTarget& target, ValueRef unknown);
+  // It reports the error too.
+  void add_import(const ModuleInstance& module, const ImportTarget& target, ValueRef unknown, const Diagnostic& error);
   // The provider has asked to defer an instance, with the errors from index `first` on.
   void add_deferred_instance(TaskId task, size_t first);
   void add_unknown_provider(ConfigIndex config, ValueRef written);

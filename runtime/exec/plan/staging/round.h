@@ -20,6 +20,8 @@ struct Round {
   std::span<const NameHandover> handovers;
   const std::set<NodeIndex>& volatile_blocks;  // as in FoundObstacles
   bool is_preview = false;
+  bool has_conflicts = false;  // as in WalkErrors
+  const Refactorings* refactorings = nullptr;
 
   // Whether a deferred block is known to wait for it.
   bool awaits(NodeIndex resource) const;

@@ -4,9 +4,11 @@
 
 #include <fmt/format.h>
 
+#include "ir/diagnostics/preflight.h"
+#include "ir/diagnostics/staging.h"
 #include "runtime/exec/core/declared_block.h"
 #include "runtime/exec/core/selection.h"
-#include "runtime/exec/plan/staging/companions.h"
+#include "runtime/exec/plan/staging/stages.h"
 
 namespace pravo::runtime {
 
@@ -22,11 +24,13 @@ bool Staging::add(const std::vector<Obstacle>& obstacles) {
   return obstacles_.size() > before;
 }
 
-bool Staging::add_companions(const Plan& plan, std::span<const NameHandover> handovers,
-                             const std::set<NodeIndex>& volatile_blocks, Diagnostics& diags) {
-  return plan.mode == PlanMode::Normal &&
-         add(find_companions(
-             {order_, providers_, plan, obstacles_, handovers, volatile_blocks, options_.upstream != nullptr}, diags));
+bool Staging::add_companions(const Plan& plan, std::span<const NameHandover> handovers, const FoundObstacles& found,
+                             bool has_conflicts, Diagnostics& diags) {
+  if (plan.mode != PlanMode::Normal) return false;
+  Stages stages = assign_stages({order_, providers_, plan, obstacles_, handovers, found.volatile_blocks,
+                                 options_.upstream != nullptr, has_conflicts, refactorings_});
+  diags.append(std::move(stages.findings));
+  return add(stages.later);
 }
 
 Deferrals Staging::deferrals() const {
@@ -87,6 +91,15 @@ void Staging::describe(Deferrals& deferrals) const {
     if (part.touches(graph.of_value(0, output.inst)))
       deferrals.outputs.emplace_back(order_.modules.program().text(output.name));
   std::ranges::sort(deferrals.outputs);
+}
+
+WalkErrors errors_of_walk(const Diagnostics& diags, const FoundObstacles& found) {
+  WalkErrors out{.has_obstacles = !found.errors.empty()};
+  for (size_t i = 0; i < diags.all().size(); ++i)
+    if (const Diagnostic& d = diags.all()[i]; d.severity == Severity::Error && !found.errors.contains(i))
+      (d.kind == diag::AlreadyExists.kind || d.kind == diag::DeferralRefused.kind ? out.has_conflicts
+                                                                                  : out.has_failures) = true;
+  return out;
 }
 
 }  // namespace pravo::runtime

@@ -13,16 +13,17 @@
 
 namespace pravo::runtime {
 
+WalkErrors errors_of_walk(const Diagnostics& diags, const FoundObstacles& found);
+
 class Staging {
  public:
   Staging(const RunContext& context, provider::Registry& providers, const PlanOptions& options)
-      : order_(*context.order), providers_(providers), options_(options) {}
+      : order_(*context.order), providers_(providers), options_(options), refactorings_(context.refactorings) {}
 
-  // False if all of them are deferred already.
+  // These two return whether they have deferred more, so that the plan has to be walked again.
   bool add(const std::vector<Obstacle>& obstacles);
-  // See companions.h. False if there is none.
-  bool add_companions(const Plan& plan, std::span<const NameHandover> handovers,
-                      const std::set<NodeIndex>& volatile_blocks, Diagnostics& diags);
+  bool add_companions(const Plan& plan, std::span<const NameHandover> handovers, const FoundObstacles& found,
+                      bool has_conflicts, Diagnostics& diags);
   Deferrals deferrals() const;
 
  private:
@@ -33,6 +34,7 @@ class Staging {
   Order& order_;
   provider::Registry& providers_;
   const PlanOptions& options_;
+  const Refactorings* refactorings_;
   std::map<std::string, Obstacle> obstacles_;  // by address_of()
 };
 

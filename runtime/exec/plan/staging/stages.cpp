@@ -1,16 +1,16 @@
-#include "runtime/exec/plan/staging/companions.h"
+#include "runtime/exec/plan/staging/stages.h"
 
 #include <algorithm>
 #include <set>
 
 #include <fmt/format.h>
 
-#include "ir/diagnostics/preflight.h"
 #include "ir/diagnostics/staging.h"
 #include "runtime/exec/core/declared_block.h"
 #include "runtime/exec/core/deferred_part.h"
 #include "runtime/exec/plan/parts/triggers.h"
 #include "runtime/exec/plan/secrets/shared_secrets.h"
+#include "runtime/exec/plan/staging/endangered_objects.h"
 #include "runtime/exec/plan/staging/existing_objects.h"
 #include "runtime/exec/plan/staging/required_changes.h"
 #include "runtime/plan/rules.h"
@@ -42,7 +42,7 @@ class Companions {
       found_ = protect_existing_objects(round_, required_, diags_);
       add_volatile_blocks();
     }
-    if (!found_.empty() || diags_.has_errors()) return std::move(found_);
+    if (!found_.empty() || round_.has_conflicts || diags_.has_errors()) return std::move(found_);
     add_recipients();
     add_triggers();
     return std::move(found_);
@@ -150,12 +150,11 @@ bool is_forced_by_unknowns(const InstanceChange& change) {
          std::ranges::all_of(change.replace_paths, is_unknown);
 }
 
-bool is_conflict_with_deferred(const Diagnostic& error) {
-  return error.kind == diag::AlreadyExists.kind || error.kind == diag::DeferralRefused.kind;
-}
-
-std::vector<Obstacle> find_companions(const Round& round, Diagnostics& diags) {
-  return Companions(round, diags).find();
+Stages assign_stages(const Round& round) {
+  Stages out;
+  refuse_replacements_under_protected(round, out.findings);
+  out.later = Companions(round, out.findings).find();
+  return out;
 }
 
 }  // namespace pravo::runtime
