@@ -267,13 +267,15 @@ bool walk_in_stages(const RunContext& context, provider::Registry& providers, co
                     const ProviderAddresses& needed, State prior, Plan& plan, Diagnostics& diags) {
   prior.addresses = context.program.addresses;
   Staging staging(context, providers, options);
+  RoundReads reads;
   while (true) {
     plan = empty_plan(context, providers, options, needed);
     plan.deferrals = staging.deferrals();
     plan.prior = options.allows_deferral ? prior.clone() : std::exchange(prior, {});
     Diagnostics found;
     FoundObstacles obstacles;
-    const bool is_finished = walk_plan(context, providers, options, plan, found, obstacles) && !context.stopping();
+    const bool is_finished =
+        walk_plan(context, providers, options, plan, found, obstacles, reads) && !context.stopping();
     const WalkErrors errors = errors_of_walk(found, obstacles);
     const bool may_defer = is_finished && options.allows_deferral && !errors.has_failures;
     if (may_defer && errors.has_obstacles && staging.add(obstacles.all)) continue;

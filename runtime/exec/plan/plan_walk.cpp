@@ -25,8 +25,8 @@ namespace {
 class PlanWalk : public Walk {
  public:
   PlanWalk(const RunContext& context, provider::Registry& providers, const PlanOptions& options, Plan& plan,
-           Diagnostics& diags)
-      : Walk(context, providers, diags, plan, WalkKind::Plan), options_(options), builder_(plan) {
+           Diagnostics& diags, RoundReads& reads)
+      : Walk(context, providers, diags, plan, WalkKind::Plan), options_(options), round_reads_(reads), builder_(plan) {
     needs_no_secrets_ = order_.policy == EphemeralPolicy::Lazy || only_looks_;
     if (options.incremental != nullptr && options.incremental->scouts) ephemerals_.keep_closed();
   }
@@ -77,26 +77,14 @@ class PlanWalk : public Walk {
   }
 
   const PlanOptions& options_;
+  RoundReads& round_reads_;
   PlanBuilder builder_;
   const Plan& plan_ = builder_.plan();
   UpstreamReads upstream_;
-  const PlanParts parts_{context_,
-                         options_,
-                         builder_,
-                         *this,
-                         selection_,
-                         providers_,
-                         interpreter_,
-                         scheduler_,
-                         tasks_,
-                         instances_,
-                         completion_,
-                         reporter_,
-                         metas_,
-                         diags_,
-                         quirks_,
-                         upstream_,
-                         traits_of(context_.program).path_addresses};
+  const PlanParts parts_{
+      context_,     options_,   builder_, *this,      selection_,   providers_,
+      interpreter_, scheduler_, tasks_,   instances_, completion_,  reporter_,
+      metas_,       diags_,     quirks_,  upstream_,  round_reads_, traits_of(context_.program).path_addresses};
   const preflight::WalkParts check_parts_{context_, plan_, parts_.registry, scheduler_, dependencies_, metas_, diags_};
 
   // Each component uses only those above it, except through a callback.
@@ -314,8 +302,8 @@ void PlanWalk::found_module_output(const ModuleInstance& module, const OutputInf
 }  // namespace
 
 bool walk_plan(const RunContext& context, provider::Registry& providers, const PlanOptions& options, Plan& plan,
-               Diagnostics& diags, FoundObstacles& obstacles) {
-  PlanWalk walk(context, providers, options, plan, diags);
+               Diagnostics& diags, FoundObstacles& obstacles, RoundReads& reads) {
+  PlanWalk walk(context, providers, options, plan, diags, reads);
   const bool is_finished = walk.make();
   obstacles = walk.take_obstacles();
   return is_finished;

@@ -53,6 +53,7 @@ Step<> ResourcePlanner::ask_provider(ManagedInstance instance, provider::Provide
   input->type = with_.context.program.text(info.type);
   input->schema = &instance.type;
   PRAVO_AWAIT(records_.source.locate(instance, *input));
+  SharedRead* shared = instance.record != nullptr ? records_.source.share_read(instance.address, *input) : nullptr;
   provider = with_.walk.with_double(provider, with_.walk.config_of(n), instance.address, instance.record, instance.type,
                                     instance.config);
   input->only_reads = with_.is_refresh();
@@ -67,8 +68,8 @@ Step<> ResourcePlanner::ask_provider(ManagedInstance instance, provider::Provide
   if (!input->import.empty())
     with_.reporter.started(instance.address, {}, Observer::Operation::Import, input->import.id);
   const auto output = std::make_shared<PlanOutput>();
-  const auto work = traced(instance.address, "plan", [provider, input, output] {
-    *output = plan_object(*provider, *input);
+  const auto work = traced(instance.address, "plan", [provider, input, output, shared] {
+    *output = plan_and_share(*provider, *input, shared);
     return !output->failed;
   });
   std::function<void()> done = [this, instance, output, refresh] {

@@ -78,6 +78,8 @@ Step<> EarlyReads::read(TaskId task, Read& read) {
   provider::Provider* provider = PRAVO_AWAIT(with_.walk.provider_for(task, {order.config_of(read.node), false}));
   if (type == nullptr) return {};
   const InstanceAddress address{read.resource->address, read.instance->key};
+  SharedRead* shared = with_.shared_read(address);
+  if (shared != nullptr && shared->has_value()) return {};
   const RefreshInput input{read.resource->address.type,
                            type,
                            &*read.instance->current,
@@ -92,8 +94,8 @@ Step<> EarlyReads::read(TaskId task, Read& read) {
   with_.walk.call_reading(
       *provider, input.type,
       traced(address, "refresh",
-             [provider, input, output = read.output] {
-               *output = refresh_object(*provider, input);
+             [provider, input, shared, output = read.output] {
+               *output = refresh_and_share(*provider, input, shared);
                return !output->failed;
              }),
       [this, &read, address, type, since = std::chrono::steady_clock::now()] {

@@ -157,6 +157,7 @@ Step<> Orphans::ask_provider(TaskId task, const Orphan& orphan) {
   if (!orphan.forget) input->refreshed = PRAVO_AWAIT(records_.source.early_read(task, orphan.object));
   if (const auto probe = probes_.find(orphan.object); probe != probes_.end() && !orphan.is_probe)
     input->refreshed = probe->second.read;
+  SharedRead* shared = orphan.deposed.empty() ? records_.source.share_read(orphan.address, *input) : nullptr;
   const bool is_told = input->refresh.refresh && !input->refreshed;
   records_.source.describe(orphan.address, orphan.object, with_.configs[orphan.config].address, *input);
   input->only_reads = orphan.is_probe || with_.is_refresh();
@@ -166,12 +167,12 @@ Step<> Orphans::ask_provider(TaskId task, const Orphan& orphan) {
   provider = with_.walk.with_double(provider, orphan.config, orphan.address, orphan.object, *type, input->config,
                                     with_.is_destroy());
   const auto output = std::make_shared<PlanOutput>();
-  const auto work = [provider, input, output, &orphan] {
+  const auto work = [provider, input, output, shared, &orphan] {
     if (orphan.forget) {
       output->refreshed = refresh_object(*provider, input->refresh);
       output->messages = std::move(output->refreshed.messages);
     } else {
-      *output = plan_object(*provider, *input);
+      *output = plan_and_share(*provider, *input, shared);
     }
     return !output->refreshed.failed;
   };

@@ -60,4 +60,10 @@ Step<> PriorSource::locate(const ManagedInstance& instance, PlanInput& input) {
   return {};
 }
 
+SharedRead* PriorSource::share_read(const InstanceAddress& where, PlanInput& input) const {
+  SharedRead* shared = input.refresh.refresh && !input.only_reads_changes ? with_.shared_read(where) : nullptr;
+  if (shared != nullptr && !input.refreshed) input.refreshed = *shared;
+  return shared;
+}
+
 }  // namespace pravo::runtime

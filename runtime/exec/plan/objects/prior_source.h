@@ -46,6 +46,8 @@ class PriorSource {
   // The part of that which orphans share. `input` has its type and schema, and `record` may be null.
   void describe(const InstanceAddress& where, const InstanceObject* record, const std::string& provider,
                 PlanInput& input) const;
+  // Gives `input` what an earlier walk has read of a current object. The result is for plan_and_share().
+  SharedRead* share_read(const InstanceAddress& where, PlanInput& input) const;
   Step<std::optional<RefreshOutput>> early_read(TaskId task, const InstanceObject* record) {
     if (early_reads_) return early_reads_->take(task, record);
     return {};

@@ -1,6 +1,7 @@
 // What the components of a plan's walk share with it.
 #pragma once
 
+#include "runtime/exec/plan/parts/round_reads.h"
 #include "runtime/exec/plan/parts/upstream_roots.h"
 #include "runtime/exec/walk/walk.h"
 #include "runtime/plan/make_change.h"
@@ -32,6 +33,7 @@ struct PlanParts {
   Diagnostics& diags;
   QuirkReporter& quirks;
   UpstreamReads& upstream;
+  RoundReads& reads;
   const bool has_paths;  // an address is a path, as in a specification, and tells neither type nor key
 
   const PlanRules& rules = rules_of(options.kind);
@@ -42,6 +44,10 @@ struct PlanParts {
   const StaticModules& modules = order.modules;
   ProviderConfigs& configs = order.configs;
 
+  // Null if no other walk can follow.
+  SharedRead* shared_read(const InstanceAddress& where) const {
+    return options.allows_deferral ? &reads[where] : nullptr;
+  }
   bool is_destroy() const { return plan.mode == PlanMode::Destroy; }
   bool is_refresh() const { return plan.mode == PlanMode::RefreshOnly; }
   const ProviderConfig& provider_of(TaskId task) const { return configs[walk.provider_of(task)]; }
