@@ -8,10 +8,8 @@
 
 #include <fmt/format.h>
 
-#include "ir/diagnostics/actions.h"
 #include "ir/diagnostics/dialect.h"
 #include "ir/diagnostics/runtime.h"
-#include "ir/diagnostics/staging.h"
 #include "ir/program/language_traits.h"
 #include "ir/schema/builtin_schemas.h"
 #include "runtime/builtin/own_providers.h"
@@ -20,7 +18,7 @@
 #include "runtime/builtin/terraform/state_credentials.h"
 #include "runtime/exec/apply/apply_walk.h"
 #include "runtime/exec/apply/name_handovers.h"
-#include "runtime/exec/plan/ignored_refreshes.h"
+#include "runtime/exec/guards/guards.h"
 #include "runtime/exec/plan/plan_walk.h"
 #include "runtime/exec/plan/secrets/shared_secrets.h"
 #include "runtime/exec/plan/staging/pending_replacements.h"
@@ -208,18 +206,6 @@ void record_variables(const RunContext& context, Plan& plan) {
             [](const PlanVariable& a, const PlanVariable& b) { return a.name < b.name; });
 }
 
-// One message for each place in the source.
-void report_action_cycles(const Plan& plan, Order& order, std::span<const NameHandover> handovers, Diagnostics& diags) {
-  std::unordered_set<const TriggeredActionInfo*> reported;
-  for (const ActionInvocation* invocation : find_cyclic_invocations(plan, order, handovers)) {
-    const LifecycleTrigger& trigger = *invocation->trigger;
-    const ResourceInfo& resource = order.graph.info(order.graph.find(trigger.resource.resource.static_text()));
-    const TriggeredActionInfo& named = resource.action_triggers[trigger.block].actions[trigger.position];
-    if (reported.insert(&named).second)
-      diags.emit(named.range, diag::ActionCycle, invocation->address.to_string(), trigger.resource.to_string());
-  }
-}
-
 // What all walks of a plan start from.
 Plan empty_plan(const RunContext& context, const provider::Registry& providers, const PlanOptions& options,
                 const ProviderAddresses& needed) {
@@ -290,17 +276,6 @@ bool walk_in_stages(const RunContext& context, provider::Registry& providers, co
   }
 }
 
-// What the deferred blocks wait for may itself wait for them, as an orphan that they use does.
-void refuse_idle_round(const Plan& plan, Diagnostics& diags) {
-  const auto changes_object = [](const InstanceChange& one) { return one.is_news() && one.action != Action::Read; };
-  if (plan.deferrals.empty() || std::ranges::any_of(plan.changes, changes_object)) return;
-  std::vector<std::string> addresses;
-  addresses.reserve(plan.deferrals.changes.size());
-  for (const DeferredChange& change : plan.deferrals.changes) addresses.push_back(change.address);
-  diags.emit({}, diag::DeferralStalled, choices({}, std::move(addresses)))
-      .help("this round changes no object; apply what the deferred blocks wait for with `-target`");
-}
-
 }  // namespace
 
 PlanResult make_plan(const RunContext& context, provider::Registry& providers, const PlanOptions& options, State prior,
@@ -323,10 +298,7 @@ PlanResult make_plan(const RunContext& context, provider::Registry& providers, c
   if (!result.interrupted && !found.has_errors()) {
     const std::vector<NameHandover> handovers = find_name_handovers(plan, context, providers);
     report_late_handovers(plan, context, handovers, found);
-    report_action_cycles(plan, *context.order, handovers, found);
-    if (options.upstream == nullptr && options.survey == nullptr) refuse_idle_round(plan, found);
-    refuse_uses_of_ignored_refreshes(plan, context.order->graph, found);
-    report_diverging_secrets(plan, *context.order, providers, found);
+    found.append(run_guards({plan, context, options, providers, handovers, found}));
   }
   builtin::withhold_credentials(plan);
   if (options.is<ImportPlan>()) {

@@ -235,10 +235,7 @@ void PlanWalk::finish() {
     incremental->finish(plan);
   plan.checks = conditions_.take_results();
   if (host_.has_reads()) plan.files = host_.read_by(calls_behind_changes(plan, modules_, graph_, parts_.registry));
-  if (goes_on()) imports_.refuse_destroyed();
   if (goes_on()) coverage_.verify(updates_.object_count());
-  report_forgotten(parts_);
-  report_module_keys(parts_);
 }
 
 // --- Walk

@@ -18,16 +18,6 @@ namespace {
 
 constexpr size_t kMostNamed = 20;
 
-// "`a`, `b` and 3 more"
-std::string name_some(std::vector<std::string> names) {
-  std::sort(names.begin(), names.end());
-  std::string out;
-  for (size_t i = 0; i < names.size() && i < kMostNamed; ++i)
-    out += fmt::format("{}`{}`", i == 0 ? "" : ", ", names[i]);
-  if (names.size() > kMostNamed) out += fmt::format(" and {} more", names.size() - kMostNamed);
-  return out;
-}
-
 // Each is moved as the only object of a state, so that nothing blocks it.
 std::map<std::string, std::string> moves_of_unconfirmed(const std::vector<ImportCandidate>& candidates,
                                                         std::span<const passes::MoveStatement> moves,
@@ -167,43 +157,13 @@ const SourceType* Moves::source_type(const InstanceAddress& address) const {
   return found == moved_.retyped.end() ? nullptr : &found->second;
 }
 
-void report_forgotten(const PlanParts& with) {
-  std::vector<std::string> names;
-  for (const InstanceChange& change : with.plan.changes)
-    if (is_forget(change.action)) names.push_back(change.address.to_string());
-  if (names.empty() || with.diags.has_errors()) return;
-  const size_t count = names.size();
-  with.diags.emit({}, diag::ObjectsForgotten, count == 1 ? "an object" : fmt::format("{} objects", count),
-                  name_some(std::move(names)));
-}
-
-// Modules do not move by themselves when `count` comes or goes, as resources do. Nobody should lose them unawares.
-void report_module_keys(const PlanParts& with) {
-  if (with.diags.has_errors()) return;
-  std::set<std::pair<std::string, std::string>> told;
-  for (const InstanceChange& change : with.plan.changes) {
-    if (change.reason != ActionReason::DeleteBecauseNoModule) continue;
-    ModulePath before;
-    uint32_t module = 0;
-    for (const ModulePath::Step& step : change.address.resource.module->steps()) {
-      const ModuleBody& body = with.modules.body(module);
-      auto call = std::find_if(body.calls.begin(), body.calls.end(),
-                               [&](const ModuleCallInfo& c) { return with.context.program.text(c.name) == step.name; });
-      if (call == body.calls.end()) break;
-      const InstanceKey::Kind kind = key_kind(body, call->expand);
-      const bool gets_key = step.key.is_none() && kind == InstanceKey::Kind::Number;
-      const bool loses_key = step.key == InstanceKey::at(0) && kind == InstanceKey::Kind::None;
-      if (gets_key || loses_key) {
-        std::string now = before.child(step.name, gets_key ? InstanceKey::at(0) : InstanceKey::none()).text();
-        std::string old = before.child(step.name, step.key).text();
-        if (told.emplace(old, now).second) with.diags.emit(call->range, diag::ModuleKeyChanged, old, now).address(old);
-        break;
-      }
-      before = before.child(step.name, step.key);
-      module = with.modules[module].children[static_cast<size_t>(call - body.calls.begin())];
-      if (module == UINT32_MAX) break;
-    }
-  }
+std::string name_some(std::vector<std::string> names) {
+  std::sort(names.begin(), names.end());
+  std::string out;
+  for (size_t i = 0; i < names.size() && i < kMostNamed; ++i)
+    out += fmt::format("{}`{}`", i == 0 ? "" : ", ", names[i]);
+  if (names.size() > kMostNamed) out += fmt::format(" and {} more", names.size() - kMostNamed);
+  return out;
 }
 
 }  // namespace pravo::runtime

@@ -42,8 +42,7 @@ class Moves {
   std::optional<PathChanges> paths_;
 };
 
-// Warnings about a finished plan.
-void report_forgotten(const PlanParts& with);
-void report_module_keys(const PlanParts& with);
+// "`a`, `b` and 3 more"
+std::string name_some(std::vector<std::string> names);
 
 }  // namespace pravo::runtime

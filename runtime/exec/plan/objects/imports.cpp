@@ -246,32 +246,6 @@ void Imports::finish() {
   }
 }
 
-// `$import` stands in its resource, so a rename without `$from` takes it along. The apply would then destroy the object
-// that it has just imported.
-void Imports::refuse_destroyed() {
-  if (!with_.has_paths || imports_.empty()) return;
-  using Key = std::tuple<std::string_view, std::string_view, std::string_view>;
-  const auto key_of_object = [](const InstanceChange& change) {
-    return Key(change.provider, change.address.resource.type, id_of(change.before));
-  };
-  std::map<Key, const InstanceChange*> imported;
-  for (const InstanceChange& change : with_.plan.changes)
-    if (change.is_import() && !id_of(change.before).empty()) imported.emplace(key_of_object(change), &change);
-  for (const InstanceChange& change : with_.plan.changes) {
-    const auto found = change.action == Action::Delete ? imported.find(key_of_object(change)) : imported.end();
-    // Some types give all objects one id.
-    if (found == imported.end() ||
-        (found->second->import.id != id_of(change.before) && !found->second->before.equals_raw(change.before)))
-      continue;
-    const std::string address = found->second->address.to_string();
-    with_.diags
-        .emit(with_.graph.info(with_.graph.find(address)).range, diag::ImportIdInvalid, address,
-              fmt::format("names the object that this plan destroys at `{}`", change.address.to_string()))
-        .address(address)
-        .help("to keep the object, add `$from` with that address");
-  }
-}
-
 // One resource of the root module: of several nobody knows how they are to be repeated.
 bool Imports::can_generate(const InstanceAddress& target) const {
   return target.resource.module->is_root() && target.key.is_none() &&

@@ -17,8 +17,6 @@ class Imports {
   Step<ImportKey> key_of(TaskId task, const InstanceAddress& where, const std::string& provider);
   // Once all instances are known: reports the targets that are not declared, or generates their configuration.
   void finish();
-  // Once the destroys are planned too.
-  void refuse_destroyed();
 
  private:
   static constexpr TaskId kNoTask = UINT32_MAX;

@@ -1,4 +1,4 @@
-#include "runtime/exec/plan/ignored_refreshes.h"
+#include "runtime/exec/guards/ignored_refreshes.h"
 
 #include <set>
 #include <string>
@@ -39,9 +39,11 @@ bool uses_its_dependencies(const InstanceChange& change) {
 
 }  // namespace
 
-void refuse_uses_of_ignored_refreshes(const Plan& plan, const passes::DependencyGraph& graph, Diagnostics& diags) {
+void refuse_uses_of_ignored_refreshes(const FinishedPlan& with, Diagnostics& diags) {
+  const Plan& plan = with.plan;
+  const passes::DependencyGraph& graph = with.graph;
   std::set<std::string> ignored;
-  for (const Diagnostic& d : diags.all())
+  for (const Diagnostic& d : with.of_walk.all())
     if (d.kind == diag::RefreshIgnored.kind) ignored.insert(d.address);
   if (ignored.empty() || plan.mode != PlanMode::Normal) return;
   const auto node_of = [&](const InstanceChange& change) { return graph.find(change.address.resource.static_text()); };
