@@ -19,6 +19,7 @@
 #include "runtime/exec/apply/apply_walk.h"
 #include "runtime/exec/apply/name_handovers.h"
 #include "runtime/exec/guards/guards.h"
+#include "runtime/exec/guards/renames.h"
 #include "runtime/exec/plan/plan_walk.h"
 #include "runtime/exec/plan/secrets/shared_secrets.h"
 #include "runtime/exec/plan/staging/pending_replacements.h"
@@ -295,6 +296,7 @@ PlanResult make_plan(const RunContext& context, provider::Registry& providers, c
   Plan& plan = *result.plan;
   Diagnostics found;
   result.interrupted = !walk_in_stages(context, providers, options, needed, std::move(prior), plan, found);
+  plan.review.renames = find_renames({plan, context, options, providers, {}, found});
   if (!result.interrupted && !found.has_errors()) {
     const std::vector<NameHandover> handovers = find_name_handovers(plan, context, providers);
     report_late_handovers(plan, context, handovers, found);

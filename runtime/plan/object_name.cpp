@@ -49,4 +49,13 @@ std::set<std::string> likely_names(const SchemaBlock& schema, const Value& objec
   return out;
 }
 
+std::string_view conventional_name(const Value& object) {
+  if (const std::string_view name = own_name(object); !name.empty() || object.kind() != ValueKind::Object) return name;
+  for (const auto& [block, attribute] : {std::pair("metadata", "name"), std::pair("subject", "common_name")})
+    if (const Value* list = object.find(block); list != nullptr && list->kind() == ValueKind::List &&
+                                                list->length() == 1 && !any(list->marks() | object.marks()))
+      return public_text_at(list->element(0), attribute);
+  return {};
+}
+
 }  // namespace pravo::runtime

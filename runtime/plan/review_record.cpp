@@ -66,6 +66,10 @@ void append_review_record(std::string& out, const ReviewRecord& record) {
   append_review_list(out, "texts", redactions.texts, [&](const auto& entry) {
     out += format_text_fields({{"of", entry.first}, {"shown", entry.second}});
   });
+  if (!record.renames.empty())
+    append_review_list(out, "renames", record.renames, [&](const auto& entry) {
+      out += format_text_fields({{"from", entry.first}, {"to", entry.second}});
+    });
   append_review_list(out, "keys", redactions.keys,
                      [&](const std::string& key) { append_json_string(out, key, false); });
   out += '}';
@@ -93,6 +97,11 @@ ReviewRecord read_review_record(JsonReader& reader, KnownShapes& shapes) {
       read_elements(reader, [&] {
         auto one = read_review_texts(reader);
         redactions.texts.emplace(one["of"], one["shown"]);
+      });
+    } else if (key == "renames") {
+      read_elements(reader, [&] {
+        auto one = read_review_texts(reader);
+        record.renames.emplace(one["from"], one["to"]);
       });
     } else if (key == "keys") {
       read_elements(reader, [&] { redactions.keys.push_back(read_text(reader)); });

@@ -9,6 +9,7 @@
 
 #include "ir/program/language_traits.h"
 #include "runtime/plan/object_name.h"
+#include "runtime/plan/rename.h"
 #include "runtime/show/notation.h"
 
 namespace pravo::runtime {
@@ -18,69 +19,13 @@ namespace {
 using Changes = std::vector<const InstanceChange*>;
 using Pair = std::pair<const InstanceChange*, const InstanceChange*>;  // destroy, create
 
-// Providers record these for what was not set.
-bool is_unset(const Value& value) {
-  if (value.kind() == ValueKind::String) return value.as_string().empty();
-  if (value.kind() == ValueKind::Bool) return !value.as_bool();
-  if (value.kind() == ValueKind::Number) return value.as_number().sign() == 0;
-  return value.is_null() || (value.is_compound() && value.length() == 0);
-}
-
-// Whether the object could be the result of the plan.
-bool fits_plan(const Value& object, const Value& planned) {
-  if (planned.is_unknown() || (is_unset(object) && is_unset(planned))) return true;
-  if (object.kind() != planned.kind()) return false;
-  if (!planned.is_compound()) return object.without_marks().equals_raw(planned.without_marks());
-  if (object.length() != planned.length()) return false;
-  for (size_t i = 0; i < planned.length(); ++i) {
-    const bool has_keys = planned.kind() == ValueKind::Map || planned.kind() == ValueKind::Object;
-    if (has_keys && object.key(i).view() != planned.key(i).view()) return false;
-    const auto fits = [&](const Value& element) { return fits_plan(element, planned.element(i)); };
-    if (planned.kind() == ValueKind::Set ? std::ranges::none_of(object.elements(), fits) : !fits(object.element(i)))
-      return false;
-  }
-  return true;
-}
-
-bool can_move(const InstanceChange& change) {
-  return change.action == Action::Delete && change.deposed.empty() && !change.has_moved();
-}
-
-// The scope within which a name identifies an object.
-using NameScope = std::tuple<std::string_view, InstanceKey, std::string_view>;
-
-NameScope name_scope(const InstanceChange& change) {
-  return {change.provider, change.provider_key, change.address.resource.type};
-}
-
-// Among objects and creates of one name. An object that stays and fits too shows that the name identifies nothing.
-void add_unique_pairs(const Changes& objects, const Changes& creates, std::vector<Pair>& out) {
-  constexpr size_t kMostComparisons = 40'000;
-  if (objects.size() * creates.size() > kMostComparisons) return;
-  std::vector<Pair> found;
-  std::map<const InstanceChange*, size_t> counts;
-  for (const InstanceChange* object : objects)
-    for (const InstanceChange* create : creates)
-      if (fits_plan(object->before, create->after)) {
-        found.emplace_back(object, create);
-        ++counts[object];
-        ++counts[create];
-      }
-  for (const Pair& pair : found)
-    if (can_move(*pair.first) && counts[pair.first] == 1 && counts[pair.second] == 1) out.push_back(pair);
-}
-
-std::vector<Pair> find_pairs(const Plan& plan) {
-  std::map<std::pair<NameScope, std::string_view>, std::pair<Changes, Changes>> by_name;
-  for (const InstanceChange& change : plan.changes) {
-    const bool is_create = change.action == Action::Create;
-    const std::string_view name = own_name(is_create ? change.after : change.before);
-    if (name.empty() || change.address.resource.mode != ResourceMode::Managed) continue;
-    auto& [objects, creates] = by_name[{name_scope(change), name}];
-    (is_create ? creates : objects).push_back(&change);
-  }
+std::vector<Pair> recorded_pairs(const Plan& plan) {
+  std::map<std::string, const InstanceChange*> changes;
+  for (const InstanceChange& change : plan.changes)
+    if (can_move(change) || change.action == Action::Create) changes.emplace(change.address.to_string(), &change);
   std::vector<Pair> out;
-  for (const auto& [name, group] : by_name) add_unique_pairs(group.first, group.second, out);
+  for (const auto& [from, to] : plan.review.renames)
+    if (changes.contains(from) && changes.contains(to)) out.emplace_back(changes[from], changes[to]);
   std::ranges::sort(out);
   return out;
 }
@@ -190,7 +135,7 @@ class MoveChooser {
       const InstanceChange* create = destination == slots_.end() ? nullptr : destination->second.change;
       if (slot.partner != nullptr && slot.partner != create) return false;
       if (create == nullptr) continue;
-      if (!may_become(*slot.change, *create)) return false;
+      if (slot.partner == nullptr && !may_become(*slot.change, *create)) return false;
       kept.push_back(slot.change);
     }
     kept_.insert(kept.begin(), kept.end());
@@ -206,9 +151,8 @@ class MoveChooser {
 }  // namespace
 
 LikelyMoves likely_moves(const Plan& plan) {
-  if (plan.mode != PlanMode::Normal || std::ranges::none_of(plan.changes, can_move)) return {};
-  const std::vector<Pair> pairs = find_pairs(plan);
-  if (pairs.empty()) return {};
+  if (plan.review.renames.empty()) return {};
+  const std::vector<Pair> pairs = recorded_pairs(plan);
   MoveChooser chooser(plan, pairs);
   LikelyMoves out;
   for (const Pair& pair : pairs)

@@ -1,4 +1,4 @@
-// Finds the destroys and creates of a plan that look like one object under a new address.
+// The moves that would keep the objects of a plan's renames.
 #pragma once
 
 #include <string>
@@ -19,7 +19,7 @@ struct LikelyMoves {
   std::vector<std::string> left_out;  // destroyed even with the moves; empty if there are no moves
 };
 
-// Only a name identifies an object. One without a name, such as a password, moves only with its module or resource.
+// An object that nothing identifies moves only with its module or resource.
 LikelyMoves likely_moves(const Plan& plan);
 // The `moved` block, or the `$from` field, without a final line break.
 std::string move_text(const Plan& plan, const LikelyMove& move);

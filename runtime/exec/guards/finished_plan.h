@@ -6,6 +6,7 @@
 #include "runtime/exec/core/declared_block.h"
 #include "runtime/exec/core/run_context.h"
 #include "runtime/plan/name_handover.h"
+#include "runtime/preflight/same_object.h"
 
 namespace pravo::runtime {
 
@@ -18,6 +19,7 @@ struct FinishedPlan {
   const Diagnostics& of_walk;
   const passes::DependencyGraph& graph = context.order->graph;
 
+  preflight::ObjectIdentifier identifier() const { return {context.preflight, providers}; }
   // Of its block; none if that is gone.
   SourceRange range_of(const InstanceChange& change) const {
     const NodeIndex block = declared_block(graph, change.address.resource);

@@ -1,0 +1,23 @@
+// What makes a destroy and a create candidates for one object under a new address.
+#pragma once
+
+#include <tuple>
+
+#include "runtime/plan/change.h"
+
+namespace pravo::runtime {
+
+// Whether the object could be the result of the plan.
+bool fits_plan(const Value& object, const Value& planned);
+
+inline bool can_move(const InstanceChange& change) {
+  return change.action == Action::Delete && change.deposed.empty() && !change.has_moved();
+}
+
+// The scope within which a name identifies an object.
+using NameScope = std::tuple<std::string_view, InstanceKey, std::string_view>;
+inline NameScope name_scope(const InstanceChange& change) {
+  return {change.provider, change.provider_key, change.address.resource.type};
+}
+
+}  // namespace pravo::runtime

@@ -1,0 +1,94 @@
+#include "runtime/preflight/same_object.h"
+
+#include <llvm/ADT/StringRef.h>
+
+#include "runtime/plan/object_name.h"
+#include "runtime/preflight/claim.h"
+
+namespace pravo::preflight {
+
+namespace {
+
+const PreflightSettings& or_no_rules(const PreflightSettings* settings) {
+  static const PreflightSettings kNone;
+  return settings != nullptr ? *settings : kNone;
+}
+
+std::string_view text_at(const Value& object, std::string_view name) {
+  const Value* text = object.is_compound() ? object.find(name) : nullptr;
+  return text != nullptr && text->kind() == ValueKind::String ? text->as_string() : std::string_view();
+}
+
+bool agree(std::string_view a, std::string_view b) { return !a.empty() && a == b; }
+bool disagree(std::string_view a, std::string_view b) { return !a.empty() && !b.empty() && a != b; }
+
+// An import leaves out what the API does not return, so an empty attribute says nothing.
+bool has_differing_text(const Value& a, const Value& b) {
+  for (size_t i = 0; a.is_compound() && i < a.length(); ++i)
+    if (disagree(text_at(a, a.key(i).view()), text_at(b, a.key(i).view()))) return true;
+  return false;
+}
+
+// `kubernetes_secret_v1` manages what `kubernetes_secret` does.
+llvm::StringRef without_first_version(llvm::StringRef type) {
+  type.consume_back("_v1");
+  return type;
+}
+
+}  // namespace
+
+ObjectIdentifier::ObjectIdentifier(const PreflightSettings* settings, provider::Registry& providers)
+    : book_(or_no_rules(settings)), providers_(providers) {}
+
+ObjectKeys ObjectIdentifier::of(const runtime::InstanceChange& change, const Value& object, const Value& identity) {
+  ObjectKeys out;
+  if (const auto config = ProviderConfigAddress::parse(change.provider)) out.source = config->provider;
+  out.provider = change.provider + change.provider_key.to_string();
+  out.type = change.address.resource.type;
+  out.value = object.without_deep_marks();
+  out.identity = identity.without_deep_marks();
+  out.id = text_at(out.value, "id");
+  out.name = runtime::conventional_name(object);
+  provider::Provider* provider = providers_.unconfigured(out.source);
+  if (provider == nullptr) return out;
+  out.is_remote = provider->has_objects() && !out.source.ends_with("/hashicorp/time");
+  const TypeRules& rules = book_.of(&provider->schema(), out.type);
+  if (rules.schema != nullptr) out.schema = &rules.schema->block;
+  if (rules.unique() == nullptr || !object.is_compound()) return out;
+  if (const std::vector<TargetValue> names = target_values(object, *rules.unique()->target);
+      names.size() == 1 && names[0].value.kind() == ValueKind::String && !any(names[0].value.marks()))
+    out.name = names[0].value.as_string();
+  if (std::optional<Claim> claim = claim_of_existing(rules, out.value)) {
+    out.claim = std::move(claim->key);
+    out.location = std::move(claim->location);
+  }
+  return out;
+}
+
+bool have_other_names(const ObjectKeys& a, const ObjectKeys& b) {
+  return !agree(a.claim, b.claim) && (disagree(a.claim, b.claim) || disagree(a.name, b.name));
+}
+
+Sameness sameness(const ObjectKeys& a, const ObjectKeys& b) {
+  if (a.source != b.source || disagree(a.location, b.location)) return Sameness::Different;
+  const bool is_beside = a.provider == b.provider;
+  // A bucket shares its id with its policy, and a secret has the same one under two types.
+  if (without_first_version(a.type) != without_first_version(b.type) && !agree(a.claim, b.claim))
+    return is_beside && agree(a.id, b.id) ? Sameness::Possible : Sameness::Unknown;
+  const bool have_identities = a.type == b.type && !a.identity.is_null() && !b.identity.is_null();
+  if ((have_identities && !a.identity.equals_raw(b.identity)) || (a.type == b.type && disagree(a.id, b.id)))
+    return Sameness::Different;
+  // These hold across provider configurations.
+  for (const std::string_view global : {"arn", "self_link"})
+    if (const auto one = text_at(a.value, global), other = text_at(b.value, global); !one.empty() && !other.empty())
+      return one == other ? Sameness::Certain : Sameness::Different;
+  if (a.type == b.type && disagree(a.claim, b.claim)) return Sameness::Different;
+  if (is_beside && (agree(a.claim, b.claim) || have_identities)) return Sameness::Certain;
+  if (have_other_names(a, b) && a.type == b.type) return Sameness::Different;
+  if (!agree(a.id, b.id)) return Sameness::Unknown;
+  // An id may be unique only within a parent, and some types give all objects the same one.
+  if (has_differing_text(a.value, b.value)) return is_beside ? Sameness::Possible : Sameness::Different;
+  return is_beside ? Sameness::Certain : Sameness::Possible;
+}
+
+}  // namespace pravo::preflight

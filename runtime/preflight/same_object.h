@@ -1,0 +1,48 @@
+// Whether two objects of a plan are one remote object (docs/decisions/same-object.md).
+#pragma once
+
+#include <string>
+
+#include "runtime/plan/change.h"
+#include "runtime/preflight/rule_book.h"
+#include "runtime/provider/provider.h"
+
+namespace pravo::preflight {
+
+// What identifies an object. Each text is empty if it is unknown, and none may be shown.
+struct ObjectKeys {
+  std::string source;    // of its provider
+  std::string provider;  // the instance of that
+  std::string type;
+  bool is_remote = false;
+  const SchemaBlock* schema = nullptr;
+  Value value;  // without marks
+  Value identity;
+  std::string id;
+  std::string claim;  // by the catalogue: no other object of its provider instance and location has it
+  std::string location;
+  std::string name;  // the argument behind that, or the conventional name; others may have it too
+};
+
+enum class Sameness : uint8_t { Different, Unknown, Possible, Certain };
+
+Sameness sameness(const ObjectKeys& a, const ObjectKeys& b);
+// Whether both have a name, and not the same one.
+bool have_other_names(const ObjectKeys& a, const ObjectKeys& b);
+
+class ObjectIdentifier {
+ public:
+  // Without settings, names are only conventional or derived from identities.
+  ObjectIdentifier(const PreflightSettings* settings, provider::Registry& providers);
+
+  ObjectKeys before(const runtime::InstanceChange& change) { return of(change, change.before, change.before_identity); }
+  ObjectKeys after(const runtime::InstanceChange& change) { return of(change, change.after, {}); }
+  // Of another object with the type and provider of `change`.
+  ObjectKeys of(const runtime::InstanceChange& change, const Value& object, const Value& identity);
+
+ private:
+  RuleBook book_;
+  provider::Registry& providers_;
+};
+
+}  // namespace pravo::preflight
