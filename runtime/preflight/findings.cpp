@@ -71,6 +71,10 @@ std::string identity_text(const Value& identity, const runtime::Notation& notati
   return fmt::format(fmt::runtime(notation.inline_object), fmt::join(fields, ", "));
 }
 
+constexpr std::string_view kImportsAreShared =
+    "an import applies in every environment of this code, so compute its id like the name, or remove it after the "
+    "apply;\n";
+
 std::string adoption_help(const InstanceAddress& address, const Value& id, const Value& identity) {
   const runtime::Notation& notation = runtime::notation_of(traits_of(address.resource).values);
   const std::string source = identity.is_null() ? literal_text(id, notation) : identity_text(identity, notation);
@@ -104,7 +108,8 @@ Diagnostic Finding::already_exists(const Claim& claim, const Value& found) const
   Diagnostic d = make_diagnostic(range, diag::AlreadyExists, named_object(*this));
   const Value id = import_id_of(rule, subject, claim, found);
   const bool importable = id.kind() == ValueKind::String || !claim.identity.is_null();
-  d.help = importable ? adoption_help(address, id, claim.identity) : "choose another name, or import the object";
+  d.help = importable ? std::string(kImportsAreShared) + adoption_help(address, id, claim.identity)
+                      : "choose another name, or import the object";
   if (importable && any(id.deep_marks() | claim.identity.deep_marks()))
     d.notes.push_back({{}, R"(the name is sensitive, so "..." stands for it below)"});
   if (rule->only_warns && subject.action != "update")

@@ -5,6 +5,7 @@
 
 #include "runtime/exec/preflight/checker.h"
 #include "runtime/preflight/recorded_claims.h"
+#include "runtime/preflight/same_object.h"
 
 namespace pravo::preflight {
 
@@ -19,14 +20,21 @@ std::string recorded_holder(const runtime::State& state, const Inspection& inspe
   return found == held.end() ? std::string() : found->address.to_string();
 }
 
-// The first address of that provider configuration; empty if there is none.
-std::string deleted_of_other_type(const runtime::Plan& plan, const runtime::InstanceChange& create) {
+// The first address at which the plan may destroy the object that was found; empty if there is none.
+std::string deleted_of_other_type(const WalkParts& walk, const runtime::InstanceChange& create, const Value& found) {
+  ObjectIdentifier identifier(walk.context.preflight, walk.registry);
+  const ObjectKeys wanted = identifier.after(create);
+  const ObjectKeys existing = identifier.of(create, found, {});
   const InstanceAddress* first = nullptr;
-  for (const runtime::InstanceChange& change : plan.changes) {
-    const ResourceAddress& resource = change.address.resource;
-    if (change.action == runtime::Action::Delete && change.provider == create.provider &&
-        resource.mode == ResourceMode::Managed && resource.type != create.address.resource.type &&
-        (first == nullptr || change.address < *first))
+  for (const runtime::InstanceChange& change : walk.plan.changes) {
+    if (change.action != runtime::Action::Delete || change.provider != create.provider ||
+        change.address.resource.type == wanted.type || (first != nullptr && *first < change.address))
+      continue;
+    // One type may name by a whole path what another names within its parent.
+    if (const ObjectKeys old = identifier.before(change);
+        sameness(old, existing) >= Sameness::Possible || wanted.name.empty() ||
+        ('/' + old.id).ends_with('/' + wanted.name) ||
+        (!old.name.empty() && ('/' + wanted.name).ends_with('/' + old.name)))
       first = &change.address;
   }
   return first == nullptr ? std::string() : first->to_string();
@@ -138,7 +146,7 @@ void Checker::judge_claim(const Case& c, const Claim& claim, const Answer& answe
   if (!releasers.empty()) return report(c, finding(c).released_too_late(releasers.front()->address.to_string()));
   Diagnostic exists = finding(c).already_exists(claim, answer.found);
   // Two types may manage one object, which would be imported and then destroyed.
-  if (const std::string other = deleted_of_other_type(walk_.plan, *inspection.change); !other.empty())
+  if (const std::string other = deleted_of_other_type(walk_, *inspection.change, answer.found); !other.empty())
     exists.help = fmt::format(
         "do not import it yet: this plan destroys resources of other types, such as `{}`, and one may be this object; "
         "forget or destroy those first",
