@@ -3,9 +3,13 @@
 #include <algorithm>
 #include <filesystem>
 
+#include <re2/re2.h>
+
 #include "frontend/terraform/load/files.h"
 #include "ir/diagnostics/runtime.h"
+#include "ir/program/cue_addresses.h"
 #include "runtime/show/generated_config.h"
+#include "runtime/show/likely_moves.h"
 #include "runtime/support/file_io.h"
 #include "runtime/support/paths.h"
 #include "runtime/support/visible.h"
@@ -21,6 +25,36 @@ bool is_file_of_module(const std::string& path, const load::Module& module) {
     std::error_code ignored;
     return std::filesystem::equivalent(path, join_path(module.canonical, name), ignored);
   });
+}
+
+// Of the files in the root's own directory; empty if they have none.
+std::string package_clause(const Compilation& c) {
+  static const RE2 kClause(R"((?m)^\s*(package\s+\w+))");
+  std::string clause;
+  for (const FileId file : c.configuration->files())
+    if (c.sources.name(file).find('/') == std::string_view::npos &&
+        RE2::PartialMatch(std::string(c.sources.text(file)), kClause, &clause))
+      return clause + '\n';
+  return {};
+}
+
+// The `$from` field of a move as a declaration of its own: `pool: [_, {"a-b": $from: "old"}, ...]`.
+std::string from_declaration(const runtime::LikelyMove& move) {
+  static const RE2 kLabel(R"re(\.?("(?:\\.|[^"\\])*"|[^.\[]+))re");
+  static const RE2 kIndex(R"(\[(\d+)\])");
+  std::string out;
+  std::string closing;
+  for (re2::StringPiece rest(move.to);;) {
+    if (std::string label; RE2::Consume(&rest, kLabel, &label)) {
+      out += label + ": ";
+    } else if (size_t index = 0; RE2::Consume(&rest, kIndex, &index)) {
+      out += fmt::format("[{}{{", fmt::join(std::vector<std::string_view>(index, "_, "), ""));
+      closing += "}, ...]";
+    } else {
+      append_cue_string(out += "$from: ", move.from);
+      return out + closing;
+    }
+  }
 }
 
 }  // namespace
@@ -57,6 +91,20 @@ bool generate_missing_config(Run& run, const PlanRequest& request, const std::st
   const load::Module& root = run.compilation().terraform().root();
   if (!is_file_of_module(run.host().environment.resolve(path), root))
     out.outside = {root.canonical, {{"imported.tf", std::move(text)}}};
+  return true;
+}
+
+bool write_likely_moves(Run& run, const runtime::Plan& plan, const std::string& path) {
+  const std::vector<runtime::LikelyMove> moves = runtime::likely_moves(plan).moves;
+  const bool is_specification = run.compilation().is_specification();
+  std::string text = is_specification ? package_clause(run.compilation()) : "";
+  for (const runtime::LikelyMove& move : moves)
+    text += (text.empty() ? "" : "\n") + (is_specification ? from_declaration(move) : move_text(plan, move)) + '\n';
+  if (!moves.empty() && !write_generated_config(run, path, text)) return false;
+  run.host().notice(
+      moves.empty() ? fmt::format("no move is proposed, so `{}` was not written", printable(path))
+                    : fmt::format("`{}` has the proposed moves, and this plan does not; review them, and plan again",
+                                  printable(path)));
   return true;
 }
 

@@ -1,4 +1,5 @@
-// The file of -generate-config-out. Each function returns false after an error in the run's diagnostics.
+// The files of -generate-config-out and -generate-moves-out. Each function returns false after an error in the run's
+// diagnostics.
 #pragma once
 
 #include <string>
@@ -21,5 +22,8 @@ bool check_config_is_new(Run& run, const std::string& path);
 bool write_generated_config(Run& run, const std::string& path, std::string_view text);
 // Writes a `resource` block for each import target that has none.
 bool generate_missing_config(Run& run, const PlanRequest& request, const std::string& path, Generation& out);
+
+// Without a proposal, it writes no file.
+bool write_likely_moves(Run& run, const runtime::Plan& plan, const std::string& path);
 
 }  // namespace pravo::driver

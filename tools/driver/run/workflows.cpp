@@ -103,6 +103,9 @@ std::unique_ptr<runtime::Plan> plan_with_options(Run& run, const RunRequest& req
                                                  prior->resource_count()));
   listener.planning(*prior);
   runtime::PlanResult result = run.plan(options, std::move(*prior));
+  if (result.plan && !result.interrupted && !request.generate_moves.empty() &&
+      !write_likely_moves(run, *result.plan, request.generate_moves))
+    return nullptr;
   if (result.ok || !result.plan) return std::move(result.plan);
   // A partial plan helps to understand the errors. It is marked as errored, so its file cannot be applied.
   const auto is_change = [](const runtime::InstanceChange& change) { return change.action != runtime::Action::NoOp; };
@@ -262,7 +265,8 @@ std::unique_ptr<runtime::Plan> plan_changes(const RunRequest& request, const Run
   std::unique_ptr<runtime::Plan> plan;
   bool is_path_refused = false;
   const bool is_good = with_run(request, host, purpose, [&](Run& run) {
-    is_path_refused = !check_plan_path(run, request.out);
+    is_path_refused = !check_plan_path(run, request.out) ||
+                      (!request.generate_moves.empty() && !check_config_is_new(run, request.generate_moves));
     if (!is_path_refused) plan = plan_as_requested(run, request);
     if (!plan) return false;
     plan->generated = std::move(generation.blocks);

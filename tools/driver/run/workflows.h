@@ -14,6 +14,7 @@ struct RunRequest : RunSettings, PlanRequest {
   std::string out;              // where to save the plan
   std::string plan_file;        // the saved plan to apply
   std::string generate_config;  // the file to write
+  std::string generate_moves;   // likewise
   std::string import_address;
   std::string import_id;
   bool auto_approve = false;

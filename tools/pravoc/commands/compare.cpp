@@ -138,7 +138,7 @@ void add_compare_command(CLI::App& app, Session& session) {
   for (const char* name : {"--out", "--generate-config-out", "--detailed-exitcode", "--input"})
     command->get_option(name)->group("");
   command->callback([command, options, variables, &session] {
-    if (!options->out.empty() || !options->generate_config.empty())
+    if (!options->out.empty() || !options->generate_config.empty() || !options->generate_moves.empty())
       throw CLI::ValidationError("`compare` writes no file, so it accepts neither -out nor -generate-config-out");
     refuse_contradictions(RunCommand::Plan, *options);
     options->variables = variables.values();

@@ -63,6 +63,7 @@ void refuse_contradictions_of_preview(const RunOptions& options) {
            "` is no pattern; use -chdir=DIR for one root, or `DIR/...` for a preview");
   if (!options.out.empty())
     refuse("a plan of several roots is a preview, and cannot be saved; plan each root with -out");
+  if (!options.generate_moves.empty()) refuse("-generate-moves-out is for one root; plan it with -chdir=DIR");
   if (options.timings || !options.timings_out.empty()) refuse("-timings measures one root; plan it with -chdir=DIR");
   if (options.json && options.markdown) refuse("-json and -markdown are mutually exclusive; use -json-into");
   if (options.destroy || options.refresh_only || options.incremental.value_or(false) || !options.replace.empty() ||
@@ -216,6 +217,10 @@ void add_run_flags(CLI::App& command, RunCommand kind, RunOptions& options) {
         .add_option("--generate-config-out", options.generate_config,
                     "Generate configuration for undeclared `import` targets in this new file")
         ->type_name("FILE");
+    command
+        .add_option("--generate-moves-out", options.generate_moves,
+                    "Write the moves that the plan proposes to this new file")
+        ->type_name("FILE");
     command.add_flag("--detailed-exitcode", options.detailed_exitcode,
                      "Exit with 0 if there are no changes, 1 on error, and 2 if there are changes");
     // A plan writes no state, but scripts pass it the options of their apply.
@@ -277,6 +282,8 @@ void refuse_contradictions(RunCommand kind, const RunOptions& options) {
   if (options.destroy && options.refresh_only) refuse("-destroy and -refresh-only are mutually exclusive");
   if (!options.generate_config.empty() && (options.destroy || options.refresh_only))
     refuse("-generate-config-out cannot be used with -destroy or -refresh-only, which do not import resources");
+  if (!options.generate_moves.empty() && (!options.out.empty() || options.destroy || options.refresh_only))
+    refuse("-generate-moves-out cannot be used with -out, -destroy or -refresh-only; plan again with the moves");
   const bool approval = kind == RunCommand::Apply || kind == RunCommand::Destroy;
   if (options.json && approval && !options.auto_approve && options.plan_file.empty())
     refuse("-json disables prompts; use -auto-approve or apply a saved plan");
