@@ -9,6 +9,7 @@
 #include <fmt/format.h>
 
 #include "ir/diagnostics/dialect.h"
+#include "ir/diagnostics/guards.h"
 #include "ir/diagnostics/runtime.h"
 #include "ir/program/language_traits.h"
 #include "ir/schema/builtin_schemas.h"
@@ -301,6 +302,8 @@ PlanResult make_plan(const RunContext& context, provider::Registry& providers, c
     const std::vector<NameHandover> handovers = find_name_handovers(plan, context, providers);
     report_late_handovers(plan, context, handovers, found);
     found.append(run_guards({plan, context, options, providers, handovers, found}));
+    for (const Diagnostic& d : found.all())
+      if (d.kind == diag::ProtectedDestroy.kind) plan.review.protected_destroys.push_back(d.address);
   }
   builtin::withhold_credentials(plan);
   if (options.is<ImportPlan>()) {

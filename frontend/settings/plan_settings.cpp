@@ -7,14 +7,16 @@
 namespace pravo::settings {
 
 PlanSettings read_plan_block(load::FileContext& context, const load::RawBlock& block) {
-  static constexpr load::ArgumentRow kArguments[] = {{"incremental"}, {"max_age"}, {"parallelism"}};
+  static constexpr load::ArgumentRow kArguments[] = {{"incremental"}, {"max_age"}, {"parallelism"}, {"allow_destroy"}};
   static constexpr load::BodySchema kBody{"a `plan` block", kArguments};
   BlockReader reader(context, block, kBody, "`plan` settings");
   const std::optional<std::string> parallelism = reader.text("parallelism");
   if (parallelism && *parallelism != "auto")
     reader.refuse(reader.range("parallelism"), "`parallelism` must be \"auto\"; pass a number with `-parallelism`");
+  std::vector<std::string> allowed;
+  for (auto& [address, range] : reader.texts("allow_destroy")) allowed.push_back(std::move(address));
   return {reader.flag("incremental", false), reader.duration("max_age").value_or(PlanSettings().max_age),
-          parallelism == "auto"};
+          parallelism == "auto", std::move(allowed)};
 }
 
 PlanSettings read_plan_settings(const SourceManager& sources, FileId file, Names& names, Diagnostics& diags) {

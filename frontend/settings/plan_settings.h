@@ -2,6 +2,8 @@
 #pragma once
 
 #include <chrono>
+#include <string>
+#include <vector>
 
 #include "frontend/terraform/load/body.h"
 
@@ -11,6 +13,7 @@ struct PlanSettings {
   bool incremental = false;
   std::chrono::milliseconds max_age = std::chrono::days(7);  // of a no-op
   bool widens_reads = false;
+  std::vector<std::string> allowed_destroys{};
 };
 
 PlanSettings read_plan_block(load::FileContext& context, const load::RawBlock& block);

@@ -70,6 +70,9 @@ void append_review_record(std::string& out, const ReviewRecord& record) {
     append_review_list(out, "renames", record.renames, [&](const auto& entry) {
       out += format_text_fields({{"from", entry.first}, {"to", entry.second}});
     });
+  if (!record.protected_destroys.empty())
+    append_review_list(out, "protected_destroys", record.protected_destroys,
+                       [&](const std::string& address) { append_json_string(out, address, false); });
   append_review_list(out, "keys", redactions.keys,
                      [&](const std::string& key) { append_json_string(out, key, false); });
   out += '}';
@@ -103,6 +106,8 @@ ReviewRecord read_review_record(JsonReader& reader, KnownShapes& shapes) {
         auto one = read_review_texts(reader);
         record.renames.emplace(one["from"], one["to"]);
       });
+    } else if (key == "protected_destroys") {
+      read_elements(reader, [&] { record.protected_destroys.push_back(read_text(reader)); });
     } else if (key == "keys") {
       read_elements(reader, [&] { redactions.keys.push_back(read_text(reader)); });
     } else {

@@ -37,7 +37,8 @@ struct ReviewRecord {
   std::string root;  // "./live/app" below the top of a repository, and otherwise the name of its directory
   std::vector<PlanFinding> findings;
   Redactions redactions;
-  std::map<std::string, std::string> renames;  // from a destroy to the create of the same object
+  std::vector<std::string> protected_destroys;  // addresses, which every view puts first
+  std::map<std::string, std::string> renames;   // from a destroy to the create of the same object
 };
 
 void append_review_record(std::string& out, const ReviewRecord& record);

@@ -5,6 +5,7 @@
 #include <string_view>
 
 #include "runtime/plan/change.h"
+#include "runtime/plan/plan.h"
 #include "runtime/show/show.h"
 
 namespace pravo::runtime {
@@ -24,5 +25,8 @@ inline constexpr std::string_view kUnreadDrift = "This plan does not show the dr
 // The block of a resource with its marks, without the comments above it.
 std::string change_diff(const InstanceChange& change, const RenderOptions& options);
 std::string output_diff(const OutputChange& change, const RenderOptions& options);
+
+// The first lines of a plan that destroys protected objects; empty for another.
+std::string protection_banner(const Plan& plan, bool color);
 
 }  // namespace pravo::runtime

@@ -327,6 +327,14 @@ std::string plan_summary(const Plan& plan) {
       plan.deferrals.changes.empty() ? "" : fmt::format(" Deferred: {}.", plan.deferrals.changes.size()));
 }
 
+std::string protection_banner(const Plan& plan, bool color) {
+  if (plan.review.protected_destroys.empty()) return {};
+  const std::string_view title = "Warning: this plan destroys objects that had `prevent_destroy`:";
+  std::string out = color ? fmt::format("\033[1;31m{}\033[0m\n", title) : fmt::format("{}\n", title);
+  for (const std::string& address : plan.review.protected_destroys) out += "  " + visible_line(address) + '\n';
+  return out + '\n';
+}
+
 std::string moves_summary(const Plan& plan) {
   const auto moves =
       std::ranges::count_if(plan.mode == PlanMode::RefreshOnly ? plan.drift : plan.changes, &InstanceChange::has_moved);
@@ -334,7 +342,7 @@ std::string moves_summary(const Plan& plan) {
 }
 
 void render_plan(const Plan& plan, const RenderOptions& options, TextSink sink) {
-  std::string out;
+  std::string out = protection_banner(plan, options.color);
   auto bold = [&](std::string_view text) {
     return options.color ? fmt::format("\033[1m{}\033[0m", text) : std::string(text);
   };

@@ -89,7 +89,7 @@ void render_summary(const Plan& plan, const RenderOptions& options, TextSink sin
     out += '\n';
   }
   const bool changes_objects = !plan.invocations.empty() || std::ranges::any_of(plan.changes, &InstanceChange::is_news);
-  sink(out + summary_footer(plan, changes_objects, options));
+  sink(protection_banner(plan, options.color) + out + summary_footer(plan, changes_objects, options));
 }
 
 }  // namespace pravo::runtime

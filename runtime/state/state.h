@@ -31,7 +31,7 @@ struct InstanceObject {
   bool tainted = false;
   bool create_before_destroy = false;
   bool skip_destroy = false;     // it outlives its block, which said `destroy = false`
-  bool prevent_destroy = false;  // at the last apply; only a specification records it
+  bool prevent_destroy = false;  // at the last apply
   uint64_t schema_version = 0;
   // The attributes: as text of the file (typed JSON of the provider's schema), or as a value that carries its
   // sensitive marks. Exactly one of the two is there.

@@ -208,6 +208,8 @@ class StateParser {
         read_dependencies(object);
       } else if (key == "create_before_destroy") {
         object.create_before_destroy = read_flag(reader_);
+      } else if (key == "prevent_destroy") {
+        object.prevent_destroy = read_flag(reader_);
       } else if (key == "skip_destroy") {
         object.skip_destroy = read_flag(reader_);
       } else if (key == "identity_schema_version") {

@@ -157,6 +157,8 @@ void write_object(Writer& w, const InstanceKey& key, std::string_view deposed, c
   }
   if (object.create_before_destroy) w.flag("create_before_destroy");
   if (object.skip_destroy) w.flag("skip_destroy");
+  // Terraform and OpenTofu ignore it (docs/decisions/recorded-protection.md).
+  if (object.prevent_destroy) w.flag("prevent_destroy");
   w.close('}');
 }
 

@@ -21,8 +21,13 @@ Observer::Operation operation_of(Action action) {
   return action == Action::Delete ? Observer::Operation::Delete : Observer::Operation::Create;
 }
 
-// A resource that is switched off leaves no block in such an IR (docs/decisions/recorded-protection.md).
-bool records_protection(const Program& program) { return !traits_of(program).ir_mirrors_source; }
+// An expression that has no value yet leaves no record.
+bool is_protected(Interpreter& interpreter, ModuleInstance& module, const ResourceInfo& info) {
+  if (!info.prevent_destroy_if.valid()) return info.prevent_destroy;
+  const Evaluated result = interpreter.evaluate(module, module.body().operand(info.prevent_destroy_if, 0));
+  return result.ready() && result.value.kind() == ValueKind::Bool && !any(result.value.marks()) &&
+         result.value.as_bool();
+}
 
 bool changes_objects(const Plan& plan) {
   return std::any_of(plan.changes.begin(), plan.changes.end(), [](const InstanceChange& change) {
@@ -170,7 +175,7 @@ void ApplyWalk::found_instance(ModuleInstance& module, uint32_t resource, uint32
   if (planned.change->action == Action::NoOp) {
     state_.set_lifecycle(where, dependencies_.of(n, where.resource), graph_.create_before_destroy(n),
                          info.skip_destroy);
-    if (records_protection(context_.program)) state_.set_protected(where, info.prevent_destroy);
+    state_.set_protected(where, is_protected(interpreter_, module, info));
     if (info.conditions.empty() && completion_.is_complete(graph_.needs_of(n)))
       return finish_row(module, resource, row, planned.change->after, false);
   }
@@ -357,7 +362,7 @@ InstanceObject ApplyWalk::new_object(ModuleInstance& module, uint32_t resource, 
     object.create_before_destroy = !keys->second || keys->second->contains(where.key);
   }
   object.skip_destroy = graph_.info(n).skip_destroy;
-  object.prevent_destroy = graph_.info(n).prevent_destroy && records_protection(context_.program);
+  object.prevent_destroy = is_protected(interpreter_, module, graph_.info(n));
   return object;
 }
 

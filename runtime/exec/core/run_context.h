@@ -1,6 +1,7 @@
 // The inputs and results of a plan and an apply.
 #pragma once
 
+#include <algorithm>
 #include <atomic>
 #include <functional>
 #include <memory>
@@ -9,6 +10,7 @@
 #include <vector>
 
 #include "ir/base/environment.h"
+#include "ir/program/cue_addresses.h"
 #include "ir/program/preflight_rules.h"
 #include "ir/program/refactoring.h"
 #include "runtime/exec/core/observer.h"
@@ -92,7 +94,8 @@ struct PlanOptions {
   std::vector<InstanceAddress> triggered;  // those of them that an earlier round's `replace_triggered_by` has added
   std::vector<TargetAddress> targets;      // -target
   std::vector<TargetAddress> excludes;     // -exclude
-  bool generate_config = false;            // of what is imported and not declared
+  std::vector<TargetAddress> allowed_destroys;  // -allow-destroy
+  bool generate_config = false;                 // of what is imported and not declared
   // What interrupted runs may have created; null: nothing.
   const std::vector<ImportCandidate>* unconfirmed = nullptr;
   RecoverySurvey* survey = nullptr;  // takes what is found out about them; such a plan is not to be applied
@@ -105,6 +108,10 @@ struct PlanOptions {
   UpstreamRoots* upstream = nullptr;  // in a plan of several roots, which is never applied
   bool traces_secrets = false;        // for Plan::secret_flow
 
+  bool allows_destroy(InstanceAddress address) const {
+    if (const std::string path(superseded_path(address.resource.name)); !path.empty()) address.resource.name = path;
+    return std::ranges::any_of(allowed_destroys, [&](const TargetAddress& one) { return one.contains(address); });
+  }
   template <class Kind>
   bool is() const {
     return std::holds_alternative<Kind>(kind);

@@ -3,6 +3,7 @@
 #include "runtime/exec/guards/ignored_refreshes.h"
 #include "runtime/exec/guards/imported_objects.h"
 #include "runtime/exec/guards/lost_addresses.h"
+#include "runtime/exec/guards/protection.h"
 #include "runtime/exec/guards/stalls.h"
 #include "runtime/exec/plan/secrets/shared_secrets.h"
 
@@ -19,8 +20,10 @@ struct Guard {
 };
 
 constexpr Guard kGuards[] = {
-    {refuse_destroyed_imports}, {report_forgotten},  {report_module_keys},
-    {report_action_cycles},     {refuse_idle_round}, {refuse_uses_of_ignored_refreshes},
+    {report_protected_destroys}, {report_unused_allowances},
+    {refuse_destroyed_imports},  {report_forgotten},
+    {report_module_keys},        {report_action_cycles},
+    {refuse_idle_round},         {refuse_uses_of_ignored_refreshes},
     {report_split_secrets},
 };
 

@@ -4,6 +4,8 @@
 #include <filesystem>
 #include <utility>
 
+#include <re2/re2.h>
+
 #include "frontend/settings/preflight_settings.h"
 #include "frontend/terraform/load/file_system.h"
 #include "frontend/terraform/load/files.h"
@@ -97,8 +99,8 @@ void add_rules_for_state(Compilation& compilation, const std::string& directory,
 settings::PlanSettings load_plan_settings(Compilation& compilation, const std::string& directory) {
   load::FileText file = load::read_file(settings_path(compilation, directory));
   // With pre-flight checks off, an error in their rules must not stop a plan.
-  const auto mentions = [&](std::string_view name) { return file.text.find(name) != std::string::npos; };
-  if (!mentions("incremental") && !mentions("max_age") && !mentions("parallelism")) return {};
+  static const RE2 kPlanBlock(R"(\bplan\s*\{|incremental|max_age|parallelism)");
+  if (!RE2::PartialMatch(file.text, kPlanBlock)) return {};
   const FileId id = compilation.sources.add(std::string(settings::kSettingsFileName), std::move(file.text));
   return settings::read_plan_settings(compilation.sources, id, compilation.names, compilation.diags);
 }

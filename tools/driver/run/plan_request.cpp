@@ -16,23 +16,6 @@ std::nullopt_t reject_address(const std::string& text, std::string_view wanted, 
   return std::nullopt;
 }
 
-bool parse_selection(const std::vector<std::string>& texts, const AddressSyntax& syntax,
-                     std::vector<TargetAddress>& targets, Diagnostics& diags) {
-  for (const std::string& text : texts) {
-    std::optional<TargetAddress> target = TargetAddress::parse(text, syntax);
-    if (!target) {
-      reject_address(text, "a module, a resource or an instance", diags);
-      return false;
-    }
-    if (target->mode == ResourceMode::Action) {
-      diags.emit({}, diag::ActionAsTarget, printable(text));
-      return false;
-    }
-    targets.push_back(std::move(*target));
-  }
-  return true;
-}
-
 }  // namespace
 
 std::optional<runtime::PlanOptions> plan_options(const PlanRequest& request, const AddressSyntax& syntax,
@@ -62,7 +45,8 @@ std::optional<runtime::PlanOptions> plan_options(const PlanRequest& request, con
     options.kind = runtime::InvokePlan();
     options.targets.push_back(std::move(*action));
   }
-  if (!parse_selection(request.targets, syntax, options.targets, diags) ||
+  if (!parse_selection(request.allowed_destroys, syntax, options.allowed_destroys, diags) ||
+      !parse_selection(request.targets, syntax, options.targets, diags) ||
       !parse_selection(request.excludes, syntax, options.excludes, diags))
     return std::nullopt;
   return options;
@@ -93,6 +77,23 @@ std::optional<runtime::PlanOptions> import_options(const std::string& address, c
   options.kind = runtime::ImportPlan{*instance, id};
   if (!parse_selection({instance->to_string()}, syntax, options.targets, diags)) return std::nullopt;
   return options;
+}
+
+bool parse_selection(const std::vector<std::string>& texts, const AddressSyntax& syntax,
+                     std::vector<TargetAddress>& targets, Diagnostics& diags) {
+  for (const std::string& text : texts) {
+    std::optional<TargetAddress> target = TargetAddress::parse(text, syntax);
+    if (!target) {
+      reject_address(text, "a module, a resource or an instance", diags);
+      return false;
+    }
+    if (target->mode == ResourceMode::Action) {
+      diags.emit({}, diag::ActionAsTarget, printable(text));
+      return false;
+    }
+    targets.push_back(std::move(*target));
+  }
+  return true;
 }
 
 }  // namespace pravo::driver

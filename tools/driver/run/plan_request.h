@@ -21,6 +21,7 @@ struct PlanRequest {
   std::vector<std::string> targets;
   std::vector<std::string> target_files;  // their addresses are among `targets`
   std::vector<std::string> excludes;
+  std::vector<std::string> allowed_destroys;
   std::vector<std::string> invoke;
   std::optional<std::string> why;  // the address to explain
 };
@@ -33,5 +34,9 @@ std::optional<runtime::PlanOptions> generation_options(const PlanRequest& reques
                                                        Diagnostics& diags);
 std::optional<runtime::PlanOptions> import_options(const std::string& address, const std::string& id,
                                                    const AddressSyntax& syntax, Diagnostics& diags);
+
+// Adds to `targets`. False after an error.
+bool parse_selection(const std::vector<std::string>& texts, const AddressSyntax& syntax,
+                     std::vector<TargetAddress>& targets, Diagnostics& diags);
 
 }  // namespace pravo::driver

@@ -1,10 +1,12 @@
 #include "tools/driver/run/plan_review.h"
 
+#include <algorithm>
 #include <filesystem>
 
 #include <fmt/format.h>
 
 #include "ir/base/working_directory.h"
+#include "ir/diagnostics/guards.h"
 #include "passes/analysis/secret_marker.h"
 #include "runtime/show/publication.h"
 #include "tools/driver/compile/secret_text.h"
@@ -57,6 +59,8 @@ void add_findings(const Compilation& compilation, const Diagnostics& published,
     out.push_back({std::string(diagnostic_id(d.kind)), d.message, d.severity, place, d.address,
                    d.severity == Severity::Error ? d.help : ""});
   }
+  std::ranges::stable_partition(out,
+                                [](const auto& one) { return one.id == diagnostic_id(diag::ProtectedDestroy.kind); });
 }
 
 }  // namespace pravo::driver

@@ -32,6 +32,7 @@
 #include "tools/driver/install/chosen_providers.h"
 #include "tools/driver/install/start_providers.h"
 #include "tools/driver/run/incremental_plan.h"
+#include "tools/driver/run/plan_request.h"
 #include "tools/driver/run/plan_review.h"
 #include "tools/driver/run/provider_log.h"
 #include "tools/driver/run/specification_relevance.h"
@@ -385,6 +386,7 @@ runtime::PlanResult Run::plan(runtime::PlanOptions options, runtime::State prior
   runtime::UnevaluatedCode unevaluated(*context_, *providers_, files);
   if (compilation_->is_terraform() && rules_of(options.kind).validates && !unevaluated.passes_guards(options, diags))
     return {};
+  if (!parse_selection(plan_settings_.allowed_destroys, addresses(), options.allowed_destroys, diags)) return {};
   if (has_unconfirmed()) options.unconfirmed = &unconfirmed_;
   if (preflight_.mode != PreflightMode::Off) add_rules_for_state(*compilation_, settings_.directory, prior, preflight_);
   runtime::PlanResult result = make_plan(options, std::move(prior));

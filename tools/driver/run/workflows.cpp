@@ -340,6 +340,8 @@ ApplyOutcome apply_saved_plan(const RunRequest& request, const RunHost& host) {
       if (result.status == runtime::PreflightStatus::Warned)
         host.listener.warning(
             printable(fmt::format("pre-flight finding of the plan for `{}`: {}", result.address, result.message)));
+    for (const std::string& address : plan.review.protected_destroys)
+      host.listener.warning(fmt::format("this plan destroys `{}`, which had `prevent_destroy`", printable(address)));
     tell_policies(run);
     host.listener.applying(plan);
     return apply_and_report(run, request, plan);

@@ -63,7 +63,8 @@ void refuse_contradictions_of_preview(const RunOptions& options) {
            "` is no pattern; use -chdir=DIR for one root, or `DIR/...` for a preview");
   if (!options.out.empty())
     refuse("a plan of several roots is a preview, and cannot be saved; plan each root with -out");
-  if (!options.generate_moves.empty()) refuse("-generate-moves-out is for one root; plan it with -chdir=DIR");
+  if (!options.generate_moves.empty() || !options.allowed_destroys.empty())
+    refuse("-allow-destroy and -generate-moves-out are for one root; plan it with -chdir=DIR");
   if (options.timings || !options.timings_out.empty()) refuse("-timings measures one root; plan it with -chdir=DIR");
   if (options.json && options.markdown) refuse("-json and -markdown are mutually exclusive; use -json-into");
   if (options.destroy || options.refresh_only || options.incremental.value_or(false) || !options.replace.empty() ||
@@ -190,6 +191,12 @@ void add_run_flags(CLI::App& command, RunCommand kind, RunOptions& options) {
                     "Skip objects that are unchanged since the last plan; their drift is not detected")
       ->group(destroy ? "" : command.option_defaults()->get_group());
   add_preflight_flags(command, options, kind == RunCommand::Why);
+  command
+      .add_option(
+          "--allow-destroy", options.allowed_destroys,
+          "Confirm the destroy of this object, although it was protected or a safeguard objects; may be repeated")
+      ->type_name("ADDRESS")
+      ->allow_extra_args(false);
 
   // `destroy` knows what would make it another command, to refuse it by name.
   auto unless_destroy = [&](CLI::Option* option) {

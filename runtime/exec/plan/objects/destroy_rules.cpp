@@ -7,6 +7,7 @@
 #include "ir/diagnostics/actions.h"
 #include "ir/diagnostics/runtime.h"
 #include "ir/program/cue_addresses.h"
+#include "ir/program/language_traits.h"
 #include "ir/value/convert.h"
 #include "runtime/exec/plan/staging/stages.h"
 #include "runtime/support/visible.h"
@@ -55,9 +56,16 @@ bool has_destroy_events(const ResourceInfo& info) {
                              [](const ActionTriggerInfo& one) { return one.before_destroy || one.after_destroy; });
 }
 
+// `-allow-destroy` never overrides the setting of an instance that is still declared.
+bool is_undeclared(const InstanceChange& change, const PlanParts& with) {
+  return change.action == Action::Delete && superseded_path(change.address.resource.name).empty() &&
+         (!with.is_destroy() || with.graph.find_or_match(change.address.resource.static_text(), "") == kNoNode);
+}
+
 // A deposed object has been replaced already, and a test destroys all that it has created.
-bool can_be_protected(const InstanceChange& change, const RunContext& context, PlanMode mode) {
-  return change.deposed.empty() && (context.test == nullptr || mode != PlanMode::Destroy);
+bool can_be_protected(const InstanceChange& change, const PlanParts& with) {
+  return change.deposed.empty() && (with.context.test == nullptr || !with.is_destroy()) &&
+         !(with.options.allows_destroy(change.address) && is_undeclared(change, with));
 }
 
 // Why the value cannot decide; empty if it can.
@@ -76,6 +84,7 @@ void DestroyRules::report_protected(const ResourceInfo& info, const InstanceChan
   message.address(address);
   std::string why = why_it_goes(change, with_.plan.mode == PlanMode::Destroy);
   if (!why.empty()) message.note({}, std::move(why));
+  if (is_undeclared(change, with_)) message.help(retirement_help(change.address));
   if (with_.options.allows_deferral && is_forced_by_unknowns(change))
     message.help(
         "an unknown value forces this, and may turn out the same; keep `prevent_destroy`, and first apply the "
@@ -107,9 +116,7 @@ bool DestroyRules::skips_destroy(const ResourceAddress& address, const InstanceO
 }
 
 void DestroyRules::check_dropped_element(const InstanceChange& change) {
-  if (moves_.groups() == nullptr || with_.context.refactorings == nullptr ||
-      !can_be_protected(change, with_.context, with_.plan.mode))
-    return;
+  if (moves_.groups() == nullptr || with_.context.refactorings == nullptr || !can_be_protected(change, with_)) return;
   const std::string& address = change.address.resource.name;
   const std::string path(superseded_path(address).empty() ? std::string_view(address) : superseded_path(address));
   const GroupProtection* group = moves_.groups()->protection_of(path, change.address.resource.type,
@@ -117,11 +124,7 @@ void DestroyRules::check_dropped_element(const InstanceChange& change) {
   if (group == nullptr) return check_recorded_protection(change);
   auto report = with_.diags.emit(group->range, diag::PreventDestroy, address);
   report.address(address).note({}, "it is no longer declared, but its group or loop still has this setting");
-  const InstanceObject* record = prior_object(with_.plan, change);
-  if (!group->type.empty() && (record == nullptr || !record->prevent_destroy))
-    report.note(
-        {}, fmt::format("if it was not protected itself, declare it again and run `pravoc destroy -target={}` first",
-                        shell_word(path)));
+  if (is_undeclared(change, with_)) report.help(retirement_help(change.address));
 }
 
 void DestroyRules::check_recorded_protection(const InstanceChange& change) {
@@ -133,17 +136,14 @@ void DestroyRules::check_recorded_protection(const InstanceChange& change) {
       .address(address)
       .note({}, "it is no longer declared, but it was protected at the last apply")
       .note(setting, "this setting is conditional or in a template, so data or a tag may have switched the object off")
-      .help(
-          "if it was renamed, add `$from`; otherwise check the tags and the data; to destroy it, declare it again "
-          "without the protection, apply, and then remove "
-          "it");
+      .help("check the tags and the data; " + retirement_help(change.address));
 }
 
 void DestroyRules::check_destroy(const InstanceChange& change, NodeIndex declared) {
   if (declared == kNoNode || with_.graph.info(declared).mode != ResourceMode::Managed)
     return check_dropped_element(change);
   const ResourceInfo& info = with_.graph.info(declared);
-  const bool protectable = can_be_protected(change, with_.context, with_.plan.mode);
+  const bool protectable = can_be_protected(change, with_);
   if (info.prevent_destroy && protectable) return report_protected(info, change);
   if (!(info.prevent_destroy_if.valid() && protectable) && !has_destroy_events(info)) return;
   // These providers stay until the walk ends: the blocks of the actions may be done before their invocations are
@@ -185,7 +185,7 @@ Step<> DestroyRules::run_destroy_check(TaskId task, const InstanceChange& change
       report.help("run `pravoc destroy -target` for that module instance while it is still configured");
     return Halt::Failed;
   };
-  const bool is_guarded = info.prevent_destroy_if.valid() && can_be_protected(change, with_.context, with_.plan.mode);
+  const bool is_guarded = info.prevent_destroy_if.valid() && can_be_protected(change, with_);
   if (module == nullptr)
     return refuse(is_guarded ? "prevent_destroy" : "action_trigger",
                   "cannot be evaluated, because its module instance is gone");
@@ -201,6 +201,14 @@ Step<> DestroyRules::run_destroy_check(TaskId task, const InstanceChange& change
   }
   if (has_destroy_events(info)) actions_->destroyed(*module, with_.graph[declared].resource, change);
   return {};
+}
+
+std::string retirement_help(const InstanceAddress& address) {
+  const std::string_view path = superseded_path(address.resource.name);
+  return fmt::format(
+      "to keep the object, declare it again or {}; to destroy it, repeat the command with `-allow-destroy={}`",
+      traits_of(address.resource).words.move_advice,
+      shell_word(path.empty() ? address.to_string() : std::string(path)));
 }
 
 }  // namespace pravo::runtime

@@ -33,4 +33,7 @@ class DestroyRules {
   ActionPlanner* actions_;
 };
 
+// For an object that is no longer declared.
+std::string retirement_help(const InstanceAddress& address);
+
 }  // namespace pravo::runtime
