@@ -20,10 +20,9 @@ struct Guard {
 };
 
 constexpr Guard kGuards[] = {
-    {report_protected_destroys}, {report_unused_allowances},
-    {refuse_destroyed_imports},  {report_forgotten},
-    {report_module_keys},        {report_action_cycles},
-    {refuse_idle_round},         {refuse_uses_of_ignored_refreshes},
+    {report_protected_destroys}, {report_unused_allowances}, {refuse_destroyed_imports},
+    {report_changed_imports},    {report_forgotten},         {report_module_keys},
+    {report_action_cycles},      {refuse_idle_round},        {refuse_uses_of_ignored_refreshes},
     {report_split_secrets},
 };
 

@@ -6,5 +6,6 @@
 namespace pravo::runtime {
 
 void refuse_destroyed_imports(const FinishedPlan& with, Diagnostics& diags);
+void report_changed_imports(const FinishedPlan& with, Diagnostics& diags);
 
 }  // namespace pravo::runtime

@@ -5,13 +5,16 @@
 #include <tuple>
 
 #include <fmt/format.h>
+#include <llvm/ADT/StringExtras.h>
 
+#include "ir/diagnostics/guards.h"
 #include "ir/diagnostics/load.h"
 #include "ir/diagnostics/lower.h"
 #include "ir/diagnostics/runtime.h"
 #include "ir/program/import_use.h"
 #include "ir/schema/builtin_schemas.h"
 #include "runtime/show/generated_config.h"
+#include "runtime/state/object_id.h"
 
 namespace pravo::runtime {
 
@@ -227,7 +230,10 @@ void Imports::finish() {
       continue;
     if (!find_import_targets(kNoTask, import).ready()) continue;
     for (const auto& [text, row] : import.targets) {
-      if (there.contains(text)) continue;
+      if (there.contains(text)) {
+        report_if_ignored(import, row, text);
+        continue;
+      }
       InstanceAddress target = *with_.context.program.addresses->parse_instance(text);
       if (with_.selection.active() && find_in_walk(with_.interpreter, with_.graph, target).instance.module != nullptr)
         continue;
@@ -244,6 +250,26 @@ void Imports::finish() {
             std::bind_front(&Imports::run_generation, this, Generation{&import, target, key.take(), row}));
     }
   }
+}
+
+// An import id is often not the object's id, but a name or a list of its arguments.
+void Imports::report_if_ignored(const Import& import, uint32_t row, const std::string& address) {
+  const auto target = with_.plan.addresses().parse_instance(address);
+  const StateInstance* held = target ? with_.plan.prior.find(*target) : nullptr;
+  const NodeIndex block =
+      held != nullptr && held->current ? with_.graph.find_or_match(target->resource.static_text(), "") : kNoNode;
+  const provider::Provider* provider =
+      block == kNoNode ? nullptr : with_.registry.unconfigured(with_.graph.info(block).provider_address);
+  if (provider == nullptr || !provider->has_objects()) return;
+  const Evaluated id = with_.interpreter.evaluate(*import.module, import.module->body().operand(import.use, 0), row);
+  if (!id.ready() || id.value.kind() != ValueKind::String || any(id.value.marks())) return;
+  const llvm::StringRef wanted(id.value.as_string());
+  const llvm::StringRef record(held->current->attributes_json);
+  llvm::SmallVector<llvm::StringRef> parts;
+  llvm::SplitString(wanted, parts, "/:,|@_.=\" ");
+  if (!wanted.contains_insensitive(id_in_file(*held->current)) &&
+      !std::ranges::all_of(parts, [&](llvm::StringRef part) { return record.contains_insensitive(part); }))
+    with_.diags.emit(import.range, diag::ImportIgnored, address).address(address);
 }
 
 // One resource of the root module: of several nobody knows how they are to be repeated.

@@ -39,6 +39,7 @@ class Imports {
   Step<> find_import_targets(TaskId task, Import& import);
   Step<ImportKey> read_import_key(TaskId task, const Import& import, uint32_t row, const std::string& address);
   bool fit_identity(const Import& import, const InstanceAddress& target, const std::string& provider, ImportKey& key);
+  void report_if_ignored(const Import& import, uint32_t row, const std::string& address);
   bool can_generate(const InstanceAddress& target) const;
   void report_undeclared(SourceRange range, const InstanceAddress& target);
   // An object that is imported to see what its configuration would have to say.
