@@ -5,6 +5,7 @@
 #include "runtime/exec/guards/lost_addresses.h"
 #include "runtime/exec/guards/protection.h"
 #include "runtime/exec/guards/stalls.h"
+#include "runtime/exec/guards/unmatched_moves.h"
 #include "runtime/exec/plan/secrets/shared_secrets.h"
 
 namespace pravo::runtime {
@@ -20,9 +21,11 @@ struct Guard {
 };
 
 constexpr Guard kGuards[] = {
-    {report_protected_destroys}, {report_unused_allowances}, {refuse_destroyed_imports},
-    {report_changed_imports},    {report_forgotten},         {report_module_keys},
-    {report_action_cycles},      {refuse_idle_round},        {refuse_uses_of_ignored_refreshes},
+    {report_protected_destroys}, {report_unused_allowances},
+    {refuse_destroyed_imports},  {report_changed_imports},
+    {report_unmatched_moves},    {report_forgotten},
+    {report_module_keys},        {report_action_cycles},
+    {refuse_idle_round},         {refuse_uses_of_ignored_refreshes},
     {report_split_secrets},
 };
 
