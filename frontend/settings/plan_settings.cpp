@@ -7,7 +7,8 @@
 namespace pravo::settings {
 
 PlanSettings read_plan_block(load::FileContext& context, const load::RawBlock& block) {
-  static constexpr load::ArgumentRow kArguments[] = {{"incremental"}, {"max_age"}, {"parallelism"}, {"allow_destroy"}};
+  static constexpr load::ArgumentRow kArguments[] = {
+      {"incremental"}, {"max_age"}, {"parallelism"}, {"allow_destroy"}, {"strict"}};
   static constexpr load::BodySchema kBody{"a `plan` block", kArguments};
   BlockReader reader(context, block, kBody, "`plan` settings");
   const std::optional<std::string> parallelism = reader.text("parallelism");
@@ -16,7 +17,7 @@ PlanSettings read_plan_block(load::FileContext& context, const load::RawBlock& b
   std::vector<std::string> allowed;
   for (auto& [address, range] : reader.texts("allow_destroy")) allowed.push_back(std::move(address));
   return {reader.flag("incremental", false), reader.duration("max_age").value_or(PlanSettings().max_age),
-          parallelism == "auto", std::move(allowed)};
+          parallelism == "auto", std::move(allowed), reader.flag("strict", false)};
 }
 
 PlanSettings read_plan_settings(const SourceManager& sources, FileId file, Names& names, Diagnostics& diags) {

@@ -14,6 +14,7 @@ struct PlanSettings {
   std::chrono::milliseconds max_age = std::chrono::days(7);  // of a no-op
   bool widens_reads = false;
   std::vector<std::string> allowed_destroys{};
+  bool strict = false;
 };
 
 PlanSettings read_plan_block(load::FileContext& context, const load::RawBlock& block);

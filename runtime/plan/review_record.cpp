@@ -49,6 +49,7 @@ void append_review_record(std::string& out, const ReviewRecord& record) {
   const Redactions& redactions = record.redactions;
   out += fmt::format(R"({{"secrets":{},"old_values":{},"root":)", redactions.secrets, redactions.old_values);
   append_json_string(out, record.root, false);
+  if (record.is_strict) out += R"(,"strict":true)";
   append_review_list(out, "findings", record.findings, [&](const PlanFinding& one) {
     out += format_text_fields({{"id", one.id},
                                {"message", one.message},
@@ -108,6 +109,8 @@ ReviewRecord read_review_record(JsonReader& reader, KnownShapes& shapes) {
       });
     } else if (key == "protected_destroys") {
       read_elements(reader, [&] { record.protected_destroys.push_back(read_text(reader)); });
+    } else if (key == "strict") {
+      record.is_strict = read_flag(reader);
     } else if (key == "keys") {
       read_elements(reader, [&] { redactions.keys.push_back(read_text(reader)); });
     } else {

@@ -1,4 +1,4 @@
-// What a saved plan keeps for its reviewers. No apply reads it, and earlier releases skip it.
+// What a saved plan keeps for its reviewers. No change depends on it, and earlier releases skip it.
 #pragma once
 
 #include <map>
@@ -37,6 +37,7 @@ struct ReviewRecord {
   std::string root;  // "./live/app" below the top of a repository, and otherwise the name of its directory
   std::vector<PlanFinding> findings;
   Redactions redactions;
+  bool is_strict = false;
   std::vector<std::string> protected_destroys;  // addresses, which every view puts first
   std::map<std::string, std::string> renames;   // from a destroy to the create of the same object
 };

@@ -103,6 +103,7 @@ struct PlanOptions {
   IncrementalRound* incremental = nullptr;  // null: there is no cache of no-ops
   std::optional<TargetAddress> explained;   // for Plan::explanations
   std::string explained_output;             // its address
+  bool is_strict = false;
   bool allows_deferral = false;
   bool withholds_reads = false;       // from a provider whose configuration waits for a planned change
   UpstreamRoots* upstream = nullptr;  // in a plan of several roots, which is never applied

@@ -1,5 +1,6 @@
 #include "runtime/exec/guards/guards.h"
 
+#include "ir/diagnostics/preflight.h"
 #include "runtime/exec/guards/ignored_refreshes.h"
 #include "runtime/exec/guards/imported_objects.h"
 #include "runtime/exec/guards/lost_addresses.h"
@@ -18,15 +19,14 @@ void report_split_secrets(const FinishedPlan& with, Diagnostics& diags) {
 
 struct Guard {
   void (*run)(const FinishedPlan&, Diagnostics&);
+  bool is_strict = false;  // `-strict` makes its warnings errors
 };
 
 constexpr Guard kGuards[] = {
-    {report_protected_destroys}, {report_unused_allowances},
-    {refuse_destroyed_imports},  {report_changed_imports},
-    {report_unmatched_moves},    {report_forgotten},
-    {report_module_keys},        {report_action_cycles},
-    {refuse_idle_round},         {refuse_uses_of_ignored_refreshes},
-    {report_split_secrets},
+    {report_protected_destroys, true},  {report_unused_allowances},     {refuse_destroyed_imports, true},
+    {report_changed_imports, true},     {report_unmatched_moves, true}, {report_forgotten},
+    {report_module_keys, true},         {report_action_cycles},         {refuse_idle_round},
+    {refuse_uses_of_ignored_refreshes}, {report_split_secrets},
 };
 
 }  // namespace
@@ -36,9 +36,21 @@ Diagnostics run_guards(const FinishedPlan& with) {
   for (const Guard& guard : kGuards) {
     Diagnostics found;
     guard.run(with, found);
+    if (guard.is_strict && with.options.is_strict) found.set_severity(Severity::Error);
     out.append(std::move(found));
   }
   return out;
+}
+
+void fail_preflight_warnings(PreflightResults& results, Diagnostics& diags) {
+  if (results.mode != PreflightMode::Error) return;
+  for (PreflightResult& result : results.checks) {
+    if (result.status != PreflightStatus::Warned) continue;
+    result.status = PreflightStatus::Failed;
+    diags.set_severity(Severity::Error, [&](const Diagnostic& d) {
+      return d.address == result.address && (d.message == result.message || d.kind == diag::AlreadyExists.kind);
+    });
+  }
 }
 
 }  // namespace pravo::runtime

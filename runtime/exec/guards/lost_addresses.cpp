@@ -25,7 +25,7 @@ void report_module_keys(const FinishedPlan& with, Diagnostics& diags) {
   const StaticModules& modules = with.context.order->modules;
   std::set<std::pair<std::string, std::string>> told;
   for (const InstanceChange& change : with.plan.changes) {
-    if (change.reason != ActionReason::DeleteBecauseNoModule) continue;
+    if (change.reason != ActionReason::DeleteBecauseNoModule || with.options.allows_destroy(change.address)) continue;
     ModulePath before;
     uint32_t module = 0;
     for (const ModulePath::Step& step : change.address.resource.module->steps()) {

@@ -79,7 +79,7 @@ class DriftReader : public RunListener {
 std::vector<RootDrift> find_drift(const std::vector<affected::AffectedRoot>& roots, RunSettings settings,
                                   const PreviewHost& host) {
   settings.lock = false;
-  settings.incremental = false;
+  settings.incremental = settings.strict = false;
   settings.preflight = PreflightMode::Off;
   std::vector<RootDrift> out(roots.size());
   RootRuns runs(host);

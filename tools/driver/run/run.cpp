@@ -387,6 +387,9 @@ runtime::PlanResult Run::plan(runtime::PlanOptions options, runtime::State prior
   if (compilation_->is_terraform() && rules_of(options.kind).validates && !unevaluated.passes_guards(options, diags))
     return {};
   if (!parse_selection(plan_settings_.allowed_destroys, addresses(), options.allowed_destroys, diags)) return {};
+  // `recover` and `why` help to resolve the findings.
+  options.is_strict = settings_.strict.value_or(plan_settings_.strict) && options.survey == nullptr &&
+                      options.explained_output.empty() && !options.generate_config;
   if (has_unconfirmed()) options.unconfirmed = &unconfirmed_;
   if (preflight_.mode != PreflightMode::Off) add_rules_for_state(*compilation_, settings_.directory, prior, preflight_);
   runtime::PlanResult result = make_plan(options, std::move(prior));

@@ -41,6 +41,7 @@ struct RunSettings : StateOptions {
   std::optional<PreflightMode> preflight;
   std::optional<std::chrono::milliseconds> preflight_timeout;
   std::optional<bool> incremental;
+  std::optional<bool> strict;
 };
 
 using InputsByName = std::map<std::string, runtime::RootVariable>;

@@ -330,7 +330,10 @@ ApplyOutcome apply_saved_plan(const RunRequest& request, const RunHost& host) {
   RunRequest planned = request;
   if (traits_of(plan.addresses()).takes_tags) planned.tags = plan.tags;
   const bool is_applied = with_run(planned, host, {.needs_files = false, .saved = &*saved}, [&](Run& run) {
-    if (const std::string option = option_not_planned(request, request.tags, plan); !option.empty()) {
+    if (const std::string option = request.strict == true && !plan.review.is_strict
+                                       ? "-strict"
+                                       : option_not_planned(request, request.tags, plan);
+        !option.empty()) {
       run.diags.emit({}, diag::OptionNotPlanned, printable(request.plan_file), printable(option));
       return false;
     }

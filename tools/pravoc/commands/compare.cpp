@@ -35,9 +35,9 @@ struct CompareOptions : RunOptions {
 
 constexpr std::string_view kOptionsOfBoth[] = {"destroy", "invoke",       "lock-timeout", "parallelism",
                                                "refresh", "refresh-only", "replace",      "state"};
-constexpr std::string_view kOptionsOfPravoc[] = {"deprecation",    "eager-ephemeral",   "incremental",
-                                                 "lazy-ephemeral", "minimal-refresh",   "policy",
-                                                 "preflight",      "preflight-timeout", "allow-destroy"};
+constexpr std::string_view kOptionsOfPravoc[] = {
+    "deprecation", "eager-ephemeral", "incremental",       "lazy-ephemeral", "minimal-refresh",
+    "policy",      "preflight",       "preflight-timeout", "allow-destroy",  "strict"};
 
 std::vector<std::string> given_options(const CLI::App& command, std::span<const std::string_view> names) {
   std::vector<std::string> out;

@@ -17,7 +17,7 @@ constexpr HelpGroup kRunOptionGroups[] = {
     {"Main options", "out summary auto-approve environment var var-file t destroy refresh-only detailed-exitcode"},
     {"Selection options", "target exclude target-file exclude-file replace invoke allow-deferral since"},
     {"Refresh options", "refresh minimal-refresh incremental"},
-    {"Check options", "policy preflight preflight-timeout allow-destroy"},
+    {"Check options", "policy preflight preflight-timeout strict allow-destroy"},
     {"Output options",
      "json json-into markdown concise show-sensitive compact-warnings consolidate-warnings consolidate-errors "
      "deprecation"},

@@ -191,6 +191,9 @@ void add_run_flags(CLI::App& command, RunCommand kind, RunOptions& options) {
                     "Skip objects that are unchanged since the last plan; their drift is not detected")
       ->group(destroy ? "" : command.option_defaults()->get_group());
   add_preflight_flags(command, options, kind == RunCommand::Why);
+  if (kind != RunCommand::Why)
+    add_optional_flag(command, "--strict", options.strict,
+                      "Make the warnings of safeguards and of pre-flight checks errors");
   command
       .add_option(
           "--allow-destroy", options.allowed_destroys,
