@@ -18,6 +18,7 @@
 #include "runtime/builtin/terraform/provider.h"
 #include "runtime/builtin/terraform/state_credentials.h"
 #include "runtime/exec/apply/apply_walk.h"
+#include "runtime/exec/apply/contents_check.h"
 #include "runtime/exec/apply/name_handovers.h"
 #include "runtime/exec/guards/guards.h"
 #include "runtime/exec/guards/renames.h"
@@ -339,6 +340,7 @@ ApplyResult apply_plan(const RunContext& context, provider::Registry& providers,
   for (const InstanceChange& change : plan.changes)
     if (recorded.find(change.provider) == recorded.end()) recorded.insert(change.provider);
   load_schemas(needed_providers(context.program, recorded), providers);
+  if (!check_contents(context, providers, plan, diags)) return result;
   ApplyWalk walk(context, providers, found, plan, writer, result);
   walk.apply();
   result.ok = !found.has_errors();

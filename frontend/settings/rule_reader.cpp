@@ -35,7 +35,7 @@ constexpr auto kReferenceRule =
     rule_arguments("data", "arguments", "missing", "condition", "preexisting", "literal", "exists");
 constexpr auto kConditionRule = rule_arguments(required("condition"));
 constexpr auto kConflictRule = rule_arguments("data", "arguments", "missing", "contents", "key");
-constexpr auto kContentsRule = rule_arguments("data", "arguments", "missing", required("contents"));
+constexpr auto kContentsRule = rule_arguments("data", "arguments", "missing", required("contents"), "emptied_by");
 constexpr auto kUnusedRule = rule_arguments(required("used_by"), "key");
 
 constexpr BlockRow kNameBlocks[] = {{"nesting"}};
@@ -166,6 +166,10 @@ void read_contents(BlockReader& block, const Variables& variables, PreflightRule
   const bool reads = block.has("data") || rule.import_id;
   rule.contents = block.expression("contents", reads ? with_found(variables) : variables);
   rule.uses_old |= block.mentions("contents", "old");
+  if (block.has("emptied_by")) {
+    std::vector<std::string>& prefixes = rule.emptied_by.emplace();
+    for (auto& [prefix, range] : block.texts("emptied_by")) prefixes.push_back(std::move(prefix));
+  }
   if (reads && !rule.contents) block.refuse(rule.range, "`contents` must say what the read has found");
 }
 

@@ -76,6 +76,8 @@ struct PreflightRule {
   bool global = false;  // a name is unique across locations
   std::string taken;    // regular expression: errors that suggest another owner
 
+  // Prefixes of the only types of its provider whose changes may remove unmanaged contents; nothing: any may.
+  std::optional<std::vector<std::string>> emptied_by;
   bool preexisting = false;  // no apply can create it under a name that is known beforehand
   bool literal = false;      // ids that come from resources and data sources are not looked up
   RuleExpression exists;     // of a `must_exist` rule

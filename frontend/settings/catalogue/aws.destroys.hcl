@@ -327,6 +327,8 @@ must_be_empty "bucket-objects" {
     by  = ["aws_s3_bucket_object.key", "aws_s3_object.key", "aws_s3_object_copy.key"]
     key = "${self.bucket}/${trimprefix(value, "/")}"
   }
+
+  emptied_by = ["aws_cloudformation_", "aws_lambda_invocation", "aws_elastic_beanstalk_"]
 }
 
 must_be_empty "repository-images" {
@@ -337,6 +339,8 @@ must_be_empty "repository-images" {
   data      = "aws_ecr_repository"
   arguments = { name = value }
   contents  = found.most_recent_image_tags[*]
+
+  emptied_by = ["aws_cloudformation_", "aws_lambda_invocation"]
 }
 
 must_be_empty "zone-records" {
@@ -354,6 +358,8 @@ must_be_empty "zone-records" {
     by  = ["aws_route53_record.fqdn"]
     key = lower(trimsuffix(value, "."))
   }
+
+  emptied_by = ["aws_cloudformation_", "aws_lambda_invocation", "aws_amplify_", "aws_route53_records_", "aws_route53_traffic_"]
 }
 
 must_be_empty "backup-recovery-points" {
@@ -395,6 +401,8 @@ must_be_empty "user-access-keys" {
   managed {
     by = ["aws_iam_access_key.id"]
   }
+
+  emptied_by = ["aws_cloudformation_", "aws_lambda_invocation"]
 }
 
 must_be_empty "group-members" {

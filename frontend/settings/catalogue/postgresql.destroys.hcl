@@ -69,6 +69,8 @@ must_be_empty "postgresql-schema-tables" {
   data      = "postgresql_tables"
   arguments = { database = old.database, schemas = [value] }
   contents  = found.tables[*].object_name
+
+  emptied_by = ["postgresql_extension", "postgresql_role"]
 }
 
 must_be_empty "postgresql-schema-sequences" {
@@ -79,4 +81,6 @@ must_be_empty "postgresql-schema-sequences" {
   data      = "postgresql_sequences"
   arguments = { database = old.database, schemas = [value] }
   contents  = found.sequences[*].object_name
+
+  emptied_by = ["postgresql_extension", "postgresql_role"]
 }

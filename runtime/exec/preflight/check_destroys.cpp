@@ -54,9 +54,10 @@ void Checker::check_empty(const Case& c) {
 // The obstacle may be gone if the object was not read, and a provisioner may remove it.
 void Checker::report_blocked(const Case& c, Diagnostic d) {
   const bool is_current = refreshed_ && !c.inspection.change->unread;
-  if (!is_current || related_.runs_provisioners() || has_removed_provisioners(walk_.context))
-    d.severity = Severity::Warning;
+  if (!is_current || runs_provisioners()) d.severity = Severity::Warning;
   report(c, std::move(d));
 }
+
+bool Checker::runs_provisioners() { return related_.runs_provisioners() || has_removed_provisioners(walk_.context); }
 
 }  // namespace pravo::preflight

@@ -51,6 +51,8 @@ class Checker {
   const TypeRules& rules_of(const runtime::InstanceChange& change);
   // Decides what needs no request and queues the rest. The inspection must stay where it is until all is answered.
   void check(Inspection& inspection, const BoundRule& rule);
+  // Or actions. Either may remove what stands in the way of a destroy.
+  bool runs_provisioners();
   RequestQueue& requests() { return requests_; }
 
  private:

@@ -505,6 +505,8 @@ bool Run::accept_saved_plan(const SavedPlan& saved) {
   context_->variables = std::move(variables);
   context_->hidden_outputs = plan.hidden_outputs;
   preflight_.mode = settings_.preflight.value_or(plan.preflight.mode);
+  if (preflight_.mode != PreflightMode::Off)
+    add_rules_for_state(*compilation_, settings_.directory, plan.prior, preflight_);
   runtime::report_diverging_secrets(plan, *context_->order, *providers_, diags);
   return runtime::check_accounts(*context_, *providers_, plan, diags);
 }
