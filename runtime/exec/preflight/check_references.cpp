@@ -24,7 +24,8 @@ void Checker::check_reference(const Case& c) {
 }
 
 void Checker::judge_reference(const Case& c, const Holders& holders, Scope* found) {
-  const bool may_change = !c.rule->preexisting && effects_.follows_changes(c.inspection.node);
+  const bool may_change = effects_.follows_changes(c.inspection.node) &&
+                          (!c.rule->preexisting || effects_.follows_sharing(*c.inspection.change, c.inspection.node));
   const std::optional<bool> exists = found == nullptr ? std::optional(false) : holds(c, *found, c.rule->exists);
   if (!exists) return;
   const auto creator = std::ranges::find(holders, true, &Holder::after);

@@ -168,4 +168,16 @@ bool PlanEffects::may_create(const BoundRule& rule, const Value& value, passes::
   });
 }
 
+bool PlanEffects::follows_sharing(const Change& change, passes::NodeIndex node) {
+  const std::string_view source =
+      std::string_view(change.address.resource.type).substr(0, change.address.resource.type.find('_'));
+  return std::ranges::any_of(plan_.changes, [&](const Change& other) {
+    const ResourceAddress& resource = other.address.resource;
+    return other.action != Action::NoOp && other.action != Action::Read && resource.type.starts_with(source) &&
+           (other.provider != change.provider || other.provider_key != change.provider_key ||
+            resource.type.ends_with("_accepter")) &&
+           lists_dependency(dependencies_.of(node), resource.static_text());
+  });
+}
+
 }  // namespace pravo::preflight

@@ -35,6 +35,8 @@ class PlanEffects {
   // Whether it depends on one that is replaced or runs a provisioner, either of which may remove other objects.
   bool follows_removals(passes::NodeIndex node) { return upstream(node).removes; }
 
+  // Whether it depends on a change that may give its account access to an existing object.
+  bool follows_sharing(const Change& change, passes::NodeIndex node);
   bool is_managed_id(const Value& value);
   // Whether the value is an attribute of an object that the plan makes or changes, and may be what the rule looks up.
   bool may_create(const BoundRule& rule, const Value& value, passes::NodeIndex node);
