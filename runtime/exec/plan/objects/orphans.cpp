@@ -5,6 +5,7 @@
 #include "ir/diagnostics/lower.h"
 #include "ir/diagnostics/runtime.h"
 #include "runtime/exec/plan/objects/orphans_in_use.h"
+#include "runtime/support/visible.h"
 
 namespace pravo::runtime {
 
@@ -117,6 +118,26 @@ void Orphans::refresh_surplus(ModuleInstance& module, uint32_t resource, EffectS
 
 // --- the task of an orphan
 
+// Only a schema tells which values are sensitive, so the change has none.
+bool Orphans::forget_dropped_type(const Orphan& orphan) {
+  const ProviderSchema* known =
+      orphan.config == kNoConfig ? nullptr : with_.registry.schema(with_.configs[orphan.config].address);
+  if (known == nullptr || known->resources.find(orphan.address.resource.type) != nullptr) return false;
+  InstanceChange change;
+  change.address = orphan.address;
+  change.previous_address = records_.moves.previous_address(orphan.address);
+  change.deposed = orphan.deposed;
+  change.provider = orphan.resource->provider;
+  change.provider_key = orphan.object->provider_key;
+  change.action = Action::Forget;
+  change.reason = orphan.reason;
+  change.before = Value::object(std::vector<std::pair<Str, Value>>()).with_marks(MarkSet::Sensitive);
+  change.after = Value::null(change.before.type());
+  change.schema_version = orphan.object->schema_version;
+  with_.builder.add_change(std::move(change));
+  return true;
+}
+
 Step<const Schema*> Orphans::find_schema(TaskId task, const Orphan& orphan) {
   std::string text = orphan.address.to_string();
   const ConfigIndex config = orphan.config;
@@ -136,7 +157,9 @@ Step<const Schema*> Orphans::find_schema(TaskId task, const Orphan& orphan) {
     with_.diags
         .emit({}, diag::UnknownResourceType, provider_address, mode_words(ResourceMode::Managed),
               orphan.address.resource.type)
-        .help("the state contains an object of this type; use a provider version that supports it")
+        .help("the state contains an object of this type; use a provider version that supports it, " +
+              (with_.has_paths ? fmt::format("or forget the object with `pravoc state rm {}`", shell_word(text))
+                               : "or forget the object with a `removed` block that has `destroy = false`"))
         .address(text);
     return Halt::Failed;
   }
@@ -145,6 +168,7 @@ Step<const Schema*> Orphans::find_schema(TaskId task, const Orphan& orphan) {
 
 Step<> Orphans::ask_provider(TaskId task, const Orphan& orphan) {
   if (with_.context.stopping()) return Halt::Failed;
+  if (orphan.forget && forget_dropped_type(orphan)) return {};
   const Schema* type = PRAVO_AWAIT(find_schema(task, orphan));
   provider::Provider* provider = PRAVO_AWAIT(with_.walk.provider_for(task, {orphan.config, false}));
   const auto input = std::make_shared<PlanInput>();

@@ -58,6 +58,8 @@ class Orphans {
   void start(Orphan orphan);
   // Reads an object ahead of its deletion, once.
   void start_probe(const StateResource& resource, const StateInstance& instance);
+  // False if the provider still has the type.
+  bool forget_dropped_type(const Orphan& orphan);
   Step<const Schema*> find_schema(TaskId task, const Orphan& orphan);
   Step<> ask_provider(TaskId task, const Orphan& orphan);
   void take_answer(const Orphan& orphan, const Schema& type, const Value& before, PlanOutput& answer);
