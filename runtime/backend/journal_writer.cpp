@@ -27,7 +27,9 @@ namespace {
 class JournalWriter : public StateWriter {
  public:
   JournalWriter(StateManager& file, StateSchemas& schemas, Environment environment, std::set<std::string> settled)
-      : file_(file), schemas_(schemas), environment_(std::move(environment)), settled_(std::move(settled)) {}
+      : file_(file), schemas_(schemas), environment_(std::move(environment)), settled_(std::move(settled)) {
+    file_.settle_with_next_write(settled_);
+  }
 
   bool start(Diagnostics& diags) override {
     // A key that cannot be had must stop the run before there is something to record.

@@ -23,12 +23,6 @@ using RecordKind = JournalRecord::Kind;
 constexpr size_t kNowhere = SIZE_MAX;
 constexpr size_t kMostNotes = 20;
 
-// Objects that are carried from one file to another have no values, so nobody asks for a schema.
-class NoSchemas : public StateSchemas {
- public:
-  const SchemaBlock* find(const StateResource&) override { return nullptr; }
-};
-
 // Where the records begin that a state with this digest does not have; kNowhere: it is none of those that the journal
 // knows.
 size_t first_missing(const JournalContents& journal, const std::string& digest) {
@@ -414,6 +408,7 @@ bool StateManager::record_recovery(State& state, const LeftJournal& left, const 
     diags.emit({}, diag::StateWriteFailed, error.what);
     return false;
   }
+  carry(unconfirmed);
   if (changed) {
     NoSchemas schemas;
     lineage_ = state.lineage;

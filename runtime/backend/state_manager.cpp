@@ -172,6 +172,7 @@ std::optional<State> StateManager::read_stored(Diagnostics& diags) {
   lineage_ = state->lineage;
   serial_ = state->serial;
   log_ = state->transactions;
+  carried_ = parse_unconfirmed(state->unconfirmed);
   transaction_ = {};
   return state;
 }
@@ -207,7 +208,7 @@ void StateManager::report_journal_warnings(Diagnostics& diags) {
 }
 
 bool StateManager::unchanged(const State& state, StateSchemas& schemas) const {
-  if (!original_) return state.empty() && state.checks.empty();
+  if (!original_) return state.empty() && state.checks.empty() && state.unconfirmed.empty();
   if (encode(state, schemas) == *original_) return true;
   // Another program may have written the same state in other words.
   Diagnostics ignored;
@@ -217,6 +218,7 @@ bool StateManager::unchanged(const State& state, StateSchemas& schemas) const {
 
 bool StateManager::write(State& state, StateSchemas& schemas, bool changed, Diagnostics& diags, Journal* journal) {
   state.transactions = log_;
+  state.unconfirmed = format_unconfirmed(carried_);
   // An apply that changes nothing is logged under the same serial, so that saved plans stay valid.
   const bool only_logs = !changed && !outdated_ && unchanged(state, schemas);
   // The next step of a pipeline reads the file of -state-out, so it is always written.
@@ -269,6 +271,7 @@ bool StateManager::same_contents(const State& state, StateSchemas& schemas) cons
   State other = state.clone();
   other.lineage = before->lineage;
   other.serial = before->serial;
+  other.unconfirmed = before->unconfirmed;
   other.transactions = before->transactions;
   other.terraform_version = before->terraform_version = kTerraformVersion;
   return encode(*before, schemas) == encode(other, schemas);
@@ -276,6 +279,7 @@ bool StateManager::same_contents(const State& state, StateSchemas& schemas) cons
 
 bool StateManager::replace(State& state, StateSchemas& schemas, Diagnostics& diags, Journal* journal) {
   const bool same = same_contents(state, schemas);
+  carry(parse_unconfirmed(state.unconfirmed));
   if (!found()) log_ = state.transactions;
   // write() counts one on.
   if (same || !found()) --state.serial;

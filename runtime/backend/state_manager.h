@@ -6,6 +6,7 @@
 #include <functional>
 #include <memory>
 #include <optional>
+#include <set>
 #include <string>
 
 #include "ir/diagnostics/diagnostics.h"
@@ -75,6 +76,10 @@ class StateManager {
   // After a read. Forgets some unconfirmed objects, and returns how many there were; nothing after an error.
   std::optional<size_t> forget_unconfirmed(const std::function<bool(const UnconfirmedObject&)>& which,
                                            Diagnostics& diags);
+  // The next write leaves these keys out of the list in the state.
+  void settle_with_next_write(const std::set<std::string>& keys) {
+    std::erase_if(carried_, [&](const UnconfirmedObject& object) { return keys.contains(object.key()); });
+  }
   std::optional<size_t> dismiss_unconfirmed(const std::string& address, Diagnostics& diags) {
     return forget_unconfirmed(
         [&](const UnconfirmedObject& object) { return is_within(object.address, address, codec().addresses()); },
@@ -120,6 +125,9 @@ class StateManager {
                        Diagnostics& diags);
   std::vector<UnconfirmedObject> unconfirmed_of(State& state, const std::vector<UnconfirmedObject>& unwritten,
                                                 Diagnostics& diags);
+  std::vector<UnconfirmedObject> all_unconfirmed(FileError& error);
+  // If the backend stores nothing beside the state, the next write includes them.
+  void carry(const std::vector<UnconfirmedObject>& objects);
   ImportCandidate import_candidate(UnconfirmedObject object) const;
   bool unchanged(const State& state, StateSchemas& schemas) const;
   std::vector<Transaction> log_with_transaction(uint64_t serial);
@@ -132,12 +140,19 @@ class StateManager {
   std::string lineage_;               // of the state that was read, or is to be written
   uint64_t serial_ = 0;               // of the state that was read
   bool backup_written_ = false;
-  std::vector<Transaction> log_;  // as it is stored
+  std::vector<Transaction> log_;            // as it is stored
+  std::vector<UnconfirmedObject> carried_;  // in State::unconfirmed
   std::string operation_ = "apply";
   Transaction transaction_;  // without an id until it is written
 };
 
 // "alice@host" of this process.
 std::string user_at_host();
+
+// Objects that are carried from one file to another have no values, so nobody asks for a schema.
+class NoSchemas : public StateSchemas {
+ public:
+  const SchemaBlock* find(const StateResource& /*resource*/) override { return nullptr; }
+};
 
 }  // namespace pravo::runtime

@@ -10,6 +10,25 @@
 
 namespace pravo::runtime {
 
+namespace {
+
+void add_new(const std::vector<UnconfirmedObject>& objects, std::vector<UnconfirmedObject>& out) {
+  for (const UnconfirmedObject& object : objects)
+    if (std::ranges::count(out, object.key(), &UnconfirmedObject::key) == 0) out.push_back(object);
+}
+
+}  // namespace
+
+std::vector<UnconfirmedObject> StateManager::all_unconfirmed(FileError& error) {
+  std::vector<UnconfirmedObject> objects = journals_->unconfirmed(error);
+  add_new(carried_, objects);
+  return objects;
+}
+
+void StateManager::carry(const std::vector<UnconfirmedObject>& objects) {
+  if (!objects.empty() && has_journal() && journals_->is_only_local()) add_new(objects, carried_);
+}
+
 void StateManager::report_unconfirmed(const UnconfirmedObject& object, const State& state, Diagnostics& diags) const {
   const std::optional<InstanceAddress> where = codec().addresses().parse_instance(object.address);
   const StateInstance* there = where ? state.find(*where) : nullptr;
@@ -20,7 +39,8 @@ void StateManager::report_unconfirmed(const UnconfirmedObject& object, const Sta
   auto report = diags.emit({}, diag::PossiblyCreated, object.address);
   report.address(object.address).note({}, fmt::format("started at {} by {}", object.begun, object.who));
   if (!object.description().empty()) report.note({}, visible_line(object.description()));
-  if (journals_ != nullptr && journals_->is_only_local())
+  if (journals_ != nullptr && journals_->is_only_local() &&
+      std::ranges::count(carried_, object.key(), &UnconfirmedObject::key) == 0)
     report.note({}, "the backend does not store this record, so no other checkout or CI job will know of it");
   if (taken)
     report.note({}, fmt::format("the state has {} object at this address{}",
@@ -32,7 +52,7 @@ std::vector<UnconfirmedObject> StateManager::unconfirmed_of(State& state,
                                                             const std::vector<UnconfirmedObject>& unwritten,
                                                             Diagnostics& diags) {
   FileError error;
-  std::vector<UnconfirmedObject> objects = journals_->unconfirmed(error);
+  std::vector<UnconfirmedObject> objects = all_unconfirmed(error);
   if (error.code != 0) diags.emit({}, diag::StateUnreadable, error.what);
   // The run that was to write the first state was killed: the next one is the state that these belong to.
   if (state.lineage.empty() && !objects.empty()) state.lineage = lineage_ = objects.back().lineage;
@@ -57,6 +77,7 @@ ImportCandidate StateManager::import_candidate(UnconfirmedObject object) const {
 bool StateManager::remember_unconfirmed(UnconfirmedObject object, Diagnostics& diags) {
   object.who = user_at_host();
   object.lineage = lineage_;
+  carry({object});
   report_unconfirmed(object, State(), diags);
   FileError error;
   if (!has_journal() || add_unconfirmed(*journals_, {object}, error)) return true;
@@ -69,7 +90,12 @@ std::optional<size_t> StateManager::forget_unconfirmed(const std::function<bool(
   if (!has_journal()) return 0;
   FileError error;
   std::vector<UnconfirmedObject> objects = journals_->unconfirmed(error);
-  const size_t count = std::erase_if(objects, which);
+  size_t count = std::erase_if(objects, which);
+  if (std::ranges::any_of(carried_, which)) {
+    std::optional<State> state = read_stored(diags);
+    count = std::max(count, std::erase_if(carried_, which));
+    if (NoSchemas schemas; !state || !write(*state, schemas, true, diags)) return std::nullopt;
+  }
   if (error.code == 0 && (count == 0 || journals_->set_unconfirmed(objects, error))) return count;
   diags.emit({}, diag::StateWriteFailed, error.what);
   return std::nullopt;
@@ -78,7 +104,8 @@ std::optional<size_t> StateManager::forget_unconfirmed(const std::function<bool(
 bool StateManager::copy_unconfirmed_to(StateManager& target, Diagnostics& diags) {
   if (!has_journal() || !target.has_journal()) return true;
   FileError error;
-  const std::vector<UnconfirmedObject> objects = journals_->unconfirmed(error);
+  const std::vector<UnconfirmedObject> objects = all_unconfirmed(error);
+  target.carry(objects);
   if (error.code == 0 && add_unconfirmed(*target.journals_, objects, error)) return true;
   diags.emit({}, diag::StateWriteFailed, error.what);
   return false;

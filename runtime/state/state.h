@@ -107,7 +107,8 @@ class State {
   bool one_line = false;  // the file has OpenTofu's layout
   std::map<std::string, StateOutput> outputs;
   std::vector<CheckRecord> checks;
-  std::vector<Transaction> transactions;         // oldest first; StateManager maintains them
+  std::vector<Transaction> transactions;  // oldest first; StateManager maintains them
+  std::string unconfirmed;  // their list, if the backend stores nothing beside it; StateManager maintains it
   std::optional<std::vector<RecordedTag>> tags;  // of the last apply of a specification, if that is known
 
   // Resources by address text; sorted output is sorted_resources().

@@ -33,6 +33,8 @@ class StateParser {
         state.serial = read_count(reader_);
       else if (key == "lineage")
         state.lineage = read_optional_text(reader_);
+      else if (key == "pravo_unconfirmed")
+        state.unconfirmed = read_optional_text(reader_);
       else if (key == "outputs")
         read_outputs(state);
       else if (key == "resources")

@@ -268,6 +268,7 @@ void write_state(Writer& w, const State& state, StateSchemas& schemas) {
   w.member("terraform_version", state.one_line ? kOpenTofuVersion : kTerraformVersion);
   w.member("serial", state.serial);
   w.member("lineage", state.lineage);
+  if (!state.unconfirmed.empty()) w.member("pravo_unconfirmed", state.unconfirmed);
   w.key("outputs");
   w.open('{');
   for (const auto& [name, output] : state.outputs) {

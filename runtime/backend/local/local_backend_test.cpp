@@ -18,11 +18,6 @@ namespace fs = std::filesystem;
 
 namespace {
 
-class NoSchemas : public StateSchemas {
- public:
-  const SchemaBlock* find(const StateResource&) override { return nullptr; }
-};
-
 std::string slurp(const std::string& path) {
   FileError error;
   return read_file(path, error).value_or("(none)");

@@ -184,6 +184,8 @@ class SpecificationStateReader {
         has_serial_ = true;
       } else if (key == "records") {
         record_count_ = read_count(reader);
+      } else if (key == "unconfirmed") {
+        state_.unconfirmed = read_text(reader);
       } else if (key == "tags") {
         std::vector<RecordedTag>& tags = state_.tags.emplace();
         read_elements(reader, [&] { read_recorded_tag(reader, tags.emplace_back()); });

@@ -52,6 +52,7 @@ std::string meta_json(const State& state, size_t record_count) {
   meta.text("lineage", state.lineage);
   meta.count("serial", state.serial);
   meta.count("records", record_count);
+  if (!state.unconfirmed.empty()) meta.text("unconfirmed", state.unconfirmed);
   if (state.tags) meta.raw("tags", json_list(*state.tags, recorded_tag_json));
   meta.raw("outputs", outputs.object());
   if (!state.checks.empty()) meta.raw("checks", json_list(state.checks, check_record_json));

@@ -247,9 +247,7 @@ bool create_workspace(const StatePlace& place, const std::string& name, const St
 }
 
 runtime::StateSchemas& no_schemas() {
-  static struct : runtime::StateSchemas {
-    const SchemaBlock* find(const runtime::StateResource& /*resource*/) override { return nullptr; }
-  } none;
+  static runtime::NoSchemas none;
   return none;
 }
 
