@@ -10,6 +10,7 @@
 #include "runtime/exec/core/declared_block.h"
 #include "runtime/exec/core/deferred_part.h"
 #include "runtime/exec/core/dependency_scope.h"
+#include "runtime/plan/object_parts.h"
 
 namespace pravo::runtime {
 
@@ -90,6 +91,9 @@ void refuse_replacements_under_protected(const Round& round, Diagnostics& diags)
   });
   for (const auto& [change, user] : users) {
     const NodeIndex block = declared_block(graph, change->address.resource);
+    // Without a remote object nothing goes with it, unless its id is the key, which the next round then lacks.
+    if (!round.has_effects(block) && user.find(fmt::format("\"{}\"", id_of(change->before))) == std::string::npos)
+      continue;
     const std::string address = change->address.to_string();
     diags
         .emit(graph.info(block).range, diag::DeferralRefused, user,

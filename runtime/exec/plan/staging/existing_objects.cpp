@@ -72,9 +72,10 @@ class ExistingObjects {
     if (is_removed && !object.create_before_destroy) removed_users_.add(address, object);
     by_type_.emplace(address.resource.type, text);
     const Result<Value> value = decode_object(object, *schema);
+    if (!value.ok() || !has_name_attribute(*value)) nameless_by_type_.emplace(address.resource.type, text);
     if (!value.ok()) return;
     const std::set<std::string> names = likely_names(*schema, value->without_deep_marks());
-    for (const std::string& name : names) by_name_.emplace(name, text);
+    for (const std::string& name : names) by_name_.emplace(llvm::StringRef(name).lower(), text);
     if (is_removed) removed_.emplace(Identity{provider_config, address.resource.type, names}, text);
   }
 
@@ -114,12 +115,14 @@ class ExistingObjects {
       note_waiting(change.address, *object, change.provider, is_removal);
   }
 
-  // The address of a waiting object that has one of its likely names, or else its type. Empty if there is none.
+  // The address of a waiting object that has one of its likely names, or its type where a name is missing; or empty.
   std::string namesake_of(const InstanceChange& change, const SchemaBlock& schema) const {
     for (const std::string& name : likely_names(schema, change.after.without_deep_marks()))
-      if (const auto found = by_name_.find(name); found != by_name_.end()) return found->second;
-    const auto found = by_type_.find(change.address.resource.type);
-    return found == by_type_.end() ? std::string() : found->second;
+      if (const auto found = by_name_.find(llvm::StringRef(name).lower()); found != by_name_.end())
+        return found->second;
+    const auto& others = has_name_attribute(change.after) ? nameless_by_type_ : by_type_;
+    const auto found = others.find(change.address.resource.type);
+    return found == others.end() ? std::string() : found->second;
   }
 
   // A destroy in a later round can undo a create: of an object with the same name, or of the same tag or policy
@@ -195,6 +198,7 @@ class ExistingObjects {
   std::string remote_;        // the address of one
   Dependents removed_users_;  // that one plan would destroy before it updates their dependencies
   std::map<std::string, std::string> by_type_;
+  std::map<std::string, std::string> nameless_by_type_;
   std::map<std::string, std::string> by_name_;  // the keys hold marked values
   std::map<Identity, std::string> removed_;     // so do these
 

@@ -62,14 +62,26 @@ class RequiredChanges {
   }
 
  private:
-  // A provider does not say which object it misses. Replacements are candidates only once nothing else is left.
+  // A provider does not say which object it misses. What takes a destroy along is a candidate only once nothing safer
+  // is left, and a replacement comes last.
   void add_possible_prerequisites() {
-    const auto keeps_objects = [](const InstanceChange& one) {
-      return one.action == Action::Create || one.action == Action::Update;
-    };
-    const bool has_safe_candidate = std::ranges::any_of(changes_, keeps_objects);
+    std::set<NodeIndex> destroying;
     for (size_t i = 0; i < changes_.size(); ++i)
-      if (has_safe_candidate ? keeps_objects(changes_[i]) : is_replace(changes_[i].action)) add_change(i);
+      if (blocks_[i] != kNoNode && round_.has_effects(blocks_[i]) &&
+          (is_destroy(changes_[i].action) || handovers_.contains(i)))
+        destroying.insert(blocks_[i]);
+    std::map<int, std::vector<size_t>> by_risk;
+    for (size_t i = 0; i < changes_.size(); ++i) {
+      const auto is_needed = [&](NodeIndex block) {
+        return block == blocks_[i] || graph_.depends_on(blocks_[i], block);
+      };
+      if (const Action action = changes_[i].action; action == Action::Create || action == Action::Update)
+        by_risk[std::ranges::any_of(destroying, is_needed) ? 1 : 0].push_back(i);
+      else if (is_replace(action))
+        by_risk[2].push_back(i);
+    }
+    if (by_risk.empty()) return;
+    for (const size_t index : by_risk.begin()->second) add_change(index);
   }
 
   void add_change(size_t index) {

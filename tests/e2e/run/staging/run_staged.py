@@ -163,7 +163,7 @@ class Rounds(StagedCase):
         self.write(text.replace("old", "new"))
         self.refused("deferral-refused", "apply", "-auto-approve", STAGED)
         self.write(text.replace("old", "new").replace("x.txt", "y.txt"))
-        self.assertIn("created-before-deferred", self.pravoc("plan", STAGED).stderr)
+        self.assertNotIn("created-before-deferred", self.pravoc("plan", STAGED).stderr)
         self.write(text.replace("old", "new") + block("moved", "from = local_file.old", "to = local_file.new"))
         self.assertIn("0 added, 0 changed, 0 destroyed", self.converges())
         self.write(text)
