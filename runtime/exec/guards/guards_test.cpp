@@ -1,0 +1,121 @@
+#include "runtime/exec/guards/guards.h"
+
+#include <doctest/doctest.h>
+
+#include "ir/diagnostics/runtime.h"
+#include "runtime/exec/guards/renames.h"
+#include "runtime/testing/plan_fixture.h"
+
+namespace pravo::runtime {
+
+namespace {
+
+using enum Action;
+using Rows = std::vector<testing::ChangeRow>;
+
+struct Guarded : testing::PlanFixture {
+  using PlanFixture::PlanFixture;
+  std::string findings() {
+    const FinishedPlan with{plan, context, options, providers, {}, of_walk};
+    plan.review.renames = find_renames(with);
+    return summary(run_guards(with));
+  }
+  Diagnostics of_walk;
+};
+
+}  // namespace
+
+TEST_CASE("each guard reports its harm, and nothing beside it") {
+  const testing::ChangeRow import{NoOp, "t.a", "id=1 name=x", "id=1 name=x", "import"};
+  const std::vector<std::pair<Rows, std::string>> table = {
+      {{{Delete, "t.old", "id=1", "", "protected"}}, "warning protected-destroy"},
+      {{{Delete, "t.old", "id=1"}}, ""},
+      {{{Delete, "t.a[0]", "id=1", "", "protected"}}, ""},
+      {{{Forget, "t.old", "id=1", "", "protected"}}, "warning objects-forgotten"},
+      {{{Delete, "t.old", "id=1 name=x"}, {Create, "t.kept", "", "id=? name=x"}}, "warning protected-destroy"},
+      {{{Delete, "t.old", "id=1 name=x"}, {Create, "t.kept", "", "id=? name=y"}}, ""},
+      {{import, {Delete, "t.old", "id=1 name=x"}}, "error import-id-invalid"},
+      {{import, {DeleteThenCreate, "t.c", "id=1 name=x", "id=? name=y"}}, "error import-id-invalid"},
+      {{import, {Delete, "t.old", "id=2 name=x"}}, ""},
+      {{import, {Delete, "t.old", "id=1 name=y"}}, ""},
+      {{import, {Delete, "u.old", "id=1"}}, "warning import-destroyed"},
+      {{import, {Delete, "u.old", "id=2"}}, ""},
+      {{{NoOp, "s.key", "id=1", "id=1", "import"}, {Delete, "s.old", "id=1"}}, ""},
+      {{{DeleteThenCreate, "t.a", "id=1", "id=?", "import"}}, "error import-destroyed"},
+      {{{DeleteThenCreate, "t.a", "id=1", "id=?", "import reason=replace_by_request"}}, ""},
+      {{{Update, "t.a", "id=1 name=x", "id=1 name=y", "import"}}, "warning import-renames"},
+      {{{Update, "t.a", "id=1 name=x", "id=1 name=x parent=p", "import"}}, ""},
+      {{{Update, "t.a", "id=1 name=x", "id=1 name=y"}}, ""}};
+  for (size_t row = 0; row < table.size(); ++row) {
+    CAPTURE(row);
+    CHECK(Guarded(table[row].first).findings() == table[row].second);
+  }
+}
+
+TEST_CASE("strict makes likely harm an error, unless its destroy is allowed") {
+  for (const auto& [allowed, findings] : std::map<std::string, std::string>{
+           {"t.old", "warning objects-forgotten"},
+           {"t.other", "error protected-destroy, warning allow-destroy-unused, warning objects-forgotten"}}) {
+    Guarded t({{Delete, "t.old[1]", "id=1", "", "protected"}, {Forget, "t.gone", "id=2"}});
+    t.options.is_strict = true;
+    t.options.allowed_destroys = {TargetAddress::parse(allowed, t.plan.addresses()).value_or(TargetAddress())};
+    const std::string expected = findings;
+    CHECK(t.findings() == expected);
+  }
+}
+
+TEST_CASE("a round must change something") {
+  for (const Action action : {NoOp, Update}) {
+    Guarded t({{action, "t.a", "id=1", "id=1"}});
+    t.plan.deferrals.blocks = {"t.b"};
+    CHECK(t.findings() == (action == NoOp ? "error deferral-stalled" : ""));
+  }
+}
+
+TEST_CASE("nothing is built on an object whose refresh was ignored") {
+  for (const std::string address : {"t.b", "t.c"}) {
+    Guarded t({{NoOp, "t.a", "id=1", "id=1"}, {Create, address, "", "id=?"}});
+    t.of_walk.emit({}, diag::RefreshIgnored, "t.a").address("t.a");
+    CHECK(t.findings() == (address == "t.b" ? "error refresh-needed" : ""));
+  }
+}
+
+TEST_CASE("an object without a name is renamed only with a neighbour") {
+  const std::vector<std::pair<Rows, bool>> table = {
+      {{{Delete, "t.child", "id=2 parent=1"}, {Create, "t.b", "", "id=? parent=?"}}, true},
+      {{{Delete, "t.child", "id=2 parent=7"}, {Create, "t.b", "", "id=? parent=?"}}, false},
+      {{{Delete, "t.child", "id=2 parent=1"}, {Create, "t.d", "", "id=? parent=?"}}, false},
+      {{{Delete, "t.child[0]", "id=2 parent=1"}, {Create, "t.b[1]", "", "id=? parent=?"}}, false},
+      {{{Delete, "t.one", "id=2 parent=1"}, {Delete, "t.two", "id=3 parent=1"}, {Create, "t.b", "", "id=? parent=?"}},
+       false},
+      {{{Delete, "s.used", "id=2"}, {Create, "s.key", "", "id=?"}}, true},
+      {{{Delete, "s.unused", "id=2"}, {Create, "s.key", "", "id=?"}}, false}};
+  for (size_t row = 0; row < table.size(); ++row) {
+    Rows rows = table[row].first;
+    rows.insert(rows.end(), {{Delete, "t.old", "id=1 name=x", "", "needs=s.used"}, {Create, "t.a", "", "id=? name=x"}});
+    Guarded t(rows);
+    CAPTURE(row);
+    CHECK(t.findings().empty());
+    CHECK(t.plan.review.renames.size() == (table[row].second ? 2 : 1));
+  }
+}
+
+TEST_CASE("a move is unmatched only if the plan destroys what it may have meant") {
+  const testing::ChangeRow create{Create, "t.a[0]", "", "id=? name=x"};
+  const testing::ChangeRow lost{Delete, "t.a[1]", "id=1 name=x", "", "from=t.old[1]"};
+  const std::vector<std::pair<Rows, bool>> table = {{{create}, false},
+                                                    {{create, lost}, true},
+                                                    {{{NoOp, "t.a[0]", "id=2", "id=2", "from=t.old[0]"}, lost}, false},
+                                                    {{create, {Delete, "t.odl", "id=1 name=x"}}, true},
+                                                    {{create, {Delete, "t.other", "id=1 name=y"}}, false}};
+  Refactorings blocks;
+  blocks.modules.emplace_back().moved.push_back({"t.old", "t.a", {}});
+  for (size_t row = 0; row < table.size(); ++row) {
+    Guarded t(table[row].first);
+    t.context.refactorings = &blocks;
+    CAPTURE(row);
+    CHECK(t.findings() == (table[row].second ? "warning move-unmatched" : ""));
+  }
+}
+
+}  // namespace pravo::runtime
