@@ -82,7 +82,7 @@ class Servers(StagedCase):
         self.write(config_map("new") + MANIFESTS)
         self.assertEqual(self.changes(self.staged_plan()), {"kubernetes_manifest.definition": "create"})
         self.write(config_map("new") + MANIFESTS + data("user", "input = kubernetes_config_map_v1.c.id"))
-        self.refused("deferral-refused", "apply", "-auto-approve", STAGED)
+        self.assertEqual(self.changes(self.staged_plan()), {"kubernetes_manifest.definition": "create"})
         self.write(config_map("new") + misspelt)
         self.fails_with("shows the provider's error", "apply", "-auto-approve", STAGED)
         self.fails_with("no matches for kind", "plan")

@@ -1,0 +1,82 @@
+#!/usr/bin/env python3
+# ctest-labels: services
+# ctest-cost: 70
+"""The safeguards that need a catalogue, with real providers."""
+import contextlib
+import unittest
+
+import stores
+from advice import offered
+from blocks import forgotten, in_module, resource
+from project_case import ProjectCase
+from refactorings import NEW_SECRET, bucket, database, mount, policy, secret
+
+
+class Servers(ProjectCase):
+    providers = tuple(stores.STORES)
+
+    def deploy(self, kind, text):
+        store = kind(self.enterContext(contextlib.ExitStack()))
+        self.environment |= store.variables
+        self.write({"provider.tf": store.provider, "main.tf": text})
+        self.pravoc("init")
+        self.apply()
+        return store
+
+    def move_into_module(self, text):
+        self.write(in_module(text))
+        self.pravoc("init")
+        self.pravoc("plan", "-generate-moves-out=moves.tf")
+        self.says("plan", "0 to add", "0 to destroy")
+
+    def test_bucket_that_is_filled_after_the_plan(self):
+        store = self.deploy(stores.Aws, bucket())
+        self.write("")
+        self.pravoc("plan", "-out=saved")
+        store.mark()
+        self.refused("destroy-would-fail", "apply", "saved")
+        self.assertTrue(store.is_intact())
+        self.refused("still-in-use", "plan", "-strict")
+        store.s3.delete_object(Bucket="data", Key="mark")
+        self.says("apply saved", "2 destroyed")
+
+    def test_bucket_that_a_provisioner_empties(self):
+        self.deploy(stores.Aws, bucket() + resource(
+            "terraform_data.sweep", "input = aws_s3_bucket.a.id", 'provisioner "local-exec" {', "when = destroy",
+            'command = "curl -sf --noproxy 127.0.0.1 -X DELETE $AWS_ENDPOINT_URL/data/mark"', "}")).mark()
+        self.says("destroy -auto-approve", "3 destroyed")
+
+    def test_import_under_a_new_type(self):
+        store = self.deploy(stores.Vault, mount() + secret("generic"))
+        self.write(NEW_SECRET)
+        offered(self.pravoc("plan", "-strict", code=1), "forget that address with a `removed` block")
+        self.write("removed.tf", forgotten("vault_generic_secret.s"))
+        self.apply("-strict")
+        self.assertTrue(store.is_intact())
+
+    def test_import_hint_beside_an_unrelated_destroy(self):
+        self.deploy(stores.Vault, policy("p", "old")).server.call("POST", "sys/mounts/data", {"type": "kv"})
+        self.write(mount())
+        self.says("plan", "import {", "every environment", code=1)
+
+    def test_vault_objects_move_into_a_module(self):
+        text = mount() + secret("kv") + policy("p", "read") + resource("vault_auth_backend.a", 'type = "approle"')
+        text += resource("vault_approle_auth_backend_role.r", 'for_each = toset(["a", "b"])', "role_name = each.key",
+                         "backend = vault_auth_backend.a.path", "token_policies = [vault_policy.p.name]")
+        text += resource("vault_identity_group.g", 'name = "g"', "external_policies = true") + resource(
+            "vault_identity_group_policies.g", "group_id = vault_identity_group.g.id", 'policies = ["read"]')
+        self.deploy(stores.Vault, text)
+        self.move_into_module(text)
+
+    def test_postgresql_objects_move_into_a_module(self):
+        text = database() + resource("random_password.p", "count = 2", "length = 20") + resource(
+            "postgresql_role.r", "count = 2", 'name = "r${count.index}"',
+            "password = random_password.p[count.index].result") + resource(
+            "postgresql_grant.g", "role = postgresql_role.r[0].name", "database = postgresql_database.a.name",
+            'object_type = "database"', 'privileges = ["CONNECT"]')
+        self.deploy(stores.PostgreSQL, text)
+        self.move_into_module(text)
+
+
+if __name__ == "__main__":
+    unittest.main()
