@@ -27,4 +27,4 @@ jobs:
           later=$(git tag --no-merged HEAD --list applied 'applying/*')
           [ -z "$later" ] || { echo "::error::A later commit has been deployed."; exit 1; }
           pravoc -chdir="$ROOT" init -input=false
-          exec pravoc -chdir="$ROOT" apply -input=false -auto-approve -lock-timeout=10m
+          exec pravoc -chdir="$ROOT" apply -strict -input=false -auto-approve -lock-timeout=10m
