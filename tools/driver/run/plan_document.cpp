@@ -201,12 +201,8 @@ Value mark_variables(Value variables, const runtime::Plan& plan) {
 
 }  // namespace
 
-Result<Value> plan_document(const runtime::Plan& plan, const Environment& environment,
+Result<Value> plan_document(const runtime::Plan& plan, const runtime::PlanSources& sources,
                             runtime::RegistrySchemas& schemas, const std::vector<runtime::InstanceChange>& assumed) {
-  runtime::PlanSources sources;
-  if (const std::unique_ptr<Compilation> compilation = sources_of(plan, environment))
-    sources = {configuration_json(*compilation, schemas.registry()),
-               relevant_attributes(plan, *compilation, schemas.registry())};
   Result<Value> decoded = decode_json(runtime::plan_json(plan, schemas, sources, assumed));
   if (!decoded.ok()) return decoded;
   Value document = std::move(*decoded);
@@ -248,6 +244,13 @@ Result<Value> plan_document(const runtime::Plan& plan, const Environment& enviro
                                   "changed_tags",
                                   "deferred_changes",
                                   "deferred_replacements"});
+}
+
+runtime::PlanSources document_sources(const runtime::Plan& plan, const Environment& environment,
+                                      provider::Registry& providers) {
+  const std::unique_ptr<Compilation> compilation = sources_of(plan, environment);
+  if (!compilation) return {};
+  return {configuration_json(*compilation, providers), relevant_attributes(plan, *compilation, providers)};
 }
 
 }  // namespace pravo::driver

@@ -175,10 +175,11 @@ void Policies::load(const std::vector<std::string>& named, Compilation& compilat
 bool Policies::accept(const runtime::Plan& plan, const Environment& environment, runtime::RegistrySchemas& schemas,
                       Diagnostics& diags) {
   if (policies_.empty()) return true;
-  if (!judge(plan_document(plan, environment, schemas, {}), diags)) return false;
+  const runtime::PlanSources sources = document_sources(plan, environment, schemas.registry());
+  if (!judge(plan_document(plan, sources, schemas, {}), diags)) return false;
   const std::vector<runtime::InstanceChange> endangered = runtime::endangered_objects(plan, schemas);
   Diagnostics refusals;
-  if (endangered.empty() || judge(plan_document(plan, environment, schemas, endangered), refusals)) return true;
+  if (endangered.empty() || judge(plan_document(plan, sources, schemas, endangered), refusals)) return true;
   for (const Diagnostic& d : refusals.all())
     diags.add(d).note({},
                       "a deferred object counts as replaced, with its recorded values, if this round destroys its "
