@@ -21,6 +21,7 @@
 #include "runtime/exec/core/provider_words.h"
 #include "runtime/partial/misspelt_values.h"
 #include "runtime/partial/table_lookups.h"
+#include "runtime/plan/import_address.h"
 #include "runtime/plan/object_parts.h"
 #include "runtime/plan/rules.h"
 #include "runtime/support/diagnose.h"
@@ -34,14 +35,6 @@ constexpr uint64_t kPartialSteps = 10'000'000;
 constexpr uint64_t kPartialStepsPerInstruction = 50;
 constexpr uint64_t kStepsPerSlot = 10;
 constexpr uint64_t kSlotsPerInstance = 20;
-
-// A key that is unknown or marked gives a text that is no address.
-std::string import_key_text(const Value& key) {
-  if (any(key.marks())) return "[?]";
-  if (key.kind() == ValueKind::String) return InstanceKey::named(key.as_str()).to_string();
-  const int64_t index = key.kind() == ValueKind::Number ? key.as_number().to_int64().value_or(-1) : -1;
-  return index < 0 ? "[?]" : InstanceKey::at(static_cast<uint64_t>(index)).to_string();
-}
 
 }  // namespace
 
@@ -306,15 +299,13 @@ class PartialEvaluation::Pass final : private ValidationSink {
     ModuleInstance& root = interpreter_.root();
     const uint32_t rows = rows_of(root, &import, import.expand);
     for (uint32_t row = 0; row < rows; ++row) {
-      llvm::StringRef rest = import.to;
-      std::string text;
+      std::vector<InstanceKey> keys;
       for (const InstId id : import.keys) {
-        const Evaluated key = interpreter_.evaluate(root, id, row);
-        const auto [before, after] = rest.split("[*]");
-        text += before.str() + (holds(root, key) ? import_key_text(key.value) : "[?]");
-        rest = after;
+        const Evaluated value = interpreter_.evaluate(root, id, row);
+        if (const auto key = holds(root, value) ? import_key(value.value) : std::nullopt) keys.push_back(*key);
       }
-      if (const auto target = InstanceAddress::parse(text + rest.str()))
+      if (keys.size() < import.keys.size()) continue;
+      if (const auto target = InstanceAddress::parse(import_address(import.to, keys)))
         imports_.emplace(target->resource, std::pair(*target, import.range));
     }
   }

@@ -13,6 +13,7 @@
 #include "ir/diagnostics/runtime.h"
 #include "ir/program/import_use.h"
 #include "ir/schema/builtin_schemas.h"
+#include "runtime/plan/import_address.h"
 #include "runtime/show/generated_config.h"
 #include "runtime/state/object_id.h"
 
@@ -82,33 +83,23 @@ Step<> Imports::find_import_targets(TaskId task, Import& import) {
   const uint32_t rows = domain == nullptr ? 1 : domain->rows;
   std::unordered_map<std::string, uint32_t> targets;
   for (uint32_t row = 0; row < rows; ++row) {
-    std::string address = address_prefix_of(module);
-    size_t key = 0;
-    for (size_t at = 0; at < info.to.size();) {
-      size_t next = key < info.keys.size() ? info.to.find("[*]", at) : std::string::npos;
-      address.append(info.to, at, next == std::string::npos ? std::string::npos : next - at);
-      if (next == std::string::npos) break;
-      const Value value = PRAVO_AWAIT(value_of(task, with_.interpreter.evaluate(module, info.keys[key++], row)));
-      const Value plain = value.without_marks();
+    std::vector<InstanceKey> keys;
+    for (const InstId id : info.keys) {
+      const Value value = PRAVO_AWAIT(value_of(task, with_.interpreter.evaluate(module, id, row)));
       if (any(value.marks()))
         return refuse("an instance key must not be sensitive or ephemeral, because it is displayed and stored");
-      if (plain.kind() == ValueKind::String)
-        address += InstanceKey::named(plain.as_str()).to_string();
-      else if (std::optional<int64_t> n =
-                   plain.kind() == ValueKind::Number ? plain.as_number().to_int64() : std::nullopt;
-               n && *n >= 0)
-        address += InstanceKey::at(static_cast<uint64_t>(*n)).to_string();
-      else if (!plain.is_unknown())
-        return refuse("an instance key must be a string or a whole number");
-      if (plain.is_unknown()) {
+      if (value.is_unknown()) {
         import.known = true;
-        obstacles_.add_import(module, info, {&module, info.keys[key - 1], row},
+        obstacles_.add_import(module, info, {&module, id, row},
                               diagnostic_at(info.range, "", diag::EvaluationFailed,
                                             "the instance key of the import target is known only after apply"));
         return Halt::Failed;
       }
-      at = next + 3;
+      const std::optional<InstanceKey> key = import_key(value);
+      if (!key) return refuse("an instance key must be a string or a whole number");
+      keys.push_back(*key);
     }
+    const std::string address = address_prefix_of(module) + import_address(info.to, keys);
     std::optional<InstanceAddress> target = with_.context.program.addresses->parse_instance(address);
     if (!target) return refuse("the import target is not a resource instance address");
     std::string text = target->to_string();
