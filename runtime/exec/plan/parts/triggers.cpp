@@ -129,6 +129,27 @@ bool has_mark_that_terraform_loses(Interpreter& interpreter, InstanceTable& inst
   return found;
 }
 
+// The parts of `a[key].b[0]`.
+struct TriggerParts {
+  InstId resource;              // of another kind if it is no reference
+  InstId key{};                 // invalid: all instances
+  std::vector<InstId> steps{};  // attributes and indexes, in the order of the path
+};
+
+TriggerParts parts_of_trigger(const ModuleBody& body, InstId use) {
+  TriggerParts out{body.operand(use, 0)};
+  for (InstId& at = out.resource;; at = body.operand(at, 0)) {
+    const OpKind kind = body.inst(at).kind;
+    if (kind == OpKind::At || (kind == OpKind::Index && body.inst(body.operand(at, 0)).kind == OpKind::Collect)) {
+      if (!switch_of_trigger(body, use).valid()) out.key = body.operand(at, 1);
+    } else if (kind == OpKind::Attr || kind == OpKind::Index) {
+      out.steps.insert(out.steps.begin(), at);
+    } else if (kind != OpKind::Collect) {
+      return out;
+    }
+  }
+}
+
 }  // namespace
 
 void Triggers::add_change(const Task& instance) {
@@ -183,50 +204,34 @@ bool Triggers::is_being_removed(ModuleInstance& module, uint32_t row, InstId ref
 // replaced, an attribute when it may change.
 Step<bool> Triggers::trigger_changes(ModuleInstance& module, uint32_t row, InstId use) {
   const ModuleBody& body = module.body();
-  InstId at = body.operand(use, 0);
+  const auto index_at = [&](InstId id) -> Step<Value> {
+    const Evaluated index = with_.interpreter.evaluate(module, id, row);
+    if (index.ready() && !index.value.is_unknown() && !index.value.is_null()) return index.value.without_marks();
+    with_.diags.emit(body.range(use), diag::EvaluationFailed, "the index in `replace_triggered_by` is not known");
+    return Halt::Failed;
+  };
+  const TriggerParts parts = parts_of_trigger(body, use);
+  const InstId at = parts.resource;
   Path path;
-  std::optional<InstanceKey> key;
-  while (true) {
-    const Inst& inst = body.inst(at);
-    if (inst.kind == OpKind::Attr) {
-      path.insert(path.begin(), PathStep::attribute(Str(with_.context.program.text(NameId(inst.payload)))));
-      at = body.operand(at, 0);
+  for (const InstId step : parts.steps) {
+    if (body.inst(step).kind == OpKind::Attr) {
+      path.push_back(PathStep::attribute(Str(with_.context.program.text(NameId(body.inst(step).payload)))));
       continue;
     }
-    bool indexed = inst.kind == OpKind::Index || inst.kind == OpKind::At;
-    if (!indexed) break;
-    if (inst.kind == OpKind::At && switch_of_trigger(body, use).valid()) {
-      at = body.operand(at, 0);
-      break;
-    }
-    Evaluated index = with_.interpreter.evaluate(module, body.operand(at, 1), row);
-    InstId base = body.operand(at, 0);
-    OpKind base_kind = body.inst(base).kind;
-    bool selects = inst.kind == OpKind::At || base_kind == OpKind::Collect;
-    if (!index.ready() || index.value.is_unknown() || index.value.is_null()) {
-      with_.diags.emit(body.range(use), diag::EvaluationFailed, "the index in `replace_triggered_by` is not known");
-      return Halt::Failed;
-    }
-    Value plain = index.value.without_marks();
-    if (selects) {
-      const ResourceInfo* named = nullptr;
-      InstId resource = base_kind == OpKind::Collect ? body.operand(base, 0) : base;
-      named = &body.resources[body.inst(resource).payload];
-      bool count = body.inst(named->expand).kind == OpKind::ExpandCount;
-      Result<Value> converted = convert(plain, count ? Type::number() : Type::string());
-      if (!converted.ok()) return false;
-      key = count ? InstanceKey::at(static_cast<uint64_t>(converted->as_number().to_int64().value_or(0)))
-                  : InstanceKey::named(converted->as_str());
-      at = resource;
-      break;
-    }
-    if (plain.kind() == ValueKind::Number)
-      path.insert(path.begin(), PathStep::at(static_cast<uint64_t>(plain.as_number().to_int64().value_or(0))));
-    else if (plain.kind() == ValueKind::String)
-      path.insert(path.begin(), PathStep::key(plain.as_str()));
-    at = base;
+    const Value index = PRAVO_AWAIT(index_at(body.operand(step, 1)));
+    if (index.kind() == ValueKind::Number)
+      path.push_back(PathStep::at(static_cast<uint64_t>(index.as_number().to_int64().value_or(0))));
+    if (index.kind() == ValueKind::String) path.push_back(PathStep::key(index.as_str()));
   }
-  if (body.inst(at).kind == OpKind::Collect) at = body.operand(at, 0);
+  std::optional<InstanceKey> key;
+  if (parts.key.valid()) {
+    const bool count = body.inst(body.resources[body.inst(at).payload].expand).kind == OpKind::ExpandCount;
+    const Value index = PRAVO_AWAIT(index_at(parts.key));
+    const Result<Value> converted = convert(index, count ? Type::number() : Type::string());
+    if (!converted.ok()) return false;
+    key = count ? InstanceKey::at(static_cast<uint64_t>(converted->as_number().to_int64().value_or(0)))
+                : InstanceKey::named(converted->as_str());
+  }
   // It would never fire. Terraform accepts it only while the read is deferred.
   if (body.inst(at).kind == OpKind::Data && !with_.has_paths &&
       !with_.instances.group(module, body.inst(at).payload).changed) {
@@ -287,21 +292,22 @@ std::optional<bool> fires_for_record(const Program& program, const ModuleBody& b
   if (change.action == Action::Update &&
       change.before.without_deep_marks().equals_raw(change.after.without_deep_marks()))
     return false;
+  const TriggerParts parts = parts_of_trigger(body, use);
+  if (body.inst(parts.resource).kind != OpKind::Resource) return std::nullopt;
   Path path;
-  for (InstId at = body.operand(use, 0); body.inst(at).kind != OpKind::Resource; at = body.operand(at, 0)) {
-    const Inst& inst = body.inst(at);
-    if (inst.kind == OpKind::Attr)
-      path.insert(path.begin(), PathStep::attribute(Str(program.text(NameId(inst.payload)))));
-    if (inst.kind == OpKind::Attr || inst.kind == OpKind::Collect) continue;
-    if (inst.kind != OpKind::At && inst.kind != OpKind::Index) return std::nullopt;
-    const bool selects = inst.kind == OpKind::At || body.inst(body.operand(at, 0)).kind == OpKind::Collect;
-    if (selects && switch_of_trigger(body, use).valid()) continue;
-    const std::optional<InstanceKey> index = index_for_record(body, body.operand(at, 1), key);
-    if (!index || (selects && (!as_terraform || index->kind != change.address.key.kind))) return std::nullopt;
-    if (selects && *index != change.address.key) return false;
-    if (!selects)
-      path.insert(path.begin(),
-                  index->kind == InstanceKey::Kind::Number ? PathStep::at(index->number) : PathStep::key(index->text));
+  for (const InstId step : parts.steps) {
+    if (body.inst(step).kind == OpKind::Attr)
+      path.push_back(PathStep::attribute(Str(program.text(NameId(body.inst(step).payload)))));
+    else if (const std::optional<InstanceKey> index = index_for_record(body, body.operand(step, 1), key))
+      path.push_back(index->kind == InstanceKey::Kind::Number ? PathStep::at(index->number)
+                                                              : PathStep::key(index->text));
+    else
+      return std::nullopt;
+  }
+  if (parts.key.valid()) {
+    const std::optional<InstanceKey> index = index_for_record(body, parts.key, key);
+    if (!index || !as_terraform || index->kind != change.address.key.kind) return std::nullopt;
+    if (*index != change.address.key) return false;
   }
   const WatchedPart part = compare_watched_part(change, path, as_terraform);
   return part == WatchedPart::ChangedButMisspelt ? std::nullopt : std::optional(part == WatchedPart::Changed);
