@@ -16,6 +16,7 @@
 #include "runtime/plan/import_address.h"
 #include "runtime/show/generated_config.h"
 #include "runtime/state/object_id.h"
+#include "runtime/support/diagnose.h"
 
 namespace pravo::runtime {
 
@@ -91,8 +92,8 @@ Step<> Imports::find_import_targets(TaskId task, Import& import) {
       if (value.is_unknown()) {
         import.known = true;
         obstacles_.add_import(module, info, {&module, id, row},
-                              diagnostic_at(info.range, "", diag::EvaluationFailed,
-                                            "the instance key of the import target is known only after apply"));
+                              make_diagnostic(info.range, "", diag::EvaluationFailed,
+                                              "the instance key of the import target is known only after apply"));
         return Halt::Failed;
       }
       const std::optional<InstanceKey> key = import_key(value);
@@ -165,7 +166,8 @@ Step<ImportKey> Imports::read_import_key(TaskId task, const Import& import, uint
     const std::string_view fault = identity_fault(value);
     if (fault.empty()) return ImportKey{{}, value};
 
-    return refuse(diagnostic_at(range, address, diag::ImportIdentityInvalid, address, fault), !value.is_wholly_known());
+    return refuse(make_diagnostic(range, address, diag::ImportIdentityInvalid, address, fault),
+                  !value.is_wholly_known());
   }
   Result<Value> text = convert(value.without_deep_marks(), Type::string());
   std::string_view fault = any(value.deep_marks())     ? "is sensitive or ephemeral, and would be shown in the plan"
@@ -175,7 +177,7 @@ Step<ImportKey> Imports::read_import_key(TaskId task, const Import& import, uint
                            : text->as_string().empty() ? "is empty"
                                                        : "";
   if (fault.empty()) return ImportKey{std::string(text->as_string())};
-  Diagnostic error = diagnostic_at(range, address, diag::ImportIdInvalid, address, fault);
+  Diagnostic error = make_diagnostic(range, address, diag::ImportIdInvalid, address, fault);
   if (value.is_unknown()) error.help = "apply the resources that the id depends on first, then add the import";
   return refuse(error, value.is_unknown());
 }

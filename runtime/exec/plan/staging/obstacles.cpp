@@ -10,6 +10,7 @@
 #include "runtime/exec/core/declared_block.h"
 #include "runtime/exec/plan/causes/value_causes.h"
 #include "runtime/plan/rules.h"
+#include "runtime/support/diagnose.h"
 
 namespace pravo::runtime {
 
@@ -100,8 +101,8 @@ Obstacle& Obstacles::add_for_provider(ConfigIndex config, const Diagnostic& erro
 Step<> Obstacles::require_readable(TaskId task) {
   const ConfigIndex config = with_.walk.provider_of(task);
   if (!withholds_reads(config)) return {};
-  const Diagnostic error = diagnostic_at(with_.walk.info_of(task).range, with_.walk.address(task).to_string(),
-                                         diag::ProviderConfigUnknown, with_.configs[config].name, "its arguments");
+  const Diagnostic error = make_diagnostic(with_.walk.info_of(task).range, with_.walk.address(task).to_string(),
+                                           diag::ProviderConfigUnknown, with_.configs[config].name, "its arguments");
   with_.diags.add(error);
   add_for_provider(config, error).resource = with_.walk.node(task);
   return Halt::Failed;

@@ -13,13 +13,6 @@
 
 namespace pravo::runtime {
 
-template <class Row, class... Args>
-Diagnostic diagnostic_at(SourceRange range, std::string address, Row row, const Args&... args) {
-  Diagnostics one;
-  one.emit(range, row, args...).address(std::move(address));
-  return one.all().front();
-}
-
 class Obstacles {
  public:
   Obstacles(const PlanParts& parts, const PendingChanges& pending) : with_(parts), pending_(pending) {}
