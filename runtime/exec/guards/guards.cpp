@@ -23,10 +23,18 @@ struct Guard {
 };
 
 constexpr Guard kGuards[] = {
-    {report_protected_destroys, true},  {report_unused_allowances},     {refuse_destroyed_imports, true},
-    {report_changed_imports, true},     {report_unmatched_moves, true}, {report_forgotten},
-    {report_module_keys, true},         {report_action_cycles},         {refuse_idle_round},
-    {refuse_uses_of_ignored_refreshes}, {report_split_secrets},
+    {report_protected_destroys, true},
+    {report_protected_contents, true},
+    {report_unused_allowances},
+    {refuse_destroyed_imports, true},
+    {report_changed_imports, true},
+    {report_unmatched_moves, true},
+    {report_forgotten},
+    {report_module_keys, true},
+    {report_action_cycles},
+    {refuse_idle_round},
+    {refuse_uses_of_ignored_refreshes},
+    {report_split_secrets},
 };
 
 }  // namespace

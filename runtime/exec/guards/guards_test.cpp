@@ -30,7 +30,12 @@ TEST_CASE("each guard reports its harm, and nothing beside it") {
   const std::vector<std::pair<Rows, std::string>> table = {
       {{{Delete, "t.old", "id=1", "", "protected"}}, "warning protected-destroy"},
       {{{Delete, "t.old", "id=1"}}, ""},
-      {{{Delete, "t.a[0]", "id=1", "", "protected"}}, ""},
+      {{{DeleteThenCreate, "t.a", "id=1", "id=?", "protected"}}, "warning protected-destroy"},
+      {{{Delete, "u.old", "id=m"}, {NoOp, "t.kept", "id=m/s", "", "unplanned needs=u.old"}},
+       "warning protected-destroy"},
+      {{{Delete, "u.old", "id=m"}, {NoOp, "t.kept", "id=mm/s", "", "unplanned needs=u.old"}}, ""},
+      {{{Delete, "u.old", "id=m"}, {NoOp, "t.kept", "id=m/s", "", "unplanned"}}, ""},
+      {{{Delete, "u.old", "id=m"}, {NoOp, "t.b", "id=m/s", "", "unplanned needs=u.old"}}, ""},
       {{{Forget, "t.old", "id=1", "", "protected"}}, "warning objects-forgotten"},
       {{{Delete, "t.old", "id=1 name=x"}, {Create, "t.kept", "", "id=? name=x"}}, "warning protected-destroy"},
       {{{Delete, "t.old", "id=1 name=x"}, {Create, "t.kept", "", "id=? name=y"}}, ""},

@@ -6,6 +6,7 @@
 namespace pravo::runtime {
 
 void report_protected_destroys(const FinishedPlan& with, Diagnostics& diags);
+void report_protected_contents(const FinishedPlan& with, Diagnostics& diags);
 void report_unused_allowances(const FinishedPlan& with, Diagnostics& diags);
 
 }  // namespace pravo::runtime

@@ -7,7 +7,7 @@ import unittest
 
 import stores
 from advice import offered
-from blocks import forgotten, in_module, resource
+from blocks import PROTECTED, forgotten, imported, in_module, resource
 from project_case import ProjectCase
 from refactorings import NEW_SECRET, bucket, database, mount, policy, secret
 
@@ -53,6 +53,18 @@ class Servers(ProjectCase):
         self.write("removed.tf", forgotten("vault_generic_secret.s"))
         self.apply("-strict")
         self.assertTrue(store.is_intact())
+
+    def test_protected_secret_in_a_renamed_mount(self):
+        inner = secret("kv").replace("data_json", PROTECTED + "\ndata_json")
+        self.deploy(stores.Vault, mount() + inner)
+        self.write(mount("b") + inner.replace("mount.a", "mount.b"))
+        for options in ((), ("-target=vault_mount.a",)):
+            self.refused("protected-destroy", "plan", "-strict", *options)
+
+    def test_import_by_another_spelling(self):
+        self.deploy(stores.Vault, mount())
+        self.write(mount("b", path="data/") + imported("vault_mount.b", "data/"))
+        self.refused("import-id-invalid", "plan")
 
     def test_import_hint_beside_an_unrelated_destroy(self):
         self.deploy(stores.Vault, policy("p", "old")).server.call("POST", "sys/mounts/data", {"type": "kv"})
