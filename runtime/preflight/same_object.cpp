@@ -75,6 +75,9 @@ Sameness sameness(const ObjectKeys& a, const ObjectKeys& b) {
   // A bucket shares its id with its policy, and a secret has the same one under two types.
   if (without_first_version(a.type) != without_first_version(b.type) && !agree(a.claim, b.claim))
     return is_beside && agree(a.id, b.id) ? Sameness::Possible : Sameness::Unknown;
+  // An import keeps the user's spelling of a path.
+  if (is_beside && a.id != b.id && agree(llvm::StringRef(a.id).trim('/'), llvm::StringRef(b.id).trim('/')))
+    return agree(text_at(a.value, "accessor"), text_at(b.value, "accessor")) ? Sameness::Certain : Sameness::Possible;
   const bool have_identities = a.type == b.type && !a.identity.is_null() && !b.identity.is_null();
   if ((have_identities && !a.identity.equals_raw(b.identity)) || (a.type == b.type && disagree(a.id, b.id)))
     return Sameness::Different;

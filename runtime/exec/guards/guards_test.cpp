@@ -94,10 +94,12 @@ TEST_CASE("an object without a name is renamed only with a neighbour") {
       {{{Delete, "t.one", "id=2 parent=1"}, {Delete, "t.two", "id=3 parent=1"}, {Create, "t.b", "", "id=? parent=?"}},
        false},
       {{{Delete, "s.used", "id=2"}, {Create, "s.key", "", "id=?"}}, true},
+      {{{Delete, "s.used", "id=3"}, {Create, "s.key", "", "id=?"}}, false},
       {{{Delete, "s.unused", "id=2"}, {Create, "s.key", "", "id=?"}}, false}};
   for (size_t row = 0; row < table.size(); ++row) {
     Rows rows = table[row].first;
-    rows.insert(rows.end(), {{Delete, "t.old", "id=1 name=x", "", "needs=s.used"}, {Create, "t.a", "", "id=? name=x"}});
+    rows.insert(rows.end(), {{Delete, "t.old", "id=1 name=x parent=2", "", "needs=s.used"},
+                             {Create, "t.a", "", "id=? name=x parent=?"}});
     Guarded t(rows);
     CAPTURE(row);
     CHECK(t.findings().empty());

@@ -56,6 +56,19 @@ bool has_id_from_arguments(const End& old) {
                              [&](std::string_view text) { return old.keys.id.find(text) != std::string::npos; });
 }
 
+// A part of an argument is not enough: one document may hold the passwords of several teams.
+bool fills_same_argument(const End& old, const Ends& user) {
+  const Value& before = user.first->keys.value;
+  for (size_t i = 0; before.is_compound() && i < before.length(); ++i) {
+    const Value& held = before.element(i);
+    const Value* after = user.second->change->after.find(before.key(i).view());
+    if (held.kind() == ValueKind::String && !held.as_string().empty() && after != nullptr && after->is_unknown() &&
+        std::ranges::any_of(old.keys.value.elements(), [&](const Value& own) { return own.equals_raw(held); }))
+      return true;
+  }
+  return false;
+}
+
 class RenameSearch {
  public:
   explicit RenameSearch(const FinishedPlan& with) : with_(with) {
@@ -174,7 +187,7 @@ class RenameSearch {
       const Ends& user = at->second;
       if (instance_keys(*pair.first) != instance_keys(*user.first) && !instance_keys(*pair.first).empty()) continue;
       if (!have_parallel_keys(pair, user) || !depends_on(*user.second, *pair.second)) return false;
-      has_one = true;
+      has_one |= pair.first->resource().name == pair.second->resource().name || fills_same_argument(*pair.first, user);
     }
     return has_one;
   }
