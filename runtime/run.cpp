@@ -304,7 +304,7 @@ PlanResult make_plan(const RunContext& context, provider::Registry& providers, c
     const std::vector<NameHandover> handovers = find_name_handovers(plan, context, providers);
     report_late_handovers(plan, context, handovers, found);
     found.append(run_guards({plan, context, options, providers, handovers, found}));
-    if (options.is_strict) fail_preflight_warnings(plan.preflight, found);
+    if (options.is_strict) fail_preflight_warnings(options, plan, found);
     for (const Diagnostic& d : found.all())
       if (d.kind == diag::ProtectedDestroy.kind) plan.review.protected_destroys.push_back(d.address);
   }

@@ -50,10 +50,13 @@ Diagnostics run_guards(const FinishedPlan& with) {
   return out;
 }
 
-void fail_preflight_warnings(PreflightResults& results, Diagnostics& diags) {
-  if (results.mode != PreflightMode::Error) return;
-  for (PreflightResult& result : results.checks) {
+void fail_preflight_warnings(const PlanOptions& options, Plan& plan, Diagnostics& diags) {
+  if (plan.preflight.mode != PreflightMode::Error) return;
+  for (PreflightResult& result : plan.preflight.checks) {
     if (result.status != PreflightStatus::Warned) continue;
+    if (const auto address = plan.addresses().parse_instance(result.address);
+        address && options.allows_destroy(*address))
+      continue;
     result.status = PreflightStatus::Failed;
     diags.set_severity(Severity::Error, [&](const Diagnostic& d) {
       return d.address == result.address && (d.message == result.message || d.kind == diag::AlreadyExists.kind);

@@ -9,6 +9,6 @@ namespace pravo::runtime {
 Diagnostics run_guards(const FinishedPlan& with);
 
 // For `-strict`. A check that the apply repeats, or that could not be made, stays a warning.
-void fail_preflight_warnings(PreflightResults& results, Diagnostics& diags);
+void fail_preflight_warnings(const PlanOptions& options, Plan& plan, Diagnostics& diags);
 
 }  // namespace pravo::runtime

@@ -43,8 +43,9 @@ class Servers(ProjectCase):
     def test_bucket_that_a_provisioner_empties(self):
         self.deploy(stores.Aws, bucket() + resource(
             "terraform_data.sweep", "input = aws_s3_bucket.a.id", 'provisioner "local-exec" {', "when = destroy",
-            'command = "curl -sf --noproxy 127.0.0.1 -X DELETE $AWS_ENDPOINT_URL/data/mark"', "}")).mark()
-        self.says("destroy -auto-approve", "3 destroyed")
+            'command = "curl -sf --noproxy 127.0.0.1 --aws-sigv4 aws:amz:eu-west-1:s3 -u x:x -X DELETE '
+            '$AWS_ENDPOINT_URL/data/mark"', "}")).mark()
+        self.says("destroy -auto-approve -strict -allow-destroy=aws_s3_bucket.a", "3 destroyed")
 
     def test_import_under_a_new_type(self):
         store = self.deploy(stores.Vault, mount() + secret("generic"))
