@@ -125,4 +125,21 @@ TEST_CASE("a move is unmatched only if the plan destroys what it may have meant"
   }
 }
 
+TEST_CASE("an object moves as its siblings do, unless their list is reordered") {
+  Rows rows = {{Delete, "t.web_a[0]", "id=1 name=x"},
+               {Create, "module.app.t.web_a[0]", "", "id=? name=x"},
+               {Delete, "s.web_key[1]", "id=2"},
+               {Create, "module.app[\"web\"].s.key[1]", "", "id=?"},
+               {Delete, "s.red", "id=3"},
+               {Create, "module.app.s.green", "", "id=?"}};
+  for (const bool is_kept : {true, false}) {
+    Guarded t(rows);
+    t.findings();
+    CHECK(t.plan.review.renames.contains("s.web_key[1]") == is_kept);
+    CHECK(!t.plan.review.renames.contains("s.red"));
+    rows.insert(rows.end(),
+                {{Delete, "t.web_a[1]", "id=4 name=y"}, {Create, "module.app.t.web_a[2]", "", "id=? name=y"}});
+  }
+}
+
 }  // namespace pravo::runtime

@@ -2,8 +2,10 @@
 
 #include <algorithm>
 #include <deque>
+#include <set>
 
 #include <llvm/ADT/STLExtras.h>
+#include <llvm/ADT/StringExtras.h>
 
 #include "runtime/plan/rename.h"
 
@@ -69,6 +71,21 @@ bool fills_same_argument(const End& old, const Ends& user) {
   return false;
 }
 
+using Words = std::multiset<std::string>;
+
+Words words_of(const End& end) {
+  const std::string address = end.change->address.to_string();
+  llvm::SmallVector<llvm::StringRef> parts;
+  llvm::SplitString(address, parts, "._-[]\"");
+  return {parts.begin(), parts.end()};
+}
+
+Words without(const Words& all, const Words& some) {
+  Words out;
+  std::ranges::set_difference(all, some, std::inserter(out, out.end()));
+  return out;
+}
+
 class RenameSearch {
  public:
   explicit RenameSearch(const FinishedPlan& with) : with_(with) {
@@ -101,6 +118,7 @@ class RenameSearch {
       known = found_.size();
       pair_by([](const End& end) { return end.change->action == Action::NoOp ? "" : end.keys.type; }, is_linked);
       pair_by([](const End& end) { return end.resource().name; }, is_linked);
+      if (known == found_.size()) pair_like_siblings();
     }
     return std::move(found_);
   }
@@ -124,6 +142,22 @@ class RenameSearch {
     for (const auto& [key, group] : groups) add_unique_pairs(group.first, group.second, matches);
   }
 
+  // If `web_role` becomes `app.web.role`, then `web_key` becomes `app.web.key`. A word that a rename drops, such as the
+  // index of a reordered list, identifies nothing.
+  void pair_like_siblings() {
+    for (const Words& added : std::exchange(added_words_, {}))
+      pair_by(
+          [&](const End& end) {
+            Words words = end.change->action == Action::NoOp ? Words() : words_of(end);
+            if (words.empty() ||
+                std::ranges::any_of(words, [&](const auto& word) { return dropped_words_.contains(word); }))
+              return std::string();
+            if (end.change->action != Action::Create) words.insert(added.begin(), added.end());
+            return llvm::join(words, " ");
+          },
+          fits);
+  }
+
   // An object that stays and matches too shows that the key identifies nothing.
   void add_unique_pairs(const std::vector<End*>& objects, const std::vector<End*>& creates, Matches matches) {
     constexpr size_t kMostComparisons = 40'000;
@@ -142,6 +176,9 @@ class RenameSearch {
       old->is_paired = create->is_paired = true;
       found_.emplace(old->change->address.to_string(), create->change->address.to_string());
       add_anchor({old, create});
+      Words dropped = without(words_of(*old), words_of(*create));
+      if (dropped.empty()) added_words_.insert(without(words_of(*create), words_of(*old)));
+      dropped_words_.merge(dropped);
     }
   }
 
@@ -195,6 +232,8 @@ class RenameSearch {
   const FinishedPlan& with_;
   std::deque<End> ends_;
   std::map<std::string, std::string> found_;
+  std::set<Words> added_words_;  // by renames that drop none, and not yet tried
+  Words dropped_words_;
   // Of those, and of the objects that `moved` blocks keep.
   std::multimap<std::string_view, Ends> parents_;  // by id and name
   std::multimap<std::string_view, Ends> users_;    // by recorded dependency

@@ -128,7 +128,8 @@ class Credentials(CloudTest):
     def test_quota_project(self):
         login = self.fixture.file("quota.json", json.dumps(self.fixture.user() | {"quota_project_id": "billed"}))
         for program in PROGRAMS:
-            with self.once(lambda request: request.headers["X-Goog-User-Project"] == "billed", lambda _, serve: serve()):
+            with self.once(lambda request: request.headers["X-Goog-User-Project"] == "billed",
+                           lambda _, serve: serve()):
                 self.root({**NO_TOKEN, "GOOGLE_APPLICATION_CREDENTIALS": login}).run("init", program=program)
 
     def test_key_provider(self):

@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 # ctest-labels: services
 # ctest-cost: 60
-"""The extra requests of pre-flight checks and of -parallelism=auto, with real providers and a server that has limits."""
+"""The extra requests of pre-flight checks and of -parallelism=auto, with real providers and a limited server."""
 import http.server
 import json
 import threading
