@@ -19,7 +19,8 @@ void report_split_secrets(const FinishedPlan& with, Diagnostics& diags) {
 
 struct Guard {
   void (*run)(const FinishedPlan&, Diagnostics&);
-  bool is_strict = false;  // `-strict` makes its warnings errors
+  bool is_strict = false;    // `-strict` makes its warnings errors
+  bool is_fallback = false;  // an earlier error says more
 };
 
 constexpr Guard kGuards[] = {
@@ -35,6 +36,7 @@ constexpr Guard kGuards[] = {
     {refuse_idle_round},
     {refuse_uses_of_ignored_refreshes},
     {report_split_secrets},
+    {.run = refuse_missing_moves, .is_fallback = true},
 };
 
 }  // namespace
@@ -42,6 +44,7 @@ constexpr Guard kGuards[] = {
 Diagnostics run_guards(const FinishedPlan& with) {
   Diagnostics out;
   for (const Guard& guard : kGuards) {
+    if (guard.is_fallback && out.has_errors()) continue;
     Diagnostics found;
     guard.run(with, found);
     if (guard.is_strict && with.options.is_strict) found.set_severity(Severity::Error);

@@ -71,4 +71,12 @@ void report_unmatched_moves(const FinishedPlan& with, Diagnostics& diags) {
   }
 }
 
+void refuse_missing_moves(const FinishedPlan& with, Diagnostics& diags) {
+  if (!with.options.is_strict) return;
+  for (const auto& [from, to] : with.plan.review.renames)
+    if (const auto address = with.plan.addresses().parse_instance(from);
+        address && !with.options.allows_destroy(*address))
+      diags.emit({}, diag::MoveMissing, from, to, shell_word(from)).address(from);
+}
+
 }  // namespace pravo::runtime

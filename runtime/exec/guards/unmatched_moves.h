@@ -1,4 +1,4 @@
-// Moves that point at nothing, so that the plan destroys what they were to keep.
+// Moves that are missing or point at nothing, so that the plan destroys what they were to keep.
 #pragma once
 
 #include "runtime/exec/guards/finished_plan.h"
@@ -6,5 +6,8 @@
 namespace pravo::runtime {
 
 void report_unmatched_moves(const FinishedPlan& with, Diagnostics& diags);
+
+// Without `-strict`, the proposal is the warning.
+void refuse_missing_moves(const FinishedPlan& with, Diagnostics& diags);
 
 }  // namespace pravo::runtime

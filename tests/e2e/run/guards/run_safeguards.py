@@ -91,6 +91,12 @@ class Safeguards(Depot):
         self.pravoc("plan", "-generate-moves-out=moves.tf")
         self.says("plan", "0 to add, 0 to change, 0 to destroy")
 
+    def test_strict_refuses_a_forgotten_move(self):
+        self.change(in_module(item("a", "x")), in_module(item("a", "x"), more='for_each = toset(["k"])'))
+        self.pravoc("plan")
+        self.refused("move-missing", "plan", "-strict")
+        self.apply("-strict", "-allow-destroy=module.app")
+
     def test_typo_in_a_move(self):
         for before, after in ((item("a", "x"), item("b", "x") + moved("depot_item.a", "depot_item.c")),
                               (spec(field("a")), spec(field("b", '$from: "c"')))):
