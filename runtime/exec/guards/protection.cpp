@@ -28,9 +28,12 @@ std::string protection_help(const FinishedPlan& with, const InstanceChange& chan
                      shell_word(change.address.to_string()));
 }
 
-// By its record, or through the block that takes the other's place.
+// By its record, through the block that takes the other's place, or because the other's id is a path.
 bool depends_on(const FinishedPlan& with, const ResourceAddress& user, const InstanceObject& record,
                 const InstanceChange& other) {
+  if (const Value* path = other.before.find("path");
+      path != nullptr && path->kind() == ValueKind::String && path->as_string() == id_of(other.before))
+    return true;
   const std::string name = other.address.resource.static_text();
   if (record.dependencies &&
       std::ranges::any_of(*record.dependencies, [&](const Str& one) { return one.view() == name; }))

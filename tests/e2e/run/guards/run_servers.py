@@ -61,6 +61,9 @@ class Servers(ProjectCase):
         self.write(mount("b") + inner.replace("mount.a", "mount.b"))
         for options in ((), ("-target=vault_mount.a",)):
             self.refused("protected-destroy", "plan", "-strict", *options)
+        self.write(mount() + inner.replace("${vault_mount.a.path}", "data"))
+        self.apply()
+        self.refused("protected-destroy", "plan", "-strict", "-replace=vault_mount.a")
 
     def test_import_by_another_spelling(self):
         self.deploy(stores.Vault, mount())
