@@ -87,13 +87,14 @@ void refuse_replacements_under_protected(const Round& round, Diagnostics& diags)
     const InstanceAddress where{resource.address, instance.key};
     const NodeIndex declared = declared_block(graph, resource.address);
     if (part.has(declared, where) && is_protected(round, declared, *instance.current))
-      for (const InstanceChange* change : lost) users.emplace(change, where.to_string());
+      for (const InstanceChange* change : lost)
+        // Without a remote object nothing goes with it, unless its id is the key, which the next round then lacks.
+        if (round.has_effects(declared_block(graph, change->address.resource)) ||
+            where.to_string().find(fmt::format("\"{}\"", id_of(change->before))) != std::string::npos)
+          users.emplace(change, where.to_string());
   });
   for (const auto& [change, user] : users) {
     const NodeIndex block = declared_block(graph, change->address.resource);
-    // Without a remote object nothing goes with it, unless its id is the key, which the next round then lacks.
-    if (!round.has_effects(block) && user.find(fmt::format("\"{}\"", id_of(change->before))) == std::string::npos)
-      continue;
     const std::string address = change->address.to_string();
     diags
         .emit(graph.info(block).range, diag::DeferralRefused, user,

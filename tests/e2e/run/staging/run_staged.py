@@ -179,7 +179,8 @@ class Rounds(StagedCase):
         self.converges(**OTHER_KEYS)
 
     def test_nothing_is_destroyed_under_a_protected_user(self):
-        self.write(data("a") + by_id("a", "b", block("lifecycle", "prevent_destroy = true")))
+        effect = block('provisioner "local-exec"', 'command = "true"')
+        self.write(data("a", effect) + by_id("a", "b", block("lifecycle", "prevent_destroy = true")))
         self.converges()
         self.refused("deferral-refused", "apply", "-auto-approve", STAGED, "-replace=terraform_data.a")
 
