@@ -46,7 +46,7 @@ TEST_CASE("each guard reports its harm, and nothing beside it") {
       {{import, {Delete, "u.old", "id=1"}}, "warning import-destroyed"},
       {{import, {Delete, "u.old", "id=2"}}, ""},
       {{{NoOp, "s.key", "id=1", "id=1", "import"}, {Delete, "s.old", "id=1"}}, ""},
-      {{{DeleteThenCreate, "t.a", "id=1", "id=?", "import"}}, "error import-destroyed"},
+      {{{DeleteThenCreate, "t.a", "id=1", "id=?", "import"}}, "warning import-destroyed"},
       {{{DeleteThenCreate, "t.a", "id=1", "id=?", "import reason=replace_by_request"}}, ""},
       {{{Update, "t.a", "id=1 name=x", "id=1 name=y", "import"}}, "warning import-renames"},
       {{{Update, "t.a", "id=1 name=x", "id=1 name=x parent=p", "import"}}, ""},

@@ -48,15 +48,12 @@ void report_destroyed(const FinishedPlan& with, const InstanceChange& import, co
         .address(address)
         .help(how_to_keep(import, destroy));
   } else if (same == Sameness::Possible) {
-    Diagnostics warning;
-    warning
+    diags
         .emit(with.range_of(import), diag::ImportDestroyed, address,
               fmt::format("destroys `{}`, which has the same id", old))
         .address(address)
         .help(fmt::format("{}; if they are two objects, pass `-allow-destroy={}`", how_to_keep(import, destroy),
                           shell_word(old)));
-    warning.set_severity(Severity::Warning);
-    diags.append(std::move(warning));
   }
 }
 
