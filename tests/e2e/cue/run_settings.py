@@ -3,7 +3,7 @@
 import pathlib
 import sys
 
-from advice import follow, last_quoted, offered
+from advice import last_quoted, offered
 from harness import expect, main
 from spec_directory import Directory
 
@@ -85,8 +85,8 @@ def dropped_elements(root):
                   "g: y: {$lifecycle: prevent_destroy: false, a: _id}").says("plan", "2 to destroy")
     loop = 'g: {for k in [%s] {(k): {a: _id & {if k == "x" {SAFE}}, b: [_id]}}}\ngg: _id'
     said = written(root, loop % '"x"').says("plan", code=1)
-    follow(written(root, loop % '"x", "y"'), said, "declare it again and run `pravoc destroy -target={}` first")
-    written(root, loop % '"x"').says("plan", "1 to destroy")
+    option = last_quoted(offered(said, "repeat the command with `-allow-destroy={}`"))
+    written(root, loop % '"x"').says(f"plan {option}", "2 to destroy")
 
 
 def switched_off(root):
@@ -111,7 +111,7 @@ def switched_off(root):
     template = "_kept: _data & {SAFE}\n"
     written(root / "imported", template + "db: _kept").says("import db abc", "Import successful")
     said = written(root / "imported", template + "new: _kept").says("plan", "would destroy `db`", code=1)
-    field = last_quoted(offered(said, "if it was renamed, add `$from`; otherwise check the tags"))
+    field = last_quoted(offered(said, "declare it again or move it with `$from`"))
     written(root / "imported", template + f'new: _kept & {{{field}: "db"}}').says("plan", "0 to destroy")
     directory = edited(root / "deleted", "a: _id & {SAFE}\ndb: _id & {SAFE}", "a: _id & {SAFE}")
     directory.says("plan", "1 to destroy")

@@ -51,10 +51,10 @@ class Handovers(Depot):
             self.assertEqual(self.calls("create"), [])
 
     def test_a_create_that_overwrites_waits_for_other_types(self):
-        self.write(item("a", "old", FAILING + "count = 1"))
+        self.write(item("a", "taken", FAILING + "count = 1"))
         self.apply()
         self.exists("taken", "blob")
-        self.write(item("a", "old", FAILING + "count = 0") + item("b", "taken", kind="blob")
+        self.write(item("a", "taken", FAILING + "count = 0") + item("b", "taken", kind="blob")
                    + item("c", "free", kind="blob"))
         self.assertNotIn("import {", self.says("plan", "do not import it yet", "`depot_item.a[0]`"))
         self.apply(code=1)
