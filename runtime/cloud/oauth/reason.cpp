@@ -16,6 +16,7 @@ std::vector<Str> request_secrets(const WebRequest& request) {
   std::vector<Str> out;
   for (const auto& [name, value] : request.headers) {
     if (name != "Content-Type" && name != "X-Goog-User-Project") out.emplace_back(value);
+    if (value.starts_with("Bearer ")) out.emplace_back(value.substr(value.find(' ') + 1));
     if (value.starts_with("Basic ")) out.push_back(decode_base64(value.substr(value.find(' ') + 1)).value_or(Str()));
     if (value != "application/x-www-form-urlencoded") continue;
     for (const llvm::StringRef field : llvm::split(request.body, '&'))
