@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "frontend/settings/preflight_settings.h"
+#include "frontend/terraform/load/file_system.h"
 #include "frontend/terraform/load/files.h"
 #include "tools/driver/check/documents.h"
 #include "tools/driver/compile/choose_dialect.h"

@@ -59,8 +59,8 @@ void add_findings(const Compilation& compilation, const Diagnostics& published,
     out.push_back({std::string(diagnostic_id(d.kind)), d.message, d.severity, place, d.address,
                    d.severity == Severity::Error ? d.help : ""});
   }
-  std::ranges::stable_partition(out,
-                                [](const auto& one) { return one.id == diagnostic_id(diag::ProtectedDestroy.kind); });
+  std::stable_partition(out.begin(), out.end(),
+                        [](const auto& one) { return one.id == diagnostic_id(diag::ProtectedDestroy.kind); });
 }
 
 }  // namespace pravo::driver
