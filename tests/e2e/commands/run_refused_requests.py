@@ -52,7 +52,8 @@ class RefusedRequests(Case):
     def test_files_that_cannot_be_written(self):
         self.project.write(RESOURCE)
         self.refuses("test -junit-xml=absent/report.xml", "output-not-written")
-        for command in ("plan", "console -plan"):
+        self.project.write({"a.tftest.hcl": 'run "a" {}\n'})
+        for command in ("plan", "console -plan", "test"):
             self.project.says(command, "warning: cannot write the log", TF_LOG="debug", TF_LOG_PATH="absent/log")
         self.project.write(IMPORT)
         self.refuses("plan -generate-config-out=absent/new.tf", "output-not-written")

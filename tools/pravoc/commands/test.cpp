@@ -72,10 +72,8 @@ bool run_tests(const TestOptions& options, Session& session) {
       (options.json ? make_json_test_ui : make_text_test_ui)(session, compilation, options.verbose);
   if (session.json_into)
     ui = make_tee_ui(std::move(ui), make_json_test_ui(*session.json_into, compilation, options.verbose));
-  if (of_options.has_errors()) {
-    ui->report(of_options);
-    return false;
-  }
+  if (!of_options.all().empty()) ui->report(of_options);
+  if (of_options.has_errors()) return false;
   const bool prepared = compile_privately(compilation, [&] { return suite.prepare(); });
   compilation.diags.sort(compilation.sources);
   ui->report(compilation.diags);
