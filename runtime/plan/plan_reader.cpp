@@ -1,9 +1,8 @@
-// Reads saved plans.
+// Parses saved plans.
 #include <fmt/format.h>
 
 #include "ir/base/encoding.h"
 #include "ir/base/text_encoding.h"
-#include "ir/diagnostics/remote.h"
 #include "ir/diagnostics/runtime.h"
 #include "ir/program/cue_addresses.h"
 #include "ir/program/language_traits.h"
@@ -12,7 +11,6 @@
 #include "runtime/plan/plan_file.h"
 #include "runtime/plan/value_text.h"
 #include "runtime/support/digest.h"
-#include "runtime/support/file_io.h"
 #include "runtime/support/json_fields.h"
 
 namespace pravo::runtime {
@@ -559,43 +557,6 @@ std::optional<Plan> parse_plan(std::string_view text, std::string_view name, Dia
     }
   }
   return PlanParser(text, name, diags).run();
-}
-
-std::optional<std::string> decrypted(std::string stored, std::string_view name, const Cipher* cipher,
-                                     Diagnostics& diags) {
-  if (cipher == nullptr && !looks_encrypted(stored)) return stored;
-  Result<Cipher::Opened> opened = cipher != nullptr
-                                      ? cipher->open(stored)
-                                      : fail(EvalErrorKind::Value, "it is encrypted, and no encryption is configured");
-  if (opened.ok()) return std::move(opened->text);
-  diags.emit({}, diag::DecryptionFailed, name, opened.error().message);
-  return std::nullopt;
-}
-
-std::optional<Plan> read_plan(const std::string& path, Diagnostics& diags, const Cipher* cipher) {
-  std::optional<std::string> stored = read_stored_plan(path, diags);
-  return stored ? open_stored_plan(std::move(*stored), path, diags, cipher) : std::nullopt;
-}
-
-std::optional<std::string> read_stored_plan(const std::string& path, Diagnostics& diags) {
-  FileError error;
-  std::optional<std::string> text = read_file(path, error);
-  if (text) return text;
-  auto report = diags.emit({}, diag::PlanUnreadable,
-                           error.code == 0 ? fmt::format("plan file `{}` does not exist", path) : error.what);
-  if (path.ends_with("/..."))
-    report.help("only `plan` takes several roots; apply them one at a time, in the order of `pravoc affected`");
-  return std::nullopt;
-}
-
-std::optional<Plan> open_stored_plan(std::string stored, const std::string& path, Diagnostics& diags,
-                                     const Cipher* cipher) {
-  const std::optional<std::string> text = decrypted(std::move(stored), path, cipher, diags);
-  if (!text) return std::nullopt;
-  std::optional<Plan> plan = parse_plan(*text, path, diags);
-  if (!plan || !plan->errored) return plan;
-  diags.emit({}, diag::PlanIncomplete, path);
-  return std::nullopt;
 }
 
 }  // namespace pravo::runtime

@@ -1,0 +1,48 @@
+// Opens the file of a saved plan, which may be encrypted.
+#include <fmt/format.h>
+
+#include "ir/diagnostics/remote.h"
+#include "ir/diagnostics/runtime.h"
+#include "runtime/plan/plan_file.h"
+#include "runtime/support/file_io.h"
+
+namespace pravo::runtime {
+
+std::optional<std::string> decrypted(std::string stored, std::string_view name, const Cipher* cipher,
+                                     Diagnostics& diags) {
+  if (cipher == nullptr && !looks_encrypted(stored)) return stored;
+  Result<Cipher::Opened> opened = cipher != nullptr
+                                      ? cipher->open(stored)
+                                      : fail(EvalErrorKind::Value, "it is encrypted, and no encryption is configured");
+  if (opened.ok()) return std::move(opened->text);
+  diags.emit({}, diag::DecryptionFailed, name, opened.error().message);
+  return std::nullopt;
+}
+
+std::optional<Plan> read_plan(const std::string& path, Diagnostics& diags, const Cipher* cipher) {
+  std::optional<std::string> stored = read_stored_plan(path, diags);
+  return stored ? open_stored_plan(std::move(*stored), path, diags, cipher) : std::nullopt;
+}
+
+std::optional<std::string> read_stored_plan(const std::string& path, Diagnostics& diags) {
+  FileError error;
+  std::optional<std::string> text = read_file(path, error);
+  if (text) return text;
+  auto report = diags.emit({}, diag::PlanUnreadable,
+                           error.code == 0 ? fmt::format("plan file `{}` does not exist", path) : error.what);
+  if (path.ends_with("/..."))
+    report.help("only `plan` takes several roots; apply them one at a time, in the order of `pravoc affected`");
+  return std::nullopt;
+}
+
+std::optional<Plan> open_stored_plan(std::string stored, const std::string& path, Diagnostics& diags,
+                                     const Cipher* cipher) {
+  const std::optional<std::string> text = decrypted(std::move(stored), path, cipher, diags);
+  if (!text) return std::nullopt;
+  std::optional<Plan> plan = parse_plan(*text, path, diags);
+  if (!plan || !plan->errored) return plan;
+  diags.emit({}, diag::PlanIncomplete, path);
+  return std::nullopt;
+}
+
+}  // namespace pravo::runtime
