@@ -8,7 +8,16 @@
 namespace pravo::driver {
 
 // Most important first.
-enum class Importance : uint8_t { Error, SecretWithFix, Secret, Other, SecretWithoutRemedy, Bulk };
+enum class Importance : uint8_t {
+  Error,
+  Failure,  // a warning about code that fails in some run
+  Mistake,  // it runs, but not as its author meant
+  SecretWithFix,
+  Secret,
+  Other,
+  SecretWithoutRemedy,
+  Bulk,
+};
 
 Importance importance(const Finding& finding);
 

@@ -10,7 +10,6 @@
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
 
-#include "ir/diagnostics/evaluation.h"
 #include "ir/schema/builtin_schemas.h"
 #include "tools/driver/check/finding_builder.h"
 #include "tools/driver/check/finding_classes.h"
@@ -38,9 +37,7 @@ FindingsByKind frequent_findings(const std::vector<driver::Finding>& findings) {
   constexpr size_t kMostListed = 10;
   FindingsByKind out;
   for (const driver::Finding& finding : findings)
-    if (driver::importance(finding) >= driver::Importance::Other && finding.kind != diag::PlanWouldFail.kind &&
-        finding.kind != diag::ProviderRejects.kind)
-      out[finding.kind].push_back(&finding);
+    if (driver::importance(finding) >= driver::Importance::Other) out[finding.kind].push_back(&finding);
   std::erase_if(out, [](const FindingsByKind::value_type& kind) {
     return kind.second.size() <= kMostListed &&
            driver::importance(*kind.second.front()) != driver::Importance::SecretWithoutRemedy;
@@ -80,15 +77,13 @@ void merge_repeated_errors(std::vector<driver::Finding>& findings) {
   std::vector<bool> dropped(findings.size());
   for (const auto& [key, group] : groups) {
     if (group.size() <= kMostRepeated) continue;
-    std::set<std::string_view> files;
+    std::vector<std::string> places;
     for (const size_t i : std::span(group).subspan(1)) {
-      files.insert(findings[i].location.path);
+      places.push_back(place_text(findings[i].location));
       dropped[i] = true;
     }
     findings[group.front()].notes.push_back(
-        {{},
-         fmt::format("the same error occurs {} more times in {} (`-all` lists them)", group.size() - 1,
-                     plural(files.size(), "file"))});
+        {{}, fmt::format("the same error occurs {} more times: {}", places.size(), fmt::join(places, ", "))});
   }
   std::vector<driver::Finding> kept;
   for (size_t i = 0; i < findings.size(); ++i)
