@@ -48,7 +48,9 @@ void merge_uninstalled_modules(Compilation& compilation) {
     merged.message += fmt::format("; the same holds for {} more", calls.size() - 1);
     merged.help = "run `pravoc init` to install them";
   }
-  for (size_t i = 1; i < calls.size(); ++i) merged.notes.push_back({calls[i]->range, calls[i]->subject});
+  constexpr size_t kMostNamed = 5;
+  for (size_t i = 1; i < std::min(calls.size(), kMostNamed); ++i)
+    merged.notes.push_back({calls[i]->range, calls[i]->subject});
   others.add(std::move(merged));
   compilation.diags = std::move(others);
 }
