@@ -123,7 +123,7 @@ void check_loaded_root(CheckedRoot& root, const RootOptions& options) {
   if (!options.keep_syntax && is_readable_terraform(compilation))
     report_committed_values(compilation, options.directory);
   root.terragrunt.settle_findings(compilation);
-  if (is_readable_terraform(compilation)) excuse_copied_locals(compilation);
+  if (is_readable_terraform(compilation)) excuse_copied_declarations(compilation);
   if (!compilation.early_errors.empty() && compilation.diags.has_errors()) root.unchecked.emplace(kPartsWithErrors);
   root.suppressed = apply_suppressions(compilation, options.directory);
   attach_fixes(compilation, options.fixes, {options.rotate, root.library});

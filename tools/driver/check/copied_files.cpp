@@ -5,15 +5,14 @@
 #include <utility>
 
 #include "frontend/terraform/load/files.h"
-#include "ir/diagnostics/passes.h"
 #include "tools/driver/estate/module_units.h"
 
 namespace pravo::driver {
 
-void excuse_copied_locals(Compilation& compilation) {
+void excuse_copied_declarations(Compilation& compilation) {
   std::set<FileId> files;
   for (const Diagnostic& d : compilation.diags.all())
-    if (d.kind == diag::UnusedLocal.kind) files.insert(d.range.file);
+    if (d.kind.has(diag::kUnused)) files.insert(d.range.file);
   if (files.empty()) return;
   const std::string& directory = compilation.terraform().root().canonical;
   const std::string top = estate::repository_top(directory);
@@ -24,7 +23,7 @@ void excuse_copied_locals(Compilation& compilation) {
   if (files.empty()) return;
   Diagnostics kept;
   for (const Diagnostic& d : compilation.diags.all())
-    if (d.kind != diag::UnusedLocal.kind || !files.contains(d.range.file)) kept.add(d);
+    if (!d.kind.has(diag::kUnused) || !files.contains(d.range.file)) kept.add(d);
   compilation.diags = std::move(kept);
 }
 

@@ -5,8 +5,8 @@
 
 namespace pravo::driver {
 
-// Drops `unused-local` in such files, since the uses are in those other modules. For a readable Terraform
+// Drops the unused declarations of such files, since the uses are in those other modules. For a readable Terraform
 // configuration.
-void excuse_copied_locals(Compilation& compilation);
+void excuse_copied_declarations(Compilation& compilation);
 
 }  // namespace pravo::driver
