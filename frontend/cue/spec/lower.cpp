@@ -327,9 +327,10 @@ std::vector<EnvironmentVariable> lower_specification(Packages& packages, const S
   std::vector<EnvironmentVariable> variables;
   const bool finished = evaluator.run(diags, [&] {
     if (!evaluator.validate(evaluator.root(), Completeness::Any, diags)) return;
+    // Such a field is often incomplete too, which says less.
+    if (!check_self_references(packages, diags)) return;
     const bool lenient = definitions.lacks_schemas() && !options.runs_next;
     if (!check_complete(evaluator, evaluator.root(), lenient, diags)) return;
-    if (!check_self_references(packages, diags)) return;
     Objects objects(evaluator, diags);
     const auto is_valid = [&](Vertex* member) {
       return evaluator.validate(*member, Completeness::Any, diags) &&
