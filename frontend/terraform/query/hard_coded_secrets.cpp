@@ -1,8 +1,10 @@
 #include "frontend/terraform/query/hard_coded_secrets.h"
 
+#include <array>
 #include <string_view>
 
 #include <fmt/format.h>
+#include <llvm/ADT/STLExtras.h>
 #include <llvm/ADT/StringExtras.h>
 #include <llvm/ADT/StringRef.h>
 
@@ -18,6 +20,18 @@ namespace {
 using hcl::NodeId;
 using hcl::NodeKind;
 using llvm::StringRef;
+
+// Words that tell a person to set the real value, such as `SET_BY_HAND`. Redaction does not rely on this.
+bool is_instruction(StringRef text) {
+  constexpr auto kWords = std::to_array<std::string_view>(
+      {"console", "edit",     "enter",     "externally", "fill",       "fixme",     "hand",      "here",
+       "ignored", "insert",   "later",     "managed",    "overridden", "override",  "overwrite", "overwritten",
+       "pending", "populate", "populated", "rotate",     "set",        "undefined", "update",    "updated"});
+  llvm::SmallVector<StringRef> words;
+  llvm::SplitString(text, words, "_-");
+  return llvm::all_of(words, [](StringRef word) { return llvm::all_of(word, llvm::isAlpha); }) &&
+         llvm::any_of(words, [&](StringRef word) { return llvm::is_contained(kWords, word.lower()); });
+}
 
 class HardCodedFinder {
  public:
@@ -126,6 +140,7 @@ class HardCodedFinder {
   }
 
   void add(StringRef text, const std::string& what) {
+    if (is_instruction(text)) return;
     const auto begin = static_cast<uint32_t>(text.data() - sources_.text(tree_.file).data());
     diags_.emit({tree_.file, begin, begin + static_cast<uint32_t>(text.size())}, diag::HardCodedSecret, what);
   }
