@@ -109,7 +109,7 @@ class Instances(Checked):
             self.pravoc("plan", "-var=n=1", code=1)
 
     def test_a_file_may_yet_be_built(self):
-        self.write("main.tf", data("count = 1", 'input = filemd5("${count.index}.zip")'))
+        self.write("main.tf", data("count = 1", 'input = filemd5("${count.index}.json")'))
         self.finds("missing-file", "in `terraform_data.a[0]`")
 
     def test_equal_names(self):

@@ -19,7 +19,7 @@ locals {
   missing  = file("${path.module}/missing.txt")
   document = jsondecode(file("broken.json"))
   key      = jsondecode(file("good.json")).b
-  hash     = filemd5("gone.zip")
+  hash     = filemd5("gone.bin")
 }
 output "locals" { value = [local.text, local.missing, local.document, local.key, local.hash] }
 output "unset" { value = templatefile("t.tpl", { name = var.n }) }
@@ -61,7 +61,7 @@ def everything(_):
         with open(root / "large.bin", "wb") as large:
             large.truncate(1 << 30)
         wanted = {("main.tf", line): word for line, word in
-                  ((5, "missing.txt"), (6, ""), (7, "`b`"), (8, "gone.zip"), (11, "other"), (12, "s.tpl"))}
+                  ((5, "missing.txt"), (6, ""), (7, "`b`"), (8, "gone.bin"), (11, "other"), (12, "s.tpl"))}
         wanted[("m/main.tf", 2)] = "here.txt"
         missing = {("main.tf", 5), ("main.tf", 8), ("m/main.tf", 2)}
         for command in ("check", "validate"):

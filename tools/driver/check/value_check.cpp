@@ -43,7 +43,7 @@ class ValueCheck {
         evaluation_(*c_.program, c_.refactorings, &root.schemas, files_,
                     Environment({}, c_.environment.resolve(root.directory)).absolute_directory()),
         findings_(c_) {
-    files_.skip_encrypted_files();
+    files_.allow_partial_checkout();
     evaluation_.mark_values(std::move(marker));
   }
 

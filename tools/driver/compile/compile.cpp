@@ -104,7 +104,7 @@ void check_inputs(Compilation& c, const CompileOptions& options) {
 
 void run_passes(Compilation& c, const CompileOptions& options, bool runs_next) {
   SourceFiles files(base_directory(options, c), options.environment, c.program->dialect);
-  if (options.files_may_come) files.skip_encrypted_files();
+  if (options.files_may_come) files.allow_partial_checkout();
   passes::CheckOptions checks;
   const std::unique_ptr<SchemaSource> schemas =
       options.schemas == nullptr ? nullptr : with_builtin_schemas(*options.schemas, c, options.directory);

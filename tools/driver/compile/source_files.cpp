@@ -1,9 +1,11 @@
 #include "tools/driver/compile/source_files.h"
 
+#include <algorithm>
 #include <filesystem>
 #include <fstream>
 
 #include "frontend/hcl/foreign_text.h"
+#include "tools/driver/compile/git_ignore.h"
 
 namespace pravo::driver {
 
@@ -29,6 +31,13 @@ bool has_git_crypt_header(const std::filesystem::path& file) {
   return hcl::is_git_crypt({start, static_cast<size_t>(stream.gcount())});
 }
 
+bool is_build_product(const std::filesystem::path& file) {
+  constexpr std::string_view kArchives[] = {".gz", ".jar", ".tar", ".tgz", ".war", ".whl", ".zip"};
+  std::error_code ignored;
+  return std::ranges::count(kArchives, file.extension().native()) > 0 ||
+         is_ignored_by_git(std::filesystem::absolute(file, ignored).lexically_normal());
+}
+
 Result<Value> unknown_result(std::string_view /*name*/, std::span<const Value> /*arguments*/) {
   return Value::unknown();
 }
@@ -43,9 +52,12 @@ SourceFiles::SourceFiles(const std::string& directory, const Environment& enviro
 Result<bool> SourceFiles::read_file(std::string_view path, TakePart take) {
   std::error_code error;
   std::filesystem::path file = std::filesystem::path(directory_) / path;
-  if (std::filesystem::exists(file, error) && !std::filesystem::is_directory(file, error)) {
+  const bool exists = std::filesystem::exists(file, error);
+  if (!exists && is_partial_checkout_ && is_build_product(file))
+    return fail(EvalErrorKind::Refused, "the file is not built yet");
+  if (exists && !std::filesystem::is_directory(file, error)) {
     if (!std::filesystem::is_regular_file(file, error) || std::filesystem::file_size(file, error) > kLargest || error ||
-        (skips_encrypted_ && has_git_crypt_header(file)))
+        (is_partial_checkout_ && has_git_crypt_header(file)))
       return fail(EvalErrorKind::Refused, "the file is not read during static analysis");
   }
   return WorldHost::read_file(path, take);

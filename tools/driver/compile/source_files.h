@@ -13,8 +13,8 @@ class SourceFiles : public runtime::WorldHost {
   // `directory`: of the root module.
   SourceFiles(const std::string& directory, const Environment& environment, Dialect dialect);
 
-  // A file that git-crypt has encrypted is then unknown, since a run has it decrypted.
-  void skip_encrypted_files() { skips_encrypted_ = true; }
+  // What only the checkout of a run has is then unknown: a build product, and a file that git-crypt has encrypted.
+  void allow_partial_checkout() { is_partial_checkout_ = true; }
 
   Result<bool> read_file(std::string_view path, TakePart take) override;
   Result<Moment> plan_timestamp() override;
@@ -22,7 +22,7 @@ class SourceFiles : public runtime::WorldHost {
  private:
   std::string directory_;
   TemplateCompiler compiler_;
-  bool skips_encrypted_ = false;
+  bool is_partial_checkout_ = false;
 };
 
 }  // namespace pravo::driver
