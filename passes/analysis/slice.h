@@ -4,6 +4,7 @@
 
 #include <vector>
 
+#include "ir/program/own_code.h"
 #include "ir/program/walk.h"
 
 namespace pravo::passes {
@@ -32,12 +33,6 @@ void walk_back(const ModuleBody& body, std::vector<InstId> roots, std::vector<bo
     RegionRange regions = regions_of(body, id);
     for (uint32_t i = 0; i < regions.count; ++i) stack.push_back(body.region(regions[i]).yield);
   }
-}
-
-// Whether a body is the user's own: modules that were installed are somebody else's, and what is merely untidy there
-// is of no use to who calls them.
-inline bool is_own_code(const ModuleBody& body) {
-  return body.root || body.directory.find(".terraform/modules/") == std::string::npos;
 }
 
 }  // namespace pravo::passes

@@ -91,7 +91,7 @@ class PartialEvaluation::Pass final : private ValidationSink {
       paths.push_back(m == 0 ? program_.addresses->root()
                              : std::make_shared<const ModulePath>(paths[module.parent]->child(name(), {})));
       const ModuleBody& body = program_.body(module.body);
-      if (!bodies.insert(module.body.index).second || !passes::is_own_code(body)) continue;
+      if (!bodies.insert(module.body.index).second || !is_own_code(body)) continue;
       for (Diagnostic& failure : indexes_of_single_resources(program_, body)) add(std::move(failure));
       if (has_remaining_blocks(body)) visit_module(interpreter_.detached_module(module.body, paths.back()));
     }
@@ -240,7 +240,7 @@ class PartialEvaluation::Pass final : private ValidationSink {
 
   void look_for_misspelling(ModuleInstance& module, const ModuleCallInfo& call, InstId argument, uint32_t row,
                             const Value& value) {
-    if (for_any_input_ || !value.is_compound() || !call.target.valid() || !passes::is_own_code(module.body())) return;
+    if (for_any_input_ || !value.is_compound() || !call.target.valid() || !is_own_code(module.body())) return;
     const auto& variables = program_.body(call.target).variables;
     const auto variable =
         std::ranges::find(variables, NameId(module.body().inst(argument).payload), &VariableInfo::name);

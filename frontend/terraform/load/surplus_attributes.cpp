@@ -98,7 +98,10 @@ class SurplusSearch {
     if (!type.has_optional()) return;
     const hcl::NodeKind kind = kind_of(value);
     if (kind == hcl::NodeKind::GetAttr || kind == hcl::NodeKind::Index) {
-      visit_traversal(value, type, std::move(selection));
+      visit_traversal(child(value, 0), child(value, 1), type, std::move(selection));
+    } else if (kind == hcl::NodeKind::Call && text(child(value, 0)) == "lookup" && child_count(value) > 2) {
+      if (child_count(value) > 3) visit(child(value, 3), type, selection, false);
+      visit_traversal(child(value, 1), child(value, 2), type, std::move(selection));
     } else if (kind == hcl::NodeKind::Conditional ||
                (kind == hcl::NodeKind::Call && keeps_structure(text(child(value, 0))))) {
       if (value.tree->has(value.node, hcl::kExpand)) return;
@@ -127,9 +130,7 @@ class SurplusSearch {
     }
   }
 
-  void visit_traversal(Expr value, const Type& type, Selection selection) {
-    const Expr base = child(value, 0);
-    const Expr step = child(value, 1);
+  void visit_traversal(Expr base, Expr step, const Type& type, Selection selection) {
     const std::string key =
         kind_of(step) == hcl::NodeKind::Number ? std::string(text(step)) : literal_key(step).value_or("");
     Expr named;

@@ -7,6 +7,7 @@
 #include "frontend/terraform/lower/body.h"
 #include "frontend/terraform/lower/cycles.h"
 #include "frontend/terraform/lower/index_check.h"
+#include "frontend/terraform/lower/misspelt_lookups.h"
 #include "frontend/terraform/lower/static_uses.h"
 
 namespace pravo::lower {
@@ -111,6 +112,7 @@ Program lower(const load::Configuration& configuration, const SourceManager& sou
   lower_modules(shared);
   if (auto* releases = dynamic_cast<UninstalledSchemas*>(options.assumed); releases != nullptr && !options.runs_next)
     check_against_index(shared, *releases);
+  if (!options.runs_next) report_misspelt_lookups(shared);
   add_static_uses(configuration, sources, shared.program);
   if (options.refactorings != nullptr) *options.refactorings = std::move(shared.refactorings);
   return std::move(shared.program);

@@ -25,13 +25,11 @@ constexpr DiagnosticKind kFailures[] = {
 };
 
 constexpr DiagnosticKind kMistakes[] = {
-    diag::CaughtArgumentCount.kind,   diag::CaughtIteratorAttribute.kind,
-    diag::CaughtUnknownFunction.kind, diag::ConstantComparison.kind,
-    diag::DependsOnReplaces.kind,     diag::MisreadFile.kind,
-    diag::MisspeltAttribute.kind,     diag::PolicyUnknownName.kind,
-    diag::RepeatedKey.kind,           diag::SpecDollarInterpolation.kind,
-    diag::SpecNoEffect.kind,          diag::SurplusAttribute.kind,
-    diag::SurprisingResult.kind,      diag::UndeclaredVariableValue.kind,
+    diag::CaughtArgumentCount.kind, diag::CaughtIteratorAttribute.kind, diag::CaughtUnknownFunction.kind,
+    diag::ConstantComparison.kind,  diag::DependsOnReplaces.kind,       diag::MisreadFile.kind,
+    diag::MisspeltAttribute.kind,   diag::MisspeltLookup.kind,          diag::PolicyUnknownName.kind,
+    diag::RepeatedKey.kind,         diag::SpecDollarInterpolation.kind, diag::SpecNoEffect.kind,
+    diag::SurplusAttribute.kind,    diag::SurprisingResult.kind,        diag::UndeclaredVariableValue.kind,
 };
 
 // These errors are warnings when they come from the machine or the checkout.

@@ -154,7 +154,7 @@ void ValueFindings::move_to_own_code(Diagnostic& d) const {
   const Program& program = *c_.program;
   d.notes.push_back({d.range, is_quirk(d.kind) ? "it happens here" : "it fails here"});
   std::string rest = passes::without_keys(d.address) + '.';
-  for (const ModuleBody* body = &program.body(ModuleId(0)); passes::is_own_code(*body);) {
+  for (const ModuleBody* body = &program.body(ModuleId(0)); is_own_code(*body);) {
     const auto prefix = [&](const ModuleCallInfo& call) {
       return address_of(program, NameKind::ModuleCall, call.name) + '.';
     };

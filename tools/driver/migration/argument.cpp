@@ -50,7 +50,7 @@ class ArgumentMigrator {
 
   void run(const SecretBlocks& blocks, VersionRequest request) {
     const Item* block = modules_.block_at(info_.range);
-    if (!passes::is_own_code(program_.body(argument_.module)) || block == nullptr ||
+    if (!is_own_code(program_.body(argument_.module)) || block == nullptr ||
         syntax_.is_named_elsewhere(program_.text(info_.type), program_.text(info_.name))) {
       draft_.refuse_file(name_);
       return;

@@ -161,7 +161,7 @@ bool ReleasePlanner::rewrite(MigrationDraft& draft, const Requirement& requireme
   // Somebody had a reason to exclude that release.
   auto excludes = [](const VersionConstraint& part) { return part.op == VersionConstraint::Op::NotEqual; };
   if (item == nullptr || !on_disk_.contains(requirement.range.file) ||
-      !passes::is_own_code(compilation_.program->body(requirement.module)) ||
+      !is_own_code(compilation_.program->body(requirement.module)) ||
       std::ranges::any_of(requirement.constraints, excludes))
     return false;
   const tfindex::Document& file = *item->document;
