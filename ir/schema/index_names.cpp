@@ -96,12 +96,8 @@ SchemaAttribute member_attribute(const IndexedBody& body, const IndexedMember& m
     set_nested(attribute, {finished_block(body.inside(member)), member_nesting(member).value_or(NestingMode::Single)});
   else if (member.has('f'))
     attribute.type = member_type(member, finished_block(body.inside(member)).type);
-  else if (member.has('x'))
-    attribute.type = Type::dynamic();
   else
-    attribute.type = member_type(member, member.has('n')   ? Type::number()
-                                         : member.has('b') ? Type::boolean()
-                                                           : Type::string());
+    attribute.type = member.plain_type().value_or(Type::dynamic());
   return attribute;
 }
 
@@ -141,6 +137,11 @@ SchemaTable table_of_names(const IndexedNames& index, IndexedKind kind) {
 }
 
 }  // namespace
+
+std::optional<Type> IndexedMember::plain_type() const {
+  if (!body.empty() || has('x')) return std::nullopt;
+  return member_type(*this, has('n') ? Type::number() : has('b') ? Type::boolean() : Type::string());
+}
 
 std::optional<IndexedMember> IndexedBody::find(std::string_view name) const {
   for (size_t at = line_.find(' '); at != std::string_view::npos; at = line_.find(' ', at + 1)) {

@@ -24,6 +24,8 @@ struct IndexedMember {
   bool is_write_only() const { return has('w'); }
   bool holds_secret() const { return has('s') || has('h'); }
   bool is_block() const { return !body.empty() && !has('a') && !has('f'); }
+  // Nothing unless it is an attribute of a primitive type, or a collection of one.
+  std::optional<Type> plain_type() const;
   bool may_be_block() const { return !body.empty() && !has('a'); }
 };
 
@@ -69,7 +71,9 @@ class IndexedNames {
 // The release of a provider that a configuration will get, compared with the indexed one.
 enum class IndexFit : uint8_t {
   EarlierMajor,  // it may have names that were removed since
-  Close,         // the indexed one is allowed, or an earlier one of its major version is chosen
+  Covered,       // the indexed one or an earlier one of its major version is chosen, so it has no other name
+  Allowed,       // the constraints allow the indexed one, and later ones
+  Unstated,      // there is no constraint and no lock file
   Later,         // it may have any new name
 };
 

@@ -1,5 +1,5 @@
 // Compares the blocks of providers that are not installed with the schema index. The user's release may have other
-// names, so only those are reported that no release is likely to have (docs/decisions/schema-index.md).
+// names, so what is reported depends on how well it fits the indexed one (docs/decisions/schema-index.md).
 #pragma once
 
 #include "frontend/terraform/lower/shared.h"

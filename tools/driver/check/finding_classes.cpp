@@ -21,7 +21,8 @@ constexpr DiagnosticKind kFailures[] = {
     diag::DisabledInstance.kind,    diag::EnvironmentLacksValue.kind, diag::InstancesUnknown.kind,
     diag::LatentFault.kind,         diag::LikelySensitiveOutput.kind, diag::MisspeltArgument.kind,
     diag::MisspeltType.kind,        diag::PlanWouldFail.kind,         diag::ProviderRejects.kind,
-    diag::RemoteOutputMissing.kind, diag::SameUniqueName.kind,        diag::UnknownWriteOnly.kind,
+    diag::RemoteOutputMissing.kind, diag::SameUniqueName.kind,        diag::SchemaMismatch.kind,
+    diag::UnknownWriteOnly.kind,
 };
 
 constexpr DiagnosticKind kMistakes[] = {

@@ -29,21 +29,26 @@ std::vector<VersionConstraint> constraints_on(const Compilation& compilation, co
 
 IndexFit fit_of_release(const Version& release, const Version& indexed) {
   if (compare_versions(release, indexed) > 0) return IndexFit::Later;
-  return release.segments.front() == indexed.segments.front() ? IndexFit::Close : IndexFit::EarlierMajor;
+  return release.segments.front() == indexed.segments.front() ? IndexFit::Covered : IndexFit::EarlierMajor;
 }
 
 IndexFit fit_of_constraints(const std::vector<VersionConstraint>& constraints, const Version& indexed) {
   using Op = VersionConstraint::Op;
-  if (is_acceptable(indexed, constraints)) return IndexFit::Close;
+  if (constraints.empty()) return IndexFit::Unstated;
+  if (is_acceptable(indexed, constraints)) {
+    Version next = indexed;
+    ++next.segments[1];
+    return is_acceptable(next, constraints) ? IndexFit::Allowed : IndexFit::Covered;
+  }
   // Those that exclude the indexed release tell on which side the chosen one is.
-  IndexFit fit = IndexFit::Close;
+  IndexFit fit = IndexFit::Covered;
   for (const VersionConstraint& constraint : constraints) {
     if (satisfies(indexed, constraint)) continue;
     if (constraint.op == Op::Less)
       fit = IndexFit::EarlierMajor;
     else if (compare_versions(constraint.version, indexed) >= 0)
       return IndexFit::Later;
-    else if (fit == IndexFit::Close)
+    else if (fit == IndexFit::Covered)
       fit = fit_of_release(constraint.version, indexed);
   }
   return fit;
