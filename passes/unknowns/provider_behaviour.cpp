@@ -72,6 +72,14 @@ constexpr TypeAttributes kReplacingArguments[] = {
     {"*_iam_member", "member project role"},
 };
 
+constexpr TypeAttributes kRewrittenArguments[] = {
+    {"aws_*", "user_data protocol engine maintenance_window preferred_maintenance_window public_key"},
+    {"aws_elasticache_*", "cluster_id name replication_group_id"},
+    {"aws_route53_record", "name"},
+    {"azurerm_*", "location custom_data"},
+    {"google_storage_bucket", "location"},
+};
+
 bool is_type_like(std::string_view type, std::string_view pattern) {
   if (pattern.starts_with('*')) return type.ends_with(pattern.substr(1));
   return pattern.ends_with('*') ? type.starts_with(pattern.substr(0, pattern.size() - 1)) : type == pattern;
@@ -115,6 +123,18 @@ std::optional<Value> unknown_until_read(const SchemaBlock* schema, std::string_v
 
 bool forces_replacement(std::string_view type, std::string_view argument) {
   return lists_attribute(kReplacingArguments, type, argument);
+}
+
+bool is_planned_as_given(std::string_view type, std::string_view argument, const Value& value) {
+  if (value.is_null()) return false;
+  if (type == "terraform_data") return true;
+  if (lists_attribute(kRewrittenArguments, type, argument)) return false;
+  if (value.is_compound()) return value.length() > 0 && std::ranges::none_of(value.elements(), &Value::is_null);
+  if (value.kind() != ValueKind::String) return true;
+  // Documents are normalized, and names and paths lose their last separator.
+  const std::string_view text = value.as_string();
+  return !text.empty() && text.find_first_of("{[\n") == std::string_view::npos && !text.ends_with('.') &&
+         !text.ends_with('/');
 }
 
 }  // namespace pravo::passes

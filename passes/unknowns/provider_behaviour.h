@@ -18,4 +18,7 @@ std::optional<Value> unknown_until_read(const SchemaBlock* schema, std::string_v
 // Whether a change of the top-level argument replaces the resource.
 bool forces_replacement(std::string_view type, std::string_view argument);
 
+// Whether a plan has the top-level argument as it is configured. Older providers rewrite some.
+bool is_planned_as_given(std::string_view type, std::string_view argument, const Value& value);
+
 }  // namespace pravo::passes

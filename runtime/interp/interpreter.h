@@ -48,6 +48,8 @@ class EffectSource {
   virtual ~EffectSource() = default;
   // The value of an instance of a resource, data source or ephemeral.
   virtual EffectResult instance(ModuleInstance& module, uint32_t resource, uint32_t row) = 0;
+  // In a partial evaluation: whether the configuration of an instance is computed before instance() is asked.
+  virtual bool needs_config(const ModuleInstance&, uint32_t /*resource*/) { return false; }
   // Whether all `rows` instances of a resource have finished; where not, the one thing to wait for. It spares
   // asking for each.
   virtual EffectResult all_instances(ModuleInstance& module, uint32_t resource) = 0;

@@ -441,6 +441,10 @@ EffectResult Interpreter::Machine::instance(ModuleInstance& module, uint32_t res
 
 void Interpreter::Machine::step_effect() {
   const Activation& a = stack_.back();
+  if (const ModuleBody& body = a.module->body();
+      needs_config(*a.module, body.inst(a.inst)) &&
+      demand(*a.module, body.operand(a.inst, 0), a.row).state == Slot::State::Empty)
+    return;
   EffectResult result = instance(*a.module, a.module->body().inst(a.inst).payload, a.row);
   switch (result.state) {
     case EffectResult::State::Ready:
@@ -501,7 +505,7 @@ Interpreter::Machine::Found Interpreter::Machine::demand_external(Activation& a,
   if (!inst.domain.valid() || (inst.domain == own && (is_effect(inst.kind) || !is_indexed_in(body, a.inst, external))))
     return demand(module, external, a.row);
   Found found = demand(module, inst.domain, 0);
-  if (found.state != Slot::State::Ready || is_effect(inst.kind)) return found;
+  if (found.state != Slot::State::Ready || (is_effect(inst.kind) && !needs_config(module, inst))) return found;
   return demand_rows(module, external);
 }
 

@@ -141,6 +141,9 @@ class Interpreter::Machine {
   void step_collect();
   void step_module_out();
   void step_effect();
+  bool needs_config(const ModuleInstance& module, const Inst& effect) {
+    return in_.options_.partial && in_.effects_.needs_config(module, effect.payload);
+  }
   void step_output();
   void step_regions();
   static InstId attribute_source(const ModuleBody& body, InstId id, unsigned& steps);

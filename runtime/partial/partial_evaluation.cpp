@@ -28,49 +28,14 @@
 
 namespace pravo::runtime {
 
-namespace {
-
-// The budget of one pass, in the steps of EvalHost. The price of a slot bounds the memory.
-constexpr uint64_t kPartialSteps = 10'000'000;
-constexpr uint64_t kPartialStepsPerInstruction = 50;
-constexpr uint64_t kStepsPerSlot = 10;
-constexpr uint64_t kSlotsPerInstance = 20;
-
-}  // namespace
-
-class UnknownObjects : public EffectSource {
- public:
-  explicit UnknownObjects(const Program& program) : program_(program) {}
-
-  EffectResult instance(ModuleInstance& module, uint32_t resource, uint32_t /*row*/) override {
-    const TypeId type = module.body().inst(module.body().resources[resource].inst).type;
-    return {EffectResult::State::Ready, type.valid() ? Value::unknown(program_.type(type)) : Value::unknown(), 0};
-  }
-  EffectResult all_instances(ModuleInstance& /*module*/, uint32_t /*resource*/) override {
-    return {EffectResult::State::Ready, {}, 0};
-  }
-  Result<Value> call_provider_function(std::string_view /*name*/, std::span<const Value> /*arguments*/) override {
-    return Value::unknown();
-  }
-
- private:
-  const Program& program_;
-};
-
 class PartialEvaluation::Pass final : private ValidationSink {
  public:
   Pass(PartialEvaluation& shared, InterpreterOptions options, const Visitor& visit)
       : shared_(shared),
-        program_(shared.modules_.program()),
+        program_(shared.root_.modules.program()),
         visit_(visit),
         for_any_input_(options.for_any_input),
-        budget_(shared.files_),
-        objects_(program_),
-        interpreter_(program_, objects_, shared.files_, completed(std::move(options))) {
-    uint64_t steps = kPartialSteps;
-    for (const auto& body : program_.bodies) steps += kPartialStepsPerInstruction * body->insts.size();
-    shared.files_.spend(kMaxSteps - std::min(steps, kMaxSteps));
-  }
+        partial_(shared.root_, completed(std::move(options))) {}
 
   Outcome over_instances() {
     if (!shared_.refactorings_.modules.empty())
@@ -85,9 +50,11 @@ class PartialEvaluation::Pass final : private ValidationSink {
   Outcome over_remaining_blocks() {
     std::vector<ModulePathRef> paths;
     std::set<uint32_t> bodies;
-    for (uint32_t m = 0; m < shared_.modules_.size() && has_budget(); ++m) {
-      const passes::StaticModule& module = shared_.modules_[m];
-      const auto name = [&] { return program_.text(shared_.modules_.body(module.parent).calls[module.call].name); };
+    for (uint32_t m = 0; m < shared_.root_.modules.size() && has_budget(); ++m) {
+      const passes::StaticModule& module = shared_.root_.modules[m];
+      const auto name = [&] {
+        return program_.text(shared_.root_.modules.body(module.parent).calls[module.call].name);
+      };
       paths.push_back(m == 0 ? program_.addresses->root()
                              : std::make_shared<const ModulePath>(paths[module.parent]->child(name(), {})));
       const ModuleBody& body = program_.body(module.body);
@@ -103,51 +70,24 @@ class PartialEvaluation::Pass final : private ValidationSink {
   static Place place_of(SourceRange range) { return {range.file.index, range.begin, range.end}; }
 
   InterpreterOptions completed(InterpreterOptions options) {
-    options.partial = true;
-    options.root_directory = program_.body(ModuleId(0)).directory;
-    options.working_directory = shared_.directory_;
     options.validations = this;
     if (!for_any_input_) options.quirks = &quirks_;
-    options.mark_value = shared_.marker_;
-    options.on_domain = std::bind_front(&Pass::pay_for_rows, this);
     options.call_file_function = std::bind_front(&Pass::call_with_file, this);
-    options.on_expanded = [this](ModuleInstance& parent, uint32_t call) {
-      for (ModuleInstance* child : parent.children[call]) {
-        child->static_module = shared_.modules_[parent.static_module].children[call];
-        shared_.files_.spend(kStepsPerSlot * (kSlotsPerInstance + child->top.size()));
-      }
-    };
     return options;
-  }
-
-  // One huge block must not keep the others from being checked, so it is taken to have an unknown size.
-  void pay_for_rows(ModuleInstance& module, InstId expand, Domain& domain) {
-    const BodyLayout& layout = *module.layout;
-    const uint64_t per_slot = kStepsPerSlot * domain.rows;
-    const uint64_t own = per_slot * (kSlotsPerInstance + layout.domain_columns(layout.domain_of_expand(expand)));
-    const uint32_t call = layout.repeated(expand).call;
-    const ModuleId target = call == kNoIndex ? ModuleId() : module.body().calls[call].target;
-    if (own + (target.valid() ? per_slot * program_.body(target).insts.size() : 0) <= shared_.files_.steps_left() / 2) {
-      shared_.files_.spend(own);
-      return;
-    }
-    domain.rows = 0;
-    domain.open = true;
-    outcome_.complete = false;
   }
 
   Result<Value> call_with_file(const ModuleInstance& module, InstId call, FunctionId function,
                                std::span<const Value> arguments, MarkSet /*of_loops*/) {
-    Result<Value> result = call_function(function, arguments, shared_.files_);
+    Result<Value> result = call_function(function, arguments, shared_.root_.files);
     if (!result.ok() && result.error().kind == EvalErrorKind::Missing && result.error().argument == 0)
       missing_files_.insert(place_of(module.body().use_range(call, 0)));
     return result;
   }
 
-  bool has_budget() const { return shared_.files_.steps_left() > 0; }
+  bool has_budget() const { return partial_.has_budget(); }
 
   Outcome finish() {
-    outcome_.complete = outcome_.complete && has_budget();
+    outcome_.complete = partial_.is_complete();
     return std::move(outcome_);
   }
 
@@ -245,7 +185,7 @@ class PartialEvaluation::Pass final : private ValidationSink {
     const auto variable =
         std::ranges::find(variables, NameId(module.body().inst(argument).payload), &VariableInfo::name);
     if (variable == variables.end() || !variable->type.type.has_optional() ||
-        !shared_.files_.spend(steps_to_read(value)))
+        !shared_.root_.files.spend(steps_to_read(value)))
       return;
     const std::string_view meant = misspelt_optional_attribute(program_, value, variable->type.type);
     if (meant.empty()) return;
@@ -330,7 +270,7 @@ class PartialEvaluation::Pass final : private ValidationSink {
   }
 
   bool fits(const ModuleInstance& module, const SchemaBlock& schema, const EvaluatedInstance& instance) {
-    if (!shared_.files_.spend(steps_to_read(instance.config))) return false;
+    if (!shared_.root_.files.spend(steps_to_read(instance.config))) return false;
     provider::Messages messages;
     const Value coerced = coerce_config(schema, instance.config, messages);
     if (!provider::has_errors(messages)) {
@@ -422,11 +362,10 @@ class PartialEvaluation::Pass final : private ValidationSink {
   const Program& program_;
   const Visitor& visit_;
   const bool for_any_input_;
-  const EvalHost::Budget budget_;
   Outcome outcome_;
   QuirkReporter quirks_{outcome_.quirks};
-  UnknownObjects objects_;
-  Interpreter interpreter_;
+  PartialInterpreter partial_;
+  Interpreter& interpreter_ = partial_.get();
   std::set<std::pair<uint32_t, uint32_t>> used_providers_;  // static module and instruction
   std::multimap<ResourceAddress, std::pair<InstanceAddress, SourceRange>> imports_;
   std::set<Place> missing_files_;

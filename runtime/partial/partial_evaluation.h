@@ -1,5 +1,5 @@
 // Runs the interpreter without providers or a state, to find what would fail a plan
-// (docs/decisions/partial-evaluation.md). The attributes of all objects are unknown.
+// (docs/decisions/partial-evaluation.md).
 #pragma once
 
 #include <functional>
@@ -11,7 +11,7 @@
 #include "ir/program/refactoring.h"
 #include "ir/schema/schema.h"
 #include "runtime/interp/evaluated_instance.h"
-#include "runtime/interp/interpreter.h"
+#include "runtime/partial/partial_interpreter.h"
 
 namespace pravo::runtime {
 
@@ -28,12 +28,10 @@ class PartialEvaluation {
   // `schemas` must be those of the installed providers, and may be null. `directory` is the root's, and absolute.
   PartialEvaluation(const Program& program, const Refactorings& refactorings, SchemaSource* schemas, EvalHost& files,
                     std::string directory)
-      : modules_(program),
-        configs_(modules_),
+      : root_(program, schemas, files, std::move(directory)),
+        configs_(root_.modules),
         refactorings_(refactorings),
-        schemas_(schemas),
-        files_(files),
-        directory_(std::move(directory)) {}
+        schemas_(schemas) {}
 
   // Evaluates the instances that certainly exist. A variable without an input has its default, and an empty
   // `workspace` is unknown. `visit` gets each configuration that does not fail, and may be empty.
@@ -42,18 +40,17 @@ class PartialEvaluation {
   Outcome remaining_blocks(const Visitor& visit);
 
   // See InterpreterOptions::mark_value.
-  void mark_values(ValueMarker marker) { marker_ = std::move(marker); }
+  void mark_values(ValueMarker marker) { root_.marker = std::move(marker); }
+  // For what must hold with every state and provider.
+  void forget_arguments() { root_.knows_arguments = false; }
 
  private:
   class Pass;
 
-  passes::StaticModules modules_;
+  PartialRoot root_;
   passes::ProviderConfigs configs_;
   const Refactorings& refactorings_;
   SchemaSource* schemas_;
-  EvalHost& files_;
-  std::string directory_;
-  ValueMarker marker_;
   std::unordered_set<const void*> instantiated_;  // bodies, resources and calls
 };
 

@@ -66,6 +66,7 @@ void add_certain_failures(const Program& program, const Compilation& c, Diagnost
   RefusingHost no_files;
   const Refactorings none;
   runtime::PartialEvaluation evaluation(program, none, c.schemas, no_files, c.environment.absolute_directory());
+  evaluation.forget_arguments();
   failures.append(evaluation.with_values(std::move(inputs), "", {}).failures);
 }
 
