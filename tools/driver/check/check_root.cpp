@@ -15,6 +15,7 @@
 #include "tools/driver/check/uninstalled_modules.h"
 #include "tools/driver/check/value_check.h"
 #include "tools/driver/check/value_sets.h"
+#include "tools/driver/compile/assumed_schemas.h"
 #include "tools/driver/compile/preflight.h"
 
 namespace pravo::driver {
@@ -42,6 +43,20 @@ bool is_readable_terraform(const Compilation& compilation) {
 // A team that runs another release can still use the findings.
 void relax_version_pins(Diagnostics& diags) {
   diags.set_severity(Severity::Warning, [](const Diagnostic& d) { return d.kind == diag::UnsupportedVersion.kind; });
+}
+
+void compile_root(CheckedRoot& root, const RootOptions& options, bool run_passes) {
+  Compilation& compilation = *root.compilation;
+  CompileOptions compile_options = root_compile_options(options, root);
+  compile_options.read_variables = !has_only_environments(options);
+  compile_options.run_passes = run_passes;
+  compile_loaded(compilation, compile_options, [&] {
+    root.terragrunt.excuse_errors(compilation);
+    relax_dormant_errors(compilation);
+  });
+  // Each environment reports the faults of the values that it does not override.
+  if (Diagnostics ignored; !compile_options.read_variables && compilation.program)
+    compilation.inputs = compilation.configuration->read_inputs(options.variables, nullptr, ignored);
 }
 
 void check_specification(CheckedRoot& root, const RootOptions& options) {
@@ -100,20 +115,12 @@ void check_loaded_root(CheckedRoot& root, const RootOptions& options) {
   Compilation& compilation = *root.compilation;
   if (options.ask_providers) add_installed_providers(root);
   if (compilation.is_specification()) return check_specification(root, options);
-  CompileOptions compile_options = root_compile_options(options, root);
-  compile_options.read_variables = !has_only_environments(options);
   // These two read syntax, which the compilation releases.
   if (is_readable_terraform(compilation)) {
     check_conventions(compilation);
     check_test_names(compilation, &root.schemas);
   }
-  compile_loaded(compilation, compile_options, [&] {
-    root.terragrunt.excuse_errors(compilation);
-    relax_dormant_errors(compilation);
-  });
-  // Each environment reports the faults of the values that it does not override.
-  if (Diagnostics ignored; !compile_options.read_variables && compilation.program)
-    compilation.inputs = compilation.configuration->read_inputs(options.variables, nullptr, ignored);
+  compile_root(root, options, /*run_passes=*/true);
   if (root.library) relax_root_errors(compilation, options.as_module);
   relax_uncertain_errors(compilation, options.directory);
   relax_encrypted_files(compilation.diags);
@@ -128,6 +135,14 @@ void check_loaded_root(CheckedRoot& root, const RootOptions& options) {
   root.suppressed = apply_suppressions(compilation, options.directory);
   attach_fixes(compilation, options.fixes, {options.rotate, root.library});
   root.terragrunt.drop_fixes(compilation);
+}
+
+void lower_loaded_root(CheckedRoot& root, const RootOptions& options) {
+  Compilation& c = *root.compilation;
+  if (!is_readable_terraform(c)) return;
+  compile_root(root, options, /*run_passes=*/false);
+  c.facts.emplace(passes::CheckFacts{
+      passes::propagate_marks(*c.program, with_builtin_schemas(root.schemas, c, options.directory).get())});
 }
 
 std::unique_ptr<CheckedRoot> check_root(const RootOptions& options) {

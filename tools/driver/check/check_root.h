@@ -56,6 +56,9 @@ std::unique_ptr<CheckedRoot> check_root(const RootOptions& options);
 std::unique_ptr<CheckedRoot> load_root(const RootOptions& options);
 void check_loaded_root(CheckedRoot& root, const RootOptions& options);
 
+// In place of check_loaded_root(), for the Terraform language: only the program, its marks and the inputs.
+void lower_loaded_root(CheckedRoot& root, const RootOptions& options);
+
 // The addresses of the providers that the root uses and that have no schema.
 std::set<std::string> providers_without_schema(CheckedRoot& root);
 

@@ -75,6 +75,8 @@ class ValueGuesser {
       note(choices({}, found.unassigned))
           .help("declare its environments in `pravoc.hcl`; `pravoc discover` prints a draft");
     add_units();
+    for (const std::string& name : seen_)
+      if (std::ranges::count(out_, name, &GuessedValues::name) == 0) out_.push_back({"", {}, name, false});
     return std::move(out_);
   }
 
@@ -84,6 +86,7 @@ class ValueGuesser {
   }
 
   bool add_files(const RootEnvironment& environment) {
+    seen_.push_back(environment.name.empty() ? environment.var_files.back() : environment.name);
     std::vector<frontend::VarArgument> arguments = environment.variable_arguments(options_.directory);
     const auto is_regular = [&](const frontend::VarArgument& file) {
       return load::file_kind(c_.environment.resolve(file.text)) == load::FileKind::Regular;
@@ -93,7 +96,7 @@ class ValueGuesser {
     Diagnostics found;
     frontend::Inputs inputs = c_.configuration->read_inputs(arguments, nullptr, found);
     const std::string description = fmt::format("`{}`", fmt::join(environment.var_files, "` and `"));
-    if (!found.has_errors()) out_.push_back({description, std::move(inputs)});
+    if (!found.has_errors()) out_.push_back({description, std::move(inputs), seen_.back()});
     const auto error = std::ranges::find(found.all(), Severity::Error, &Diagnostic::severity);
     if (error == found.all().end()) return true;
     if (error->kind.has(diag::kUnreadFile)) return false;
@@ -110,7 +113,7 @@ class ValueGuesser {
       units = estate::units_of_module(root_.canonical, top);
     std::vector<std::string> partial;
     for (const std::string& unit : units) {
-      const std::string name = relative_path(top.empty() ? unit : top, unit);
+      const std::string name = seen_.emplace_back(relative_path(top.empty() ? unit : top, unit));
       if (out_.size() == kMostGuesses || !add_unit(read_unit_inputs(unit + "/terragrunt.hcl"), name))
         partial.push_back(name);
     }
@@ -121,7 +124,7 @@ class ValueGuesser {
 
   // False if an input that the unit may give stays unknown.
   bool add_unit(const UnitInputs& unit, const std::string& name) {
-    GuessedValues guess{fmt::format("the inputs of `{}`", name), c_.inputs};
+    GuessedValues guess{fmt::format("the inputs of `{}`", name), c_.inputs, name};
     bool is_whole = true;
     bool has_constant = false;
     for (const load::Variable& variable : root_.variables) {
@@ -131,6 +134,7 @@ class ValueGuesser {
           converted(given == unit.values.end() ? Value::unknown() : given->second, variable, guess.description);
       is_whole &= value.is_known();
       has_constant |= value.is_known();
+      guess.inputs[variable.name.id].origin = frontend::VariableOrigin::VarFile;
       guess.inputs[variable.name.id].value = value.with_marks(variable.sensitive ? MarkSet::Sensitive : MarkSet::None);
     }
     if (has_constant) out_.push_back(std::move(guess));
@@ -154,6 +158,7 @@ class ValueGuesser {
   Compilation& c_;
   const RootOptions& options_;
   const load::Module& root_;
+  std::vector<std::string> seen_;  // the names of all environments and units
   std::vector<GuessedValues> out_;
 };
 

@@ -14,6 +14,8 @@ namespace pravo::driver {
 struct GuessedValues {
   std::string description;  // as in ValueSet
   frontend::Inputs inputs;
+  std::string name;      // likewise
+  bool is_known = true;  // likewise
 };
 
 // It reports no error, and a note for what it leaves out.

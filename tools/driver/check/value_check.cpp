@@ -23,9 +23,6 @@ namespace {
 
 using runtime::PartialEvaluation;
 
-// The interpreter requires a program without any.
-bool is_cycle(const Diagnostic& d) { return d.kind == diag::ReferenceCycle.kind || d.kind == diag::SelfReference.kind; }
-
 // One evaluation of a root, with each set of values.
 class ValueCheck {
  public:
@@ -48,7 +45,8 @@ class ValueCheck {
   }
 
   Outcome run(std::span<const ValueSet> sets, const PreflightSettings& rules) && {
-    for (const ValueSet& set : sets) evaluate(set, rules);
+    for (const ValueSet& set : sets)
+      if (set.is_known) evaluate(set, rules);
     take(evaluation_.remaining_blocks(std::bind_front(&ValueCheck::keep_for_provider, this)), "");
     if (!complete_) obstacles_.emit({}, diag::EvaluationIncomplete, root_.directory);
     return {std::move(findings_), std::move(obstacles_)};
@@ -56,16 +54,13 @@ class ValueCheck {
 
  private:
   void evaluate(const ValueSet& set, const PreflightSettings& rules) {
-    std::vector<runtime::RootInput> inputs;
-    inputs.reserve(set.values.size());
-    for (const auto& [name, value] : set.values) inputs.push_back({name, value});
     Diagnostics duplicates;
     const auto claim = preflight::duplicate_reporter(rules, *c_.program, c_.refactorings, root_.schemas, duplicates);
     const auto visit = [&](const runtime::EvaluatedInstance& instance) {
       if (claim && instance.info != nullptr) claim(instance);
       keep_for_provider(instance);
     };
-    const PartialEvaluation::Outcome outcome = evaluation_.with_values(std::move(inputs), set.workspace, visit);
+    const PartialEvaluation::Outcome outcome = evaluation_.with_values(root_inputs(set), set.workspace, visit);
     take(outcome, set.description);
     for (const Diagnostic& d : duplicates.all()) findings_.add(diag::SameUniqueName.kind, d, set.description);
     if (set.is_chosen && c_.facts) {
@@ -115,6 +110,12 @@ class ValueCheck {
 
 }  // namespace
 
+bool has_reference_cycle(const Diagnostics& diags) {
+  return std::ranges::any_of(diags.all(), [](const Diagnostic& d) {
+    return d.kind == diag::ReferenceCycle.kind || d.kind == diag::SelfReference.kind;
+  });
+}
+
 void add_installed_providers(CheckedRoot& root) {
   Compilation& c = *root.compilation;
   if (!c.configuration->readable()) return;
@@ -131,7 +132,7 @@ void check_with_values(CheckedRoot& root, Compilation& compilation, const RootOp
                        const PreflightSettings& rules) {
   const size_t before = compilation.diags.all().size();
   // The front end of a specification has evaluated all that is known.
-  const bool evaluates = root.providers != nullptr ? std::ranges::none_of(compilation.diags.all(), is_cycle)
+  const bool evaluates = root.providers != nullptr ? !has_reference_cycle(compilation.diags)
                                                    : compilation.is_terraform() && !compilation.diags.has_errors();
   const std::vector<ValueSet> sets = read_value_sets(compilation, options, root.library);
   if (evaluates) {

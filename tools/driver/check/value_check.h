@@ -6,6 +6,9 @@
 
 namespace pravo::driver {
 
+// The interpreter requires a program without one.
+bool has_reference_cycle(const Diagnostics& diags);
+
 // For `-providers`, before the root is compiled: makes its installed providers and their schemas available.
 void add_installed_providers(CheckedRoot& root);
 

@@ -183,6 +183,13 @@ void report_lacking_values(Compilation& c, const std::vector<EnvironmentInputs>&
 
 }  // namespace
 
+std::vector<runtime::RootInput> root_inputs(const ValueSet& set) {
+  std::vector<runtime::RootInput> inputs;
+  inputs.reserve(set.values.size());
+  for (const auto& [name, value] : set.values) inputs.push_back({name, value});
+  return inputs;
+}
+
 const Value* declared_default(const ModuleBody& root, const VariableInfo& variable) {
   if ((root.inst(variable.inst).flags & kHasDefault) == 0) return nullptr;
   const InstId given = root.operand(variable.inst, 0);
@@ -211,21 +218,25 @@ std::vector<ValueSet> read_value_sets(Compilation& c, const RootOptions& options
     const bool others_follow = !has_file && (library || lacks_plain_value(c, c.inputs) || !c.unit_directories.empty());
     std::string description = c.tags.empty() ? describe_inputs(c) : fmt::format("`-t {}`", fmt::join(c.tags, " -t "));
     if (!workspace.empty()) description += fmt::format(" in workspace `{}`", workspace);
-    sets.push_back(
-        {std::move(description), values_or_unknowns(c, c.inputs, others_follow), workspace, !others_follow, has_file});
+    sets.push_back({std::move(description), values_or_unknowns(c, c.inputs, others_follow), workspace, !others_follow,
+                    has_file, "", c.inputs});
     if (has_file) report_values_of_other_files(c, options);
   }
   if (environments.empty() && !has_file && c.is_terraform() && !c.diags.has_errors())
     for (GuessedValues& guess : guess_values(c, options))
       sets.push_back({std::move(guess.description),
-                      values_or_unknowns(c, guess.inputs, lacks_plain_value(c, guess.inputs)), "", false});
+                      values_or_unknowns(c, guess.inputs, lacks_plain_value(c, guess.inputs)), "", false, false,
+                      guess.name, guess.inputs, guess.is_known});
   std::vector<EnvironmentInputs> all;
   for (const EnvironmentSetting& environment : environments) {
     std::optional<frontend::Inputs> inputs = read_environment_inputs(c, options, environment);
-    if (!inputs) continue;
+    if (!inputs) {
+      sets.push_back({.description = {}, .values = {}, .workspace = {}, .name = environment.name, .is_known = false});
+      continue;
+    }
     sets.push_back(
         {environment.name.empty() ? "the files of `pravoc.hcl`" : fmt::format("environment `{}`", environment.name),
-         values_or_unknowns(c, *inputs, false), environment.workspace, true, true});
+         values_or_unknowns(c, *inputs, false), environment.workspace, true, true, environment.name, *inputs});
     all.emplace_back(&environment, std::move(*inputs));
   }
   report_lacking_values(c, all);

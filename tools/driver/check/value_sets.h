@@ -4,6 +4,7 @@
 #include <string>
 #include <vector>
 
+#include "runtime/interp/interpreter.h"
 #include "tools/driver/check/check_root.h"
 
 namespace pravo::driver {
@@ -14,7 +15,12 @@ struct ValueSet {
   std::string workspace;           // empty: unknown
   bool complete = true;            // false: a run gets further values from elsewhere
   bool is_chosen = false;          // by an `environment` block or `-var-file`
+  std::string name{};              // short; empty unless it is one of several environments
+  frontend::Inputs inputs{};       // that `values` come from
+  bool is_known = true;            // false: it has only a name
 };
+
+std::vector<runtime::RootInput> root_inputs(const ValueSet& set);
 
 // Null if it has none.
 const Value* declared_default(const ModuleBody& root, const VariableInfo& variable);
@@ -22,7 +28,7 @@ const Value* declared_default(const ModuleBody& root, const VariableInfo& variab
 // Whether the automatic variable files count only as a part of the listed environments.
 bool has_only_environments(const RootOptions& options);
 
-// After check_preflight(), which loads `pravoc.hcl`. An environment whose files have errors is reported and left out.
+// After check_preflight(), which loads `pravoc.hcl`. An environment whose files have errors is reported, and not known.
 std::vector<ValueSet> read_value_sets(Compilation& compilation, const RootOptions& options, bool library);
 
 }  // namespace pravo::driver

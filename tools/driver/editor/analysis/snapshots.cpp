@@ -3,9 +3,17 @@
 #include <algorithm>
 #include <utility>
 
+#include <llvm/ADT/Hashing.h>
+#include <llvm/Support/FileSystem.h>
+
 #include "frontend/terraform/load/file_system.h"
 #include "frontend/terraform/load/files.h"
+#include "ir/diagnostics/load.h"
+#include "ir/diagnostics/runtime.h"
 #include "tools/driver/check/check_root.h"
+#include "tools/driver/check/value_check.h"
+#include "tools/driver/check/value_sets.h"
+#include "tools/driver/compile/preflight.h"
 #include "tools/driver/editor/analysis/analysis_cache.h"
 #include "tools/driver/editor/analysis/observed_check.h"
 
@@ -14,6 +22,40 @@ namespace pravo::driver {
 namespace {
 
 constexpr size_t kMaxSnapshots = 4;
+
+size_t disk_stamp(const FileAccesses& inputs) {
+  llvm::hash_code stamp = 0;
+  for (const std::set<std::string>* paths : {&inputs.files, &inputs.listed})
+    for (const std::string& path : *paths)
+      if (llvm::sys::fs::file_status status; !llvm::sys::fs::status(path, status))
+        stamp =
+            llvm::hash_combine(stamp, status.getSize(), status.getLastModificationTime().time_since_epoch().count());
+  return stamp;
+}
+
+// The loader drops what it cannot read, which may be a value or a `sensitive`. Lowering only makes it unknown.
+bool loses_code(const Diagnostic& d) {
+  return d.severity == Severity::Error && !d.kind.has(diag::kNotInInterface | diag::kRootOnly) &&
+         d.kind != diag::MissingModuleArgument.kind && d.kind != diag::ModuleDirectoryMissing.kind;
+}
+
+std::shared_ptr<const std::vector<ValueSet>> usable_value_sets(CheckedRoot& root, const RootOptions& options) {
+  Compilation& c = *root.compilation;
+  const auto is_in_input = [&](const Diagnostic& d) {
+    // A full check makes the first a warning, and adds the second.
+    return (d.kind == diag::FileNotText.kind ||
+            (d.severity == Severity::Error && d.kind != diag::ValidationFailed.kind)) &&
+           (!d.range.valid() || c.sources.secret(d.range.file));
+  };
+  if (!c.program || !c.is_terraform() || has_reference_cycle(c.diags) ||
+      std::ranges::any_of(c.diags.all(), is_in_input))
+    return nullptr;
+  Diagnostics findings = std::exchange(c.diags, {});
+  load_preflight(c, options.directory);
+  auto sets = std::make_shared<const std::vector<ValueSet>>(read_value_sets(c, options, root.library));
+  c.diags = std::move(findings);
+  return sets;
+}
 
 }  // namespace
 
@@ -25,19 +67,20 @@ std::optional<FileId> Snapshot::find(const std::string& path) const {
 }
 
 void SnapshotCache::edited(const std::string& path) {
-  for (Entry& entry : entries_) entry.outdated |= entry.inputs.may_depend_on(path);
+  for (Entry& entry : entries_) entry.snapshot->is_outdated |= entry.inputs.may_depend_on(path);
   drop_small_outdated();
 }
 
 void SnapshotCache::outdate() {
-  for (Entry& entry : entries_) entry.outdated = true;
+  for (Entry& entry : entries_) entry.snapshot->is_outdated = true;
   drop_small_outdated();
 }
 
 // A query can afford to compile these again.
 void SnapshotCache::drop_small_outdated() {
   entries_.remove_if([](const Entry& entry) {
-    return entry.outdated && incremental::source_bytes(*entry.snapshot->compilation) <= kKeystrokeBytes / 2;
+    return entry.snapshot->is_outdated &&
+           incremental::source_bytes(*entry.snapshot->compilation) <= kKeystrokeBytes / 2;
   });
 }
 
@@ -46,7 +89,7 @@ void SnapshotCache::replaced(const std::string& path) {
 }
 
 std::optional<std::string> SnapshotCache::outdated_root() const {
-  const auto at = std::ranges::find_if(entries_, &Entry::outdated);
+  const auto at = std::ranges::find_if(entries_, [](const Entry& entry) { return entry.snapshot->is_outdated; });
   return at == entries_.end() ? std::nullopt : std::optional(at->root);
 }
 
@@ -54,20 +97,28 @@ std::shared_ptr<const Snapshot> SnapshotCache::find(const std::string& root, Fre
   const auto at = std::ranges::find(entries_, root, &Entry::root);
   if (at == entries_.end()) return nullptr;
   entries_.splice(entries_.begin(), entries_, at);
-  return at->outdated && freshness == Freshness::Current ? nullptr : at->snapshot;
+  // The editor may not watch files.
+  if (!at->snapshot->is_outdated) at->snapshot->is_outdated = disk_stamp(at->inputs) != at->stamp;
+  return at->snapshot->is_outdated && freshness == Freshness::Current ? nullptr : at->snapshot;
 }
 
 std::shared_ptr<const Snapshot> SnapshotCache::compile(const std::string& root, const DocumentTexts& documents,
-                                                       EditorPath editor_path) {
+                                                       EditorPath editor_path, bool with_findings) {
   CachingFileSystem files(documents);
   const load::ScopedFileSystem scope(&files);
   RootOptions options;
   options.directory = root;
+  options.threads = 1;
+  options.tests = with_findings;
   options.keep_syntax = true;
   options.whole_root = false;
-  const std::shared_ptr<CheckedRoot> checked = check_root(options);
+  const std::shared_ptr<CheckedRoot> checked = load_root(options);
+  const bool is_loaded = std::ranges::none_of(checked->compilation->diags.all(), loses_code);
+  (with_findings ? check_loaded_root : lower_loaded_root)(*checked, options);
 
   auto snapshot = std::make_shared<Snapshot>();
+  snapshot->has_findings = with_findings;
+  if (is_loaded) snapshot->value_sets = usable_value_sets(*checked, options);
   snapshot->root = editor_path(root);
   snapshot->compilation = std::shared_ptr<Compilation>(checked, checked->compilation.get());
   const Compilation& compilation = *snapshot->compilation;
@@ -77,7 +128,7 @@ std::shared_ptr<const Snapshot> SnapshotCache::compile(const std::string& root, 
   }
 
   entries_.remove_if([&](const Entry& entry) { return entry.root == root; });
-  entries_.push_front({root, snapshot, files.accesses()});
+  entries_.push_front({root, snapshot, files.accesses(), disk_stamp(files.accesses())});
   if (entries_.size() > kMaxSnapshots) entries_.pop_back();
   return snapshot;
 }

@@ -29,14 +29,14 @@ class SnapshotCache {
   std::shared_ptr<const Snapshot> find(const std::string& root, Freshness freshness);
   std::optional<std::string> outdated_root() const;
   std::shared_ptr<const Snapshot> compile(const std::string& root, const DocumentTexts& documents,
-                                          EditorPath editor_path);
+                                          EditorPath editor_path, bool with_findings);
 
  private:
   struct Entry {
     std::string root;
-    std::shared_ptr<const Snapshot> snapshot;
+    std::shared_ptr<Snapshot> snapshot;
     FileAccesses inputs;
-    bool outdated = false;
+    size_t stamp;  // of `inputs` on disk
   };
 
   void drop_small_outdated();

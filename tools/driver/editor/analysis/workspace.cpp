@@ -199,11 +199,12 @@ class Workspace::State {
     return true;
   }
 
-  std::shared_ptr<const Snapshot> compile_snapshot(const std::string& root, const CancelFlag* cancel) {
+  std::shared_ptr<const Snapshot> compile_snapshot(const std::string& root, const CancelFlag* cancel,
+                                                   bool with_findings = false) {
     std::shared_ptr<const Snapshot> out;
     const auto to_editor = [&](const std::string& path) { return editor_path(path); };
     isolate(
-        editor_path(root), cancel, [&] { out = snapshots.compile(root, texts, to_editor); },
+        editor_path(root), cancel, [&] { out = snapshots.compile(root, texts, to_editor, with_findings); },
         [&] { snapshots.invalidate(); });
     return out;
   }
@@ -405,7 +406,10 @@ std::vector<Finding> Workspace::findings_with_fixes(const std::string& path, uin
   if (roots.size() > 1)
     std::erase_if(wanted, [](const auto& entry) { return std::get<0>(entry.first) == diag::SecretInState.kind; });
   for (const std::string& root : roots) {
-    const std::shared_ptr<const Snapshot> compiled = wanted.empty() ? nullptr : snapshot(root);
+    if (wanted.empty()) break;
+    std::shared_ptr<const Snapshot> compiled = state_->snapshots.find(resolved_path(root), Freshness::Current);
+    if (compiled == nullptr || !compiled->has_findings)
+      compiled = state_->compile_snapshot(resolved_path(root), nullptr, /*with_findings=*/true);
     const std::optional<FileId> file = compiled == nullptr ? std::nullopt : compiled->find(path);
     if (!file) continue;
     DocumentFileSystem files(state_->texts);

@@ -19,13 +19,17 @@
 namespace pravo::driver {
 
 struct Compilation;
+struct ValueSet;
 
-// A root compiled from the editor's text, with its syntax trees and facts. Edits do not change it.
+// A root compiled from the editor's text, with its syntax trees and facts. Edits only outdate it.
 struct Snapshot {
-  std::string root;                          // the directory
-  std::shared_ptr<Compilation> compilation;  // never null; keeps its `schemas` alive
-  std::vector<std::string> paths;            // by FileId; empty for a source that is no file
-  mutable std::any query_cache;              // what queries derive from the compilation
+  std::string root;                                         // the directory
+  std::shared_ptr<Compilation> compilation;                 // never null; keeps its `schemas` alive
+  std::vector<std::string> paths;                           // by FileId; empty for a source that is no file
+  mutable std::any query_cache;                             // what queries derive from the compilation
+  std::shared_ptr<const std::vector<ValueSet>> value_sets;  // null if errors keep it from being evaluated
+  bool has_findings = false;                                // with their fixes
+  bool is_outdated = false;
 
   std::optional<FileId> find(const std::string& path) const;
   const std::string& path(FileId file) const { return paths[file.index]; }
@@ -98,7 +102,7 @@ class Workspace {
   // The files of either language (.tf, .tf.json, .tfvars, .tftest.hcl, .cue) in the folders, and the open documents.
   std::vector<std::string> source_files();
 
-  // The current text of the root, compiled in full on the first call after a change. Null after a cancellation or an
+  // The current text of the root, compiled on the first call after a change. Null after a cancellation or an
   // internal error, which the next analyze() reports. Only the most recently used snapshots are kept.
   std::shared_ptr<const Snapshot> snapshot(const std::string& root, Freshness freshness = Freshness::Current);
   // Compiles one of the snapshots that are only recent. False if there was none.

@@ -137,6 +137,23 @@ std::string marks_at(Resolver& resolver, const Occurrence& at) {
   return marks_text(*resolver.facts(), *declarations->front().document, declarations->front().item->header);
 }
 
+std::string values_at(Resolver& resolver, const Occurrence& at) {
+  const Document* document = at.document;
+  Span span = at.value;
+  if (const auto* declarations = document->kind == FileKind::Variables ? at.member.symbol.declarations() : nullptr) {
+    document = declarations->front().document;
+    span = declarations->front().item->header;
+  }
+  if (span == Span() || document->kind != FileKind::Configuration) return "";
+  // A default is as secret as its variable.
+  const bool is_default =
+      at.member.argument_row != nullptr && (at.member.name == "default" || at.member.name == "value");
+  ValueTable table = resolver.facts()->values(*document, span, is_default ? at.item->top().label(0) : at.member.name);
+  if (at.role == Role::Key && described_shape(resolver, at).secret)
+    for (ValueRow& row : table.rows) row.value = row.value.with_marks(MarkSet::Sensitive);
+  return values_markdown(table, ValueSyntax::Terraform);
+}
+
 std::string hover_text(Resolver& resolver, const Occurrence& occurrence) {
   const Member& member = occurrence.member;
   const Declared kind = member.symbol.kind;
@@ -153,11 +170,35 @@ std::string hover_text(Resolver& resolver, const Occurrence& occurrence) {
     text = documentation(resolver, occurrence.owner, member);
   }
   const std::string marks = marks_at(resolver, occurrence);
-  if (title == member.name && text.empty() && marks.empty() && kind == Declared::None) return "";
+  const std::string values = values_at(resolver, occurrence);
+  if (title == member.name && text.empty() && marks.empty() && values.empty() && kind == Declared::None) return "";
   std::string markdown = code_block(title);
   add_paragraph(markdown, marks);
+  add_paragraph(markdown, values);
   add_paragraph(markdown, text);
   return markdown;
+}
+
+// On the first line of an argument, where its name is.
+uint32_t hint_offset(const Document& document, const Item& argument) {
+  const Span value = document.span(argument.value);
+  return document.text(value).find('\n') == std::string_view::npos ? value.end : argument.name.span.end;
+}
+
+void add_count_hints(Facts& facts, const Document& document, Span range, std::vector<InlayHint>& hints) {
+  std::vector<Span> headers;
+  std::vector<uint32_t> offsets;
+  for (const Item& block : document.items)
+    for (const char* name : {"count", "for_each"})
+      if (const Item* argument = block.argument(name);
+          argument != nullptr && range.touches(hint_offset(document, *argument))) {
+        headers.push_back(block.header);
+        offsets.push_back(hint_offset(document, *argument));
+      }
+  const std::vector<ValueTable> counts = facts.counts(document, headers);
+  for (size_t i = 0; i < counts.size(); ++i)
+    if (std::string label = counts_label(counts[i]); !label.empty())
+      hints.push_back({offsets[i], std::move(label), values_markdown(counts[i], ValueSyntax::Terraform)});
 }
 
 void add_hints(Resolver& resolver, const Document& document, const std::vector<Item>& items, Span range,
@@ -169,8 +210,7 @@ void add_hints(Resolver& resolver, const Document& document, const std::vector<I
     uint32_t offset = item.header.end;
     if (!item.is_block()) {
       value = document.span(item.value);
-      // On the first line, where the name is.
-      offset = document.text(value).find('\n') == std::string_view::npos ? value.end : item.name.span.end;
+      offset = hint_offset(document, item);
     } else if (item.name.text != "variable" || item.argument("sensitive") || item.argument("ephemeral")) {
       continue;
     }
@@ -240,7 +280,10 @@ std::optional<Hover> hover(Resolver& resolver, const Document& document, uint32_
 
 std::vector<InlayHint> inlay_hints(Resolver& resolver, const Document& document, Span span) {
   std::vector<InlayHint> hints;
-  if (document.kind == FileKind::Configuration) add_hints(resolver, document, document.items, span, hints);
+  if (document.kind == FileKind::Configuration) {
+    add_hints(resolver, document, document.items, span, hints);
+    add_count_hints(*resolver.facts(), document, span, hints);
+  }
   if (document.kind != FileKind::Variables) return hints;
   const Module& module = resolver.project().owner(document);
   for (const Item& item : document.items) {

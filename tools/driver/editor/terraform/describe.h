@@ -1,5 +1,4 @@
-// Hover, inlay hints and the documentation of completion items. They show names, types and descriptions, but never a
-// value, not even a default or a module's source.
+// Hover, inlay hints and the documentation of completion items.
 #pragma once
 
 #include <cstdint>

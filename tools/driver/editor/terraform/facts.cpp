@@ -9,11 +9,14 @@
 #include <fmt/format.h>
 #include <llvm/ADT/DenseMap.h>
 
+#include "ir/program/object_reads.h"
+#include "ir/program/walk.h"
 #include "passes/trace/mark_explain.h"
 #include "tools/driver/check/schemas.h"
 #include "tools/driver/compile/assumed_schemas.h"
 #include "tools/driver/compile/compile.h"
 #include "tools/driver/editor/known_schemas.h"
+#include "tools/driver/editor/terraform/root_values.h"
 
 namespace pravo::driver::editor::terraform {
 
@@ -33,6 +36,20 @@ void add_origin(std::vector<T>& list, T entry) {
 bool borrows_range(OpKind kind) {
   return kind == OpKind::Yield || kind == OpKind::ExpandCount || kind == OpKind::ExpandForEach || kind == OpKind::Use ||
          kind == OpKind::Condition || kind == OpKind::ModuleInstance || kind == OpKind::ModuleOut;
+}
+
+// Most attributes of a whole object are unknown, or even missing without a schema.
+InstId shown_value(const ModuleBody& body, InstId id) {
+  const OpKind kind = body.inst(id).kind;
+  const bool has_none =
+      kind == OpKind::Provider || kind == OpKind::Check || (borrows_range(kind) && kind != OpKind::ModuleOut);
+  return has_none || held_objects(body, id).resource != nullptr ? InstId() : id;
+}
+
+InstId expansion_of_block(const ModuleBody& body, InstId id) {
+  const auto call = std::ranges::find(body.calls, id, &ModuleCallInfo::object);
+  const ResourceInfo* resource = held_objects(body, id).resource;
+  return call != body.calls.end() ? call->expand : resource != nullptr ? resource->expand : InstId();
 }
 
 // The expression inside parentheses or `"${...}"`, which have no instruction of their own.
@@ -142,6 +159,7 @@ class Facts::Root {
   const Snapshot* snapshot;
   std::unique_ptr<SchemaSource> schemas;
   std::optional<passes::Explainer> explainer;
+  std::optional<RootValues> values;
 
  private:
   using SourcesKey = std::tuple<passes::ContextId, uint32_t, uint32_t, MarkSet>;
@@ -175,7 +193,8 @@ const std::vector<std::string>& Facts::directories() {
   const Module& owner = project_.owner(project_.document(path_));
   directories_.emplace();
   if (!owner.files.empty()) *directories_ = project_.workspace().roots_of(owner.files.front()->path);
-  if (directories_->size() > kMaxRoots) directories_->resize(kMaxRoots);
+  has_more_roots_ = directories_->size() > kMaxRoots;
+  if (has_more_roots_) directories_->resize(kMaxRoots);
   return *directories_;
 }
 
@@ -281,6 +300,35 @@ MarkOrigins Facts::origins(const Document& document, Span span, MarkSet mark) {
     }
   }
   return result;
+}
+
+ValueTable Facts::values(const Document& document, Span span, std::string_view name) {
+  return std::move(evaluate(document, {&span, 1}, name, shown_value).front());
+}
+
+std::vector<ValueTable> Facts::counts(const Document& document, std::span<const Span> headers) {
+  return evaluate(document, headers, "", expansion_of_block);
+}
+
+std::vector<ValueTable> Facts::evaluate(const Document& document, std::span<const Span> spans, std::string_view name,
+                                        InstId (*subject)(const ModuleBody&, InstId)) {
+  std::vector<ValueTable> out(spans.size());
+  for (size_t i = 0; i < directories().size() && !spans.empty(); ++i) {
+    Root* compiled = root(i);
+    if (compiled == nullptr) continue;
+    if (compiled->snapshot->is_outdated) return std::vector<ValueTable>(spans.size());
+    std::vector<ValueQuestion> questions;
+    for (size_t n = 0; n < spans.size(); ++n)
+      if (const std::optional<Found> found = find(*compiled, document, spans[n]))
+        if (const InstId id = subject(compiled->program().body(found->module), found->inst); id.valid()) {
+          questions.push_back({found->module, id, name, &out[n]});
+          out[n].is_complete &= !has_more_roots_;
+        }
+    if (questions.empty()) continue;
+    if (!compiled->values) compiled->values.emplace(*compiled->snapshot, compiled->schemas.get());
+    compiled->values->answer(questions, directories().size() > 1 ? project_.relative(directories()[i]) : "", project_);
+  }
+  return out;
 }
 
 }  // namespace pravo::driver::editor::terraform

@@ -1,4 +1,4 @@
-// What the compiler has inferred about the expressions of a file: types, marks and their origins. Roots are compiled
+// What the compiler has inferred about the expressions of a file: types, marks and values. Roots are compiled
 // only when something is asked.
 #pragma once
 
@@ -9,12 +9,14 @@
 #include <utility>
 #include <vector>
 
+#include "ir/program/program.h"
 #include "ir/schema/schema.h"
 #include "ir/value/marks.h"
 #include "ir/value/type.h"
 #include "tools/driver/editor/analysis/findings_by_file.h"
 #include "tools/driver/editor/analysis/workspace.h"
 #include "tools/driver/editor/terraform/project.h"
+#include "tools/driver/editor/value_table.h"
 
 namespace pravo::driver::editor::terraform {
 
@@ -47,6 +49,10 @@ class Facts {
   Type type(const Document& document, Span span);
   ValueMarks marks(const Document& document, Span span);
   MarkOrigins origins(const Document& document, Span span, MarkSet mark);
+  // These two have no rows unless all snapshots are current. `name` is that of the argument or the reference.
+  ValueTable values(const Document& document, Span span, std::string_view name);
+  // The numbers of instances, for each header of a block.
+  std::vector<ValueTable> counts(const Document& document, std::span<const Span> headers);
 
  private:
   class Root;
@@ -56,10 +62,15 @@ class Facts {
   std::optional<SourceRange> compiled_range(const Root& compiled, const Document& document, Span span);
   std::optional<Found> find(const Root& compiled, const Document& document, Span span);
 
+  // `subject` gives the instruction to evaluate for that of a span, or an invalid one.
+  std::vector<ValueTable> evaluate(const Document& document, std::span<const Span> spans, std::string_view name,
+                                   InstId (*subject)(const ModuleBody&, InstId));
+
   Project& project_;
   std::string path_;
   Freshness freshness_;
   std::optional<std::vector<std::string>> directories_;
+  bool has_more_roots_ = false;
   std::vector<std::shared_ptr<const Snapshot>> snapshots_;
   // From the editor's text of a file to that of a snapshot; nothing if they are equal.
   std::map<std::pair<const Root*, FileId>, std::optional<TextDifference>> differences_;

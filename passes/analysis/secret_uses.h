@@ -1,0 +1,39 @@
+// Values that nothing marks, but that are used as secrets, such as a plain variable that becomes a `password`.
+#pragma once
+
+#include <map>
+#include <set>
+#include <string_view>
+#include <tuple>
+#include <utility>
+#include <vector>
+
+#include "ir/program/program.h"
+#include "ir/schema/schema.h"
+
+namespace pravo::passes {
+
+// Follows secret arguments, marked variables and outputs, and `sensitive` back through all that passes a value on
+// unchanged. The parts of a template do not count, since a URL also holds a host name.
+class SecretUses {
+ public:
+  // `schemas` may be null.
+  SecretUses(const Program& program, SchemaSource* schemas);
+
+  // With marks on the parts that are used so. A document that a secret is decoded from is marked only `for_display`,
+  // so that its other parts stay public.
+  Value mark(const ModuleBody& body, InstId id, Value value, bool for_display) const;
+
+ private:
+  class Search;
+  enum class Reason : uint8_t { Declared, Argument, Document };
+  struct Use {
+    Reason reason;
+    std::vector<std::string_view> path{};  // the first key last; an empty one stands for all
+    bool operator<(const Use& other) const { return std::tie(reason, path) < std::tie(other.reason, other.path); }
+  };
+
+  std::map<std::pair<const ModuleBody*, InstId>, std::set<Use>> uses_;
+};
+
+}  // namespace pravo::passes
