@@ -3,12 +3,14 @@
 #include <filesystem>
 #include <utility>
 
+#include "frontend/cue/frontend.h"
 #include "frontend/cue/syntax/children.h"
 #include "frontend/terraform/load/file_system.h"
 #include "ir/diagnostics/cue_load.h"
 #include "tools/driver/check/documents.h"
 #include "tools/driver/check/schemas.h"
 #include "tools/driver/compile/assumed_schemas.h"
+#include "tools/driver/compile/compile.h"
 #include "tools/driver/compile/follow_ups.h"
 #include "tools/driver/editor/cue/cue_repair.h"
 #include "tools/driver/editor/known_schemas.h"
@@ -75,6 +77,18 @@ CueModel::CueModel(Workspace& workspace, std::string root, CueTexts texts) : roo
   if (errors.has_errors())
     for (const cue::Package& package : packages_->all)
       for (const cue::File& file : package.files) bind_unresolved_names(*file.body);
+  start_evaluator();
+}
+
+CueModel::CueModel(std::string root, const std::shared_ptr<Compilation>& loaded)
+    : root_(std::move(root)),
+      sources_(loaded, &loaded->sources),
+      packages_(loaded, frontend::specification_packages(*loaded->configuration)) {
+  note_paths();
+  if (packages_ != nullptr) start_evaluator();
+}
+
+void CueModel::start_evaluator() {
   schemas_ = std::make_unique<Schemas>(root_);
   evaluator_ = std::make_unique<cue::Evaluator>(*packages_);
   definitions_ = std::make_unique<cue::Definitions>(context(), schemas_.get());
@@ -90,10 +104,14 @@ Diagnostics CueModel::load(Workspace& workspace, const CueTexts& texts) {
   request.directory = root_;
   request.specification = true;
   with_cue_texts(workspace, texts, [&] { packages_ = cue::load_packages(request, *sources_, errors); });
+  note_paths();
+  return errors;
+}
+
+void CueModel::note_paths() {
   paths_.clear();
   for (uint32_t i = 0; i < sources_->size(); ++i)
     paths_.push_back((std::filesystem::path(root_) / sources_->name(FileId(i))).lexically_normal().string());
-  return errors;
 }
 
 bool CueModel::evaluate(llvm::function_ref<void()> work) {

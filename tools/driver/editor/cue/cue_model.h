@@ -22,6 +22,8 @@ using CueTexts = std::map<std::string, std::string>;
 class CueModel {
  public:
   CueModel(Workspace& workspace, std::string root, CueTexts texts = {});
+  // Of a specification that was loaded without errors, with its tags.
+  CueModel(std::string root, const std::shared_ptr<Compilation>& loaded);
   CueModel(const CueModel&) = delete;
   CueModel& operator=(const CueModel&) = delete;
   ~CueModel();
@@ -49,12 +51,14 @@ class CueModel {
  private:
   class Schemas;
   Diagnostics load(Workspace& workspace, const CueTexts& texts);
+  void note_paths();
+  void start_evaluator();
 
   std::string root_;
   bool intact_ = true;
-  std::unique_ptr<SourceManager> sources_;
+  std::shared_ptr<SourceManager> sources_;
   std::vector<std::string> paths_;  // by FileId
-  std::unique_ptr<cue::Packages> packages_;
+  std::shared_ptr<cue::Packages> packages_;
   std::unique_ptr<Schemas> schemas_;
   std::unique_ptr<cue::Evaluator> evaluator_;  // null: it cannot be evaluated
   std::unique_ptr<cue::Definitions> definitions_;

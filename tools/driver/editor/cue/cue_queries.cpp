@@ -13,6 +13,7 @@
 #include "frontend/cue/spec/objects.h"
 #include "tools/driver/check/documents.h"
 #include "tools/driver/editor/cue/cue_completion.h"
+#include "tools/driver/editor/cue/cue_environments.h"
 #include "tools/driver/editor/cue/cue_library.h"
 #include "tools/driver/editor/cue/cue_rename.h"
 #include "tools/driver/editor/cue/cue_symbols.h"
@@ -34,7 +35,7 @@ std::string cue_marks_markdown(const std::vector<CueMark>& marks) {
   return llvm::join(lines, "\n\n");
 }
 
-std::string cue_value_markdown(CueModel& model, std::string_view name, cue::Vertex& value) {
+std::string cue_value_markdown(CueModel& model, std::string_view name, cue::Vertex& value, const ValueTable& values) {
   std::vector<std::string> parts{cue_code_block(fmt::format("{}: {}", name, cue_type_text(model, value)))};
   cue::Vertex& view = cue_view(model.context(), value);
   const CueSchema schema = cue_schema(model, view);
@@ -44,6 +45,7 @@ std::string cue_value_markdown(CueModel& model, std::string_view name, cue::Vert
   }
   if (schema.is_attribute) parts.push_back(cue_attribute_flags(*schema.attribute));
   parts.push_back(cue_marks_markdown(cue_marks(model, value, CueMarksOf::ValueAndPlace)));
+  parts.push_back(values_markdown(values, ValueSyntax::Cue));
   if (schema.is_attribute)
     parts.push_back(cue_description(schema.attribute->description, schema.attribute->markdown));
   else if (schema.block != nullptr)
@@ -123,10 +125,12 @@ class CueQueries : public Queries {
     if (cursor.name == nullptr) return std::nullopt;
     CueModel& model = *cursor.model;
     Hover out{{cursor.name->range.begin, cursor.name->range.end}, cue_library_markdown(model, *cursor.name)};
-    if (out.markdown.empty() && cursor.name->value != nullptr)
+    if (out.markdown.empty() && cursor.name->value != nullptr) {
+      const ValueTable values = cue_value_table(workspace_, roots_of(path), path, offset);
       model.evaluate([&] {
-        out.markdown = cue_value_markdown(model, model.sources().text(cursor.name->range), *cursor.name->value);
+        out.markdown = cue_value_markdown(model, model.sources().text(cursor.name->range), *cursor.name->value, values);
       });
+    }
     return out.markdown.empty() ? std::nullopt : std::optional(std::move(out));
   }
 

@@ -1,0 +1,16 @@
+// The value of a name of a specification in each of its environments and instances.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "tools/driver/editor/analysis/workspace.h"
+#include "tools/driver/editor/value_table.h"
+
+namespace pravo::driver::editor {
+
+// The environments of a root are those of `pravoc.hcl`, and the values of its tags that `check` tries.
+ValueTable cue_value_table(Workspace& workspace, const std::vector<std::string>& roots, const std::string& path,
+                           uint32_t offset);
+
+}  // namespace pravo::driver::editor

@@ -1,0 +1,14 @@
+// The value of a name in each struct that its declaration is a part of.
+#pragma once
+
+#include <string>
+
+#include "tools/driver/editor/cue/cue_model.h"
+#include "tools/driver/editor/value_table.h"
+
+namespace pravo::driver::editor {
+
+// Within CueModel::evaluate().
+void add_cue_values(CueModel& model, SourceRange cursor, const std::string& environment, ValueTable& out);
+
+}  // namespace pravo::driver::editor
