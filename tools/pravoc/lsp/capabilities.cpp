@@ -41,6 +41,7 @@ ClientCapabilities read_client_capabilities(const Json& capabilities) {
       .prepare_rename = member(document, "rename.prepareSupport") == true,
       .watches_files = member(workspace, "didChangeWatchedFiles.dynamicRegistration") == true,
       .refreshes_hints = member(workspace, "inlayHint.refreshSupport") == true,
+      .links_diagnostics = member(document, "publishDiagnostics.codeDescriptionSupport") == true,
   };
 }
 

@@ -18,6 +18,7 @@ struct ClientCapabilities {
   bool prepare_rename = false;
   bool watches_files = false;
   bool refreshes_hints = false;
+  bool links_diagnostics = false;
 };
 
 // A member of the wrong type counts as absent.

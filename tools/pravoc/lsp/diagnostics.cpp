@@ -4,6 +4,8 @@
 
 #include <fmt/format.h>
 
+#include "tools/pravoc/lsp/explanations.h"
+
 namespace pravo::lsp {
 
 namespace {
@@ -33,6 +35,8 @@ Json diagnostic_json(Locator& locator, const std::string& path, const driver::Fi
            {"code", id},
            {"source", "pravoc"},
            {"message", finding.help.empty() ? finding.message : finding.message + "\nhelp: " + finding.help}};
+  if (locator.client().links_diagnostics)
+    if (const std::optional<std::string>& uri = explanation_uri(id)) out["codeDescription"] = {{"href", *uri}};
   if (!related.empty()) out["relatedInformation"] = std::move(related);
   constexpr int kUnnecessary = 1;
   if (id.starts_with("unused-")) out["tags"] = Json::array({kUnnecessary});

@@ -53,6 +53,8 @@ class Locator {
  public:
   explicit Locator(const Documents& documents) : documents_(documents) {}
 
+  const ClientCapabilities& client() const { return documents_.client(); }
+
   // Empty if there is no such file.
   std::string_view text(const std::string& name) { return *file(name).text; }
   std::string uri(const std::string& name) const;

@@ -20,6 +20,7 @@
 #include "tools/driver/editor/cue/cue_library.h"
 #include "tools/driver/editor/cue/cue_repair.h"
 #include "tools/driver/editor/cue/cue_values.h"
+#include "tools/driver/editor/provider_docs.h"
 
 namespace pravo::driver::editor {
 
@@ -85,7 +86,7 @@ class CueCompleter {
   static CompletionItem attribute_item(const SchemaAttribute& attribute) {
     return {.label = cue::label_text(attribute.name),
             .detail = fmt::format("{} ({})", cue::gen::type_text(attribute.type), cue_attribute_flags(attribute)),
-            .documentation = cue_description(attribute.description, attribute.markdown),
+            .documentation = provider_description(attribute.description, attribute.markdown),
             .deprecated = attribute.deprecated};
   }
 
@@ -93,7 +94,7 @@ class CueCompleter {
     return {.label = cue::label_text(nested.name),
             .kind = SymbolKind::Block,
             .detail = nested.min_items > 0 ? "block (required)" : "block",
-            .documentation = cue_description(nested.block.description, nested.block.markdown),
+            .documentation = provider_description(nested.block.description, nested.block.markdown),
             .deprecated = nested.block.deprecated};
   }
 

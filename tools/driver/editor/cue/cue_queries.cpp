@@ -19,6 +19,7 @@
 #include "tools/driver/editor/cue/cue_symbols.h"
 #include "tools/driver/editor/cue/cue_values.h"
 #include "tools/driver/editor/markdown_text.h"
+#include "tools/driver/editor/provider_docs.h"
 
 namespace pravo::driver::editor {
 
@@ -35,6 +36,19 @@ std::string cue_marks_markdown(const std::vector<CueMark>& marks) {
   return llvm::join(lines, "\n\n");
 }
 
+std::string cue_documentation_link(const CueModel& model, cue::Vertex& view, std::string_view name) {
+  using Kind = cue::ObjectKind;
+  cue::Vertex* object = view.is_object ? &view : cue::enclosing_object(view);
+  if (object == nullptr) return "";
+  const cue::SpecDefinition& definition = cue::object_definition(*object);
+  if (definition.kind < Kind::Resource || definition.kind > Kind::Ephemeral) return "";
+  const ResourceMode mode = definition.kind == Kind::Data       ? ResourceMode::Data
+                            : definition.kind == Kind::Resource ? ResourceMode::Managed
+                                                                : ResourceMode::Ephemeral;
+  return documentation_link(model.root(), std::string(definition.provider), mode, definition.type,
+                            view.is_object ? "" : name);
+}
+
 std::string cue_value_markdown(CueModel& model, std::string_view name, cue::Vertex& value, const ValueTable& values) {
   std::vector<std::string> parts{cue_code_block(fmt::format("{}: {}", name, cue_type_text(model, value)))};
   cue::Vertex& view = cue_view(model.context(), value);
@@ -47,9 +61,10 @@ std::string cue_value_markdown(CueModel& model, std::string_view name, cue::Vert
   parts.push_back(cue_marks_markdown(cue_marks(model, value, CueMarksOf::ValueAndPlace)));
   parts.push_back(values_markdown(values, ValueSyntax::Cue));
   if (schema.is_attribute)
-    parts.push_back(cue_description(schema.attribute->description, schema.attribute->markdown));
+    parts.push_back(provider_description(schema.attribute->description, schema.attribute->markdown));
   else if (schema.block != nullptr)
-    parts.push_back(cue_description(schema.block->description, schema.block->markdown));
+    parts.push_back(provider_description(schema.block->description, schema.block->markdown));
+  if (view.is_object || schema.is_attribute) parts.push_back(cue_documentation_link(model, view, name));
   std::erase(parts, std::string());
   return llvm::join(parts, "\n\n");
 }

@@ -256,8 +256,6 @@ std::vector<CueMark> cue_marks(CueModel& model, cue::Vertex& vertex, CueMarksOf 
   return std::move(finder.found);
 }
 
-std::string cue_description(const std::string& text, bool is_markdown) { return is_markdown ? text : plain_text(text); }
-
 std::string cue_attribute_flags(const SchemaAttribute& attribute) {
   std::vector<std::string_view> flags;
   for (const auto& [is_set, word] :

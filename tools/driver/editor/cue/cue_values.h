@@ -40,7 +40,6 @@ enum class CueMarksOf : uint8_t { Value, ValueAndPlace };
 // With one entry for each source, ephemeral ones first.
 std::vector<CueMark> cue_marks(CueModel& model, cue::Vertex& vertex, CueMarksOf what);
 
-std::string cue_description(const std::string& text, bool is_markdown);
 // "required, sensitive"
 std::string cue_attribute_flags(const SchemaAttribute& attribute);
 

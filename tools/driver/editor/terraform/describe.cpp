@@ -4,6 +4,8 @@
 
 #include <fmt/format.h>
 
+#include "tools/driver/editor/analysis/workspace.h"
+#include "tools/driver/editor/provider_docs.h"
 #include "tools/driver/editor/terraform/functions.h"
 #include "tools/driver/editor/terraform/keywords.h"
 #include "tools/driver/editor/terraform/markdown.h"
@@ -17,10 +19,6 @@ using Kind = Shape::Kind;
 
 constexpr std::pair<MarkSet, std::string_view> kMarkNames[] = {{MarkSet::Ephemeral, "ephemeral"},
                                                                {MarkSet::Sensitive, "sensitive"}};
-
-std::string schema_text(const std::string& description, bool is_markdown) {
-  return is_markdown ? description : plain_text(description);
-}
 
 std::string attribute_flags(const SchemaAttribute& attribute) {
   std::string flags = attribute.required ? "Required" : attribute.optional ? "Optional" : "Read-only";
@@ -56,7 +54,7 @@ std::string declaration_text(Resolver& resolver, const Member& member) {
     if (const auto at = addresses.find(symbol.name.substr(0, symbol.name.find('.'))); at != addresses.end())
       text = code_span(at->second);
   } else if (const SchemaBlock* block = symbol.kind == Declared::Local ? nullptr : schema_of(member.shape)) {
-    text = schema_text(block->description, block->markdown);
+    text = provider_description(block->description, block->markdown);
   }
   return text;
 }
@@ -154,6 +152,28 @@ std::string values_at(Resolver& resolver, const Occurrence& at) {
   return values_markdown(table, ValueSyntax::Terraform);
 }
 
+std::string link_at(Project& project, const Occurrence& at) {
+  const bool is_type = at.owner.kind == Kind::SchemaTypes;
+  const bool is_argument = at.role != Role::Use && (at.member.attribute != nullptr || at.member.nested != nullptr);
+  const auto* declarations = at.member.symbol.declarations();
+  const Item* block = is_type                   ? at.item
+                      : is_argument             ? &at.item->top()
+                      : declarations != nullptr ? declarations->front().item
+                                                : nullptr;
+  const Declared kind = block != nullptr ? tfindex::declared_by(*block).first : Declared::None;
+  if (kind != Declared::Resource && kind != Declared::Data && kind != Declared::Ephemeral) return "";
+  for (const Item* outer = at.item; is_argument && outer != nullptr; outer = outer->parent)
+    if (outer->is_block("provisioner") || outer->is_block("connection")) return "";
+  const Module& module = project.owner(*block->document);
+  const std::vector<std::string> roots = project.workspace().roots_of(block->document->path);
+  const ResourceMode mode = kind == Declared::Data       ? ResourceMode::Data
+                            : kind == Declared::Resource ? ResourceMode::Managed
+                                                         : ResourceMode::Ephemeral;
+  return documentation_link(roots.empty() ? module.directory : roots.front(),
+                            provider_address(&module, provider_of_block(*block)), mode, block->label(0),
+                            is_argument ? at.member.name : "");
+}
+
 std::string hover_text(Resolver& resolver, const Occurrence& occurrence) {
   const Member& member = occurrence.member;
   const Declared kind = member.symbol.kind;
@@ -168,6 +188,7 @@ std::string hover_text(Resolver& resolver, const Occurrence& occurrence) {
   } else {
     title = heading(resolver, occurrence);
     text = documentation(resolver, occurrence.owner, member);
+    add_paragraph(text, link_at(resolver.project(), occurrence));
   }
   const std::string marks = marks_at(resolver, occurrence);
   const std::string values = values_at(resolver, occurrence);
@@ -250,17 +271,17 @@ std::string documentation(Resolver& resolver, const Shape& owner, const Member& 
   std::string text;
   if (member.attribute != nullptr) {
     text = attribute_flags(*member.attribute);
-    add_paragraph(text, schema_text(member.attribute->description, member.attribute->markdown));
+    add_paragraph(text, provider_description(member.attribute->description, member.attribute->markdown));
   } else if (member.nested != nullptr) {
     text = block_flags(*member.nested);
-    add_paragraph(text, schema_text(member.nested->block.description, member.nested->block.markdown));
+    add_paragraph(text, provider_description(member.nested->block.description, member.nested->block.markdown));
   } else if (member.symbol.declarations() != nullptr) {
     text = declaration_text(resolver, member);
   } else if (member.shape.kind == Kind::Declarations && !member.shape.prefix.empty()) {
     if (const SchemaBlock* block = resolver.resource(owner.module, member.shape.declared, member.name, "").block) {
       text = member.shape.declared == Declared::Data ? "A data source" : "A resource type";
       text += block->deprecated ? ", deprecated." : ".";
-      add_paragraph(text, schema_text(block->description, block->markdown));
+      add_paragraph(text, provider_description(block->description, block->markdown));
     }
   } else if (member.argument_row != nullptr || member.block_row != nullptr) {
     text = body_keyword_text(member.name);

@@ -285,8 +285,7 @@ class BlockWalk {
     types.prefix = item.labels[0].text;
     walk_.name(Role::Label, types, item.labels[0]);
     declare(item, item.labels.size() == 2 ? mode : Declared::None);
-    const Item* provider = item.argument("provider");
-    self_ = resolver_.resource(&module_, mode, types.prefix, provider ? provider_local_name(document_, *provider) : "");
+    self_ = resolver_.resource(&module_, mode, types.prefix, provider_of_block(item));
     inner.block = self_.block;
   }
 
@@ -381,6 +380,12 @@ std::optional<Occurrence> occurrence_at(Resolver& resolver, const Document& docu
 std::string provider_local_name(const Document& document, const Item& argument) {
   const std::string text = document.spelling(argument.value).text;
   return text.substr(0, text.find('.'));
+}
+
+std::string provider_of_block(const Item& block) {
+  const Item* argument = block.argument("provider");
+  return argument != nullptr ? provider_local_name(*block.document, *argument)
+                             : implied_provider(std::string(block.label(0)));
 }
 
 }  // namespace pravo::driver::editor::terraform

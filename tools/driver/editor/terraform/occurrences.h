@@ -45,4 +45,7 @@ Shape shape_of_expression(Resolver& resolver, const Module& module, const Docume
 // `aws` of the argument `provider = aws.east`.
 std::string provider_local_name(const Document& document, const Item& argument);
 
+// Of a block of a resource, a data source or an ephemeral resource.
+std::string provider_of_block(const Item& block);
+
 }  // namespace pravo::driver::editor::terraform

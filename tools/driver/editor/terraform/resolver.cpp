@@ -24,15 +24,6 @@ const SchemaTable& schema_table(const ProviderSchema& provider, Declared mode) {
   return mode == Declared::Ephemeral ? provider.ephemeral_resources : provider.resources;
 }
 
-std::string implied_provider(const std::string& type) { return type.substr(0, type.find('_')); }
-
-std::string provider_address(const Module* module, const std::string& local_name) {
-  if (module != nullptr)
-    if (auto at = module->provider_addresses.find(local_name); at != module->provider_addresses.end())
-      return at->second;
-  return load::implied_provider_address(local_name);
-}
-
 // The first word of the names of resources.
 std::set<std::string> used_types(const Module* module, Declared mode) {
   std::set<std::string> types;
@@ -155,6 +146,15 @@ const Shape* Shape::outputs() const {
   while (inner->element) inner = inner->element.get();
   const bool is_remote = inner->kind == Kind::RemoteState || inner->declared == Declared::RemoteOutput;
   return is_remote || (inner->kind == Kind::Instance && inner->module != nullptr) ? inner : nullptr;
+}
+
+std::string implied_provider(const std::string& type) { return type.substr(0, type.find('_')); }
+
+std::string provider_address(const Module* module, const std::string& local_name) {
+  if (module != nullptr)
+    if (auto at = module->provider_addresses.find(local_name); at != module->provider_addresses.end())
+      return at->second;
+  return load::implied_provider_address(local_name);
 }
 
 const ProviderSchema* Resolver::provider(const Module* module, const std::string& local_name) {

@@ -122,4 +122,8 @@ class Resolver {
 
 SymbolKind symbol_kind(Declared kind);
 
+std::string implied_provider(const std::string& type);
+// `module` may be null.
+std::string provider_address(const Module* module, const std::string& local_name);
+
 }  // namespace pravo::driver::editor::terraform
