@@ -69,13 +69,6 @@ class CueContentWriter {
   std::string out_;
 };
 
-const cue::Node* last_struct_literal(const cue::Node& node) {
-  if (const auto* both = node.get_if<cue::syntax::Conjunction>())
-    for (const cue::Node* operand : llvm::reverse(both->operands))
-      if (const cue::Node* found = last_struct_literal(*operand)) return found;
-  return node.kind == cue::NodeKind::Struct ? &node : nullptr;
-}
-
 std::optional<Location> literal_of_object(CueModel& model, const cue::Object& object) {
   for (const cue::Conjunct& conjunct : llvm::reverse(object.vertex->conjuncts)) {
     const cue::Node* literal = conjunct.declares ? last_struct_literal(*conjunct.expression) : nullptr;
@@ -124,6 +117,13 @@ std::optional<std::vector<CueObject>> cue_objects(CueModel& model, const std::ve
   };
   if (!model.is_intact() || !model.evaluate(describe) || errors.has_errors()) return std::nullopt;
   return out;
+}
+
+const cue::Node* last_struct_literal(const cue::Node& node) {
+  if (const auto* both = node.get_if<cue::syntax::Conjunction>())
+    for (const cue::Node* operand : llvm::reverse(both->operands))
+      if (const cue::Node* found = last_struct_literal(*operand)) return found;
+  return node.kind == cue::NodeKind::Struct ? &node : nullptr;
 }
 
 }  // namespace pravo::driver::editor

@@ -25,4 +25,7 @@ struct CueObject {
 // specification has an error.
 std::optional<std::vector<CueObject>> cue_objects(CueModel& model, const std::vector<CueObject>& order = {});
 
+// Of the operands of a conjunction, or the node itself. Null if there is none.
+const cue::Node* last_struct_literal(const cue::Node& node);
+
 }  // namespace pravo::driver::editor

@@ -11,10 +11,12 @@
 
 #include "frontend/cue/eval/pending.h"
 #include "frontend/cue/spec/objects.h"
+#include "ir/diagnostics/cue_eval.h"
 #include "tools/driver/check/documents.h"
 #include "tools/driver/editor/cue/cue_completion.h"
 #include "tools/driver/editor/cue/cue_environments.h"
 #include "tools/driver/editor/cue/cue_library.h"
+#include "tools/driver/editor/cue/cue_quick_fixes.h"
 #include "tools/driver/editor/cue/cue_rename.h"
 #include "tools/driver/editor/cue/cue_symbols.h"
 #include "tools/driver/editor/cue/cue_values.h"
@@ -218,6 +220,18 @@ class CueQueries : public Queries {
       if (!indexed->index || !indexed->model.is_intact())
         return {{}, fmt::format("fix the errors in {} first: they may hide uses of the name", root)};
     return rename_in_cue(workspace_, cursors, new_name);
+  }
+
+  std::optional<QuickFix> quick_fix(DiagnosticKind kind, const Location& location) override {
+    if (kind != diag::CueIncomplete.kind) return std::nullopt;
+    Indexed& indexed = specification(roots_of(location.path).front());
+    const std::optional<FileId> file = indexed.model.find(location.path);
+    std::optional<QuickFix> out;
+    if (indexed.index && file)
+      indexed.model.evaluate([&] {
+        out = cue_missing_arguments_fix(indexed.model, *indexed.index, {*file, location.span.begin, location.span.end});
+      });
+    return out;
   }
 
  private:

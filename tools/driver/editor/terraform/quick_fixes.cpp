@@ -10,9 +10,12 @@
 
 #include "frontend/terraform/edit/layout.h"
 #include "frontend/terraform/load/address.h"
+#include "ir/diagnostics/index.h"
 #include "ir/diagnostics/load.h"
 #include "ir/diagnostics/lower.h"
 #include "ir/diagnostics/passes.h"
+#include "tools/driver/editor/missing_arguments.h"
+#include "tools/driver/editor/terraform/occurrences.h"
 
 namespace pravo::driver::editor::terraform {
 
@@ -58,30 +61,75 @@ std::optional<QuickFix> declaration_fix(const Module& module, const Document& do
                   {appended_block(target, fmt::format("variable \"{}\" {{}}", name))}};
 }
 
-std::optional<QuickFix> missing_arguments_fix(Project& project, const Module& module, const Item& call) {
+std::string argument_line(const Module& module, const std::string& name) {
+  return name + " = " + (module.find(Declared::Variable, name) ? "var." + name : "null");
+}
+
+// Each of `lines` starts with a name.
+std::optional<QuickFix> insertion_fix(const Item& block, const std::vector<std::string>& lines) {
+  if (lines.empty()) return std::nullopt;
+  QuickFix fix{missing_arguments_title(lines.size(), lines[0].substr(0, lines[0].find(' '))), {}};
+  const Document& document = *block.document;
+  const auto last =
+      std::find_if(block.items.rbegin(), block.items.rend(), [](const Item& item) { return !item.is_block(); });
+  if (last != block.items.rend()) {
+    for (const FixEdit& part :
+         edit::insert_argument(document.sources, document.tree, block.node, last->node, llvm::join(lines, "\n")))
+      fix.edits.push_back(edit_in(document, part.range, part.replacement));
+    return fix;
+  }
+  const auto inside = static_cast<uint32_t>(document.text().find('{', block.header.end) + 1);
+  fix.edits.push_back(
+      edit_in(document, {document.tree.file, inside, inside}, lines_after_brace(document.text(), inside, lines, "  ")));
+  return fix;
+}
+
+std::optional<QuickFix> missing_inputs_fix(Project& project, const Module& module, const Item& call) {
   const std::string name(call.label(0));
   const Module* callee = call.is_block("module") ? project.callee(module, name) : nullptr;
-  const auto last =
-      std::find_if(call.items.rbegin(), call.items.rend(), [](const Item& item) { return !item.is_block(); });
-  if (callee == nullptr || last == call.items.rend()) return std::nullopt;
-  std::vector<std::string> missing;
+  if (callee == nullptr) return std::nullopt;
   std::vector<std::string> lines;
-  for (const std::string& variable : callee->names(Declared::Variable)) {
-    if (callee->argument(Declared::Variable, variable, "default").item != nullptr ||
-        module.argument(Declared::Call, name, variable).item != nullptr)
-      continue;
-    missing.push_back(variable);
-    lines.push_back(variable + " = " + (module.find(Declared::Variable, variable) ? "var." + variable : "null"));
+  for (const std::string& variable : callee->names(Declared::Variable))
+    if (callee->argument(Declared::Variable, variable, "default").item == nullptr &&
+        module.argument(Declared::Call, name, variable).item == nullptr)
+      lines.push_back(argument_line(module, variable));
+  return insertion_fix(call, lines);
+}
+
+// For the innermost block at `offset`.
+std::optional<QuickFix> missing_arguments_fix(Project& project, const Module& module, const Item& top,
+                                              uint32_t offset) {
+  const auto [kind, name] = tfindex::declared_by(top);
+  // An override file may set what one block lacks.
+  if ((kind != Declared::Resource && kind != Declared::Data && kind != Declared::Ephemeral) ||
+      module.find(kind, name) == nullptr || module.find(kind, name)->size() > 1)
+    return std::nullopt;
+  Facts facts(project, top.document->path, Freshness::Recent);
+  const SchemaBlock* schema =
+      Resolver(project, &facts).resource(&module, kind, std::string(top.label(0)), provider_of_block(top)).block;
+  const Item* block = &top;
+  for (const Item* inner = nullptr; schema != nullptr && (inner = tfindex::item_at(block->items, offset)) != nullptr;
+       block = inner) {
+    if (block->is_block("dynamic")) continue;
+    const SchemaNestedBlock* nested = schema->block(inner->is_block("dynamic") ? inner->label(0) : inner->name.text);
+    schema = nested != nullptr ? &nested->block : nullptr;
   }
-  if (missing.empty()) return std::nullopt;
-  QuickFix fix{missing.size() == 1 ? fmt::format("Add argument `{}`", missing.front())
-                                   : fmt::format("Add the {} missing arguments", missing.size()),
-               {}};
-  const Document& document = *call.document;
-  for (const FixEdit& part :
-       edit::insert_argument(document.sources, document.tree, call.node, last->node, llvm::join(lines, "\n")))
-    fix.edits.push_back(edit_in(document, part.range, part.replacement));
-  return fix;
+  if (schema == nullptr || !block->is_block() || offset < block->header.end) return std::nullopt;
+  const auto lacks = [&](const std::string& member) {
+    return std::ranges::none_of(block->items, [&](const Item& item) {
+      return (item.is_block("dynamic") ? item.label(0) : item.name.text) == member;
+    });
+  };
+  std::vector<std::string> lines;
+  for (const SchemaAttribute& attribute : schema->attributes)
+    if (attribute.required && lacks(attribute.name)) lines.push_back(argument_line(module, attribute.name));
+  for (const SchemaNestedBlock& nested : schema->blocks)
+    if (nested.min_items > 0 && lacks(nested.name)) lines.push_back(nested.name + " {}");
+  return insertion_fix(*block, lines);
+}
+
+bool may_lack_argument(DiagnosticKind kind) {
+  return kind == diag::MissingArgument.kind || kind == diag::BlockCount.kind || kind == diag::SchemaMismatch.kind;
 }
 
 // False if the item cannot go, or would take a comment with it.
@@ -118,7 +166,7 @@ std::optional<QuickFix> removal_fix(Project& project, const Module& module, cons
 }  // namespace
 
 bool may_have_quick_fix(DiagnosticKind kind) {
-  return kind == diag::UndeclaredVariable.kind || kind == diag::UndeclaredLocal.kind ||
+  return may_lack_argument(kind) || kind == diag::UndeclaredVariable.kind || kind == diag::UndeclaredLocal.kind ||
          kind == diag::MissingModuleArgument.kind || kind == diag::UnusedVariable.kind || kind == diag::UnusedData.kind;
 }
 
@@ -131,7 +179,8 @@ std::optional<QuickFix> quick_fix(Project& project, const Document& document, Di
   if (module.is_installed()) return std::nullopt;
   if (kind == diag::UndeclaredVariable.kind) return declaration_fix(module, document, Declared::Variable, span);
   if (kind == diag::UndeclaredLocal.kind) return declaration_fix(module, document, Declared::Local, span);
-  if (kind == diag::MissingModuleArgument.kind) return missing_arguments_fix(project, module, *block);
+  if (kind == diag::MissingModuleArgument.kind) return missing_inputs_fix(project, module, *block);
+  if (may_lack_argument(kind)) return missing_arguments_fix(project, module, *block, span.begin);
   // The module of a linked file is not the only one that has the declaration.
   if (kind.has(diag::kUnused) && std::ranges::count(module.links, document.path) == 0)
     return removal_fix(project, module, *block);
