@@ -13,6 +13,7 @@ With directories, it types into the files of these repositories instead, and wri
 file, types an argument into one of its blocks, or a new resource, and closes it. `CPU` is the time of the server alone,
 which other load on the machine changes less. `rest` is the longest wait, after the last keystroke in a file, for the
 checks that were left for a pause. In a second run, each keystroke also waits for completion and for the file's hints.
+`hover` is the 95th percentile for random references of the file, and `edited` the same right after a keystroke.
 """
 import argparse
 import itertools
@@ -35,7 +36,7 @@ sys.dont_write_bytecode = True
 import report  # noqa: E402
 from lsp_client import CAPABILITIES, Client, write_files  # noqa: E402
 
-PER_FILE, FILES_PER_MODULE, VARIABLES, OPEN_FILES = 20, 10, 40, 20
+PER_FILE, FILES_PER_MODULE, VARIABLES, OPEN_FILES, HOVERS = 20, 10, 40, 20, 10
 # Each with an argument that names it.
 TYPES = [("aws_security_group", "name"), ("aws_iam_role", "name"), ("aws_sqs_queue", "name"),
          ("aws_s3_bucket", "bucket"), ("aws_cloudwatch_log_group", "name")]
@@ -188,17 +189,33 @@ def editable_files(directory: pathlib.Path, pattern: str) -> list[str]:
     return names
 
 
+def measure_hovers(client: Any, name: str, rng: random.Random, after_edit: bool) -> Iterator[float]:
+    references = [found.end() - 1 for found in re.finditer(r"\b(?:var|local)\.\w+", client.texts[name])]
+    for offset in rng.choices(references or [0], k=HOVERS):
+        if after_edit:
+            client.edit(name, len(client.texts[name]), len(client.texts[name]), "\n")
+            client.wait_for_version(name)
+        start = time.perf_counter()
+        client.ask("hover", name, offset)
+        yield (time.perf_counter() - start) * 1000
+
+
 def measure_repository(directory: pathlib.Path, queries: bool, options: argparse.Namespace) -> Figures:
     rng = random.Random(4)
     groups = itertools.cycle([editable_files(directory, pattern) for pattern in options.glob or ["**/*.tf"]])
     times: list[float] = []
     cpu: list[float] = []
+    hovers: dict[str, list[float]] = {"hover": [], "edited": []}
     rest = 0.0
     with Client(directory, capabilities=WITH_HINTS) as client:
         while len(times) < options.edits:
-            name = rng.choice(next(groups))
+            names = next(groups)
+            name = max(names, key=lambda n: (directory / n).stat().st_size) if options.largest else rng.choice(names)
             client.open(name)
             client.settle()
+            for kind in "edited", "hover":
+                hovers[kind] += measure_hovers(client, name, random.Random(len(times)), kind == "edited")
+                client.settle()
             if queries:
                 client.ask("inlayHint", name, range=client.range(name))
             at, typed = repository_edit(client.texts[name], rng)
@@ -217,12 +234,14 @@ def measure_repository(directory: pathlib.Path, queries: bool, options: argparse
             if options.verbose:
                 print(f"{name}: {typed!r}, ms of CPU:", *(f"{one:.0f}" for one in cpu[-len(typed):]))
             client.close(name)
-    return percentiles(times) | {f"cpu_{key}": value for key, value in percentiles(cpu).items()} | {"rest": rest}
+    return (percentiles(times) | {f"cpu_{key}": value for key, value in percentiles(cpu).items()} | {"rest": rest} |
+            {kind: percentiles(one)["p95"] for kind, one in hovers.items()})
 
 
 def print_repositories(results: dict[str, Figures]) -> None:
-    print("\ntimes of a keystroke in ms (aim: p95 <= 30, with queries 60)\n")
-    report.print_table(["repository", "median", "p95", "worst", "CPU: median", "p95", "worst", "rest"],
+    print("\ntimes of a keystroke in ms (aim: p95 <= 30, with queries 60, hover 100)\n")
+    report.print_table(["repository", "median", "p95", "worst", "CPU: median", "p95", "worst", "rest", "hover",
+                        "edited"],
                        [[name, *(f"{value:.1f}" for value in one.values())] for name, one in results.items()])
 
 
@@ -248,6 +267,7 @@ def main() -> None:
     parser.add_argument("--json", metavar="FILE", help="also write the figures there")
     parser.add_argument("--glob", action="append",
                         help="the files of a repository to type into (default **/*.tf); several take turns")
+    parser.add_argument("--largest", action="store_true", help="type only into the largest of those files")
     parser.add_argument("-v", "--verbose", action="store_true", help="print a line for each file of a repository")
     options = parser.parse_args()
     if min(options.files, options.edits, options.repeats) < 1:

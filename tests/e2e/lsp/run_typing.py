@@ -35,6 +35,16 @@ class Typing(WorkspaceTest):
         hints = self.client.ask("inlayHint", "main.tf", range=self.client.range("main.tf"))
         return [hint["position"]["line"] for hint in hints]
 
+    def test_a_root_that_cannot_be_sliced(self):
+        unit = 'generate "v" {\n  path = "v.tf"\n  contents = "variable \\"stage\\" {}"\n}\n'
+        client = self.open_main(FILES | {"terragrunt.hcl": unit, "o.tf": 'output "o" { value = var.stage }\n'})
+        client.replace("main.tf", '"typed"', "var.absent +\n")
+        self.assertEqual(len(errors(client.wait_for_version("main.tf"))), 1)
+        client.replace("main.tf", " +", "")
+        moved = client.wait_for_version("main.tf")
+        self.assertEqual([client.excerpt("main.tf", one["range"]) for one in moved], ["hidden", "plain"])
+        self.assertEqual(errors(client.settle()["main.tf"]), ["undeclared-variable"])
+
     def test_a_keystroke_costs_a_fraction_of_a_check(self):
         client = self.open_main(FILES)
         clock = (~client.process.pid << 3) | 2  # as clock_getcpuclockid() returns it

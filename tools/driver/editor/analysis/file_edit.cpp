@@ -41,7 +41,9 @@ class FileEdit {
     out_.needs_full_check = after_.incomplete;
     match_items();
     for (const auto& [key, versions] : changed_) note_old_flows(module_.at(std::string(key)), versions);
-    move_findings(findings, touched);
+    move_findings(
+        findings, before_.path, after_.sources, [&](const FindingLocation& at) { return moved(at); },
+        [&](const Finding& dropped) { recheck_owner(dropped); }, touched);
     if (is_indivisible(before_) || is_indivisible(after_)) recheck_file();
     const std::unique_ptr<Outline> old = graph_.replace(file_, std::move(outline));
     for (const auto& [key, versions] : changed_) note_change(module_.at(std::string(key)), versions);
@@ -135,6 +137,7 @@ class FileEdit {
 
   // The slice has to make a finding anew.
   void recheck_owner(const Finding& finding) {
+    if (waits_for_full_check(finding.kind)) return;
     const ModuleFile* file = graph_.file(finding.location.path);
     if (file == nullptr) {
       // In a variable file, or else in one that no slice has.
@@ -144,27 +147,6 @@ class FileEdit {
       recheck(*owner);
     } else {
       changes_.files.insert(file);
-    }
-  }
-
-  void move_findings(FindingsByFile& findings, std::set<std::string>& touched) {
-    FindingBuilder positions(after_.sources, prefixed_paths(""));
-    for (auto& entry : findings) {
-      std::erase_if(entry.second, [&](const Finding& finding) {
-        bool outdated = false;
-        for_each_location(finding,
-                          [&](const FindingLocation& at) { outdated |= at.path == before_.path && !moved(at); });
-        if (outdated && !waits_for_full_check(finding.kind)) recheck_owner(finding);
-        if (outdated) touched.insert(entry.first);
-        return outdated;
-      });
-      for (Finding& finding : entry.second) {
-        for_each_location(finding, [&](FindingLocation& at) {
-          if (at.path != before_.path) return;
-          at = positions.locate(*moved(at));
-          touched.insert(entry.first);
-        });
-      }
     }
   }
 

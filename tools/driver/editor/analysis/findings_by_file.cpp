@@ -52,4 +52,26 @@ std::optional<SourceRange> TextDifference::moved(FileId file, uint32_t begin, ui
   return SourceRange{file, begin - old_end_ + new_end_, end - old_end_ + new_end_};
 }
 
+void move_findings(FindingsByFile& findings, const std::string& path, const SourceManager& after,
+                   llvm::function_ref<std::optional<SourceRange>(const FindingLocation&)> moved,
+                   llvm::function_ref<void(const Finding&)> on_drop, std::set<std::string>& touched) {
+  FindingBuilder positions(after, prefixed_paths(""));
+  for (auto& entry : findings) {
+    std::erase_if(entry.second, [&](const Finding& finding) {
+      bool outdated = false;
+      for_each_location(finding, [&](const FindingLocation& at) { outdated |= at.path == path && !moved(at); });
+      if (outdated) on_drop(finding);
+      if (outdated) touched.insert(entry.first);
+      return outdated;
+    });
+    for (Finding& finding : entry.second) {
+      for_each_location(finding, [&](FindingLocation& at) {
+        if (at.path != path) return;
+        at = positions.locate(*moved(at));
+        touched.insert(entry.first);
+      });
+    }
+  }
+}
+
 }  // namespace pravo::driver

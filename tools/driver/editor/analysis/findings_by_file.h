@@ -4,9 +4,12 @@
 #include <cstdint>
 #include <map>
 #include <optional>
+#include <set>
 #include <string>
 #include <string_view>
 #include <vector>
+
+#include <llvm/ADT/STLFunctionalExtras.h>
 
 #include "tools/driver/check/documents.h"
 #include "tools/driver/check/finding_builder.h"
@@ -60,5 +63,11 @@ class TextDifference {
   uint32_t old_end_ = 0;
   uint32_t new_end_ = 0;
 };
+
+// Updates the positions in the file at `path`, whose new text is in `after`. A finding is dropped if `moved` has no
+// range for one of its locations there.
+void move_findings(FindingsByFile& findings, const std::string& path, const SourceManager& after,
+                   llvm::function_ref<std::optional<SourceRange>(const FindingLocation&)> moved,
+                   llvm::function_ref<void(const Finding&)> on_drop, std::set<std::string>& touched);
 
 }  // namespace pravo::driver

@@ -4,10 +4,12 @@
 
 #include <llvm/Support/BuryPointer.h>
 
+#include "frontend/terraform/load/file_names.h"
 #include "frontend/terraform/load/file_system.h"
 #include "ir/base/isolation.h"
 #include "tools/driver/editor/analysis/analysis_cache.h"
 #include "tools/driver/editor/analysis/incremental_check.h"
+#include "tools/driver/editor/analysis/syntax_check.h"
 
 namespace pravo::driver {
 
@@ -40,6 +42,7 @@ CheckEffort RootAnalysis::update(Pace pace, const DocumentTexts& documents, std:
       pace == Pace::Keystroke ? check_incrementally(documents, touched) : std::nullopt;
   const CheckEffort effort = partial ? *partial : check_in_full(documents, touched);
   due_ = partial ? Due::InPause : Due::No;
+  texts_ = documents;
   edited_.clear();
   stale_ = failed_ = false;
   return effort;
@@ -58,7 +61,8 @@ void RootAnalysis::give_up(std::set<std::string>& touched) {
 
 std::optional<CheckEffort> RootAnalysis::check_incrementally(const DocumentTexts& documents,
                                                              std::set<std::string>& touched) {
-  if (stale_ || incremental_ == nullptr) return std::nullopt;
+  if (stale_) return std::nullopt;
+  if (incremental_ == nullptr) return check_syntax(documents, touched);
   for (const std::string& path : edited_)
     if (!incremental_->edit(path, *documents.at(path), findings_, touched)) return std::nullopt;
   if (const std::optional<size_t> bytes = incremental_->update(documents, findings_, touched))
@@ -66,6 +70,16 @@ std::optional<CheckEffort> RootAnalysis::check_incrementally(const DocumentTexts
   if (bytes_ <= kKeystrokeBytes) return std::nullopt;
   incremental_->preview(documents, findings_, touched);
   // The preview of another root would find the same.
+  return CheckEffort{CheckEffort::Kind::Preview, kKeystrokeBytes};
+}
+
+std::optional<CheckEffort> RootAnalysis::check_syntax(const DocumentTexts& documents, std::set<std::string>& touched) {
+  const auto is_followed = [&](const std::string& path) {
+    return texts_.contains(path) && load::is_plain_configuration_name(path);
+  };
+  if (bytes_ <= kKeystrokeBytes || !std::ranges::all_of(edited_, is_followed)) return std::nullopt;
+  for (const std::string& path : edited_)
+    renew_syntax_errors(path, *texts_.at(path), *documents.at(path), findings_, touched);
   return CheckEffort{CheckEffort::Kind::Preview, kKeystrokeBytes};
 }
 

@@ -68,10 +68,13 @@ class RootAnalysis {
   CheckEffort check_in_full(const DocumentTexts& documents, std::set<std::string>& touched);
   std::optional<CheckEffort> check_incrementally(const DocumentTexts& documents, std::set<std::string>& touched);
 
+  std::optional<CheckEffort> check_syntax(const DocumentTexts& documents, std::set<std::string>& touched);
+
   AnalysisTarget target_;
+  DocumentTexts texts_;  // that `findings_` are of
   FindingsByFile findings_;
   FileAccesses inputs_;
-  std::unique_ptr<incremental::IncrementalCheck> incremental_;  // null: every change needs a full check
+  std::unique_ptr<incremental::IncrementalCheck> incremental_;  // null: it cannot be sliced
   std::set<std::string> edited_;
   size_t bytes_ = 0;  // of the sources of the last full check
   Due due_ = Due::Now;
