@@ -44,7 +44,8 @@ class Hover(WorkspaceTest):
             lines = client.text(name).splitlines()
             return [(lines[hint["position"]["line"]].split("=")[0].strip(), hint["label"])
                     for hint in client.ask("inlayHint", name, range=client.range(name))]
-        self.assertEqual(hints(MAIN), [("login", "partly sensitive"), ("password", "sensitive")])
+        self.assertEqual(hints(MAIN), [("login", "partly sensitive"), ("password", "sensitive"),
+                                       ("for_each", "eu 1"), ("for_each", "eu 1")])
         self.assertEqual(hints(DB), [('variable "password" {', "sensitive"), ("input", "sensitive")])
         self.assertEqual(hints("e/main.tf"), [("a", "ephemeral")])
         self.assertEqual(hints("prod/terraform.tfvars"), [("token", "sensitive")])

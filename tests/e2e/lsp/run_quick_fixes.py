@@ -1,6 +1,8 @@
 #!/usr/bin/env python3
 """Suggestions are code actions that are not preferred, and each repairs its finding."""
+import os
 import unittest
+from unittest import mock
 
 from sample_workspace import WorkspaceTest
 
@@ -46,6 +48,28 @@ class QuickFixes(WorkspaceTest):
         left = [finding for findings in self.client.settle().values() for finding in findings]
         self.assertEqual([finding for finding in left
                           if finding["severity"] == 1 or finding["code"] == action["diagnostics"][0]["code"]], [])
+
+    def test_required_arguments_of_a_resource(self):
+        others = ('terraform {\n  required_providers {\n    aws = { version = ">= 5" }\n  }\n}\n' +
+                  "".join(f'variable "{name}" {{}}\n' for name in ("role", "policy", "device_name")))
+        policy, disk = 'resource "aws_iam_role_policy" "a" {%s}\n', 'resource "aws_instance" "a" {\n  %s\n}\n'
+        for before, where, title, after in [
+            (policy % "", "{", "Add the 2 missing arguments", policy % "\n  policy = var.policy\n  role = var.role\n"),
+            (policy % ' role = "a" ', "{", "Add argument `policy`", policy % '\n  role = "a"\n  policy = var.policy\n'),
+            (disk % "ebs_block_device {}", "device |{", "Add argument `device_name`",
+             disk % "ebs_block_device {\n    device_name = var.device_name\n  }"),
+        ]:
+            self.start({"main.tf": before, "others.tf": others}).open("main.tf")
+            self.choose("main.tf", where, title)
+            self.assertEqual(self.client.text("main.tf"), after)
+
+    def test_required_arguments_in_a_specification(self):
+        text = ('package p\nimport "pravo.dev/providers/hashicorp/local"\n$local: local.#Provider\n'
+                'f: $local.#Resource.local_file & {\n%s\tcontent: "a"\n}\n')
+        with mock.patch.dict(os.environ, PRAVO_OWN_PROVIDERS="local"):
+            self.start({"main.cue": text % ""}).open("main.cue")
+        self.client.apply(self.client.actions("main.cue", "local_file")[0]["edit"])
+        self.assertEqual(self.client.text("main.cue"), text % "\tfilename: string\n")
 
     def test_similar_names(self):
         client = self.start({"declared.tf": DECLARED, "m/main.tf": MODULE})

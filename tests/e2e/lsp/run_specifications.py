@@ -25,7 +25,7 @@ $tls:    tls.#Provider
 token: pravo.#SecretEnv & {name: "TOKEN"}
 key: $random.#Resource.random_password & {
   length: 20
-  keepers: literal: "hunter2"
+  keepers: password: "hunter2"
 }
 once: $random.#Ephemeral.random_password & {length: 8}
 site: lib.#Site & {provider: $random, words: 2}
@@ -69,9 +69,9 @@ def hover(directory):
             ("|_size:", ["_size: int"], "**"),
             ("key.res|ult", ["result: string", "computed, sensitive"], "ephemeral"),
             ("|once:", ["#Ephemeral.random_password", "is an ephemeral resource"], "token"),
-            ("|length: 20", ["length: number", "required"], "20"),
+            ("|length: 20", ["length: number", "required", "`20`"], "**"),
             ("|keepers", ["{[string]: string}"], "hunter2"),
-            ("|literal", ["literal: string"], "hunter2"),
+            ("|password:", ["password: string"], "hunter2"),
             ("strings.J|oin", ["Join(list, string) string"], "**"),
             ("length: |twice", ["twice: int"], "**"),
             ("|prefix: site", ["prefix: string", "optional"], "**"),

@@ -1,0 +1,196 @@
+#!/usr/bin/env python3
+"""Hover shows values by environment and instance, and hints count instances. Neither shows a secret or an old value."""
+import json
+import re
+import unittest
+
+from project_case import block
+from sample_workspace import WorkspaceTest
+
+CANARY = "canary"
+STAGES = {"dev": 1, "test": 1, "prod": 3}
+ENVIRONMENTS = {
+    "pravoc.hcl": block("check", *(block(f'environment "{s}"', f'var_files = ["{s}.tfvars"]') for s in STAGES)),
+    "variables.tf": 'variable "stage" {}\nvariable "size" {}\nvariable "zone" { default = "a" }\n',
+    **{f"{stage}.tfvars": f'stage = "{stage}"\nsize = {size}\n' for stage, size in STAGES.items()}}
+NODES = block('resource "terraform_data" "node"', "count = var.size", 'input = "n${count.index}"')
+
+
+class Hovered(WorkspaceTest):
+    name = "main.tf"
+
+    def edit(self, text, others):
+        self.start({self.name: text} | others).open(self.name)
+
+    def hover(self, where, name=None):
+        return self.client.ask("hover", name or self.name, where)["contents"]["value"]
+
+    def values(self, where, name=None):
+        return self.hover(where, name).replace("**", "").split("\n\n")[1:]
+
+    def hints(self, name=None):
+        name = name or self.name
+        return [hint["label"] for hint in self.client.ask("inlayHint", name, range=self.client.range(name))]
+
+    def assert_no_canary(self, name):
+        for word in re.finditer(r"\w+", self.client.text(name)):
+            answer = json.dumps(self.client.ask("hover", name, word.start()))
+            self.assertNotIn(CANARY, answer.lower(), self.client.text(name)[word.start():][:60])
+
+
+class Values(Hovered):
+    def test_equal_values_are_merged(self):
+        self.edit(block("locals", 'name = "${var.stage}-${var.zone}"', "twice = var.size * 2"), ENVIRONMENTS)
+        merged = ["dev, test: `2`, from `dev.tfvars:2`, `test.tfvars:2`", "prod: `6`, from `prod.tfvars:2`"]
+        self.assertEqual(self.values("twice"), merged)
+        self.assertEqual(self.values("zone")[0], 'dev, test, prod: `"a"`, from `variables.tf:3`')
+        self.assertIn('prod: `"prod-a"`, from `prod.tfvars:1`, `variables.tf:3`', self.values("name"))
+        self.assertIn("prod: `3`, from `prod.tfvars:2`", self.values("size", "dev.tfvars"))
+
+    def test_errors_elsewhere(self):
+        self.edit(NODES + 'module "m" { source = "./absent" }\nlocals { a = var.absent }\n',
+                  ENVIRONMENTS | {"test.tfvars": "size = "})
+        self.assertEqual(self.hints(), ["dev 1, test ?, prod 3"])
+        self.assertIn("test: not evaluated, since its inputs are not known", self.values("size"))
+
+    def test_instances(self):
+        self.edit(NODES + block('resource "terraform_data" "late"', "for_each = toset(terraform_data.node[*].id)"),
+                  ENVIRONMENTS)
+        self.assertEqual(self.hints(), ["dev 1, test 1, prod 3"])
+        self.assertIn('prod in `terraform_data.node[2]`: `"n2"`', self.values("input")[2])
+        self.client.replace(self.name, "var.size", "var.size * 1000")
+        self.assertIn("Further instances", self.hover("input"))
+        self.assertLess(len(self.hover("input")), 3000)
+
+    def test_callers(self):
+        calls = (block('module "a"', 'source = "./m"', "for_each = { x = 1, y = 2 }", "size = each.value") +
+                 block('module "b"', 'source = "./m"'))
+        self.edit(calls, {"m/main.tf": 'variable "size" { default = 0 }\n' + NODES})
+        self.assertEqual(self.values("var.s|ize", "m/main.tf")[:3], [
+            '`module.a["x"]`: `1`, from `main.tf:4`', '`module.a["y"]`: `2`, from `main.tf:4`',
+            "`module.b`: `0`, from `m/main.tf:1`"])
+        self.assertEqual((self.hints(), self.hints("m/main.tf")), (["2 instances"], ["0 to 2 instances"]))
+
+    def test_roots_and_terragrunt_units(self):
+        module = {".git/HEAD": "", "m/main.tf": 'variable "size" { type = number }\n' + NODES}
+        for name, text in (("main.tf", 'module "m" {\n  source = "../m"\n  size = %d\n}\n'),
+                           ("terragrunt.hcl", 'terraform { source = "../m" }\ninputs = { size = %d }\n')):
+            self.start(module | {f"dev/{name}": text % 1, f"prod/{name}": text % 3})
+            self.assertEqual(self.hints("m/main.tf"), ["dev 1, prod 3"])
+            self.assertIn(f"`3`, from `prod/{name}", self.hover("var.s|ize", "m/main.tf"))
+
+    def test_unknown_values_name_their_cause(self):
+        causes = {"local.both.a": "aws_vpc.v.id", '"${var.open}!"': "var.open", "upper(timestamp())": "timestamp()",
+                  "true ? data.aws_region.r.name : var.open": "data.aws_region.r.name", "module.far.x": "module.far",
+                  "module.m.id": "module.m.terraform_data.a.id", "terraform.workspace": "terraform.workspace"}
+        self.edit(block("locals", "both = { a = aws_vpc.v.id, b = aws_vpc.v.arn }", "net = aws_vpc.v.cidr_block",
+                        *(f"x{i} = {text}" for i, text in enumerate(causes))) +
+                  'variable "open" {}\nresource "aws_vpc" "v" { cidr_block = "10.0.0.0/8" }\ndata "aws_region" "r" {}\n'
+                  'module "m" { source = "./m" }\nmodule "far" { source = "a/b/c" }\n',
+                  {"m/main.tf": 'resource "terraform_data" "a" {}\noutput "id" { value = terraform_data.a.id }\n'})
+        for i, cause in enumerate(causes.values()):
+            self.assertEqual(self.values(f"x{i}"), [f"defaults: unknown, waits for `{cause}`"])
+        self.assertEqual(self.values("net ="), ['defaults: `"10.0.0.0/8"`'])
+
+    def test_loops_and_failures(self):
+        self.edit(block("locals", "all = [{ n = 1, on = true }, { n = 2, on = false }, { n = 3, on = true }]",
+                        "some = [for e in local.all : e.n if e.on]", "bad = local.all[var.size].n"), ENVIRONMENTS)
+        self.assertEqual(self.values("e.|n"), ["dev, test, prod: `1`", "dev, test, prod: `3`"])
+        self.assertEqual(self.values("e.|on"), ["dev, test, prod: `true`", "dev, test, prod: `false`"])
+        self.assertIn("prod: its evaluation fails", self.values("bad")[1])
+
+    def test_no_value_is_from_before_an_edit(self):
+        large = {"large.tf": "# padding\n" * 5000, "text": "old"}
+        self.edit(NODES + block("locals", 'read = file("text")'), ENVIRONMENTS | large)
+        self.assertIn('"old"', self.hover("read"))
+        self.client.open("prod.tfvars")
+        self.client.replace("prod.tfvars", "3", "4")
+        self.assertIn(self.hints(), ([], ["dev 1, test 1, prod 4"]))
+        self.assertIn("**prod**: `4`", self.hover("size"))
+        (self.directory / "dev.tfvars").write_text('stage = "dev"\nsize = 17\n')
+        (self.directory / "text").write_text("new")
+        self.assertIn("**dev**: `17`", self.hover("size"))
+        self.assertIn('"new"', self.hover("read"))
+
+    def test_secrets(self):
+        names = ["marked", "brief", "db_password", "login", "handed", "filed"]
+        self.edit(
+            block('variable "marked"', "sensitive = true", f'default = {{ {CANARY} = "{CANARY}" }}') +
+            block('variable "brief"', "ephemeral = true") + "".join(f'variable "{name}" {{}}\n' for name in names[2:]) +
+            block("locals", *(f'of_{i} = upper("x${{var.{name}}}")' for i, name in enumerate(names[1:])),
+                  "loop = [for k, v in var.marked : [upper(k), v]]", f'wrapped = sensitive(lower("{CANARY}"))',
+                  'mixed = { host = "db", inner = var.brief }') +
+            block('resource "aws_db_instance" "a"', "password = var.login") +
+            block('resource "aws_ssm_parameter" "a"', 'type = "String"', "value = local.mixed.host") +
+            block('resource "aws_ssm_parameter" "b"', 'type = "SecureString"', f'value = "{CANARY}"') +
+            block('module "m"', 'source = "./m"', "x = var.handed") +
+            block('output "o"', "sensitive = true", f'value = ["{CANARY}"]'),
+            {"terraform.tfvars": "".join(f'{name} = "{CANARY}"\n' for name in names[1:-1]),
+             "secrets.auto.tfvars": f'filed = "{CANARY}"\n', "m/main.tf": 'variable "x" { sensitive = true }\n'})
+        for name in self.name, "terraform.tfvars", "secrets.auto.tfvars", "m/main.tf":
+            self.assert_no_canary(name)
+        self.assertRegex(self.hover("mixed"), r'host += "db"\s+inner = \(sensitive')
+        self.assertIn('"db"', self.hover("mixed.h|ost"))
+        self.assertIn("withheld", self.hover("of_0"))
+        self.client.replace(self.name, "ephemeral = true", "ephemeral = tr")
+        self.assertEqual(self.values("of_0"), ["Value: not evaluated, since the root has errors"])
+
+    def test_a_value_stays_text(self):
+        self.edit(block("locals", 'x = "` ![a](https://example.com/a)"'), {})
+        self.assertEqual(self.values("x ="), ['Value: `` "` ![a](https://example.com/a)" ``'])
+
+
+class SpecificationValues(Hovered):
+    name = "main.cue"
+    HEADER = """package p
+import ("strings", "pravo.dev/pravo", "pravo.dev/providers/hashicorp/random")
+$random: random.#Provider
+_stage: *"dev" | "prod" @tag(stage)
+_loud: strings.ToUpper(_stage)
+home: pravo.#Env & {name: "HOME"}
+"""
+
+    def test_tags_and_environments(self):
+        self.edit(self.HEADER, {})
+        self.assertEqual(self.values("_loud"), ['defaults: `"DEV"`', '-t stage=prod: `"PROD"`'])
+        self.edit(self.HEADER, {".git/HEAD": "", "pravoc.hcl": block(
+            'roots "."', 'environments = ["live", "trial"]', 'tags = environment == "live" ? { stage = "prod" } : {}')})
+        self.assertEqual(self.values("_loud"), ['live: `"PROD"`', 'trial: `"DEV"`'])
+        self.client.replace(self.name, "ToUpper", "ToTitle")
+        self.assertIn('"Prod"', self.hover("_loud"))
+
+    def test_instances_and_unknown_values(self):
+        self.edit(self.HEADER + """#Site: {words: int, pet: $random.#Resource.random_pet & {length: words + 1}}
+for key, n in {a: 1, b: 2} {(key): #Site & {words: n}}
+sites: one: #Site & {words: 1}
+_late: "x\\(sites.one.pet.id)"
+_read: {size: sites.one.pet.length}
+""", {})
+        self.assertIn("in `b.pet`: `3`", self.hover("length"))
+        self.assertIn("in `b.pet`: `2`, from `main.cue:8`", self.hover("w|ords + 1"))
+        self.assertIn("unknown, waits for `sites.one.pet.id`", self.hover("_late"))
+        self.assertIn("size: 2", self.hover("_read"))
+
+    def test_secrets(self):
+        self.edit(self.HEADER + """_db: {host: "db", password: "canary-a"}
+_shout: strings.ToUpper(_db.password)
+_parts: strings.Split(_shout, "-")
+_first: _parts[0]
+_each: [for part in _parts {"x\\(part)"}]
+_joined: strings.Join([for v in _db {v}], "")
+_copy: _db
+let api_token = "canary-b"
+_header: "t \\(api_token)"
+_plain: "canary-c"
+out: pravo.#Output & {value: _plain, sensitive: true}
+_secrets: {one: "canary-d"}
+_alias: _secrets
+_url: "https://\\(_copy.host)"
+""", {})
+        self.assert_no_canary(self.name)
+        self.assertIn('"https://db"', self.hover("_url"))
+        self.assertRegex(self.hover("_copy"), r'host: +"db"')
+
+
+if __name__ == "__main__":
+    unittest.main()
