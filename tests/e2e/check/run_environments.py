@@ -108,6 +108,24 @@ class Instances(Checked):
             self.finds("plan-would-fail", text)
             self.pravoc("plan", "-var=n=1", code=1)
 
+    def test_configured_arguments(self):
+        def network(read, *lines):
+            self.write("main.tf", block('resource "aws_vpc" "v"', "count = 1", 'cidr_block = "10.8.0.0/24"', *lines) +
+                       data(f"input = [aws_vpc.v[0].id, cidrsubnet({read}, 12, 0)]"))
+
+        for read in "aws_vpc.v[0].cidr_block", "one(aws_vpc.v[*].cidr_block)", 'true ? aws_vpc.v[0].cidr_block : ""':
+            network(read)
+            self.finds("plan-would-fail", "by 12 bits")
+            network(read, "lifecycle { ignore_changes = [cidr_block] }")
+            self.assertEqual(self.findings(), [])
+        network('lookup(aws_vpc.v[0], "ipv6_cidr_block", aws_vpc.v[0].cidr_block)')
+        self.assertEqual(self.findings(), [])
+
+    def test_an_argument_that_the_provider_rewrites(self):
+        self.write("main.tf", block('resource "azurerm_resource_group" "g"', 'location = "West Europe"') +
+                   data("input = { westeurope = 1 }[azurerm_resource_group.g.location]"))
+        self.assertEqual(self.findings(), [])
+
     def test_a_file_may_yet_be_built(self):
         self.write("main.tf", data("count = 1", 'input = filemd5("${count.index}.json")'))
         self.finds("missing-file", "in `terraform_data.a[0]`")

@@ -81,6 +81,27 @@ def releases(parent):
                  found(parent, {"main.tf": instance('amii = "a"'), "s.json": schemas}, "-schemas", "s.json"), [])
 
 
+def mismatches(parent):
+    """How many of these releases prove each mistake: a pinned one, an allowed one, and two that may not fit."""
+    constraints = [requires(INDEXED), requires(f"~> {MAJOR}.0"), requires(f"~> {MAJOR - 1}.0"), ""]
+    dynamic = 'dynamic "root_block_device" {\nfor_each = []\ncontent {}\n}\n'
+    for text, proving in [
+        (instance("") + block('output "o"', value="aws_instance.web.arnn"), 4),
+        (instance("count = 1") + block('output "o"', value="aws_instance.web[*].pubilc_ip"), 4),
+        ('resource "aws_iam_role" "a" {}\n', 2), (instance("ebs_block_device {}"), 2), (instance('arn = "a"'), 2),
+        (instance("tags {}"), 2), (instance("root_block_device = {}"), 2), (instance("root_block_device {}\n" * 2), 2),
+        (instance('ami = ["a"]'), 2), (instance('root_block_device { volume_size = "big" }'), 2),
+        ('resource "aws_novelty" "a" {}\n', 1), (instance("novelty = 1"), 1),
+        (instance("") + block('output "o"', value="aws_instance.web.novelty"), 1),
+        (instance(dynamic * 2 + 'arn = null\nami = 1\nmonitoring = "true"\ntags = { a = 1 }'), 0),
+        ('resource "aws_iam_role" "a" { assume_role_polcy = "a" }\n', 0),
+        ('resource "aws_security_group" "a" {\ningress { from_port = 1 }\negress = []\n}\n', 0),
+    ]:
+        counts = [[row[0] for row in Repository(parent, one + text).findings()].count("schema-mismatch")
+                  for one in constraints]
+        expect_equal(text, counts, [1] * proving + [0] * (4 - proving))
+
+
 def write_only(parent):
     for text, wanted in [
         (block('resource "aws_ssm_parameter" "a"', value_wo="var.boot"), []),
@@ -138,7 +159,7 @@ def exit_codes_and_fixes(parent):
 
 
 def body(parent):
-    for test in names, releases, write_only, outputs, exit_codes_and_fixes:
+    for test in names, releases, mismatches, write_only, outputs, exit_codes_and_fixes:
         test(parent)
 
 

@@ -32,6 +32,20 @@ class SilentMistakes(Case):
             "{ a = { a = 1 }, A = 2 }", "{ (uuid()) = 1, (uuid()) = 2 }", '{ (var.t) = 1, "(var.t)" = 2 }')})
         self.assertEqual(self.lines(REPEATED), [1, 2, 3])
 
+    def test_a_misspelt_name_with_a_fallback(self):
+        self.project.write({"variables.tf": VARIABLES + DISKS, "main.tf": outputs(
+            "try(var.disks[0].szie, 1)", '[for d in var.disks : lookup(d, "szie", 1)]', 'can(var.disks[0]["sizes"])',
+            "try(abs(try(var.disks[0].szie, 1)), 2)", "try(var.disks[0].sizes, var.disks[0].size)",
+            "try(var.disks[0].other, 1)", 'lookup(var.m, "szie", 1)', "try(var.a.szie, 1)",
+            'lookup(var.disks[0], "sizes", [var.disks[0].size])')})
+        self.assertEqual(self.lines("misspelt-lookup"), [1, 2, 3, 4, 6])
+
+    def test_a_misspelt_attribute_behind_lookup(self):
+        for key, lines in ("a", [1]), ("b", []):
+            self.project.write({"m/main.tf": DISKS,
+                                "main.tf": call(f"{{ a = [{TYPO}], b = [] }}", f'lookup(local.x, "{key}", [])')})
+            self.assertEqual(self.lines(MISSPELT), lines)
+
     def test_constant_comparisons(self):
         constant = ["var.l == []", "[] == var.s", "var.m == {}", 'var.b == "true"', "var.t == 1", "keys(var.m) == []"]
         true = ["var.a == []", "var.l != null", "[for x in var.l : x] == []", "[var.t] != []",
