@@ -59,26 +59,32 @@ def content_types(files: list[pathlib.Path]) -> str:
            f'{"".join(rows)}</Types>\n'
 
 
-def main(tarball: pathlib.Path, directory: pathlib.Path) -> None:
+def pack(work: pathlib.Path, platform: str, vsix: pathlib.Path) -> None:
+    """Adds the sources and their npm packages to whatever `work`/extension holds, and archives it."""
     package = json.loads((SOURCE / "package.json").read_text())
+    extension = work / "extension"
+    shutil.copytree(SOURCE, extension, ignore=shutil.ignore_patterns("node_modules"), dirs_exist_ok=True)
+    shutil.copyfile(ROOT / "LICENSE", extension / "LICENSE.txt")
+    subprocess.run(["npm", "install", "--omit=dev", "--ignore-scripts", "--no-audit", "--no-fund"],
+                   cwd=extension, stdin=subprocess.DEVNULL, stdout=sys.stderr, check=True)
+    files = [path.relative_to(work) for path in sorted(extension.rglob("*")) if path.is_file()]
+    files = [path for path in files
+             if not path.name.endswith(".d.ts") and not any(part.startswith(".") for part in path.parts)]
+    with zipfile.ZipFile(vsix, "w", zipfile.ZIP_DEFLATED, strict_timestamps=False) as archive:
+        archive.writestr("extension.vsixmanifest", manifest(package, platform))
+        archive.writestr("[Content_Types].xml", content_types(files))
+        for path in files:
+            archive.write(work / path, path)
+
+
+def main(tarball: pathlib.Path, directory: pathlib.Path) -> None:
     directory.mkdir(parents=True, exist_ok=True)
     with tempfile.TemporaryDirectory() as work:
-        extension = pathlib.Path(work, "extension")
-        shutil.copytree(SOURCE, extension, ignore=shutil.ignore_patterns("node_modules"))
-        shutil.copyfile(ROOT / "LICENSE", extension / "LICENSE.txt")
-        version, machine = unpack_tarball(tarball, extension / "server")
-        shutil.rmtree(extension / "server/share/doc/pravoc/docs")
+        server = pathlib.Path(work, "extension/server")
+        version, machine = unpack_tarball(tarball, server)
+        shutil.rmtree(server / "share/doc/pravoc/docs")
         vsix = directory / f"pravoc-{version}-{PLATFORMS[machine]}.vsix"
-        subprocess.run(["npm", "install", "--omit=dev", "--ignore-scripts", "--no-audit", "--no-fund"],
-                       cwd=extension, stdin=subprocess.DEVNULL, stdout=sys.stderr, check=True)
-        files = [path.relative_to(work) for path in sorted(extension.rglob("*")) if path.is_file()]
-        files = [path for path in files
-                 if not path.name.endswith(".d.ts") and not any(part.startswith(".") for part in path.parts)]
-        with zipfile.ZipFile(vsix, "w", zipfile.ZIP_DEFLATED, strict_timestamps=False) as archive:
-            archive.writestr("extension.vsixmanifest", manifest(package, PLATFORMS[machine]))
-            archive.writestr("[Content_Types].xml", content_types(files))
-            for path in files:
-                archive.write(work / path, path)
+        pack(pathlib.Path(work), PLATFORMS[machine], vsix)
     print(vsix)
 
 
