@@ -11,7 +11,7 @@ import urllib.request
 
 import peers
 
-TAB, ENTER, ESCAPE = "\ue004", "\ue007", "\ue00c"
+TAB, ENTER, CONTROL, ESCAPE = "\ue004", "\ue007", "\ue009", "\ue00c"
 # The resolver rule keeps the browser's own services off the network, and whatever a faulty page might request.
 FLAGS = ["--headless", "--disable-gpu", "--disable-quic", "--no-first-run", "--disable-background-networking",
          "--disable-component-update", "--disable-sync", "--disable-dev-shm-usage", "--no-proxy-server",
@@ -84,13 +84,20 @@ class Browser:
     def texts(self, selector):
         return self.run("return [...document.querySelectorAll(arguments[0])].map(e => e.textContent)", selector)
 
-    def click(self, selector):
-        found = self.call("/element", {"using": "css selector", "value": selector})
-        self.run("arguments[0].scrollIntoView({block: 'center', inline: 'center'})", found)
-        self.call(f"/element/{next(iter(found.values()))}/click", {})
+    def element(self, selector):
+        """The path of the first match, for `call`."""
+        [found] = self.call("/element", {"using": "css selector", "value": selector}).values()
+        return f"/element/{found}"
 
-    def press(self, keys):
+    def click(self, selector):
+        element = self.element(selector)
+        self.run("document.querySelector(arguments[0]).scrollIntoView({block: 'center', inline: 'center'})", selector)
+        self.call(f"{element}/click", {})
+
+    def press(self, keys, holding=None):
         steps = [{"type": step, "value": key} for key in keys for step in ("keyDown", "keyUp")]
+        if holding:
+            steps = [{"type": "keyDown", "value": holding}, *steps, {"type": "keyUp", "value": holding}]
         self.call("/actions", {"actions": [{"type": "key", "id": "keyboard", "actions": steps}]})
 
     def errors(self):
@@ -102,5 +109,5 @@ class Browser:
         events = (json.loads(entry["message"])["message"] for entry in self.call("/se/log", {"type": "performance"}))
         return [event["params"]["request"]["url"] for event in events if event["method"] == "Network.requestWillBeSent"]
 
-    def screenshot(self, path):
-        path.write_bytes(base64.b64decode(self.call("/screenshot")))
+    def screenshot(self, path, selector=None):
+        path.write_bytes(base64.b64decode(self.call(f"{self.element(selector) if selector else ''}/screenshot")))

@@ -15,7 +15,8 @@ PROGRAM_TIERS = dict.fromkeys(
     "terraform terraform-1.15 terraform-1.5 tofu cue tflint moto_server act busybox patchelf".split(), "terraform")
 PROGRAM_TIERS |= dict.fromkeys(
     """terragrunt vault consul weed nvim azurite-blob chromium chromedriver sshd node npm pre-commit
-    etcd kube-apiserver dpkg-shlibdeps umoci skopeo unzip qemu-aarch64 mandoc zsh fish jq""".split(), "services")
+    code-server etcd kube-apiserver
+    dpkg-shlibdeps umoci skopeo unzip qemu-aarch64 mandoc zsh fish jq""".split(), "services")
 # Of the terraform tier; the others need services.
 SMALL_PROVIDERS = "random tls local null time external archive".split()
 

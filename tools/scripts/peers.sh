@@ -17,6 +17,7 @@ programs=(
   "vault vault 2.0.1 vault"
   "consul consul 1.7.3 consul"
   "nvim nvim 0.12.2 nvim"
+  "code-server code-server 4.114.0 code-server"
   "conftest conftest 0.68.0 conftest"
   "act act 0.2.87 act"
   "weed seaweedfs 4.18 weed"
@@ -35,7 +36,7 @@ tier_terraform=(
   cue tofu terraform-1.15 terraform-1.5 tflint act glibc-2.28 provider-{random,tls,local,null,time,external,archive,aws-5}
 )
 tier_services=(
-  sarif-schema terragrunt vault consul weed azurite-blob nvim
+  sarif-schema terragrunt vault consul weed azurite-blob nvim code-server
   provider-{consul,vault,postgresql,aws,google,azurerm,kubernetes}
 )
 

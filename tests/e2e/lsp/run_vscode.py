@@ -1,0 +1,207 @@
+#!/usr/bin/env python3
+# ctest-labels: services
+"""The extension in VS Code, as code-server shows it to Chromium. PRAVOC_UPDATE=1 renews docs/images/editor.png."""
+import contextlib
+import json
+import os
+import pathlib
+import platform
+import secrets
+import signal
+import subprocess
+import sys
+import urllib.parse
+
+import cases
+from browser import CONTROL, DIRECT, ENTER, ESCAPE, Browser
+from harness import PRAVOC, SOURCE, Project, peers
+from servers import HOST, Server, free_ports
+from waiting import wait_until
+
+sys.path.insert(0, str(SOURCE / "tools/package"))
+import vsix  # noqa: E402
+
+FILES = {
+    "main.tf": '''locals {
+  name = "shop-${var.stage}"
+}
+
+resource "aws_instance" "web" {
+  count = var.replicas
+
+  ami           = var.image
+  instance_type = var.instance_type
+  tags          = { Service = "web", Name = "${local.name}-${count.index}" }
+}
+
+resource "aws_s3_bucket" "assets" {
+  bucket = "${local.name}-assets"
+}
+
+output "addresses" {
+  value = aws_instance.web[*].private_ip
+}
+''',
+    "variables.tf": '''variable "stage" { type = string }
+variable "replicas" { type = number }
+variable "instance_type" { type = string }
+
+variable "image" {
+  type    = string
+  default = "ami-0123456789abcdef0"
+}
+''',
+    "versions.tf": '''terraform {
+  required_version = ">= 1.5"
+  required_providers {
+    aws = { source = "hashicorp/aws", version = "~> 6.0" }
+  }
+}
+''',
+    "dev.tfvars": 'stage         = "dev"\nreplicas      = 1\ninstance_type = "t3.micro"\n',
+    "prod.tfvars": 'stage         = "prod"\nreplicas      = 3\ninstance_type = "m7i.large"\n',
+    "pravoc.hcl": '''roots "." {
+  environments = ["dev", "prod"]
+  var_files    = ["${environment}.tfvars"]
+  workspace    = environment
+}
+''',
+}
+SETTINGS = {
+    "pravoc.path": str(PRAVOC),
+    # No connections but the browser's.
+    "chat.disableAIFeatures": True,
+    "extensions.autoCheckUpdates": False,
+    "extensions.autoUpdate": False,
+    "git.enabled": False,
+    "json.schemaDownload.enable": False,
+    "remote.autoForwardPorts": False,
+    "telemetry.telemetryLevel": "off",
+    "workbench.enableExperiments": False,
+    # What is typed reaches the server only through the extension.
+    "editor.quickSuggestions": {"other": "off"},
+    "files.autoSave": "off",
+    # For the screenshot.
+    "breadcrumbs.enabled": False,
+    "editor.hover.above": False,
+    "editor.lightbulb.enabled": "off",
+    "editor.lineHeight": 21,
+    "editor.matchBrackets": "never",
+    "editor.minimap.enabled": False,
+    "editor.padding.top": 10,
+    "editor.scrollBeyondLastLine": False,
+    "workbench.activityBar.location": "hidden",
+    "workbench.secondarySideBar.defaultVisibility": "hidden",
+    "workbench.startupEditor": "none",
+}
+# The editor reuses the elements of lines, so only their positions give the order.
+VISIBLE_TEXT = """
+  return [...document.querySelectorAll(arguments[0])].filter((e) => e.offsetHeight)
+    .sort((a, b) => a.offsetTop - b.offsetTop).map((e) => e.innerText).join('\\n')"""
+HOVER = ".part.editor .monaco-hover:not(.hidden) .hover-row:not(.status-bar)"
+
+
+class CodeServer(Server):
+    """Has the extension installed, without a bundled server. Its terminal is a shell, hence the password."""
+
+    account = {"process_group": 0}
+
+    def __init__(self):
+        peers.program("npm")
+        # The launcher of conda-forge takes any Node.js from PATH, and splits arguments at spaces.
+        prefix = pathlib.Path(peers.program("code-server")).resolve().parents[1]
+        self.program = [prefix / "bin/node", prefix / "share/code-server/out/node/entry.js"]
+        if not all(path.exists() for path in self.program):
+            peers.skip("code-server is not that of conda-forge (tools/dev peers)")
+        self.password = secrets.token_hex(8)
+
+    def command(self):
+        self.environment |= {"EXTENSIONS_GALLERY": "{}", "PASSWORD": self.password}
+        Project(self.path / "data", {f"{scope}/settings.json": json.dumps(SETTINGS) for scope in ("User", "Machine")})
+        command = [*self.program, "--user-data-dir", self.path / "data", "--extensions-dir", self.path / "extensions",
+                   "--disable-telemetry", "--disable-update-check", "--disable-proxy", "--disable-workspace-trust"]
+        package = self.path / "pravoc.vsix"
+        vsix.pack(self.path, vsix.PLATFORMS[platform.machine()], package)
+        subprocess.run([*command, "--install-extension", package], env=self.environment, check=True)
+        self.address = f"{HOST}:{free_ports(1)[0]}"
+        return [*command, "--bind-addr", self.address]
+
+    def ready(self):
+        with DIRECT.open(f"http://{self.address}/healthz", timeout=60):
+            return True
+
+    def stop(self):
+        """The extension host would outlive the server, and write to the folder while that is removed."""
+        with contextlib.suppress(ProcessLookupError):
+            os.killpg(self.process.pid, signal.SIGKILL)
+        self.process.wait()
+
+
+class Editor:
+    """A window that shows one file of a folder."""
+
+    def __init__(self, browser, server, file):
+        self.browser, self.source = browser, file.read_text()
+        browser.resize(900, 537)
+        browser.call("/url", {"url": f"http://{server.address}/login"})
+        browser.run("return fetch('login', {method: 'POST', body: new URLSearchParams({password: arguments[0]})})"
+                    ".then(() => null)", server.password)
+        uri = f"vscode-remote://{server.address}{file}"
+        query = {"folder": file.parent, "payload": json.dumps([["openFile", uri]])}
+        browser.call("/url", {"url": f"http://{server.address}/?{urllib.parse.urlencode(query)}"})
+        self.wait(lambda: self.source.splitlines()[0] in self.text(), "the file is open")
+        browser.press("b", holding=CONTROL)  # closes the side bar
+
+    def wait(self, condition, what):
+        try:
+            wait_until(condition, what, pause=0.5)
+        except AssertionError as error:
+            raise AssertionError(f"{error}; the window shows:\n{self.text('body')}") from None
+
+    def text(self, selector=".part.editor .view-line"):
+        """By default the lines of the file, with their inlay hints."""
+        return self.browser.run(VISIBLE_TEXT, selector).replace("\xa0", " ")
+
+    def go_to(self, text, offset):
+        """Puts the cursor `offset` characters into the first `text` of the file on disk."""
+        lines = self.source[:self.source.index(text) + offset].split("\n")
+        self.browser.press(ESCAPE)
+        self.browser.press("g", holding=CONTROL)
+        self.browser.wait_for(".quick-input-box input:focus")
+        self.browser.press(f"{len(lines)}:{len(lines[-1]) + 1}{ENTER}")
+        self.wait(lambda: f"Ln {len(lines)}, Col {len(lines[-1]) + 1}" in self.text(".statusbar"), "the cursor moves")
+
+    def hover(self, text):
+        """The rendered hover on the last character of `text`. It stays open."""
+        def is_open():
+            if not (shown := self.text(HOVER)):  # nothing answers before the extension is active
+                self.browser.press("ki", holding=CONTROL)
+            return shown and "Loading..." not in shown
+
+        self.go_to(text, len(text) - 1)
+        self.wait(is_open, f"{text} has a hover")
+        return self.text(HOVER)
+
+
+def hover_and_diagnostic(directory):
+    project = Project(directory / "shop", FILES)
+    with CodeServer() as server, contextlib.closing(Browser()) as browser:
+        editor = Editor(browser, server, project.path / "main.tf")
+        hover = editor.hover("local.name")
+        assert "local.name" in hover and "string" in hover, hover
+        editor.wait(lambda: "count = var.replicas" in editor.text(), "the count is shown")
+        cases.same(browser.count(".squiggly-error, .squiggly-warning"), 0)
+        if os.environ.get("PRAVOC_UPDATE") == "1":
+            browser.screenshot(SOURCE / "docs/images/editor.png", ".part.editor")
+
+        editor.go_to("var.image", len("var.image"))
+        browser.press("s")
+        editor.wait(lambda: browser.count(".squiggly-error"), "the mistake is marked")
+        problem = editor.hover("var.image")
+        assert "`images`" in problem and "undeclared-variable" in problem, problem
+        browser.press("z", holding=CONTROL)
+        editor.wait(lambda: not browser.count(".squiggly-error"), "the mark is gone")
+
+
+if __name__ == "__main__":
+    cases.run([hover_and_diagnostic])
