@@ -188,8 +188,8 @@ def hover_and_diagnostic(directory):
     with CodeServer() as server, contextlib.closing(Browser()) as browser:
         editor = Editor(browser, server, project.path / "main.tf")
         hover = editor.hover("local.name")
-        assert "local.name" in hover and "string" in hover, hover
-        editor.wait(lambda: "count = var.replicas" in editor.text(), "the count is shown")
+        assert all(part in hover for part in ('dev: "shop-dev"', 'prod: "shop-prod"', "prod.tfvars")), hover
+        editor.wait(lambda: "dev 1, prod 3" in editor.text(), "the count is shown")
         cases.same(browser.count(".squiggly-error, .squiggly-warning"), 0)
         if os.environ.get("PRAVOC_UPDATE") == "1":
             browser.screenshot(SOURCE / "docs/images/editor.png", ".part.editor")
