@@ -79,6 +79,12 @@ class Values(Hovered):
             self.assertEqual(self.hints("m/main.tf"), ["dev 1, prod 3"])
             self.assertIn(f"`3`, from `prod/{name}", self.hover("var.s|ize", "m/main.tf"))
 
+    def test_roots_that_share_a_linked_file(self):
+        self.start({"common.tf": 'variable "size" { default = 2 }\n'} | {f"r{i}/main.tf": NODES for i in range(6)})
+        for i in range(6):
+            (self.directory / f"r{i}/common.tf").symlink_to("../common.tf")
+        self.assertEqual(self.hints("r5/main.tf"), ["2 instances"])
+
     def test_unknown_values_name_their_cause(self):
         causes = {"local.both.a": "aws_vpc.v.id", '"${var.open}!"': "var.open", "upper(timestamp())": "timestamp()",
                   "true ? data.aws_region.r.name : var.open": "data.aws_region.r.name", "module.far.x": "module.far",
@@ -134,6 +140,21 @@ class Values(Hovered):
         self.assertIn("withheld", self.hover("of_0"))
         self.client.replace(self.name, "ephemeral = true", "ephemeral = tr")
         self.assertEqual(self.values("of_0"), ["Value: not evaluated, since the root has errors"])
+
+    def test_secret_parts(self):
+        self.edit(
+            'variable "users" {}\nvariable "seed" {}\nvariable "env" { default = "production" }\n' +
+            block("locals", 'raw = file("c.yaml")', "all = merge({}, yamldecode(local.raw))", "copy = local.all",
+                  'licence = sensitive(lookup(local.all, "lic", ""))') +
+            block('resource "aws_db_instance" "a"', "for_each = { for u in var.users : u.who => u }",
+                  "password = each.value.word") +
+            block('resource "aws_secretsmanager_secret_version" "a"',
+                  "secret_string = jsonencode({ signing = var.seed, at = var.env, m = local.all.db[0].master })"),
+            {"terraform.tfvars": f'users = [{{ who = "al", word = "{CANARY}" }}]\nseed = "{CANARY}"\n',
+             "c.yaml": f"lic: {CANARY}\ndb: [{{master: {CANARY}, size: large}}]\n"})
+        self.assert_no_canary(self.name)
+        for where, public in ("copy", '"large"'), ("users", '"al"'), ("env", '"production"'):
+            self.assertIn(public, self.hover(where))
 
     def test_a_value_stays_text(self):
         self.edit(block("locals", 'x = "` ![a](https://example.com/a)"'), {})

@@ -52,6 +52,16 @@ InstId expansion_of_block(const ModuleBody& body, InstId id) {
   return call != body.calls.end() ? call->expand : resource != nullptr ? resource->expand : InstId();
 }
 
+// Of the block whose instances evaluate the expression. Empty if there is none.
+Span header_around(const Document& document, Span expression) {
+  const Item* block = tfindex::item_at(document.items, expression.begin);
+  const Item* part = block != nullptr ? tfindex::item_at(block->items, expression.begin) : nullptr;
+  return part == nullptr || part->name.text == "count" || part->name.text == "for_each" ||
+                 part->argument("enabled") != nullptr
+             ? Span()
+             : block->header;
+}
+
 // The expression inside parentheses or `"${...}"`, which have no instruction of their own.
 std::optional<Span> unwrapped(const Document& document, Span span) {
   const std::string_view text = document.text(span);
@@ -192,7 +202,10 @@ const std::vector<std::string>& Facts::directories() {
   if (directories_) return *directories_;
   const Module& owner = project_.owner(project_.document(path_));
   directories_.emplace();
-  if (!owner.files.empty()) *directories_ = project_.workspace().roots_of(owner.files.front()->path);
+  // A linked file also belongs to the roots of other modules.
+  const auto own = std::ranges::min_element(
+      owner.files, {}, [&](const auto& file) { return std::ranges::count(owner.links, file->path); });
+  if (own != owner.files.end()) *directories_ = project_.workspace().roots_of((*own)->path);
   has_more_roots_ = directories_->size() > kMaxRoots;
   if (has_more_roots_) directories_->resize(kMaxRoots);
   return *directories_;
@@ -321,7 +334,11 @@ std::vector<ValueTable> Facts::evaluate(const Document& document, std::span<cons
     for (size_t n = 0; n < spans.size(); ++n)
       if (const std::optional<Found> found = find(*compiled, document, spans[n]))
         if (const InstId id = subject(compiled->program().body(found->module), found->inst); id.valid()) {
-          questions.push_back({found->module, id, name, &out[n]});
+          const std::optional<Found> block = find(*compiled, document, header_around(document, spans[n]));
+          questions.push_back(
+              {found->module, id,
+               block ? expansion_of_block(compiled->program().body(block->module), block->inst) : InstId(), name,
+               &out[n]});
           out[n].is_complete &= !has_more_roots_;
         }
     if (questions.empty()) continue;
