@@ -22,7 +22,11 @@ Value SecretMarker::operator()(const ModuleBody& body, InstId id, ValueRefs oper
     return mark_selected(operands[1]->as_string(), value);
   if (inst.kind == OpKind::Each || inst.kind == OpKind::Object || inst.kind == OpKind::ObjectKeyed)
     return mark(value, Suspicion::None, false);
-  if (inst.kind == OpKind::MarkRemove && value.kind() == ValueKind::String) released.emplace(value.as_string());
+  if (inst.kind == OpKind::MarkRemove)
+    value.walk([&](std::span<const PathStep>, const Value& part) {
+      if (part.kind() == ValueKind::String && !any(part.marks())) released.emplace(part.as_string());
+      return !any(part.marks());
+    });
   if (inst.kind != OpKind::Call || operands.empty() || operands[0]->kind() != ValueKind::String) return value;
   const std::optional<FunctionId> function = find_function(name());
   if (function == FunctionId::File || function == FunctionId::Filebase64)

@@ -156,6 +156,13 @@ class Values(Hovered):
         for where, public in ("copy", '"large"'), ("users", '"al"'), ("env", '"production"'):
             self.assertIn(public, self.hover(where))
 
+    def test_a_wrong_guess_can_be_corrected(self):
+        self.edit(block("locals", 'secrets = ["db", "api"]') +
+                  block('resource "terraform_data" "a"', "for_each = toset(local.secrets)"), {})
+        self.assertEqual(self.hints(), ["2 instances"])
+        self.client.replace(self.name, '["db", "api"]', 'nonsensitive(["db", "api"])')
+        self.assertIn('"api"', self.hover("secrets"))
+
     def test_a_value_stays_text(self):
         self.edit(block("locals", 'x = "` ![a](https://example.com/a)"'), {})
         self.assertEqual(self.values("x ="), ['Value: `` "` ![a](https://example.com/a)" ``'])
