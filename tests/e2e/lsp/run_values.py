@@ -53,6 +53,12 @@ class Values(Hovered):
         self.assertEqual(self.hints(), ["dev 1, test ?, prod 3"])
         self.assertIn("test: not evaluated, since its inputs are not known", self.values("size"))
 
+    def test_an_encrypted_file_is_not_replaced_by_defaults(self):
+        self.edit('variable "a" { default = 1 }\nlocals { unused = var.a }\n', {"terraform.tfvars": "\0GITCRYPT\0a"})
+        self.assertIn("not evaluated", self.hover("unused"))
+        self.client.actions(self.name, "unused")
+        self.assertIn("not evaluated", self.hover("unused"))
+
     def test_instances(self):
         self.edit(NODES + block('resource "terraform_data" "late"', "for_each = toset(terraform_data.node[*].id)"),
                   ENVIRONMENTS)
@@ -61,6 +67,13 @@ class Values(Hovered):
         self.client.replace(self.name, "var.size", "var.size * 1000")
         self.assertIn("Further instances", self.hover("input"))
         self.assertLess(len(self.hover("input")), 3000)
+
+    def test_a_disabled_block(self):
+        self.edit(NODES + block('resource "terraform_data" "b"', "count = var.size > 1 ? 1 : 0",
+                                "triggers_replace = terraform_data.node[1].input"), ENVIRONMENTS)
+        self.assertEqual(self.values("triggers_replace")[0], "dev, test: not evaluated, since no instance needs it")
+        self.assertIn('**prod**: `"n1"`', self.hover("triggers_replace"))
+        self.assertIn("dev, test: `0`", self.values("count = var.size >")[0])
 
     def test_callers(self):
         calls = (block('module "a"', 'source = "./m"', "for_each = { x = 1, y = 2 }", "size = each.value") +
@@ -78,6 +91,12 @@ class Values(Hovered):
             self.start(module | {f"dev/{name}": text % 1, f"prod/{name}": text % 3})
             self.assertEqual(self.hints("m/main.tf"), ["dev 1, prod 3"])
             self.assertIn(f"`3`, from `prod/{name}", self.hover("var.s|ize", "m/main.tf"))
+
+    def test_the_variable_file_of_a_unit(self):
+        unit = 'terraform { source = "../m" }\ninputs = { size = 4 }\n'
+        self.start({".git/HEAD": "", "m/main.tf": 'variable "size" {}\n' + NODES, "dev/terragrunt.hcl": unit,
+                    "prod/terragrunt.hcl": unit, "prod/terraform.tfvars": "size = 9\n"})
+        self.assertEqual(self.hints("m/main.tf"), ["dev 4, prod 9"])
 
     def test_roots_that_share_a_linked_file(self):
         self.start({"common.tf": 'variable "size" { default = 2 }\n'} | {f"r{i}/main.tf": NODES for i in range(6)})

@@ -114,22 +114,39 @@ class ValueGuesser {
     std::vector<std::string> partial;
     for (const std::string& unit : units) {
       const std::string name = seen_.emplace_back(relative_path(top.empty() ? unit : top, unit));
-      if (out_.size() == kMostGuesses || !add_unit(read_unit_inputs(unit + "/terragrunt.hcl"), name))
-        partial.push_back(name);
+      if (out_.size() == kMostGuesses || !add_unit(unit, name)) partial.push_back(name);
     }
     if (!partial.empty())
       note("all inputs of " + choices({}, partial))
-          .help(fmt::format("only the constants in the own `inputs` of {} units are known", kMostGuesses));
+          .help(fmt::format("only the constants in the own `inputs` of at most {} units are known", kMostGuesses));
+  }
+
+  // Terragrunt copies them beside the module, where they override its inputs.
+  std::vector<frontend::VarArgument> copied_variable_files(const std::string& unit) const {
+    std::vector<frontend::VarArgument> out;
+    if (unit == root_.canonical) return out;
+    std::vector<std::string> names = load::list_directory(unit).tfvars;
+    names.insert(names.begin(), {"terraform.tfvars", "terraform.tfvars.json"});
+    for (const std::string& name : names)
+      if (const std::string path = load::join_path(unit, name); load::file_kind(path) == load::FileKind::Regular)
+        out.push_back({true, path});
+    return out;
   }
 
   // False if an input that the unit may give stays unknown.
-  bool add_unit(const UnitInputs& unit, const std::string& name) {
-    GuessedValues guess{fmt::format("the inputs of `{}`", name), c_.inputs, name};
+  bool add_unit(const std::string& directory, const std::string& name) {
+    const UnitInputs unit = read_unit_inputs(directory + "/terragrunt.hcl");
+    std::vector<frontend::VarArgument> arguments = copied_variable_files(directory);
+    bool has_constant = !arguments.empty();
+    arguments.insert(arguments.end(), options_.variables.begin(), options_.variables.end());
+    Diagnostics found;
+    GuessedValues guess{fmt::format("the inputs of `{}`", name),
+                        has_constant ? c_.configuration->read_inputs(arguments, nullptr, found) : c_.inputs, name};
+    if (found.has_errors()) return false;
     bool is_whole = true;
-    bool has_constant = false;
     for (const load::Variable& variable : root_.variables) {
       const auto given = unit.values.find(c_.names.text(variable.name.id));
-      if (c_.inputs.contains(variable.name.id) || (given == unit.values.end() && !unit.has_others)) continue;
+      if (guess.inputs.contains(variable.name.id) || (given == unit.values.end() && !unit.has_others)) continue;
       const Value value =
           converted(given == unit.values.end() ? Value::unknown() : given->second, variable, guess.description);
       is_whole &= value.is_known();
@@ -144,6 +161,7 @@ class ValueGuesser {
   // An input arrives as the text of TF_VAR_*, which is parsed only for a type that is not primitive.
   Value converted(const Value& value, const load::Variable& variable, const std::string& description) {
     const Type type = variable.type.type;
+    if (!variable.type_expr && value.is_scalar()) return *convert(value, Type::string());
     const bool is_text = !variable.type_expr || type.is_primitive();
     const bool is_kept =
         value.kind() == ValueKind::String ? is_text : !is_text || (!value.is_compound() && type.is_primitive());
