@@ -25,7 +25,7 @@ bool is_placeholder(StringRef text) {
   constexpr auto kWholes = std::to_array<std::string_view>(
       {"auto", "empty", "enabled", "false", "none", "null", "optional", "required", "string", "test", "true", "unset"});
   constexpr auto kStarts = std::to_array<std::string_view>(
-      {"%", "./", "../", "<", "@", "[", "arn:", "not-", "not_", "projects/", "ssm:", "vault:", "{", "~"});
+      {"#{", "%", "./", "../", "<", "@", "[", "arn:", "not-", "not_", "projects/", "ssm:", "vault:", "{", "~"});
   constexpr auto kEnds = std::to_array<std::string_view>({".json", ".key", ".pem", ".txt", ".yaml", ".yml"});
   constexpr size_t kShortest = 4;
   const std::string lower = text.lower();
@@ -37,9 +37,14 @@ bool is_placeholder(StringRef text) {
   const bool is_mixed = llvm::any_of(text, llvm::isDigit) && lower != text && text.upper() != text;
   const bool is_reference = (std::string_view(text).starts_with('$') && (!is_mixed || text.count('$') > 1)) ||
                             (std::string_view(text).starts_with('/') && (!is_mixed || text.count('/') > 1));
+  // `Exchange2024` does not ask for a change.
+  const auto has_part = [&](std::string_view part) {
+    const size_t at = lower.find(part);
+    return at != std::string::npos &&
+           !(is_mixed && at > 0 && llvm::isAlpha(text[at - 1]) && llvm::isAlpha(part[0]) && text[at] == part[0]);
+  };
   return text.size() < kShortest || is_name || is_reference || text.find_first_of(" \t\n") != StringRef::npos ||
-         llvm::is_contained(kWholes, lower) ||
-         llvm::any_of(kParts, [&](std::string_view part) { return lower.find(part) != std::string::npos; }) ||
+         llvm::is_contained(kWholes, lower) || llvm::any_of(kParts, has_part) ||
          llvm::any_of(kStarts, [&](std::string_view start) { return lower.starts_with(start); }) ||
          llvm::any_of(kEnds, [&](std::string_view end) { return lower.ends_with(end); });
 }

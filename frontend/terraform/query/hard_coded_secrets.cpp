@@ -24,9 +24,9 @@ using llvm::StringRef;
 // Words that tell a person to set the real value, such as `SET_BY_HAND`. Redaction does not rely on this.
 bool is_instruction(StringRef text) {
   constexpr auto kWords = std::to_array<std::string_view>(
-      {"console", "edit",     "enter",     "externally", "fill",       "fixme",     "hand",      "here",
-       "ignored", "insert",   "later",     "managed",    "overridden", "override",  "overwrite", "overwritten",
-       "pending", "populate", "populated", "rotate",     "set",        "undefined", "update",    "updated"});
+      {"console",   "edit",   "enter",   "externally", "fill",      "fixme",     "hand",        "here",    "ignored",
+       "insert",    "later",  "managed", "overridden", "override",  "overwrite", "overwritten", "pending", "populate",
+       "populated", "rotate", "rotated", "set",        "undefined", "update",    "updated"});
   llvm::SmallVector<StringRef> words;
   llvm::SplitString(text, words, "_-");
   return llvm::all_of(words, [](StringRef word) { return llvm::all_of(word, llvm::isAlpha); }) &&

@@ -26,7 +26,8 @@ class MistakesFirst(ProjectCase):
         self.assertEqual(re.findall(r"main.tf:(\d)", self.pravoc("check", code=1).stderr), list("123456"))
 
     def test_placeholders(self):
-        for value, count in ("SET_BY_HAND", 0), ("fill-me-in", 0), ("SUNSET_BOULEVARD", 1), ("set-x7Kq92mZ", 1):
+        for value, count in (("SET_BY_HAND", 0), ("to-be-rotated", 0), ("#{Word}#", 0), ("PleaseChange1", 0),
+                             ("SUNSET_BOULEVARD", 1), ("set-x7Kq92mZ", 1), ("Exchange2024!", 1)):
             self.write("main.tf", parameter(f'"{value}"'))
             self.assertEqual(self.listed().count("hard-coded-secret"), count, value)
 
