@@ -151,6 +151,7 @@ def exit_codes_and_fixes(parent):
     work = Repository(parent, text)
     expect_equal("all four", {row[0] for row in work.findings()} & IDS, IDS - {"assumed-write-only"})
     expect("they fail only under -strict", work.check().returncode == 0 and work.check("-strict").returncode != 0, "")
+    expect("the summary agrees", "not fully checked for aws" in work.check().stdout, "")
     work.check("-fix")
     expect_equal("-fix applies no guess", (work.path / "main.tf").read_text(), text)
     work.check("-fix=likely-sensitive-output")

@@ -10,6 +10,7 @@
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
 
+#include "ir/diagnostics/index.h"
 #include "ir/schema/builtin_schemas.h"
 #include "tools/driver/check/finding_builder.h"
 #include "tools/driver/check/finding_classes.h"
@@ -152,6 +153,12 @@ std::string check_summary(const driver::CheckResult& result, double milliseconds
   std::string names;
   for (const std::string& address : result.unknown_providers)
     names += fmt::format("{}{}", names.empty() ? "" : ", ", provider_shorthand(address));
+  const auto is_from_index = [](const driver::Finding& one) {
+    return one.kind == diag::SchemaMismatch.kind || one.kind == diag::MisspeltArgument.kind;
+  };
+  if (std::ranges::any_of(result.findings, is_from_index))
+    return out +
+           fmt::format("Resource arguments were not fully checked for {}. Run `pravoc init`.\n", printable(names));
   return out + fmt::format("Resource arguments were not checked for {}: no schema is available. Run `pravoc init`.\n",
                            printable(names));
 }
