@@ -4,6 +4,7 @@
 #include <llvm/ADT/STLExtras.h>
 
 #include "ir/diagnostics/commands.h"
+#include "runtime/backend/remote/client.h"
 #include "runtime/state/edit.h"
 #include "runtime/support/file_io.h"
 #include "runtime/support/visible.h"

@@ -4,6 +4,8 @@
 #include <deque>
 #include <tuple>
 
+#include <llvm/ADT/STLExtras.h>
+
 #include "ir/base/encoding.h"
 #include "ir/program/walk.h"
 #include "ir/value/with_elements.h"
