@@ -295,7 +295,8 @@ locals {
   e = [try([for x in "abc" : x], []), upper([])]
 }
 )");
-  CHECK(c.faults() == R"(9:11 local.nope [undeclared-local]
+  CHECK(c.faults() == R"(7:11 var.o.nope [misspelt-lookup]
+9:11 local.nope [undeclared-local]
 10:11 terraform_data.nope [undeclared-resource]
 11:45 [] [argument-type]
 )");

@@ -55,7 +55,11 @@ locals {
   d = var.o.a == "" ? var.o.b : null
 }
 )");
-  CHECK(c.faults(true) == "9:28 .b [no-such-attribute] -- available attributes: `a`\n");
+  CHECK(c.faults(true) == R"(6:11 var.o.b [misspelt-lookup]
+7:11 var.o.b [misspelt-lookup]
+8:18 var.o.b [misspelt-lookup]
+9:28 .b [no-such-attribute] -- available attributes: `a`
+)");
 }
 
 TEST_CASE("outputs of another configuration") {
