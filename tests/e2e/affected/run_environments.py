@@ -187,6 +187,15 @@ class Settings(Repository):
             roots("b", 'environments = ["x"]') + roots("b", "environments = [upper(root)]"))})
         self.assertEqual(self.estate.run("affected", "-all").stdout, "a\tdev\na\tprod\nb\tx\nb\tB\nd\n")
 
+    def test_check_evaluates_a_block_once_for_each_root(self):
+        self.estate.write(root("app") | root("net") | {
+            "names.json": '["dev", "prod"]',
+            "pravoc.hcl": roots("*", 'environments = jsondecode(file("${top}/names.json"))', FILES,
+                                "workspace = environment")})
+        opened = self.estate.run("-f", "-e", "trace=openat", self.estate.program, "check", "./...",
+                                 program=peers.program("strace")).stderr
+        self.assertEqual(opened.count('names.json"'), 2)
+
     def test_invalid_settings_stop_every_command(self):
         self.estate.write(root("app"))
         for text in (*(roots("*", line) for line in (

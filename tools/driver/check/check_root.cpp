@@ -48,7 +48,7 @@ void relax_version_pins(Diagnostics& diags) {
 void compile_root(CheckedRoot& root, const RootOptions& options, bool run_passes) {
   Compilation& compilation = *root.compilation;
   CompileOptions compile_options = root_compile_options(options, root);
-  compile_options.read_variables = !has_only_environments(options);
+  compile_options.read_variables = !has_only_environments(compilation, options);
   compile_options.run_passes = run_passes;
   compile_loaded(compilation, compile_options, [&] {
     root.terragrunt.excuse_errors(compilation);

@@ -72,7 +72,7 @@ StateSummary summarise_loaded_root(CheckedRoot& root) {
   Compilation& compilation = *root.compilation;
   StateSummary out = summary_for(root.directory);
   if (out.real.empty() || root.library || !compilation.configuration->readable()) return out;
-  out.environments = describe_root(out.real).environments;
+  out.environments = described_root(compilation, root.directory).root.environments;
   for (const RootEnvironment& one : out.environments)
     out.written.push_back(estate::written_state(compilation, out.real, &one));
   if (out.written.empty()) out.written = {estate::written_state(compilation, out.real, nullptr)};

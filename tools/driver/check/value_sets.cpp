@@ -36,7 +36,8 @@ std::vector<EnvironmentSetting> listed_environments(Compilation& c) {
 
 RootDescription checked_description(Compilation& c, const RootOptions& options) {
   const std::string directory = c.environment.resolve(options.directory);
-  RootDescription root = describe_root(directory, c.sources, c.names, c.diags);
+  const auto& [root, diags] = described_root(c, options.directory);
+  for (const Diagnostic& d : diags.all()) c.diags.add(d);
   for (const RootEnvironment& one : root.environments) {
     for (const std::string& path : one.backend_files)
       if (load::file_kind(load::join_path(directory, path)) == load::FileKind::Missing)
@@ -196,9 +197,9 @@ const Value* declared_default(const ModuleBody& root, const VariableInfo& variab
   return root.inst(given).kind == OpKind::Const ? &root.constant(given) : nullptr;
 }
 
-bool has_only_environments(const RootOptions& options) {
+bool has_only_environments(Compilation& c, const RootOptions& options) {
   if (std::ranges::any_of(options.variables, &frontend::VarArgument::is_file)) return false;
-  const RootDescription root = describe_root(options.environment.resolve(options.directory));
+  const RootDescription& root = described_root(c, options.directory).root;
   return !root.environments.empty() || !root.optional_environments.empty();
 }
 

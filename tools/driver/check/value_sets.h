@@ -26,7 +26,7 @@ std::vector<runtime::RootInput> root_inputs(const ValueSet& set);
 const Value* declared_default(const ModuleBody& root, const VariableInfo& variable);
 
 // Whether the automatic variable files count only as a part of the listed environments.
-bool has_only_environments(const RootOptions& options);
+bool has_only_environments(Compilation& compilation, const RootOptions& options);
 
 // After check_preflight(), which loads `pravoc.hcl`. An environment whose files have errors is reported, and not known.
 std::vector<ValueSet> read_value_sets(Compilation& compilation, const RootOptions& options, bool library);

@@ -92,8 +92,7 @@ std::optional<settings::TextSetting> find_setting(std::string_view variable, std
     if (auto own = settings::read_text_setting(argument, sources, file, names, diags)) return own;
   }
   // Whoever needs the environments reports their errors.
-  Diagnostics ignored;
-  const FileId shared = describe_root(environment.resolve(directory), sources, names, ignored).file;
+  const FileId shared = describing_file(environment.resolve(directory), sources, names);
   if (!shared.valid() || diags.has_errors()) return std::nullopt;
   return settings::read_text_setting(argument, sources, shared, names, diags);
 }

@@ -25,6 +25,7 @@ struct Plan;
 namespace pravo::driver {
 
 struct Compilation;
+struct DescribedRoot;
 
 struct CompileOptions : frontend::LoadOptions {
   const frontend::Frontend* language = nullptr;  // null: that of the directory
@@ -76,7 +77,8 @@ struct Compilation {
   DialectChoice dialect;
   std::vector<frontend::VarArgument> variable_arguments;  // as in CompileOptions
   std::vector<std::string> tags;                          // the same
-  std::vector<std::string> unit_directories;  // of the Terragrunt units that run it, which hold its lock files
+  std::vector<std::string> unit_directories;       // of the Terragrunt units that run it, which hold its lock files
+  std::shared_ptr<const DescribedRoot> described;  // see described_root()
 
   // Also of a compilation that only carries diagnostics and has no configuration.
   std::string enclosing_block(SourceRange range) const {

@@ -154,7 +154,23 @@ struct RootsEvaluator {
   std::string environment{};
 };
 
+// Anyone can put a file into `/tmp`, and it must not select a state. A volume with a clone may have the same mode.
+bool is_shared_directory(const std::string& directory) {
+  std::error_code ignored;
+  return (std::filesystem::status(directory, ignored).permissions() & std::filesystem::perms::sticky_bit) !=
+             std::filesystem::perms::none &&
+         load::file_kind(directory + "/.git") == load::FileKind::Missing;
+}
+
 struct RootDescriber {
+  void read_files() {
+    for (std::filesystem::path top = directory; top.has_relative_path() && !is_shared_directory(top);
+         top = top.parent_path()) {
+      read_file_in(top);
+      if (load::file_kind(top / ".git") != load::FileKind::Missing) break;
+    }
+  }
+
   void read_file_in(const std::string& top) {
     // A file with other settings stops no run below it. A zero byte is a sign of UTF-16.
     static const RE2 kDescribes(R"((^|[\r\n]|\xBF|\*/)[ \t]*(roots?[ \t"]|external_states)|\x00)", RE2::Latin1);
@@ -209,7 +225,7 @@ struct RootDescriber {
                   fmt::format("this block would take the environments of `{}` away", path))
             .note(block.header, "it replaces this one")
             .help("repeat the settings that the root needs, or write `environments = null`");
-      if (block.pattern == last->pattern && !diags.has_errors())
+      if (evaluates && block.pattern == last->pattern && !diags.has_errors())
         RootsEvaluator{block, top, directory, sources, names, diags}.add_environments(out.environments);
     }
     out.top = top;
@@ -219,17 +235,10 @@ struct RootDescriber {
   std::string directory;
   SourceManager& sources;
   Names& names;
+  bool evaluates = true;
   Diagnostics diags{};
   RootDescription out{};
 };
-
-// Anyone can put a file into `/tmp`, and it must not select a state. A volume with a clone may have the same mode.
-bool is_shared_directory(const std::string& directory) {
-  std::error_code ignored;
-  return (std::filesystem::status(directory, ignored).permissions() & std::filesystem::perms::sticky_bit) !=
-             std::filesystem::perms::none &&
-         load::file_kind(directory + "/.git") == load::FileKind::Missing;
-}
 
 }  // namespace
 
@@ -256,11 +265,7 @@ std::vector<frontend::VarArgument> RootEnvironment::variable_arguments(const std
 
 RootDescription describe_root(const std::string& directory, SourceManager& sources, Names& names, Diagnostics& diags) {
   RootDescriber describer{load::real_path(directory).value_or(""), sources, names};
-  for (std::filesystem::path top = describer.directory; top.has_relative_path() && !is_shared_directory(top);
-       top = top.parent_path()) {
-    describer.read_file_in(top);
-    if (load::file_kind(top / ".git") != load::FileKind::Missing) break;
-  }
+  describer.read_files();
   if (describer.diags.has_errors()) describer.out.environments.clear();
   diags.append(std::move(describer.diags));
   return std::move(describer.out);
@@ -271,6 +276,22 @@ RootDescription describe_root(const std::string& directory) {
   Names names;
   Diagnostics ignored;
   return describe_root(directory, sources, names, ignored);
+}
+
+FileId describing_file(const std::string& directory, SourceManager& sources, Names& names) {
+  RootDescriber describer{load::real_path(directory).value_or(""), sources, names, /*evaluates=*/false};
+  describer.read_files();
+  return describer.out.file;
+}
+
+const DescribedRoot& described_root(Compilation& compilation, const std::string& directory) {
+  if (compilation.described == nullptr) {
+    auto made = std::make_shared<DescribedRoot>();
+    made->root =
+        describe_root(compilation.environment.resolve(directory), compilation.sources, compilation.names, made->diags);
+    compilation.described = std::move(made);
+  }
+  return *compilation.described;
 }
 
 }  // namespace pravo::driver

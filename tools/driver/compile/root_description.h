@@ -50,6 +50,15 @@ struct RootDescription {
 RootDescription describe_root(const std::string& directory, SourceManager& sources, Names& names, Diagnostics& diags);
 // Without errors and source ranges.
 RootDescription describe_root(const std::string& directory);
+// Only RootDescription::file, for which no expression is evaluated.
+FileId describing_file(const std::string& directory, SourceManager& sources, Names& names);
+
+struct DescribedRoot {
+  RootDescription root;
+  Diagnostics diags;
+};
+// Evaluated once for each compilation, because a `roots` block may search files. `directory` is that of its root.
+const DescribedRoot& described_root(Compilation& compilation, const std::string& directory);
 
 // For messages: "live/app (prod)".
 inline std::string with_environment(const std::string& root, const std::string& name) {
