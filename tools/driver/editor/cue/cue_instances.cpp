@@ -110,8 +110,10 @@ class CueValueReader {
   }
 
   std::string public_path(cue::Vertex& vertex) {
-    return vertex.parent != nullptr && secrets_.is_secret(*vertex.parent) ? public_path(*vertex.parent)
-                                                                          : cx_.path(vertex);
+    cue::Vertex* named = &vertex;
+    for (cue::Vertex* at = &vertex; at->parent != nullptr; at = at->parent)
+      if (secrets_.has_secret_label(*at)) named = at->parent;
+    return cx_.path(*named);
   }
 
   Value value_of(cue::Vertex& vertex, ValueRow& row) {
@@ -123,7 +125,7 @@ class CueValueReader {
       return {};
     }
     if (view == nullptr) return Value::unknown();
-    if (secrets_.is_secret(vertex)) return Value::unknown().with_marks(MarkSet::Sensitive);
+    if (secrets_.is_withheld(vertex)) return Value::unknown().with_marks(MarkSet::Sensitive);
     if (view->is_object || view->is_result) {
       row.awaited.insert(public_path(*view));
       return Value::unknown();

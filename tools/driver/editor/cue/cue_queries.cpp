@@ -18,6 +18,7 @@
 #include "tools/driver/editor/cue/cue_library.h"
 #include "tools/driver/editor/cue/cue_quick_fixes.h"
 #include "tools/driver/editor/cue/cue_rename.h"
+#include "tools/driver/editor/cue/cue_secrets.h"
 #include "tools/driver/editor/cue/cue_symbols.h"
 #include "tools/driver/editor/cue/cue_values.h"
 #include "tools/driver/editor/markdown_text.h"
@@ -52,9 +53,13 @@ std::string cue_documentation_link(const CueModel& model, cue::Vertex& view, std
 }
 
 std::string cue_value_markdown(CueModel& model, std::string_view name, cue::Vertex& value, const ValueTable& values) {
-  std::vector<std::string> parts{cue_code_block(fmt::format("{}: {}", name, cue_type_text(model, value)))};
   cue::Vertex& view = cue_view(model.context(), value);
   const CueSchema schema = cue_schema(model, view);
+  // The type of a struct lists its labels, unless it is the provider's.
+  const bool has_schema_type = view.is_object || (schema.is_attribute && !schema.attribute->type.is_dynamic());
+  const bool hides_labels = view.is_struct && !has_schema_type && CueSecrets(model, {}).is_withheld(value);
+  std::vector<std::string> parts{
+      cue_code_block(fmt::format("{}: {}", name, hides_labels ? "{...}" : cue_type_text(model, value)))};
   if (view.is_object && !cue::object_definition(view).provider.empty()) {
     const cue::SpecDefinition& definition = cue::object_definition(view);
     parts.push_back(fmt::format("{}, from {}", cue::object_kind_text(definition.kind), code_span(definition.provider)));

@@ -29,13 +29,34 @@ passes::Suspicion suspicion_of_labels(cue::Context& cx, cue::Vertex& vertex) {
   return passes::suspicion_of(name, outer);
 }
 
+// By index and by value, since the test evaluates, which may add conjuncts.
+bool any_conjunct(cue::Vertex& vertex, llvm::function_ref<bool(cue::Conjunct)> test) {
+  bool found = false;
+  for (size_t i = 0; i < vertex.conjuncts.size() && !found; ++i) found = test(vertex.conjuncts[i]);
+  return found;
+}
+
+const cue::Env* declaring_env(const cue::syntax::Reference& reference, const cue::Env* env) {
+  while (env != nullptr && env->scope != reference.scope) env = env->up;
+  return reference.scope != nullptr ? env : nullptr;
+}
+
+// The member whose label it is, if it is the `k` of `for k, v` or of `[k=string]`.
+cue::Vertex* member_of_key(const cue::Node& node, const cue::Env* env) {
+  using cue::syntax::Binding;
+  const auto* reference = node.get_if<cue::syntax::Reference>();
+  if (reference == nullptr || (reference->binding != Binding::Key && reference->binding != Binding::PatternLabel))
+    return nullptr;
+  env = declaring_env(*reference, env);
+  return env != nullptr ? env->bound : nullptr;
+}
+
 // Whether all names in it are declared around it.
 bool is_bound_in(const cue::Node& node, const cue::Env* env) {
   if (const auto* reference = node.get_if<cue::syntax::Reference>()) {
     if (reference->binding == cue::syntax::Binding::Import)
       return reference->import->package->origin == cue::Package::Origin::Files;
-    while (env != nullptr && env->scope != reference->scope) env = env->up;
-    return env != nullptr && reference->scope != nullptr;
+    return declaring_env(*reference, env) != nullptr;
   }
   bool is_bound = true;
   cue::for_each_child(node, [&](cue::Node& child) { is_bound = is_bound && is_bound_in(child, env); });
@@ -50,8 +71,13 @@ bool is_secret_let(cue::Context& cx, const cue::Node& node, cue::Vertex& target)
 }
 
 // The members of other structs and lists have expressions of their own.
+bool computes_members(const cue::Node& node) {
+  return node.kind == cue::NodeKind::Slice ||
+         (node.kind == cue::NodeKind::Call && cue::argument_of_close(node) == nullptr);
+}
+
 bool has_call(const cue::Node& node) {
-  bool found = node.kind == cue::NodeKind::Call && cue::argument_of_close(node) == nullptr;
+  bool found = computes_members(node);
   if (node.kind != cue::NodeKind::Struct && node.kind != cue::NodeKind::List && node.kind != cue::NodeKind::Evaluated)
     cue::for_each_child(node, [&](cue::Node& child) { found = found || has_call(child); });
   return found;
@@ -73,6 +99,16 @@ CueSecrets::CueSecrets(CueModel& model, std::span<cue::Vertex* const> all) : mod
     if (const Value value = cue_scalar_value(cx_, *vertex);
         value.kind() == ValueKind::String && !value.as_string().empty() && is_source(*vertex))
       texts_.emplace(value.as_string());
+  for (const cue::Package& package : model.packages().all)
+    for (const cue::File& file : package.files) note_computations(*file.body);
+}
+
+void CueSecrets::note_computations(const cue::Node& node) {
+  if (computes_members(node)) calls_[{node.range.file.index, node.range.end}] = &node;
+  if (const auto* field = node.get_if<cue::syntax::Field>();
+      field != nullptr && field->form == cue::syntax::Field::Form::Dynamic)
+    computed_labels_[field->value] = field->expression;
+  cue::for_each_child(node, [&](cue::Node& child) { note_computations(child); });
 }
 
 bool CueSecrets::is_source(cue::Vertex& vertex) {
@@ -88,36 +124,67 @@ bool CueSecrets::is_source(cue::Vertex& vertex) {
          (suspicion != passes::Suspicion::Setting && passes::has_random_word(text));
 }
 
-bool CueSecrets::is_secret(cue::Vertex& vertex) {
-  if (const auto [known, is_new] = secret_.try_emplace(&vertex, false); !is_new) return known->second;
+// References form cycles, so a "no" on the way is final only if the whole search finds nothing.
+bool CueSecrets::search(Question question, cue::Vertex& vertex, llvm::function_ref<bool()> answer) {
+  const std::pair<cue::Vertex*, unsigned> key(&vertex, question);
   cx_.check_limits({});
+  if (!found_.contains(key) && !(searched_.insert(key).second && answer())) return false;
+  found_.insert(key);
+  searched_.clear();
+  return true;
+}
+
+bool CueSecrets::is_withheld(cue::Vertex& vertex) {
   cue::Vertex& view = cue_view(cx_, vertex);
-  const bool is_compound = is_cue_compound(view);
-  bool found = is_source(vertex) || (vertex.label.valid() && vertex.parent != nullptr && is_secret(*vertex.parent));
-  for (size_t i = 0; i < vertex.conjuncts.size() && !found; ++i) {
-    const cue::Conjunct one = vertex.conjuncts[i];
-    if (!is_compound || has_call(*one.expression))
-      found = reads_secret(*one.expression, one.env, vertex);
-    else
-      found = copies_secret(*one.expression, one.env, vertex);
-  }
-  if (!found && is_compound && !view.is_object)
-    found = llvm::any_of(cue::members_of(cx_, view), [&](cue::Vertex* member) { return has_secret_label(*member); });
-  return secret_[&vertex] = found;
+  return is_secret(vertex) || (!view.is_object && llvm::any_of(cue::members_of(cx_, view), [&](cue::Vertex* member) {
+           return has_secret_label(*member);
+         }));
+}
+
+bool CueSecrets::is_secret(cue::Vertex& vertex) {
+  return search(kValue, vertex, [&] {
+    const bool is_compound = is_cue_compound(cue_view(cx_, vertex));
+    return is_source(vertex) || is_part_of_secret(vertex) || any_conjunct(vertex, [&](const cue::Conjunct& one) {
+             return !is_compound || has_call(*one.expression) ? reads_secret(*one.expression, one.env, vertex)
+                                                              : copies_secret(*one.expression, one.env, vertex);
+           });
+  });
+}
+
+// The parts of a function's result keep the range and the scope of the call, wherever they are embedded.
+bool CueSecrets::is_part_of_secret(cue::Vertex& member) {
+  if (!member.label.valid() || member.parent == nullptr) return false;
+  return is_secret(*member.parent) || any_conjunct(member, [&](const cue::Conjunct& one) {
+           const SourceRange range = one.expression->range;
+           const cue::Node* call = one.expression->kind == cue::NodeKind::Evaluated && range.valid()
+                                       ? calls_.lookup({range.file.index, range.end})
+                                       : nullptr;
+           return call != nullptr && reads_secret(*call, one.env, member);
+         });
 }
 
 bool CueSecrets::has_secret_label(cue::Vertex& member) {
-  constexpr size_t kShortest = 6;
-  const llvm::StringRef label = member.label.is_regular() ? cx_.syntax.name(member.label) : "";
-  return llvm::any_of(
-      texts_, [&](const std::string& text) { return text.size() >= kShortest && label.contains_insensitive(text); });
+  if (!member.label.valid() || !member.label.is_regular()) return false;
+  const auto is_in_label = [&](const std::string& text) {
+    constexpr size_t kShortest = 6;
+    return text.size() >= kShortest && llvm::StringRef(cx_.syntax.name(member.label)).contains_insensitive(text);
+  };
+  const auto makes_label = [&](const cue::Conjunct& one) {
+    if (const cue::Node* label = computed_labels_.lookup(one.expression)) return reads_secret(*label, one.env, member);
+    cue::Vertex* original =
+        one.expression->kind == cue::NodeKind::Evaluated ? target_of(*one.expression, one.env, member) : nullptr;
+    return original != nullptr && has_secret_label(*original);
+  };
+  return search(kLabel, member, [&] {
+    return llvm::any_of(texts_, is_in_label) || is_part_of_secret(member) || any_conjunct(member, makes_label);
+  });
 }
 
 bool CueSecrets::holds_secret(cue::Vertex& vertex) {
-  if (const auto [known, is_new] = holding_.try_emplace(&vertex, false); !is_new) return known->second;
-  const bool found = is_secret(vertex) || llvm::any_of(cue::members_of(cx_, cue_view(cx_, vertex)),
-                                                       [&](cue::Vertex* member) { return holds_secret(*member); });
-  return holding_[&vertex] = found;
+  return search(kMembers, vertex, [&] {
+    return is_withheld(vertex) || llvm::any_of(cue::members_of(cx_, cue_view(cx_, vertex)),
+                                               [&](cue::Vertex* member) { return holds_secret(*member); });
+  });
 }
 
 // Null unless it is a reference, a selector or an index that can be resolved here.
@@ -132,6 +199,7 @@ cue::Vertex* CueSecrets::target_of(const cue::Node& node, cue::Env* env, cue::Ve
 }
 
 bool CueSecrets::reads_secret(const cue::Node& node, cue::Env* env, cue::Vertex& at) {
+  if (cue::Vertex* member = member_of_key(node, env); member != nullptr && has_secret_label(*member)) return true;
   if (cue::Vertex* target = target_of(node, env, at)) return is_secret_let(cx_, node, *target) || holds_secret(*target);
   bool found = false;
   if (const auto* field = node.get_if<cue::syntax::Field>(); field != nullptr && field->label.valid())

@@ -6,6 +6,7 @@
 #include <string>
 
 #include <llvm/ADT/DenseMap.h>
+#include <llvm/ADT/DenseSet.h>
 
 #include "tools/driver/editor/cue/cue_model.h"
 
@@ -17,22 +18,30 @@ class CueSecrets {
   // `all` are the fields and elements of the specification.
   CueSecrets(CueModel& model, std::span<cue::Vertex* const> all);
 
-  // Of a struct or a list: whether that holds for its labels and its length.
-  bool is_secret(cue::Vertex& vertex);
+  // A struct or a list is withheld as a whole only if its labels or its length may be secrets.
+  bool is_withheld(cue::Vertex& vertex);
+  bool has_secret_label(cue::Vertex& member);
 
  private:
+  enum Question : uint8_t { kValue, kLabel, kMembers };
+
+  void note_computations(const cue::Node& node);
+  bool search(Question question, cue::Vertex& vertex, llvm::function_ref<bool()> answer);
+  bool is_secret(cue::Vertex& vertex);
+  bool is_part_of_secret(cue::Vertex& member);
   bool is_source(cue::Vertex& vertex);
   bool holds_secret(cue::Vertex& vertex);
   cue::Vertex* target_of(const cue::Node& node, cue::Env* env, cue::Vertex& at);
   bool copies_secret(const cue::Node& node, cue::Env* env, cue::Vertex& at);
   bool reads_secret(const cue::Node& node, cue::Env* env, cue::Vertex& at);
-  bool has_secret_label(cue::Vertex& member);
 
   CueModel& model_;
   cue::Context& cx_;
-  std::set<std::string> texts_;  // of all sources
-  llvm::DenseMap<cue::Vertex*, bool> secret_;
-  llvm::DenseMap<cue::Vertex*, bool> holding_;
+  std::set<std::string> texts_;                                            // of all sources
+  llvm::DenseMap<const cue::Node*, const cue::Node*> computed_labels_;     // by the value of the field
+  llvm::DenseMap<std::pair<uint32_t, uint32_t>, const cue::Node*> calls_;  // and slices, by file and end
+  llvm::DenseSet<std::pair<cue::Vertex*, unsigned>> found_;
+  llvm::DenseSet<std::pair<cue::Vertex*, unsigned>> searched_;
 };
 
 // Unknown unless it is a concrete scalar.
