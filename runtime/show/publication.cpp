@@ -4,6 +4,7 @@
 
 #include <fmt/format.h>
 
+#include "ir/program/address_syntax.h"
 #include "runtime/show/audit.h"
 #include "runtime/show/value_redactor.h"
 
