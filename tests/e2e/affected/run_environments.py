@@ -213,6 +213,12 @@ class Settings(Repository):
         self.estate.write("pravoc.hcl", roots("aps/*"))
         self.says("check ./...", "[roots-unmatched]")
 
+    def test_a_warning_about_settings_can_be_suppressed(self):
+        self.estate.write(root("app"))
+        for text in ("# pravoc:ignore roots-unmatched\n", block("check", 'severity = { roots-unmatched = "off" }')):
+            self.estate.write("pravoc.hcl", text + roots("aps/*"))
+            self.assertNotIn("[roots-unmatched]", self.says("check ./..."))
+
     def test_only_declared_roots_share_the_dialect(self):
         shared = 'dialect = "opentofu"\naccept_version = "1.9.8"\n'
         self.estate.write({"app/main.tf": 'terraform { required_version = "1.9.8" }\n', "app/more.tofu": EMPTY,

@@ -35,6 +35,9 @@ class Suppressor {
 
   std::vector<std::string> run() {
     settings_.load(root_);
+    // The warnings about the settings can be suppressed too.
+    needs_sort_ = !added_.empty();
+    compilation_.diags.append(std::exchange(added_, {}));
     read_comments();
     std::vector<std::optional<Severity>> severities;
     bool changed = false;
