@@ -296,7 +296,7 @@ class ValueReader {
     std::sort(candidates.begin(), candidates.end());
     auto closest = closest_name(name, candidates);
     auto built = given.origin == VariableOrigin::VarOption
-                     ? diags_.emit({}, diag::UndeclaredVarOption, name)
+                     ? diags_.emit({}, diag::UndeclaredVarOption, name).subject(std::string(name))
                      : diags_.emit(given.name_range, diag::UndeclaredVariableValue, name);
     if (!closest.empty()) built.help(fmt::format("did you mean `{}`?", closest));
   }

@@ -219,6 +219,16 @@ class Settings(Repository):
             self.estate.write("pravoc.hcl", text + roots("aps/*"))
             self.assertNotIn("[roots-unmatched]", self.says("check ./..."))
 
+    def test_check_names_each_missing_file_and_variable(self):
+        self.estate.write({"a/main.tf": EMPTY, "b/main.tf": EMPTY,
+                           "pravoc.hcl": roots("*", BOTH, FILES, "workspace = environment")})
+        found = self.says("check -compact ./...", code=1)
+        for name in "ab":
+            for part in (f"cannot read `{name}/dev.tfvars`", f"cannot read `{name}/prod.tfvars`",
+                         f"this block sets variable `env`, which the root `{name}`"):
+                self.assertEqual(found.count(f"pravoc.hcl:1:1: error: {part}"), 1, found)
+        self.says("check -var=other=1 a", "`-var` sets variable `other`", code=1)
+
     def test_only_declared_roots_share_the_dialect(self):
         shared = 'dialect = "opentofu"\naccept_version = "1.9.8"\n'
         self.estate.write({"app/main.tf": 'terraform { required_version = "1.9.8" }\n', "app/more.tofu": EMPTY,

@@ -5,6 +5,7 @@
 
 #include <fmt/format.h>
 
+#include "frontend/settings/preflight_settings.h"
 #include "ir/diagnostics/load.h"
 #include "ir/diagnostics/passes.h"
 
@@ -21,7 +22,8 @@ std::string finding_identity(const Finding& finding, const std::string& root) {
   if (at.path.empty()) return fmt::format("{}\n{}\n{}", diagnostic_id(finding.kind), root, finding.message);
   std::string out = fmt::format("{}\n{}\n{}-{}\n", diagnostic_id(finding.kind), at.path, at.begin.byte, at.end.byte);
   if (is_stored_secret(finding.kind)) return out;
-  if (!finding.kind.has(diag::kRelativePath)) out += finding.message;
+  // One `roots` block names the files of many roots and environments.
+  if (!finding.kind.has(diag::kRelativePath) || at.path.ends_with(settings::kSettingsFileName)) out += finding.message;
   // Two secrets of one name that reach the same argument are two leaks.
   if (!finding.trace.empty())
     out += fmt::format("\n{}\n{}", finding.trace.front().location.path, finding.trace.front().location.begin.byte);

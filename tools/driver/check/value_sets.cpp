@@ -119,7 +119,16 @@ std::optional<frontend::Inputs> read_environment_inputs(Compilation& c, const Ro
   frontend::Inputs inputs = c.configuration->read_inputs(arguments, nullptr, found);
   const bool usable = !found.has_errors();
   relax_encrypted_files(found);
-  c.diags.append(std::move(found));
+  for (Diagnostic d : found.all()) {
+    if (d.kind == diag::UndeclaredVarOption.kind &&
+        std::ranges::count(environment.variables, d.subject, variable_name) > 0) {
+      d.range = environment.header;
+      d.message = fmt::format("this block sets variable `{}`, which the root `{}` does not declare", d.subject,
+                              load::join_path(".", options.directory));
+      if (d.help.empty()) d.help = "declare the variable, or give this root a block without it";
+    }
+    c.diags.add(std::move(d));
+  }
   return usable ? std::optional(std::move(inputs)) : std::nullopt;
 }
 
