@@ -141,6 +141,13 @@ Suspicion suspicion_of_path(std::string_view path) {
   return llvm::any_of(words, is_secret) ? Suspicion::Token : Suspicion::None;
 }
 
+Suspicion suspicion_of_file(std::string_view text, Suspicion of_path) {
+  constexpr size_t kLongestWord = 200;
+  text = llvm::StringRef(text).trim();
+  const bool is_one_word = text.size() <= kLongestWord && text.find_first_of(" \t\r\n\"") == std::string_view::npos;
+  return is_one_word && !is_identifier_text(text) ? Suspicion::Token : of_path;
+}
+
 bool names_script(std::string_view argument) {
   return argument.starts_with("user_data") || argument == "custom_data" || argument.ends_with("startup_script");
 }

@@ -23,6 +23,8 @@ Suspicion suspicion_of_element(const Value& compound, size_t index, Suspicion ou
 // Of an attribute of a resource: `random_string.db_password.result` is a secret by its label.
 Suspicion suspicion_of_attribute(std::string_view type, std::string_view label, std::string_view attribute);
 Suspicion suspicion_of_path(std::string_view path);
+// Of the whole text of a file. One with a single word is likely a token, whatever its path.
+Suspicion suspicion_of_file(std::string_view text, Suspicion of_path);
 // User data and the like, which often holds secrets of no particular shape.
 bool names_script(std::string_view argument);
 

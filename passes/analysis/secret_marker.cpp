@@ -91,10 +91,7 @@ Value SecretMarker::mark_file(std::string_view path, const Value& value) {
   file.text = value.as_str();
   file.is_declared |= any(value.marks());
   file.of_path = std::max(file.of_path, suspicion_of_path(path));
-  constexpr size_t kLongestWord = 200;
-  const llvm::StringRef text = llvm::StringRef(value.as_string()).trim();
-  const bool is_one_word = text.size() <= kLongestWord && text.find_first_of(" \t\r\n\"") == llvm::StringRef::npos;
-  return mark_input(value, is_one_word && !is_identifier_text(text) ? Suspicion::Token : file.of_path);
+  return mark_input(value, suspicion_of_file(value.as_string(), file.of_path));
 }
 
 // The structure of a file tells better than its text which parts are secret.

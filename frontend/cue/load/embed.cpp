@@ -248,6 +248,12 @@ void embed_files(File& file, Module& module, bool needs_module, SourceManager& s
   });
 }
 
+std::optional<EmbeddedPath> embedded_path(const Attribute& attribute) {
+  const EmbedRequest request = parse_embed(attribute);
+  if (attribute.name != "embed" || !request.fault.empty()) return std::nullopt;
+  return EmbeddedPath{request.file + request.glob, !request.glob.empty()};
+}
+
 std::vector<EmbeddedPath> embedded_paths(const SourceManager& sources, const File& header) {
   if (llvm::none_of(header.attributes, enables_embedding)) return {};
   SyntaxArena arena;
@@ -256,8 +262,7 @@ std::vector<EmbeddedPath> embedded_paths(const SourceManager& sources, const Fil
   if (!file) return {};
   std::vector<EmbeddedPath> paths;
   for_each_embed(*file->body, [&](syntax::Field& /*field*/, const Attribute& attribute) {
-    if (const EmbedRequest request = parse_embed(attribute); request.fault.empty())
-      paths.push_back({request.file + request.glob, !request.glob.empty()});
+    if (std::optional<EmbeddedPath> path = embedded_path(attribute)) paths.push_back(std::move(*path));
   });
   return paths;
 }

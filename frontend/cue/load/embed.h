@@ -1,6 +1,7 @@
 // `@embed`: files of the module as the values of fields.
 #pragma once
 
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -18,6 +19,8 @@ struct EmbeddedPath {
   std::string text;  // from the directory of the CUE file
   bool is_glob = false;
 };
+// Nothing unless it is a valid `@embed`.
+std::optional<EmbeddedPath> embedded_path(const Attribute& attribute);
 // What the file of a header would embed, whether that exists or not.
 std::vector<EmbeddedPath> embedded_paths(const SourceManager& sources, const File& header);
 

@@ -238,6 +238,37 @@ _url: "https://\\(_copy.host)"
         self.assertIn('"https://db"', self.hover("_url"))
         self.assertRegex(self.hover("_copy"), r'host: +"db"')
 
+    def test_secrets_of_other_environments(self):
+        self.edit(self.HEADER + """_db: {dev: "canary-a", prod: "canary-b", unlisted: "canary-c"}
+_sites: {dev: {size: "small", db: "canary-d"}, prod: dev, unlisted: {size: "large", db: "canary-e"}}
+_chosen: site: _sites[_stage]
+_only: "canary-f"
+_fixed: {a: "canary-g", b: "beside"}
+_uses: [{password: _db[_stage]}, {password: _chosen.site.db}, {password: _fixed["a"]}]
+if _stage == "prod" {out: pravo.#Output & {value: _only, sensitive: true}}
+""", {})
+        self.assert_no_canary(self.name)
+        self.assertIn('"large"', self.hover("_sites"))
+        self.assertIn('"beside"', self.hover("_fixed"))
+
+    def test_files_of_secrets(self):
+        self.edit("@extern(embed)\n" + self.HEADER + """_config: _ @embed(file=secrets.yaml)
+_text: _ @embed(file=db_password.txt)
+_bytes: _ @embed(file=db_password.txt,type=binary)
+_word: _ @embed(file=word.txt)
+_many: _ @embed(glob=secrets/*.txt)
+_open: _ @embed(file=sizes.yaml)
+_all: "\\(_config.db) \\(_stripe)"
+_again: ["\\(_bytes)", _stripe, _config]
+""", {"secrets.yaml": "db: canary-a\nregion: west\n", "db_password.txt": "canary b\n", "word.txt": "canary-word\n",
+            "secrets/a.txt": "canary-c", "sizes.yaml": "db: large\n",
+            "secrets.cue": 'package p\n_stripe: "canary-d"\npet: $random.#Resource.random_pet & {separator: "and"}\n'})
+        self.assert_no_canary(self.name)
+        self.assertIn("withheld", self.hover("_bytes"))
+        self.assertIn('"west"', self.hover("_config"))
+        self.assertIn('"large"', self.hover("_open"))
+        self.assertIn('"and"', self.hover("separator", "secrets.cue"))
+
 
 if __name__ == "__main__":
     unittest.main()

@@ -39,27 +39,24 @@ std::string variant_label(std::vector<std::string> words, const TagVariant& vari
 }  // namespace
 
 ValueTable cue_value_table(Workspace& workspace, const std::vector<std::string>& roots, const std::string& path,
-                           uint32_t offset) {
+                           uint32_t offset, CueSecretTexts& secrets) {
   ValueTable out;
-  size_t evaluated = 0;
+  std::vector<std::pair<std::string, std::unique_ptr<CueModel>>> models;  // by label; null after errors
   const auto has_room = [&] {
-    out.is_complete &= evaluated < kMostCueVariants;
-    return evaluated < kMostCueVariants;
+    out.is_complete &= models.size() < kMostCueVariants;
+    return models.size() < kMostCueVariants;
   };
   const auto add_environment = [&](const std::string& root, const RootEnvironment& environment) {
     std::vector<TagVariant> variants = cue_variants(root, environment);
     const std::string prefix = roots.size() > 1 ? std::filesystem::path(root).filename().string() : "";
-    for (size_t i = 0; i < variants.size() && has_room(); ++i, ++evaluated) {
+    for (size_t i = 0; i < variants.size() && has_room(); ++i) {
       const std::string label = variant_label({prefix, environment.name}, variants[i], variants.size() > 1);
-      if (variants[i].compilation->diags.has_errors()) {
-        out.rows.push_back({label, "", {}, "not evaluated, since the root has errors"});
-        continue;
+      std::unique_ptr<CueModel> model;
+      if (!variants[i].compilation->diags.has_errors()) {
+        model = std::make_unique<CueModel>(root, std::move(variants[i].compilation));
+        if (!model->evaluate([&] { add_cue_secret_texts(*model, secrets); })) model = nullptr;
       }
-      CueModel model(root, std::move(variants[i].compilation));
-      if (const std::optional<FileId> file = model.find(path))
-        out.is_complete = model.evaluate([&] {
-          add_cue_values(model, {*file, offset, offset}, label, out);
-        }) && out.is_complete;
+      models.emplace_back(label, std::move(model));
     }
   };
   workspace.with_documents([&] {
@@ -70,6 +67,14 @@ ValueTable cue_value_table(Workspace& workspace, const std::vector<std::string>&
         if (has_room()) add_environment(root, environment);
     }
   });
+  for (const auto& one : models) {
+    if (one.second == nullptr)
+      out.rows.push_back({one.first, "", {}, "not evaluated, since the root has errors"});
+    else if (const std::optional<FileId> file = one.second->find(path))
+      out.is_complete = one.second->evaluate([&] {
+        add_cue_values(*one.second, secrets, {*file, offset, offset}, one.first, out);
+      }) && out.is_complete;
+  }
   return out;
 }
 

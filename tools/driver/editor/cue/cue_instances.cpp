@@ -14,6 +14,7 @@
 #include "frontend/cue/syntax/children.h"
 #include "passes/analysis/secret_classifier.h"
 #include "tools/driver/editor/cue/cue_index.h"
+#include "tools/driver/editor/cue/cue_origins.h"
 #include "tools/driver/editor/cue/cue_secrets.h"
 #include "tools/driver/editor/cue/cue_values.h"
 
@@ -33,6 +34,12 @@ void add_cue_fields(cue::Context& cx, cue::Vertex& vertex, std::vector<cue::Vert
     }
 }
 
+std::vector<cue::Vertex*> all_cue_fields(CueModel& model) {
+  std::vector<cue::Vertex*> out;
+  add_cue_fields(model.context(), model.evaluator().root(), out);
+  return out;
+}
+
 // Innermost first, with `wanted` itself.
 bool find_cue_ancestors(const cue::Node& node, const cue::Node& wanted, std::vector<const cue::Node*>& out) {
   bool found = &node == &wanted;
@@ -43,7 +50,7 @@ bool find_cue_ancestors(const cue::Node& node, const cue::Node& wanted, std::vec
 
 class CueValueReader {
  public:
-  explicit CueValueReader(CueModel& model) : model_(model) {}
+  CueValueReader(CueModel& model, CueSecretTexts& texts) : model_(model), secrets_(model, texts) {}
 
   void read(const CueName& name, const std::string& environment, ValueTable& out) {
     const auto instances = instances_of(name);
@@ -61,12 +68,6 @@ class CueValueReader {
   }
 
  private:
-  std::vector<cue::Vertex*> all_fields() {
-    std::vector<cue::Vertex*> out;
-    add_cue_fields(cx_, model_.evaluator().root(), out);
-    return out;
-  }
-
   // Each with the struct that it is in.
   std::vector<std::pair<cue::Vertex*, cue::Vertex*>> instances_of(const CueName& name) {
     std::vector<const cue::Node*> around;
@@ -174,19 +175,25 @@ class CueValueReader {
 
   CueModel& model_;
   cue::Context& cx_ = model_.context();
-  const std::vector<cue::Vertex*> fields_ = all_fields();
-  CueSecrets secrets_{model_, fields_};
+  const std::vector<cue::Vertex*> fields_ = all_cue_fields(model_);
+  CueSecrets secrets_;
 };
 
 }  // namespace
 
-void add_cue_values(CueModel& model, SourceRange cursor, const std::string& environment, ValueTable& out) {
+void add_cue_secret_texts(CueModel& model, CueSecretTexts& out) {
+  CueSecretSources sources(model, out);
+  for (cue::Vertex* field : all_cue_fields(model)) sources.add_texts(*field);
+}
+
+void add_cue_values(CueModel& model, CueSecretTexts& secrets, SourceRange cursor, const std::string& environment,
+                    ValueTable& out) {
   const CueIndex index(model, cursor);
   const CueName* name = index.at(cursor.file, cursor.begin);
   if (name == nullptr || name->node == nullptr || name->value == nullptr || name->value->label.is_definition() ||
       cue_view(model.context(), *name->value).is_object)
     return;
-  CueValueReader(model).read(*name, environment, out);
+  CueValueReader(model, secrets).read(*name, environment, out);
 }
 
 }  // namespace pravo::driver::editor

@@ -3,12 +3,14 @@
 
 #include <string>
 
-#include "tools/driver/editor/cue/cue_model.h"
+#include "tools/driver/editor/cue/cue_secret_sources.h"
 #include "tools/driver/editor/value_table.h"
 
 namespace pravo::driver::editor {
 
-// Within CueModel::evaluate().
-void add_cue_values(CueModel& model, SourceRange cursor, const std::string& environment, ValueTable& out);
+// Both within CueModel::evaluate(). Add the secrets of all environments before any value.
+void add_cue_secret_texts(CueModel& model, CueSecretTexts& out);
+void add_cue_values(CueModel& model, CueSecretTexts& secrets, SourceRange cursor, const std::string& environment,
+                    ValueTable& out);
 
 }  // namespace pravo::driver::editor

@@ -52,12 +52,13 @@ std::string cue_documentation_link(const CueModel& model, cue::Vertex& view, std
                             view.is_object ? "" : name);
 }
 
-std::string cue_value_markdown(CueModel& model, std::string_view name, cue::Vertex& value, const ValueTable& values) {
+std::string cue_value_markdown(CueModel& model, std::string_view name, cue::Vertex& value, const ValueTable& values,
+                               CueSecretTexts& secrets) {
   cue::Vertex& view = cue_view(model.context(), value);
   const CueSchema schema = cue_schema(model, view);
   // The type of a struct lists its labels, unless it is the provider's.
   const bool has_schema_type = view.is_object || (schema.is_attribute && !schema.attribute->type.is_dynamic());
-  const bool hides_labels = view.is_struct && !has_schema_type && CueSecrets(model, {}).is_withheld(value);
+  const bool hides_labels = view.is_struct && !has_schema_type && CueSecrets(model, secrets).is_withheld(value);
   std::vector<std::string> parts{
       cue_code_block(fmt::format("{}: {}", name, hides_labels ? "{...}" : cue_type_text(model, value)))};
   if (view.is_object && !cue::object_definition(view).provider.empty()) {
@@ -148,9 +149,11 @@ class CueQueries : public Queries {
     CueModel& model = *cursor.model;
     Hover out{{cursor.name->range.begin, cursor.name->range.end}, cue_library_markdown(model, *cursor.name)};
     if (out.markdown.empty() && cursor.name->value != nullptr) {
-      const ValueTable values = cue_value_table(workspace_, roots_of(path), path, offset);
+      CueSecretTexts secrets;
+      const ValueTable values = cue_value_table(workspace_, roots_of(path), path, offset, secrets);
       model.evaluate([&] {
-        out.markdown = cue_value_markdown(model, model.sources().text(cursor.name->range), *cursor.name->value, values);
+        out.markdown =
+            cue_value_markdown(model, model.sources().text(cursor.name->range), *cursor.name->value, values, secrets);
       });
     }
     return out.markdown.empty() ? std::nullopt : std::optional(std::move(out));

@@ -6,62 +6,14 @@
 #include "frontend/cue/eval/export.h"
 #include "frontend/cue/eval/expression.h"
 #include "frontend/cue/eval/fields.h"
-#include "frontend/cue/eval/references.h"
 #include "frontend/cue/syntax/children.h"
-#include "ir/cue/pending/boxing.h"
 #include "passes/analysis/secret_classifier.h"
+#include "tools/driver/editor/cue/cue_origins.h"
 #include "tools/driver/editor/cue/cue_values.h"
 
 namespace pravo::driver::editor {
 
 namespace {
-
-bool is_cue_compound(const cue::Vertex& view) { return view.scalar == nullptr && (view.is_struct || view.is_list); }
-
-passes::Suspicion suspicion_of_labels(cue::Context& cx, cue::Vertex& vertex) {
-  if (vertex.parent == nullptr || vertex.is_object) return passes::Suspicion::None;
-  const passes::Suspicion outer = suspicion_of_labels(cx, *vertex.parent);
-  if (!vertex.label.valid() || vertex.label.is_index()) return outer;
-  const llvm::StringRef name = llvm::StringRef(cx.syntax.name(vertex.label)).ltrim("_#");
-  if (cue::Vertex* key = name == "value" ? cue::find_arc(*vertex.parent, cx.syntax.regular("name")) : nullptr)
-    if (const Value text = cue_scalar_value(cx, *key); text.kind() == ValueKind::String)
-      return passes::suspicion_of(text.as_string(), outer);
-  return passes::suspicion_of(name, outer);
-}
-
-// By index and by value, since the test evaluates, which may add conjuncts.
-bool any_conjunct(cue::Vertex& vertex, llvm::function_ref<bool(cue::Conjunct)> test) {
-  bool found = false;
-  for (size_t i = 0; i < vertex.conjuncts.size() && !found; ++i) found = test(vertex.conjuncts[i]);
-  return found;
-}
-
-const cue::Env* declaring_env(const cue::syntax::Reference& reference, const cue::Env* env) {
-  while (env != nullptr && env->scope != reference.scope) env = env->up;
-  return reference.scope != nullptr ? env : nullptr;
-}
-
-// The member whose label it is, if it is the `k` of `for k, v` or of `[k=string]`.
-cue::Vertex* member_of_key(const cue::Node& node, const cue::Env* env) {
-  using cue::syntax::Binding;
-  const auto* reference = node.get_if<cue::syntax::Reference>();
-  if (reference == nullptr || (reference->binding != Binding::Key && reference->binding != Binding::PatternLabel))
-    return nullptr;
-  env = declaring_env(*reference, env);
-  return env != nullptr ? env->bound : nullptr;
-}
-
-// Whether all names in it are declared around it.
-bool is_bound_in(const cue::Node& node, const cue::Env* env) {
-  if (const auto* reference = node.get_if<cue::syntax::Reference>()) {
-    if (reference->binding == cue::syntax::Binding::Import)
-      return reference->import->package->origin == cue::Package::Origin::Files;
-    return declaring_env(*reference, env) != nullptr;
-  }
-  bool is_bound = true;
-  cue::for_each_child(node, [&](cue::Node& child) { is_bound = is_bound && is_bound_in(child, env); });
-  return is_bound;
-}
 
 // Its vertex has no label.
 bool is_secret_let(cue::Context& cx, const cue::Node& node, cue::Vertex& target) {
@@ -85,20 +37,7 @@ bool has_call(const cue::Node& node) {
 
 }  // namespace
 
-Value cue_scalar_value(cue::Context& cx, cue::Vertex& vertex) {
-  if (is_cue_compound(cue_view(cx, vertex))) return Value::unknown();
-  const cue::Operand data = cue::data_of(cx, vertex);
-  cx.reads = nullptr;
-  if (data.fault != nullptr) return Value::unknown();
-  const Result<Value> value = cue::to_plain_value(data.data);
-  return value.ok() ? *value : Value::unknown();
-}
-
-CueSecrets::CueSecrets(CueModel& model, std::span<cue::Vertex* const> all) : model_(model), cx_(model.context()) {
-  for (cue::Vertex* vertex : all)
-    if (const Value value = cue_scalar_value(cx_, *vertex);
-        value.kind() == ValueKind::String && !value.as_string().empty() && is_source(*vertex))
-      texts_.emplace(value.as_string());
+CueSecrets::CueSecrets(CueModel& model, CueSecretTexts& texts) : cx_(model.context()), sources_(model, texts) {
   for (const cue::Package& package : model.packages().all)
     for (const cue::File& file : package.files) note_computations(*file.body);
 }
@@ -109,19 +48,6 @@ void CueSecrets::note_computations(const cue::Node& node) {
       field != nullptr && field->form == cue::syntax::Field::Form::Dynamic)
     computed_labels_[field->value] = field->expression;
   cue::for_each_child(node, [&](cue::Node& child) { note_computations(child); });
-}
-
-bool CueSecrets::is_source(cue::Vertex& vertex) {
-  if (cue_has_secret_labels(model_, vertex)) return true;
-  if (is_cue_compound(cue_view(cx_, vertex))) return false;
-  const Value value = cue_scalar_value(cx_, vertex);
-  const passes::Suspicion suspicion = suspicion_of_labels(cx_, vertex);
-  if (passes::is_named_secret(value, suspicion) || !cue_marks(model_, vertex, CueMarksOf::ValueAndPlace).empty())
-    return true;
-  if (value.kind() != ValueKind::String) return false;
-  const std::string text(value.as_string());
-  return texts_.contains(text) || !passes::secret_parts(text).empty() ||
-         (suspicion != passes::Suspicion::Setting && passes::has_random_word(text));
 }
 
 // References form cycles, so a "no" on the way is final only if the whole search finds nothing.
@@ -144,7 +70,7 @@ bool CueSecrets::is_withheld(cue::Vertex& vertex) {
 bool CueSecrets::is_secret(cue::Vertex& vertex) {
   return search(kValue, vertex, [&] {
     const bool is_compound = is_cue_compound(cue_view(cx_, vertex));
-    return is_source(vertex) || is_part_of_secret(vertex) || any_conjunct(vertex, [&](const cue::Conjunct& one) {
+    return sources_.has(vertex) || is_part_of_secret(vertex) || any_conjunct(vertex, [&](const cue::Conjunct& one) {
              return !is_compound || has_call(*one.expression) ? reads_secret(*one.expression, one.env, vertex)
                                                               : copies_secret(*one.expression, one.env, vertex);
            });
@@ -165,18 +91,15 @@ bool CueSecrets::is_part_of_secret(cue::Vertex& member) {
 
 bool CueSecrets::has_secret_label(cue::Vertex& member) {
   if (!member.label.valid() || !member.label.is_regular()) return false;
-  const auto is_in_label = [&](const std::string& text) {
-    constexpr size_t kShortest = 6;
-    return text.size() >= kShortest && llvm::StringRef(cx_.syntax.name(member.label)).contains_insensitive(text);
-  };
   const auto makes_label = [&](const cue::Conjunct& one) {
     if (const cue::Node* label = computed_labels_.lookup(one.expression)) return reads_secret(*label, one.env, member);
     cue::Vertex* original =
-        one.expression->kind == cue::NodeKind::Evaluated ? target_of(*one.expression, one.env, member) : nullptr;
+        one.expression->kind == cue::NodeKind::Evaluated ? cue_target(cx_, *one.expression, one.env, member) : nullptr;
     return original != nullptr && has_secret_label(*original);
   };
   return search(kLabel, member, [&] {
-    return llvm::any_of(texts_, is_in_label) || is_part_of_secret(member) || any_conjunct(member, makes_label);
+    return sources_.is_in(cx_.syntax.name(member.label)) || is_part_of_secret(member) ||
+           any_conjunct(member, makes_label);
   });
 }
 
@@ -187,20 +110,10 @@ bool CueSecrets::holds_secret(cue::Vertex& vertex) {
   });
 }
 
-// Null unless it is a reference, a selector or an index that can be resolved here.
-cue::Vertex* CueSecrets::target_of(const cue::Node& node, cue::Env* env, cue::Vertex& at) {
-  if (const auto* made = node.get_if<cue::Evaluated>())
-    return made->form == cue::Evaluated::Form::Reference ? made->target : nullptr;
-  const bool is_path = node.kind == cue::NodeKind::Reference || node.kind == cue::NodeKind::Selector ||
-                       node.kind == cue::NodeKind::Index;
-  cue::Vertex* target = is_path && is_bound_in(node, env) ? cue::resolve(cx_, {&node, env}, at).vertex : nullptr;
-  cx_.reads = nullptr;
-  return target;
-}
-
 bool CueSecrets::reads_secret(const cue::Node& node, cue::Env* env, cue::Vertex& at) {
   if (cue::Vertex* member = member_of_key(node, env); member != nullptr && has_secret_label(*member)) return true;
-  if (cue::Vertex* target = target_of(node, env, at)) return is_secret_let(cx_, node, *target) || holds_secret(*target);
+  if (cue::Vertex* target = cue_target(cx_, node, env, at))
+    return is_secret_let(cx_, node, *target) || holds_secret(*target);
   bool found = false;
   if (const auto* field = node.get_if<cue::syntax::Field>(); field != nullptr && field->label.valid())
     found = passes::suspicion_of(cx_.syntax.name(field->label)) >= passes::Suspicion::Token;
@@ -211,7 +124,7 @@ bool CueSecrets::reads_secret(const cue::Node& node, cue::Env* env, cue::Vertex&
 
 // Whether a struct or a list takes its members from a secret one.
 bool CueSecrets::copies_secret(const cue::Node& node, cue::Env* env, cue::Vertex& at) {
-  if (cue::Vertex* target = target_of(node, env, at))
+  if (cue::Vertex* target = cue_target(cx_, node, env, at))
     return is_secret(*target) ||
            (suspicion_of_labels(cx_, *target) >= passes::Suspicion::Token && !target->label.is_definition());
   bool found = false;

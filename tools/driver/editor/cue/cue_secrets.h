@@ -1,22 +1,17 @@
-// Which values of a specification may be secrets. Constants have no marks, so it follows their references.
+// Which values of a specification are made of secrets. Constants have no marks, so it follows their references.
 #pragma once
-
-#include <set>
-#include <span>
-#include <string>
 
 #include <llvm/ADT/DenseMap.h>
 #include <llvm/ADT/DenseSet.h>
 
-#include "tools/driver/editor/cue/cue_model.h"
+#include "tools/driver/editor/cue/cue_secret_sources.h"
 
 namespace pravo::driver::editor {
 
 // Only for use within CueModel::evaluate().
 class CueSecrets {
  public:
-  // `all` are the fields and elements of the specification.
-  CueSecrets(CueModel& model, std::span<cue::Vertex* const> all);
+  CueSecrets(CueModel& model, CueSecretTexts& texts);
 
   // A struct or a list is withheld as a whole only if its labels or its length may be secrets.
   bool is_withheld(cue::Vertex& vertex);
@@ -29,22 +24,16 @@ class CueSecrets {
   bool search(Question question, cue::Vertex& vertex, llvm::function_ref<bool()> answer);
   bool is_secret(cue::Vertex& vertex);
   bool is_part_of_secret(cue::Vertex& member);
-  bool is_source(cue::Vertex& vertex);
   bool holds_secret(cue::Vertex& vertex);
-  cue::Vertex* target_of(const cue::Node& node, cue::Env* env, cue::Vertex& at);
   bool copies_secret(const cue::Node& node, cue::Env* env, cue::Vertex& at);
   bool reads_secret(const cue::Node& node, cue::Env* env, cue::Vertex& at);
 
-  CueModel& model_;
   cue::Context& cx_;
-  std::set<std::string> texts_;                                            // of all sources
+  CueSecretSources sources_;
   llvm::DenseMap<const cue::Node*, const cue::Node*> computed_labels_;     // by the value of the field
   llvm::DenseMap<std::pair<uint32_t, uint32_t>, const cue::Node*> calls_;  // and slices, by file and end
   llvm::DenseSet<std::pair<cue::Vertex*, unsigned>> found_;
   llvm::DenseSet<std::pair<cue::Vertex*, unsigned>> searched_;
 };
-
-// Unknown unless it is a concrete scalar.
-Value cue_scalar_value(cue::Context& cx, cue::Vertex& vertex);
 
 }  // namespace pravo::driver::editor

@@ -1,0 +1,118 @@
+#include "tools/driver/editor/cue/cue_secret_sources.h"
+
+#include <llvm/ADT/STLExtras.h>
+
+#include "frontend/cue/eval/export.h"
+#include "frontend/cue/eval/fields.h"
+#include "frontend/cue/eval/pending.h"
+#include "frontend/cue/load/embed.h"
+#include "frontend/cue/syntax/children.h"
+#include "tools/driver/editor/cue/cue_origins.h"
+#include "tools/driver/editor/cue/cue_values.h"
+
+namespace pravo::driver::editor {
+
+passes::Suspicion suspicion_of_labels(cue::Context& cx, cue::Vertex& vertex) {
+  if (vertex.parent == nullptr || vertex.is_object) return passes::Suspicion::None;
+  const passes::Suspicion outer = suspicion_of_labels(cx, *vertex.parent);
+  if (!vertex.label.valid() || vertex.label.is_index()) return outer;
+  const llvm::StringRef name = llvm::StringRef(cx.syntax.name(vertex.label)).ltrim("_#");
+  if (cue::Vertex* key = name == "value" ? cue::find_arc(*vertex.parent, cx.syntax.regular("name")) : nullptr)
+    if (const Value text = cue_scalar_value(cx, *key); text.kind() == ValueKind::String)
+      return passes::suspicion_of(text.as_string(), outer);
+  return passes::suspicion_of(name, outer);
+}
+
+CueSecretSources::CueSecretSources(CueModel& model, CueSecretTexts& texts)
+    : model_(model), cx_(model.context()), texts_(texts) {
+  for (const cue::Package& package : model.packages().all)
+    for (const cue::File& file : package.files)
+      if (file.has_field_attributes) note_embeds(*file.body);
+}
+
+void CueSecretSources::note_embeds(const cue::Node& node) {
+  if (const auto* field = node.get_if<cue::syntax::Field>())
+    for (const cue::Attribute& attribute : field->attributes)
+      if (const auto path = cue::embedded_path(attribute))
+        embeds_[{attribute.range.file, attribute.range.begin}] = passes::suspicion_of_path(path->text);
+  cue::for_each_child(node, [&](cue::Node& child) { note_embeds(child); });
+}
+
+bool CueSecretSources::has(cue::Vertex& vertex) {
+  if (cue_has_secret_labels(model_, vertex)) return true;
+  if (is_cue_compound(cue_view(cx_, vertex))) return false;
+  const Value value = cue_scalar_value(cx_, vertex);
+  const passes::Suspicion suspicion = suspicion_of_labels(cx_, vertex);
+  if (passes::is_named_secret(value, suspicion) || passes::is_named_secret(value, suspicion_of_origin(vertex, value)) ||
+      !cue_marks(model_, vertex, CueMarksOf::ValueAndPlace).empty())
+    return true;
+  if (value.kind() != ValueKind::String) return false;
+  const std::string text(value.as_string());
+  return texts_.contains(text) || !passes::secret_parts(text).empty() ||
+         (suspicion != passes::Suspicion::Setting && passes::has_random_word(text));
+}
+
+passes::Suspicion CueSecretSources::suspicion_of_origin(cue::Vertex& vertex, const Value& value) {
+  const cue::Node* origin = cue_view(cx_, vertex).witness;
+  if (origin == nullptr || !origin->range.valid() || value.kind() != ValueKind::String) return passes::Suspicion::None;
+  const bool is_literal = origin->kind == cue::NodeKind::Literal;
+  passes::Suspicion of_path = passes::Suspicion::None;
+  if (const auto embed = embeds_.find({origin->range.file, origin->range.begin}); embed != embeds_.end()) {
+    if (is_literal) return passes::suspicion_of_file(value.as_string(), embed->second);
+    of_path = embed->second;
+  } else if (is_literal && cue::enclosing_object(vertex) == nullptr) {
+    // A `secrets.cue` may also declare the resources that hold secrets.
+    of_path = passes::suspicion_of_path(model_.sources().name(origin->range.file));
+  }
+  if (of_path == passes::Suspicion::None || !vertex.label.valid() || vertex.label.is_index()) return of_path;
+  return passes::suspicion_of(cx_.syntax.name(vertex.label), of_path);
+}
+
+bool CueSecretSources::is_in(llvm::StringRef label) const {
+  constexpr size_t kShortest = 6;
+  return llvm::any_of(
+      texts_, [&](const std::string& text) { return text.size() >= kShortest && label.contains_insensitive(text); });
+}
+
+void CueSecretSources::add_texts(cue::Vertex& vertex) {
+  if (cue_scalar_value(cx_, vertex).kind() != ValueKind::String || !has(vertex)) return;
+  add_texts_at(vertex, {});
+  trace(vertex, {});
+}
+
+void CueSecretSources::trace(cue::Vertex& vertex, const Path& path) {
+  // A path grows for ever in a cycle such as `a: a.b`.
+  constexpr size_t kLongest = 8;
+  if (path.size() > kLongest || !traced_.emplace(&vertex, path).second) return;
+  cx_.check_limits({});
+  if (llvm::is_contained(path, "")) add_texts_at(vertex, path);
+  any_conjunct(vertex, [&](const cue::Conjunct& one) {
+    trace(*one.expression, one.env, vertex, path);
+    return false;
+  });
+}
+
+void CueSecretSources::trace(const cue::Node& node, cue::Env* env, cue::Vertex& at, Path path) {
+  if (node.kind == cue::NodeKind::Conjunction || node.kind == cue::NodeKind::Disjunction)
+    return cue::for_each_child(node, [&](cue::Node& child) { trace(child, env, at, path); });
+  cue::Vertex* target = cue_target(cx_, node, env, at);
+  if (target == nullptr) return;
+  trace(*target, path);
+  const auto* index = node.get_if<cue::syntax::Index>();
+  if (!target->label.valid() || (index == nullptr && node.kind != cue::NodeKind::Selector)) return;
+  const bool is_computed = index != nullptr && index->index->kind != cue::NodeKind::Literal;
+  path.push_back(is_computed ? "" : cx_.label_name(target->label));
+  trace(index != nullptr ? *index->base : *node.as<cue::syntax::Selector>().base, env, at, std::move(path));
+}
+
+void CueSecretSources::add_texts_at(cue::Vertex& vertex, llvm::ArrayRef<std::string> path) {
+  if (path.empty()) {
+    const Value value = cue_scalar_value(cx_, vertex);
+    if (value.kind() == ValueKind::String && !value.as_string().empty()) texts_.emplace(value.as_string());
+    return;
+  }
+  for (cue::Vertex* member : cue::members_of(cx_, cue_view(cx_, vertex)))
+    if (path.back().empty() || path.back() == cx_.label_name(member->label)) add_texts_at(*member, path.drop_back());
+}
+
+}  // namespace pravo::driver::editor
