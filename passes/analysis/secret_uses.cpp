@@ -15,23 +15,13 @@ namespace pravo::passes {
 
 namespace {
 
-// Schemas call the `value` of every parameter and setting sensitive.
-bool has_plain_value(const Program& program, const ModuleBody& body, const ResourceInfo& info) {
+Value type_argument(const Program& program, const ModuleBody& body, const ResourceInfo& info) {
   const InstId config = body.operand(info.inst, 0);
-  if (program.text(info.type) != "aws_ssm_parameter" || body.inst(config).kind != OpKind::Object)
-    return !is_secret_content(program.text(info.type), "value");
-  for (uint32_t i = 0; i < body.inst(config).operand_count; ++i)
-    if (const InstId value = body.operand(config, i); program.text(body.fields(config)[i]) == "type")
-      return body.inst(value).kind == OpKind::Const && !body.constant(value).equals_raw(Value::string("SecureString"));
-  return false;
-}
-
-// Secrets are often stored beside these, and most other values are computed from them.
-bool names_context(llvm::StringRef name) {
-  constexpr std::string_view kWords[] = {"app",  "database",    "dbname",  "domain",   "engine",
-                                         "env",  "environment", "host",    "location", "name",
-                                         "port", "prefix",      "project", "region",   "stage"};
-  return llvm::is_contained(kWords, name.substr(name.find_last_of("_-") + 1).lower());
+  for (uint32_t i = 0; body.inst(config).kind == OpKind::Object && i < body.inst(config).operand_count; ++i)
+    if (const InstId value = body.operand(config, i);
+        program.text(body.fields(config)[i]) == "type" && body.inst(value).kind == OpKind::Const)
+      return body.constant(value);
+  return Value::unknown();
 }
 
 Value with_secret_part(const Value& value, std::span<const std::string_view> path) {
@@ -46,6 +36,18 @@ Value with_secret_part(const Value& value, std::span<const std::string_view> pat
 }
 
 }  // namespace
+
+bool has_plain_value(std::string_view resource_type, const Value& type) {
+  if (resource_type != "aws_ssm_parameter") return !is_secret_content(resource_type, "value");
+  return !type.is_unknown() && !type.equals_raw(Value::string("SecureString"));
+}
+
+bool names_context(llvm::StringRef name) {
+  constexpr std::string_view kWords[] = {"app",  "database",    "dbname",  "domain",   "engine",
+                                         "env",  "environment", "host",    "location", "name",
+                                         "port", "prefix",      "project", "region",   "stage"};
+  return llvm::is_contained(kWords, name.substr(name.find_last_of("_-") + 1).lower());
+}
 
 class SecretUses::Search {
  public:
@@ -95,7 +97,8 @@ class SecretUses::Search {
           add(body, body.operand(id, i), {Reason::Argument});
     });
     for (const ResourceInfo& info : body.resources)
-      add_arguments(body, info.inst, find_schema(program_, info, &schemas_), has_plain_value(program_, body, info));
+      add_arguments(body, info.inst, find_schema(program_, info, &schemas_),
+                    has_plain_value(program_.text(info.type), type_argument(program_, body, info)));
     for (const ProviderInfo& info : body.providers)
       if (const ProviderSchema* schema = schemas_.find(info.address)) add_arguments(body, info.inst, &schema->provider);
   }

@@ -8,10 +8,17 @@
 #include <utility>
 #include <vector>
 
+#include <llvm/ADT/StringRef.h>
+
 #include "ir/program/program.h"
 #include "ir/schema/schema.h"
 
 namespace pravo::passes {
+
+// Schemas call the `value` of every parameter and setting sensitive. `type` is the argument of that name.
+bool has_plain_value(std::string_view resource_type, const Value& type);
+// Secrets are often stored beside these, and most other values are computed from them.
+bool names_context(llvm::StringRef name);
 
 // Follows secret arguments, marked variables and outputs, and `sensitive` back through all that passes a value on
 // unchanged. The parts of a template do not count, since a URL also holds a host name.

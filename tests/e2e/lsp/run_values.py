@@ -1,11 +1,13 @@
 #!/usr/bin/env python3
 """Hover shows values by environment and instance, and hints count instances. Neither shows a secret or an old value."""
+import itertools
 import json
 import re
 import unittest
 
 from project_case import block
 from sample_workspace import WorkspaceTest
+from specifications import complete
 
 CANARY = "canary"
 STAGES = {"dev": 1, "test": 1, "prod": 3}
@@ -268,6 +270,43 @@ _again: ["\\(_bytes)", _stripe, _config]
         self.assertIn('"west"', self.hover("_config"))
         self.assertIn('"large"', self.hover("_open"))
         self.assertIn('"and"', self.hover("separator", "secrets.cue"))
+
+
+class BothLanguages(Hovered):
+    """Each way of each constant to each secret argument. A pair has the Terraform language first, and then CUE."""
+    CONSTANTS = [('"canary"', "@v"), ('{dev: "canary-a", qa: "canary-b"}', "@v[@stage]"),
+                 ('{dev: {one: "canary-a"}, qa: {one: "canary-b"}}', "@v[@stage].one"), ('["canary"]', "@v[0]"),
+                 ('{dev: {one: "canary-a"}, qa: {one: "canary-b"}}', "ENCODE(@v[@stage])"),
+                 (r'"{\"one\": \"canary\"}"', "DECODE(@v).one")]
+    WAYS = ["%s", "TRIM(%s)", "BASE64%s)", "ENCODE({conn: %s, stage: @stage, where: @stage})", "ENCODE([%s, LATE])"]
+    SINKS = [("aws_secretsmanager_secret_version", {"secret_id": '"s"', "secret_string": "%s"}),
+             ("aws_ssm_parameter", {"name": '"n"', "type": '"SecureString"', "value": "%s"}),
+             ("aws_sqs_queue", {"policy": "ENCODE({password: %s})"})]
+    WORDS = {"@": ("local.", "_"), "ENCODE": ("jsonencode", "json.Marshal"), "DECODE": ("jsondecode", "json.Unmarshal"),
+             "TRIM": ("trimspace", "strings.TrimSpace"), "BASE64": ("base64encode(", "base64.Encode(null, "),
+             "LATE": ("aws_ssm_parameter.plain.arn", "plain.arn")}
+    PLAIN = ("aws_ssm_parameter", {"name": '"p"', "type": '"String"', "value": "@stage"})
+
+    def texts(self, constant, sink, value):
+        terraform = block("locals", 'stage = "dev"', 'shown = "app-${local.stage}"', f"v = {constant}")
+        cue = f'$aws: aws.#Provider\n_stage: "dev"\n_shown: "app-\\(_stage)"\n_v: {constant}\n'
+        cue += "out: pravo.#Output & {value: _shown}\n"
+        for name, (kind, arguments) in {"plain": self.PLAIN, "sink": sink}.items():
+            terraform += block(f'resource "{kind}" "{name}"', *map(" = ".join, arguments.items()))
+            cue += block(f"{name}: $aws.#Resource.{kind} &", *map(": ".join, arguments.items()))
+        terraform, cue = (re.sub("|".join(self.WORDS), lambda word: self.WORDS[word[0]][i], text.replace("%s", value))
+                          for i, text in enumerate((terraform, cue)))
+        return {"tf/main.tf": terraform, "cue/main.cue": complete('import "pravo.dev/providers/hashicorp/aws"\n' + cue)}
+
+    def test_the_same_uses_make_a_secret(self):
+        self.start(self.texts('""', self.PLAIN, ""))
+        for (constant, read), way, sink in itertools.product(self.CONSTANTS, self.WAYS, self.SINKS):
+            for name, text in self.texts(constant, sink, way % read).items():
+                with self.subTest(text):
+                    (self.client.change if name in self.client.texts else self.client.open)(name, text)
+                    for word in re.finditer(r"v\b|conn|one", text):
+                        self.assertNotIn(CANARY, json.dumps(self.client.ask("hover", name, word.start())))
+                    self.assertIn('"app-dev"', self.hover("shown", name))
 
 
 if __name__ == "__main__":

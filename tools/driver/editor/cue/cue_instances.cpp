@@ -22,24 +22,6 @@ namespace pravo::driver::editor {
 
 namespace {
 
-// Without definitions, which have no value, and what providers compute.
-void add_cue_fields(cue::Context& cx, cue::Vertex& vertex, std::vector<cue::Vertex*>& out) {
-  cx.check_limits({});
-  cue::Vertex* view = cue::settled(cx, vertex);
-  for (size_t i = 0; view != nullptr && view->fault == nullptr && i < view->arcs.size(); ++i)
-    if (cue::Vertex* arc = view->arcs[i];
-        arc->presence == cue::Presence::Regular && !arc->label.is_definition() && !arc->is_result) {
-      out.push_back(arc);
-      add_cue_fields(cx, *arc, out);
-    }
-}
-
-std::vector<cue::Vertex*> all_cue_fields(CueModel& model) {
-  std::vector<cue::Vertex*> out;
-  add_cue_fields(model.context(), model.evaluator().root(), out);
-  return out;
-}
-
 // Innermost first, with `wanted` itself.
 bool find_cue_ancestors(const cue::Node& node, const cue::Node& wanted, std::vector<const cue::Node*>& out) {
   bool found = &node == &wanted;
@@ -50,7 +32,7 @@ bool find_cue_ancestors(const cue::Node& node, const cue::Node& wanted, std::vec
 
 class CueValueReader {
  public:
-  CueValueReader(CueModel& model, CueSecretTexts& texts) : model_(model), secrets_(model, texts) {}
+  CueValueReader(CueModel& model, const CueSecretTexts& texts) : model_(model), secrets_(model, texts) {}
 
   void read(const CueName& name, const std::string& environment, ValueTable& out) {
     const auto instances = instances_of(name);
@@ -175,18 +157,13 @@ class CueValueReader {
 
   CueModel& model_;
   cue::Context& cx_ = model_.context();
-  const std::vector<cue::Vertex*> fields_ = all_cue_fields(model_);
+  const std::vector<cue::Vertex*> fields_ = cue_fields_below(cx_, model_.evaluator().root());
   CueSecrets secrets_;
 };
 
 }  // namespace
 
-void add_cue_secret_texts(CueModel& model, CueSecretTexts& out) {
-  CueSecretSources sources(model, out);
-  for (cue::Vertex* field : all_cue_fields(model)) sources.add_texts(*field);
-}
-
-void add_cue_values(CueModel& model, CueSecretTexts& secrets, SourceRange cursor, const std::string& environment,
+void add_cue_values(CueModel& model, const CueSecretTexts& secrets, SourceRange cursor, const std::string& environment,
                     ValueTable& out) {
   const CueIndex index(model, cursor);
   const CueName* name = index.at(cursor.file, cursor.begin);

@@ -8,9 +8,8 @@
 
 namespace pravo::driver::editor {
 
-// Both within CueModel::evaluate(). Add the secrets of all environments before any value.
-void add_cue_secret_texts(CueModel& model, CueSecretTexts& out);
-void add_cue_values(CueModel& model, CueSecretTexts& secrets, SourceRange cursor, const std::string& environment,
+// Within CueModel::evaluate().
+void add_cue_values(CueModel& model, const CueSecretTexts& secrets, SourceRange cursor, const std::string& environment,
                     ValueTable& out);
 
 }  // namespace pravo::driver::editor

@@ -2,6 +2,7 @@
 
 #include "frontend/cue/eval/export.h"
 #include "frontend/cue/eval/expression.h"
+#include "frontend/cue/eval/groups.h"
 #include "frontend/cue/eval/references.h"
 #include "frontend/cue/syntax/children.h"
 #include "ir/cue/pending/boxing.h"
@@ -28,7 +29,24 @@ bool is_bound_in(const cue::Node& node, const cue::Env* env) {
   return is_bound;
 }
 
+void add_cue_fields(cue::Context& cx, cue::Vertex& vertex, std::vector<cue::Vertex*>& out) {
+  cx.check_limits({});
+  cue::Vertex* view = cue::settled(cx, vertex);
+  for (size_t i = 0; view != nullptr && view->fault == nullptr && i < view->arcs.size(); ++i)
+    if (cue::Vertex* arc = view->arcs[i];
+        arc->presence == cue::Presence::Regular && !arc->label.is_definition() && !arc->is_result) {
+      out.push_back(arc);
+      add_cue_fields(cx, *arc, out);
+    }
+}
+
 }  // namespace
+
+std::vector<cue::Vertex*> cue_fields_below(cue::Context& cx, cue::Vertex& vertex) {
+  std::vector<cue::Vertex*> out;
+  add_cue_fields(cx, vertex, out);
+  return out;
+}
 
 bool is_cue_compound(const cue::Vertex& view) { return view.scalar == nullptr && (view.is_struct || view.is_list); }
 
@@ -38,7 +56,8 @@ Value cue_scalar_value(cue::Context& cx, cue::Vertex& vertex) {
   cx.reads = nullptr;
   if (data.fault != nullptr) return Value::unknown();
   const Result<Value> value = cue::to_plain_value(data.data);
-  return value.ok() ? *value : Value::unknown();
+  // A pending value comes as an empty struct.
+  return value.ok() && !value->is_compound() ? *value : Value::unknown();
 }
 
 bool any_conjunct(cue::Vertex& vertex, llvm::function_ref<bool(cue::Conjunct)> test) {

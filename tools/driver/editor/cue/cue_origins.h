@@ -5,6 +5,9 @@
 
 namespace pravo::driver::editor {
 
+// Without definitions, which have no value, and what providers compute.
+std::vector<cue::Vertex*> cue_fields_below(cue::Context& cx, cue::Vertex& vertex);
+
 bool is_cue_compound(const cue::Vertex& view);
 // Unknown unless it is a concrete scalar.
 Value cue_scalar_value(cue::Context& cx, cue::Vertex& vertex);

@@ -53,7 +53,7 @@ std::string cue_documentation_link(const CueModel& model, cue::Vertex& view, std
 }
 
 std::string cue_value_markdown(CueModel& model, std::string_view name, cue::Vertex& value, const ValueTable& values,
-                               CueSecretTexts& secrets) {
+                               const CueSecretTexts& secrets) {
   cue::Vertex& view = cue_view(model.context(), value);
   const CueSchema schema = cue_schema(model, view);
   // The type of a struct lists its labels, unless it is the provider's.

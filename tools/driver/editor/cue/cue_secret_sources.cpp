@@ -23,7 +23,7 @@ passes::Suspicion suspicion_of_labels(cue::Context& cx, cue::Vertex& vertex) {
   return passes::suspicion_of(name, outer);
 }
 
-CueSecretSources::CueSecretSources(CueModel& model, CueSecretTexts& texts)
+CueSecretSources::CueSecretSources(CueModel& model, const CueSecretTexts& texts)
     : model_(model), cx_(model.context()), texts_(texts) {
   for (const cue::Package& package : model.packages().all)
     for (const cue::File& file : package.files)
@@ -72,47 +72,6 @@ bool CueSecretSources::is_in(llvm::StringRef label) const {
   constexpr size_t kShortest = 6;
   return llvm::any_of(
       texts_, [&](const std::string& text) { return text.size() >= kShortest && label.contains_insensitive(text); });
-}
-
-void CueSecretSources::add_texts(cue::Vertex& vertex) {
-  if (cue_scalar_value(cx_, vertex).kind() != ValueKind::String || !has(vertex)) return;
-  add_texts_at(vertex, {});
-  trace(vertex, {});
-}
-
-void CueSecretSources::trace(cue::Vertex& vertex, const Path& path) {
-  // A path grows for ever in a cycle such as `a: a.b`.
-  constexpr size_t kLongest = 8;
-  if (path.size() > kLongest || !traced_.emplace(&vertex, path).second) return;
-  cx_.check_limits({});
-  if (llvm::is_contained(path, "")) add_texts_at(vertex, path);
-  any_conjunct(vertex, [&](const cue::Conjunct& one) {
-    trace(*one.expression, one.env, vertex, path);
-    return false;
-  });
-}
-
-void CueSecretSources::trace(const cue::Node& node, cue::Env* env, cue::Vertex& at, Path path) {
-  if (node.kind == cue::NodeKind::Conjunction || node.kind == cue::NodeKind::Disjunction)
-    return cue::for_each_child(node, [&](cue::Node& child) { trace(child, env, at, path); });
-  cue::Vertex* target = cue_target(cx_, node, env, at);
-  if (target == nullptr) return;
-  trace(*target, path);
-  const auto* index = node.get_if<cue::syntax::Index>();
-  if (!target->label.valid() || (index == nullptr && node.kind != cue::NodeKind::Selector)) return;
-  const bool is_computed = index != nullptr && index->index->kind != cue::NodeKind::Literal;
-  path.push_back(is_computed ? "" : cx_.label_name(target->label));
-  trace(index != nullptr ? *index->base : *node.as<cue::syntax::Selector>().base, env, at, std::move(path));
-}
-
-void CueSecretSources::add_texts_at(cue::Vertex& vertex, llvm::ArrayRef<std::string> path) {
-  if (path.empty()) {
-    const Value value = cue_scalar_value(cx_, vertex);
-    if (value.kind() == ValueKind::String && !value.as_string().empty()) texts_.emplace(value.as_string());
-    return;
-  }
-  for (cue::Vertex* member : cue::members_of(cx_, cue_view(cx_, vertex)))
-    if (path.back().empty() || path.back() == cx_.label_name(member->label)) add_texts_at(*member, path.drop_back());
 }
 
 }  // namespace pravo::driver::editor

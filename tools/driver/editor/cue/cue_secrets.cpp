@@ -37,7 +37,7 @@ bool has_call(const cue::Node& node) {
 
 }  // namespace
 
-CueSecrets::CueSecrets(CueModel& model, CueSecretTexts& texts) : cx_(model.context()), sources_(model, texts) {
+CueSecrets::CueSecrets(CueModel& model, const CueSecretTexts& texts) : cx_(model.context()), sources_(model, texts) {
   for (const cue::Package& package : model.packages().all)
     for (const cue::File& file : package.files) note_computations(*file.body);
 }

@@ -11,7 +11,7 @@ namespace pravo::driver::editor {
 // Only for use within CueModel::evaluate().
 class CueSecrets {
  public:
-  CueSecrets(CueModel& model, CueSecretTexts& texts);
+  CueSecrets(CueModel& model, const CueSecretTexts& texts);
 
   // A struct or a list is withheld as a whole only if its labels or its length may be secrets.
   bool is_withheld(cue::Vertex& vertex);
