@@ -184,7 +184,7 @@ void SshTunnels::accept(size_t listener) {
 }
 
 void SshTunnels::end(Carried& c) {
-  ssh_.ssh_channel_close(c.channel);
+  if (!c.opening) ssh_.ssh_channel_close(c.channel);
   ssh_.ssh_channel_free(c.channel);
 }
 

@@ -123,7 +123,7 @@ def body(directory):
         else:
             print("passwords are not tried: a server with users of its own needs root and mount namespaces")
         answer = place.run("python3 client.py 1 10 || echo refused", key, 1)
-        expect("nobody listens there", answer.returncode == 0, answer)
+        expect("nobody listens there", answer.returncode == 0 and "nonexistent channel" not in server.said(), answer)
         known = place.known_hosts.read_text()
         place.known_hosts.write_text("")
         answer = place.run("true", key)
