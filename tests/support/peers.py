@@ -12,13 +12,14 @@ MIRROR = DIRECTORY / "mirror"
 TIERS = ("core", "terraform", "services")
 # Every other program is in a Debian package of the core tier.
 PROGRAM_TIERS = dict.fromkeys(
-    "terraform terraform-1.15 terraform-1.5 tofu cue tflint moto_server act busybox patchelf".split(), "terraform")
+    """terraform terraform-1.15 terraform-1.5 tofu cue tflint moto_server act busybox patchelf
+    vault consul nvim sshd""".split(), "terraform")
 PROGRAM_TIERS |= dict.fromkeys(
-    """terragrunt vault consul weed nvim azurite-blob chromium chromedriver sshd node npm pre-commit
+    """terragrunt weed azurite-blob chromium chromedriver node npm pre-commit
     code-server etcd kube-apiserver
     dpkg-shlibdeps umoci skopeo unzip qemu-aarch64 mandoc zsh fish jq""".split(), "services")
 # Of the terraform tier; the others need services.
-SMALL_PROVIDERS = "random tls local null time external archive".split()
+CI_PROVIDERS = "random tls local null time external archive vault consul postgresql aws".split()
 
 
 def enabled(tier):
@@ -67,7 +68,7 @@ def aws_5_mirror():
 def environment(*providers):
     """An environment in which `init` installs the named real providers from the local mirror."""
     for name in providers:
-        require_tier("terraform" if name in SMALL_PROVIDERS else "services", f"the provider {name}")
+        require_tier("terraform" if name in CI_PROVIDERS else "services", f"the provider {name}")
         if not any(MIRROR.glob(f"*/*/{name}")):
             skip(f"the provider {name} is not installed (tools/dev peers)")
     prefixes = ("TF_", "AWS_", "VAULT_", "CONSUL_", "PG", "KUBE")

@@ -34,10 +34,10 @@ providers=(
 )
 tier_terraform=(
   cue tofu terraform-1.15 terraform-1.5 tflint act glibc-2.28 provider-{random,tls,local,null,time,external,archive,aws-5}
+  vault consul nvim provider-{consul,vault,postgresql,aws}
 )
 tier_services=(
-  sarif-schema terragrunt vault consul weed azurite-blob nvim code-server
-  provider-{consul,vault,postgresql,aws,google,azurerm,kubernetes}
+  sarif-schema terragrunt weed azurite-blob code-server provider-{google,azurerm,kubernetes}
 )
 
 die() { printf 'peers: %s\n' "$*" >&2; exit 1; }

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-# ctest-labels: services
+# ctest-labels: terraform
 """Headless Neovim, with the `init.lua` of docs/guide/editors.md, goes through neovim.lua."""
 import os
 import pathlib

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-# ctest-labels: services
+# ctest-labels: terraform
 # ctest-timeout: 300
 """`remote-exec` and `file` against a real sshd that listens on loopback, as the user who runs the test."""
 import json

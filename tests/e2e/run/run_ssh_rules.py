@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-# ctest-labels: services
+# ctest-labels: terraform
 # ctest-timeout: 300
 """Against an sshd on loopback: where `file` puts things and with which modes, how `remote-exec` runs scripts, and which
 forms of private keys log in."""

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-# ctest-labels: services
+# ctest-labels: terraform
 # ctest-timeout: 300
 """`terraform_ssh_tunnels` against a real sshd on loopback: what goes through, who is let in, and a server that goes away."""
 import getpass

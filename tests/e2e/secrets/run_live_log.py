@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-# ctest-labels: services
+# ctest-labels: terraform
 # ctest-cost: 60
 """A trace log with the real aws and vault providers explains a run that hangs, and holds no secret."""
 import json

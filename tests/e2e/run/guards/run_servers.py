@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-# ctest-labels: services
+# ctest-labels: terraform
 # ctest-cost: 70
 """The safeguards that need a catalogue, with real providers."""
 import contextlib

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-# ctest-labels: aws services
+# ctest-labels: aws terraform
 """What only the real AWS provider shows: how it reads a bucket of another account, a secret, and two spellings."""
 import http.server
 import threading

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-# ctest-labels: services
+# ctest-labels: terraform
 # ctest-cost: 30
 """The catalogues for Vault, PostgreSQL and Consul, with the real providers and servers."""
 import json

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-# ctest-labels: services
+# ctest-labels: terraform
 """The real postgresql and consul providers log in with a credential that a real Vault issues for each run.
 
 Their servers refuse a client without one. No credential may be in a state, a plan, a temporary file or any output.

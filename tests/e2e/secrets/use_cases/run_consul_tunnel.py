@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-# ctest-labels: services
+# ctest-labels: terraform
 """The real consul provider reaches a Consul through a real sshd.
 
 The configuration names its ports, so the test runs in a network namespace of its own.
