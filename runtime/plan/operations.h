@@ -165,6 +165,6 @@ struct OpenOutput {
   std::optional<std::chrono::system_clock::time_point> renew_at;
 };
 
-OpenOutput open_ephemeral(provider::Provider& provider, const DataInput& input);
+OpenOutput open_ephemeral(provider::Provider& provider, const DataInput& input, const provider::OpenContext& context);
 
 }  // namespace pravo::runtime

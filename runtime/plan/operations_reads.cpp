@@ -32,7 +32,7 @@ DataOutput read_data(provider::Provider& provider, const DataInput& input) {
   return out;
 }
 
-OpenOutput open_ephemeral(provider::Provider& provider, const DataInput& input) {
+OpenOutput open_ephemeral(provider::Provider& provider, const DataInput& input, const provider::OpenContext& context) {
   OpenOutput out;
   const SchemaBlock& schema = input.schema->block;
   append(out.messages, provider.validate_ephemeral({input.type, input.config}));
@@ -40,7 +40,8 @@ OpenOutput open_ephemeral(provider::Provider& provider, const DataInput& input) 
     out.failed = true;
     return out;
   }
-  provider::OpenResponse response = provider.open_ephemeral({input.type, input.config});
+  provider::OpenResponse response =
+      provider.open_ephemeral({.type = input.type, .config = input.config, .opening = &context});
   out.failed = provider::has_errors(response.messages);
   append(out.messages, std::move(response.messages));
   if (out.failed || refuse_deferral(out.messages, response.deferred)) {

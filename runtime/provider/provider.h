@@ -4,6 +4,7 @@
 // A method may be called from several threads at once, except configure() and stop(), which come first and last.
 #pragma once
 
+#include <atomic>
 #include <chrono>
 #include <cstdint>
 #include <functional>
@@ -50,11 +51,21 @@ struct Deferred {
   enum class Reason : uint8_t { Unknown, ResourceConfigUnknown, ProviderConfigUnknown, AbsentPrerequisite } reason;
 };
 
+// What the run knows when it opens an ephemeral resource. The plugin protocol has no field for it.
+struct OpenContext {
+  bool is_apply = false;
+  bool follows_change = false;             // this apply changes one of its dependencies
+  const std::atomic<int>* stop = nullptr;  // above 0 after an interrupt
+  // Shows a line of progress. Any thread may call it until the resource is closed.
+  std::function<void(std::string)> progress = [](const std::string&) {};
+};
+
 struct ConfigRequest {
   std::string_view type;  // of the resource, data source or ephemeral; empty for the provider's own
   Value config;
   Value provider_meta{};                // of the module, or null; only for reading a data source
   std::chrono::milliseconds timeout{};  // for reading a data source; zero: none
+  const OpenContext* opening = nullptr;
 };
 
 struct UpgradeRequest {

@@ -230,6 +230,11 @@ void ApplyWalk::conclude_change(Planned& planned, bool good) {
   }
 }
 
+bool ApplyWalk::follows_change(TaskId task) {
+  return std::ranges::any_of(changed_resources_,
+                             [&](NodeIndex changed) { return graph_.depends_on(node(task), changed); });
+}
+
 bool ApplyWalk::stop_here() {
   if (context_.stopping()) {
     result_.interrupted = true;
@@ -424,6 +429,7 @@ void ApplyWalk::finish_applied(TaskId id, Planned& planned, Value value, bool th
     ++result_.added;
   else if (good && !planned.needless)
     ++result_.changed;
+  changed_resources_.insert(node(id));
   // An object that a failed operation left behind is recorded, and so are the results of its conditions.
   const bool holds = holds_postconditions(id, value) && good;
   conclude_change(planned, holds);

@@ -55,6 +55,7 @@ class ApplyWalk : public Walk {
   Step<> run_output(TaskId task) override;
   const Value* promised_output(const ModuleInstance& module, InstId output) const override;
   void give_up(TaskId task) override;
+  bool follows_change(TaskId task) override;
   bool configuring(ConfigIndex config, const EvaluatedProvider& evaluated) override {
     return requires_known(config, evaluated);
   }
@@ -109,7 +110,8 @@ class ApplyWalk : public Walk {
   std::unordered_map<NodeIndex, std::optional<std::set<InstanceKey>>> keys_created_first_;
   std::vector<TaskId> late_;                // reads of data sources in checks, which come last
   std::unique_ptr<ActionInvoker> actions_;  // null: there are none
-  size_t concluded_changes_ = 0;            // creations and updates, also failed ones
+  std::set<NodeIndex> changed_resources_;
+  size_t concluded_changes_ = 0;  // creations and updates, also failed ones
 };
 
 }  // namespace pravo::runtime

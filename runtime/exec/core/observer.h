@@ -36,6 +36,8 @@ class Observer {
   virtual void errored(const Event&) {}
   // An ephemeral resource is not opened by a plan, since its configuration is not known yet.
   virtual void deferred(const InstanceAddress&) {}
+  // An ephemeral resource waits for its server, or has met a fault that does not fail it. The line is redacted.
+  virtual void ephemeral_progress(const InstanceAddress&, std::string_view /*line*/) {}
   // Between the start and the end of an object's operation. Lines come as they are: from a command, so with whatever is
   // in them.
   virtual void provisioning(const ProvisionerEvent&) {}

@@ -7,6 +7,7 @@
 
 #include "ir/diagnostics/lower.h"
 #include "ir/diagnostics/runtime.h"
+#include "ir/schema/builtin_schemas.h"
 #include "runtime/exec/conditions/conditions.h"
 #include "runtime/mocks/test_doubles.h"
 #include "runtime/plan/object_parts.h"
@@ -288,13 +289,23 @@ Step<> Ephemerals::open(Instance& e) {
   auto output = std::make_shared<OpenOutput>();
   auto since = std::chrono::steady_clock::now();
   with_.reporter.started(where, {}, Observer::Operation::Open, {});
-  auto work = [provider, input, output, mocked] {
-    *output = open_ephemeral(*provider, *input);
+  auto work = [provider, input, output, mocked, context = open_context(e, config)] {
+    *output = open_ephemeral(*provider, *input, context);
     output->open &= !mocked;
   };
   auto finish = [this, index, config, output, since] { opened(index, config, std::move(*output), since); };
   with_.scheduler.call(provider->opens_at_once(), traced(where, "open", work), finish);
   return {};
+}
+
+provider::OpenContext Ephemerals::open_context(const Instance& e, const Value& config) {
+  if (info(e).provider_address != kBuiltinProvider) return {};
+  return {
+      applying_, with_.steps.follows_change(e.task), with_.context.stop,
+      [progress = progress_, id = e.id, marked = with_private_marks(schema(info(e))->block, config)](std::string text) {
+        const std::lock_guard lock(progress->mutex);
+        progress->lines.push_back({id, std::move(text), marked});
+      }};
 }
 
 // Of one that this plan does not open. Its provider need not be configured for that.
@@ -312,6 +323,7 @@ bool Ephemerals::is_valid(const Instance& e, const Value& config) {
 
 void Ephemerals::opened(uint32_t index, const Value& config, OpenOutput output,
                         std::chrono::steady_clock::time_point since) {
+  tell_progress();
   Instance& e = instances_[index];
   const ResourceInfo& r = info(e);
   const Schema& type = *schema(r);

@@ -4,6 +4,7 @@
 
 #include <deque>
 #include <memory>
+#include <mutex>
 #include <optional>
 #include <string>
 #include <unordered_map>
@@ -118,6 +119,17 @@ class Ephemerals : private EphemeralLifetimes::Actions {
     Value secret;  // what messages must not show
   };
 
+  // Lines from the threads of open resources.
+  struct Progress {
+    struct Line {
+      Id instance;
+      std::string text;
+      Value config;  // for redaction
+    };
+    std::mutex mutex;
+    std::vector<Line> lines;
+  };
+
   // --- ephemerals.cpp
   uint32_t add(ModuleInstance& module, uint32_t resource, uint32_t row, bool recorded);
   EffectResult recorded_instance(ModuleInstance& module, uint32_t resource, uint32_t row);
@@ -128,6 +140,7 @@ class Ephemerals : private EphemeralLifetimes::Actions {
   Step<std::vector<uint32_t>> find_instances(TaskId task, NodeIndex ephemeral);
   Step<std::vector<ModuleInstance*>> find_modules(TaskId task, NodeIndex ephemeral);
   Step<> open(Instance& e);
+  provider::OpenContext open_context(const Instance& e, const Value& config);
   bool is_valid(const Instance& e, const Value& config);
   void opened(uint32_t index, const Value& config, OpenOutput output, std::chrono::steady_clock::time_point since);
   void finish(Instance& e, Value value);
@@ -154,6 +167,7 @@ class Ephemerals : private EphemeralLifetimes::Actions {
   void release_provider(ProviderUse use) override { with_.providers.release(use); }
   void close(Id id) override;
   bool report(const Instance& e, provider::Messages messages, std::string_view what);
+  void tell_progress();
   void lose(Instance& e);
   void open_for_last();
   void leave_unneeded();
@@ -168,6 +182,7 @@ class Ephemerals : private EphemeralLifetimes::Actions {
   std::vector<Ask> asks_;
   Opens opens_ = Opens::Now;
   std::unique_ptr<RecordedEffects> recorded_effects_;
+  const std::shared_ptr<Progress> progress_ = std::make_shared<Progress>();
   Leases leases_;
   bool keeps_closed_ = false;
 };

@@ -74,7 +74,21 @@ bool Ephemerals::report(const Instance& e, provider::Messages messages, std::str
                                fmt::format("`{}` could not be {}", where, what));
 }
 
+void Ephemerals::tell_progress() {
+  std::vector<Progress::Line> lines;
+  {
+    const std::lock_guard lock(progress_->mutex);
+    lines.swap(progress_->lines);
+  }
+  if (with_.context.observer == nullptr) return;
+  for (Progress::Line& line : lines) {
+    with_.reporter.redact(line.text, line.config);
+    with_.context.observer->ephemeral_progress(address(instances_[line.instance]), line.text);
+  }
+}
+
 void Ephemerals::take_news() {
+  if (any()) tell_progress();
   if (!leases_.has_news()) return;
   for (Leases::News& news : leases_.take_news()) {
     Instance& e = instances_[of_lease_[news.lease]];

@@ -28,6 +28,8 @@ class InstanceSteps {
   virtual ConfigIndex provider_instance(TaskId task, ConfigIndex config) const = 0;
   // Whether a plan leaves an ephemeral instance to the apply, since something that it depends on changes first.
   virtual Step<bool> opens_at_apply(TaskId /*task*/) { return false; }
+  // Whether an apply creates or updates something that the task's instance depends on.
+  virtual bool follows_change(TaskId /*task*/) { return false; }
   // With `value` as `self`, which nothing else can read before.
   virtual bool holds_postconditions(TaskId task, const Value& value) = 0;
   virtual void finish_row(ModuleInstance& module, uint32_t resource, uint32_t row, Value value, bool changed) = 0;

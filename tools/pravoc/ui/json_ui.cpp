@@ -331,6 +331,10 @@ void JsonUi::provisioner(const ProvisionerEvent& event, std::string_view type, s
   write("info", fmt::format("{}: {}", event.address.to_string(), what), type, {{"hook", std::move(hook)}});
 }
 
+void JsonUi::ephemeral_progress(const InstanceAddress& address, std::string_view line) {
+  write("info", fmt::format("{}: {}", address.to_string(), line), "log", Json::object());
+}
+
 void JsonUi::provisioning(const ProvisionerEvent& event) {
   provisioner(event, "provision_start", fmt::format("Provisioning with '{}'...", event.provisioner));
 }

@@ -24,6 +24,7 @@ class JsonUi : public RunUi {
   void started(const Event& event) override;
   void completed(const Event& event) override;
   void errored(const Event& event) override;
+  void ephemeral_progress(const InstanceAddress& address, std::string_view line) override;
   void provisioning(const ProvisionerEvent& event) override;
   void provisioner_said(const ProvisionerEvent& event) override;
   void provisioned(const ProvisionerEvent& event, bool good) override;

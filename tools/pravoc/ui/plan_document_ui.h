@@ -18,6 +18,7 @@ class PlanDocumentUi : public TextUi {
   void completed(const Event& /*event*/) override {}
   void errored(const Event& /*event*/) override {}
   void deferred(const InstanceAddress& /*address*/) override {}
+  void ephemeral_progress(const InstanceAddress& /*address*/, std::string_view /*line*/) override {}
   void planning(const runtime::State& /*prior*/) override {}
   void partly_planned(const runtime::Plan& /*plan*/) override {}
   void policy_satisfied(std::string_view /*name*/) override {}

@@ -28,6 +28,9 @@ class TeeRunUi : public RunUi {
   void completed(const Event& event) override { both(&RunUi::completed, event); }
   void errored(const Event& event) override { both(&RunUi::errored, event); }
   void deferred(const InstanceAddress& address) override { both(&RunUi::deferred, address); }
+  void ephemeral_progress(const InstanceAddress& address, std::string_view line) override {
+    both(&RunUi::ephemeral_progress, address, line);
+  }
   void provisioning(const ProvisionerEvent& event) override { both(&RunUi::provisioning, event); }
   void provisioner_said(const ProvisionerEvent& event) override { both(&RunUi::provisioner_said, event); }
   void provisioned(const ProvisionerEvent& event, bool good) override { both(&RunUi::provisioned, event, good); }

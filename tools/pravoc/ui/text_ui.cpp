@@ -203,6 +203,11 @@ void TextUi::deferred(const InstanceAddress& address) {
                   session_.out().paint(Style::Bold, object_label(address, {}))));
 }
 
+void TextUi::ephemeral_progress(const InstanceAddress& address, std::string_view line) {
+  say(fmt::format("{}: {}\n", session_.out().paint(Style::Bold, object_label(address, {})),
+                  runtime::visible_line(line)));
+}
+
 void TextUi::provisioning(const ProvisionerEvent& event) {
   say(fmt::format("{}: Provisioning with '{}'...\n", session_.out().paint(Style::Bold, object_label(event.address, {})),
                   event.provisioner));

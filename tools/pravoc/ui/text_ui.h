@@ -23,6 +23,7 @@ class TextUi : public RunUi {
   void completed(const Event& event) override;
   void errored(const Event& event) override;
   void deferred(const InstanceAddress& address) override;
+  void ephemeral_progress(const InstanceAddress& address, std::string_view line) override;
   void provisioning(const ProvisionerEvent& event) override;
   void provisioner_said(const ProvisionerEvent& event) override;
   void provisioned(const ProvisionerEvent& event, bool good) override;

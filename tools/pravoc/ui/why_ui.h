@@ -19,6 +19,7 @@ class WhyUi : public TextUi {
   void completed(const Event& /*event*/) override {}
   void errored(const Event& /*event*/) override {}
   void deferred(const InstanceAddress& /*address*/) override {}
+  void ephemeral_progress(const InstanceAddress& /*address*/, std::string_view /*line*/) override {}
   void planning(const runtime::State& /*prior*/) override {}
 
  private:
