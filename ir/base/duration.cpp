@@ -80,4 +80,9 @@ std::optional<std::chrono::milliseconds> parse_timeout(std::string_view text) {
   return std::chrono::milliseconds(std::min(*nanoseconds / 1'000'000, kLongestMilliseconds));
 }
 
+std::string format_seconds(std::chrono::nanoseconds duration) {
+  const auto seconds = std::chrono::duration_cast<std::chrono::seconds>(duration).count();
+  return (seconds < 60 ? "" : std::to_string(seconds / 60) + "m") + std::to_string(seconds % 60) + "s";
+}
+
 }  // namespace pravo

@@ -61,13 +61,21 @@ SchemaBlock ssh_tunnels() {
           attribute("server", Type::string(), kRequired),
           attribute("username", Type::string(), kRequired),
           attribute("host_key", Type::string(), kOptional),  // in place of known_hosts
+          attribute("accept_new_host_key", Type::boolean(), kOptional),
+          attribute("timeout", Type::string(), kOptional),
+          attribute("keepalive_timeout", Type::string(), kOptional),
           nested("auth_methods", NestingMode::List, kRequired,
                  {
                      attribute("password", Type::string(), kOptional | kSensitive),
                      attribute("private_key", Type::string(), kOptional | kSensitive),
+                     attribute("passphrase", Type::string(), kOptional | kSensitive),
+                     attribute("certificate", Type::string(), kOptional),
                      attribute("agent", Type::boolean(), kOptional),  // the one that SSH_AUTH_SOCK names
                  }),
-          attribute("tcp_to_remote", Type::map(Type::object({{"local", Type::string()}})), kComputed),
+          attribute("tcp_to_remote",
+                    Type::map(Type::object(
+                        {{"local", Type::string()}, {"local_host", Type::string()}, {"local_port", Type::number()}})),
+                    kComputed),
       },
       {std::move(forward)});
 }

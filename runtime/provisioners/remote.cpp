@@ -5,13 +5,14 @@
 #include <cstdlib>
 #include <filesystem>
 #include <random>
-#include <thread>
 
 #include <fmt/format.h>
 
 #include "ir/base/duration.h"
+#include "runtime/provisioners/command.h"
 #include "runtime/provisioners/remote_script.h"
-#include "runtime/provisioners/ssh_session.h"
+#include "runtime/ssh/command.h"
+#include "runtime/ssh/connect.h"
 #include "runtime/support/file_io.h"
 
 namespace pravo::runtime {
@@ -19,7 +20,6 @@ namespace pravo::runtime {
 namespace {
 
 namespace fs = std::filesystem;
-using Clock = std::chrono::steady_clock;
 
 // In quotes for a shell.
 std::string shell_quoted(std::string_view text) {
@@ -45,11 +45,17 @@ std::string setting_or(const Value& connection, std::string_view name, std::stri
   return text.empty() ? std::string(otherwise) : text;
 }
 
+ProvisionerResult result_of(const ssh::Failure& failure) {
+  if (failure.kind == ssh::Failure::Kind::Cancelled) return {false, "it was interrupted", "", true};
+  if (failure.kind == ssh::Failure::Kind::BadCredentials && failure.help.empty())
+    return {false, failure.text, "a passphrase-protected key must be provided by an SSH agent"};
+  return {false, failure.text, failure.help};
+}
+
 // `what` is the subject of a sentence that says how it ended.
-ProvisionerResult result_of(const std::string& what, const SshSession::Outcome& outcome) {
-  if (outcome.interrupted) return {false, "it was interrupted", "", true};
-  if (!outcome.fault.empty()) return {false, outcome.fault, ""};
-  if (outcome.status != 0) return {false, fmt::format("{} exited with status {}", what, outcome.status), ""};
+ProvisionerResult result_of(const std::string& what, const ssh::CommandResult& outcome) {
+  if (outcome.failure) return result_of(*outcome.failure);
+  if (outcome.exit_status != 0) return {false, fmt::format("{} exited with status {}", what, outcome.exit_status), ""};
   return {};
 }
 
@@ -63,7 +69,8 @@ class Remote {
 
  private:
   ProvisionerResult connect();
-  SshTarget target(bool bastion) const;
+  ssh::Target target(bool bastion) const;
+  ssh::CommandResult execute(const std::string& command, std::string_view input, bool in_terminal = false);
   ProvisionerResult run(const std::string& what, const std::string& command, std::string_view input);
   ProvisionerResult run_script(std::string_view text);
   ProvisionerResult put_file(std::string_view text, unsigned mode, const std::string& destination);
@@ -73,38 +80,44 @@ class Remote {
   const ProvisionerCall& call_;
   const ProvisionerWorld& world_;
   ProvisionerOutput& output_;
-  std::unique_ptr<SshSession> bastion_;
-  std::unique_ptr<SshSession> session_;
+  const std::function<bool()> is_interrupted_ = [this] { return world_.stops() > 0; };
+  std::unique_ptr<ssh::Session> session_;
 };
 
-SshTarget Remote::target(bool bastion) const {
+ssh::Target Remote::target(bool bastion) const {
   const Value& c = call_.connection;
   auto port = [&](std::string_view name, unsigned otherwise) {
     const Value* value = given(c, name);
     const int64_t number = value == nullptr ? 0 : value->as_number().to_int64().value_or(-1);
     return number == 0 ? otherwise : number < 0 || number > 65535 ? 0U : static_cast<unsigned>(number);
   };
-  SshTarget out;
-  out.agent = flag_or(c, "agent", true);
-  out.host = text_or(c, "host", "");
-  out.port = port("port", 22);
+  auto host = [&](std::string_view name) {
+    const std::string text = text_or(c, name, "");
+    return text.starts_with('[') && text.ends_with(']') ? text.substr(1, text.size() - 2) : text;
+  };
+  ssh::Target out;
+  out.trust = ssh::HostTrust::Any;
+  ssh::Credentials& login = out.credentials.emplace_back();
+  login.agent = flag_or(c, "agent", true);
+  out.address.host = host("host");
+  out.address.port = port("port", 22);
   out.user = setting_or(c, "user", "root");
-  out.password = text_or(c, "password", "");
-  out.private_key = text_or(c, "private_key", "");
-  out.certificate = text_or(c, "certificate", "");
+  login.password = text_or(c, "password", "");
+  login.private_key = text_or(c, "private_key", "");
+  login.certificate = text_or(c, "certificate", "");
   out.host_key = text_or(c, "host_key", "");
   if (!bastion) return out;
   // What the bastion has no value of its own for is as for the machine behind it.
-  out.host = text_or(c, "bastion_host", "");
-  out.port = port("bastion_port", out.port);
+  out.address.host = host("bastion_host");
+  out.address.port = port("bastion_port", out.address.port);
   out.user = setting_or(c, "bastion_user", out.user);
-  out.password = setting_or(c, "bastion_password", out.password);
-  const std::string key = setting_or(c, "bastion_private_key", out.private_key);
+  login.password = setting_or(c, "bastion_password", login.password);
+  const std::string key = setting_or(c, "bastion_private_key", login.private_key);
   // A certificate belongs to one key.
-  out.certificate = setting_or(c, "bastion_certificate", key == out.private_key ? out.certificate : "");
-  out.private_key = key;
+  login.certificate = setting_or(c, "bastion_certificate", key == login.private_key ? login.certificate : "");
+  login.private_key = key;
   // OpenTofu checks the bastion against `host_key`. That matters for a password, which an impostor would learn.
-  out.host_key = setting_or(c, "bastion_host_key", out.password.empty() ? "" : out.host_key);
+  out.host_key = setting_or(c, "bastion_host_key", login.password.empty() ? "" : out.host_key);
   return out;
 }
 
@@ -119,43 +132,35 @@ ProvisionerResult Remote::connect() {
     return {false, "only `target_platform = \"unix\"` is supported", ""};
   if (!text_or(c, "proxy_host", "").empty())
     return {false, "connections through a proxy are not supported", "use `bastion_host`"};
-  const SshTarget machine = target(false);
-  if (machine.host.empty()) return {false, "`host` is not set in `connection`", ""};
-  for (const SshTarget& t : {machine, target(true)})
-    if (t.port == 0) return {false, "the port in `connection` is invalid", ""};
+  ssh::Target machine = target(false);
+  ssh::Target bastion = target(true);
+  if (machine.address.host.empty()) return {false, "`host` is not set in `connection`", ""};
+  if (machine.address.port == 0 || bastion.address.port == 0) return {false, "the port in `connection` is invalid", ""};
   std::optional<std::chrono::milliseconds> timeout = parse_timeout(setting_or(c, "timeout", "5m"));
   // Terraform does the same, and a failure would taint the new object.
   if (!timeout) output_.line("`timeout` is not a duration such as 30s; using the default of 5m.");
-  const Clock::time_point limit = Clock::now() + timeout.value_or(std::chrono::minutes(5));
-  const bool has_bastion = !text_or(c, "bastion_host", "").empty();
   output_.line("Connecting over SSH...");
-  std::string told;
-  while (true) {
-    SshFault fault;
-    if (has_bastion && bastion_ == nullptr) {
-      bastion_ = open_ssh(target(true), nullptr, world_, fault);
-      if (bastion_ == nullptr) fault.text = "bastion host: " + fault.text;
-    }
-    if (!has_bastion || bastion_ != nullptr) session_ = open_ssh(machine, bastion_.get(), world_, fault);
-    if (session_ != nullptr) {
-      output_.line("Connected.");
-      return {};
-    }
-    bastion_.reset();
-    if (world_.stops() > 0) return {false, "it was interrupted", "", true};
-    if (fault.final) return {false, fault.text, ""};
-    if (Clock::now() >= limit)
-      return {false, fmt::format("timed out while connecting: {}", fault.text),
-              "to wait longer, increase `timeout` in `connection`"};
-    if (fault.text != told) output_.line(fmt::format("Connection failed, retrying: {}", fault.text));
-    told = fault.text;
-    const Clock::time_point again = std::min(limit, Clock::now() + std::chrono::seconds(2));
-    while (Clock::now() < again && world_.stops() == 0) std::this_thread::sleep_for(std::chrono::milliseconds(50));
-  }
+  const ssh::ConnectOptions options{.timeout = timeout.value_or(ssh::kDefaultTimeout),
+                                    .retries_login = true,
+                                    .is_cancelled = is_interrupted_,
+                                    .progress = [this](const std::string& line) { output_.line(line); }};
+  if (const ssh::Status failure =
+          ssh::connect(machine, bastion.address.host.empty() ? nullptr : &bastion, options, session_))
+    return result_of(*failure);
+  output_.line("Connected.");
+  return {};
+}
+
+ssh::CommandResult Remote::execute(const std::string& command, std::string_view input, bool in_terminal) {
+  LineCutter lines(output_);
+  ssh::CommandResult result = ssh::execute(
+      *session_, {command, input, in_terminal, [&](std::string_view piece) { lines.add(piece); }, is_interrupted_});
+  lines.flush();
+  return result;
 }
 
 ProvisionerResult Remote::run(const std::string& what, const std::string& command, std::string_view input) {
-  return result_of(what, session_->run(command, input, output_));
+  return result_of(what, execute(command, input));
 }
 
 ProvisionerResult Remote::put_file(std::string_view text, unsigned mode, const std::string& destination) {
@@ -182,7 +187,7 @@ ProvisionerResult Remote::run_script(std::string_view text) {
   const std::string upload = fmt::format("umask 077 && touch {0} && chmod 0700 {0} && cat > {0}", where);
   if (ProvisionerResult put = run("the script upload", upload, text); !put.ok) return put;
   // One session more than needed, so that the script's end is its own and not that of the removal.
-  ProvisionerResult result = result_of("the script", session_->run_in_terminal(where, output_));
+  ProvisionerResult result = result_of("the script", execute(where, "", /*in_terminal=*/true));
   if (result.interrupted) return result;
   if (!result.ok) result.help = script_failure_hint(text);
   const ProvisionerResult removed = run("the cleanup command", "rm -f " + where, "");
@@ -243,9 +248,9 @@ ProvisionerResult Remote::run_upload() {
   if (fs::is_directory(source, error)) {
     // As with scp, a directory goes into a destination that exists, and otherwise becomes it. Of one that is named with
     // a trailing slash, only the contents are sent.
-    const SshSession::Outcome test = session_->run("test -d " + remote_path(destination), "", output_);
-    if (test.interrupted || !test.fault.empty()) return result_of("the command to check `destination`", test);
-    inside = test.status == 0 && !name.empty() && name != "." && name != "..";
+    const ssh::CommandResult test = execute("test -d " + remote_path(destination), "");
+    if (test.failure) return result_of(*test.failure);
+    inside = test.exit_status == 0 && !name.empty() && name != "." && name != "..";
   }
   if (inside) destination += (destination.ends_with('/') ? "" : "/") + name;
   return put_path(source, destination);

@@ -25,7 +25,7 @@ def free_port():
 class Server:
     """`asks`: it does not take a password by itself, but asks questions, of which the password is the answer."""
 
-    def __init__(self, directory, port=None, asks=False):
+    def __init__(self, directory, port=None, asks=False, settings=""):
         self.path = pathlib.Path(directory) / ("asking-server" if asks else "server")
         self.path.mkdir()
         for name in ("host", "user", "other"):
@@ -51,6 +51,7 @@ KbdInteractiveAuthentication {"yes" if self.has_passwords and asks else "no"}
 PermitRootLogin yes
 MaxStartups 100
 LoginGraceTime 300
+{settings}
 """)
         self.log = open(self.path / "log", "w+", encoding="utf-8")
         self.process = subprocess.Popen(inside if self.has_passwords else command, stderr=self.log, stdout=self.log)

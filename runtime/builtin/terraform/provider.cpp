@@ -140,11 +140,9 @@ class TerraformProvider : public StateReadingProvider {
     return TunnelResource::validate(request.config);
   }
   provider::OpenResponse open_ephemeral(const provider::ConfigRequest& request) override {
-    return tunnels_.open(request.config);
+    return tunnels_.open(request.config, request.opening != nullptr ? *request.opening : provider::OpenContext());
   }
-  provider::RenewResponse renew_ephemeral(std::string_view, std::string_view private_data) override {
-    return tunnels_.renew(private_data);
-  }
+  provider::RenewResponse renew_ephemeral(std::string_view, std::string_view) override { return {}; }
   Messages close_ephemeral(std::string_view, std::string_view private_data) override {
     return tunnels_.close(private_data);
   }

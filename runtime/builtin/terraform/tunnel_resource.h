@@ -7,8 +7,8 @@
 #include <mutex>
 #include <string>
 
-#include "runtime/builtin/terraform/tunnels.h"
 #include "runtime/provider/provider.h"
+#include "runtime/ssh/tunnel.h"
 
 namespace pravo::builtin {
 
@@ -16,14 +16,12 @@ namespace pravo::builtin {
 class TunnelResource {
  public:
   static provider::Messages validate(const Value& config);
-  provider::OpenResponse open(const Value& config);
-  // Tells whether the connection still holds.
-  provider::RenewResponse renew(std::string_view private_data);
+  provider::OpenResponse open(const Value& config, const provider::OpenContext& context);
   provider::Messages close(std::string_view private_data);
 
  private:
   std::mutex mutex_;
-  std::map<std::string, std::unique_ptr<Tunnels>, std::less<>> open_;
+  std::map<std::string, std::unique_ptr<ssh::Tunnel>, std::less<>> open_;
   unsigned next_ = 0;
 };
 

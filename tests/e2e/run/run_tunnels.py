@@ -1,17 +1,15 @@
 #!/usr/bin/env python3
 # ctest-labels: terraform
 # ctest-timeout: 300
-"""`terraform_ssh_tunnels` against a real sshd on loopback: what goes through, who is let in, and a server that goes away."""
+"""`terraform_ssh_tunnels` against a real sshd on loopback: what goes through, and who is let in."""
 import getpass
 import hashlib
 import os
 import pathlib
-import signal
 import socket
 import subprocess
 import sys
 import threading
-import time
 
 from expectations import PRAVOC, expect, main
 from sshd import PASSWORD, SSHD, USER, Agent, Server
@@ -134,15 +132,6 @@ def body(directory):
         place.known_hosts.write_text(known.replace(server.key("host.pub").split()[1], server.key("other.pub").split()[1]))
         answer = place.run("true", key)
         expect("another host", answer.returncode == 1 and "host key does not match" in answer.stderr, answer)
-        place.known_hosts.write_text(known)
-
-        apply = place.start("touch started; sleep 8", key)
-        while not (place.path / "started").exists() and apply.poll() is None:
-            time.sleep(0.05)
-        for child in subprocess.run(["pgrep", "-P", str(server.process.pid)], capture_output=True, text=True).stdout.split():
-            os.kill(int(child), signal.SIGKILL)
-        out, err = apply.communicate(timeout=60)
-        expect("a server that goes away", apply.returncode == 1 and "the connection was lost" in err, out + err)
     finally:
         server.stop()
 

@@ -2,6 +2,7 @@
 
 #include <fmt/format.h>
 
+#include "ir/base/duration.h"
 #include "ir/base/environment.h"
 #include "runtime/show/show.h"
 #include "runtime/support/visible.h"
@@ -22,12 +23,6 @@ constexpr std::chrono::milliseconds kBetweenWrites{80};
 
 // tfcmt takes all text up to such a line for the warnings, or for the changes.
 constexpr std::string_view kSectionRule = "\n────────────────────────────────────────\n\n";
-
-std::string elapsed_text(std::chrono::steady_clock::duration elapsed) {
-  auto seconds = std::chrono::duration_cast<std::chrono::seconds>(elapsed).count();
-  if (seconds < 60) return fmt::format("{}s", seconds);
-  return fmt::format("{}m{}s", seconds / 60, seconds % 60);
-}
 
 std::string invocation_label(const runtime::ActionInvocation& invocation) {
   return fmt::format("{} (triggered by {})", object_label(invocation.address, {}),
@@ -95,7 +90,7 @@ void TextUi::redraw(bool now) {
   drawn_ = time;
   if (preflight_requests_ > 0)
     return live_.draw({fmt::format("Pre-flight: {} request{}, {}", preflight_requests_,
-                                   preflight_requests_ == 1 ? "" : "s", elapsed_text(time - begun_))});
+                                   preflight_requests_ == 1 ? "" : "s", format_seconds(time - begun_))});
   const std::vector<RunningOperation>& running = running_.all();
   std::vector<std::string> lines;
   const size_t room = live_.room() - 1;
@@ -104,7 +99,7 @@ void TextUi::redraw(bool now) {
   for (size_t i = 0; i < shown; ++i) {
     std::string doing(words(running[i].operation).doing);
     doing[0] = static_cast<char>(doing[0] + ('a' - 'A'));
-    lines.push_back(fmt::format("  {}: {} {}", running[i].label(), doing, elapsed_text(time - running[i].since)));
+    lines.push_back(fmt::format("  {}: {} {}", running[i].label(), doing, format_seconds(time - running[i].since)));
   }
   if (shown < running.size()) lines.push_back(fmt::format("  and {} more", running.size() - shown));
   std::string done = total_ >= done_ && total_ > 0 ? fmt::format("{} of {}", done_, total_) : fmt::format("{}", done_);
@@ -113,7 +108,7 @@ void TextUi::redraw(bool now) {
   const std::string doing = count + done_ + failed_ == 0 ? "providers are starting" : fmt::format("{} running", count);
   lines.push_back(fmt::format("{}: {} done, {}{}, {}", phase_, done,
                               failed_ == 0 ? "" : fmt::format("{} failed, ", failed_), doing,
-                              elapsed_text(time - begun_)));
+                              format_seconds(time - begun_)));
   live_.draw(lines);
 }
 
@@ -187,7 +182,7 @@ void TextUi::completed(const Event& event) {
                        ? ""
                        : fmt::format(" [id={}]", runtime::visible_line(event.id));
   say(fmt::format("{}: {} after {}{}\n", session_.out().paint(Style::Bold, label), words(event.operation).done,
-                  elapsed_text(event.elapsed), id));
+                  format_seconds(event.elapsed), id));
 }
 
 void TextUi::errored(const Event& event) {
@@ -195,7 +190,7 @@ void TextUi::errored(const Event& event) {
   running_.remove(event);
   if (!is_on_the_way(event.operation)) ++failed_;
   say(fmt::format("{}: {} after {}\n", session_.out().paint(Style::Bold, label),
-                  session_.out().paint(Style::Error, "Failed"), elapsed_text(event.elapsed)));
+                  session_.out().paint(Style::Error, "Failed"), format_seconds(event.elapsed)));
 }
 
 void TextUi::deferred(const InstanceAddress& address) {
@@ -277,7 +272,7 @@ void TextUi::tick() {
     std::string doing(words(running.operation).doing);
     doing[0] = static_cast<char>(doing[0] + ('a' - 'A'));
     session_.out().write(
-        fmt::format("{}: Still {} [{} elapsed]\n", running.label(), doing, elapsed_text(running.told)));
+        fmt::format("{}: Still {} [{} elapsed]\n", running.label(), doing, format_seconds(running.told)));
   }
 }
 

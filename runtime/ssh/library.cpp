@@ -1,8 +1,8 @@
-#include "runtime/provisioners/ssh_library.h"
+#include "runtime/ssh/library.h"
 
 #include <dlfcn.h>
 
-namespace pravo::runtime {
+namespace pravo::ssh {
 
 const SshLibrary* SshLibrary::get() {
   static const SshLibrary library = [] {
@@ -21,4 +21,4 @@ const SshLibrary* SshLibrary::get() {
   return library.ssh_new == nullptr ? nullptr : &library;
 }
 
-}  // namespace pravo::runtime
+}  // namespace pravo::ssh

@@ -1,0 +1,122 @@
+#include "runtime/ssh/connect.h"
+
+#include <algorithm>
+#include <set>
+#include <thread>
+
+#include <fmt/format.h>
+
+#include "ir/base/check.h"
+#include "ir/base/duration.h"
+#include "runtime/ssh/login.h"
+#include "runtime/ssh/stream.h"
+
+namespace pravo::ssh {
+
+namespace {
+
+// A connection that starts just before the deadline still gets this long, so that the error gives its real reason.
+constexpr std::chrono::seconds kMinAttempt{10};
+constexpr std::chrono::milliseconds kFirstRetryPause{250};
+constexpr std::chrono::milliseconds kMaxRetryPause{2000};
+
+class Connector {
+ public:
+  explicit Connector(const ConnectOptions& options) : options_(options) {}
+
+  Status connect(Target& target, Target* bastion, std::unique_ptr<Session>& out) {
+    Status last;
+    for (auto pause = kFirstRetryPause; !options_.is_cancelled(); pause = std::min(2 * pause, kMaxRetryPause)) {
+      Status failure = try_each_credential(target, bastion, out);
+      if (!failure) return {};
+      if (options_.is_cancelled()) break;
+      if (failure->kind != Kind::Network && !(failure->kind == Kind::Rejected && options_.retries_login))
+        return failure;
+      if (Clock::now() >= deadline_)
+        return Failure{failure->kind, "timed out while connecting: " + failure->text,
+                       "to wait longer, increase `timeout`"};
+      tell(
+          fmt::format("Connection failed, retrying for up to {}: {}", format_seconds(options_.timeout), failure->text));
+      last = std::move(failure);
+      const Clock::time_point next = std::min(deadline_, Clock::now() + pause);
+      while (Clock::now() < next && !options_.is_cancelled()) std::this_thread::sleep_for(kPollInterval / 2);
+    }
+    return Failure{Kind::Cancelled, last ? last->text : "the server has not answered yet"};
+  }
+
+ private:
+  using Kind = Failure::Kind;
+
+  Status try_each_credential(Target& target, Target* bastion, std::unique_ptr<Session>& out) {
+    Status result;
+    for (const Credentials& credentials : target.credentials) {
+      Key identity;
+      if (Status unreadable = read_identity(credentials, identity)) {
+        if (target.credentials.size() > 1) tell("Skipping an authentication method: " + unreadable->text);
+        if (!result) result = std::move(unreadable);
+        continue;
+      }
+      std::unique_ptr<Session> session;
+      started_ = Clock::now();
+      result = open_transport(target, bastion, session);
+      if (!result) result = shake_hands(*session, target, check_);
+      if (!result) result = authenticate(*session, credentials, identity, check_);
+      if (!result) out = std::move(session);
+      if (!result || result->kind != Kind::Rejected) break;
+    }
+    return result;
+  }
+
+  Status open_transport(const Target& target, Target* bastion, std::unique_ptr<Session>& out) {
+    Socket socket;
+    Session::Carrier carrier;
+    Status failure = bastion == nullptr ? dial(target.address, options_.is_cancelled, socket)
+                                        : open_carrier(target.address, *bastion, carrier, socket);
+    if (failure && bastion != nullptr) failure->text.insert(0, "bastion host: ");
+    if (!failure) out = std::make_unique<Session>(std::move(socket), std::move(carrier), target.max_silence);
+    return failure;
+  }
+
+  Status open_carrier(const Address& address, Target& bastion, Session::Carrier& carrier, Socket& socket) {
+    Socket peer;
+    if (Status failure = try_each_credential(bastion, nullptr, carrier.session)) return failure;
+    if (Status failure = make_socket_pair(socket, peer)) return failure;
+    started_ = Clock::now();
+    carrier.stream = std::make_unique<Stream>(*carrier.session, std::move(peer), address);
+    Stream& stream = *carrier.stream;
+    const auto is_answered = [&] { return !stream.transfer(0) || stream.phase() != Stream::Phase::Opening; };
+    if (Status failure = carrier.session->wait_until(is_answered, check_)) return failure;
+    if (stream.phase() == Stream::Phase::Refused)
+      return Failure{Kind::Network, "cannot reach the host: " + stream.refusal()};
+    return {};
+  }
+
+  Status check() {
+    const Clock::time_point now = Clock::now();
+    if (options_.is_cancelled() || now >= std::max(deadline_, started_ + kMinAttempt))
+      return Failure{Kind::Network, "the server does not answer"};
+    if (now - started_ >= kMinAttempt / 2) tell("Waiting for the server to answer...");
+    return {};
+  }
+
+  void tell(const std::string& line) {
+    if (told_.insert(line).second) options_.progress(line);
+  }
+
+  const ConnectOptions& options_;
+  const Clock::time_point deadline_ = Clock::now() + options_.timeout;
+  const std::function<Status()> check_ = [this] { return check(); };
+  Clock::time_point started_;  // of the current connection
+  std::set<std::string> told_;
+};
+
+}  // namespace
+
+Status connect(Target& target, Target* bastion, const ConnectOptions& options, std::unique_ptr<Session>& out) {
+  PRAVOC_CHECK(!target.credentials.empty());
+  if (SshLibrary::get() == nullptr)
+    return Failure{Failure::Kind::Permanent, "the SSH library libssh 4 is not installed (Debian: libssh-4)"};
+  return Connector(options).connect(target, bastion, out);
+}
+
+}  // namespace pravo::ssh
