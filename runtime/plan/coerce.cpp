@@ -10,7 +10,8 @@ namespace {
 
 class Coercion {
  public:
-  explicit Coercion(provider::Messages& messages) : messages_(messages) {}
+  Coercion(provider::Messages& messages, bool warns_of_surplus)
+      : messages_(messages), warns_of_surplus_(warns_of_surplus) {}
 
   Value block(const SchemaBlock& schema, const Value& config) {
     if (config.is_unknown()) return Value::unknown(schema.type).with_marks(config.marks());
@@ -21,9 +22,12 @@ class Coercion {
     }
     // Nested attributes are a value, of which a conversion drops what its type does not have.
     for (const Str& name : config.keys().all())
-      if (nested_ == 0 && schema.keys.find(name.view()) == KeySet::npos) {
+      if ((nested_ == 0 || warns_of_surplus_) && schema.keys.find(name.view()) == KeySet::npos) {
         Step step(path_, name);
-        error("unsupported argument");
+        if (nested_ == 0)
+          error("unsupported argument");
+        else
+          messages_.push_back({Severity::Warning, "this attribute is not supported, and is ignored", {}, path_});
       }
     std::vector<Value> values;
     values.reserve(schema.members.size());
@@ -171,14 +175,16 @@ class Coercion {
   }
 
   provider::Messages& messages_;
+  bool warns_of_surplus_;
   Path path_;
   unsigned nested_ = 0;  // how many attributes with nested ones are around
 };
 
 }  // namespace
 
-Value coerce_config(const SchemaBlock& schema, const Value& config, provider::Messages& messages) {
-  return Coercion(messages).block(schema, config);
+Value coerce_config(const SchemaBlock& schema, const Value& config, provider::Messages& messages,
+                    bool warns_of_surplus) {
+  return Coercion(messages, warns_of_surplus).block(schema, config);
 }
 
 }  // namespace pravo::runtime

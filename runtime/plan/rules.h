@@ -18,7 +18,9 @@ namespace pravo::runtime {
 // The configuration of a block as an object of its schema's type: values converted, what is left out null or empty.
 // `config` is the object that the block's body evaluates to, nested blocks as tuples of objects (unknown: a `dynamic`
 // block of unknown length); marks stay. Faults are messages with paths; the result is then of no use.
-Value coerce_config(const SchemaBlock& schema, const Value& config, provider::Messages& messages);
+// Nested attributes that the schema lacks are dropped, as in Terraform, and silently unless `warns_of_surplus`.
+Value coerce_config(const SchemaBlock& schema, const Value& config, provider::Messages& messages,
+                    bool warns_of_surplus = false);
 
 // A provider tells by null that it may compute blocks which the configuration leaves out (protocol 6.11).
 Value without_empty_computed_blocks(const SchemaBlock& schema, const Value& config);

@@ -163,7 +163,7 @@ class SurplusSearch {
     if (!in_place && (meant.empty() || !type.is_optional(type.find(meant)) || may_have_key(object, meant) ||
                       has_other_use(*name) || !reported_.emplace(key.tree, key.node.index).second))
       return;
-    auto report = in_place ? diags_.emit(key.range(), diag::SurplusAttribute, *name, variable)
+    auto report = in_place ? diags_.emit(key.range(), diag::SurplusAttribute, *name, "variable", variable)
                            : diags_.emit(key.range(), diag::MisspeltAttribute, variable, meant, "this attribute");
     // The values of an environment are read after the syntax is released.
     const bool has_syntax = variable_->type_expr && variable_->type_expr.tree->root;

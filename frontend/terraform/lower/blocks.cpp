@@ -48,6 +48,28 @@ bool may_be_taken_for_blocks(const SchemaAttribute& attribute) {
          type.element().kind() == TypeKind::Object && !type.has_dynamic();
 }
 
+// The conversion to nested attributes drops those that the schema lacks. Only objects that are written in place count.
+void report_surplus_attributes(const ModuleBody& body, const Names& names, InstId value, const SchemaAttribute& schema,
+                               bool is_element, Diagnostics& diags) {
+  const Inst& inst = body.inst(value);
+  if (schema.nested == nullptr || (inst.kind != OpKind::Object && inst.kind != OpKind::Tuple)) return;
+  is_element |= schema.nested->nesting == NestingMode::Single;
+  if (is_element && inst.kind != OpKind::Object) return;
+  const SchemaBlock& block = schema.nested->block;
+  for (uint32_t i = 0; i < inst.operand_count; ++i) {
+    const std::string_view name = is_element ? names.text(body.fields(value)[i]) : "";
+    if (const SchemaAttribute* inner = is_element ? block.attribute(name) : &schema) {
+      report_surplus_attributes(body, names, body.operand(value, i), *inner, !is_element, diags);
+      continue;
+    }
+    std::vector<std::string_view> known;
+    for (const SchemaAttribute& attribute : block.attributes) known.push_back(attribute.name);
+    const std::string_view meant = closest_name(name, known);
+    diags.emit(body.use_range(value, i), diag::SurplusAttribute, name, "argument", schema.name)
+        .help(meant.empty() ? "remove the attribute" : fmt::format("did you mean `{}`?", meant));
+  }
+}
+
 }  // namespace
 
 // Whether a value is certainly not null, by the look of it.
@@ -151,6 +173,7 @@ void BodyLowering::add_attribute(BodyBuild& build, const load::Attribute& attrib
     // Where the schema takes any value there is nothing to look at, nor to name.
     if (const Type& wanted = constraint_type(*known); !wanted.is_dynamic())
       want_constraint(value, {wanted, {}}, fmt::format("`{}`", name));
+    report_surplus_attributes(body_, shared_.names, value.id, *known, false, shared_.diags);
     // A run fills in the attributes that blocks omit. In an argument, an omission may be a misspelling.
     // `validate` checks the argument as it is written.
     if (may_be_taken_for_blocks(*known) && !null && !shared_.for_any_input)

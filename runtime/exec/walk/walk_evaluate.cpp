@@ -76,8 +76,8 @@ Step<Value> Walk::evaluate_config(TaskId id, const Schema& schema, const Value* 
     if (failed) return Halt::Failed;
   }
   provider::Messages messages;
-  Value config =
-      with_stored_numbers(coerce_config(schema.block, written, messages), info.provider_address == kBuiltinProvider);
+  const bool is_builtin = info.provider_address == kBuiltinProvider;
+  Value config = with_stored_numbers(coerce_config(schema.block, written, messages, is_builtin), is_builtin);
   if (!messages.empty() && reporter_.report(messages, body, object, info.range, where(), {&written, 1}))
     return Halt::Failed;
   if (info.stores && would_show_input(config)) {
