@@ -6,6 +6,7 @@
 #include "ir/diagnostics/runtime.h"
 #include "ir/eval/withheld.h"
 #include "ir/functions/failure_cause.h"
+#include "ir/program/deferred_error.h"
 #include "runtime/interp/machine.h"
 
 namespace pravo::runtime {
@@ -275,9 +276,13 @@ FaultIndex Interpreter::Machine::add_fault(const ModuleInstance& module, InstId 
       if (use.valid()) range = use;
     }
   }
-  const std::string text = frame_.in_marked_loop() ? withheld(body.inst(inst).kind, error).text() : error.text();
+  // Lowering has made that message from the source text alone.
+  const bool is_deferred =
+      body.inst(inst).kind == OpKind::Call && in_.program_.text(NameId(body.inst(inst).payload)) == kDeferredError;
+  const std::string text =
+      frame_.in_marked_loop() && !is_deferred ? withheld(body.inst(inst).kind, error).text() : error.text();
   Diagnostic fault = make_diagnostic(range, module.path->text(), diag::EvaluationFailed, text);
-  fault.cause = failure_cause(in_.program_, body.inst(inst), error);
+  if (!is_deferred) fault.cause = failure_cause(in_.program_, body.inst(inst), error);
   const FaultIndex index = add_fault(std::move(fault));
   in_.faults_[index].hit_limit = error.kind == EvalErrorKind::Limit;
   return index;
