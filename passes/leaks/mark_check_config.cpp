@@ -2,10 +2,13 @@
 #include <optional>
 
 #include <fmt/format.h>
+#include <llvm/ADT/StringExtras.h>
 
 #include "ir/diagnostics/actions.h"
 #include "ir/diagnostics/passes.h"
+#include "ir/schema/schema_index.h"
 #include "passes/analysis/config_walk.h"
+#include "passes/analysis/write_only.h"
 #include "passes/leaks/indexed_arguments.h"
 #include "passes/leaks/mark_sinks.h"
 
@@ -81,6 +84,26 @@ std::optional<DynamicBlock> find_dynamic(const Program& program, const ModuleBod
     }
   }
   return std::nullopt;
+}
+
+// Empty if neither the provider's schema nor the index has a write-only counterpart of the argument.
+std::string write_only_advice(const Program& program, const ResourceInfo& info, SchemaSource* installed,
+                              const std::string& path, std::string_view name) {
+  IndexedSchemas schemas(installed);
+  const SchemaBlock* block = find_schema(program, info, &schemas);
+  llvm::SmallVector<llvm::StringRef> steps;
+  llvm::SplitString(path, steps, ".");
+  for (const std::string_view step : steps) {
+    const SchemaNestedBlock* nested = block == nullptr ? nullptr : block->block_or_form(step);
+    block = nested == nullptr ? nullptr : &nested->block;
+  }
+  const SchemaAttribute* write_only = block == nullptr ? nullptr : write_only_counterpart(*block, name);
+  if (write_only == nullptr) return {};
+  std::string out = fmt::format("use the write-only argument `{}`, which is not stored", write_only->name);
+  if (const SchemaAttribute* version = version_argument(*block, write_only->name))
+    out += fmt::format(", and set `{}`; raise that version to send a new value", version->name);
+  const std::string release = schemas.release(info.provider_address);
+  return release.empty() ? out : fmt::format("{} (as of {})", out, release);
 }
 
 }  // namespace
@@ -192,7 +215,9 @@ void MarkChecker::attribute(ModuleId module, const ResourceInfo& info, InstId co
   if (places.size() == 1) attribute_path += place_text(places[0], *program_.names);
   leak.place = fmt::format("{}.{}", address, attribute_path);
   leak.arrives = fmt::format("into attribute `{}` of `{}`", attribute_path, address);
-  if (schema == nullptr && (info.mode == ResourceMode::Managed || info.mode == ResourceMode::Action))
+  leak.help = write_only_advice(program_, info, schemas_, path, name);
+  if (leak.help.empty() && schema == nullptr &&
+      (info.mode == ResourceMode::Managed || info.mode == ResourceMode::Action))
     leak.help = fmt::format(
         "the schema of `{}` is not available, so only names that end in `_wo` are assumed to be write-only, although "
         "some providers use other names; run `pravoc init` to check against the provider's schema",

@@ -13,23 +13,13 @@
 #include "passes/analysis/config_walk.h"
 #include "passes/analysis/resource_schemas.h"
 #include "passes/analysis/slice.h"
+#include "passes/analysis/write_only.h"
 #include "passes/lint/likely_secrets.h"
 #include "passes/lint/secret_origins.h"
 
 namespace pravo::passes {
 
 namespace {
-
-// The argument whose change makes the provider send a write-only one again. Most have their own; some share one.
-const SchemaAttribute* version_argument(const SchemaBlock& schema, const std::string& write_only) {
-  for (std::string_view suffix : {"_version", "_revision"})
-    if (const SchemaAttribute* own = schema.attribute(fmt::format("{}{}", write_only, suffix))) return own;
-  for (const SchemaAttribute& attribute : schema.attributes)
-    if (attribute.name.ends_with("_wo_version") &&
-        schema.attribute(attribute.name.substr(0, attribute.name.rfind('_'))) == nullptr)
-      return &attribute;
-  return nullptr;
-}
 
 using CredentialNames = llvm::DenseMap<uint32_t, bool>;  // by NameId
 
@@ -248,8 +238,8 @@ class SinkFinder {
     sink.argument_name = name;
     const SchemaAttribute* stored = schema == nullptr ? nullptr : schema->attribute(name);
     if (stored == nullptr || !managed || stored->write_only) return;
-    const SchemaAttribute* write_only = schema->attribute(fmt::format("{}_wo", name));
-    if (write_only == nullptr || !write_only->write_only) return;
+    const SchemaAttribute* write_only = write_only_counterpart(*schema, name);
+    if (write_only == nullptr) return;
 
     sink.use.kind = SecretUseKind::Replaceable;
     ReplaceableArgument& argument = sink.argument.emplace();
